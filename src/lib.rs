@@ -43,7 +43,7 @@ pub mod ui;
 pub use ringscope_dynamodb as api;
 pub use ringscope_engine::{
     anti_entropy, backup, balancer, base, causality, consensus, coordinator, data, expiry,
-    expression, global, index, membership, node, ring, sim, storage, transaction, travel,
+    expression, global, index, membership, node, ring, sim, storage, transaction, travel, vector,
 };
 pub use ringscope_js as js;
 pub use ringscope_lab as lab;

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { command, indexed, loadAirports, newest, openLoaded, owners, pass, refused, rests, show } from "./page.mjs";
+import { command, indexed, loadAirports, newest, openLoaded, owners, pass, refused, rests, says, show } from "./page.mjs";
 import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
 
 let browser;
@@ -199,5 +199,17 @@ test("the airports are indexed, and five queries are answered while a node is do
   await page.waitForSelector("#item-entries");
   assert.equal(await page.locator("#item-entries li").count(), 2);
   assert.equal(await page.locator(".ring .entry-mark").count(), 2);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("a vector search shows the replicas whose nearest items it merges", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  for (const [key, vector] of Object.entries({ east: [1, 0], north: [0, 1], west: [-1, 0] })) {
+    await command(page, `put Docs ${key} '{"v": [${vector}]}' w=3`);
+    await rests(page);
+  }
+  await command(page, "search Docs v [0.6,0.8] top=2");
+  await says(page, /^Found 2 items in .*Merged from the nearest items of [A-E](, [A-E])* and [A-E]\./);
   assert.deepEqual(page.complaints, []);
 });

@@ -12,7 +12,7 @@
 //!
 //! ```text
 //! base ← {data, ring, causality, consensus} ← {expression, storage} ←
-//!   {coordinator, membership, anti_entropy, index, expiry, balancer, backup} ← node ←
+//!   {coordinator, membership, anti_entropy, index, expiry, balancer, backup, vector} ← node ←
 //!   {transaction, global} ← sim ← travel
 //! ```
 //!
@@ -32,6 +32,7 @@
 //! | [`expiry`] | TTL: finding expired items, and deleting exactly the version that expired |
 //! | [`balancer`] | which nodes are overloaded, and which token ranges should move |
 //! | [`backup`] | table backups and point-in-time recovery |
+//! | [`vector`] | vector search: distances, and the nearest items |
 //! | [`node`] | one node as a step function: coordinator and replica |
 //! | [`transaction`] | changes and reads of several items, all or none: protocol and ledger |
 //! | [`global`] | global tables: replication between regions, and their faults |
@@ -60,3 +61,4 @@ pub mod sim;
 pub mod storage;
 pub mod transaction;
 pub mod travel;
+pub mod vector;

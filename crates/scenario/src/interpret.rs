@@ -9,6 +9,7 @@ use super::modes::modes_in;
 use super::pages::pages;
 use super::regions::region_commands;
 use super::requests::{plain, request, write};
+use super::search;
 use super::topology::changes;
 use super::workload::workload;
 use super::{Line, call};
@@ -101,6 +102,7 @@ pub(super) fn commands_unchecked(
         Line::Query { .. } | Line::Scan { .. } | Line::Ask { .. } => {
             pages(history.world(), line, client)
         }
+        Line::Search { .. } => search::commands(history.world(), line, client),
         Line::Call { .. } | Line::Schema(_) => call::asked(history.world(), line, client),
         Line::Replicate { .. } | Line::Isolate(_) | Line::Lag { .. } => region_commands(line),
         Line::Set { .. } => settings(history.world(), line),

@@ -43,6 +43,7 @@ mod report;
 mod requests;
 mod ring;
 mod schedule;
+mod search;
 mod session;
 mod topology;
 pub mod transfer;

@@ -10,6 +10,7 @@ use ringscope_engine::ring::{Placement, Token, Weight};
 use ringscope_engine::sim::{
     Exponent, HotSet, KeyPattern, NetworkPreset, Routing, SampleData, Skew,
 };
+use ringscope_engine::vector::{Distance, Vector};
 
 /// One line of the scenario language: a command with its arguments.
 #[derive(Clone, Debug, PartialEq, goldenscript::Command)]
@@ -211,6 +212,20 @@ pub enum Line {
         at: Option<Duration>,
         #[arg(key)]
         after: Option<String>,
+        #[arg(key)]
+        wait: Option<bool>,
+    },
+    /// Reads the items whose vectors, in an attribute, are nearest to a given one.
+    Search {
+        table: String,
+        attribute: String,
+        vector: Vector,
+        #[arg(key)]
+        top: Option<u32>,
+        #[arg(key)]
+        distance: Option<Distance>,
+        #[arg(key)]
+        project: Option<String>,
         #[arg(key)]
         wait: Option<bool>,
     },

@@ -19,6 +19,7 @@ const USAGE: &[(&str, &str)] = &[
     ("update", "update Airports SEA 'SET visits = visits + 1' if='attribute_exists(visits)'"),
     ("query", "query Music 'artist = \"Acme\" AND song > \"B\"' filter='year > 1999' limit=10"),
     ("scan", "scan Airports filter='state = \"WA\"' project=city limit=10 segment=0/4 at=2s"),
+    ("search", "search Docs embedding '[0.6,0.8]' top=3 distance=euclidean project=title"),
     ("ask", "ask … as a session log wrote it"),
     ("call", "call GetItem '{\"TableName\":\"Airports\",\"Key\":{\"iata\":{\"S\":\"SEA\"}}}'"),
     ("schema", "schema … as a session log wrote it"),

@@ -10,7 +10,7 @@ use super::arguments::Segment;
 use super::expressions::condition;
 use super::keys::{entry_from_text, key_from_text, local_from_text, schema_of};
 use super::literals::with_placeholders;
-use super::{Line, quoted};
+use super::{Line, quoted, search};
 use ringscope_dynamodb::span_of;
 use ringscope_engine::base::{ClientId, Duration, Error, Result};
 use ringscope_engine::causality::HybridTime;
@@ -195,21 +195,26 @@ fn shown(line: &Line) -> Result<Shown> {
     let (Line::Query { filter, project, .. } | Line::Scan { filter, project, .. }) = line else {
         return Ok(Shown { filter: None, project: None });
     };
-    let projection = |text: &String| {
-        let (text, mut placeholders) = with_placeholders(text)?;
-        Projection::parse(&text, &mut placeholders)
-    };
     Ok(Shown {
         filter: filter.as_deref().map(condition).transpose()?,
-        project: project.as_ref().map(projection).transpose()?,
+        project: project.as_deref().map(projection).transpose()?,
     })
 }
 
-/// Writes the items that a `query` or `scan` returned, one per line.
+/// Reads the argument `project=`.
+pub(super) fn projection(text: &str) -> Result<Projection> {
+    let (text, mut placeholders) = with_placeholders(text)?;
+    Projection::parse(&text, &mut placeholders)
+}
+
+/// Writes the items that a `query`, `scan` or `search` returned, one per line.
 ///
 /// # Errors
 /// If the filter or the projection is invalid.
 pub(super) fn results(line: &Line, page: &Page) -> Result<String> {
+    if let Line::Search { .. } = line {
+        return search::results(line, page);
+    }
     let Shown { filter, project } = shown(line)?;
     let mut text = String::new();
     for (_, item) in &page.items {
@@ -268,6 +273,7 @@ pub(super) fn page_line(page: &PageRequest) -> Option<String> {
             };
             let _ = write!(text, " {}", quoted(&condition));
         }
+        Span::Nearest(it) => return search::line_of(&page.source, it).map(|line| line.to_string()),
         Span::Segment { of: 1, .. } => {}
         Span::Segment { number, of } => {
             let _ = write!(text, " segment={number}/{of}");

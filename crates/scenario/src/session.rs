@@ -285,6 +285,7 @@ fn waits(line: &Line) -> bool {
         | Line::Update { wait, .. }
         | Line::Query { wait, .. }
         | Line::Scan { wait, .. }
+        | Line::Search { wait, .. }
         | Line::Backup { wait, .. }
         | Line::Restore { wait, .. }
         | Line::Ask { wait, .. } => wait.unwrap_or(true),
@@ -292,9 +293,9 @@ fn waits(line: &Line) -> bool {
     }
 }
 
-/// Writes the items that a `query` or `scan` returned; nothing for other lines.
+/// Writes the items that a `query`, `scan` or `search` returned; nothing for other lines.
 fn found_by(history: &History, line: &Line, request: RequestId) -> Result<String> {
-    if !matches!(line, Line::Query { .. } | Line::Scan { .. }) {
+    if !matches!(line, Line::Query { .. } | Line::Scan { .. } | Line::Search { .. }) {
         return Ok(String::new());
     }
     let (events, now) = (history.events(), history.moment().events);

@@ -193,6 +193,16 @@ impl Display for Line {
                 .named("at", at)
                 .named("after", after)
                 .named("wait", wait),
+            Line::Search { table, attribute, vector, top, distance, project, wait } => {
+                verb("search")
+                    .with(table)
+                    .with(attribute)
+                    .with(vector)
+                    .named("top", top)
+                    .named("distance", distance)
+                    .named("project", project)
+                    .named("wait", wait)
+            }
             Line::Ask { request, wait } => verb("ask").with(request).named("wait", wait),
             Line::Call { operation, input } => verb("call").with(operation).maybe(input),
             Line::Schema(it) => verb("schema").with(it),

@@ -100,9 +100,11 @@ pub fn meaning(kind: MessageKind) -> &'static str {
             text!("The load of each token range on this node, for the load balancer.")
         }
         MessageKind::Query => {
-            text!("The coordinator requests a page of a query or scan from a replica.")
+            text!("The coordinator requests a page of a query, scan or search from a replica.")
         }
-        MessageKind::Page => text!("This replica\u{2019}s items for a page of a query or scan."),
+        MessageKind::Page => {
+            text!("This replica\u{2019}s items for a page of a query, scan or search.")
+        }
         MessageKind::Collect => {
             text!("Tombstone collection: a tombstone can be deleted once every replica has it.")
         }

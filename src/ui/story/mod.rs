@@ -389,6 +389,10 @@ impl Story {
         }
     }
 
+    fn is_search(&self) -> bool {
+        matches!(&self.client_request.action, Action::Page(page) if page.search().is_some())
+    }
+
     pub fn is_write(&self) -> bool {
         self.client_request.action.is_write()
     }

@@ -85,6 +85,7 @@ impl Story {
     fn open_status(&self) -> Status {
         let (item, table) = (self.client_request.key.to_string(), self.client_request.key.table());
         let title = match &self.client_request.action {
+            Action::Page(page) if page.search().is_some() => text!("Searching {table}", table),
             Action::Page(page) if page.is_scan() => text!("Scanning {table}", table),
             Action::Page(_) => text!("Querying {table}", table),
             _ if self.is_write() => text!("Writing {item}", item),
@@ -119,6 +120,9 @@ impl Story {
         let names = counts::list(&counted);
         let mut detail = match self.is_write() {
             true => text!("Acknowledged by {names}.", names),
+            false if self.is_search() && counted.len() > 1 => {
+                text!("Merged from the nearest items of {names}.", names)
+            }
             false if counted.len() == 1 => text!("Response from {names}.", names),
             false => text!("Responses from {names}.", names),
         };

@@ -168,7 +168,7 @@ fn key_range(range: Range, schema: &TableSchema, source: &Source) -> Result<KeyR
     let range = KeyCondition::new(comparisons).on(partition, sort)?;
     match span_of(source.index(), range)? {
         Span::Collection { partition, sort } => Ok(KeyRange { partition, sort, key, asks_more }),
-        Span::Segment { .. } => refuse("Query key condition not supported"),
+        _ => refuse("Query key condition not supported"),
     }
 }
 

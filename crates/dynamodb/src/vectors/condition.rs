@@ -4,13 +4,13 @@
 //! It has the grammar of other conditions, but each of its terms compares one attribute with values.
 //! DynamoDB checks it in three stages: the expression, the partition key, the other attributes.
 
-use super::floats::rounded;
 use super::index::VectorIndex;
 use crate::error::{ApiError, Result};
 use crate::expressions::parsed;
 use crate::input::Input;
-use ringscope_engine::data::{AttributeValue, Item, KeyKind};
+use ringscope_engine::data::{AttributeValue, KeyKind};
 use ringscope_engine::expression::{Comparator, Condition, Function, Placeholders, Step};
+use ringscope_engine::vector::floats::rounded;
 
 const PARAMETER: &str = "SearchConditionExpression";
 /// Maximum number of terms in an expression.
@@ -19,7 +19,7 @@ const MAX_TERMS: usize = 50;
 /// The condition of a search.
 pub(super) struct SearchCondition {
     /// With its numbers rounded to doubles, as DynamoDB compares them.
-    condition: Condition,
+    pub condition: Condition,
     /// In the order of the text.
     terms: Vec<Term>,
 }
@@ -60,13 +60,6 @@ impl SearchCondition {
             _ => step.clone(),
         });
         Ok(Some(Self { condition: steps.collect::<Box<[Step]>>().try_into()?, terms }))
-    }
-
-    /// Whether an item meets this condition.
-    pub fn holds(&self, index: &VectorIndex, item: &Item) -> bool {
-        let values =
-            index.keys().filter_map(|key| Some((&*key.name, rounded(item.get(&key.name)?))));
-        self.condition.holds(Some(&values.collect()))
     }
 
     /// Returns the value that this attribute has in every result, if the condition gives one.

@@ -7,6 +7,7 @@ use crate::tables::{
     Definitions, check_redefined, defined_attributes, key_text, no_match, redefined, remove, sorted,
 };
 use ringscope_engine::data::{KeyAttribute, TableSchema, TableSettings};
+use ringscope_engine::vector::VectorField;
 
 /// Maximum number of vector indexes of a table (Developer Guide, "Quotas", "Vector indexes").
 const MAX_INDEXES: usize = 5;
@@ -20,7 +21,7 @@ pub(crate) fn create(input: Input<'_>, schema: &mut TableSchema) -> Result<()> {
             return Err(ApiError::invalid(format!(
                 "Conflicting attribute definition for '{}'. All VectorIndexes on the same vector \
                  attribute must use the same dimensions.",
-                index.attribute
+                index.field.attribute
             )));
         }
         add(&index, schema)?;
@@ -53,8 +54,9 @@ fn is_name_taken(index: &VectorIndex, schema: &TableSchema) -> bool {
 
 /// Returns an index on the same attribute with another number of dimensions.
 fn other_dimensions(index: &VectorIndex, settings: &TableSettings) -> Option<VectorIndex> {
-    indexes(settings)
-        .find(|it| it.attribute == index.attribute && it.dimensions != index.dimensions)
+    indexes(settings).find(|it| {
+        it.field.attribute == index.field.attribute && it.field.dimensions != index.field.dimensions
+    })
 }
 
 /// An element of `VectorIndexUpdates`.
@@ -115,7 +117,7 @@ fn check_addition(index: &VectorIndex, schema: &TableSchema) -> Result<()> {
             ),
         ));
     }
-    let key = defined_attributes(schema).into_iter().find(|key| key.name == index.attribute);
+    let key = defined_attributes(schema).into_iter().find(|key| key.name == index.field.attribute);
     let vector = other_dimensions(index, &schema.settings);
     match key.as_ref().map(key_text).or(vector.as_ref().map(vector_text)) {
         Some(existing) => Err(redefined(&existing, &vector_text(index))),
@@ -125,14 +127,15 @@ fn check_addition(index: &VectorIndex, schema: &TableSchema) -> Result<()> {
 
 /// Refuses a new key attribute that a vector index uses for its vectors.
 pub(crate) fn check_key(settings: &TableSettings, key: &KeyAttribute) -> Result<()> {
-    match indexes(settings).find(|index| index.attribute == key.name) {
+    match indexes(settings).find(|index| index.field.attribute == key.name) {
         Some(index) => Err(redefined(&vector_text(&index), &key_text(key))),
         None => Ok(()),
     }
 }
 
 /// Formats the vector attribute of an index, as errors show it.
-fn vector_text(VectorIndex { attribute, dimensions, .. }: &VectorIndex) -> String {
+fn vector_text(index: &VectorIndex) -> String {
+    let VectorField { attribute, dimensions, .. } = &index.field;
     format!("VectorIndexSchema:[VectorAttribute: key{{{attribute}:L:{dimensions}}}]")
 }
 
@@ -169,9 +172,9 @@ pub(crate) fn restore(
 
 /// Whether two indexes differ only in their names, and in the order of their attributes.
 fn is_alike(one: VectorIndex, other: &VectorIndex) -> bool {
-    (&one.attribute, one.dimensions, one.distance)
-        == (&other.attribute, other.dimensions, other.distance)
-        && one.search_schema.len() == other.search_schema.len()
-        && one.search_schema.iter().all(|element| other.search_schema.contains(element))
+    (&one.field.attribute, one.field.dimensions, one.distance)
+        == (&other.field.attribute, other.field.dimensions, other.distance)
+        && one.field.search_schema.len() == other.field.search_schema.len()
+        && one.field.search_schema.iter().all(|element| other.field.search_schema.contains(element))
         && sorted(one.projection) == sorted(other.projection.clone())
 }

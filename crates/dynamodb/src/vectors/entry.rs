@@ -1,15 +1,11 @@
 //! The entries of a vector index: the items that are in it, and their projected attributes.
 
-use super::floats::{component, to_list};
-use super::index::{Element, VectorIndex};
-use ringscope_engine::data::{
-    AttributeValue, Item, KeyFault, MAX_PARTITION_KEY_BYTES, Projected, TableSchema,
-};
+use super::index::VectorIndex;
+use ringscope_engine::data::{Item, Projected, TableSchema};
+use ringscope_engine::vector::floats::to_list;
 
 /// The size of each number in a vector.
 pub(super) const DIMENSION_BYTES: usize = size_of::<f32>();
-/// Maximum size of the value of an inline filter.
-const MAX_FILTER_BYTES: usize = 10_240;
 
 /// An item as an index has it.
 #[derive(PartialEq)]
@@ -33,34 +29,10 @@ impl Entry<'_> {
     }
 }
 
-impl Element {
-    /// Returns why this attribute cannot have a value, if it cannot.
-    pub fn fault(&self, value: &AttributeValue) -> Option<KeyFault> {
-        if self.is_partition_key {
-            return KeyFault::of(&self.key, value, MAX_PARTITION_KEY_BYTES);
-        }
-        let fault = KeyFault::of(&self.key, value, MAX_FILTER_BYTES);
-        fault.filter(|fault| matches!(fault, KeyFault::Type | KeyFault::TooLong(_)))
-    }
-}
-
 impl VectorIndex {
-    /// Returns the vector of an item, if the item is in this index. For that it needs a valid vector
-    /// and the partition key, but no inline filter. An item can have invalid values if it is older
-    /// than the index.
-    pub(super) fn vector_of(&self, item: &Item) -> Option<Vec<f32>> {
-        let is_valid = |element: &Element| match item.get(&element.key.name) {
-            Some(value) => element.fault(value).is_none(),
-            None => !element.is_partition_key,
-        };
-        let AttributeValue::L(list) = item.get(&self.attribute)? else { return None };
-        let fits = list.len() == self.dimensions && self.search_schema.iter().all(is_valid);
-        fits.then(|| list.iter().map(component).collect())?
-    }
-
     /// Returns the entry of an item, if the item is in this index.
     pub(super) fn entry(&self, schema: &TableSchema, item: &Item) -> Option<Entry<'_>> {
-        let vector = self.vector_of(item)?;
+        let vector = self.field.vector_of(item)?;
         let is_key =
             |name: &str| schema.key_attributes().chain(self.keys()).any(|it| *it.name == *name);
         let is_projected = |name: &str| match &self.projection {
@@ -69,8 +41,8 @@ impl VectorIndex {
             Projected::Include(names) => is_key(name) || names.iter().any(|it| **it == *name),
         };
         let attributes =
-            item.iter().filter(|(name, _)| **name != *self.attribute && is_projected(name));
+            item.iter().filter(|(name, _)| **name != *self.field.attribute && is_projected(name));
         let attributes = attributes.map(|(name, value)| (name, value.clone())).collect();
-        Some(Entry { name: &self.attribute, vector, attributes })
+        Some(Entry { name: &self.field.attribute, vector, attributes })
     }
 }

@@ -1,7 +1,6 @@
 //! The definition of a vector index. It is stored as a setting of its table, in the JSON of the
 //! request that creates it, together with the `AttributeDefinitions` of its search schema.
 
-use super::distance::Distance;
 use crate::Output;
 use crate::error::{ApiError, Result};
 use crate::input::Input;
@@ -12,6 +11,7 @@ use crate::tables::{
 };
 use crate::value::MessageStyle;
 use ringscope_engine::data::{IndexName, Json, KeyAttribute, Projected, TableSettings};
+use ringscope_engine::vector::{Distance, Element, VectorField};
 
 const SETTING: &str = "vector";
 
@@ -22,21 +22,9 @@ const MAX_INLINE_FILTERS: usize = 18;
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct VectorIndex {
     pub name: IndexName,
-    /// The attribute that has the vector.
-    pub(super) attribute: Box<str>,
-    pub(super) dimensions: usize,
+    pub(super) field: VectorField,
     pub(super) distance: Distance,
-    /// The attributes that the condition of a search can use.
-    pub(super) search_schema: Vec<Element>,
     pub(super) projection: Projected,
-}
-
-/// An attribute in a search schema.
-#[derive(Clone, PartialEq, Eq)]
-pub(super) struct Element {
-    pub key: KeyAttribute,
-    /// Whether this is the index's partition key (`HASH`). Otherwise it is an inline filter.
-    pub is_partition_key: bool,
 }
 
 /// Returns the vector indexes of a table, in the order of their names.
@@ -72,10 +60,12 @@ impl VectorIndex {
         }
         Ok(Self {
             name: IndexName::new(given.required("IndexName"))?,
-            attribute: attribute.into(),
-            dimensions,
-            distance: Distance::named(given.required("DistanceFunction")),
-            search_schema: search_schema(given, definitions)?,
+            field: VectorField {
+                attribute: attribute.into(),
+                dimensions,
+                search_schema: search_schema(given, definitions)?,
+            },
+            distance: given.required("DistanceFunction").parse()?,
             projection: projected(given)?,
         })
     }
@@ -92,34 +82,34 @@ impl VectorIndex {
     /// Returns the members of the request that creates this index.
     pub(super) fn members(&self) -> [(&'static str, Option<Output>); 6] {
         let named = |name: &str| ("AttributeName", Some(Output::text(name)));
-        let elements = self.search_schema.iter().map(|element| {
+        let elements = self.field.search_schema.iter().map(|element| {
             let role = role(element.is_partition_key);
             object([named(&element.key.name), ("SearchSchemaElementType", Some(role.into()))])
         });
         let elements: Vec<Output> = elements.collect();
         [
             ("IndexName", Some(Output::text(self.name.as_str()))),
-            ("VectorAttribute", Some(object([named(&self.attribute)]))),
+            ("VectorAttribute", Some(object([named(&self.field.attribute)]))),
             ("SearchSchema", (!elements.is_empty()).then_some(Output::List(elements))),
             ("Projection", Some(projection(&self.projection))),
-            ("Dimensions", Some(Output::Integer(self.dimensions as u64))),
+            ("Dimensions", Some(Output::Integer(self.field.dimensions as u64))),
             ("DistanceFunction", Some(self.distance.name().into())),
         ]
     }
 
     /// Returns the attributes of the search schema.
     pub fn keys(&self) -> impl Iterator<Item = &KeyAttribute> {
-        self.search_schema.iter().map(|element| &element.key)
+        self.field.search_schema.iter().map(|element| &element.key)
     }
 
     pub(super) fn partition_key(&self) -> Option<&KeyAttribute> {
-        self.search_schema.iter().find(|it| it.is_partition_key).map(|it| &it.key)
+        self.field.search_schema.iter().find(|it| it.is_partition_key).map(|it| &it.key)
     }
 
     /// Returns how many attributes count towards the table's limit of projected ones: the vector,
     /// the inline filters and the included attributes (API Reference, "CreateTable").
     pub fn projected_count(&self) -> usize {
-        let filters = self.search_schema.iter().filter(|it| !it.is_partition_key).count();
+        let filters = self.field.search_schema.iter().filter(|it| !it.is_partition_key).count();
         match &self.projection {
             Projected::Include(names) => 1 + filters + names.len(),
             _ => 1 + filters,

@@ -3,30 +3,22 @@
 //! A vector index names an attribute that has a list of numbers in each item. A search returns the
 //! items whose vectors are nearest to a given one.
 //!
-//! ```text
-//!   SearchVectors ──▶ a scan of each segment ──▶ one replica of each token range
-//!                                                            │ items
-//!   the nearest K ◀── score ◀── condition ◀── in the index? ◀┘
-//! ```
-//!
 //! The cluster stores nothing for an index but its definition, among the settings of its table. A
-//! search reads the table itself, as an eventually consistent scan does, and compares every vector.
-//! So it is exact, while DynamoDB's is approximate, and a new index needs no backfill.
+//! search brings that definition to the replicas, which compare the vectors of the table's own items
+//! ([`ringscope_engine::vector`]). So it is exact, while DynamoDB's is approximate, and a new index
+//! needs no backfill.
 //!
 //! | file | contents |
 //! |---|---|
 //! | `index` | the definition of an index, and how it is stored |
 //! | `define` | the rules for indexes in CreateTable, UpdateTable and restores |
 //! | `describe` | indexes in responses |
-//! | `entry` | which items an index has, their attributes and their sizes |
+//! | `entry` | the attributes that an index has of an item, and their size |
 //! | `writes` | the values that writes may give to indexed attributes, and the cost of writes |
 //! | `search` | SearchVectors |
 //! | `condition` | `SearchConditionExpression` |
-//! | `distance` | the distance functions |
-//! | `floats` | conversions between DynamoDB's numbers and binary floating point |
 //!
 //! Caveats:
-//! - The time of a search grows with the size of its table.
 //! - The replicas do not know the indexes. An update is checked before it is sent, so an invalid
 //!   value that it copies from another attribute is stored. The item is then not in the index.
 //! - DynamoDB limits a response to 16 MB. This limit is not checked.
@@ -34,9 +26,7 @@
 mod condition;
 mod define;
 mod describe;
-mod distance;
 mod entry;
-mod floats;
 mod index;
 mod search;
 mod writes;

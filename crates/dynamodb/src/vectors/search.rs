@@ -4,42 +4,35 @@ use std::sync::Arc;
 
 use super::condition::{self, SearchCondition};
 use super::entry::{DIMENSION_BYTES, Entry};
-use super::floats::component;
 use super::index::{VectorIndex, indexes};
 use crate::capacity::CapacityDetail;
-use crate::error::{ApiError, ErrorName, Result};
+use crate::error::{ApiError, Result};
 use crate::expressions::{check_mixture, parsed, placeholders};
 use crate::input::Input;
 use crate::items::unexpected;
 use crate::output::object;
 use crate::{Output, Work, table};
-use ringscope_engine::base::{ClientId, heap_sort};
-use ringscope_engine::data::{AttributeValue, Item, Key, TableSchema};
+use ringscope_engine::base::ClientId;
+use ringscope_engine::data::{AttributeValue, Item, Key, KeyValue, TableSchema};
 use ringscope_engine::expression::Projection;
-use ringscope_engine::node::{Answer, ClientRequest, Freshness, PageRequest, SortRange, Span};
+use ringscope_engine::node::{Answer, ClientRequest, PageRequest};
 use ringscope_engine::sim::{Command, World};
+use ringscope_engine::vector::{Vector, VectorSearch};
 
-/// Maximum number of results (Developer Guide, "Quotas", "Vector indexes").
-const MAX_RESULTS: usize = 100;
 /// The least that a search costs, in bytes.
 const MIN_SEARCH_BYTES: usize = 1_024;
-/// The number of segments that are scanned at the same time. A scan asks for its token ranges in
-/// several rounds, and all of them must end within the timeout of one request.
-const SEGMENTS: u32 = 16;
 
 /// A valid search.
 struct Search {
     schema: TableSchema,
     index: VectorIndex,
-    vector: Vec<f32>,
-    top_k: usize,
-    condition: Option<SearchCondition>,
+    search: VectorSearch,
     projection: Option<Projection>,
     detail: CapacityDetail,
 }
 
 pub(crate) fn search(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
-    let top_k = top_k(input)?;
+    let top = top_k(input)?;
     let vector = search_vector(input)?;
     check_mixture(input, &["SearchConditionExpression", "ProjectionExpression"], &[])?;
     let mut placeholders = placeholders(input)?;
@@ -52,31 +45,37 @@ pub(crate) fn search(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let index = index.ok_or_else(|| {
         ApiError::validation(format!("The table does not have the specified index: {name}"))
     })?;
-    if vector.len() != index.dimensions {
+    if vector.dimensions() != index.field.dimensions {
         return Err(ApiError::validation(format!(
             "Input search vector dimension {} does not match vector index dimension {}",
-            vector.len(),
-            index.dimensions
+            vector.dimensions(),
+            index.field.dimensions
         )));
     }
     condition::check(condition.as_ref(), &index)?;
-    let detail = CapacityDetail::of(input);
-    Ok(Box::new(Search { schema, index, vector, top_k, condition, projection, detail }))
+    let search = VectorSearch {
+        field: index.field.clone(),
+        vector,
+        distance: index.distance,
+        top,
+        partition: condition.as_ref().and_then(|condition| partition(condition, &schema)),
+        condition: condition.map(|it| it.condition),
+    };
+    Ok(Box::new(Search { schema, index, search, projection, detail: CapacityDetail::of(input) }))
 }
 
-fn top_k(input: Input<'_>) -> Result<usize> {
-    let given = input.integer("TopK").unwrap_or_default();
-    usize::try_from(given).ok().filter(|it| (1..=MAX_RESULTS).contains(it)).ok_or_else(|| {
+fn top_k(input: Input<'_>) -> Result<u32> {
+    let (given, most) = (input.integer("TopK").unwrap_or_default(), VectorSearch::MAX_RESULTS);
+    u32::try_from(given).ok().filter(|it| (1..=most).contains(it)).ok_or_else(|| {
         ApiError::validation(format!(
             "Provided TopK value '{given}' is out of valid range. The value must be between 1 and \
-             {MAX_RESULTS} inclusive"
+             {most} inclusive"
         ))
     })
 }
 
-fn search_vector(input: Input<'_>) -> Result<Vec<f32>> {
-    let values = input.values("SearchVector").ok();
-    values.and_then(|values| values.iter().map(component).collect()).ok_or_else(|| {
+fn search_vector(input: Input<'_>) -> Result<Vector> {
+    input.values("SearchVector").ok().and_then(|values| Vector::of(&values)).ok_or_else(|| {
         ApiError::validation(
             "Search vector contains invalid values. All values in the search vector must be a 32-bit \
              floating-point number attribute",
@@ -84,34 +83,30 @@ fn search_vector(input: Input<'_>) -> Result<Vec<f32>> {
     })
 }
 
+/// Returns the table's partition key, if a condition gives it. A number does not count, because
+/// several can be equal as doubles.
+fn partition(condition: &SearchCondition, schema: &TableSchema) -> Option<KeyValue> {
+    let value = condition.required_value(&schema.partition_key.name);
+    let value = value.filter(|value| !matches!(value, AttributeValue::N(_)))?;
+    Some(Key::new(value.clone(), None).ok()?.partition().clone())
+}
+
 impl Work for Search {
     fn commands(&self, client: ClientId) -> Vec<Command> {
-        let segments = || (0..SEGMENTS).map(|number| Span::Segment { number, of: SEGMENTS });
-        let spans = self.collection().map_or_else(|| segments().collect(), |span| vec![span]);
-        let requests = spans.into_iter().flat_map(|span| {
-            let whole = PageRequest::of_table(self.schema.name.clone(), Freshness::Eventual);
-            ClientRequest::of_page(client, PageRequest { span, ..whole })
-        });
-        requests.map(|request| Command::Request(Arc::new(request))).collect()
+        let page = PageRequest::of_search(self.schema.name.clone(), self.search.clone());
+        let request = ClientRequest::of_page(client, page).into_iter();
+        request.map(|request| Command::Request(Arc::new(request))).collect()
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
-        let mut items: Vec<&Item> = Vec::new();
+        let mut nearest = Vec::new();
         for answer in answers {
             let Answer::Page(page) = answer else { return Err(unexpected(answer)) };
-            // The page ended at its deadline, so a nearer vector may be missing.
-            if page.last.is_some() {
-                return Err(ApiError::new(
-                    ErrorName::ServiceUnavailable,
-                    "Service is temporarily unavailable: the search timed out before it had read all \
-                     items",
-                ));
-            }
-            items.extend(page.items.iter().map(|(_, item)| &**item));
+            nearest.extend(page.items.iter().filter_map(|(_, item)| self.scored(item)));
         }
-        let nearest = self.nearest(&items);
         let read: usize = nearest.iter().map(|(_, entry)| entry.bytes()).sum();
-        let bytes = (DIMENSION_BYTES * self.vector.len() + read).max(MIN_SEARCH_BYTES) as u64;
+        let sent = DIMENSION_BYTES * self.search.vector.dimensions();
+        let bytes = (sent + read).max(MIN_SEARCH_BYTES) as u64;
         let capacity = (self.detail != CapacityDetail::Nothing).then(|| {
             object([("VectorSearchRequestBytes", Some(Output::Thousandths(1000 * bytes)))])
         });
@@ -122,28 +117,8 @@ impl Work for Search {
 }
 
 impl Search {
-    /// Returns the only item collection with results, if the condition gives the table's own
-    /// partition key. A number gives none, because several can be equal as doubles.
-    fn collection(&self) -> Option<Span> {
-        let value = self.condition.as_ref()?.required_value(&self.schema.partition_key.name);
-        let value = value.filter(|value| !matches!(value, AttributeValue::N(_)))?;
-        let partition = Key::new(value.clone(), None).ok()?.partition().clone();
-        Some(Span::Collection { partition, sort: SortRange::ALL })
-    }
-
-    /// Returns the best entries with their scores. Equal scores keep the order of the items.
-    fn nearest(&self, items: &[&Item]) -> Vec<(f32, Entry<'_>)> {
-        let (index, distance) = (&self.index, self.index.distance);
-        let is_match = |item| self.condition.as_ref().is_none_or(|it| it.holds(index, item));
-        let matching = items.iter().enumerate().filter(|(_, item)| is_match(item));
-        let scores = matching.filter_map(|(at, item)| {
-            Some((distance.score(&self.vector, &index.vector_of(item)?), at))
-        });
-        let mut scores: Vec<(f32, usize)> = scores.collect();
-        heap_sort(&mut scores, |a, b| distance.order(a.0, b.0).then(a.1.cmp(&b.1)));
-        let best = scores.into_iter().take(self.top_k);
-        best.filter_map(|(score, at)| Some((score, index.entry(&self.schema, items[at])?)))
-            .collect()
+    fn scored(&self, item: &Item) -> Option<(f32, Entry<'_>)> {
+        Some((self.search.score(item)?, self.index.entry(&self.schema, item)?))
     }
 
     /// A result has its vector only if the projection names it. Attributes that the index lacks are

@@ -1,12 +1,13 @@
 //! Writes to a table with vector indexes: the values that they may store, and their cost.
 
 use super::entry::{DIMENSION_BYTES, Entry};
-use super::floats::{component, to_list};
-use super::index::{Element, VectorIndex, indexes};
+use super::index::{VectorIndex, indexes};
 use crate::error::{ApiError, Result};
 use crate::items::empty_index_key;
 use ringscope_engine::data::{AttributeValue, Item, KeyFault, TableSchema};
 use ringscope_engine::expression::Update;
+use ringscope_engine::vector::Element;
+use ringscope_engine::vector::floats::{component, to_list};
 
 /// The least that a change of an entry costs, in bytes.
 const MIN_WRITE_BYTES: usize = 1_024;
@@ -22,13 +23,13 @@ pub(crate) fn check_item(schema: &TableSchema, item: &Item) -> Result<()> {
 /// or, if they need the attribute, on an item with a valid vector.
 pub(crate) fn check_update(schema: &TableSchema, update: &Update) -> Result<()> {
     for index in indexes(&schema.settings) {
-        for name in index.keys().map(|key| &key.name).chain([&index.attribute]) {
+        for name in index.keys().map(|key| &key.name).chain([&index.field.attribute]) {
             let actions = update.actions().iter().filter(|action| *action.path.top() == **name);
             let Ok(changes) = Update::new(actions.cloned().collect()) else { continue };
             let tried = |item: Item| changes.apply(Some(&item), &Item::new());
             let after = tried(Item::new()).or_else(|_| {
-                let zeros = to_list(&vec![0.0; index.dimensions]);
-                tried([(index.attribute.clone(), zeros)].into_iter().collect())
+                let zeros = to_list(&vec![0.0; index.field.dimensions]);
+                tried([(index.field.attribute.clone(), zeros)].into_iter().collect())
             });
             if let Ok(Some(after)) = after {
                 check_values(&index, &after)?;
@@ -39,8 +40,8 @@ pub(crate) fn check_update(schema: &TableSchema, update: &Update) -> Result<()> 
 }
 
 fn check_values(index: &VectorIndex, item: &Item) -> Result<()> {
-    item.get(&index.attribute).map_or(Ok(()), |value| check_vector(index, value))?;
-    index.search_schema.iter().try_for_each(|element| {
+    item.get(&index.field.attribute).map_or(Ok(()), |value| check_vector(index, value))?;
+    index.field.search_schema.iter().try_for_each(|element| {
         item.get(&element.key.name).map_or(Ok(()), |value| check_element(index, element, value))
     })
 }
@@ -56,7 +57,7 @@ fn invalid(index: &VectorIndex, what: &str) -> ApiError {
 
 fn check_vector(index: &VectorIndex, value: &AttributeValue) -> Result<()> {
     const FLOAT: &str = "32-bit floating point number";
-    let (name, dimensions) = (&index.attribute, index.dimensions);
+    let (name, dimensions) = (&index.field.attribute, index.field.dimensions);
     let what = match value {
         AttributeValue::L(list) => match list.iter().position(|it| component(it).is_none()) {
             Some(at) => format!(
@@ -99,7 +100,7 @@ fn check_element(index: &VectorIndex, element: &Element, value: &AttributeValue)
 /// with four bytes for each dimension, whatever its numbers are.
 pub(crate) fn billed_bytes(indexes: &[VectorIndex], item: &Item) -> usize {
     let size = |(name, value): (&str, &AttributeValue)| match value {
-        AttributeValue::L(list) if indexes.iter().any(|index| *index.attribute == *name) => {
+        AttributeValue::L(list) if indexes.iter().any(|index| *index.field.attribute == *name) => {
             name.len() + DIMENSION_BYTES * list.len()
         }
         _ => name.len() + value.size(),

@@ -119,7 +119,7 @@ fn is_in(request: &PageRequest, key: &ItemKey) -> bool {
         true => key < after,
     };
     let is_in_span = match &request.span {
-        Span::Segment { .. } => true,
+        Span::Segment { .. } | Span::Nearest(_) => true,
         Span::Collection { partition, sort } => {
             let is_in_range = |value| request.local.is_some() || sort.contains(value);
             key.key().partition() == partition && key.key().sort().is_none_or(is_in_range)

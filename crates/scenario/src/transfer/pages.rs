@@ -51,6 +51,8 @@ pub fn page_request(
                 members.push(("ScanIndexForward", Output::Bool(false)));
             }
         }
+        // SearchVectors names an index, which the request does not.
+        Span::Nearest(_) => return None,
         Span::Segment { of: 1, .. } => {}
         Span::Segment { number, of } => {
             members.push(("Segment", Output::Integer((*number).into())));

@@ -2,6 +2,8 @@
 
 use super::*;
 use ringscope_engine::base::NodeId;
+use ringscope_engine::node::Note;
+use ringscope_engine::sim::EventKind;
 use ringscope_engine::sim::NetworkPreset;
 
 #[test]
@@ -108,16 +110,27 @@ fn a_search_needs_one_replica_of_each_token_range() {
     assert!(error.name.status() >= 500, "{error}");
 }
 
+/// Returns the number of items in each part that a replica has returned.
+fn parts(world: &World) -> Vec<u32> {
+    let events = world.trace().events().iter();
+    let parts = events.filter_map(|event| match event.kind {
+        EventKind::Noted { note: Note::ToldPart { items, .. }, .. } => Some(items),
+        _ => None,
+    });
+    parts.collect()
+}
+
 #[test]
-fn a_page_that_ended_early_fails_the_search() {
-    let world = shop();
-    let call = Call::parse("SearchVectors", &search("near", json!({})).to_string(), &world);
-    let key = ringscope_engine::data::Key::new("a".into(), None).expect("a key");
-    let table = TableName::new("Docs").expect("letters");
-    let last = Some(ringscope_engine::storage::ItemKey::new(table, key));
-    let page = ringscope_engine::node::Page { last, ..Default::default() };
-    let response = call.expect("it is valid").finish(&[Answer::Page(page.into())], &world);
-    assert_eq!(response.map_err(|error| error.name), Err(ErrorName::ServiceUnavailable));
+fn replicas_return_only_their_nearest_items() {
+    let indexes = [index("near", json!({"DistanceFunction": "EUCLIDEAN"}))];
+    let mut world = world_with(&[&docs(&[], &indexes).to_string()]);
+    for number in 0..200 {
+        put(&mut world, &number.to_string(), &[f64::from(number), 0.0, 0.0], json!({}));
+    }
+    let near = json!({"SearchVector": numbers(&[99.9, 0.0, 0.0]), "TopK": 3});
+    assert_eq!(found(&mut world, search("near", near)), "100 99 101");
+    let parts = parts(&world);
+    assert!((2..=5).contains(&parts.len()) && parts.iter().all(|items| *items == 3), "{parts:?}");
 }
 
 #[test]
@@ -132,9 +145,8 @@ fn the_partition_key_of_the_table_limits_a_search_to_its_items() {
             json!({"SearchConditionExpression": "id = :id", "ExpressionAttributeValues": values});
         search("near", more)
     };
-    let call = Call::parse("SearchVectors", &of("b").to_string(), &world).expect("it is valid");
-    assert_eq!(call.commands(ClientId(0)).len(), 1);
     assert_eq!(found(&mut world, of("b")), "b");
+    assert_eq!(parts(&world), [1], "one replica is asked");
     assert_eq!(found(&mut world, of("")), "");
 }
 

@@ -88,7 +88,7 @@ impl Node {
     }
 
     /// Whether an item or an index entry is hidden because it has expired.
-    fn hides(&self, key: &ItemKey, item: &Item) -> bool {
+    pub(in crate::node) fn hides(&self, key: &ItemKey, item: &Item) -> bool {
         let expiry = match key.is_entry() {
             false => self.expiry_of(key),
             true if !self.expires => None,

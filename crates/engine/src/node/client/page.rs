@@ -12,8 +12,9 @@ use crate::data::{AttributeValue, Item, Key, KeyAttribute, KeyValue, Number, Tab
 use crate::node::{Freshness, SortRange};
 use crate::ring::Token;
 use crate::storage::ItemKey;
+use crate::vector::VectorSearch;
 
-/// A request for one page of a query or scan.
+/// A request for one page of a query or scan, or for the results of a vector search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PageRequest {
     /// The table, or the index as `TABLE/INDEX`.
@@ -41,6 +42,8 @@ pub enum Span {
     Collection { partition: KeyValue, sort: SortRange },
     /// A scan: all items in one of so many equal arcs of the ring, clockwise from position 0.
     Segment { number: u32, of: u32 },
+    /// A vector search: the nearest items, the nearest one first. It has only one page.
+    Nearest(Arc<VectorSearch>),
 }
 
 /// A local secondary index. It orders a query, while a scan always follows the ring.
@@ -81,6 +84,29 @@ impl PageRequest {
         }
     }
 
+    /// Returns the request of a vector search.
+    pub fn of_search(table: TableName, search: VectorSearch) -> Self {
+        let span = Span::Nearest(Arc::new(search));
+        Self { span, ..Self::of_table(table, Freshness::Eventual) }
+    }
+
+    pub fn search(&self) -> Option<&VectorSearch> {
+        match &self.span {
+            Span::Nearest(search) => Some(search),
+            _ => None,
+        }
+    }
+
+    /// Returns the first and the last position that a scan or a search covers; `None` for a query.
+    pub fn arc(&self) -> Option<(Token, Token)> {
+        match &self.span {
+            Span::Collection { .. } => None,
+            Span::Segment { number, of } => Some(Span::arc(*number, *of)),
+            Span::Nearest(search) if search.partition.is_none() => Some(Span::arc(0, 1)),
+            Span::Nearest(_) => self.key().ok().map(|key| (key.position, key.position)),
+        }
+    }
+
     /// Returns the table that is read, directly or through an index.
     pub fn table(&self) -> TableName {
         self.source.as_index().map_or_else(|| self.source.clone(), |(table, _)| table)
@@ -99,6 +125,7 @@ impl PageRequest {
         let partition = match &self.span {
             Span::Collection { partition, .. } => partition.clone(),
             Span::Segment { number, .. } => KeyValue::N(Number::from(i64::from(*number))),
+            Span::Nearest(search) => search.partition.clone().unwrap_or(KeyValue::N(0.into())),
         };
         Ok(ItemKey::new(self.source.clone(), Key::new(partition.into(), None)?))
     }
@@ -109,6 +136,13 @@ impl PageRequest {
             return Err(Error::invalid("the limit must be at least 1"));
         }
         match &self.span {
+            Span::Nearest(search) => {
+                let plain = Self::of_table(self.source.clone(), Freshness::Eventual);
+                match *self == (Self { span: self.span.clone(), ..plain }) {
+                    true => search.check(),
+                    false => Err(Error::invalid("a search has one eventually consistent page")),
+                }
+            }
             Span::Segment { number, of } if number >= of => Err(Error::invalid(format!(
                 "there is no segment {number} of {of}: segments are numbered from 0"
             ))),
@@ -133,10 +167,7 @@ impl PageRequest {
         let Some(after) = &self.after else { return !has_value };
         let is_inside = match &self.span {
             Span::Collection { partition, .. } => after.key().partition() == partition,
-            Span::Segment { number, of } => {
-                let (first, last) = Span::arc(*number, *of);
-                (first..=last).contains(&after.position)
-            }
+            _ => self.arc().is_some_and(|(first, last)| (first..=last).contains(&after.position)),
         };
         is_inside && *after.table() == self.source && has_value == self.order().is_some()
     }
@@ -181,9 +212,9 @@ impl PageRequest {
         }
     }
 
-    /// Whether this is a scan, which follows the ring.
+    /// Whether this follows the ring, as a scan and a search do.
     pub fn is_scan(&self) -> bool {
-        matches!(self.span, Span::Segment { .. })
+        !matches!(self.span, Span::Collection { .. })
     }
 
     /// The operation's name in the scenario language and on the page.
@@ -191,6 +222,7 @@ impl PageRequest {
         match self.span {
             Span::Collection { .. } => "query",
             Span::Segment { .. } => "scan",
+            Span::Nearest(_) => "search",
         }
     }
 }
@@ -227,6 +259,9 @@ impl fmt::Display for PageRequest {
                 if *of > 1 {
                     write!(f, " segment={number}/{of}")?;
                 }
+            }
+            Span::Nearest(search) => {
+                write!(f, " by {} top={}", search.field.attribute, search.top)?
             }
         }
         if self.limit < u32::MAX {

@@ -47,7 +47,8 @@ fn leaves_of(trees: &[(u32, Vec<u64>)]) -> u64 {
 
 fn page_ask(ask: &PageAsk) -> u64 {
     let after = ask.after.as_ref().map_or(0, key);
-    ask.page.source.as_str().len() as u64 + 32 * ask.ranges.len() as u64 + after
+    let vector = ask.page.search().map_or(0, |search| 4 * search.vector.dimensions() as u64);
+    ask.page.source.as_str().len() as u64 + 32 * ask.ranges.len() as u64 + after + vector
 }
 
 fn stream(stream: &Stream) -> u64 {

@@ -31,7 +31,7 @@ use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::coordinator::{MergedItem, PageResponse, Seat, Tally, Vote, gather, gather_versions};
 use crate::node::request::{Operation, VotingStage};
 use crate::node::{
-    Action, Address, Answer, Body, ClientRequest, Effects, Failure, Node, NodeSettings, Note, Span,
+    Action, Address, Answer, Body, ClientRequest, Effects, Failure, Node, NodeSettings, Note,
 };
 
 impl NodeSettings {
@@ -46,7 +46,9 @@ impl NodeSettings {
             return Needed { answers, w: None, fallbacks_count: false };
         }
         if !page.is_consistent() {
-            let answers = client_request.overrides.r.map_or(1, usize::from).min(n);
+            // The parts of a search lack the versions that a second answer would be compared with.
+            let r = client_request.overrides.r.filter(|_| page.search().is_none());
+            let answers = r.map_or(1, usize::from).min(n);
             return Needed { answers, w: None, fallbacks_count: self.is_sloppy() };
         }
         let r = usize::from(self.votes_needed(client_request, false, n));
@@ -111,10 +113,7 @@ impl Node {
         let Some(paging) = self.paging(request) else { return };
         let Plan { asked, substitutes } = plan;
         let seats: Vec<Seat> = asked.iter().map(|(node, _)| Seat::of_owner(*node)).collect();
-        let ranges = match paging.page().span {
-            Span::Collection { .. } => 0,
-            Span::Segment { .. } => paging.ranges.len() as u32,
-        };
+        let ranges = if paging.page().is_scan() { paging.ranges.len() as u32 } else { 0 };
         let needed = seats.len() as u8;
         paging.asked = asked;
         // From now on, answers to earlier questions are ignored.

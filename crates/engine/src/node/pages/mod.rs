@@ -1,4 +1,4 @@
-//! Queries and scans.
+//! Queries, scans and vector searches.
 //!
 //! | file | contents |
 //! |---|---|
@@ -7,8 +7,10 @@
 //! | `progress` | the items found so far, and the token ranges that come next |
 //! | `settle` | consistent pages: no later read may miss what they return |
 //! | `part` | the replica: its part of a page |
+//! | `nearest` | vector searches: the nearest items of a replica, and of all |
 
 mod assemble;
+mod nearest;
 mod part;
 mod plan;
 mod progress;

@@ -100,6 +100,12 @@ impl PageAsk {
     }
 }
 
+/// Returns the position before another one. The store's ranges exclude the position at which they
+/// begin.
+fn before(position: Token) -> Token {
+    Token(position.0.wrapping_sub(1))
+}
+
 impl Node {
     /// Responds with this node's part of a page.
     pub(in crate::node) fn tell_part(
@@ -126,6 +132,7 @@ impl Node {
                 self.tell_collection(ask, partition, sort, &mut telling);
             }
             Span::Segment { .. } => self.tell_ranges(ask, &mut telling),
+            Span::Nearest(search) => telling.part = self.nearest_part(ask, search),
         }
         // Each item that is returned adds to the load of its token range.
         for entry in &telling.part.entries {
@@ -180,39 +187,41 @@ impl Node {
     }
 
     fn tell_ranges(&self, ask: &PageAsk, telling: &mut PartBuilder) {
-        let is_new = |key: &ItemKey| ask.after.as_ref().is_none_or(|after| key > after);
-        let is_wanted = |key: &ItemKey| is_new(key) && *key.table() == ask.page.source;
-        for (first, last) in &ask.ranges {
-            // The store's ranges exclude the position at which they begin.
-            let before = Token(first.0.wrapping_sub(1));
+        for (first, last) in ask.ranges.iter().copied() {
             // The past of a table, and its changes, come from the change log.
-            if let Some(at) = ask.page.as_of() {
-                if !self.tell_past(ask, (before, *last), at, telling) {
-                    return;
+            let has_room = match ask.page.freshness {
+                Freshness::AsOf(at) => self.tell_past(ask, (before(first), last), at, telling),
+                Freshness::Since(since) => {
+                    self.tell_history(ask, (before(first), last), since, telling)
                 }
-                continue;
-            }
-            if let Freshness::Since(since) = ask.page.freshness {
-                if !self.tell_history(ask, (before, *last), since, telling) {
-                    return;
-                }
-                continue;
-            }
-            let held = self
-                .store
-                .range_of(&ask.page.source, before, *last)
-                .filter(|(key, _)| is_wanted(key));
-            let has_room = if self.tells_hints(*last) {
-                let is_in = |key: &ItemKey| (*first..=*last).contains(&key.position);
-                let all = self.store.with_hints(held, |key| is_in(key) && is_wanted(key));
-                all.iter().all(|(key, held)| self.tell_one(ask, key, held, telling))
-            } else {
-                held.into_iter().all(|(key, held)| self.tell_one(ask, key, held, telling))
+                _ => self.visit_range(ask, (first, last), &mut |key, held| {
+                    self.tell_one(ask, key, held, telling)
+                }),
             };
             if !has_room {
                 return;
             }
         }
+    }
+
+    /// Visits the requested items of a token range in order, while `visit` returns true. False if it
+    /// did not.
+    pub(super) fn visit_range(
+        &self,
+        ask: &PageAsk,
+        (first, last): (Token, Token),
+        visit: &mut impl FnMut(&ItemKey, &Held) -> bool,
+    ) -> bool {
+        let is_new = |key: &ItemKey| ask.after.as_ref().is_none_or(|after| key > after);
+        let is_wanted = |key: &ItemKey| is_new(key) && *key.table() == ask.page.source;
+        let held = self.store.range_of(&ask.page.source, before(first), last);
+        let mut held = held.filter(|(key, _)| is_wanted(key));
+        if !self.tells_hints(last) {
+            return held.all(|(key, held)| visit(key, held));
+        }
+        let is_in = |key: &ItemKey| (first..=last).contains(&key.position);
+        let all = self.store.with_hints(held, |key| is_in(key) && is_wanted(key));
+        all.iter().all(|(key, held)| visit(key, held))
     }
 
     /// Whether this node is asked as a fallback about a position, and has hints.

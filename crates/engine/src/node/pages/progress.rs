@@ -4,6 +4,7 @@
 //!   query   one collection, whose items have the same owners
 //!   scan    an arc of the ring:  ├─ range ─┼─ range ─┼── range ──┼─ …  one batch after the other,
 //!                                 1 range, then 2, then 4, …          each of several token ranges
+//!   search  all token ranges at once, because a part has only the nearest items of its replica
 //! ```
 //!
 //! Parts are large. So only as many owners of a token range are asked as have to answer, and others
@@ -13,6 +14,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::nearest::nearest_of;
 use crate::base::{NodeId, VirtualTime, heap_sort};
 use crate::causality::Stamp;
 use crate::coordinator::{MergedItem, PageResponse, Seat, Tally, in_order};
@@ -98,12 +100,9 @@ impl Paging {
         // In the order of a local index, the page is cut out at the end. Until then, it has to
         // begin with the first item.
         let after = page.after.clone().filter(|_| page.order().is_none());
-        let next = match page.span {
-            Span::Collection { .. } => client_request.key.position,
-            Span::Segment { number, of } => {
-                let (first, _) = Span::arc(number, of);
-                after.as_ref().map_or(first, |after| after.position.max(first))
-            }
+        let next = match page.arc() {
+            None => client_request.key.position,
+            Some((first, _)) => after.as_ref().map_or(first, |after| after.position.max(first)),
         };
         let gathered = Gathered::default();
         Some(Self {
@@ -166,11 +165,11 @@ impl Paging {
     /// Returns the token ranges to ask for next. `room`: how many replicas each of them needs.
     pub fn next_ranges(&self, lists: &PreferenceLists, room: usize) -> Vec<(Token, Token)> {
         let Some(next) = self.next else { return Vec::new() };
-        let Span::Segment { number, of } = self.page().span else { return vec![(next, next)] };
-        let (_, end) = Span::arc(number, of);
+        let Some((_, end)) = self.page().arc() else { return vec![(next, next)] };
         let (vnodes, mut first, mut ranges) = (lists.ring().vnodes(), next, Vec::new());
         // As many ranges as may be asked for at once, but at least one.
-        while ranges.len() < self.width.min(MOST_ASKED / room.max(1)).max(1) {
+        let most = self.width.min(MOST_ASKED / room.max(1)).max(1);
+        while ranges.len() < most || self.page().search().is_some() {
             // The positions after the last token belong to the range of the first one.
             let token = vnodes[lists.ring().successor(first)].token;
             let last = if token < first { Token(u128::MAX) } else { token }.min(end);
@@ -192,12 +191,9 @@ impl Paging {
                 self.after = Some(end);
             }
             None => {
-                let arc = match self.page().span {
-                    Span::Segment { number, of } => Some(Span::arc(number, of).1),
-                    Span::Collection { .. } => None,
-                };
+                let arc = self.page().arc();
                 let last = self.ranges.last().map(|(_, last)| *last);
-                let left = last.filter(|last| arc.is_some_and(|end| *last < end));
+                let left = last.filter(|last| arc.is_some_and(|(_, end)| *last < end));
                 self.next = left.map(|last| Token(last.0 + 1));
                 self.after = None;
                 // Many pages are full after the first range. A longer scan soon asks for many
@@ -240,9 +236,10 @@ impl Paging {
     pub fn finish(&mut self, is_all: bool) -> Page {
         let mut done = std::mem::take(&mut self.done);
         let page = Arc::clone(self.page());
-        match page.order() {
-            Some(order) => reorder(done, &page, order),
-            None => {
+        match (page.order(), page.search()) {
+            (Some(order), _) => reorder(done, &page, order),
+            (None, Some(search)) => nearest_of(done, search),
+            (None, None) => {
                 let last = done.items.last().map(|(key, _)| key);
                 done.last = last.filter(|last| !is_all && page.goes_beyond(last.key())).cloned();
                 done

@@ -2,7 +2,7 @@
 //!
 //! They use only operations that IEEE 754 defines to the bit, so all platforms agree.
 
-use ringscope_engine::data::{AttributeValue, Number};
+use crate::data::{AttributeValue, Number};
 
 /// The digits and the smallest power of ten of a number (Developer Guide, "Data types").
 const MAX_DIGITS: u32 = 38;
@@ -47,19 +47,19 @@ fn scaled(mut value: f64, exponent: i32) -> f64 {
 
 /// Returns an element of a vector in the precision of an index; `None` if it is no number, or too
 /// large.
-pub(super) fn component(value: &AttributeValue) -> Option<f32> {
+pub fn component(value: &AttributeValue) -> Option<f32> {
     let AttributeValue::N(number) = value else { return None };
     Some(to_double(*number) as f32).filter(|float| float.is_finite())
 }
 
 /// Returns a vector as an attribute, with the shortest decimal for each element.
-pub(super) fn to_list(vector: &[f32]) -> AttributeValue {
+pub fn to_list(vector: &[f32]) -> AttributeValue {
     let number = |float: &f32| float.to_string().parse::<Number>().expect("a float is in range");
     AttributeValue::L(vector.iter().map(|float| number(float).into()).collect())
 }
 
 /// Rounds a number to the precision of a double. Other values stay as they are.
-pub(super) fn rounded(value: &AttributeValue) -> AttributeValue {
+pub fn rounded(value: &AttributeValue) -> AttributeValue {
     match value {
         AttributeValue::N(number) if number.significant_digits() > DOUBLE_DIGITS => {
             // The greatest numbers round to one that is out of range.
