@@ -12,6 +12,7 @@
 //! once more as DynamoDB's older checks do it, which have other messages and another order.
 
 mod required;
+mod scans;
 mod types;
 mod writes;
 
@@ -43,6 +44,9 @@ pub(super) fn check(
         check_first(field, member(request, field.name))?;
     }
     let by_newer = words == MessageStyle::New && is_whole(request, structure);
+    if by_newer && structure.name == "ScanInput" && scans::is_readable(request) {
+        return scans::check(request, structure);
+    }
     let is_write = writes::is_one(structure);
     if (by_newer || !is_write) && lacks_only_name(request, structure) && is_about_items(structure) {
         return Err(ApiError::validation(
@@ -397,11 +401,21 @@ fn shown(value: &Json<'_>, shape: &Shape) -> String {
             let each = structure.fields.iter().map(|field| {
                 let value = member(value, field.name);
                 let value = value.map_or("null".to_owned(), |value| shown(value, &field.shape));
-                format!("{}={value}", lower_first(field.name))
+                let internal = if structure.is_value() { types_after(field.name) } else { "" };
+                format!("{}={value}{internal}", lower_first(field.name))
             });
             format!("{}({})", structure.name, each.collect::<Vec<_>>().join(", "))
         }
         _ => "null".to_owned(),
+    }
+}
+
+/// Returns the internal types of DynamoDB that follow this type when an attribute value is shown.
+fn types_after(name: &str) -> &'static str {
+    match name {
+        "B" => ", iNT=null, dECIMAL=null, dOUBLE=null",
+        "BS" => ", iNTSET=null, dECIMALSET=null, dOUBLESET=null",
+        _ => "",
     }
 }
 

@@ -167,7 +167,7 @@ pub(super) fn comparisons(input: Input<'_>, name: &str) -> Result<Vec<LegacyCond
 }
 
 /// Refuses a `ConditionalOperator` that is invalid or has fewer than two conditions to join.
-fn check_operator(input: Input<'_>, conditions: usize) -> Result<()> {
+pub(super) fn check_operator(input: Input<'_>, conditions: usize) -> Result<()> {
     match conditions {
         0 | 1 if !input.has("ConditionalOperator") => Ok(()),
         0 => Err(ApiError::validation(

@@ -68,7 +68,7 @@ const COMPARISONS: &[&str] = &[
 ];
 const TABLES_OF_READS: &[Rule] = &[PresentFor("BatchGetItem"), Fewest(1), Keys(TABLE_KEY)];
 const TABLES_OF_WRITES: &[Rule] =
-    &[NotNull, Fewest(1), AtMost(25), Keys(TABLE_KEY), Values(&[MaxLength(25), MinLength(1)])];
+    &[NotNull, AtMost(25), Keys(TABLE_KEY), Values(&[MaxLength(25), MinLength(1)])];
 const TABLE_KEY: &[Rule] = &[MaxLength(255), MinLength(3), Pattern];
 
 static VALUES: Shape = Map(&VALUE);
@@ -279,17 +279,17 @@ pub(super) static QUERY: Structure = Structure {
 pub(super) static SCAN: Structure = Structure {
     name: "ScanInput",
     fields: &[
+        field("Select", Text, SELECT),
+        field("TotalSegments", Integer, &[MinValue(1), Rule::MaxValue(1_000_000)]),
+        RETURN_CAPACITY,
         ITEMS_TABLE,
         INDEX_NAME,
         ATTRIBUTES_OF_PAGES,
-        field("Limit", Integer, POSITIVE),
-        field("Select", Text, SELECT),
-        field("ScanFilter", Map(&Struct(&COMPARISON)), FREE),
         CONDITIONAL_OPERATOR,
-        START_KEY,
-        RETURN_CAPACITY,
-        field("TotalSegments", Integer, &[MinValue(1), Rule::MaxValue(1_000_000)]),
+        field("ScanFilter", Map(&Struct(&COMPARISON)), FREE),
         field("Segment", Integer, &[MinValue(0), Rule::MaxValue(999_999)]),
+        field("Limit", Integer, POSITIVE),
+        START_KEY,
         PROJECTION,
         FILTER,
         NAMES,

@@ -1,6 +1,6 @@
 //! Parameters of transactions.
 
-use super::super::shape::Rule::{AtMost, FirstAtMost, MinLength, NotNull};
+use super::super::shape::Rule::{AtMost, Fewest, FirstAtMost, MinLength, NotNull};
 use super::super::shape::Shape::{List, Map, Struct, Text};
 use super::super::shape::{Rule, Structure, field};
 use super::{
@@ -8,7 +8,7 @@ use super::{
     RETURN_ON_FAILURE, TABLE_NAME, VALUE, VALUES_NAMED,
 };
 
-const PARTS: &[Rule] = &[NotNull, AtMost(100), MinLength(1)];
+const PARTS: &[Rule] = &[NotNull, AtMost(100), Fewest(1)];
 const TOKEN: &[Rule] = &[FirstAtMost(36), MinLength(1)];
 
 pub(in super::super) static TRANSACT_WRITE_ITEMS: Structure = Structure {

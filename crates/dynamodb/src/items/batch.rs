@@ -224,8 +224,13 @@ fn element(json: &Json<'_>) -> Result<Element> {
 }
 
 pub(in super::super) fn batch_write(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+    let by_table = input.map("RequestItems");
+    if by_table.is_empty() {
+        let message = "The requestItems parameter is required for BatchWriteItem";
+        return Err(ApiError::validation(message));
+    }
     let mut requested = Vec::new();
-    for (name, json) in input.map("RequestItems") {
+    for (name, json) in by_table {
         let Json::Array(elements) = json else { continue };
         requested.push((name, elements.iter().map(element).collect::<Result<Vec<_>>>()?));
     }

@@ -29,10 +29,9 @@ fn segment(input: Input<'_>) -> Result<(u32, u32)> {
             "The Segment parameter is required but was not present in the request when parameter \
              TotalSegments is present",
         )),
-        (Some(number), Some(of)) if number >= of => Err(ApiError::validation(format!(
-            "The Segment parameter is zero-based and must be less than parameter TotalSegments: \
-             Segment: {number} is not less than TotalSegments: {of}"
-        ))),
+        (Some(number), Some(of)) if number >= of => Err(ApiError::validation(
+            "The Segment parameter is zero-based and must be less than parameter TotalSegments",
+        )),
         (Some(number), Some(of)) => Ok((number, of)),
     }
 }

@@ -108,6 +108,11 @@ const OF_ITEMS: &[(&str, &str, &str)] = &[
     ),
     (
         "BatchWriteItem",
+        r#"{"RequestItems":{}}"#,
+        "The requestItems parameter is required for BatchWriteItem",
+    ),
+    (
+        "BatchWriteItem",
         r#"{"RequestItems":{"Plain":[{}]}}"#,
         "Supplied AttributeValue has more than one datatypes set, must contain exactly one of \
              the supported datatypes",
@@ -346,8 +351,7 @@ const OF_PAGES: &[(&str, &str, &str)] = &[
     (
         "Scan",
         r#""Segment":4,"TotalSegments":4"#,
-        "The Segment parameter is zero-based and must be less than parameter TotalSegments: \
-             Segment: 4 is not less than TotalSegments: 4",
+        "The Segment parameter is zero-based and must be less than parameter TotalSegments",
     ),
 ];
 

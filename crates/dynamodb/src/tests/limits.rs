@@ -77,6 +77,28 @@ fn other_errors_in_a_part_of_a_transaction_come_before_its_depth() {
 }
 
 #[test]
+fn a_transaction_needs_a_part() {
+    for operation in ["TransactGetItems", "TransactWriteItems"] {
+        assert_eq!(
+            error_message(&world(), operation, r#"{"TransactItems":[]}"#),
+            "Value at 'TransactItems' failed to satisfy constraint: Member must have length greater \
+             than or equal to 1"
+        );
+    }
+}
+
+#[test]
+fn a_batch_that_is_too_long_is_shown_with_dynamodbs_internal_types() {
+    let deletes = [r#"{"DeleteRequest":{"Key":{"id":{"N":"7"}}}}"#; 26].join(",");
+    let body = format!(r#"{{"RequestItems":{{"Plain":[{deletes}]}}}}"#);
+    let message = error_message(&world(), "BatchWriteItem", &body);
+    let value = "AttributeValue(s=null, n=7, b=null, iNT=null, dECIMAL=null, dOUBLE=null, sS=null, \
+        nS=null, bS=null, iNTSET=null, dECIMALSET=null, dOUBLESET=null, m=null, l=null, nULL=null, \
+        bOOL=null)";
+    assert_eq!(message.matches(value).count(), 26, "{message}");
+}
+
+#[test]
 fn a_value_in_a_statement_can_nest_32_levels() {
     let mut world = world_with(&[PLAIN]);
     let mut insert = |depth: usize| {

@@ -11,6 +11,7 @@ mod items;
 mod limits;
 mod pages;
 mod partiql;
+mod scans;
 mod shapes;
 mod streams;
 mod tables;
