@@ -67,6 +67,23 @@ const MAX_BYTES: usize = 2 << 20;
 
 /// Reads what the placeholders `#name` and `:value` stand for.
 pub(super) fn placeholders(input: Input<'_>) -> Result<Placeholders> {
+    read_placeholders(input, |_| false)
+}
+
+/// As [`placeholders`], for UpdateItem. Its newer checks accept a value that nests deeper than an
+/// item can, if only the condition uses it.
+pub(super) fn placeholders_of_update(input: Input<'_>) -> Result<Placeholders> {
+    let update = input.text("UpdateExpression").unwrap_or_default();
+    let is_in_word = |c: char| c.is_ascii_alphanumeric() || c == '_';
+    let is_written = |key: &str| {
+        update.match_indices(key).any(|(at, _)| !update[at + key.len()..].starts_with(is_in_word))
+    };
+    let has_condition = input.words == MessageStyle::New && input.has("ConditionExpression");
+    read_placeholders(input, |key| has_condition && !is_written(key))
+}
+
+/// `may_be_deep`: whether the value of a placeholder can nest deeper than an item.
+fn read_placeholders(input: Input<'_>, may_be_deep: impl Fn(&str) -> bool) -> Result<Placeholders> {
     let names = input.has("ExpressionAttributeNames").then(|| {
         let names = input.map("ExpressionAttributeNames").into_iter();
         names.map(|(name, meaning)| (name.into(), text_of(meaning))).collect()
@@ -78,7 +95,11 @@ pub(super) fn placeholders(input: Input<'_>) -> Result<Placeholders> {
     let mut values: Vec<(Box<str>, AttributeValue)> = Vec::with_capacity(entries.len());
     let mut first_error = None;
     for (key, json) in entries {
-        let value = value::read(json, input.words).unwrap_or_else(|error| {
+        let value = value::read(json, input.words).or_else(|error| match may_be_deep(key) {
+            true => value::read_compared(json, input.words),
+            false => Err(error),
+        });
+        let value = value.unwrap_or_else(|error| {
             first_error.get_or_insert_with(|| match input.words {
                 MessageStyle::Old | MessageStyle::Statements => ApiError::validation(format!(
                     "ExpressionAttributeValues contains invalid value: {} for key {key}",

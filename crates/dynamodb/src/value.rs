@@ -66,12 +66,21 @@ fn bytes_of(json: &Json<'_>) -> Box<[u8]> {
 
 /// Reads an attribute value.
 pub(super) fn read(json: &Json<'_>, style: MessageStyle) -> Result<AttributeValue> {
-    Reader { style }.value(json, 0)
+    Reader { style, shortens: false }.value(json, 0)
+}
+
+/// Reads a value that is only compared with stored ones. It can nest twice as deep as an item.
+///
+/// No value in the cluster can nest so deep, so each list or map beyond the limit is replaced by
+/// the bytes of its JSON. The result has the same type and length, and like the original it differs
+/// from stored values, unless one has exactly these bytes at its deepest level.
+pub(super) fn read_compared(json: &Json<'_>, style: MessageStyle) -> Result<AttributeValue> {
+    Reader { style, shortens: true }.value(json, 0)
 }
 
 /// Reads an item, a key, or the content of a map.
 pub(super) fn read_item(json: &Json<'_>, style: MessageStyle) -> Result<Item> {
-    Reader { style }.attributes(json, 0).or_else(|error| {
+    Reader { style, shortens: false }.attributes(json, 0).or_else(|error| {
         // An invalid name is reported before a value that nests too deep, wherever it stands.
         if let (Json::Object(members), true) = (json, error == too_deep()) {
             members.iter().try_for_each(|(name, _)| check_name(name))?;
@@ -109,6 +118,8 @@ pub(super) fn check_length_of_name(name: &str) -> Result<()> {
 #[derive(Clone, Copy)]
 struct Reader {
     style: MessageStyle,
+    /// Whether lists and maps that nest too deep are replaced, as [`read_compared`] describes.
+    shortens: bool,
 }
 
 impl Reader {
@@ -148,6 +159,10 @@ impl Reader {
                 return Err(ApiError::invalid(
                     "Null attribute value types must have the value of true",
                 ));
+            }
+            ("M" | "L", _) if self.shortens && depth == MAX_NESTING => {
+                let rest = Self { shortens: false, ..self }.typed(name, content, 0)?;
+                AttributeValue::B(rest.to_dynamodb_json().into_bytes().into())
             }
             ("M", content) => AttributeValue::M(self.attributes(content, deeper(depth)?)?),
             ("L", Json::Array(values)) => {

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use super::super::capacity::CapacityDetail;
 use super::super::error::{ApiError, ErrorName, Result};
-use super::super::expressions::{attribute_updates, check_mixture, expected, parsed, placeholders};
+use super::super::expressions::{
+    attribute_updates, check_mixture, expected, parsed, placeholders, placeholders_of_update,
+};
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Output, Work, table, vectors};
@@ -171,7 +173,7 @@ fn update_parameters(input: Input<'_>) -> Result<(Item, Update, Option<Condition
         &["AttributeUpdates", "Expected", "ConditionalOperator"],
     )?;
     let key = input.item("Key")?;
-    let mut placeholders = placeholders(input)?;
+    let mut placeholders = placeholders_of_update(input)?;
     let legacy = attribute_updates(input)?;
     let update = parsed(input, "UpdateExpression", &mut placeholders, Update::parse)?;
     let condition = condition(input, &mut placeholders)?;

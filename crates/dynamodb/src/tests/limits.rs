@@ -77,6 +77,38 @@ fn other_errors_in_a_part_of_a_transaction_come_before_its_depth() {
 }
 
 #[test]
+fn the_condition_of_an_update_can_have_a_value_deeper_than_any_item() {
+    let mut world = world_with(&[PLAIN]);
+    let lists = |n: usize| format!(r#"{}{{"S":"x"}}{}"#, r#"{"L":["#.repeat(n), "]}".repeat(n));
+    let put = format!(r#"{{"TableName":"Plain","Item":{{"id":{{"S":"1"}},"a":{}}}}}"#, lists(31));
+    assert_eq!(done(&mut world, "PutItem", &put), "{}");
+    for (update, condition, depth, expected) in [
+        ("SET b = :deeper", "a = :deep", 31, "{}"),
+        ("SET b = :deeper", "a = :deep", 32, "ConditionalCheckFailed"),
+        ("SET b = :deeper", "a <> :deep", 62, "{}"),
+        ("SET b = :deeper", "a <> :deep", 63, "Nesting Levels"),
+        ("SET b = :deep", "a <> :deeper", 32, "Nesting Levels"),
+    ] {
+        let body = format!(
+            r#"{{"TableName":"Plain","Key":{{"id":{{"S":"1"}}}},"UpdateExpression":"{update}",
+            "ConditionExpression":"{condition}",
+            "ExpressionAttributeValues":{{":deep":{},":deeper":{{"N":"1"}}}}}}"#,
+            lists(depth)
+        );
+        // A state file must be able to hold the request.
+        for command in Call::parse("UpdateItem", &body, &world)
+            .iter()
+            .flat_map(|call| call.commands(ClientId(0)))
+        {
+            let bytes = postcard::to_allocvec(&command).expect("memory suffices");
+            assert!(postcard::from_bytes::<Command>(&bytes).is_ok(), "{depth}");
+        }
+        let response = done(&mut world, "UpdateItem", &body);
+        assert!(response.contains(expected), "{update}, {condition}, {depth}: {response}");
+    }
+}
+
+#[test]
 fn a_transaction_needs_a_part() {
     for operation in ["TransactGetItems", "TransactWriteItems"] {
         assert_eq!(
