@@ -2,6 +2,7 @@
 
 mod backfill;
 mod backups;
+mod bulk;
 mod capacity;
 mod errors;
 mod features;

@@ -15,20 +15,19 @@ mod records;
 pub use progress::BulkProgress;
 pub use records::{BulkRecord, ItemLocation, manifest_line};
 
-use super::super::Output;
 use super::super::arn::{ACCOUNT, REGION};
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::tables::{changeable, id, unix_ms};
-use super::super::{table, vectors};
+use super::super::{Call, Output, table, vectors};
 use super::export::{check_prefix, invalid};
 use super::list::page;
 use super::record::{Job, repeated};
 use super::{Compression, Repeatable, Task, Transfers, Trouble};
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::{ClientId, VirtualTime};
 use ringscope_engine::data::{TableName, TableSchema};
-use ringscope_engine::sim::World;
+use ringscope_engine::sim::{Alteration, Command, World};
 use serde::{Deserialize, Serialize};
 
 const INPUT: &str = "InputS3Configuration";
@@ -204,9 +203,40 @@ impl Transfers {
                  vector indexes.",
             ));
         }
+        if self.is_loading(schema, world) { in_use("bulk") } else { Ok(()) }
+    }
+
+    /// Whether a bulk operation is running on this table.
+    fn is_loading(&self, schema: &TableSchema, world: &World) -> bool {
         let table = id(schema, world);
         let is_running = |job: &Job| *job.table_id == *table && !job.is_over(world.date());
-        if self.bulk.iter().any(|other| is_running(&other.job)) { in_use("bulk") } else { Ok(()) }
+        self.bulk.iter().any(|operation| is_running(&operation.job))
+    }
+
+    /// Checks a request against the running bulk operations, before it is carried out.
+    ///
+    /// # Errors
+    /// If it adds a global index or a replica to a table on which one is running.
+    pub fn admit(&self, call: &Call, world: &World) -> Result<()> {
+        if call.operation() != "UpdateTable" {
+            return Ok(());
+        }
+        for command in call.commands(ClientId(0)) {
+            let (table, what) = match &command {
+                Command::Alter(table, Alteration::AddIndex(_)) => (table, "Index"),
+                // A bulk operation never runs on a global table, so this adds a replica.
+                Command::Replicate(table, _) => (table, "Replica"),
+                _ => continue,
+            };
+            if world.table(table).is_some_and(|schema| self.is_loading(schema, world)) {
+                let message = format!(
+                    "Attempt to change a resource which is still in use: {what} creation is not \
+                     allowed while table has ongoing bulk operation: {table}"
+                );
+                return Err(ApiError::new(ErrorName::ResourceInUse, message));
+            }
+        }
+        Ok(())
     }
 
     /// Returns the operation that a request names.
