@@ -3,7 +3,7 @@
 //!
 //! Transactions, rebalancing or the reading of snapshots are reached from the same step function as
 //! a first put, so no part of the page can load them for itself. Here they are separated after
-//! linking, and the source does not know of it:
+//! linking. The source only has to keep them from being inlined:
 //!
 //! ```text
 //!   main file ──call──▶ stub ──table──▶ rare function ──import──▶ main file

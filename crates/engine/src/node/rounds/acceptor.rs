@@ -89,6 +89,7 @@ impl Node {
     }
 
     /// Handles a proposer's request for a promise.
+    #[inline(never)]
     pub(in crate::node) fn take_prepare(
         &mut self,
         proposer: NodeId,
@@ -118,6 +119,7 @@ impl Node {
     }
 
     /// Handles a proposer's request to accept a version.
+    #[inline(never)]
     pub(in crate::node) fn take_accept(
         &mut self,
         proposer: NodeId,

@@ -36,6 +36,7 @@ impl World {
     }
 
     /// Passes the end of a request on to replication, if it is about a global table.
+    #[inline(never)]
     pub(super) fn replicate_after(
         &mut self,
         id: RequestId,
