@@ -5,11 +5,8 @@ use std::process::Command;
 
 /// Runs a scenario file, and returns the exit code, the output and the error output.
 fn run(file: &Path, more: &[&str]) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
-    let output = command.arg("run").arg(file).args(more).output().expect("the program starts");
-    let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("what it writes is text");
-    let code = output.status.code().expect("it ends by itself");
-    (code, text(output.stdout), text(output.stderr))
+    let file = file.to_str().expect("a path in UTF-8");
+    super::program::run(&[&["run", file], more].concat())
 }
 
 /// Writes a temporary file with this content.

@@ -2,17 +2,13 @@
 
 use std::fs;
 use std::path::Path;
-use std::process::{Command, Output};
 
-fn run(arguments: &[&str]) -> Output {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
-    command.args(arguments).output().expect("the program starts")
-}
+use super::program::run;
 
 fn printed(arguments: &[&str]) -> String {
-    let output = run(arguments);
-    assert!(output.status.success(), "{arguments:?}: {output:?}");
-    String::from_utf8(output.stdout).expect("it is text")
+    let (code, output, errors) = run(arguments);
+    assert_eq!(code, 0, "{arguments:?}: {errors}");
+    output
 }
 
 /// Returns the commands that `--help` lists.
@@ -32,7 +28,7 @@ fn each_shell_completes_commands_and_options() {
         let script = printed(&["completions", shell]);
         assert!(words.iter().all(|word| script.contains(word)), "{shell}");
     }
-    assert_eq!(run(&["completions", "ksh"]).status.code(), Some(2));
+    assert_eq!(run(&["completions", "ksh"]).0, 2);
 }
 
 #[test]
@@ -47,8 +43,8 @@ fn each_command_has_a_man_page() {
     }
     assert!(read("ringscope-serve.1").contains("--allow-host"));
 
-    let refused = run(&["man", &format!("{name}/ringscope.1")]);
-    assert_eq!(refused.status.code(), Some(2));
-    assert!(String::from_utf8_lossy(&refused.stderr).contains("cannot write into"));
+    let (code, _, errors) = run(&["man", &format!("{name}/ringscope.1")]);
+    assert_eq!(code, 2);
+    assert!(errors.contains("cannot write into"));
     fs::remove_dir_all(&folder).expect("it is there");
 }

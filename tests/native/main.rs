@@ -22,6 +22,7 @@ mod memory;
 mod metrics;
 mod opening;
 mod page;
+mod program;
 mod properties;
 mod scenarios;
 mod snapshots;
