@@ -145,6 +145,21 @@ class Model(unittest.TestCase):
         streams = self.server.streams()
         self.assertEqual(waited, set(client.waiter_names + streams.waiter_names))
 
+    def test_a_table_gets_no_replica_during_a_bulk_operation(self):
+        client = self.serve()
+        self.server.tell("table Loaded id")
+        # At the lowest rate these take a minute and a half.
+        (self.bucket / "in.json").write_text('{"Item":{"id":{"S":"a"}}}\n' * 100_000)
+        bulk = client.start_bulk_put_items(
+            TableName="Loaded",
+            MaxWriteRequestUnits=1024,
+            InputS3Configuration={"S3Bucket": "archive", "S3KeyPrefix": "in.json", "InputFormat": "DYNAMODB_JSON"},
+            OutputS3Configuration={"S3Bucket": "archive", "OutputType": ["ERROR"]},
+        )
+        with self.assertRaisesRegex(client.exceptions.ResourceInUseException, "ongoing bulk operation"):
+            client.update_table(TableName="Loaded", ReplicaUpdates=[{"Create": {"RegionName": "eu-west-1"}}])
+        client.cancel_bulk_operation(BulkOperationArn=bulk["BulkOperationDescription"]["BulkOperationArn"])
+
     def test_every_paginator_ends_with_each_entry_once(self):
         client = self.serve()
         table = create(self.server.connect())

@@ -282,6 +282,7 @@ impl Engine {
         }
         let regional = ClientId::of_region(region);
         let read = Call::parse_for(regional, operation, body, self.world());
+        let read = read.and_then(|call| self.check_against_bulk(&call).map(|()| call));
         let sender = if self.world().replication().is_some() { regional } else { CLIENT };
         match read.and_then(|call| enter(self, call, sender, &mut requests)) {
             Ok(call) if requests.is_empty() => {

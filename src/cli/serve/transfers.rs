@@ -22,7 +22,7 @@ use std::path::Path;
 
 use super::engine::{Engine, Response};
 use super::state::StatePath;
-use crate::api::{Call, Stage, Task, Transfers, Trouble};
+use crate::api::{ApiError, Call, Stage, Task, Transfers, Trouble};
 use crate::base::{Duration, Error, Result, VirtualTime};
 use crate::data::TableSchema;
 use crate::sim::{Alteration, Command};
@@ -123,6 +123,11 @@ impl Engine {
         });
         self.transfers = Some(transfers);
         response
+    }
+
+    /// Refuses a request that a running bulk operation forbids.
+    pub(super) fn check_against_bulk(&self, call: &Call) -> std::result::Result<(), ApiError> {
+        self.transfers.as_ref().map_or(Ok(()), |it| it.records.admit(call, self.world()))
     }
 
     fn begin_transfer(&mut self, task: Task, transfers: &mut Transferring) {
