@@ -4,8 +4,9 @@
 //! Only two errors refuse the whole request: some statements read while others write, or two are
 //! about the same item.
 
+use super::parse_alone;
 use super::read::{get, one_item};
-use super::statement::{Statement, Verb};
+use super::statement::Verb;
 use super::write::{OnItem, Options, changed_item, write};
 use crate::error::{ApiError, ErrorName, Result};
 use crate::input::Input;
@@ -64,10 +65,8 @@ fn translate(input: Input<'_>, capacity: Option<&str>, world: &World) -> Transla
         on_failure: input.text("ReturnValuesOnConditionCheckFailure"),
     };
     let parameters = input.values("Parameters");
-    let statement = parameters.and_then(|parameters| {
-        let statement = Statement::parse(input.required("Statement"), &parameters)?;
-        statement.check_alone().map(|()| statement)
-    });
+    let statement = parameters
+        .and_then(|parameters| parse_alone(input.required("Statement"), &parameters, world));
     let statement = match statement {
         Ok(statement) => statement,
         Err(error) => return Translated::failed(error, None),

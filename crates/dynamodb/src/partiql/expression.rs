@@ -1,23 +1,24 @@
-//! Parses conditions, and the values of SET, into programs of
-//! [`expression`](ringscope_engine::expression).
+//! Parses expressions into syntax trees.
 //!
 //! ```text
-//! condition = condition OR condition | condition AND condition | NOT condition | ( condition )
-//!           | operand = operand | operand [NOT] BETWEEN operand AND operand
-//!           | operand [NOT] IN [ operand, … ] | path IS [NOT] type | function ( operand, … )
-//! operand   = path | value | ? | function ( operand, … ) | ( operand )
-//!           | operand + operand | operand - operand          (in SET)
+//! expression = expression operator expression | NOT expression | + expression | - expression
+//!            | expression [NOT] BETWEEN expression AND expression | expression IS [NOT] type
+//!            | expression . name | expression [ expression ] | function ( expression, … )
+//!            | ( expression, … ) | [ expression, … ] | << expression, … >>
+//!            | { expression: expression, … } | name | literal | ?
 //! ```
 //!
-//! Operators and functions wait in a list until their last operand is complete. So the nesting of a
-//! statement takes memory, not stack. Steps are emitted in the order of programs: first the
-//! operands, then the operator.
+//! This is more than DynamoDB carries out. It reads a whole statement before it refuses a part.
+//!
+//! Operators and brackets wait in a list until their last operand is complete. So the nesting of a
+//! statement takes memory, not stack.
 
 use super::parser::{Parser, malformed};
-use super::token::Token;
-use crate::error::{ApiError, Result};
-use ringscope_engine::data::AttributeValue;
-use ringscope_engine::expression::{Comparator, Function, Step};
+use super::token::{SourceSpan, Token};
+use super::tree::{Kind, NodeId, Numeral};
+use super::words::Class;
+use crate::error::Result;
+use ringscope_engine::expression::Comparator;
 
 /// The precedence of operators. Those with a higher number bind more tightly.
 const OR: u8 = 1;
@@ -25,372 +26,293 @@ const AND: u8 = 2;
 const NOT: u8 = 3;
 const COMPARISON: u8 = 4;
 const SUM: u8 = 5;
+const PRODUCT: u8 = 6;
+const SIGN: u8 = 7;
 
 /// A construct that is not complete yet.
-enum Open {
-    /// `(`
+struct Open {
+    kind: Kind,
+    place: SourceSpan,
+    /// The position of its first operand among those that wait.
+    first: usize,
+    until: Until,
+}
+
+/// What completes a construct.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Until {
+    /// Its last operand. It has this precedence.
+    Operand(u8),
+    /// The `AND` of a `BETWEEN`, and one more operand.
+    And,
+    Bracket(&'static str),
+    /// A `)` that only groups, unless it ends a list of several operands.
     Group,
-    /// A function, and the number of its operands, with the one that is being read.
-    Call(Function, usize),
-    /// `BETWEEN`, until its `AND`.
-    Between,
-    /// A step that is emitted as soon as its last operand is complete, and its precedence.
-    Operator(Step, u8),
 }
 
 /// The continuation after an operand.
 enum Next {
     /// Another operand must follow.
     Operand,
-    /// The construct that was open is complete, and more may follow it.
+    /// A larger operand is complete, and more may follow it.
     Complete,
     End,
 }
 
-struct Machine {
-    /// Whether this is a value of SET, and not a condition.
-    updates: bool,
-    steps: Vec<Step>,
-    /// For each result that no step has taken yet: whether it is a truth value.
-    results: Vec<bool>,
+struct Machine<'a> {
+    parser: &'a mut Parser,
+    /// Whether the expression ends before its first operator.
+    is_path: bool,
+    /// The nodes that are not yet operands of another one.
+    waiting: Vec<NodeId>,
     open: Vec<Open>,
 }
 
-impl Parser<'_> {
-    /// Reads a condition.
-    pub fn condition(&mut self) -> Result<Vec<Step>> {
-        self.program(false)
+impl Parser {
+    pub fn expression(&mut self) -> Result<NodeId> {
+        Machine { parser: self, is_path: false, waiting: Vec::new(), open: Vec::new() }.run()
     }
 
-    /// Reads the value of a SET, or an argument of a function that only SET has.
-    pub fn set_value(&mut self) -> Result<Vec<Step>> {
-        self.program(true)
-    }
-
-    fn program(&mut self, updates: bool) -> Result<Vec<Step>> {
-        let (steps, results, open) = (Vec::new(), Vec::new(), Vec::new());
-        let mut machine = Machine { updates, steps, results, open };
-        let mut infix = false;
-        loop {
-            machine.operand(self, infix)?;
-            infix = true;
-            if !machine.continues(self)? {
-                return machine.finish();
-            }
+    /// Reads a name, and the steps into its value.
+    pub fn path(&mut self) -> Result<NodeId> {
+        if !self.is_name() {
+            return malformed("Expected identifier for simple path");
         }
+        Machine { parser: self, is_path: true, waiting: Vec::new(), open: Vec::new() }.run()
     }
 
-    /// Takes the name of a function and its parenthesis, if these come next.
-    fn call(&mut self) -> Result<Option<Function>> {
-        let (Token::Word(name), Token::Symbol("(")) = (self.token(), self.second()) else {
-            return Ok(None);
+    /// Reads a name, a literal without brackets, or a parameter.
+    fn atom(&mut self) -> Result<NodeId> {
+        let is_marked = self.took("@");
+        if let Some(name) = self.name() {
+            return Ok(name);
+        }
+        let kind = match self.token() {
+            _ if is_marked => return malformed("Identifier must follow @-operator"),
+            Token::Text(text) => Kind::Text(text.clone()),
+            Token::Number(digits) => {
+                Kind::Number(Numeral { digits: digits.clone(), minus_signs: 0 })
+            }
+            Token::Ion(ion_type) => Kind::Ion(ion_type),
+            Token::Symbol("?") => Kind::Parameter(self.parameters),
+            _ if self.is_word("TRUE") => Kind::Bool(true),
+            _ if self.is_word("FALSE") => Kind::Bool(false),
+            _ if self.is_word("NULL") => Kind::Null,
+            _ if self.is_word("MISSING") => Kind::Missing,
+            _ => return self.unexpected(),
         };
-        let name = name.to_ascii_lowercase();
-        let Some(function) = Function::named(&name) else {
-            return Err(ApiError::validation(format!(
-                "Unrecognized function: {name} at {}",
-                self.place()
-            )));
-        };
+        self.parameters += usize::from(self.is("?"));
+        let node = self.add(kind, self.place(), Vec::new());
         self.take();
-        self.take();
-        Ok(Some(function))
+        Ok(node)
     }
 
-    fn comparator(&mut self) -> Option<Comparator> {
-        let comparator = match self.token() {
-            Token::Symbol("=") => Comparator::Equal,
-            Token::Symbol("<>" | "!=") => Comparator::NotEqual,
-            Token::Symbol("<") => Comparator::Less,
-            Token::Symbol("<=") => Comparator::LessOrEqual,
-            Token::Symbol(">") => Comparator::Greater,
-            Token::Symbol(">=") => Comparator::GreaterOrEqual,
+    /// Takes what opens a construct before an operand, if that comes next.
+    fn opening(&mut self) -> Option<(Kind, Until)> {
+        let opening = match self.token() {
+            Token::Symbol("(") => (Kind::List, Until::Group),
+            Token::Symbol("[") => (Kind::List, Until::Bracket("]")),
+            Token::Symbol("<<") => (Kind::Bag, Until::Bracket(">>")),
+            Token::Symbol("{") => (Kind::Tuple, Until::Bracket("}")),
+            Token::Symbol(sign @ ("+" | "-")) => (Kind::Sign(sign), Until::Operand(SIGN)),
+            _ if self.is_word("NOT") => (Kind::Not, Until::Operand(NOT)),
+            Token::Word(name)
+                if *self.ahead(1) == Token::Symbol("(") && Class::of(name) != Class::Operator =>
+            {
+                let name = name.to_ascii_lowercase();
+                self.take();
+                if name == "count" && *self.ahead(1) == Token::Symbol("*") {
+                    self.take();
+                }
+                (Kind::Call(name.into()), Until::Bracket(")"))
+            }
             _ => return None,
         };
         self.take();
-        Some(comparator)
+        Some(opening)
     }
 
-    /// Reads the name of a type after IS, and returns its type descriptor.
-    fn type_name(&mut self) -> Result<&'static str> {
-        const TYPES: [(&str, &str); 9] = [
-            ("NULL", "NULL"),
-            ("BOOL", "BOOL"),
-            ("BOOLEAN", "BOOL"),
-            ("BLOB", "B"),
-            ("STRING", "S"),
-            ("NUMERIC", "N"),
-            ("STRUCT", "M"),
-            ("TUPLE", "M"),
-            ("LIST", "L"),
-        ];
-        let found = TYPES.into_iter().find(|(name, _)| self.took_word(name));
-        found.map_or_else(|| malformed("Expected type name"), |(_, descriptor)| Ok(descriptor))
+    /// Takes an infix operator, if one comes next.
+    fn infix(&mut self) -> Option<(Kind, u8)> {
+        let compare = |comparator| (Kind::Compare(comparator), COMPARISON);
+        let infix = match self.token() {
+            Token::Symbol("=") => compare(Comparator::Equal),
+            Token::Symbol("<>" | "!=") => compare(Comparator::NotEqual),
+            Token::Symbol("<") => compare(Comparator::Less),
+            Token::Symbol("<=") => compare(Comparator::LessOrEqual),
+            Token::Symbol(">") => compare(Comparator::Greater),
+            Token::Symbol(">=") => compare(Comparator::GreaterOrEqual),
+            Token::Symbol(symbol @ ("+" | "-" | "||")) => (Kind::Operator(symbol), SUM),
+            Token::Symbol(symbol @ ("*" | "/" | "%")) => (Kind::Operator(symbol), PRODUCT),
+            _ if self.is_word("OR") => (Kind::Or, OR),
+            _ if self.is_word("AND") => (Kind::And, AND),
+            _ if self.is_word("BETWEEN") => (Kind::Between, COMPARISON),
+            _ if self.is_word("IN") => (Kind::In, COMPARISON),
+            _ if self.is_word("LIKE") => (Kind::Operator("like"), COMPARISON),
+            _ => return None,
+        };
+        self.take();
+        Some(infix)
     }
 }
 
-impl Machine {
-    /// Reads an operand, with the parentheses, functions and NOT that stand before it.
-    fn operand(&mut self, parser: &mut Parser<'_>, infix: bool) -> Result<()> {
+impl Machine<'_> {
+    fn run(mut self) -> Result<NodeId> {
+        self.operand()?;
         loop {
-            if parser.took("(") {
-                self.open.push(Open::Group);
-            } else if !self.updates && parser.took_word("NOT") {
-                self.open.push(Open::Operator(Step::Not, NOT));
-            } else if let Some(function) = parser.call()? {
-                if parser.took(")") {
-                    return self.call(function, 0);
-                }
-                self.open.push(Open::Call(function, 1));
-            } else {
-                let step = match parser.value()? {
-                    Some(value) => Step::Value(value),
-                    None if parser.is_name() => Step::Path(parser.path()?),
-                    None => {
-                        return parser.unexpected(infix && self.open.iter().all(Open::is_infix));
-                    }
-                };
-                return self.emit(step);
-            }
-        }
-    }
-
-    /// Reads what follows an operand. Returns true if another operand must follow.
-    fn continues(&mut self, parser: &mut Parser<'_>) -> Result<bool> {
-        loop {
-            match self.next(parser)? {
-                Next::Operand => return Ok(true),
-                Next::End => return Ok(false),
+            match self.next()? {
+                Next::Operand => self.operand()?,
                 Next::Complete => {}
+                Next::End => return Ok(self.waiting[0]),
             }
         }
     }
 
-    fn next(&mut self, parser: &mut Parser<'_>) -> Result<Next> {
-        if let Token::Symbol(symbol @ ("+" | "-" | "*" | "/" | "%" | "||")) = *parser.token() {
-            let step = match symbol {
-                "+" if self.updates => Step::Plus,
-                "-" if self.updates => Step::Minus,
-                _ => return Err(unsupported(symbol)),
+    /// Reads an operand, with the brackets, functions and prefix operators that stand before it.
+    fn operand(&mut self) -> Result<()> {
+        loop {
+            let place = self.parser.place();
+            let Some((kind, mut until)) = self.parser.opening() else {
+                self.waiting.push(self.parser.atom()?);
+                return Ok(());
             };
-            parser.take();
-            return self.wait(step, SUM);
-        }
-        if parser.is(")") || parser.is(",") {
-            return self.close(parser);
-        }
-        if self.updates {
-            return Ok(Next::End);
-        }
-        if let Some(comparator) = parser.comparator() {
-            return self.wait(Step::Compare(comparator), COMPARISON);
-        }
-        if parser.took_word("AND") {
-            self.reduce(SUM)?;
-            if let Some(between @ Open::Between) = self.open.last_mut() {
-                *between = Open::Operator(Step::Between, COMPARISON);
-                return Ok(Next::Operand);
+            // The parentheses of an IN are a list even around one operand.
+            if until == Until::Group
+                && matches!(self.open.last(), Some(Open { kind: Kind::In, .. }))
+            {
+                until = Until::Bracket(")");
             }
-            return self.wait(Step::And, AND);
+            self.open.push(Open { kind, place, first: self.waiting.len(), until });
+            if matches!(until, Until::Bracket(end) if self.parser.took(end)) {
+                self.complete();
+                return Ok(());
+            }
         }
-        if parser.took_word("OR") {
-            return self.wait(Step::Or, OR);
-        }
-        if parser.took_word("IS") {
-            return self.is(parser);
-        }
-        self.between_or_in(parser)
     }
 
-    /// Reads `BETWEEN` or `IN`, and the NOT before it, if one comes next.
-    fn between_or_in(&mut self, parser: &mut Parser<'_>) -> Result<Next> {
-        let negated = parser.took_word("NOT");
-        if parser.took_word("BETWEEN") {
-            self.reduce(COMPARISON)?;
-            if negated {
-                self.open.push(Open::Operator(Step::Not, COMPARISON));
-            }
-            self.open.push(Open::Between);
-            return Ok(Next::Operand);
-        }
-        if parser.took_word("IN") {
-            self.list(parser)?;
-            if negated {
-                self.emit(Step::Not)?;
-            }
+    /// Reads what follows an operand.
+    fn next(&mut self) -> Result<Next> {
+        if self.parser.took(".") {
+            self.wait(Kind::Path, Until::Bracket("]"));
+            let Some(name) = self.parser.name() else {
+                return malformed("Invalid path dot component");
+            };
+            self.waiting.push(name);
+            self.complete();
             return Ok(Next::Complete);
         }
-        if negated { malformed("Unexpected token after expression") } else { Ok(Next::End) }
-    }
-
-    /// Takes a `)` or a `,` if it belongs to an open construct.
-    fn close(&mut self, parser: &mut Parser<'_>) -> Result<Next> {
-        self.reduce(OR)?;
-        let comma = parser.is(",");
-        match self.open.last_mut() {
-            Some(Open::Call(_, operands)) if comma => {
-                *operands += 1;
-                parser.take();
-                return Ok(Next::Operand);
-            }
-            Some(Open::Call(function, operands)) => {
-                let (function, operands) = (*function, *operands);
-                self.open.pop();
-                parser.take();
-                self.call(function, operands)?;
-            }
-            Some(Open::Group) if !comma => {
-                self.open.pop();
-                parser.take();
-            }
-            _ => return Ok(Next::End),
+        if self.parser.took("[") {
+            self.wait(Kind::Path, Until::Bracket("]"));
+            return Ok(Next::Operand);
         }
-        Ok(Next::Complete)
+        if self.is_path && self.open.is_empty() {
+            return Ok(Next::End);
+        }
+        if self.parser.took_word("IS") {
+            self.reduce(COMPARISON);
+            let is_negated = self.parser.took_word("NOT");
+            let tested = self.parser.type_name()?;
+            self.wait(Kind::Is { tested, is_negated }, Until::Operand(COMPARISON));
+            self.complete();
+            return Ok(Next::Complete);
+        }
+        let can_be_negated = |token: &Token| ["BETWEEN", "IN", "LIKE"].map(|it| token.is_word(it));
+        let is_negated =
+            can_be_negated(self.parser.ahead(1)).contains(&true) && self.parser.took_word("NOT");
+        match self.parser.infix() {
+            Some((kind, precedence)) => self.operator(kind, precedence, is_negated),
+            None => self.close(),
+        }
     }
 
-    /// Keeps a step until its last operand is complete. Another operand must follow.
-    fn wait(&mut self, step: Step, precedence: u8) -> Result<Next> {
-        self.reduce(precedence)?;
-        self.open.push(Open::Operator(step, precedence));
+    /// Opens an infix operator, whose first operand is complete.
+    fn operator(&mut self, kind: Kind, precedence: u8, is_negated: bool) -> Result<Next> {
+        let breaks_off = *self.parser.token() == Token::End;
+        self.reduce(precedence);
+        if let (Kind::And, Some(between)) = (&kind, self.open.last_mut())
+            && between.until == Until::And
+        {
+            between.until = Until::Operand(COMPARISON);
+            return match breaks_off {
+                true => malformed("Expected expression after AND"),
+                false => Ok(Next::Operand),
+            };
+        }
+        if breaks_off {
+            return malformed("Missing right-hand side expression of infix operator");
+        }
+        if is_negated {
+            self.wait(Kind::Not, Until::Operand(precedence));
+        }
+        match kind {
+            Kind::Between => self.wait(kind, Until::And),
+            _ => self.wait(kind, Until::Operand(precedence)),
+        }
         Ok(Next::Operand)
     }
 
-    /// Emits the waiting steps that bind at least as tightly as this.
-    fn reduce(&mut self, precedence: u8) -> Result<()> {
-        while let Some(Open::Operator(step, waiting)) = self.open.last()
-            && *waiting >= precedence
-        {
-            let step = step.clone();
-            self.open.pop();
-            self.emit(step)?;
+    /// Reads the separator or the closing bracket after an operand, if brackets are open.
+    fn close(&mut self) -> Result<Next> {
+        self.reduce(OR);
+        let Some(open) = self.open.last() else { return Ok(Next::End) };
+        let count = self.waiting.len() - open.first;
+        let end = match open.until {
+            Until::Bracket(end) => end,
+            Until::Group => ")",
+            Until::And | Until::Operand(_) => return malformed("Expected AND keyword"),
+        };
+        if matches!(open.kind, Kind::Tuple) && count % 2 == 1 {
+            let has_colon = self.parser.took(":");
+            return if has_colon { Ok(Next::Operand) } else { malformed("Expected COLON") };
         }
-        Ok(())
-    }
-
-    fn call(&mut self, function: Function, operands: usize) -> Result<()> {
-        let name = function.name();
-        if function.updates() != self.updates {
-            let kind = if self.updates { "an update" } else { "a condition" };
-            return Err(ApiError::validation(format!(
-                "The function is not allowed in {kind} expression; function: {name}"
-            )));
+        if !matches!(open.kind, Kind::Path) && self.parser.took(",") {
+            return Ok(Next::Operand);
         }
-        if function.operands() != operands {
-            return Err(ApiError::validation(format!(
-                "Incorrect number of operands for operator or function; operator or function: \
-                 {name}, number of operands: {operands}"
-            )));
+        if !self.parser.took(end) {
+            return malformed(match end {
+                ")" => "Expected RIGHT_PAREN",
+                "]" => "Expected RIGHT_BRACKET",
+                "}" => "Expected RIGHT_CURLY",
+                _ => "Expected RIGHT_DOUBLE_ANGLE_BRACKET",
+            });
         }
-        self.emit(Step::Call(function))
-    }
-
-    /// Reads what follows `IS`.
-    fn is(&mut self, parser: &mut Parser<'_>) -> Result<Next> {
-        self.reduce(SUM)?;
-        let negated = parser.took_word("NOT");
-        if parser.took_word("MISSING") {
-            self.emit(Step::Call(match negated {
-                true => Function::AttributeExists,
-                false => Function::AttributeNotExists,
-            }))?;
-            return Ok(Next::Complete);
-        }
-        self.emit(Step::Value(parser.type_name()?.into()))?;
-        self.emit(Step::Call(Function::AttributeType))?;
-        if negated {
-            self.emit(Step::Not)?;
-        }
+        self.complete();
         Ok(Next::Complete)
     }
 
-    /// Reads the operands of an `IN`.
-    fn list(&mut self, parser: &mut Parser<'_>) -> Result<()> {
-        self.reduce(COMPARISON)?;
-        let end = match parser.token() {
-            Token::Symbol("[") => "]",
-            Token::Symbol("(") => ")",
-            Token::Symbol("<<") => ">>",
-            Token::End => return parser.unexpected(true),
-            _ => return Err(ApiError::validation(NO_LIST)),
-        };
-        parser.take();
-        let mut count = 0;
-        while !parser.took(end) {
-            if count > 0 && !parser.took(",") {
-                return malformed(match end {
-                    "]" => "Expected RIGHT_BRACKET",
-                    ")" => "Expected RIGHT_PAREN",
-                    _ => "Expected RIGHT_DOUBLE_ANGLE_BRACKET",
-                });
-            }
-            let step = match parser.value()? {
-                Some(value) => Step::Value(value),
-                None if parser.is_name() => Step::Path(parser.path()?),
-                None => return parser.unexpected(false),
-            };
-            self.emit(step)?;
-            count += 1;
-        }
-        match count {
-            0 => Err(ApiError::validation(NO_LIST)),
-            _ => self.emit(Step::In(count)),
-        }
+    /// Opens a construct whose first operand is the last complete one.
+    fn wait(&mut self, kind: Kind, until: Until) {
+        let first = self.waiting.len() - 1;
+        let place = self.parser.nodes[self.waiting[first]].place;
+        self.open.push(Open { kind, place, first, until });
     }
 
-    /// Emits a step whose operands are complete.
-    fn emit(&mut self, step: Step) -> Result<()> {
-        let wants_truths = matches!(step, Step::And | Step::Or | Step::Not);
-        let left = self.results.len().saturating_sub(step.takes());
-        if let (Step::Compare(comparator), [true, false]) = (&step, &self.results[left..])
-            && let Some(Step::Value(AttributeValue::BOOL(literal))) = self.steps.last()
+    /// Completes the open operators that bind at least as tightly as this.
+    fn reduce(&mut self, precedence: u8) {
+        while let Some(Open { until: Until::Operand(open), .. }) = self.open.last()
+            && *open >= precedence
         {
-            // A truth value compared with `true` or `false` is that truth value, or its negation.
-            let is_same = match comparator {
-                Comparator::Equal => *literal,
-                Comparator::NotEqual => !*literal,
-                _ => return Err(ApiError::validation(NO_TRUTH)),
-            };
-            self.steps.pop();
-            self.results.pop();
-            return if is_same { Ok(()) } else { self.emit(Step::Not) };
-        }
-        if self.results[left..].iter().any(|is_truth| *is_truth != wants_truths) {
-            return Err(ApiError::validation(NO_TRUTH));
-        }
-        self.results.truncate(left);
-        self.results.push(match &step {
-            Step::Path(_) | Step::Value(_) | Step::Plus | Step::Minus => false,
-            Step::Call(function) => !function.is_operand(),
-            _ => true,
-        });
-        self.steps.push(step);
-        Ok(())
-    }
-
-    fn finish(mut self) -> Result<Vec<Step>> {
-        self.reduce(OR)?;
-        match self.open.last() {
-            Some(Open::Between) => malformed("Expected AND keyword"),
-            Some(_) => malformed("Expected RIGHT_PAREN"),
-            None if self.results != [!self.updates] => Err(ApiError::validation(NO_TRUTH)),
-            None => Ok(self.steps),
+            self.complete();
         }
     }
-}
 
-impl Open {
-    /// Whether this is an infix operator, whose first operand is complete.
-    fn is_infix(&self) -> bool {
-        !matches!(self, Self::Group | Self::Call(..) | Self::Operator(Step::Not, _))
+    /// Replaces the operands of the innermost open construct with its node.
+    fn complete(&mut self) {
+        let Some(Open { kind, place, first, until }) = self.open.pop() else { return };
+        let operands = self.waiting.split_off(first);
+        let head = operands.first().map(|id| &mut self.parser.nodes[*id]);
+        let node = match (&kind, head.map(|head| (&mut head.kind, &mut head.operands))) {
+            _ if until == Until::Group && operands.len() == 1 => operands[0],
+            (Kind::Sign(sign), Some((Kind::Number(numeral), _))) => {
+                numeral.minus_signs += usize::from(*sign == "-");
+                operands[0]
+            }
+            (Kind::Path, Some((Kind::Path, components))) => {
+                components.push(operands[1]);
+                operands[0]
+            }
+            _ => self.parser.add(kind, place, operands),
+        };
+        self.waiting.push(node);
     }
-}
-
-const NO_TRUTH: &str = "WHERE clause must contain an expression that resolves to a boolean";
-const NO_LIST: &str = "IN operator must have a left hand argument of type Variable Reference and \
-    right hand argument of type Seq with at least one member";
-
-fn unsupported(operator: &str) -> ApiError {
-    ApiError::validation(format!(
-        "Unsupported operator in Condition Expression. Operator: {operator}"
-    ))
 }

@@ -3,7 +3,10 @@
 //!
 //! ```text
 //!  "SELECT city FROM Airports WHERE iata = ?", [{"S": "SEA"}]
-//!       │  token, parser, value, expression, statement
+//!       │  token, parser, expression, syntax
+//!       ▼
+//!  Syntax ── clauses and the trees of their expressions
+//!       │  translator, program, value, update
 //!       ▼
 //!  Statement ── table, condition and action, with the parameters filled in
 //!       │  keys: which item, or which ranges of a table or an index
@@ -24,8 +27,9 @@
 //!
 //! Must not depend on: the code that runs operations.
 //!
-//! Caveats: DynamoDB has other messages for some syntax errors. There is no support for Ion
-//! literals (in backticks) and for `ON CONFLICT DO NOTHING`.
+//! Caveats: DynamoDB has other messages for some syntax errors. The grammar lacks the parts of
+//! PartiQL that DynamoDB parses only to refuse them, such as joins, `CASE` and nested statements,
+//! so these are syntax errors. So is `ON CONFLICT DO NOTHING`.
 
 mod batch;
 mod expression;
@@ -33,12 +37,17 @@ mod keys;
 mod next;
 mod parser;
 mod plan;
+mod program;
 mod read;
 mod statement;
+mod syntax;
 #[cfg(test)]
 mod tests;
 mod token;
 mod transaction;
+mod translator;
+mod tree;
+mod types;
 mod update;
 mod value;
 mod words;
@@ -48,13 +57,15 @@ pub(super) use batch::batch;
 pub(super) use transaction::transaction;
 
 use statement::{Statement, Verb};
+use syntax::Syntax;
 use write::Options;
 
 use super::error::Result;
 use super::input::Input;
 use super::output::object;
-use super::{Output, Work};
+use super::{Output, Work, table};
 use ringscope_engine::base::ClientId;
+use ringscope_engine::data::AttributeValue;
 use ringscope_engine::node::Answer;
 use ringscope_engine::sim::{Command, World};
 
@@ -64,8 +75,7 @@ struct Writing(Box<dyn Work>);
 /// ExecuteStatement.
 pub(super) fn execute(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let (text, parameters) = (input.required("Statement"), input.values("Parameters")?);
-    let statement = Statement::parse(text, &parameters)?;
-    statement.check_alone()?;
+    let statement = parse_alone(text, &parameters, world)?;
     if let Verb::Select { .. } = statement.verb {
         return read::select(&statement, next::digest(text, &parameters), input, world);
     }
@@ -76,6 +86,20 @@ pub(super) fn execute(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> 
     };
     let on_item = write::changed_item(&statement, world)?;
     Ok(Box::new(Writing(write::write(&statement, on_item, options, world)?)))
+}
+
+/// Parses a statement outside of a transaction.
+fn parse_alone(text: &str, parameters: &[AttributeValue], world: &World) -> Result<Statement> {
+    let syntax = Syntax::parse(text)?;
+    // An index that no statement can read is reported before all but syntax errors.
+    if let Some((name, index)) = syntax.selected_index()
+        && let Ok(schema) = table(&name, world)
+    {
+        read::check_index(&index, schema)?;
+    }
+    let statement = syntax.translate(parameters)?;
+    statement.check_alone()?;
+    Ok(statement)
 }
 
 impl Work for Writing {

@@ -1,47 +1,45 @@
-//! The parts that the whole grammar uses: tokens, names, paths and errors.
-//!
-//! A syntax error is reported before all others, wherever it stands in the statement. Otherwise the
-//! first thing that DynamoDB does not support is reported.
+//! The parts that the whole grammar uses: tokens, names, nodes and syntax errors.
 
 use super::token::{SourceSpan, Token, tokens};
+use super::tree::{Kind, Node, NodeId};
 use super::words::Class;
 use crate::error::{ApiError, Result};
-use ringscope_engine::data::AttributeValue;
-use ringscope_engine::expression::{Part, Path};
 
-pub(super) struct Parser<'a> {
+pub(super) struct Parser {
     tokens: Vec<(Token, SourceSpan)>,
     at: usize,
-    parameters: &'a [AttributeValue],
-    /// How many parameters have been used.
-    used_parameters: usize,
-    /// The first error in the statement that is not a syntax error.
-    fault: Option<ApiError>,
+    /// The nodes of all expressions that have been read.
+    pub nodes: Vec<Node>,
+    /// How many `?` have been read.
+    pub parameters: usize,
 }
-
-const MALFORMED: &str = "Statement wasn't well formed, can't be processed: ";
 
 /// Returns a syntax error.
 pub(super) fn malformed<T>(why: &str) -> Result<T> {
-    Err(ApiError::validation(format!("{MALFORMED}{why}")))
+    refuse(format!("Statement wasn't well formed, can't be processed: {why}"))
 }
 
-impl<'a> Parser<'a> {
-    pub fn new(text: &str, parameters: &'a [AttributeValue]) -> Result<Self> {
+/// Returns a validation error.
+pub(super) fn refuse<T>(why: impl Into<String>) -> Result<T> {
+    Err(ApiError::validation(why))
+}
+
+impl Parser {
+    pub fn new(text: &str) -> Result<Self> {
         match tokens(text) {
-            Some(tokens) => Ok(Self { tokens, at: 0, parameters, used_parameters: 0, fault: None }),
+            Some(tokens) => Ok(Self { tokens, at: 0, nodes: Vec::new(), parameters: 0 }),
             None => malformed(""),
         }
     }
 
     /// Returns the next token.
     pub fn token(&self) -> &Token {
-        &self.tokens[self.at].0
+        self.ahead(0)
     }
 
-    /// Returns the token after the next one.
-    pub fn second(&self) -> &Token {
-        self.tokens.get(self.at + 1).map_or(&Token::End, |(token, _)| token)
+    /// Returns the token that follows this many others.
+    pub fn ahead(&self, count: usize) -> &Token {
+        self.tokens.get(self.at + count).map_or(&Token::End, |(token, _)| token)
     }
 
     /// Returns the place of the next token.
@@ -72,44 +70,28 @@ impl<'a> Parser<'a> {
     }
 
     pub fn is_word(&self, word: &str) -> bool {
-        matches!(self.token(), Token::Word(next) if next.eq_ignore_ascii_case(word))
+        self.token().is_word(word)
     }
 
     /// Takes the next token if it is this word, in any case.
     pub fn took_word(&mut self, word: &str) -> bool {
-        let is_next = self.is_word(word);
-        if is_next {
-            self.at += 1;
+        self.took_words(&[word])
+    }
+
+    /// Takes the next tokens if they are all these words.
+    pub fn took_words(&mut self, words: &[&str]) -> bool {
+        let are_next = words.iter().enumerate().all(|(at, word)| self.ahead(at).is_word(word));
+        if are_next {
+            self.at += words.len();
         }
-        is_next
+        are_next
     }
 
-    /// Notes an error that is not a syntax error. The first one is returned when all of the
-    /// statement has been read.
-    pub fn note(&mut self, error: impl Into<ApiError>) {
-        self.fault.get_or_insert(error.into());
-    }
-
-    /// Notes a validation error with this message.
-    pub fn refuse(&mut self, message: impl Into<String>) {
-        self.note(ApiError::validation(message));
-    }
-
-    /// Returns the error to report, given the one that ended parsing.
-    pub fn first(&mut self, error: ApiError) -> ApiError {
-        match error.message.starts_with(MALFORMED) {
-            true => error,
-            false => self.fault.take().unwrap_or(error),
-        }
-    }
-
-    /// Reads the end of the statement, and returns the error that was noted, if any.
+    /// Reads the end of the statement.
     pub fn end(&mut self) -> Result<()> {
         let is_second = self.took(";");
-        let fault = self.fault.take();
-        match (self.token(), fault) {
-            (Token::End, Some(fault)) => Err(fault),
-            (Token::End, None) => Ok(()),
+        match self.token() {
+            Token::End => Ok(()),
             _ if is_second => {
                 malformed("Unexpected token after semicolon. (Only one query is allowed.)")
             }
@@ -117,13 +99,16 @@ impl<'a> Parser<'a> {
         }
     }
 
-    /// Returns the error for a missing operand. `infix`: it is missing after an infix operator.
-    pub fn unexpected<T>(&self, infix: bool) -> Result<T> {
-        if infix && self.is_word("MISSING") {
-            return Err(ApiError::validation("MISSING must be compared using IS operator"));
-        }
+    /// Returns the error for a token with which no operand begins.
+    pub fn unexpected<T>(&self) -> Result<T> {
+        // In PartiQL a statement can be an operand, so SELECT and FROM begin one.
+        let begins_statement = self.is_word("SELECT") || self.is_word("FROM");
+        let breaks_off =
+            matches!(self.ahead(1), Token::End | Token::Symbol(")" | "]" | "}" | "," | ";"));
         malformed(match self.token() {
-            Token::End if infix => "Missing right-hand side expression of infix operator",
+            _ if begins_statement && breaks_off => "Unexpected term",
+            _ if self.is_word("FROM") => "Expected data manipulation",
+            _ if self.is_word("VALUES") => "Expected LEFT_PAREN for row value constructor",
             Token::Word(word) if Class::of(word) == Class::Keyword => "Unexpected keyword",
             Token::Word(word) if Class::of(word) == Class::Operator => "Unexpected operator",
             Token::Symbol("=" | "<>" | "!=" | "<" | "<=" | ">" | ">=" | "*" | "/" | "%" | "||") => {
@@ -131,18 +116,6 @@ impl<'a> Parser<'a> {
             }
             _ => "Unexpected term",
         })
-    }
-
-    /// Returns the value of the next `?`.
-    pub fn parameter(&mut self) -> AttributeValue {
-        self.used_parameters += 1;
-        match self.parameters.get(self.used_parameters - 1) {
-            Some(value) => value.clone(),
-            None => {
-                self.refuse("Number of parameters in request and statement don't match.");
-                AttributeValue::NULL
-            }
-        }
     }
 
     /// Whether a name comes next: a quoted one, or a word that is not reserved.
@@ -155,77 +128,18 @@ impl<'a> Parser<'a> {
     }
 
     /// Takes a name, if one comes next.
-    pub fn name(&mut self) -> Option<Box<str>> {
-        if !self.is_name() {
-            return None;
-        }
-        match self.take() {
-            Token::Name(name) | Token::Word(name) => {
-                if name.is_empty() {
-                    self.refuse("Path component cannot be an empty string");
-                }
-                Some(name)
-            }
-            _ => None,
-        }
-    }
-
-    /// Reads a path: a name, and the steps into its value.
-    pub fn path(&mut self) -> Result<Path> {
-        let Some(name) = self.name() else {
-            return malformed("Expected identifier for simple path");
-        };
-        let mut parts = vec![Part::Name(name)];
-        loop {
-            if self.took(".") {
-                match self.name() {
-                    Some(name) => parts.push(Part::Name(name)),
-                    None => return malformed("Invalid path dot component"),
-                }
-            } else if self.took("[") {
-                parts.push(self.component()?);
-            } else {
-                break;
-            }
-        }
-        let levels = parts.len();
-        Path::try_from(parts.into_boxed_slice()).map_err(|_| {
-            ApiError::validation(format!(
-                "The document path has too many nesting levels; nesting levels: {levels}"
-            ))
-        })
-    }
-
-    /// Reads the content of the brackets in a path, and the closing one: an index in a list, or a
-    /// name.
-    fn component(&mut self) -> Result<Part> {
+    pub fn name(&mut self) -> Option<NodeId> {
         let place = self.place();
-        if let (Token::Symbol("-"), Token::Number(digits)) = (self.token(), self.second()) {
-            let digits = digits.clone();
-            self.take();
-            return Err(ApiError::validation(format!(
-                "List index is not within the allowable range; index: [-{digits}] at {}",
-                self.place()
-            )));
-        }
-        let part = match self.take() {
-            Token::Number(digits) => match digits.parse::<i32>() {
-                Ok(index) => Some(Part::Index(index.unsigned_abs())),
-                Err(_) if digits.bytes().all(|digit| digit.is_ascii_digit()) => {
-                    return Err(ApiError::validation(format!(
-                        "List index is not within the allowable range; index: [{digits}] at {place}"
-                    )));
-                }
-                Err(_) => None,
-            },
-            Token::Text(name) | Token::Name(name) if !name.is_empty() => Some(Part::Name(name)),
-            Token::Word(name) if Class::of(&name) == Class::Name => Some(Part::Name(name)),
+        match self.is_name().then(|| self.take())? {
+            Token::Name(name) | Token::Word(name) => {
+                Some(self.add(Kind::Name(name), place, Vec::new()))
+            }
             _ => None,
-        };
-        match part {
-            Some(_) if !self.took("]") => malformed("Expected RIGHT_BRACKET"),
-            Some(part) => Ok(part),
-            None => Err(ApiError::validation(format!("Unexpected path component at {place}"))),
         }
+    }
+
+    pub fn add(&mut self, kind: Kind, place: SourceSpan, operands: Vec<NodeId>) -> NodeId {
+        self.nodes.push(Node { kind, place, operands });
+        self.nodes.len() - 1
     }
 }

@@ -79,7 +79,6 @@ pub(super) fn select(
     let next = input.text("NextToken").map(|token| Next::of(token, digest)).transpose()?;
     let Next { reads: done, after } = next.unwrap_or(Next { reads: 0, after: None });
     let schema = table(&statement.table, world)?;
-    check_index(statement, schema)?;
     let source = source(statement, columns, consistent, schema)?;
     source.check_filled(schema, world)?;
     let plan = plan(statement, order, schema, &source)?;
@@ -122,9 +121,8 @@ pub(super) fn select(
 }
 
 /// Refuses an index whose partition or sort key has several attributes.
-fn check_index(statement: &Statement, schema: &TableSchema) -> Result<()> {
-    let is_named = |name: &str| statement.index.as_deref() == Some(name);
-    match schema.indexes.iter().find(|index| is_named(index.name.as_str())) {
+pub(super) fn check_index(name: &str, schema: &TableSchema) -> Result<()> {
+    match schema.indexes.iter().find(|index| index.name.as_str() == name) {
         Some(index) if index.partition.len() > 1 || index.sort.len() > 1 => {
             Err(ApiError::validation(
                 "PartiQL statements cannot be executed on tables with multi-attribute HASH keys or \
@@ -362,7 +360,6 @@ struct Picking {
 /// # Errors
 /// If the statement asks for anything but the item with one key.
 pub(super) fn one_item(statement: &Statement, schema: &TableSchema) -> Result<Item> {
-    check_index(statement, schema)?;
     let (key, asks_more) = named_key(statement, schema);
     match statement.index.is_some() || asks_more || key.len() < schema.key_attributes().count() {
         true => Err(ApiError::validation(

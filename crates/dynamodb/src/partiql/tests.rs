@@ -40,6 +40,18 @@ const MALFORMED: &[(&str, &str)] = &[
     ("INSERT INTO tab t VALUE {'pk': 'x'}", "Unexpected token after expression"),
     ("INSERT INTO tab VALUES {'pk': 'x'}", "Expected LEFT_PAREN for row value constructor"),
     ("INSERT INTO tab VALUE {'pk': 'x',}", "Unexpected term"),
+    ("INSERT INTO tab VALUE {'pk' 'x'}", "Expected COLON"),
+    ("SELECT * FROM tab WHERE a BETWEEN 1 AND", "Expected expression after AND"),
+    ("SELECT * FROM tab WHERE a LIKE", "Missing right-hand side expression of infix operator"),
+    ("SELECT * FROM tab WHERE a IS DOUBLE", "Expected type name"),
+    ("SELECT * FROM tab WHERE a = 2.5.", "Invalid path dot component"),
+    ("SELECT * FROM tab WHERE a = `2", ""),
+    ("SELECT * FROM tab WHERE l[-2", "Expected RIGHT_BRACKET"),
+    ("SELECT * FROM tab WHERE l[from] = 2", "Unexpected term"),
+    ("SELECT value FROM tab", "Expected data manipulation"),
+    // A syntax error is reported even if an unsupported part stands before it.
+    ("SELECT * FROM tab WHERE upper(a) + 1 = (2", "Expected RIGHT_PAREN"),
+    ("SELECT * FROM tab WHERE a b", "Unexpected token after expression"),
     ("DELETE tab WHERE pk = 1", "Expected FROM after DELETE"),
     ("DELETE FROM", "Expected identifier for simple path"),
     ("UPDATE tab WHERE pk = 1", "Expected data manipulation"),
@@ -128,6 +140,86 @@ const REFUSED: &[(&str, &str)] = &[
     ("UPDATE tab SET s = set_delete(s)", "SET_DELETE must have exactly two arguments at 1:20:10"),
 ];
 
+/// Expressions that stand alone, or where they cannot, and the beginnings of the messages.
+const MISPLACED: &[(&str, &str)] = &[
+    ("city", "Unsupported operation: Id"),
+    ("city.code", "Unsupported operation: Path"),
+    ("'SEA'", "Unsupported operation: Lit"),
+    ("{'a': 2}", "Unsupported operation: Struct"),
+    ("city IS CHARACTER VARYING(3)", "Unsupported operation: IsType"),
+    ("city IS DOUBLE PRECISION", "Unsupported operation: IsType"),
+    ("city IS TIME WITH TIME ZONE;", "Unsupported operation: IsType"),
+    ("city IS NOT INT8", "EXISTS can only be used in"),
+    ("city < 2", "EXISTS can only be used in"),
+    ("SELECT 27 FROM tab", "Unexpected path component at 1:8:2"),
+    ("SELECT * FROM my-tab", "Unexpected from source"),
+    ("SELECT * FROM tab.\"\" AT i", "Aliasing is not supported"),
+    ("SELECT * FROM tab.n", "Table name should be within the length [3, 255]"),
+    ("SELECT * FROM tab WHERE a LIMIT 20", "Unsupported clause: LIMIT at 1:33:2"),
+    ("INSERT INTO \"\" VALUE {}", "Table name should be within the length [3, 255]"),
+    ("INSERT INTO tab row", "Unsupported operation: Inserting multiple items"),
+    ("UPDATE tab SET a = b IS LIST", "IS operator is not supported in update expressions"),
+    ("UPDATE tab SET a = b * 2", "Unsupported operator in Update Expression. Operator: *"),
+    ("UPDATE tab SET a = -b", "Incorrect number of operands for operator or function"),
+    ("UPDATE tab SET a = -b, c = 1e200", "Number overflow"),
+    ("UPDATE tab SET a = 1e-200 WHERE b = 1e200", "Number overflow"),
+];
+
+/// Conditions that DynamoDB does not support, and the beginnings of the messages. Each begins in
+/// column 25 of its statement.
+const CONDITIONS: &[(&str, &str)] = &[
+    ("a = 2 OR b", "The arguments to AND/OR must be Expressions"),
+    ("(a) AND b = 1e200", "The arguments to AND/OR must be Expressions"),
+    ("NOT (a)", "The argument to NOT must be a Type or Expression"),
+    ("a NOT LIKE 'S%'", "Unsupported operator in Condition Expression. Operator: like"),
+    ("a = -b", "Unsupported operator in Condition Expression. Operator: -"),
+    ("? IS LIST", "The left hand side argument to IS must be a Variable Reference"),
+    (
+        "(abc) IS BIGINT",
+        "Unsupported data type for IS operator: Integer8Type. Supported data types are [MISSING, \
+         NULL, BOOLEAN, BLOB, STRING, NUMERIC, STRUCT, TUPLE, LIST] at 1:26:3",
+    ),
+    ("a = `2.5`", "Ion Literals are not supported: DECIMAL under key root at 1:29:5"),
+    ("a = [2, -(0.00)]", "Negative zero decimal is not supported under key root[1] at 1:35:4"),
+    ("l[- 2] = 2", "List index is not within the allowable range; index: [-2] at 1:29:1"),
+    ("l[2.5] = 2", "Unexpected path component at 1:27:3"),
+    ("m[ab.c] = 1e200", "Unexpected path component at 1:27:2"),
+    ("m[''] = 2", "Path component cannot be an empty string"),
+];
+
+#[test]
+fn expressions_are_refused_for_what_they_are() {
+    let select = |condition| format!("SELECT * FROM tab WHERE {condition}");
+    let conditions = CONDITIONS.iter().map(|(condition, why)| (select(condition), why));
+    for (text, why) in MISPLACED.iter().map(|(text, why)| (text.to_string(), why)).chain(conditions)
+    {
+        let message = refused(&text);
+        assert!(message.starts_with(why), "{text}: {message}");
+    }
+}
+
+#[test]
+fn parentheses_signs_and_brackets_change_no_meaning() {
+    let parsed = |value: &str, condition: &str| {
+        let text = format!("UPDATE tab SET a = {value} WHERE {condition}");
+        Statement::parse(&text, &[]).expect(&text)
+    };
+    for (value, plain) in
+        [("-(-(+3))", "3"), ("-0", "0"), ("(3, (4))", "[3, 4]"), ("(b) + 3", "b + 3")]
+    {
+        assert_eq!(parsed(value, "b = 3"), parsed(plain, "b = 3"));
+    }
+    for (condition, plain) in [
+        ("(m).k = (3)", "m.k = 3"),
+        ("(m[k])['j'] = 3", "m.k.j = 3"),
+        ("@b IN (3)", "b IN [3]"),
+        ("b NOT BETWEEN 3 AND 4 AND c = 3", "NOT (b BETWEEN 3 AND 4) AND c = 3"),
+        ("b = 3 = false", "NOT b = 3"),
+    ] {
+        assert_eq!(parsed("3", condition), parsed("3", plain));
+    }
+}
+
 #[test]
 fn invalid_statements_have_dynamodbs_messages() {
     for (text, why) in MALFORMED {
@@ -163,6 +255,8 @@ fn deep_nesting_does_not_overflow_the_stack() {
             assert!(Statement::parse(&text, &[]).is_err(), "{begin}{open}…");
         }
     }
+    let negated = format!("SELECT * FROM tab WHERE {}a = 1", "NOT ".repeat(2_000));
+    assert!(refused(&negated).contains("too many operators"));
     let deep = format!("SELECT * FROM tab WHERE {}a = 1{}", "(".repeat(4_000), ")".repeat(4_000));
     let flat = Statement::parse("SELECT * FROM tab WHERE a = 1", &[]).expect("a statement");
     assert_eq!(Statement::parse(&deep, &[]), Ok(flat));

@@ -12,8 +12,17 @@ pub(super) enum Token {
     Text(Box<str>),
     /// Digits as they were written, without a sign.
     Number(Box<str>),
+    /// A literal in backticks, and its type in Amazon Ion.
+    Ion(&'static str),
     Symbol(&'static str),
     End,
+}
+
+impl Token {
+    /// Whether this is this word, in any case.
+    pub fn is_word(&self, word: &str) -> bool {
+        matches!(self, Self::Word(own) if own.eq_ignore_ascii_case(word))
+    }
 }
 
 /// The place of a token, as errors show it: line and column from 1, and length in characters.
@@ -96,6 +105,7 @@ fn token(text: &str) -> Option<(Token, usize)> {
     match first {
         '"' => quoted(text, '"').map(|(name, end)| (Token::Name(name), end)),
         '\'' => quoted(text, '\'').map(|(string, end)| (Token::Text(string), end)),
+        '`' => text[1..].split_once('`').map(|(ion, _)| (Token::Ion(ion_type(ion)), ion.len() + 2)),
         _ if begins_number(text.strip_prefix('.').unwrap_or(text)) => {
             number(text).map(|end| (Token::Number(text[..end].into()), end))
         }
@@ -107,6 +117,26 @@ fn token(text: &str) -> Option<(Token, usize)> {
             let symbol = SYMBOLS.into_iter().find(|symbol| text.starts_with(symbol))?;
             Some((Token::Symbol(symbol), symbol.len()))
         }
+    }
+}
+
+/// Returns the type of a value in Amazon Ion. DynamoDB refuses all of them, so the value is not
+/// checked.
+fn ion_type(text: &str) -> &'static str {
+    const OPENINGS: [(&str, &str); 5] =
+        [("\"", "STRING"), ("{{", "BLOB"), ("{", "STRUCT"), ("[", "LIST"), ("(", "SEXP")];
+    let text = text.trim();
+    if let Some((_, name)) = OPENINGS.iter().find(|(opening, _)| text.starts_with(opening)) {
+        return name;
+    }
+    match text.trim_start_matches('-') {
+        "true" | "false" => "BOOL",
+        "null" => "NULL",
+        word if !word.starts_with(|c: char| c.is_ascii_digit()) => "SYMBOL",
+        number if number.contains(['e', 'E']) => "FLOAT",
+        date if date.contains('T') || date.matches('-').count() == 2 => "TIMESTAMP",
+        number if number.contains(['.', 'd', 'D']) => "DECIMAL",
+        _ => "INT",
     }
 }
 

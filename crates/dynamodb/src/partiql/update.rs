@@ -7,11 +7,13 @@
 
 use std::fmt;
 
-use super::parser::{Parser, malformed};
-use super::token::Token;
-use crate::error::{ApiError, Result};
+use super::parser::refuse;
+use super::syntax::Assignment;
+use super::translator::Translator;
+use super::tree::{Kind, Node, NodeId};
+use crate::error::Result;
 use ringscope_engine::data::AttributeValue;
-use ringscope_engine::expression::{Action, Change, Path, SetValue, Step, Update};
+use ringscope_engine::expression::{Action, Change, Path, SetValue, Update};
 
 /// The attributes that a write returns: all or only the changed ones, before or after the write.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,23 +22,13 @@ pub(super) struct Returning {
     pub new: bool,
 }
 
-impl Parser<'_> {
-    /// Reads the clauses SET and REMOVE.
-    pub fn update(&mut self) -> Result<Update> {
+impl Translator<'_> {
+    pub fn update(&mut self, assignments: &[Assignment]) -> Result<Update> {
         let mut actions: Vec<Action> = Vec::new();
-        loop {
-            if self.took_word("SET") {
-                actions.push(self.assignment()?);
-                while self.took(",") {
-                    actions.push(self.assignment()?);
-                }
-            } else if self.took_word("REMOVE") {
-                actions.push(Action { path: self.path()?, change: Change::Remove });
-            } else if actions.is_empty() {
-                return malformed("Expected data manipulation");
-            } else {
-                break;
-            }
+        for Assignment { path, value } in assignments {
+            let path = self.path(*path)?;
+            let change = value.map_or(Ok(Change::Remove), |value| self.change(&path, value))?;
+            actions.push(Action { path, change });
         }
         // An update expression groups its actions by kind, so they are ordered in the same way.
         let of_section = |section: &'static str| {
@@ -46,80 +38,38 @@ impl Parser<'_> {
         Ok(Update::new(sections.into_iter().flat_map(of_section).collect())?)
     }
 
-    /// Reads a path and its new value.
-    fn assignment(&mut self) -> Result<Action> {
-        let path = self.path()?;
-        if !self.took("=") {
-            return malformed("Expected = in SET");
+    /// Returns the change that a SET of this value makes at a path.
+    fn change(&mut self, path: &Path, value: NodeId) -> Result<Change> {
+        let node = &self.nodes[value];
+        match &node.kind {
+            Kind::Call(name) if &**name == "set_add" => {
+                self.members("SET_ADD", node, path).map(Change::Add)
+            }
+            Kind::Call(name) if &**name == "set_delete" => {
+                self.members("SET_DELETE", node, path).map(Change::Delete)
+            }
+            _ => Ok(Change::Set(SetValue::new(self.set_value(value)?)?)),
         }
-        let is_call = *self.second() == Token::Symbol("(");
-        if is_call && self.is_word("SET_ADD") {
-            let change = self.members("SET_ADD", &path).map(Change::Add)?;
-            return Ok(Action { path, change });
-        }
-        if is_call && self.is_word("SET_DELETE") {
-            let change = self.members("SET_DELETE", &path).map(Change::Delete)?;
-            return Ok(Action { path, change });
-        }
-        let value = self.set_value().map_err(|error| {
-            let message = error.message.replace("in Condition Expression", "in Update Expression");
-            ApiError { message, ..error }
-        });
-        let value = SetValue::new(value?)?;
-        Ok(Action { path, change: Change::Set(value) })
     }
 
-    /// Reads a function that adds members to the set at this path, or removes them. Returns these
-    /// members.
-    fn members(&mut self, function: &str, path: &Path) -> Result<AttributeValue> {
-        let place = self.place();
-        self.take();
-        self.take();
-        let first_place = self.place();
-        let mut arguments = Vec::new();
-        while !self.took(")") {
-            if !arguments.is_empty() && !self.took(",") {
-                return malformed("Expected RIGHT_PAREN");
-            }
-            arguments.push(self.set_value()?);
-        }
-        let refuse = |why: String| Err(ApiError::validation(format!("{why} at {place}")));
-        let [first, second] = &arguments[..] else {
-            return refuse(format!("{function} must have exactly two arguments"));
+    /// Returns the members that a function adds to the set at this path, or removes from it.
+    fn members(&self, function: &str, call: &Node, path: &Path) -> Result<AttributeValue> {
+        let place = call.place;
+        let [first, second] = call.operands[..] else {
+            return refuse(format!("{function} must have exactly two arguments at {place}"));
         };
-        if !matches!(&first[..], [Step::Path(first)] if first == path) {
+        if !self.nodes[first].kind.is_path() || self.path(first)? != *path {
             return refuse(format!(
-                "The first argument to {function} must equal the assignment value"
+                "The first argument to {function} must equal the assignment value at {place}"
             ));
         }
-        match &second[..] {
-            [
-                Step::Value(
-                    set @ (AttributeValue::SS(_) | AttributeValue::NS(_) | AttributeValue::BS(_)),
-                ),
-            ] => Ok(set.clone()),
-            _ => Err(ApiError::validation(format!(
-                "The second argument to {function} must be a value with type SET at {first_place}"
-            ))),
-        }
-    }
-
-    pub fn returning(&mut self) -> Result<Option<Returning>> {
-        if !self.took_word("RETURNING") {
-            return Ok(None);
-        }
-        let modified = self.took_word("MODIFIED");
-        let is_some = modified || self.took_word("ALL");
-        let new = self.took_word("NEW");
-        if !is_some || !(new || self.took_word("OLD")) {
-            return malformed(
-                "Expected ( MODIFIED | ALL ) ( NEW | OLD ) in each returning element.",
-            );
-        }
-        match self.took("*") {
-            true => Ok(Some(Returning { modified, new })),
-            false => Err(ApiError::validation(
-                "Expected '*' after ( MODIFIED | ALL ) ( NEW | OLD ) in RETURNING clause",
+        match self.nodes[second].kind.is_value().then(|| self.value(second)).transpose()? {
+            Some(set @ (AttributeValue::SS(_) | AttributeValue::NS(_) | AttributeValue::BS(_))) => {
+                Ok(set)
+            }
+            _ => refuse(format!(
+                "The second argument to {function} must be a value with type SET at {}",
+                self.nodes[first].place
             )),
         }
     }

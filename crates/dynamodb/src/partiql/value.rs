@@ -9,8 +9,10 @@
 
 use std::fmt;
 
-use super::parser::{Parser, malformed};
-use super::token::{SourceSpan, Token};
+use super::parser::refuse;
+use super::token::SourceSpan;
+use super::translator::Translator;
+use super::tree::{Kind, Node, NodeId, Numeral};
 use crate::error::{ApiError, Result};
 use crate::value::number;
 use ringscope_engine::data::{AttributeValue, Item, MAX_NESTING, Number, Set};
@@ -30,182 +32,114 @@ impl fmt::Display for Route {
     }
 }
 
-impl Parser<'_> {
-    /// Reads a value, if one begins here.
-    pub fn value(&mut self) -> Result<Option<AttributeValue>> {
-        match self.took("?") {
-            true => Ok(Some(self.parameter())),
-            false => self.literal(&mut Route::default()),
-        }
+impl Translator<'_> {
+    /// Returns a literal, or the value of a parameter.
+    pub fn value(&self, id: NodeId) -> Result<AttributeValue> {
+        self.value_at(id, &mut Route::default())
     }
 
-    /// Reads the item of an INSERT. A parameter can be the value of an attribute, but not a part of
-    /// one.
-    pub fn item(&mut self) -> Result<Item> {
-        let mut attributes: Vec<(Box<str>, AttributeValue)> = Vec::new();
-        while !self.took("}") {
-            let place = self.next_member(attributes.is_empty(), "Expected RIGHT_CURLY")?;
-            let name = self.member_name(&Route::default())?;
-            if attributes.iter().any(|(other, _)| *other == name) {
-                self.refuse(format!("Duplicate keys in tuple. Key: {name} under root at {place}"));
+    /// Returns the item of an INSERT. Each of its attributes is a value of its own, so it can be a
+    /// parameter.
+    pub fn item(&self, id: NodeId) -> Result<Item> {
+        let mut item = Item::new();
+        for member in self.nodes[id].operands.chunks(2) {
+            let place = self.nodes[member[0]].place;
+            let name = self.member_name(member[0], &item, &Route::default(), place)?;
+            item.insert(name, self.value(member[1])?);
+        }
+        Ok(item)
+    }
+
+    fn value_at(&self, id: NodeId, route: &mut Route) -> Result<AttributeValue> {
+        let Node { kind, place, operands } = &self.nodes[id];
+        let is_root = route.0.is_empty();
+        let label = match kind {
+            Kind::Parameter(at) if is_root => {
+                return self.parameters.get(*at).cloned().ok_or_else(|| {
+                    ApiError::validation(
+                        "Number of parameters in request and statement don't match.",
+                    )
+                });
             }
-            let value = match self.value()? {
-                Some(value) => value,
-                None => self.no_value(&Route::default(), true)?,
-            };
-            attributes.push((name, value));
-        }
-        Ok(attributes.into_iter().collect())
-    }
-
-    fn literal(&mut self, route: &mut Route) -> Result<Option<AttributeValue>> {
-        if let Some(number) = self.number(route) {
-            return Ok(Some(number.into()));
-        }
-        let words =
-            [("null", AttributeValue::NULL), ("true", true.into()), ("false", false.into())];
-        if let Some((_, value)) = words.into_iter().find(|(word, _)| self.took_word(word)) {
-            return Ok(Some(value));
-        }
-        Ok(Some(match self.token() {
-            Token::Text(text) => {
-                let text = AttributeValue::S(text.clone());
-                self.take();
-                text
+            Kind::Text(text) => return Ok(AttributeValue::S(text.clone())),
+            Kind::Number(numeral) => return number_of(numeral, route, *place).map(Into::into),
+            Kind::Bool(value) => return Ok((*value).into()),
+            Kind::Null => return Ok(AttributeValue::NULL),
+            Kind::List | Kind::Tuple if route.0.len() >= MAX_NESTING => {
+                return refuse(Rejection::TooDeep.message());
             }
-            Token::Symbol("[") => self.list(route)?,
-            Token::Symbol("{") => self.map(route)?,
-            Token::Symbol("<<") => self.set()?,
-            _ => return Ok(None),
-        }))
-    }
-
-    /// Reads a number with its sign, if one comes next.
-    fn number(&mut self, route: &Route) -> Option<Number> {
-        let sign = match (self.token(), self.second()) {
-            (Token::Number(_), _) => "",
-            (Token::Symbol(sign @ ("-" | "+")), Token::Number(_)) => sign,
-            _ => return None,
-        };
-        if !sign.is_empty() {
-            self.take();
-        }
-        let Token::Number(digits) = self.take() else { return None };
-        Some(number(&format!("{sign}{digits}")).unwrap_or_else(|error| {
-            self.refuse(format!("{} under {route}", error.message));
-            Number::from(0)
-        }))
-    }
-
-    fn list(&mut self, route: &mut Route) -> Result<AttributeValue> {
-        self.enter(route)?;
-        let mut elements = Vec::new();
-        while !self.took("]") {
-            self.next_member(elements.is_empty(), "Expected RIGHT_BRACKET")?;
-            route.0.push(Part::Index(elements.len() as u32));
-            elements.push(self.element(route)?);
-            route.0.pop();
-        }
-        Ok(AttributeValue::L(elements.into()))
-    }
-
-    fn map(&mut self, route: &mut Route) -> Result<AttributeValue> {
-        let place = self.place();
-        self.enter(route)?;
-        let mut members: Vec<(Box<str>, AttributeValue)> = Vec::new();
-        while !self.took("}") {
-            self.next_member(members.is_empty(), "Expected RIGHT_CURLY")?;
-            let name = self.member_name(route)?;
-            if members.iter().any(|(other, _)| *other == name) {
-                self.refuse(format!(
-                    "Duplicate keys in tuple. Key: {name} under {route} at {place}"
+            Kind::List => return self.list(operands, route),
+            Kind::Tuple => return self.map(operands, route, *place),
+            Kind::Bag => return self.set(operands, route),
+            Kind::Ion(ion_type) => {
+                return refuse(format!(
+                    "Ion Literals are not supported: {ion_type} under key {route} at {place}"
                 ));
             }
-            route.0.push(Part::Name(name.clone()));
-            members.push((name, self.element(route)?));
-            route.0.pop();
-        }
-        Ok(AttributeValue::M(members.into_iter().collect()))
-    }
-
-    /// Takes the opening bracket of a list or a map.
-    fn enter(&mut self, route: &Route) -> Result<()> {
-        self.take();
-        match route.0.len() < MAX_NESTING {
-            true => Ok(()),
-            false => Err(ApiError::validation(Rejection::TooDeep.message())),
-        }
-    }
-
-    /// Takes the comma before every member but the first. Returns the place of the member.
-    fn next_member(&mut self, first: bool, unended: &str) -> Result<SourceSpan> {
-        match first || self.took(",") {
-            true => Ok(self.place()),
-            false => malformed(unended),
-        }
-    }
-
-    /// Reads the name of a member, and the colon after it.
-    fn member_name(&mut self, route: &Route) -> Result<Box<str>> {
-        let place = self.place();
-        let name = match self.token() {
-            Token::Text(name) => {
-                let name = name.clone();
-                self.take();
-                name
-            }
-            _ => match self.name() {
-                Some(name) => {
-                    self.refuse(format!(
-                        "Tuple keys must be of type String. Actual type: Id under {route} at {place}"
-                    ));
-                    name
-                }
-                None => return self.unexpected(false),
-            },
+            Kind::Name(name) if is_root => name,
+            Kind::Call(name) => name,
+            _ => kind.label().unwrap_or("Operator"),
         };
-        if self.took(":") { Ok(name) } else { malformed("Expected COLON") }
+        refuse(format!("Unsupported data type: {label} under key {route} at {place}"))
     }
 
-    /// Reads a value inside another one.
-    fn element(&mut self, route: &mut Route) -> Result<AttributeValue> {
-        let place = self.place();
-        if self.took("?") {
-            self.refuse(format!("Unsupported data type: Parameter under key {route} at {place}"));
-            return Ok(AttributeValue::NULL);
+    /// Returns a value inside another one.
+    fn element(&self, id: NodeId, route: &mut Route, part: Part) -> Result<AttributeValue> {
+        route.0.push(part);
+        let value = self.value_at(id, route);
+        route.0.pop();
+        value
+    }
+
+    fn list(&self, elements: &[NodeId], route: &mut Route) -> Result<AttributeValue> {
+        let elements = elements.iter().zip(0..);
+        let elements = elements.map(|(id, index)| self.element(*id, route, Part::Index(index)));
+        elements.collect::<Result<_>>().map(AttributeValue::L)
+    }
+
+    fn map(
+        &self,
+        operands: &[NodeId],
+        route: &mut Route,
+        place: SourceSpan,
+    ) -> Result<AttributeValue> {
+        let mut map = Item::new();
+        for member in operands.chunks(2) {
+            let name = self.member_name(member[0], &map, route, place)?;
+            map.insert(name.clone(), self.element(member[1], route, Part::Name(name))?);
         }
-        match self.literal(route)? {
-            Some(value) => Ok(value),
-            None => self.no_value(route, false),
+        Ok(AttributeValue::M(map))
+    }
+
+    /// Returns the name of a map's next member. `of_duplicate`: the place in the error if the map
+    /// has this name already.
+    fn member_name(
+        &self,
+        id: NodeId,
+        map: &Item,
+        route: &Route,
+        of_duplicate: SourceSpan,
+    ) -> Result<Box<str>> {
+        let Node { kind, place, .. } = &self.nodes[id];
+        match kind {
+            Kind::Text(name) if map.get(name).is_none() => Ok(name.clone()),
+            Kind::Text(name) => refuse(format!(
+                "Duplicate keys in tuple. Key: {name} under {route} at {of_duplicate}"
+            )),
+            _ => refuse(format!(
+                "Tuple keys must be of type String. Actual type: {} under {route} at {place}",
+                kind.label().unwrap_or("Operator")
+            )),
         }
     }
 
-    /// Refuses a name where a value must stand. `shows_name`: whether the error shows the name.
-    fn no_value(&mut self, route: &Route, shows_name: bool) -> Result<AttributeValue> {
-        let place = self.place();
-        let Some(name) = self.name() else { return self.unexpected(false) };
-        let name = if shows_name { &*name } else { "Id" };
-        Err(ApiError::validation(format!(
-            "Unsupported data type: {name} under key {route} at {place}"
-        )))
-    }
-
-    fn set(&mut self) -> Result<AttributeValue> {
-        self.take();
+    fn set(&self, members: &[NodeId], route: &Route) -> Result<AttributeValue> {
         let (mut texts, mut numbers) = (Vec::new(), Vec::new());
-        while !self.took(">>") {
-            let first = texts.is_empty() && numbers.is_empty();
-            let place = self.next_member(first, "Expected RIGHT_DOUBLE_ANGLE_BRACKET")?;
-            if let Some(number) = self.number(&Route::default()) {
-                numbers.push(number);
-                continue;
-            }
-            match self.take() {
-                Token::Text(text) => texts.push(text),
-                Token::Word(_) | Token::Symbol("?" | "[" | "{" | "<<") => {
-                    return Err(ApiError::validation(format!("{NO_MEMBER} at {place}")));
-                }
-                _ => return malformed("Unexpected term"),
+        for Node { kind, place, .. } in members.iter().map(|id| &self.nodes[*id]) {
+            match kind {
+                Kind::Text(text) => texts.push(text.clone()),
+                Kind::Number(numeral) => numbers.push(number_of(numeral, route, *place)?),
+                _ => return refuse(format!("{NO_MEMBER} at {place}")),
             }
         }
         let members = texts.join(", ");
@@ -219,6 +153,17 @@ impl Parser<'_> {
                 .map(AttributeValue::NS)
                 .map_err(|_| ApiError::validation("Input collection contains duplicates")),
         }
+    }
+}
+
+fn number_of(numeral: &Numeral, route: &Route, place: SourceSpan) -> Result<Number> {
+    let value = number(&format!("{}{}", numeral.sign(), numeral.digits))
+        .or_else(|error| refuse(format!("{} under {route}", error.message)))?;
+    match numeral.minus_signs > 0 && !numeral.is_integer() && value == Number::from(0) {
+        true => {
+            refuse(format!("Negative zero decimal is not supported under key {route} at {place}"))
+        }
+        false => Ok(value),
     }
 }
 

@@ -245,6 +245,22 @@ fn statements_that_do_not_fit_their_table_are_refused() {
 }
 
 #[test]
+fn an_index_with_a_multi_attribute_key_is_refused_before_all_but_syntax_errors() {
+    let hash = r#"{"AttributeName":"year","KeyType":"HASH"}"#;
+    let pair = format!(r#"{hash},{{"AttributeName":"song","KeyType":"HASH"}}"#);
+    let mut world = world_with(&[&MUSIC.replace(hash, &pair)]);
+    for (statement, wanted) in [
+        ("SELECT * FROM Music.years", "PartiQL statements cannot be executed on tables with multi"),
+        ("SELECT size(label) FROM Music.years", "PartiQL statements cannot be executed"),
+        ("SELECT size(label) FROM Music.none", "Unexpected path component"),
+        ("SELECT size(label) FROM Music.years WHERE", "Statement wasn't well formed"),
+    ] {
+        let message = message(&mut world, statement);
+        assert!(message.starts_with(wanted), "{statement}: {message}");
+    }
+}
+
+#[test]
 fn a_negated_key_beside_an_alternative_without_a_key_is_refused() {
     let mut world = music();
     let select = |rest: &str| format!("SELECT song FROM Music WHERE artist = 'Abba' AND {rest}");
