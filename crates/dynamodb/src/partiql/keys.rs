@@ -1,251 +1,14 @@
-//! Keys in conditions: the item that a condition names, or the ranges of a table or an index that
-//! contain all matching items.
-//!
-//! ```text
-//! pk = 'a' AND sk > 3 AND x = 1              one range of one partition key
-//! pk IN ['a', 'b'] AND (sk = 1 OR sk = 2)    four items
-//! pk = 'a' OR x = 1                          the whole table: any item may match
-//! ```
-//!
-//! The ranges only limit what is read. Every item in them is checked against the whole condition.
+//! The item that a condition names, and the checks of key attributes that all statements share.
 
+use super::alternatives::Keys;
+use super::parser::refuse;
 use super::statement::Statement;
-use crate::error::{ApiError, Result};
+use crate::error::Result;
 use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, TableSchema};
-use ringscope_engine::expression::{Comparator, Comparison, Condition, Function, Path, Step};
+use ringscope_engine::expression::{Comparator, Condition, Function, Path, Step};
 
-/// Maximum number of key ranges that DynamoDB reads for one statement.
-const MAX_RANGES: usize = 50;
-
-/// An alternative in a condition: what it requires of key attributes.
-#[derive(Clone, Default)]
-struct Branch {
-    comparisons: Vec<(Box<str>, Comparison)>,
-    /// Whether it also requires something that limits no range, such as `sk <> 1`.
-    has_other_conditions: bool,
-}
-
-/// A part of a condition.
-struct Subcondition {
-    /// Whether it contains a key attribute.
-    is_about_key: bool,
-    branches: Vec<Branch>,
-}
-
-/// A range of a table or an index.
-pub(super) struct Range {
-    /// Comparisons of its key attributes. Each attribute of the partition key equals a value.
-    pub comparisons: Vec<(Box<str>, Comparison)>,
-    /// Whether its branch has further conditions on the key.
-    pub asks_more: bool,
-}
-
-/// Returns the ranges that contain all items matching a condition. `None`: they may be anywhere.
-///
-/// # Errors
-/// If there are more than [`MAX_RANGES`].
-pub(super) fn ranges(
-    condition: &Condition,
-    partition: &[KeyAttribute],
-    sort: &[KeyAttribute],
-) -> Result<Option<Vec<Range>>> {
-    let all = ranges_of(condition.steps(), partition, sort);
-    let all = match all {
-        Some(all) if all.len() > MAX_RANGES => all,
-        few => return Ok(few),
-    };
-    // Alternatives that put several conditions on the sort key are not counted, but only filter.
-    let plain = conjuncts(condition).into_iter().filter(|part| !part.contains(&Step::Or));
-    let plain =
-        plain.map(<[Step]>::to_vec).reduce(|all, part| [all, part, vec![Step::And]].concat());
-    let wider = plain.filter(|_| all.iter().any(|range| range.asks_more));
-    match wider.and_then(|steps| ranges_of(&steps, partition, sort)) {
-        Some(wider) if wider.len() <= MAX_RANGES => Ok(Some(wider)),
-        _ => Err(ApiError::validation("Too many decomposed read operations for a given query.")),
-    }
-}
-
-fn ranges_of(
-    steps: &[Step],
-    partition: &[KeyAttribute],
-    sort: &[KeyAttribute],
-) -> Option<Vec<Range>> {
-    let is_key =
-        |path: &Path| partition.iter().chain(sort).any(|attribute| *attribute.name == *path.top());
-    let mut parts: Vec<Subcondition> = Vec::new();
-    for (at, step) in steps.iter().enumerate() {
-        let operands = parts.split_off(parts.len() - step.takes());
-        parts.push(part(step, &steps[..at], operands, &is_key));
-    }
-    let branches = parts.pop().map_or(Vec::new(), |part| part.branches);
-    branches.iter().map(|branch| range(branch, partition, sort)).collect()
-}
-
-/// Returns a key attribute that stands under NOT, in a part of a condition with an alternative that
-/// is about no key. DynamoDB makes such a part the filter of a query, which may name no key.
-pub(super) fn negated_key<'a>(condition: &'a Condition, keys: &[&str]) -> Option<&'a str> {
-    #[derive(Clone, Copy, Default)]
-    struct Found<'a> {
-        key: Option<&'a str>,
-        negated: Option<&'a str>,
-        /// Whether a comparison in it, and whether one of its alternatives, is about no key.
-        has_other: bool,
-        has_other_branch: bool,
-    }
-    let of_part = |part: &'a [Step]| {
-        let mut stack: Vec<Found<'a>> = Vec::new();
-        for step in part {
-            let operands = stack.split_off(stack.len() - step.takes());
-            let key = match step {
-                Step::Path(path) => Some(path.top()).filter(|top| keys.contains(top)),
-                _ => operands.iter().find_map(|operand| operand.key),
-            };
-            let negated = operands.iter().find_map(|operand| operand.negated);
-            let has_other = operands.iter().any(|operand| operand.has_other);
-            let mut branches = operands.iter().map(|operand| operand.has_other_branch);
-            let (negated, has_other, has_other_branch) = match step {
-                Step::Not => (key, has_other, has_other),
-                Step::Or => (negated, has_other, branches.any(|is_other| is_other)),
-                Step::And => (negated, has_other, branches.all(|is_other| is_other)),
-                _ => (None, key.is_none(), key.is_none()),
-            };
-            stack.push(Found { key, negated, has_other, has_other_branch });
-        }
-        stack.pop().filter(|found| found.has_other_branch)?.negated
-    };
-    conjuncts(condition).into_iter().find_map(of_part)
-}
-
-/// Returns the part that a step makes of its operands. `before`: all steps before it.
-fn part(
-    step: &Step,
-    before: &[Step],
-    operands: Vec<Subcondition>,
-    is_key: &dyn Fn(&Path) -> bool,
-) -> Subcondition {
-    let is_about_key = match step {
-        Step::Path(path) => is_key(path),
-        _ => operands.iter().any(|part| part.is_about_key),
-    };
-    let single = |has_other_conditions| vec![Branch { has_other_conditions, ..Branch::default() }];
-    if !is_about_key {
-        return Subcondition { is_about_key, branches: single(false) };
-    }
-    let branches = match step {
-        Step::Or => operands.into_iter().flat_map(|part| part.branches).collect(),
-        Step::And => match &operands[..] {
-            [first, second] => joined(&first.branches, &second.branches),
-            _ => single(true),
-        },
-        _ => compared(step, before).unwrap_or_else(|| single(true)),
-    };
-    Subcondition { is_about_key, branches }
-}
-
-/// Returns the conjunction of each pair of branches. Stops after twice the limit, which is enough
-/// for an error.
-fn joined(first: &[Branch], second: &[Branch]) -> Vec<Branch> {
-    let pairs = first.iter().flat_map(|first| second.iter().map(move |second| (first, second)));
-    let join = |(first, second): (&Branch, &Branch)| Branch {
-        comparisons: first.comparisons.iter().chain(&second.comparisons).cloned().collect(),
-        has_other_conditions: first.has_other_conditions || second.has_other_conditions,
-    };
-    pairs.take(2 * MAX_RANGES).map(join).collect()
-}
-
-/// Returns the branches of a step that compares an attribute with values.
-fn compared(step: &Step, before: &[Step]) -> Option<Vec<Branch>> {
-    let operands = &before[before.len() - step.takes()..];
-    let values = |values: &[Step]| {
-        let value = |step: &Step| match step {
-            Step::Value(value) => Some(value.clone()),
-            _ => None,
-        };
-        values.iter().map(value).collect::<Option<Vec<_>>>()
-    };
-    let (path, comparisons) = match (step, operands) {
-        (Step::Compare(Comparator::NotEqual), _) => return None,
-        (Step::Compare(comparator), [Step::Path(path), Step::Value(value)]) => {
-            (path, vec![Comparison::Is(*comparator, value.clone())])
-        }
-        (Step::Compare(comparator), [Step::Value(value), Step::Path(path)]) => {
-            (path, vec![Comparison::Is(comparator.mirrored(), value.clone())])
-        }
-        (Step::Between, [Step::Path(path), Step::Value(lower), Step::Value(upper)]) => {
-            (path, vec![Comparison::Between(lower.clone(), upper.clone())])
-        }
-        (Step::Call(Function::BeginsWith), [Step::Path(path), Step::Value(prefix)]) => {
-            (path, vec![Comparison::BeginsWith(prefix.clone())])
-        }
-        (Step::In(_), [Step::Path(path), others @ ..]) => {
-            let mut comparisons: Vec<Comparison> = Vec::new();
-            for value in values(others)? {
-                let comparison = Comparison::Is(Comparator::Equal, value);
-                if !comparisons.contains(&comparison) {
-                    comparisons.push(comparison);
-                }
-            }
-            (path, comparisons)
-        }
-        _ => return None,
-    };
-    let branch = |comparison| Branch {
-        comparisons: vec![(path.top().into(), comparison)],
-        has_other_conditions: false,
-    };
-    (!path.is_nested()).then(|| comparisons.into_iter().map(branch).collect())
-}
-
-/// Returns the comparisons of an attribute in a branch.
-fn comparisons_of<'a>(
-    branch: &'a Branch,
-    attribute: &'a KeyAttribute,
-) -> impl Iterator<Item = &'a Comparison> + Clone {
-    let of_attribute = branch.comparisons.iter().filter(move |(name, _)| *name == attribute.name);
-    of_attribute.map(|(_, comparison)| comparison)
-}
-
-/// Returns the range of a branch, if it has a value for the whole partition key.
-fn range(branch: &Branch, partition: &[KeyAttribute], sort: &[KeyAttribute]) -> Option<Range> {
-    let equality = |attribute: &KeyAttribute| {
-        let mut comparisons = comparisons_of(branch, attribute);
-        let equality = comparisons.find(|comparison| comparison.equality().is_some())?;
-        Some((attribute.name.clone(), equality.clone()))
-    };
-    let mut comparisons = partition.iter().map(equality).collect::<Option<Vec<_>>>()?;
-    for attribute in sort {
-        if let Some(equality) = equality(attribute) {
-            comparisons.push(equality);
-            continue;
-        }
-        let between = between(comparisons_of(branch, attribute));
-        comparisons.extend(between.map(|comparison| (attribute.name.clone(), comparison)));
-        break;
-    }
-    let has_several = |attribute: &KeyAttribute| {
-        let mut all = comparisons_of(branch, attribute);
-        all.next().is_some_and(|first| all.any(|other| other != first))
-    };
-    let asks_more = branch.has_other_conditions || sort.iter().any(has_several);
-    Some(Range { comparisons, asks_more })
-}
-
-/// Combines the comparisons of one attribute into one, which may match more items than they do.
-fn between<'a>(comparisons: impl Iterator<Item = &'a Comparison> + Clone) -> Option<Comparison> {
-    use Comparator::{Greater, GreaterOrEqual, Less, LessOrEqual};
-    let bound = |comparators: [Comparator; 2]| {
-        comparisons.clone().find_map(|comparison| match comparison {
-            Comparison::Is(comparator, value) if comparators.contains(comparator) => Some(value),
-            _ => None,
-        })
-    };
-    match (bound([Greater, GreaterOrEqual]), bound([Less, LessOrEqual])) {
-        (Some(lower), Some(upper)) => Some(Comparison::Between(lower.clone(), upper.clone())),
-        _ => comparisons.clone().next().cloned(),
-    }
-}
-
-// One item.
+const SCALARS: &str =
+    "Key attributes must be scalars; list random access '[]' and map lookup '.' are not allowed";
 
 /// Returns the parts of a condition that are joined by AND, in their order.
 pub(super) fn conjuncts(condition: &Condition) -> Vec<&[Step]> {
@@ -275,7 +38,7 @@ fn last_part(steps: &[Step]) -> usize {
 }
 
 /// Returns the attribute and the value, if this part is an equality.
-pub(super) fn equality(part: &[Step]) -> Option<(&Path, &AttributeValue)> {
+fn equality(part: &[Step]) -> Option<(&Path, &AttributeValue)> {
     match part {
         [Step::Path(path), Step::Value(value), Step::Compare(Comparator::Equal)]
         | [Step::Value(value), Step::Path(path), Step::Compare(Comparator::Equal)] => {
@@ -297,4 +60,85 @@ pub(super) fn named_key(statement: &Statement, schema: &TableSchema) -> (Item, b
     let key: Item = schema.key_attributes().filter_map(value_of).collect();
     let asks_more = parts.len() > key.len();
     (key, asks_more)
+}
+
+/// Returns the key attributes of a table, in the order in which DynamoDB checks them.
+fn sort_first(schema: &TableSchema) -> impl Iterator<Item = &KeyAttribute> {
+    Keys { partition: &schema.partition_key, sort: schema.sort_key.as_ref() }.sort_first()
+}
+
+/// Refuses a value whose type is not that of the key attribute.
+pub(super) fn check_key_type(attribute: &KeyAttribute, value: &AttributeValue) -> Result<()> {
+    let name = &attribute.name;
+    refuse(match value.type_descriptor() {
+        given if given == attribute.kind.descriptor() => return Ok(()),
+        "S" | "N" | "B" => format!(
+            "Key attribute's data type should match its data type in table's schema: Key {name}"
+        ),
+        given => {
+            format!("Key value must be of type S, N, or B. Key name: {name}, Key type: {given}")
+        }
+    })
+}
+
+/// Refuses the key in a WHERE clause if a value has the wrong type.
+pub(super) fn check_key_types(key: &Item, schema: &TableSchema) -> Result<()> {
+    sort_first(schema).try_for_each(|attribute| {
+        key.get(&attribute.name).map_or(Ok(()), |value| check_key_type(attribute, value))
+    })
+}
+
+/// Refuses a condition on a path into a key attribute. `label`: the word before the attribute in
+/// the error, which differs between kinds of statements.
+pub(super) fn check_scalars<'a>(
+    condition: &Condition,
+    mut keys: impl Iterator<Item = &'a KeyAttribute>,
+    label: &str,
+) -> Result<()> {
+    let nested: Vec<&str> = condition.paths().filter(|it| it.is_nested()).map(Path::top).collect();
+    match keys.find(|key| nested.contains(&&*key.name)) {
+        None => Ok(()),
+        Some(key) => refuse(format!("{SCALARS}: {label} {}", key.name)),
+    }
+}
+
+/// Refuses a path into a key attribute anywhere in the condition of a write.
+pub(super) fn check_condition(statement: &Statement, schema: &TableSchema) -> Result<()> {
+    statement.condition.iter().try_for_each(|it| check_scalars(it, sort_first(schema), "Key:"))
+}
+
+/// Refuses the first part of a condition in which DynamoDB finds no single item: a test of a path
+/// into a key attribute against values, or a second value of a key attribute if `is_write`.
+pub(super) fn check_key_parts(
+    statement: &Statement,
+    schema: &TableSchema,
+    is_write: bool,
+) -> Result<()> {
+    let (key, _) = named_key(statement, schema);
+    for part in statement.condition.iter().flat_map(conjuncts) {
+        let Some(path) = tested_path(part) else { continue };
+        let name = path.top();
+        if path.is_nested() && schema.key_attributes().any(|key| *key.name == *name) {
+            return refuse(format!("{SCALARS}: Key {name}"));
+        }
+        let values = equality(part).map(|(_, value)| value).zip(key.get(name));
+        if is_write && values.is_some_and(|(value, first)| value != first) {
+            return refuse(format!(
+                "Multiple conditions on same key {name}. Only single item Update/Insert/Delete are \
+                 supported"
+            ));
+        }
+    }
+    Ok(())
+}
+
+/// Returns the path of a part that tests one path against values.
+fn tested_path(part: &[Step]) -> Option<&Path> {
+    let (test, operands) = part.split_last()?;
+    let mut others = operands.iter().filter(|step| !matches!(step, Step::Value(_)));
+    match (test, others.next(), others.next()) {
+        (Step::Call(Function::AttributeExists | Function::AttributeNotExists), ..) => None,
+        (_, Some(Step::Path(path)), None) => Some(path),
+        _ => None,
+    }
 }

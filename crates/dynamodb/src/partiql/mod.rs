@@ -9,7 +9,7 @@
 //!       │  translator, program, value, update
 //!       ▼
 //!  Statement ── table, condition and action, with the parameters filled in
-//!       │  keys: which item, or which ranges of a table or an index
+//!       │  keys: which item; alternatives, plan: which ranges of a table or an index
 //!       ▼
 //!  write: PutItem, UpdateItem, DeleteItem      read: GetItem, Query, Scan, or several of them
 //! ```
@@ -31,6 +31,7 @@
 //! PartiQL that DynamoDB parses only to refuse them, such as joins, `CASE` and nested statements,
 //! so these are syntax errors. So is `ON CONFLICT DO NOTHING`.
 
+mod alternatives;
 mod batch;
 mod expression;
 mod keys;

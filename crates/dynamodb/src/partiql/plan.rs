@@ -3,15 +3,18 @@
 use std::cmp::Ordering;
 use std::ops::Bound;
 
-use super::keys::{Range, negated_key, ranges};
+use super::alternatives::{Alternative, Alternatives, Keys};
+use super::keys::{check_key_type, check_scalars};
+use super::parser::refuse;
 use super::statement::{Order, Statement};
-use super::write::check_key_type;
-use crate::error::{ApiError, Result};
-use crate::items::key_of;
+use crate::error::Result;
+use crate::items::{check_key_value, key_of};
 use crate::pages::{Source, span_of};
 use ringscope_engine::base::heap_sort;
-use ringscope_engine::data::{Item, Key, KeyAttribute, KeyValue, TableSchema};
-use ringscope_engine::expression::{Comparison, Condition, KeyCondition, Path};
+use ringscope_engine::data::{
+    Item, Key, KeyAttribute, KeyValue, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES, TableSchema,
+};
+use ringscope_engine::expression::{Comparator, Comparison, Condition, KeyCondition};
 use ringscope_engine::node::{SortRange, Span};
 
 /// A range of a table or an index.
@@ -22,7 +25,9 @@ pub(super) struct ReadRange {
 }
 
 pub(super) struct Plan {
-    pub parts: Vec<ReadRange>,
+    /// An error stands for a range with a key value that is too long. It is reported when the
+    /// ranges before it have been read.
+    pub parts: Vec<Result<ReadRange>>,
     /// Whether items are returned in descending order of their sort keys.
     pub reverse: bool,
 }
@@ -31,12 +36,8 @@ pub(super) struct Plan {
 struct KeyRange {
     partition: KeyValue,
     sort: SortRange,
-    key: Option<Key>,
-    asks_more: bool,
-}
-
-fn refuse<T>(why: &str) -> Result<T> {
-    Err(ApiError::validation(why))
+    /// As in [`ReadRange`]; an error if a key value is too long.
+    key: Result<Option<Key>>,
 }
 
 pub(super) fn plan(
@@ -47,39 +48,30 @@ pub(super) fn plan(
 ) -> Result<Plan> {
     let (partition, sort) = source.keys(schema);
     let condition = statement.condition.as_ref();
-    check_scalars(condition, partition.iter().chain(sort), "Key")?;
+    let keys = Keys { partition: &partition[0], sort: sort.first() };
+    let alternatives = condition.map(|condition| Alternatives::of(condition, keys));
+    if let Some((condition, alternatives)) = condition.zip(alternatives.as_ref())
+        && alternatives.refuses_paths
+    {
+        check_scalars(condition, partition.iter().chain(sort), "Key")?;
+    }
     check_order(order, condition, partition, sort)?;
-    let ranges = condition.map(|condition| ranges(condition, partition, sort)).transpose()?;
-    // DynamoDB refuses a partition key of the wrong type, but scans the table if the sort key has
-    // two bounds.
-    let is_scanned = |range: &Range| match (partition, &range.comparisons[..]) {
-        ([attribute], [(_, key), (_, Comparison::Between(..))]) => {
-            key.equality().is_some_and(|key| key.type_descriptor() != attribute.kind.descriptor())
+    let key_ranges = match condition.zip(alternatives) {
+        Some((condition, alternatives)) => {
+            key_ranges(condition, alternatives, keys, schema, source)?
         }
-        _ => false,
+        None => None,
     };
-    let Some(ranges) = ranges.flatten().filter(|ranges| !ranges.iter().any(is_scanned)) else {
+    let Some(mut key_ranges) = key_ranges else {
+        let all = ReadRange { span: Span::Segment { number: 0, of: 1 }, key: None };
         return match order.is_empty() {
-            true => Ok(Plan {
-                parts: vec![ReadRange { span: Span::Segment { number: 0, of: 1 }, key: None }],
-                reverse: false,
-            }),
+            true => Ok(Plan { parts: vec![Ok(all)], reverse: false }),
             false => refuse(
                 "Must have at least one non-optional hash key condition in WHERE clause when using \
                  ORDER BY clause.",
             ),
         };
     };
-    let key_ranges = ranges.into_iter().map(|range| key_range(range, schema, source));
-    let key_ranges = key_ranges.collect::<Result<_>>()?;
-    let keys: Vec<&str> = partition.iter().chain(sort).map(|key| &*key.name).collect();
-    if let Some(key) = condition.and_then(|condition| negated_key(condition, &keys)) {
-        return refuse(&format!(
-            "Filter Expression can only contain non-primary key attributes: Primary key attribute: \
-             {key}"
-        ));
-    }
-    let mut key_ranges = merge_overlapping(key_ranges)?;
     let term = |keys: &[KeyAttribute]| {
         let is_of = |order: &&Order| keys.iter().any(|key| *key.name == *order.path.top());
         order.iter().find(is_of).map(|order| order.descends)
@@ -99,30 +91,49 @@ pub(super) fn plan(
         let partitions = directed(a.partition.cmp(&b.partition), partitions_reverse);
         partitions.then_with(|| directed(lowest(a).cmp(&lowest(b)), reverse))
     });
-    let part = |KeyRange { partition, sort, key, .. }| ReadRange {
-        span: Span::Collection { partition, sort },
-        key,
+    let part = |KeyRange { partition, sort, key }| {
+        Ok(ReadRange { span: Span::Collection { partition, sort }, key: key? })
     };
     Ok(Plan { parts: key_ranges.into_iter().map(part).collect(), reverse })
 }
 
-/// Refuses a condition on a path into a key attribute. `label`: the word before the attribute in
-/// the error, which differs between kinds of statements.
-pub(super) fn check_scalars<'a>(
-    condition: Option<&Condition>,
-    mut keys: impl Iterator<Item = &'a KeyAttribute>,
-    label: &str,
-) -> Result<()> {
-    let nested = condition.into_iter().flat_map(Condition::paths).filter(|path| path.is_nested());
-    let nested: Vec<&str> = nested.map(Path::top).collect();
-    match keys.find(|key| nested.contains(&&*key.name)) {
-        None => Ok(()),
-        Some(key) => refuse(&format!(
-            "Key attributes must be scalars; list random access '[]' and map lookup '.' are not \
-             allowed: {label} {}",
+/// Returns ranges that contain all matching items, each item once. `None`: they may be anywhere.
+fn key_ranges(
+    condition: &Condition,
+    alternatives: Alternatives,
+    keys: Keys<'_>,
+    schema: &TableSchema,
+    source: &Source,
+) -> Result<Option<Vec<KeyRange>>> {
+    // DynamoDB stops checking types at the first alternative that is not exact.
+    let mut checked = alternatives.all.iter().take_while(|alternative| alternative.is_exact());
+    checked.try_for_each(|alternative| check_types(alternative, keys))?;
+    let are_exact = alternatives.are_exact;
+    let all = alternatives.limited(condition, keys)?;
+    let ranges = all.iter().map(|alternative| key_range(alternative, keys, schema, source));
+    if !are_exact {
+        // A value that no key can have is no error here, and limits no range.
+        let ranges = ranges.map(|range| range.ok().filter(|range| range.key.is_ok()));
+        return Ok(ranges.collect::<Option<_>>().map(merge_overlapping));
+    }
+    let ranges = merge_overlapping(ranges.collect::<Result<_>>()?);
+    if ranges.len() < all.len() {
+        return refuse("Overlapping conditions with range keys are not supported in where clause");
+    }
+    match all.iter().find_map(|alternative| alternative.filtered(keys)) {
+        None => Ok(Some(ranges)),
+        Some(key) => refuse(format!(
+            "Filter Expression can only contain non-primary key attributes: Primary key attribute: {}",
             key.name
         )),
     }
+}
+
+fn check_types(alternative: &Alternative, keys: Keys<'_>) -> Result<()> {
+    if let Some((attribute, comparison)) = keys.sort.zip(alternative.sort()) {
+        comparison.values().try_for_each(|value| check_key_type(attribute, value))?;
+    }
+    alternative.partition().map_or(Ok(()), |value| check_key_type(keys.partition, value))
 }
 
 /// Refuses an order by anything but key attributes.
@@ -137,12 +148,12 @@ fn check_order(
     }
     for Order { path, place, .. } in order {
         if path.is_nested() {
-            return refuse(&format!(
+            return refuse(format!(
                 "Argument to ORDER BY must be of type VariableReference. Type: PATH at {place}"
             ));
         }
         if partition.iter().chain(sort).all(|key| *key.name != *path.top()) {
-            return refuse(&format!(
+            return refuse(format!(
                 "Attribute {} in ORDER BY clause must be part of the primary key",
                 path.top()
             ));
@@ -151,23 +162,33 @@ fn check_order(
     Ok(())
 }
 
-/// Returns where a range lies. Its values must have the types of the key attributes.
-fn key_range(range: Range, schema: &TableSchema, source: &Source) -> Result<KeyRange> {
+/// Returns the range of an alternative.
+///
+/// # Errors
+/// If it has no value of the partition key, or a value does not fit its key attribute.
+fn key_range(
+    alternative: &Alternative,
+    keys: Keys<'_>,
+    schema: &TableSchema,
+    source: &Source,
+) -> Result<KeyRange> {
+    let equal = alternative.partition().map(|it| Comparison::Is(Comparator::Equal, it.clone()));
+    let compared = equal.map(|equal| (keys.partition, equal)).into_iter();
+    let compared: Vec<_> = compared.chain(keys.sort.zip(alternative.sort())).collect();
+    let mut limits = compared.iter().zip([MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES]);
+    let sizes = limits.try_for_each(|((attribute, comparison), most)| {
+        comparison.values().try_for_each(|value| check_key_value(attribute, value, most))
+    });
+    let comparisons: Vec<_> =
+        compared.into_iter().map(|(key, it)| (key.name.clone(), it)).collect();
+    let values = comparisons.iter().map(|(name, it)| Some((name.clone(), it.equality()?.clone())));
+    let key: Item = values.flatten().collect();
+    let is_item = source.index().is_none() && key.len() == keys.sort_first().count();
+    let key = sizes.and_then(|()| is_item.then(|| key_of(schema, &key)).transpose());
     let (partition, sort) = source.keys(schema);
-    let Range { comparisons, asks_more } = range;
-    let mut key = Item::new();
-    for (name, comparison) in &comparisons {
-        let Some(value) = comparison.equality() else { continue };
-        let attribute = partition.iter().chain(sort).find(|attribute| attribute.name == *name);
-        let kind = attribute.map_or("", |attribute| attribute.kind.descriptor());
-        check_key_type(name, kind, value)?;
-        key.insert(name.clone(), value.clone());
-    }
-    let is_item = source.index().is_none() && key.len() == partition.len() + sort.len();
-    let key = is_item.then(|| key_of(schema, &key)).transpose()?;
     let range = KeyCondition::new(comparisons).on(partition, sort)?;
     match span_of(source.index(), range)? {
-        Span::Collection { partition, sort } => Ok(KeyRange { partition, sort, key, asks_more }),
+        Span::Collection { partition, sort } => Ok(KeyRange { partition, sort, key }),
         _ => refuse("Query key condition not supported"),
     }
 }
@@ -179,28 +200,23 @@ fn lowest(range: &KeyRange) -> Option<&KeyValue> {
     }
 }
 
-/// Combines ranges that overlap, so that no item is read twice. DynamoDB refuses them if no
-/// branch requires anything else of the key.
-fn merge_overlapping(mut ranges: Vec<KeyRange>) -> Result<Vec<KeyRange>> {
+/// Combines ranges that overlap, so that no item is read twice.
+fn merge_overlapping(mut ranges: Vec<KeyRange>) -> Vec<KeyRange> {
     heap_sort(&mut ranges, |a, b| {
         a.partition.cmp(&b.partition).then_with(|| lowest(a).cmp(&lowest(b)))
     });
-    let is_checked = ranges.iter().all(|range| !range.asks_more);
     let mut merged: Vec<KeyRange> = Vec::new();
     for range in ranges {
         match merged.last_mut() {
             Some(last) if last.partition == range.partition && overlap(&last.sort, &range.sort) => {
-                if is_checked {
-                    return refuse(
-                        "Overlapping conditions with range keys are not supported in where clause",
-                    );
-                }
-                *last = KeyRange { sort: SortRange::ALL, key: None, asks_more: true, ..range };
+                // The whole partition contains its earlier ranges as well.
+                merged.retain(|earlier| earlier.partition != range.partition);
+                merged.push(KeyRange { sort: SortRange::ALL, key: Ok(None), ..range });
             }
             _ => merged.push(range),
         }
     }
-    Ok(merged)
+    merged
 }
 
 /// Whether a range overlaps with one that begins later.

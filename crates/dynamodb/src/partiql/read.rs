@@ -13,7 +13,7 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use super::keys::{conjuncts, named_key};
+use super::keys::{check_key_types, conjuncts, named_key};
 use super::next::Next;
 use super::plan::plan;
 use super::statement::{Column, Statement, Verb};
@@ -42,6 +42,8 @@ struct Selecting {
     reads: Vec<Read>,
     /// How many reads earlier pages have completed.
     done: usize,
+    /// Whether a read follows these that DynamoDB refuses. Its error is the next page.
+    has_refused_read: bool,
     /// Maximum number of items to evaluate, before the filter.
     limit: usize,
     consistent: bool,
@@ -94,9 +96,13 @@ pub(super) fn select(
         freshness: Freshness::of(consistent),
         local: source.local(None),
     };
-    let reads = plan.parts.into_iter().skip(done).map(|part| match part.key {
-        Some(key) => Read::Item(key),
-        None => Read::Page(page(part.span)),
+    let parts = plan.parts.get(done..).unwrap_or_default();
+    if let Some(Err(error)) = parts.first() {
+        return Err(error.clone());
+    }
+    let reads = parts.iter().map_while(|part| part.as_ref().ok()).map(|part| match &part.key {
+        Some(key) => Read::Item(key.clone()),
+        None => Read::Page(page(part.span.clone())),
     });
     let mut reads: Vec<Read> = reads.collect();
     continue_after(reads.first_mut(), after, schema, &source)?;
@@ -109,6 +115,7 @@ pub(super) fn select(
     Ok(Box::new(Selecting {
         schema: schema.clone(),
         source,
+        has_refused_read: reads.len() < parts.len(),
         reads,
         done,
         limit: limit as usize,
@@ -245,7 +252,8 @@ impl Work for Selecting {
         let projected = self.source.projected(&self.schema).map(Projection::of_attributes);
         let (mut items, mut consumed) = (Vec::new(), Consumed::default());
         let (mut count, mut bytes) = (0, 0);
-        let mut next = None;
+        let refused = Next { reads: self.done + self.reads.len(), after: None };
+        let mut next = self.has_refused_read.then_some(refused);
         for (at, (read, answer)) in self.reads.iter().zip(answers).enumerate() {
             if count >= self.limit || bytes >= PageRequest::MOST_BYTES as usize {
                 next = Some(Next { reads: self.done + at, after: None });
@@ -366,7 +374,7 @@ pub(super) fn one_item(statement: &Statement, schema: &TableSchema) -> Result<It
             "Select statements within BatchExecuteStatement must specify the primary key in the \
              where clause.",
         )),
-        false => Ok(key),
+        false => check_key_types(&key, schema).map(|()| key),
     }
 }
 

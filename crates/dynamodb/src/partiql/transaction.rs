@@ -12,7 +12,7 @@
 //! An invalid statement refuses the request, with its number in the error. A statement that does
 //! not fit its table cancels the transaction, with a reason for each statement.
 
-use super::keys::named_key;
+use super::keys::{check_condition, check_key_parts, named_key};
 use super::statement::{Column, Statement, Verb};
 use super::write::{on_item, placeholders, text, typed_item};
 use crate::error::{ApiError, ErrorName, Result};
@@ -37,6 +37,8 @@ struct StatementTransaction {
 struct Member {
     statement: Statement,
     element: Option<Json<'static>>,
+    /// The error in the key attributes of its condition, which cancels the transaction.
+    misfit: Option<ApiError>,
 }
 
 pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
@@ -48,7 +50,8 @@ pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<B
             let on_failure = member.text("ReturnValuesOnConditionCheckFailure");
             let schema = table(&statement.table, world).ok();
             let element = schema.map(|schema| element(&statement, schema, on_failure));
-            Ok(Member { element: element.transpose()?, statement })
+            let misfit = schema.and_then(|schema| check_keys(&statement, schema).err());
+            Ok(Member { element: element.transpose()?, statement, misfit })
         });
         let member = member.map_err(|error| {
             let message =
@@ -70,6 +73,13 @@ pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<B
         };
         return Err(cancelled(members.iter().map(reason).collect()));
     }
+    if let Some(first) = members.iter().position(|member| member.misfit.is_some()) {
+        let reason = |(at, member): (usize, &Member)| match &member.misfit {
+            Some(error) if at == first => reason("ValidationError", &error.message),
+            _ => object([("Code", Some("None".into()))]),
+        };
+        return Err(cancelled(members.iter().enumerate().map(reason).collect()));
+    }
     let reads = members.first().is_some_and(Member::reads);
     let is_insert = |member: &Member| matches!(member.statement.verb, Verb::Insert(_));
     let inserts = members.iter().map(is_insert).collect();
@@ -86,8 +96,15 @@ pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<B
     }))
 }
 
-fn reason(code: &'static str, message: &'static str) -> Output {
-    object([("Code", Some(code.into())), ("Message", Some(message.into()))])
+fn reason(code: &'static str, message: &str) -> Output {
+    object([("Code", Some(code.into())), ("Message", Some(Output::text(message)))])
+}
+
+/// Refuses a condition with two values of a key attribute, or with a path into one.
+fn check_keys(statement: &Statement, schema: &TableSchema) -> Result<()> {
+    check_key_parts(statement, schema, statement.verb != Verb::Exists)
+        .map_err(|_| ApiError::validation("The provided key element does not match the schema"))?;
+    check_condition(statement, schema)
 }
 
 impl Member {
@@ -122,6 +139,7 @@ fn element(
         Verb::Exists if !is_complete || !asks_more => {
             return refuse("EXISTS() must contain a single item read with additional condition");
         }
+        Verb::Exists => check_key_parts(statement, schema, false)?,
         _ => {}
     }
     statement.check_returning()?;
@@ -132,6 +150,8 @@ fn element(
         return Err(ApiError::new(ErrorName::InternalServer, "Internal server error"));
     };
     let mut body = on_item.body;
+    // A failed EXISTS never returns the item.
+    let on_failure = on_failure.filter(|_| statement.verb != Verb::Exists);
     body.extend(
         on_failure.map(|value| ("ReturnValuesOnConditionCheckFailure".into(), text(value))),
     );

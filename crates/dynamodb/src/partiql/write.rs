@@ -9,8 +9,7 @@
 //!                                                                 false if the item does not exist
 //! ```
 
-use super::keys::named_key;
-use super::plan::check_scalars;
+use super::keys::{check_condition, check_key_parts, check_key_type, check_key_types, named_key};
 use super::statement::{Statement, Verb};
 use crate::error::{ApiError, ErrorName, Result};
 use crate::input::Input;
@@ -153,6 +152,7 @@ pub(super) fn write(
         "Update" => items::update(input, world)?,
         _ => items::delete(input, world)?,
     };
+    check_condition(statement, table(&statement.table, world)?)?;
     Ok(Box::new(Written { work, inserts: name == "Put" }))
 }
 
@@ -169,39 +169,29 @@ pub(super) fn changed_item(statement: &Statement, world: &World) -> Result<OnIte
     let Some(on_item) = on_item(statement, schema) else {
         return Err(ApiError::new(ErrorName::InternalServer, "Internal server error"));
     };
-    for attribute in schema.key_attributes() {
-        match (on_item.key.get(&attribute.name), on_item.name) {
-            (Some(value), _) => {
-                check_key_type(&attribute.name, attribute.kind.descriptor(), value)?
-            }
-            (None, "Put") => {
-                return Err(ApiError::validation(format!(
-                    "Key attribute should be present in the item: Key {}",
-                    attribute.name
-                )));
-            }
-            (None, _) => {
+    match &statement.verb {
+        Verb::Insert(item) => check_inserted_key(item, schema)?,
+        _ => {
+            check_key_parts(statement, schema, true)?;
+            if on_item.key.len() < schema.key_attributes().count() {
                 return Err(ApiError::validation(
                     "Where clause does not contain a mandatory equality on all key attributes",
                 ));
             }
+            check_key_types(&on_item.key, schema)?;
         }
     }
-    check_scalars(statement.condition.as_ref(), schema.key_attributes(), "Key:")?;
     Ok(on_item)
 }
 
-/// Refuses a value whose type is not that of the key attribute.
-pub(super) fn check_key_type(name: &str, expected: &str, value: &AttributeValue) -> Result<()> {
-    Err(ApiError::validation(match value.type_descriptor() {
-        given if given == expected => return Ok(()),
-        "S" | "N" | "B" => format!(
-            "Key attribute's data type should match its data type in table's schema: Key {name}"
-        ),
-        given => {
-            format!("Key value must be of type S, N, or B. Key name: {name}, Key type: {given}")
-        }
-    }))
+fn check_inserted_key(item: &Item, schema: &TableSchema) -> Result<()> {
+    schema.key_attributes().try_for_each(|attribute| match item.get(&attribute.name) {
+        Some(value) => check_key_type(attribute, value),
+        None => Err(ApiError::validation(format!(
+            "Key attribute should be present in the item: Key {}",
+            attribute.name
+        ))),
+    })
 }
 
 impl Work for Written {

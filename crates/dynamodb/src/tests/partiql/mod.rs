@@ -1,5 +1,7 @@
 //! Statements and their responses.
 
+mod keys;
+
 use super::*;
 
 /// Carries out a statement. `rest`: the other parameters of the request, with a comma before them.
