@@ -210,6 +210,7 @@ test("a vector search shows the replicas whose nearest items it merges", async (
     await rests(page);
   }
   await command(page, "search Docs v '[0.6,0.8]' top=2");
-  await says(page, /^Found 2 items in .*Merged from the nearest items of [A-E](, [A-E])* and [A-E]\./);
+  await says(page, /^Nearest: north and east /);
+  assert.match(await page.locator("#status").innerText(), /Merged from the nearest items of [A-E](, [A-E])* and [A-E]\./);
   assert.deepEqual(page.complaints, []);
 });

@@ -3,9 +3,15 @@
 use super::{QuorumState, ReplicaVote, RoundPhase, Story};
 use crate::base::{Duration, NodeId};
 use crate::coordinator::Vote;
-use crate::node::{Action, Answer, Condition, Guard, Write};
+use crate::node::{Action, Answer, Condition, Guard, Page, Write};
 use crate::ring::Swap;
 use crate::ui::text::{counts, text};
+
+/// Names the results of a vector search, the nearest one first.
+fn nearest_words(page: &Page) -> String {
+    let keys: Vec<String> = page.items.iter().map(|(key, _)| key.key().to_string()).collect();
+    text!("Nearest: {keys}", keys = counts::list(&keys))
+}
 
 impl Story {
     /// Describes the state of the request, with one sentence for each fact that matters.
@@ -131,6 +137,9 @@ impl Story {
     fn answer_words(&self, answer: &Answer, took: Duration) -> String {
         let what = match answer {
             Answer::Written { .. } | Answer::Changed { .. } => text!("Write succeeded"),
+            Answer::Page(page) if self.is_search() && !page.items.is_empty() => {
+                return self.with_votes(&nearest_words(page), took);
+            }
             Answer::Page(page) => {
                 return self.with_votes(&counts::items(page.items.len()), took);
             }
