@@ -84,6 +84,15 @@ fn correct_runs_that_once_failed_pass() {
     }
 }
 
+/// A forwarded put is delayed by three seconds, long after its client's timeout and the healing.
+#[test]
+fn a_backup_is_compared_only_after_delayed_writes_have_arrived() {
+    let (indexes, expiry, collections, backups) = (50, 50, 50, 50);
+    let bounds =
+        Bounds { changes: 100, indexes, expiry, collections, backups, ..Bounds::default() };
+    assert_eq!(run(&Plan::of_seed(1231, &bounds)).verdict, Ok(()));
+}
+
 #[test]
 fn a_fixed_campaign_restores_tables_and_reads_their_past() {
     let tally = campaign(SEEDS_WITH_BACKUPS, &Bounds { backups: 100, ..Bounds::default() });

@@ -241,6 +241,9 @@ impl<'a> Run<'a> {
             // one. Both must be over before the cluster can be at rest.
             let late = self.plan.longest_delay();
             self.advance_to(self.world.now() + Duration::from_ms(6_000) + late)?;
+        } else if self.plan.restores_to.is_some() {
+            // A delayed write must not arrive between the backup and the comparison with its table.
+            self.advance_to(self.world.now() + self.plan.longest_delay())?;
         }
         self.settle()?;
         self.wait_for_collection()?;
