@@ -175,14 +175,14 @@ pub fn campaign(options: &Options) -> ExitCode {
     failures.sort_by_key(|(seed, _)| *seed);
     print_coverage(&tally);
     let per_minute = tally.runs() as f64 / seconds * 60.0;
-    println!(
+    outln!(
         "{} runs, {} failed; {per_minute:.0} runs per minute, {:.0} on each of {jobs} threads",
         tally.runs(),
         failures.len(),
         per_minute / jobs as f64
     );
     for (at, (seed, violation)) in failures.iter().enumerate() {
-        println!("{}    # {violation}", options.line(*seed));
+        outln!("{}    # {violation}", options.line(*seed));
         if at < SHRUNK {
             write_scenario(options, *seed, violation);
         }
@@ -217,12 +217,12 @@ impl Campaign<'_> {
 
 fn print_coverage(tally: &Tally) {
     for (had, count) in tally.sorted() {
-        println!("{:6.1} % {had}", count as f64 * 100.0 / tally.runs() as f64);
+        outln!("{:6.1} % {had}", count as f64 * 100.0 / tally.runs() as f64);
     }
     let rare = tally.rare();
     if !rare.is_empty() {
         let names: Vec<String> = rare.iter().map(ToString::to_string).collect();
-        println!("in less than 1 % of the runs: {}", names.join(", "));
+        outln!("in less than 1 % of the runs: {}", names.join(", "));
     }
 }
 
@@ -235,7 +235,7 @@ fn write_scenario(options: &Options, seed: u64, violation: &Violation) {
     let written =
         std::fs::create_dir_all(&options.out).and_then(|()| std::fs::write(&path, scenario));
     match written {
-        Ok(()) => println!("  shrunk to {} steps: {}", plan.steps.len(), path.display()),
+        Ok(()) => outln!("  shrunk to {} steps: {}", plan.steps.len(), path.display()),
         Err(error) => eprintln!("ringscope: cannot write {}: {error}", path.display()),
     }
 }

@@ -51,7 +51,7 @@ fn check_file(file: &Path, options: &Options) -> u8 {
         Ok(calls) => calls,
         Err(why) => {
             if options.json {
-                println!("{}", json!({ "file": name, "linearizable": null, "error": why }));
+                outln!("{}", json!({ "file": name, "linearizable": null, "error": why }));
             }
             eprintln!("ringscope: {name}: {why}");
             return 2;
@@ -61,8 +61,8 @@ fn check_file(file: &Path, options: &Options) -> u8 {
     let is_over = || Instant::now() >= end;
     let report = check(&calls, &mut Budget::until(&is_over));
     match options.json {
-        true => println!("{}", as_json(&name, &calls, &report)),
-        false => print!("{}", as_text(&name, &calls, &report, options.timeout)),
+        true => outln!("{}", as_json(&name, &calls, &report)),
+        false => out!("{}", as_text(&name, &calls, &report, options.timeout)),
     }
     if let Some((path, conflict)) = options.svg.as_ref().zip(report.conflicts.first())
         && let Err(error) = std::fs::write(path, conflict.picture(&calls))

@@ -47,10 +47,10 @@ pub fn run(options: &Options) -> ExitCode {
         });
     match compared {
         Ok((configurations, compared)) if options.json => {
-            println!("{:#}", as_json(&configurations, &compared));
+            outln!("{:#}", as_json(&configurations, &compared));
         }
-        Ok((_, compared)) if options.csv => print!("{}", csv(&compared)),
-        Ok((configurations, compared)) => print!("{}", as_text(&configurations, &compared)),
+        Ok((_, compared)) if options.csv => out!("{}", csv(&compared)),
+        Ok((configurations, compared)) => out!("{}", as_text(&configurations, &compared)),
         Err(error) => {
             eprintln!("ringscope: {error}");
             return ExitCode::from(2);

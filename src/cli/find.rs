@@ -48,23 +48,23 @@ pub fn run(options: &Find) -> ExitCode {
     let Find { anomaly, seeds, no_faults, .. } = options;
     let search = Search { anomaly: *anomaly, config, seeds: seeds.clone(), has_faults: !no_faults };
     let Some(finding) = find(&search) else {
-        println!("{}", not_found(&search));
+        outln!("{}", not_found(&search));
         return ExitCode::FAILURE;
     };
     let remedy = anomaly.remedy();
     match &options.out {
         None => {
             let about = format!("{}{remedy}", finding.explanation());
-            about.lines().for_each(|line| println!("# {line}"));
-            print!("{}", finding.scenario);
+            about.lines().for_each(|line| outln!("# {line}"));
+            out!("{}", finding.scenario);
         }
         Some(path) => {
             if let Err(error) = std::fs::write(path, &finding.scenario) {
                 eprintln!("ringscope: cannot write {}: {error}", path.display());
                 return ExitCode::from(2);
             }
-            println!("{}{remedy}", finding.explanation());
-            println!("The run is in {}: drop it on the page, or run it", path.display());
+            outln!("{}{remedy}", finding.explanation());
+            outln!("The run is in {}: drop it on the page, or run it", path.display());
         }
     }
     ExitCode::SUCCESS

@@ -47,10 +47,10 @@ fn check(file: &Path, trace: bool) -> bool {
     match rehearse(&lesson, lesson.solution.iter().map(String::as_str)) {
         Ok(rehearsal) => {
             if trace {
-                print!("{}", rehearsal.output);
+                out!("{}", rehearsal.output);
             }
-            println!("{name}: {}", lesson.title);
-            print!("{}", rehearsal.told());
+            outln!("{name}: {}", lesson.title);
+            out!("{}", rehearsal.told());
             rehearsal.watch.is_over()
         }
         Err(error) => {

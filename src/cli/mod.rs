@@ -1,5 +1,10 @@
 //! The command line (native only): the same engine and the same scenario language as the page.
 
+#![warn(clippy::print_stdout, reason = "`out!` and `outln!` survive a closed output")]
+
+#[macro_use]
+mod output;
+
 mod campaign;
 mod check;
 mod compare;
@@ -101,7 +106,7 @@ fn run(file: &Path, check: bool, leaving: &files::Leaving) -> ExitCode {
     let mut session = Session::printing();
     match session.print_script(&script) {
         Ok(printout) => {
-            printout.pieces().for_each(|piece| print!("{piece}"));
+            printout.pieces().for_each(|piece| out!("{piece}"));
             if let Err(error) = leaving.write(&session) {
                 eprintln!("ringscope: {error}");
                 return ExitCode::from(2);

@@ -85,8 +85,8 @@ pub fn run(options: &Options) -> ExitCode {
     let prediction = predict(&config, SAMPLES);
     let seen = observed(&config, &delays, options.writes);
     match options.json {
-        true => println!("{}", as_json(&config, options.writes, &delays, &seen, &prediction)),
-        false => print!("{}", as_text(&config, options.writes, &delays, &seen, &prediction)),
+        true => outln!("{}", as_json(&config, options.writes, &delays, &seen, &prediction)),
+        false => out!("{}", as_text(&config, options.writes, &delays, &seen, &prediction)),
     }
     ExitCode::SUCCESS
 }

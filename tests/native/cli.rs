@@ -169,3 +169,17 @@ fn configurations_are_compared() {
         assert!(code == 2 && complaint.contains(words), "{complaint}");
     }
 }
+
+#[test]
+fn a_closed_output_is_no_error() {
+    let script = file("closed", b"cluster\nput T a '{}'\n");
+    let script = script.to_str().expect("a path in UTF-8");
+    let campaign = ["campaign", "--seeds", "0..1"];
+    for arguments in [&["run", script][..], &campaign, &["staleness", "--writes", "10"]] {
+        let (reader, writer) = std::io::pipe().expect("the system has pipes");
+        drop(reader);
+        let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
+        let output = command.args(arguments).stdout(writer).output().expect("the program starts");
+        assert!(output.status.success() && output.stderr.is_empty(), "{arguments:?}: {output:?}");
+    }
+}

@@ -189,9 +189,9 @@ impl Serve {
             return Ok((world, Some(state)));
         };
         let (config, file) = (*world.config(), file.display());
-        println!("Continuing with the cluster in {file}: {} nodes, N = {}", config.nodes, config.n);
+        outln!("Continuing with the cluster in {file}: {} nodes, N = {}", config.nodes, config.n);
         if self.describes_a_cluster() {
-            println!(
+            outln!(
                 "Options for a new cluster are ignored. To change this one, use: tell 'set r=1'"
             );
         }

@@ -102,7 +102,7 @@ impl State {
             })
         });
         let Replayed { world, notice } = replayed?;
-        notice.iter().for_each(|notice| println!("{notice}"));
+        notice.iter().for_each(|notice| outln!("{notice}"));
         // The world has advanced past the end of the log: the next flush writes a new file.
         let state = Self::begun(place, file, &world);
         Ok(Some((world, state)))

@@ -40,7 +40,7 @@ pub fn tell(options: &Tell) -> ExitCode {
     };
     match ask(&options.host, options.port, &path, &options.lines.join("\n")) {
         Ok((true, shown)) => {
-            print!("{shown}");
+            out!("{shown}");
             ExitCode::SUCCESS
         }
         Ok((false, mistake)) => {
