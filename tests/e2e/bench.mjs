@@ -10,6 +10,7 @@ import {
   loadAirports,
   newest,
   openDialog,
+  openCommands,
   openLoaded,
   rests,
   says,
@@ -125,6 +126,7 @@ const ROWS = {
       });
     });
     await openLoaded(page);
+    await openCommands(page);
     const megabytes = () => page.evaluate(() => window.engineMemory.buffer.byteLength / 2 ** 20);
     await page.evaluate(traffic, { seconds: 300, first: 0 });
     const half = await megabytes();
