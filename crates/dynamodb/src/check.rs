@@ -372,7 +372,7 @@ fn describe_rule(rule: &Rule) -> String {
     }
 }
 
-/// The structure that errors show as JSON, as it was sent, and not in Java's notation.
+/// Errors quote this structure in the request's JSON, and all others in Java's notation.
 const SHOWN_AS_SENT: &str = "KeysAndAttributes";
 
 /// Formats a value in Java's notation: `[KeySchemaElement(attributeName=a, keyType=HASH)]`.

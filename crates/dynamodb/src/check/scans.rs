@@ -7,7 +7,7 @@ use super::{
 };
 use crate::expressions::check_operator;
 
-/// The members of the first stage. Their errors have no value, and the name as it was sent.
+/// The members of the first stage. Their errors keep the name's letter case, and omit the value.
 const NUMBERS: [&str; 3] = ["Limit", "Segment", "TotalSegments"];
 
 /// The members of the second stage, in the order of their errors.

@@ -35,7 +35,7 @@ enum KeyPart {
     Sort,
 }
 
-/// What an alternative requires of key attributes.
+/// The conditions of one alternative on key attributes.
 #[derive(Clone, Default)]
 pub(super) struct Alternative {
     /// Each comparison once.
@@ -86,7 +86,7 @@ impl Alternatives {
         Self { all, are_exact, refuses_paths: reads_into_key || !are_exact }
     }
 
-    /// Returns no more alternatives than a statement can read, whose ranges contain the same items.
+    /// Returns at most `MAX_RANGES` alternatives, with wider ranges if that is necessary.
     ///
     /// # Errors
     /// If there are too many, and all are exact.

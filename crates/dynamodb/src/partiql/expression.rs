@@ -38,7 +38,7 @@ struct Open {
     until: Until,
 }
 
-/// What completes a construct.
+/// The input that completes an open construct.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Until {
     /// Its last operand. It has this precedence.

@@ -22,7 +22,7 @@ enum Role {
     Assigned,
 }
 
-/// What remains to be done. A list of these takes the place of a recursion.
+/// A pending step of the translation. A stack of these replaces recursion.
 enum Task {
     Translate(NodeId, Role),
     Emit(Step),

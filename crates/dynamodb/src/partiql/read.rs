@@ -291,7 +291,7 @@ impl Work for Selecting {
 }
 
 impl Selecting {
-    /// Returns the items in an answer, but no more than `room`.
+    /// Returns at most `room` items of an answer.
     fn found(&self, read: &Read, answer: &Answer, room: usize) -> Result<Found> {
         match (read, answer) {
             (_, Answer::Read { item, .. }) => {

@@ -17,7 +17,7 @@ pub(super) struct Node {
     pub operands: Vec<NodeId>,
 }
 
-/// What a node is. Parentheses leave no node.
+/// The kind of a node. Parentheses have none.
 pub(super) enum Kind {
     Name(Box<str>),
     /// Operands: the root, and a component for each `.` or `[ ]`.
@@ -54,7 +54,7 @@ pub(super) enum Kind {
     Not,
 }
 
-/// A number as it was written, with the signs before it.
+/// A number literal, with the minus signs before it.
 pub(super) struct Numeral {
     pub digits: Box<str>,
     pub minus_signs: usize,

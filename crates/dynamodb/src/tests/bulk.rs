@@ -1,4 +1,4 @@
-//! What a running bulk operation forbids.
+//! Table changes that are refused during a bulk operation.
 
 use super::*;
 
