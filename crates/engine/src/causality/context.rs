@@ -86,7 +86,10 @@ impl Context {
             new.first = new.first.min(old.first);
             new.last = new.last.max(old.last);
         }
-        self.spans.splice(begin..begin + count, [new]);
+        match count {
+            1 => self.spans[begin] = new,
+            _ => drop(self.spans.splice(begin..begin + count, [new])),
+        }
     }
 }
 

@@ -272,7 +272,10 @@ impl World {
         let all = replicas.iter().flat_map(|replica| {
             replica.held.iter().chain(replica.hints.iter().map(|(_, held)| held))
         });
-        let merged = Held::of(all.flat_map(|held| held.versions().to_vec()));
+        let merged = all.cloned().reduce(|mut merged, held| {
+            merged.join(&held);
+            merged
+        });
         for replica in &mut replicas {
             replica.stale = replica.place.is_some() && replica.held != merged;
         }

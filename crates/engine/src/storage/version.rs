@@ -279,8 +279,11 @@ impl Held {
 
     /// Merges the versions of `other` into these.
     pub fn join(&mut self, other: &Held) {
+        // Replicas mostly hold the same siblings. Only the others are compared with all of these.
         for version in other.versions() {
-            self.take(version.clone());
+            if self.versions().binary_search_by_key(&version.stamp, |held| held.stamp).is_err() {
+                self.take(version.clone());
+            }
         }
     }
 
@@ -302,7 +305,14 @@ impl Held {
         let stays = |version: &Version| !dots.contains(&version.dot());
         match self.0 {
             Versions::One(version) => Some(version).filter(stays).map(Held::from),
-            Versions::Siblings(versions) => Held::of(versions.into_iter().filter(stays)),
+            // No sibling replaces another one, so the rest need not be compared again.
+            Versions::Siblings(mut versions) => {
+                versions.retain(stays);
+                match versions.len() {
+                    0 | 1 => versions.pop().map(Held::from),
+                    _ => Some(Held(Versions::Siblings(versions))),
+                }
+            }
         }
     }
 
@@ -389,6 +399,24 @@ mod tests {
         let merged = version(0, 3, Some("A1:2,B1:1,C1:1"));
         assert_eq!(held.take(merged.clone()), Applied::Stored);
         assert_eq!(held.versions(), [merged]);
+    }
+
+    #[test]
+    fn dropping_siblings_leaves_what_the_others_merge_to() {
+        let all = [0, 1, 2].map(|node| version(node, 1, Some("nothing")));
+        let (held, dots) = (Held::of(all.clone()).unwrap(), all.each_ref().map(Version::dot));
+        for dropped in 0..=all.len() {
+            assert_eq!(held.clone().without(&dots[..dropped]), Held::of(all[dropped..].to_vec()));
+        }
+    }
+
+    #[test]
+    fn joining_keeps_shared_siblings_and_drops_replaced_ones() {
+        let [shared, replaced] = [0, 1].map(|node| version(node, 1, Some("nothing")));
+        let newer = version(2, 2, Some("B1:1"));
+        let mut held = Held::of([shared.clone(), replaced]).unwrap();
+        held.join(&Held::of([shared.clone(), newer.clone()]).unwrap());
+        assert_eq!(held.versions(), [shared, newer]);
     }
 
     #[test]
