@@ -38,6 +38,16 @@ impl Forest {
         self.owned.iter().copied().filter(|range| owns(lists, other, *range)).collect()
     }
 
+    /// The same ranges, each with its tree.
+    pub fn trees_shared_with(
+        &mut self,
+        lists: &PreferenceLists,
+        other: NodeId,
+    ) -> impl Iterator<Item = (u32, &mut MerkleTree)> {
+        let all = self.owned.iter().copied().zip(&mut self.trees);
+        all.filter(move |(range, _)| owns(lists, other, *range))
+    }
+
     /// Whether `other` owns any of the same ranges.
     pub fn shares_with(&self, lists: &PreferenceLists, other: NodeId) -> bool {
         self.owned.iter().any(|range| owns(lists, other, *range))

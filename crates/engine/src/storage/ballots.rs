@@ -25,6 +25,11 @@ impl Ballots {
         Some(ballot) != self.accepted && Some(ballot) > self.earlier
     }
 
+    /// Raises the promise. It is never lowered.
+    fn promise(&mut self, ballot: Stamp) {
+        self.promised = self.promised.max(Some(ballot));
+    }
+
     /// The remembered votes, oldest first.
     pub(super) fn votes(&self) -> impl Iterator<Item = Stamp> {
         self.earlier.into_iter().chain(self.accepted)
@@ -57,13 +62,12 @@ impl BallotBook {
     }
 
     pub(super) fn promise(&mut self, key: &ItemKey, ballot: Stamp) {
-        let ballots = self.of.entry(key.clone()).or_default();
-        ballots.promised = ballots.promised.max(Some(ballot));
+        self.of.entry(key.clone()).or_default().promise(ballot);
     }
 
     pub(super) fn accept(&mut self, key: &ItemKey, ballot: Stamp) {
-        self.promise(key, ballot);
         let ballots = self.of.entry(key.clone()).or_default();
+        ballots.promise(ballot);
         if ballots.accepted < Some(ballot) {
             ballots.earlier = ballots.accepted.replace(ballot);
         }

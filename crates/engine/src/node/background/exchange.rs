@@ -119,10 +119,9 @@ impl Node {
     }
 
     pub(super) fn begin_exchange(&mut self, peer: NodeId, effects: &mut Effects) {
-        let shared = self.store.shared_with(&self.lists, peer);
-        let (exchanges, ranges) = (&mut self.state.background.exchanges, shared.len() as u32);
+        let roots = self.store.roots(&self.lists, peer);
+        let (exchanges, ranges) = (&mut self.state.background.exchanges, roots.len() as u32);
         let exchange = exchanges.begin(peer, ranges, self.time.now);
-        let roots = self.store.roots(shared);
         // With its disk, a rebuilding node has lost its promises. So it asks for these as well.
         let sync = match self.state.background.rebuild.is_some() {
             true => Sync::Rebuild { exchange, roots },

@@ -351,13 +351,15 @@ impl Node {
     /// Notes what a change is waiting for, once in each epoch.
     fn note_blocked_change(&mut self, streaming: Vec<NodeId>, effects: &mut Effects) {
         let conduct = &mut self.state.ownership.conduct;
+        if conduct.has_said_why {
+            return;
+        }
         let unaware = match self.lists.topology().is_settled() {
             true => Vec::new(),
             false => conduct.unaware(&self.lists, &self.settings),
         };
-        let has_said = &mut conduct.has_said_why;
-        if !(*has_said || unaware.is_empty() && streaming.is_empty()) {
-            *has_said = true;
+        if !unaware.is_empty() || !streaming.is_empty() {
+            conduct.has_said_why = true;
             let epoch = self.lists.epoch();
             effects.note(|| Note::Waits { epoch, unaware, streaming });
         }

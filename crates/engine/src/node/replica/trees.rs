@@ -171,15 +171,11 @@ impl ReplicaStore {
     }
 
     pub fn promise(&mut self, key: &ItemKey, ballot: Stamp) {
-        let before = self.promised(key);
         self.store.promise(key, ballot);
-        assert!(self.promised(key) >= before.max(Some(ballot)), "a promise is withdrawn");
     }
 
     pub fn accept(&mut self, key: &ItemKey, ballot: Stamp) {
-        let before = self.promised(key);
         self.store.accept(key, ballot);
-        assert!(self.promised(key) >= before.max(Some(ballot)), "a promise is withdrawn");
     }
 
     /// Returns the highest ballot that this node has promised for an item.
@@ -225,19 +221,16 @@ impl ReplicaStore {
         self.forest.owned()
     }
 
-    /// Returns the token ranges that `peer` owns as well, ascending.
-    pub fn shared_with(&self, lists: &PreferenceLists, peer: NodeId) -> Vec<u32> {
-        self.forest.shared_with(lists, peer)
-    }
-
     /// Whether `peer` owns any of the same token ranges.
     pub fn shares_with(&self, lists: &PreferenceLists, peer: NodeId) -> bool {
         self.forest.shares_with(lists, peer)
     }
 
-    /// Returns the roots of the trees over these token ranges.
-    pub fn roots(&mut self, ranges: Vec<u32>) -> Vec<u64> {
-        ranges.into_iter().map(|range| self.forest.root(range)).collect()
+    /// Returns the roots of the trees over the token ranges that `peer` owns as well.
+    pub fn roots(&mut self, lists: &PreferenceLists, peer: NodeId) -> Vec<u64> {
+        let mut roots = Vec::with_capacity(self.forest.owned().len());
+        roots.extend(self.forest.trees_shared_with(lists, peer).map(|(_, tree)| tree.root()));
+        roots
     }
 
     /// Compares a peer's roots with this node's, and returns the leaves of the trees that differ.
@@ -247,13 +240,11 @@ impl ReplicaStore {
         peer: NodeId,
         roots: &[u64],
     ) -> Vec<(u32, Vec<u64>)> {
-        let shared = self.shared_with(lists, peer);
         let mut trees = Vec::new();
         // Both nodes list the ranges in the same order, as they have the same topology.
-        for (range, root) in shared.into_iter().zip(roots) {
-            if self.forest.root(range) != *root {
-                let leaves = self.forest.tree(range).map(|tree| tree.leaves().to_vec());
-                trees.push((range, leaves.unwrap_or_default()));
+        for ((range, tree), root) in self.forest.trees_shared_with(lists, peer).zip(roots) {
+            if tree.root() != *root {
+                trees.push((range, tree.leaves().to_vec()));
             }
         }
         trees

@@ -26,16 +26,16 @@ impl Operation {
     /// that item, is decided already, or does not have to queue.
     fn place_at(&self, key: &ItemKey) -> Option<QueuePosition> {
         let VotingStage::Round(attempt) = &self.stage else { return None };
+        if self.client_request.key != *key || !attempt.tally.is_open() {
+            return None;
+        }
         // The first attempt of a read runs beside others: mostly it needs nothing but their
         // promises.
         let is_to_be_alone = self.client_request.action.is_write() || attempt.earlier > 0;
-        let is_one = self.client_request.key == *key && is_to_be_alone && attempt.tally.is_open();
-        let place = if attempt.phase == Phase::Queued {
-            QueuePosition::Queued
-        } else {
-            QueuePosition::AtWork
-        };
-        is_one.then_some(place)
+        is_to_be_alone.then_some(match attempt.phase {
+            Phase::Queued => QueuePosition::Queued,
+            _ => QueuePosition::AtWork,
+        })
     }
 }
 
@@ -87,8 +87,10 @@ impl Node {
     /// Wakes the next round in the queue, after one about this item has ended.
     pub(in crate::node) fn call_next(&mut self, key: &ItemKey) {
         let operations = &self.state.operations;
-        let at_work = operations.first_round_about(key, |_, place| place == QueuePosition::AtWork);
-        if let (None, Some(next)) = (at_work, operations.first_round_about(key, |_, _| true)) {
+        let is_at_work = |_, place| place == QueuePosition::AtWork;
+        if let Some(next) = operations.first_round_about(key, |_, _| true)
+            && operations.first_round_about(key, is_at_work).is_none()
+        {
             // Through the alarm, not by a call: if each round in a long queue fails at once, the
             // calls would nest as deep as the queue is long.
             self.deadlines.set(self.time.now, next);

@@ -85,7 +85,7 @@ impl Node {
         let Some(attempt) = self.attempt_at(request, ballot) else { return };
         // This promise came after the quorum. It must not count as a vote for the proposed version,
         // which has the same ballot.
-        if attempt.phase != Phase::Preparing {
+        if !matches!(attempt.phase, Phase::Preparing) {
             return;
         }
         let Some((_, vote, reached)) = attempt.tally.voted(owner) else { return };
