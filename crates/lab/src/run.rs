@@ -20,6 +20,9 @@ use ringscope_engine::node::{
 use ringscope_engine::ring::{Change, OperatorRequest};
 use ringscope_engine::sim::{Command, Event, EventKind, Skew, TraceMode, World};
 
+/// The interval of background work while a run waits for something that takes many seconds.
+const SLOW_INTERVAL: Duration = Duration::from_ms(2_000);
+
 /// The result of a plan.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Outcome {
@@ -390,24 +393,21 @@ impl<'a> Run<'a> {
 
     /// Runs the world until it is at rest.
     fn settle(&mut self) -> Result<(), Violation> {
-        let modes = self.world.config().modes;
-        let exchange = modes.anti_entropy.0.unwrap_or_default();
-        let slice = exchange.max(self.plan.config.timeout);
+        let exchange = self.world.config().modes.anti_entropy.0.unwrap_or_default();
+        let mut slice = exchange.max(self.plan.config.timeout);
         let end = self.world.now() + self.plan.patience() + Duration(40 * slice.0);
         let mut is_slower = false;
         loop {
             self.advance_to(self.world.now() + slice)?;
-            let can_slow_down = self.checker.may_lag() && !is_slower;
-            match why_not_at_rest(&self.world).or_else(|| self.checker.lag(&self.world)) {
+            let unrest = why_not_at_rest(&self.world);
+            let only_lags = unrest.is_none();
+            match unrest.or_else(|| self.checker.lag(&self.world)) {
                 None => return Ok(()),
-                Some(why) if can_slow_down && why_not_at_rest(&self.world).is_none() => {
-                    // Index entries that are wrong after the loss of a disk are found slowly.
-                    // Little else happens until then, so background work runs less often.
-                    drop(why);
-                    is_slower = true;
-                    let interval = Interval(Some(Duration::from_ms(2_000)));
-                    let modes = Modes { gossip: interval, anti_entropy: interval, ..modes };
-                    self.give(Command::SetModes(modes));
+                // Index entries that are wrong after the loss of a disk are found slowly. Little
+                // else happens until then, so background work and this check run less often.
+                Some(_) if only_lags && !is_slower => {
+                    (is_slower, slice) = (true, slice.max(SLOW_INTERVAL));
+                    self.slow_down();
                 }
                 Some(why) if self.world.now() >= end => {
                     return Err(self.fails(Invariant::Convergence, why));
@@ -417,6 +417,11 @@ impl<'a> Run<'a> {
         }
     }
 
+    fn slow_down(&mut self) {
+        let (interval, modes) = (Interval(Some(SLOW_INTERVAL)), self.world.config().modes);
+        self.give(Command::SetModes(Modes { gossip: interval, anti_entropy: interval, ..modes }));
+    }
+
     /// Waits for tombstones to be collected, with less frequent background work in the meantime.
     fn wait_for_collection(&mut self) -> Result<(), Violation> {
         let modes = self.world.config().modes;
@@ -424,8 +429,7 @@ impl<'a> Run<'a> {
         if !self.plan.waits_for_collection || !modes.collection.is_on() || !has_tombstones {
             return Ok(());
         }
-        let interval = Interval(Some(Duration::from_ms(2_000)));
-        self.give(Command::SetModes(Modes { gossip: interval, anti_entropy: interval, ..modes }));
+        self.slow_down();
         let round = self.plan.config.timeout + MESSAGE_LIFETIME;
         self.advance_to(self.world.now() + Duration(3 * round.0 + 8_000_000))?;
         self.settle()
