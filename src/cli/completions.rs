@@ -1,6 +1,5 @@
 //! `ringscope completions`: prints the script with which a shell completes commands and options.
 
-use std::io::{self, ErrorKind, Write};
 use std::process::ExitCode;
 
 use clap::{Args, Command};
@@ -18,11 +17,6 @@ pub fn print(options: &Options, mut program: Command) -> ExitCode {
     let mut script = Vec::new();
     let name = program.get_name().to_owned();
     generate(options.shell, &mut program, name, &mut script);
-    match io::stdout().write_all(&script) {
-        Err(error) if error.kind() != ErrorKind::BrokenPipe => {
-            eprintln!("ringscope: cannot print the script: {error}");
-            ExitCode::from(2)
-        }
-        _ => ExitCode::SUCCESS,
-    }
+    out!("{}", String::from_utf8_lossy(&script));
+    ExitCode::SUCCESS
 }
