@@ -116,7 +116,7 @@ const ROWS = {
 
   // The engine's memory after ten minutes of virtual time with a write and a read in each second, and then
   // half a minute of real time at sixteen times the watchable speed. The spread is the memory after five
-  // minutes and at the end: if both are the same, memory does not grow.
+  // minutes and at the end. It grows with the history of the run, up to the limits of `Keep::PAGE`.
   "page.memory_mb": async () => {
     const browser = await launch();
     const page = await newPage(browser);
