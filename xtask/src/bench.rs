@@ -262,13 +262,12 @@ fn for_programs(figures: &[Map<String, Value>]) -> Value {
 }
 
 fn for_people(figures: &[Map<String, Value>]) -> String {
+    let number = |value: &Value| value.as_f64().map_or_else(|| value.to_string(), rounded);
     let cell = |figure: &Map<String, Value>, name: &str| match figure.get(name) {
         None | Some(Value::Null) => String::new(),
         Some(Value::String(text)) => text.clone(),
-        Some(Value::Array(range)) => {
-            range.iter().map(Value::to_string).collect::<Vec<_>>().join("–")
-        }
-        Some(value) => value.as_f64().map_or_else(|| value.to_string(), rounded),
+        Some(Value::Array(range)) => range.iter().map(number).collect::<Vec<_>>().join("–"),
+        Some(value) => number(value),
     };
     let columns = ["row", "value", "unit", "spread", "goal", "peer", "ratio"];
     let mut rows = vec![columns.map(str::to_owned).to_vec()];
@@ -309,7 +308,7 @@ mod tests {
     fn programs_get_the_promised_fields_and_people_the_spread() {
         let lines = parse(
             "warming up\n\
-             {\"row\": \"put.native\", \"value\": 10, \"unit\": \"/s\", \"spread\": [9, 12]}\n\
+             {\"row\": \"put.native\", \"value\": 10, \"unit\": \"/s\", \"spread\": [9, 12.29999]}\n\
              {\"row\": \"put.wasm\", \"value\": 7.5, \"unit\": \"/s\"}\n",
         )
         .unwrap();
@@ -321,7 +320,7 @@ mod tests {
         ]);
         assert_eq!(for_programs(&figures), wanted);
         let table = for_people(&figures);
-        assert!(table.contains("9–12") && table.contains("0.75"), "{table}");
+        assert!(table.contains("9–12.30") && table.contains("0.75"), "{table}");
     }
 
     #[test]
