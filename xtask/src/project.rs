@@ -132,6 +132,17 @@ pub fn prepare(command: &mut Command) -> Result<()> {
     run(command.stdout(io::stderr()))
 }
 
+/// Like [`prepare`], without the lines of its error output that contain `harmless`.
+pub fn prepare_without(harmless: &str, command: &mut Command) -> Result<()> {
+    let output = command.stdout(io::stderr()).output().with_context(|| cannot_start(command))?;
+    let errors = String::from_utf8_lossy(&output.stderr);
+    errors.lines().filter(|line| !line.contains(harmless)).for_each(|line| eprintln!("{line}"));
+    if !output.status.success() {
+        bail!("`{}` failed ({})", display(command), output.status);
+    }
+    Ok(())
+}
+
 /// Runs a command and returns its standard output. Its error output goes to this program's.
 pub fn output(command: &mut Command) -> Result<String> {
     let output = command.stderr(Stdio::inherit()).output();

@@ -17,7 +17,7 @@ mod sdk;
 
 use crate::dist::{gzip, small_gzip};
 use crate::hosts::{self, read};
-use crate::project::{Project, copy, output, prepare};
+use crate::project::{Project, copy, output, prepare, prepare_without};
 use anyhow::{Context, Result, anyhow};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
@@ -238,7 +238,9 @@ fn optimise(project: &Project, folder: &Path, how: &[&str]) -> Result<()> {
         }
         let mut optimise = project.command("wasm-opt");
         optimise.args(how).args(FEATURES).arg("-o").arg(&wasm).arg(&wasm);
-        prepare(&mut optimise).with_context(|| format!("wasm-opt failed on {file}"))
+        // It warns about the names of labels in each part, even with `--quiet`, and drops them.
+        prepare_without("unknown name subsection", &mut optimise)
+            .with_context(|| format!("wasm-opt failed on {file}"))
     };
     let mut files: Vec<_> = files.iter().filter(|file| file.ends_with(".wasm")).collect();
     files.sort_by_key(|file| fs::metadata(folder.join(file)).map_or(0, |it| it.len()));
