@@ -90,7 +90,7 @@ impl Version {
         self.mark.as_ref()?.transaction.as_ref()
     }
 
-    /// What this version was made from, if a round has noted it.
+    /// The predecessor of this version, if a consensus round has noted it.
     pub fn origin(&self) -> Option<Origin> {
         self.mark.as_ref()?.origin
     }

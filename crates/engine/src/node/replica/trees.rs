@@ -106,7 +106,7 @@ impl ReplicaStore {
         (outcome, is_tombstone)
     }
 
-    /// Drops a tombstone, or an index entry. Returns what was dropped.
+    /// Drops a tombstone, or an index entry. Returns the dropped versions.
     pub fn collect(
         &mut self,
         lists: &PreferenceLists,
@@ -122,7 +122,7 @@ impl ReplicaStore {
     }
 
     /// Drops an item that this node no longer owns, if an owner has all versions held here. Returns
-    /// what was dropped.
+    /// the dropped versions.
     pub fn drop_stray(
         &mut self,
         lists: &PreferenceLists,
@@ -171,11 +171,15 @@ impl ReplicaStore {
     }
 
     pub fn promise(&mut self, key: &ItemKey, ballot: Stamp) {
+        let before = self.promised(key);
         self.store.promise(key, ballot);
+        assert!(self.promised(key) >= before.max(Some(ballot)), "a promise is withdrawn");
     }
 
     pub fn accept(&mut self, key: &ItemKey, ballot: Stamp) {
+        let before = self.promised(key);
         self.store.accept(key, ballot);
+        assert!(self.promised(key) >= before.max(Some(ballot)), "a promise is withdrawn");
     }
 
     /// Returns the highest ballot that this node has promised for an item.
