@@ -158,7 +158,7 @@ const ROWS: [Row; 46] = [
     Row { name: "page.motion_ms", goal: "≤ 2,000", source: Source::Page, peer: None },
     Row { name: "page.usable_ms", goal: "≤ 400", source: Source::Page, peer: None },
     Row { name: "page.usable_ms.slow", goal: "≤ 4,000", source: Source::Page, peer: None },
-    Row { name: "page.memory_mb", goal: "≤ 150", source: Source::Page, peer: None },
+    Row { name: "page.memory_mb", goal: "≤ 150, flat", source: Source::Page, peer: None },
     Row { name: "page.frames", goal: "60", source: Source::Page, peer: None },
     Row { name: "page.frames.import", goal: "60", source: Source::Page, peer: None },
     Row { name: "page.import_ms", goal: "≤ 10,000", source: Source::Page, peer: None },
