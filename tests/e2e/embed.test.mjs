@@ -149,8 +149,8 @@ test("the sample lecture has four independent clusters", async (context) => {
   assert.ok(loaded.length < 4, "all clusters were loaded at once");
   for (const scope of await scopes.all()) {
     await scope.scrollIntoViewIfNeeded();
-    const frame = await (await scope.locator("iframe").elementHandle()).contentFrame();
-    await frame.waitForFunction(() => document.documentElement.dataset.ready === "true");
+    // Polls from outside: a function that starts to wait before a lazy frame has loaded may never return.
+    await scope.frameLocator("iframe").locator('html[data-ready="true"]').waitFor({ state: "attached" });
   }
   const press = (name) => page.getByRole("button", { name }).click();
   await press("Crash a replica");
