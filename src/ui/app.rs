@@ -96,7 +96,12 @@ pub fn App(props: &AppProps) -> Html {
     let driver = props.driver.clone();
     let view = use_state(|| driver.view());
     let layout = use_layout(&props.messages);
-    let parts = use_parts(visible_parts(&layout, &view));
+    // A part needs a new view: one from before its code has loaded lacks the inspector's facts.
+    let redraw = {
+        let (driver, view) = (driver.clone(), view.clone());
+        Callback::from(move |()| view.set(driver.view()))
+    };
+    let parts = use_parts(visible_parts(&layout, &view), redraw);
     use_popovers();
     use_driver(&driver, &view);
     use_keys(&driver, &layout);

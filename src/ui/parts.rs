@@ -110,9 +110,13 @@ const fn first_state(draw: Draw) -> State {
 }
 
 impl Part {
+    fn is_loaded(&self) -> bool {
+        matches!(self.state.get(), State::Loaded(_))
+    }
+
     /// Loads the part if necessary. Calls `changed` after every change of its state.
     fn load(&'static self, changed: impl Fn() + 'static) {
-        if matches!(self.state.get(), State::Loaded(_)) {
+        if self.is_loaded() {
             return;
         }
         self.state.set(State::Loading);
@@ -143,12 +147,15 @@ fn part_of(piece: Piece) -> Option<&'static Part> {
 
 /// Draws pieces, and loads the code that they need.
 #[derive(Clone)]
-pub struct Parts(UseForceUpdateHandle);
+pub struct Parts {
+    redraw: Callback<()>,
+}
 
-/// Loads the parts that are visible now, and most others when the browser is idle.
+/// Loads the parts that are visible now, and most others when the browser is idle. Calls `redraw`
+/// when the state of a part changes.
 #[hook]
-pub fn use_parts(shown: Vec<Piece>) -> Parts {
-    let parts = Parts(use_force_update());
+pub fn use_parts(shown: Vec<Piece>, redraw: Callback<()>) -> Parts {
+    let parts = Parts { redraw };
     {
         let parts = parts.clone();
         use_effect_with((), move |()| {
@@ -166,13 +173,20 @@ pub fn use_parts(shown: Vec<Piece>) -> Parts {
             shown.iter().filter_map(|piece| part_of(*piece)).for_each(|part| parts.load(part));
         });
     }
+    // Scripts that drive the page wait for this attribute.
+    let are_loaded = PARTS.iter().all(|part| part.is_loaded() || is_rare(part));
+    use_effect_with(are_loaded, |&are_loaded| {
+        let state = if are_loaded { "loaded" } else { "loading" };
+        let root = browser::document().document_element();
+        let _ = root.map(|root| root.set_attribute("data-parts", state));
+    });
     parts
 }
 
 impl Parts {
     fn load(&self, part: &'static Part) {
-        let update = self.0.clone();
-        part.load(move || update.force_update());
+        let redraw = self.redraw.clone();
+        part.load(move || redraw.emit(()));
     }
 
     /// Draws the piece, or a message while its code is missing.

@@ -15,12 +15,13 @@ export async function says(page, pattern) {
   );
 }
 
-/** Opens the page, and waits until its first write has ended. */
+/** Opens the page, and waits until its first write has ended and its parts have loaded. */
 export async function openLoaded(page, rest = "") {
   await open(page, rest);
   await chooseSpeed(page, "max");
   await rests(page);
   await chooseSpeed(page, "16×");
+  await page.locator('html[data-parts="loaded"]').waitFor({ state: "attached" });
 }
 
 /** Chooses a speed, wherever a page of this width has the control. */

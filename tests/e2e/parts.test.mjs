@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, newest, rests, says, show } from "./page.mjs";
-import { closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
+import { PARTS, closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
 
 const browsers = {};
 before(async () => {
@@ -28,12 +28,7 @@ for (const name of ["chromium", "firefox"]) {
 
   test(`${name}: a panel says that it is loading until its part has loaded`, async () => {
     const page = await newPage(browsers[name]);
-    let deliver;
-    const delivered = new Promise((resolve) => (deliver = resolve));
-    await page.route(PART, async (route) => {
-      await delivered;
-      await route.continue();
-    });
+    const deliver = await hold(page, PART);
     await open(page, "#panel=faults");
     await panel(page).getByText("Loading …").waitFor();
     await command(page, "crash B");
@@ -42,6 +37,21 @@ for (const name of ["chromium", "firefox"]) {
     deliver();
     await fields(page).waitFor();
     assert.equal(await panel(page).getByText("Loading …").count(), 0);
+    assert.deepEqual(page.complaints, []);
+  });
+
+  test(`${name}: the inspector shows what was selected before its part has loaded`, async () => {
+    const page = await newPage(browsers[name]);
+    // The run is paused and no other part arrives, so nothing else redraws the page.
+    await hold(page, PARTS);
+    const deliver = await hold(page, /_(inspect|late|shared)\.wasm$/);
+    await open(page, "?autoplay=false");
+    await page.locator('.ring [aria-label^="Node B,"]').click();
+    const inspector = page.locator("#inspector");
+    await inspector.getByText("Loading …").waitFor();
+    deliver();
+    await inspector.getByText("Loading …").waitFor({ state: "detached" });
+    assert.match(await inspector.textContent(), /Node B.*token range/s);
     assert.deepEqual(page.complaints, []);
   });
 
@@ -77,6 +87,17 @@ for (const name of ["chromium", "firefox"]) {
     assert.equal((await early(page)).length, 1);
     assert.deepEqual(page.complaints, []);
   });
+}
+
+/** Holds back files until the returned function is called. */
+async function hold(page, files) {
+  let deliver;
+  const delivered = new Promise((resolve) => (deliver = resolve));
+  await page.route(files, async (route) => {
+    await delivered;
+    await route.continue();
+  });
+  return deliver;
 }
 
 /** Holds back the file of rare functions, unless the engine waits for it. */

@@ -2,7 +2,8 @@
 // launch, and pages that record errors.
 //
 // `cargo xtask` sets RINGSCOPE_URL (a served build, ending in a slash), RINGSCOPE_DIST (its folder), and the
-// paths of the browsers: CHROMIUM, CHROMIUM_SHELL (its headless shell) and FIREFOX.
+// paths of the browsers: CHROMIUM, CHROMIUM_SHELL (its headless shell) and FIREFOX. With RINGSCOPE_SLOW, the
+// parts of the page arrive late.
 
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -94,6 +95,19 @@ async function shortSample() {
   return JSON.stringify({ ...sample, rows });
 }
 
+/** The files that load after the page can be used, except the rare functions: src/ui/parts.rs. */
+export const PARTS = /_(?!bg\.|rare\.)\w+\.wasm$/;
+
+/** Delays each part by two to four seconds, so that they arrive one by one, as on a slow connection. */
+function delayParts(context) {
+  let requests = 0;
+  return context.route(PARTS, async (route) => {
+    await sleep(2_000 + 200 * (requests++ % 11));
+    // The page may be closed by now.
+    await route.fallback().catch(() => {});
+  });
+}
+
 /**
  * Opens a page in a context of its own (own storage, own cache). `options` are Playwright's context options,
  * `home` is the page's address if it is elsewhere, and `sample: "whole"` loads all airports instead of 40.
@@ -104,6 +118,7 @@ export async function newPage(browser, { home = address(), sample, ...options } 
   // Hardly any test needs the service worker, and without it none waits until the whole page has been stored.
   const context = closing(await browser.newContext({ viewport: WIDE, serviceWorkers: "block", ...options }));
   contexts.push(context);
+  if (process.env.RINGSCOPE_SLOW) await delayParts(context);
   if (sample !== "whole" && home === address()) {
     // Read only on request: the pages of some benchmarks have no sample data.
     await context.route("**/data/airports.json", async (route) =>
