@@ -11,6 +11,7 @@ use crate::{bounded, e2e, page, setup, tidy, trunk};
 use anyhow::{Context, Result, bail, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::time::Duration;
 
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -109,6 +110,7 @@ pub const STEPS: &[Step] = &[
         needs: Some("trunk"),
         ..step("api", "the published JavaScript API", Lane::Browser, &[Run::Long], api)
     },
+    step("slow", "the page while its parts arrive late", Lane::Browser, &[Run::Long], slow),
     step("package", "the packages of a release", Lane::Browser, &[Run::Long], packages::build),
     from_package("site", "the page from the release archive", packages::site),
     from_package("archive", "the program from the release archive", packages::archive),
@@ -220,23 +222,31 @@ fn build_page(project: &Project, _: &Browsers) -> Result<()> {
 }
 
 fn e2e(project: &Project, browsers: &Browsers) -> Result<()> {
-    drive(project, browsers, &test_files(project, "tests/e2e")?)
+    run_command(&mut e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?)
+}
+
+/// Finds what works only if the parts of the page load at once: in the page, and in its tests.
+fn slow(project: &Project, browsers: &Browsers) -> Result<()> {
+    build_page(project, browsers)?;
+    let mut node = e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?;
+    run_command(node.env("RINGSCOPE_SLOW", "1"))
 }
 
 fn smoke(project: &Project, browsers: &Browsers) -> Result<()> {
     page::build(project, page::Build::Quick)?;
-    drive(project, browsers, &[project.at("tests/e2e/smoke.test.mjs")])
+    run_command(&mut e2e_command(project, browsers, &[project.at("tests/e2e/smoke.test.mjs")])?)
 }
 
-/// Runs end-to-end tests on the page that was built last.
-fn drive(project: &Project, browsers: &Browsers, files: &[PathBuf]) -> Result<()> {
+/// Returns the command that runs end-to-end tests on the page that was built last.
+fn e2e_command(project: &Project, browsers: &Browsers, files: &[PathBuf]) -> Result<Command> {
     let mut node = e2e::node(project, browsers, &project.at("dist"))?;
     // Some tests start a server and its clients, and watch its cluster in the page.
     node.env("RINGSCOPE", built(project)?).env("PYTHON", setup::python(project)?);
     // Two files at once, because pages often wait for their frames, and tests for their page. The
     // tests end even if a browser does not close.
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-force-exit"]);
-    run_command(node.args(files))
+    node.args(files);
+    Ok(node)
 }
 
 fn check_tidy(project: &Project, _: &Browsers) -> Result<()> {
@@ -273,7 +283,7 @@ fn compare_with_trunk(project: &Project, _: &Browsers) -> Result<()> {
 }
 
 fn api(project: &Project, browsers: &Browsers) -> Result<()> {
-    drive(project, browsers, &[project.at("tests/e2e/api.test.mjs")])
+    run_command(&mut e2e_command(project, browsers, &[project.at("tests/e2e/api.test.mjs")])?)
 }
 
 /// Returns the test files of a folder. Node 20 does not expand patterns itself.
