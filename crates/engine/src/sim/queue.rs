@@ -44,19 +44,17 @@ impl<T> EventQueue<T> {
         Some((at, happening))
     }
 
-    /// Removes and returns a happening before it is due.
+    /// Removes and returns the earliest happening that matches, before it is due.
+    ///
+    /// The order of the slots must not decide: a snapshot does not keep it.
     pub fn take_out(&mut self, is_it: impl Fn(&T) -> bool) -> Option<(VirtualTime, T)> {
-        let at = self.slots.iter().position(|slot| slot.as_ref().is_some_and(&is_it))?;
-        let mut due = None;
-        self.heap.retain(|Reverse((instant, _, slot))| {
-            let stays = *slot as usize != at;
-            if !stays {
-                due = Some(*instant);
-            }
-            stays
-        });
-        self.free.push(at as u32);
-        due.zip(self.slots[at].take())
+        let keys = self.heap.iter().map(|Reverse(key)| *key);
+        let matches = |slot: u32| self.slots[slot as usize].as_ref().is_some_and(&is_it);
+        let (at, _, slot) = keys.filter(|(_, _, slot)| matches(*slot)).min()?;
+        self.heap.retain(|Reverse((_, _, other))| *other != slot);
+        self.free.push(slot);
+        let happening = self.slots[slot as usize].take().expect("a slot in the heap is full");
+        Some((at, happening))
     }
 
     /// Returns when the earliest happening is due.
@@ -118,6 +116,19 @@ mod tests {
         assert_eq!(queue.slots.len(), 5);
         let popped: Vec<_> = std::iter::from_fn(|| queue.pop()).map(|(_, name)| name).collect();
         assert_eq!(popped, ["a", "b", "c", "e", "f"]);
+    }
+
+    #[test]
+    fn happenings_are_taken_out_in_the_order_in_which_they_are_due() {
+        let mut queue = EventQueue::default();
+        for (at, name) in [(0, "gone"), (5, "b"), (9, "d"), (1, "a")] {
+            queue.push(VirtualTime(at), name);
+        }
+        queue.pop();
+        // It gets the first slot.
+        queue.push(VirtualTime(5), "c");
+        let taken = std::iter::from_fn(|| queue.take_out(|_| true)).map(|(_, name)| name);
+        assert_eq!(taken.collect::<Vec<_>>(), ["a", "b", "c", "d"]);
     }
 
     #[test]
