@@ -12,7 +12,7 @@ use anyhow::{Context, Result, bail, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::time::Duration;
+use std::time::{Duration, UNIX_EPOCH};
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Run {
@@ -94,6 +94,7 @@ pub const STEPS: &[Step] = &[
         &[Run::Long],
         campaigns,
     ),
+    step("properties", "property tests with new cases", Lane::Native, &[Run::Long], properties),
     step("kills", "a server that is killed repeatedly", Lane::Native, &[Run::Long], kills),
     step("soak", "half an hour of load, faults and kills", Lane::Native, &[Run::Long], soak),
     from_git("install", "the program from `cargo install`", Lane::Native, packages::install),
@@ -264,6 +265,17 @@ fn campaigns(project: &Project, _: &Browsers) -> Result<()> {
         run_command(command.args(options.split_whitespace()))?;
     }
     run_command(&mut project.cargo(["test", "--test", "native", "--", "--ignored", "regions"]))
+}
+
+/// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.
+fn properties(project: &Project, _: &Browsers) -> Result<()> {
+    let seed = UNIX_EPOCH.elapsed()?.as_secs().to_string();
+    for targets in [&["--lib"][..], &["--test", "native", "properties"]] {
+        let mut command = project.cargo(["test", "--workspace"]);
+        run_command(command.args(targets).env("PROPTEST_RNG_SEED", &seed))
+            .with_context(|| format!("with PROPTEST_RNG_SEED={seed}"))?;
+    }
+    Ok(())
 }
 
 fn kills(project: &Project, _: &Browsers) -> Result<()> {
