@@ -1,7 +1,5 @@
 //! DynamoDB requests in the scenario language: `call GetItem '{"TableName": "Airports", …}'`.
 
-use super::Line;
-use super::logged::table_as_logged;
 use ringscope_dynamodb::Call;
 use ringscope_engine::base::{ClientId, Error, RequestId, Result};
 use ringscope_engine::node::Answer;
@@ -10,15 +8,6 @@ use ringscope_engine::travel::{Budget, Goal, History, Wait};
 
 /// The input of a request for which none is given.
 const NO_INPUT: &str = "{}";
-
-/// Returns the engine's commands for a `call` or `schema` line; none for any other line.
-pub(super) fn asked(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
-    match line {
-        Line::Call { operation, input } => commands(world, (operation, input.as_deref()), client),
-        Line::Schema(text) => table_as_logged(text),
-        _ => Ok(Vec::new()),
-    }
-}
 
 /// Returns the engine's commands for a DynamoDB request, if the caller does not need its response.
 ///

@@ -3,18 +3,16 @@
 use std::fmt::Write as _;
 
 use super::Line;
-use super::interpret::commands_unchecked;
 use super::log::command_line;
-use super::parse::parse;
 use super::report::counted;
-use super::requests::for_each;
-use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap, VirtualTime};
+use ringscope_engine::base::{Duration, Error, NodeId, Result, SortedMap, VirtualTime};
 use ringscope_engine::sim::{Command, LinkFault, NodeStatus, Split, World};
-use ringscope_engine::travel::History;
 
 /// Returns the engine's commands for a line about faults; none for any other line.
-pub(super) fn faults(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+pub(super) fn faults(line: &Line) -> Result<Vec<Command>> {
     match line {
+        Line::Crash(nodes) => for_each("crash", nodes, Command::Crash),
+        Line::Restart(nodes) => for_each("restart", nodes, Command::Restart),
         Line::Pause(nodes) => for_each("pause", nodes, Command::Pause),
         Line::Resume(nodes) => for_each("resume", nodes, Command::Resume),
         Line::Wipe(nodes) => for_each("wipe", nodes, Command::Wipe),
@@ -45,9 +43,19 @@ pub(super) fn faults(history: &History, line: &Line, client: ClientId) -> Result
         Line::Drop(message) => Ok(vec![Command::Drop(*message)]),
         Line::Delay { message, by } => Ok(vec![Command::Delay { message: *message, by: *by }]),
         Line::Duplicate(message) => Ok(vec![Command::Duplicate(*message)]),
-        Line::At { instant, line } => schedule(history, VirtualTime::ZERO + *instant, line, client),
-        Line::In { span, line } => schedule(history, history.world().now() + *span, line, client),
         _ => Ok(Vec::new()),
+    }
+}
+
+/// Returns the same command for each of these nodes.
+fn for_each(verb: &str, nodes: &[NodeId], command: fn(NodeId) -> Command) -> Result<Vec<Command>> {
+    if nodes.is_empty() {
+        return Err(Error::invalid(format!("name one or more nodes, such as: {verb} B C")));
+    }
+    let again = nodes.iter().enumerate().find(|(at, node)| nodes[..*at].contains(node));
+    match again {
+        Some((_, node)) => Err(Error::invalid(format!("{node} is named twice: name it once"))),
+        None => Ok(nodes.iter().copied().map(command).collect()),
     }
 }
 
@@ -61,33 +69,6 @@ fn ends(one: Option<NodeId>, other: Option<NodeId>) -> Result<Option<(NodeId, No
              applies to all links",
         )),
     }
-}
-
-/// Schedules every command of a line. A client named inside the line takes precedence over the one
-/// outside.
-///
-/// If the line's request needs a table that is not declared yet, that is done at once. If it were
-/// scheduled as well, replaying the session log would declare the table twice.
-fn schedule(
-    history: &History,
-    at: VirtualTime,
-    line: &str,
-    client: ClientId,
-) -> Result<Vec<Command>> {
-    let (line, inside) = parse(line)?;
-    let client = if inside == ClientId(0) { client } else { inside };
-    let commands = commands_unchecked(history, &line, client)?;
-    if commands.is_empty() {
-        return Err(Error::invalid(
-            "only commands that change the cluster can be scheduled, such as: at 2s 'crash B'",
-        ));
-    }
-    let asks = matches!(commands.last(), Some(Command::Request(_) | Command::StartWorkload(_)));
-    let when = |command| match command {
-        Command::DefineTable(_) if asks => command,
-        command => Command::Schedule { at, command: Box::new(command) },
-    };
-    Ok(commands.into_iter().map(when).collect())
 }
 
 /// Writes a node's faults (other than being down) and its requests in progress, each after a

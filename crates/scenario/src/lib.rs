@@ -21,6 +21,7 @@ mod backup;
 mod balancer;
 mod call;
 mod check;
+mod compat;
 mod expressions;
 mod faults;
 mod index;
@@ -43,6 +44,7 @@ mod report;
 mod requests;
 mod ring;
 mod schedule;
+mod scheduled;
 mod search;
 mod session;
 mod time;
@@ -56,21 +58,19 @@ pub use arguments::{NodeNames, Segment, Term, WriteCondition};
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,
 };
-pub use interpret::{cluster_config, commands};
+pub use interpret::{calls_api, cluster_commands, cluster_config, commands, script_commands};
 pub use keys::item_key;
 pub use line::Line;
-pub use log::{command_line, log_by, log_head, log_of, plain_line, session_log};
+pub use log::{command_line, log_by, log_head, log_of, session_log};
 pub use parse::parse;
 pub use pasted::typed as typed_script;
 pub use printout::Printout;
 pub use quoted::quoted;
 pub use report::report;
-pub use requests::plain_commands;
 pub use schedule::{ActiveSchedule, Schedule, Scheduling, scheduled_name};
 pub use session::Session;
 pub use time::{let_time_pass, pass_time};
 pub use travels::{comparison, go, travel};
-pub use written::plain_text;
 
-#[doc(hidden)] // Former names, kept for compatibility.
-pub use self::{ActiveSchedule as Passing, WriteCondition as OnlyIf};
+#[doc(hidden)]
+pub use compat::*;

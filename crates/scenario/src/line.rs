@@ -536,3 +536,27 @@ pub enum Line {
     /// Sets which events are shown: `on`, `off` (only answers), or `all` (also routine ones).
     Trace(String),
 }
+
+impl Line {
+    /// Whether the next line waits until this one has ended. Only `wait=false` turns that off.
+    pub fn waits(&self) -> bool {
+        self.wait_argument() != Some(false)
+    }
+
+    /// Returns the value of `wait=`, or its default; `None` if the command has no such argument.
+    pub(crate) fn wait_argument(&self) -> Option<bool> {
+        match self {
+            Self::Put { wait, .. }
+            | Self::Get { wait, .. }
+            | Self::Delete { wait, .. }
+            | Self::Update { wait, .. }
+            | Self::Query { wait, .. }
+            | Self::Scan { wait, .. }
+            | Self::Search { wait, .. }
+            | Self::Backup { wait, .. }
+            | Self::Restore { wait, .. }
+            | Self::Ask { wait, .. } => Some(wait.unwrap_or(true)),
+            _ => None,
+        }
+    }
+}

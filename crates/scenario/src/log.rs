@@ -133,45 +133,22 @@ pub fn command_line(command: &Command) -> String {
     }
 }
 
-/// Writes a plain read or write, a crash or a restart as a line; returns `None` for other commands.
-/// Like [`super::plain_commands`], it needs little code, so that a page can load it early.
-pub fn plain_line(command: &Command) -> Option<String> {
-    match command {
-        Command::Request(client_request) => plain_request(client_request),
-        Command::Crash(_) | Command::Restart(_) => Some(command.to_string()),
-        _ => None,
-    }
-}
-
-fn plain_request(client_request: &ClientRequest) -> Option<String> {
-    let is_plain = match &client_request.action {
-        Action::Get | Action::GetConsistent => true,
-        Action::Write(write, None | Some(Guard::Version(_))) => write.replaces_whole_item(),
-        _ => false,
-    };
-    is_plain.then(|| {
-        client(client_request)
-            + &verb_and_item(client_request)
-            + &options(client_request)
-            + " wait=false"
-    })
-}
-
 fn request(client_request: &ClientRequest) -> String {
-    plain_request(client_request).unwrap_or_else(|| {
-        let is_usual = client_request.overrides == Overrides::default();
-        let line = match &client_request.action {
-            Action::Page(page) => page_line(page),
-            Action::Write(write, guard) => {
-                let expressions = expressions_text(write, guard.as_ref());
-                expressions
-                    .map(|text| verb_and_item(client_request) + &text + &options(client_request))
-            }
-            _ => None,
-        };
-        let line = line.filter(|_| is_usual).unwrap_or_else(|| logged(client_request));
-        client(client_request) + &line + " wait=false"
-    })
+    let is_usual = client_request.overrides == Overrides::default();
+    let with =
+        |expressions: &str| verb_and_item(client_request) + expressions + &options(client_request);
+    let line = match &client_request.action {
+        Action::Get | Action::GetConsistent => Some(with("")),
+        Action::Write(write, None | Some(Guard::Version(_))) if write.replaces_whole_item() => {
+            Some(with(""))
+        }
+        Action::Write(write, guard) if is_usual => {
+            expressions_text(write, guard.as_ref()).map(|text| with(&text))
+        }
+        Action::Page(page) if is_usual => page_line(page),
+        _ => None,
+    };
+    client(client_request) + &line.unwrap_or_else(|| logged(client_request)) + " wait=false"
 }
 
 /// Returns the prefix that names the client; empty for the first one.

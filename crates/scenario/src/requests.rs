@@ -1,71 +1,40 @@
-//! Plain reads and writes, crashes and restarts: the commands with which most sessions begin.
-//!
-//! They need little code, so that a page can run them before it has loaded the rest of the
-//! language.
+//! Reads and writes of single items.
 
 use std::sync::Arc;
 
 use super::Line;
 use super::keys::{key_from_text, schema_of};
 use super::modes::context_of;
-use ringscope_engine::base::{ClientId, Error, NodeId, Result};
-use ringscope_engine::data::{Item, Key, TableSchema};
+use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_engine::data::{Item, Key, Resolution, TableSchema};
 use ringscope_engine::node::{Action, ClientRequest, Guard, Overrides, Write};
 use ringscope_engine::sim::Command;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
 
-/// Returns the engine's commands for a `get`, for a `put` or `delete` without a condition, or for a
-/// `crash` or `restart`; `None` for any other line.
-///
-/// # Errors
-/// As [`super::commands`].
-pub fn plain_commands(
+/// Returns the engine's commands for a `get` line.
+pub(super) fn read(
     history: &History,
-    line: &Line,
     client: ClientId,
-) -> Result<Option<Vec<Command>>> {
-    let Some(commands) = plain(history, line, client)? else { return Ok(None) };
-    commands.iter().try_for_each(|command| history.world().check(command))?;
-    Ok(Some(commands))
+    item: (&str, &str),
+    overrides: Overrides,
+    is_consistent: bool,
+) -> Result<Vec<Command>> {
+    request(history, client, item, overrides, None, |_, _| match is_consistent {
+        true if overrides != Overrides::default() => Err(Error::invalid(
+            "a strongly consistent read chooses the number of replicas itself: leave n= and r= out",
+        )),
+        true => Ok(Action::GetConsistent),
+        false => Ok(Action::Get),
+    })
 }
 
-pub(super) fn plain(
-    history: &History,
-    line: &Line,
-    client: ClientId,
-) -> Result<Option<Vec<Command>>> {
-    let commands = match line {
-        Line::Put { condition: None, old: None | Some(false), .. }
-        | Line::Delete { condition: None, old: None | Some(false), .. } => {
-            write(history, line, client, None, |_, _| Ok(()))
-        }
-        Line::Get { table, key, n, r, consistent, .. } => {
-            let overrides = Overrides { n: *n, r: *r, w: None };
-            request(history, client, (table, key), overrides, None, |_, _| match consistent {
-                Some(true) if overrides != Overrides::default() => Err(Error::invalid(
-                    "a strongly consistent read chooses the number of replicas itself: leave n= \
-                     and r= out",
-                )),
-                Some(true) => Ok(Action::GetConsistent),
-                _ => Ok(Action::Get),
-            })
-        }
-        Line::Crash(nodes) => for_each("crash", nodes, Command::Crash),
-        Line::Restart(nodes) => for_each("restart", nodes, Command::Restart),
-        _ => return Ok(None),
-    };
-    commands.map(Some)
-}
-
-/// Returns the engine's commands for a `put` or `delete` line, unless `check` refuses the table or
-/// the line's own N and W.
+/// Returns the engine's commands for a `put` or `delete` line.
 pub(super) fn write(
     history: &History,
     line: &Line,
     client: ClientId,
     guard: Option<Guard>,
-    check: impl FnOnce(&TableSchema, Overrides) -> Result<()>,
 ) -> Result<Vec<Command>> {
     let (Line::Put { table, key, n, w, context, .. }
     | Line::Delete { table, key, n, w, context, .. }) = line
@@ -85,7 +54,9 @@ pub(super) fn write(
             Ok(Arc::new(item))
         };
         let write = item.map(whole).transpose()?.map_or(Write::Delete, Write::Put);
-        check(schema, overrides)?;
+        if guard.is_some() {
+            by_owners(schema, overrides)?;
+        }
         Ok(Action::Write(write, guard))
     })
 }
@@ -137,18 +108,17 @@ pub(super) fn request(
     Ok(commands)
 }
 
-/// Returns the same command for each of these nodes.
-pub(super) fn for_each(
-    verb: &str,
-    nodes: &[NodeId],
-    command: fn(NodeId) -> Command,
-) -> Result<Vec<Command>> {
-    if nodes.is_empty() {
-        return Err(Error::invalid(format!("name one or more nodes, such as: {verb} B C")));
-    }
-    let again = nodes.iter().enumerate().find(|(at, node)| nodes[..*at].contains(node));
-    match again {
-        Some((_, node)) => Err(Error::invalid(format!("{node} is named twice: name it once"))),
-        None => Ok(nodes.iter().copied().map(command).collect()),
+/// Refuses a condition that the owners could not decide: in a table with siblings, or with `n=` or
+/// `w=`.
+pub(super) fn by_owners(schema: &TableSchema, overrides: Overrides) -> Result<()> {
+    match () {
+        () if schema.resolution == Resolution::Siblings => Err(Error::invalid(format!(
+            "table {} keeps siblings: conditions, updates and old= are not available",
+            schema.name
+        ))),
+        () if overrides != Overrides::default() => Err(Error::invalid(
+            "a conditional write needs a majority of all replicas: leave n= and w= out",
+        )),
+        () => Ok(()),
     }
 }

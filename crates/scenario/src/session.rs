@@ -195,7 +195,10 @@ impl Session {
             history.begin_line();
             for command in commands {
                 let began = history.apply(command)?;
-                goal = began.filter(|_| waits(line)).map(Goal::Completed).or(goal);
+                goal = began
+                    .filter(|_| line.wait_argument() == Some(true))
+                    .map(Goal::Completed)
+                    .or(goal);
             }
         }
         Ok(goal.map(|goal| Wait::new(goal, history.world()).with_budget(self.budget.clone())))
@@ -297,22 +300,6 @@ impl Session {
                 _ => false,
             })),
         }
-    }
-}
-
-fn waits(line: &Line) -> bool {
-    match line {
-        Line::Put { wait, .. }
-        | Line::Get { wait, .. }
-        | Line::Delete { wait, .. }
-        | Line::Update { wait, .. }
-        | Line::Query { wait, .. }
-        | Line::Scan { wait, .. }
-        | Line::Search { wait, .. }
-        | Line::Backup { wait, .. }
-        | Line::Restore { wait, .. }
-        | Line::Ask { wait, .. } => wait.unwrap_or(true),
-        _ => false,
     }
 }
 

@@ -42,62 +42,8 @@ impl LineText {
     }
 }
 
-/// Writes lines that need little code to be run: plain reads and writes, crashes, and those about
-/// the run. Returns `None` for any other line.
-pub fn plain_text(line: &Line) -> Option<String> {
-    let LineText(text) = match line {
-        Line::Put { table, key, item, n, w, context, condition, old, wait } => verb("put")
-            .with(table)
-            .with(key)
-            .maybe(item)
-            .named("n", n)
-            .named("w", w)
-            .named("context", context)
-            .named("if", condition)
-            .named("old", old)
-            .named("wait", wait),
-        Line::Get { table, key, n, r, consistent, wait } => verb("get")
-            .with(table)
-            .with(key)
-            .named("n", n)
-            .named("r", r)
-            .named("consistent", consistent)
-            .named("wait", wait),
-        Line::Delete { table, key, n, w, context, condition, old, wait } => verb("delete")
-            .with(table)
-            .with(key)
-            .named("n", n)
-            .named("w", w)
-            .named("context", context)
-            .named("if", condition)
-            .named("old", old)
-            .named("wait", wait),
-        Line::Crash(all) => verb("crash").all(all),
-        Line::Restart(all) => verb("restart").all(all),
-        Line::Run { span, until, after } => {
-            verb("run").maybe(span).named("until", until).named("after", after)
-        }
-        Line::Step(it) => verb("step").maybe(it),
-        Line::Back(it) => verb("back").maybe(it),
-        Line::Forward(it) => verb("forward").maybe(it),
-        Line::Goto { place, event, mark } => {
-            verb("goto").maybe(place).named("event", event).named("mark", mark)
-        }
-        Line::Undo => verb("undo"),
-        Line::Mark(it) => verb("mark").with(it),
-        Line::Branches => verb("branches"),
-        Line::Branch { name, rename } => verb("branch").maybe(name).named("rename", rename),
-        Line::Discard(it) => verb("discard").with(it),
-        _ => return None,
-    };
-    Some(text)
-}
-
 impl Display for Line {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        if let Some(text) = plain_text(self) {
-            return f.write_str(&text);
-        }
         let LineText(text) = match self {
             Line::Cluster {
                 nodes,
@@ -143,6 +89,32 @@ impl Display for Line {
                 verb("expire").with(table).with(attribute).named("hide", hide)
             }
             Line::Indexes => verb("indexes"),
+            Line::Put { table, key, item, n, w, context, condition, old, wait } => verb("put")
+                .with(table)
+                .with(key)
+                .maybe(item)
+                .named("n", n)
+                .named("w", w)
+                .named("context", context)
+                .named("if", condition)
+                .named("old", old)
+                .named("wait", wait),
+            Line::Get { table, key, n, r, consistent, wait } => verb("get")
+                .with(table)
+                .with(key)
+                .named("n", n)
+                .named("r", r)
+                .named("consistent", consistent)
+                .named("wait", wait),
+            Line::Delete { table, key, n, w, context, condition, old, wait } => verb("delete")
+                .with(table)
+                .with(key)
+                .named("n", n)
+                .named("w", w)
+                .named("context", context)
+                .named("if", condition)
+                .named("old", old)
+                .named("wait", wait),
             Line::Update { table, key, update, condition, wait } => verb("update")
                 .with(table)
                 .with(key)
@@ -206,6 +178,8 @@ impl Display for Line {
             Line::Ask { request, wait } => verb("ask").with(request).named("wait", wait),
             Line::Call { operation, input } => verb("call").with(operation).maybe(input),
             Line::Schema(it) => verb("schema").with(it),
+            Line::Crash(all) => verb("crash").all(all),
+            Line::Restart(all) => verb("restart").all(all),
             Line::Pause(all) => verb("pause").all(all),
             Line::Resume(all) => verb("resume").all(all),
             Line::Wipe(all) => verb("wipe").all(all),
@@ -232,6 +206,10 @@ impl Display for Line {
             Line::Regions { table, key } => verb("regions").maybe(table).maybe(key),
             Line::Isolate(region) => verb("isolate").with(region),
             Line::Lag { region, by } => verb("lag").with(region).with(by),
+            Line::Run { span, until, after } => {
+                verb("run").maybe(span).named("until", until).named("after", after)
+            }
+            Line::Step(it) => verb("step").maybe(it),
             Line::Suspend { switch, until } => verb("suspend").maybe(switch).named("until", until),
             Line::Abandon => verb("abandon"),
             Line::Date { date, stands } => verb("date").with(date).named("stands", stands),
@@ -312,24 +290,18 @@ impl Display for Line {
             Line::Pitr { table, switch, days } => {
                 verb("pitr").with(table).with(switch).named("days", days)
             }
+            Line::Back(it) => verb("back").maybe(it),
+            Line::Forward(it) => verb("forward").maybe(it),
+            Line::Goto { place, event, mark } => {
+                verb("goto").maybe(place).named("event", event).named("mark", mark)
+            }
+            Line::Undo => verb("undo"),
+            Line::Mark(it) => verb("mark").with(it),
+            Line::Branches => verb("branches"),
+            Line::Branch { name, rename } => verb("branch").maybe(name).named("rename", rename),
+            Line::Discard(it) => verb("discard").with(it),
             Line::Compare { one, other } => verb("compare").with(one).with(other),
             Line::Trace(it) => verb("trace").with(it),
-            // Written by `plain_text` above.
-            Line::Put { .. }
-            | Line::Get { .. }
-            | Line::Delete { .. }
-            | Line::Crash(_)
-            | Line::Restart(_)
-            | Line::Run { .. }
-            | Line::Step(_)
-            | Line::Back(_)
-            | Line::Forward(_)
-            | Line::Goto { .. }
-            | Line::Undo
-            | Line::Mark(_)
-            | Line::Branches
-            | Line::Branch { .. }
-            | Line::Discard(_) => LineText(String::new()),
         };
         f.write_str(&text)
     }
