@@ -19,7 +19,8 @@
 //! |---|---|---|
 //! | `ringscope-engine` | [`base`] … [`sim`], [`travel`] | the simulated cluster |
 //! | `ringscope-dynamodb` | [`api`] | DynamoDB's operations: requests in JSON as commands, answers as responses |
-//! | `ringscope-scenario` | [`scenario`], [`lesson`], [`transfer`] | the command language; lessons; tables and sessions as files |
+//! | `ringscope-files` | [`files`] | tables and sessions as files |
+//! | `ringscope-syntax`, `ringscope-scenario` | [`scenario`], [`lesson`] | the command language; lessons |
 //! | `ringscope-linearizability` | [`linearizability`] | the verdict on a history of concurrent operations |
 //! | `ringscope-lab` | [`lab`] | campaigns of seeded runs with faults, and their checks |
 //! | `ringscope-js` | [`js`] | the JavaScript API |
@@ -45,7 +46,11 @@ pub use ringscope_engine::{
     anti_entropy, backup, balancer, base, causality, consensus, coordinator, data, expiry,
     expression, global, index, membership, node, ring, sim, storage, transaction, travel, vector,
 };
+pub use ringscope_files as files;
 pub use ringscope_js as js;
 pub use ringscope_lab as lab;
 pub use ringscope_linearizability as linearizability;
-pub use ringscope_scenario::{self as scenario, lesson, transfer};
+pub use ringscope_scenario::{self as scenario, lesson};
+
+#[doc(hidden)]
+pub use ringscope_scenario::transfer;

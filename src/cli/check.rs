@@ -8,9 +8,9 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
+use crate::files::text_of;
 use crate::linearizability::history::{Action, Call, KeyConflict, Report, check};
 use crate::linearizability::{Budget, files};
-use crate::transfer::text_of;
 
 /// Check whether histories are linearizable: logs of Jepsen, EDN as Knossos and Porcupine read it,
 /// or JSON.

@@ -6,8 +6,8 @@ use clap::Args;
 
 use crate::base::{Error, Result};
 use crate::data::TableName;
+use crate::files::{Export, Format, Program, calls, formulas, newest_items, script};
 use crate::scenario::Session;
-use crate::transfer::{Export, Format, Program, calls, formulas, newest_items, script};
 
 /// Files to write at the end of a run.
 #[derive(Args)]
@@ -55,7 +55,7 @@ impl Leaving {
                 );
             }
             if format == Format::Csv {
-                for loss in crate::transfer::losses(schema, &items) {
+                for loss in crate::files::losses(schema, &items) {
                     let (attribute, types, count) =
                         (&loss.attribute, loss.types.join(", "), loss.items);
                     eprintln!(

@@ -12,7 +12,7 @@ use clap::Args;
 
 use crate::base::{Error, Result};
 use crate::data::{Item, KeyAttribute, Resolution, TableName, TableSchema};
-use crate::transfer::{
+use crate::files::{
     About, Batch, Content, Decimal, Encoding, HEAD, Header, Manifest, Model, ReadOptions, Reader,
     Survey, data_files, delete_line, is_aside, put_line, separator, table_lines, table_name,
     text_of,

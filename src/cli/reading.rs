@@ -3,7 +3,7 @@
 use std::path::Path;
 
 use crate::base::{Error, Result};
-use crate::transfer::{Content, HEAD, text_of};
+use crate::files::{Content, HEAD, text_of};
 
 /// Maximum size of a file in bytes: a scenario with about half a million puts.
 const MAX_BYTES: u64 = 64 << 20;

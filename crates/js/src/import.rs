@@ -9,7 +9,7 @@ use ringscope_dynamodb::{ApiError, Call};
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{Item, Json, KeyAttribute, Resolution, TableName, TableSchema};
 use ringscope_engine::sim::World;
-use ringscope_scenario::transfer::{
+use ringscope_files::{
     About, Content, HEAD, Header, ReadOptions, Reader, Row, Survey, separator, table_lines,
     typed_attributes,
 };

@@ -29,6 +29,7 @@
 //! listeners get only the last ones.
 
 mod cluster;
+mod compat;
 mod config;
 mod event;
 mod import;
@@ -43,11 +44,8 @@ pub use config::config;
 pub use event::EventObject;
 pub use import::{ImportError, ImportOptions, ImportReport};
 #[cfg(target_arch = "wasm32")]
-pub use output::{
-    api_error_to_js, api_error_to_js as give_error, error_to_js, error_to_js as give_mistake,
-    to_js, to_js as give,
-};
+pub use output::{api_error_to_js, error_to_js, to_js};
 pub use read::{requests, value};
 
-#[doc(hidden)] // Former names, kept for compatibility.
-pub use self::EventObject as Told;
+#[doc(hidden)]
+pub use compat::*;

@@ -7,6 +7,11 @@ use ringscope_engine::sim::Command;
 use ringscope_engine::travel::History;
 
 pub use crate::{ActiveSchedule as Passing, WriteCondition as OnlyIf};
+pub use ringscope_files as transfer;
+
+pub(crate) mod lesson {
+    pub use crate::lesson::ExpectedEvent as Sight;
+}
 
 /// Returns the engine's commands for a `get`, for a `put` or `delete` without a condition, or for a
 /// `crash` or `restart`; `None` for any other line.

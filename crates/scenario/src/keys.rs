@@ -11,7 +11,6 @@
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
-use super::interpret::undeclared;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{
     AttributeValue, IndexSchema, Item, Key, KeyAttribute, KeyKind, KeyValue, Number, TableName,
@@ -35,7 +34,7 @@ pub fn item_key(world: &World, table: &str, key: &str) -> Result<ItemKey> {
 }
 
 /// Parses the key of an item in a table with this schema.
-pub(super) fn key_from_text(schema: &TableSchema, text: &str) -> Result<Key> {
+pub(crate) fn key_from_text(schema: &TableSchema, text: &str) -> Result<Key> {
     let Some(sort_key) = &schema.sort_key else {
         return Key::new(value(&schema.partition_key, text)?, None);
     };
@@ -50,7 +49,7 @@ pub(super) fn key_from_text(schema: &TableSchema, text: &str) -> Result<Key> {
 }
 
 /// Parses the key of an index entry, as the trace shows it.
-pub(super) fn entry_from_text(
+pub(crate) fn entry_from_text(
     schema: &TableSchema,
     index: &IndexSchema,
     text: &str,
@@ -86,7 +85,7 @@ pub(super) fn entry_from_text(
 
 /// Parses the place of an item in a local index: partition key, sort key of the index, sort key of
 /// the table. Returns the item's key in the table, and its value for the index's sort key.
-pub(super) fn local_from_text(
+pub(crate) fn local_from_text(
     schema: &TableSchema,
     index: &IndexSchema,
     text: &str,
@@ -175,34 +174,10 @@ fn value(attribute: &KeyAttribute, text: &str) -> Result<AttributeValue> {
     })
 }
 
-/// Parses the declaration of a key attribute: a name, such as `iata`, and optionally a type, such
-/// as `year:N`.
-pub(super) fn key_attribute(text: &str) -> Result<KeyAttribute> {
-    let (name, kind) = match text.rsplit_once(':') {
-        Some((name, "S")) => (name, KeyKind::S),
-        Some((name, "N")) => (name, KeyKind::N),
-        Some((name, "B")) => (name, KeyKind::B),
-        _ => (text, KeyKind::S),
-    };
-    match name.len() {
-        1..=255 => Ok(KeyAttribute::new(name, kind)),
-        _ => Err(Error::invalid(
-            "the name of a key attribute must have 1 to 255 bytes, such as iata",
-        )),
-    }
-}
-
-/// Returns the schema of a table, and whether the table has not been declared yet.
-pub(super) fn schema_of(world: &World, table: &str) -> Result<(TableSchema, bool)> {
-    match world.table(&TableName::new(table)?) {
-        Some(schema) => Ok((schema.clone(), false)),
-        None => Ok((undeclared(table)?, true)),
-    }
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::schema::key_attribute;
     use ringscope_engine::data::Resolution;
 
     #[test]

@@ -14,63 +14,45 @@
 //! another client) is that of the `goldenscript` crate. A [`Line`] is one parsed command. A
 //! [`Session`] runs lines on a simulated cluster, and [`session_log`] turns a run back into lines.
 //!
+//! | module | what it does |
+//! |---|---|
+//! | `keys`, `schema` | the items and tables that lines name |
+//! | `interpret` | translates lines into commands of the engine |
+//! | `log` | writes a run as a script |
+//! | `check` | decides whether a run is linearizable |
+//! | `report` | the output of lines that only read |
+//! | `session` | runs lines and scripts: time, snapshots, branches |
+//! | [`lesson`] | lessons, and their goals |
+//!
+//! Lines are parsed and written by the crate `ringscope-syntax`.
+//!
 //! Must not depend on: the page, the file system.
 
-mod arguments;
-mod backup;
-mod balancer;
-mod call;
 mod check;
 mod compat;
-mod expressions;
-mod faults;
-mod index;
 mod interpret;
 mod keys;
 pub mod lesson;
-mod line;
-mod literals;
 mod log;
-mod logged;
-mod mistakes;
-mod modes;
-mod pages;
-mod parse;
-mod pasted;
-mod printout;
-mod quoted;
-mod regions;
 mod report;
-mod requests;
-mod ring;
-mod schedule;
-mod scheduled;
-mod search;
+mod schema;
 mod session;
-mod time;
-mod topology;
-pub mod transfer;
-mod travels;
-mod workload;
-mod written;
+mod text;
 
-pub use arguments::{NodeNames, Segment, Term, WriteCondition};
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,
 };
 pub use interpret::{calls_api, cluster_commands, cluster_config, commands, script_commands};
 pub use keys::item_key;
-pub use line::Line;
-pub use log::{command_line, log_by, log_head, log_of, session_log};
-pub use parse::parse;
-pub use pasted::typed as typed_script;
-pub use printout::Printout;
-pub use quoted::quoted;
+pub use log::{log_by, log_head, log_of, session_log};
 pub use report::report;
-pub use schedule::{ActiveSchedule, Schedule, Scheduling, scheduled_name};
-pub use session::Session;
-pub use time::{let_time_pass, pass_time};
-pub use travels::{comparison, go, travel};
+pub use ringscope_syntax::{
+    Line, NodeNames, Segment, Term, WriteCondition, command_line, parse, quoted, typed_script,
+};
+pub use session::{
+    ActiveSchedule, Printout, Schedule, Scheduling, Session, comparison, go, let_time_pass,
+    pass_time, scheduled_name, travel,
+};
 
 #[doc(hidden)]
-pub use compat::*;
+pub use compat::{OnlyIf, Passing, plain_commands, plain_line, plain_text, transfer};

@@ -2,15 +2,9 @@
 
 use std::fmt::Write as _;
 
-use super::backup::archiving_line;
-use super::expressions::expressions_text;
-use super::logged::table_line;
-use super::pages::{logged, page_line};
-use super::quoted;
 use ringscope_engine::base::{Duration, VirtualTime};
-use ringscope_engine::data::Resolution;
-use ringscope_engine::node::{Action, ClientRequest, Guard, Overrides};
 use ringscope_engine::sim::{Command, Limits, Origin, RunLog, RunStep, World};
+use ringscope_syntax::command_line;
 
 /// Writes a run as a script. Replaying it in a new session gives the same trace and the same state.
 /// If the run continues a snapshot, the session must have restored that snapshot.
@@ -99,91 +93,51 @@ impl Position {
     }
 }
 
-/// Writes one command of a run as a line.
-pub fn command_line(command: &Command) -> String {
-    if let Some(line) = table_line(command) {
-        return line;
-    }
-    match command {
-        Command::Request(client_request) => request(client_request),
-        Command::DefineTable(schema) => {
-            let keys: String = schema
-                .key_attributes()
-                .map(|attribute| format!(" {}", quoted(&attribute.to_string())))
-                .collect();
-            let resolve = match schema.resolution {
-                Resolution::LastWriterWins => "",
-                Resolution::Siblings => " resolve=siblings",
-            };
-            format!("table {}{keys}{resolve}", quoted(schema.name.as_str()))
-        }
-        Command::Schedule { at, command } => {
-            format!("at {}us {}", at.0, quoted(&command_line(command)))
-        }
-        Command::Archive(archiving) => {
-            archiving_line(archiving).expect("what no line says is logged in bytes")
-        }
-        Command::Replicate(table, regions) => {
-            format!("replicate {}{regions}", quoted(table.as_str()))
-        }
-        Command::StartWorkload(workload) => {
-            format!("workload {workload} table={}", quoted(workload.table.as_str()))
-        }
-        command => command.to_string(),
-    }
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::{Line, parse};
+    use ringscope_dynamodb::Call;
+    use ringscope_engine::base::ClientId;
+    use ringscope_engine::sim::{ClusterConfig, World};
+    use ringscope_syntax::table_as_logged;
 
-fn request(client_request: &ClientRequest) -> String {
-    let is_usual = client_request.overrides == Overrides::default();
-    let with =
-        |expressions: &str| verb_and_item(client_request) + expressions + &options(client_request);
-    let line = match &client_request.action {
-        Action::Get | Action::GetConsistent => Some(with("")),
-        Action::Write(write, None | Some(Guard::Version(_))) if write.replaces_whole_item() => {
-            Some(with(""))
+    #[test]
+    fn commands_about_tables_are_read_back_from_the_log() {
+        let mut world = World::new(ClusterConfig::default()).expect("it works");
+        world.run_for(ringscope_engine::base::Duration(5));
+        for (operation, body) in [
+            (
+                "CreateTable",
+                r#"{"TableName":"Music","ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":2},"AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"},{"AttributeName":"n","AttributeType":"N"}],"KeySchema":[{"AttributeName":"id","KeyType":"HASH"}],"GlobalSecondaryIndexes":[{"IndexName":"by-n","KeySchema":[{"AttributeName":"n","KeyType":"HASH"}],"Projection":{"ProjectionType":"ALL"},"ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":2}}]}"#,
+            ),
+            ("UpdateTable", r#"{"TableName":"Music","BillingMode":"PAY_PER_REQUEST"}"#),
+            (
+                "UpdateTable",
+                r#"{"TableName":"Music","GlobalSecondaryIndexUpdates":[{"Delete":{"IndexName":"by-n"}}]}"#,
+            ),
+            (
+                "UpdateTimeToLive",
+                r#"{"TableName":"Music","TimeToLiveSpecification":{"Enabled":true,"AttributeName":"until"}}"#,
+            ),
+            ("DeleteTable", r#"{"TableName":"Music"}"#),
+        ] {
+            let call = Call::parse(operation, body, &world).unwrap_or_else(|it| panic!("{it}"));
+            for command in call.commands(ClientId(0)) {
+                let text = command_line(&command);
+                let (line, _) = parse(&text).unwrap_or_else(|error| panic!("{text}: {error}"));
+                let again = match &line {
+                    Line::Schema(text) => table_as_logged(text),
+                    Line::Call { operation, input } => {
+                        let call = Call::parse(operation, input.as_deref().unwrap_or("{}"), &world);
+                        Ok(call.unwrap_or_else(|it| panic!("{it}")).commands(ClientId(0)))
+                    }
+                    _ => Ok(vec![command.clone()]),
+                };
+                assert_eq!(again, Ok(vec![command.clone()]), "{text}");
+                world.apply(command).expect("it is possible");
+            }
         }
-        Action::Write(write, guard) if is_usual => {
-            expressions_text(write, guard.as_ref()).map(|text| with(&text))
-        }
-        Action::Page(page) if is_usual => page_line(page),
-        _ => None,
-    };
-    client(client_request) + &line.unwrap_or_else(|| logged(client_request)) + " wait=false"
-}
-
-/// Returns the prefix that names the client; empty for the first one.
-fn client(client_request: &ClientRequest) -> String {
-    match client_request.client.0 {
-        0 => String::new(),
-        _ => format!("{}: ", client_request.client),
+        assert!(table_as_logged("AAAA").is_err());
     }
-}
-
-fn verb_and_item(client_request: &ClientRequest) -> String {
-    let (table, key) = (client_request.key.table().as_str(), client_request.key.key().to_string());
-    let mut text = format!("{} {} {}", client_request.action.verb(), quoted(table), quoted(&key));
-    if let Some(item) = client_request.action.item() {
-        let _ = write!(text, " {}", quoted(&item.to_dynamodb_json()));
-    }
-    text
-}
-
-fn options(client_request: &ClientRequest) -> String {
-    let mut text = String::new();
-    if let Some(condition) = client_request.action.condition() {
-        let _ = write!(text, " if={}", quoted(&condition.to_string()));
-    }
-    if client_request.action == Action::GetConsistent {
-        text += " consistent=true";
-    }
-    if let Some(context) = client_request.context.as_ref().filter(|context| !context.is_empty()) {
-        let _ = write!(text, " context='{context}'");
-    }
-    let overrides = &client_request.overrides;
-    for (name, value) in [("n", overrides.n), ("r", overrides.r), ("w", overrides.w)] {
-        if let Some(value) = value {
-            let _ = write!(text, " {name}={value}");
-        }
-    }
-    text
 }

@@ -16,8 +16,8 @@ use super::kinesis::Kinesis;
 use super::lifecycle::{Lifecycle, Stages};
 use super::lines::Script;
 use super::pace::{Pace, Time};
+use super::s3::S3Jobs;
 use super::state::State;
-use super::transfers::Transferring;
 use crate::api::{ApiError, Call, ErrorName, Output, Stage, Transfers, enter};
 use crate::base::{ClientId, Region, RequestId, Result};
 use crate::node::Answer;
@@ -106,7 +106,7 @@ pub struct Engine {
     /// The statuses of tables.
     pub(super) stages: Stages,
     /// Exports and imports; `None` without a folder for buckets.
-    pub(super) transfers: Option<Transferring>,
+    pub(super) s3_jobs: Option<S3Jobs>,
     pub(super) kinesis: Kinesis,
     pub(super) insights: Insights,
     /// Whether a table may have changed since `watch_tables` was last called.
@@ -126,7 +126,7 @@ impl Engine {
     pub fn new(world: World, state: Option<State>, pace: Pace) -> Self {
         Self {
             stages: Stages::new(Lifecycle::Instant),
-            transfers: None,
+            s3_jobs: None,
             kinesis: Kinesis::default(),
             insights: Insights::default(),
             has_altered: true,
@@ -164,8 +164,8 @@ impl Engine {
     }
 
     /// Answers requests about exports and imports.
-    pub fn with_transfers(self, transfers: Option<Transferring>) -> Self {
-        Self { transfers, ..self }
+    pub fn with_s3_jobs(self, s3_jobs: Option<S3Jobs>) -> Self {
+        Self { s3_jobs, ..self }
     }
 
     /// Delivers the changes of tables with Kinesis destinations.
@@ -205,7 +205,7 @@ impl Engine {
             if is_over || self.pace.time == Time::Fast {
                 self.settle_briefly();
             }
-            self.go_on_with_transfers();
+            self.go_on_with_s3_jobs();
             self.go_on_with_deliveries();
             if is_over {
                 self.deliver_all();
@@ -240,8 +240,8 @@ impl Engine {
     /// Returns how long to wait for the next request.
     fn time_to_wait(&self) -> RealDuration {
         let world = self.world();
-        let is_ready = |transfers: &Transferring| transfers.is_ready(world.date());
-        if !self.scripts.is_empty() || self.transfers.as_ref().is_some_and(is_ready) {
+        let is_ready = |s3_jobs: &S3Jobs| s3_jobs.is_ready(world.date());
+        if !self.scripts.is_empty() || self.s3_jobs.as_ref().is_some_and(is_ready) {
             return RealDuration::ZERO;
         }
         match world.next_at() {
@@ -286,8 +286,8 @@ impl Engine {
             Ok(request) => request,
             Err(response) => return self.reply([(*response, client)]),
         };
-        if self.transfers.is_some() && Transfers::answers(operation) {
-            let response = self.transfer(operation, body);
+        if self.s3_jobs.is_some() && Transfers::answers(operation) {
+            let response = self.answer_s3_request(operation, body);
             return self.reply([(response, client)]);
         }
         if self.kinesis.is_active() {

@@ -181,7 +181,7 @@ impl Engine {
         for script in std::mem::take(&mut self.scripts) {
             script.fail(Error::refused("another command has replaced the cluster"));
         }
-        self.forget_transfers();
+        self.forget_s3_jobs();
         self.kinesis.forget();
         self.insights = Insights::default();
         Ok(())

@@ -27,7 +27,7 @@
 //! | `lines` | runs lines of the scenario language between requests |
 //! | `pace` | controls how fast virtual time passes, and the date |
 //! | `state` | the state file: keeps every acknowledged write, even if the process is killed |
-//! | `transfers` | exports, imports and bulk operations, with folders as buckets |
+//! | `s3` | exports, imports and bulk operations, with folders as buckets |
 //! | `tell` | `ringscope tell`, which sends lines to a running server |
 //!
 //! **Time.** With `--time fast`, all requests that are waiting enter at the same virtual time,
@@ -51,10 +51,10 @@ mod packing;
 pub mod page;
 mod regions;
 mod request_log;
+mod s3;
 mod signature;
 mod state;
 mod tell;
-mod transfers;
 
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};

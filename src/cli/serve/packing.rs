@@ -7,7 +7,7 @@ use axum::http::header::ACCEPT_ENCODING;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-use crate::transfer::{Gunzip, Gzip};
+use crate::files::{Gunzip, Gzip};
 
 /// Smaller responses are not compressed, in bytes.
 const MIN_BYTES: usize = 4096;

@@ -20,7 +20,7 @@ use clap::ValueEnum;
 use super::engine::Ask;
 use super::kinesis::Kinesis;
 use super::pace::Pace;
-use super::transfers::Transferring;
+use super::s3::S3Jobs;
 use super::{Engine, Serve, State};
 use crate::api::{ApiError, REGION, is_region};
 use crate::base::{Error, Result};
@@ -43,7 +43,7 @@ pub enum Regions {
 struct Opened {
     world: World,
     state: Option<State>,
-    transfers: Option<Transferring>,
+    s3_jobs: Option<S3Jobs>,
     kinesis: Kinesis,
 }
 
@@ -51,12 +51,12 @@ impl Opened {
     /// Opens the cluster in a state file, or begins a new one.
     fn new(serve: &Serve, file: Option<&Path>) -> Result<Self> {
         let (world, state) = serve.world(file)?;
-        let transfers = serve
+        let s3_jobs = serve
             .exports
             .as_deref()
-            .map(|folder| Transferring::new(folder, file, serve.lifecycle.span(), world.date()));
+            .map(|folder| S3Jobs::new(folder, file, serve.lifecycle.span(), world.date()));
         let kinesis = Kinesis::new(serve.kinesis.as_deref(), file, world.date())?;
-        Ok(Self { world, state, transfers: transfers.transpose()?, kinesis })
+        Ok(Self { world, state, s3_jobs: s3_jobs.transpose()?, kinesis })
     }
 }
 
@@ -85,11 +85,11 @@ impl Threads {
         let followers = Arc::clone(&has_followers);
         let (time, lifecycle) = (serve.time, serve.lifecycle);
         let run = move || {
-            let Opened { world, state, transfers, kinesis } = open()?;
+            let Opened { world, state, s3_jobs, kinesis } = open()?;
             let pace = Pace::new(time, world.date());
             let engine = Engine::new(world, state, pace);
             let engine = engine.with_lifecycle(lifecycle).with_followers(followers);
-            let engine = engine.with_transfers(transfers).with_kinesis(kinesis);
+            let engine = engine.with_s3_jobs(s3_jobs).with_kinesis(kinesis);
             engine.with_recordings(recordings).run(&asked)
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(run);

@@ -27,8 +27,9 @@ use ringscope_linearizability::{
     Budget, Plain, Reason, Row, Verdict, diagram, find_conflict, find_order,
 };
 
-use super::report::counted;
-use super::{item_key, keys::schema_of};
+use crate::keys::item_key;
+use crate::schema::schema_of;
+use crate::text::counted;
 pub use sessions::{SessionFault, SessionStep, session_faults};
 
 /// Search steps for one check: about a second.

@@ -4,8 +4,8 @@ use std::fmt;
 
 use super::former::rounded;
 use super::{Condition, ExpectedEvent, Goal, Pattern};
-use crate::{Line, parse};
 use ringscope_engine::base::Result;
+use ringscope_syntax::{Line, parse};
 
 /// A lesson.
 #[derive(Clone, Debug, Default)]

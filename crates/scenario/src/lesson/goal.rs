@@ -2,8 +2,9 @@
 
 use super::Pattern;
 use super::former::texts_of_line;
-use crate::{Line, report};
+use crate::report::report;
 use ringscope_engine::travel::History;
+use ringscope_syntax::Line;
 
 /// A goal that the reader is to reach.
 #[derive(Clone, Debug)]

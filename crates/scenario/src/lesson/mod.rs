@@ -76,5 +76,5 @@ pub use pattern::Pattern;
 pub use rehearsal::{Rehearsal, rehearse};
 pub use watch::{Standing, Watch};
 
-#[doc(hidden)] // Former names, kept for compatibility.
-pub use self::ExpectedEvent as Sight;
+#[doc(hidden)]
+pub use crate::compat::lesson::*;

@@ -2,9 +2,10 @@
 //! the solution none that needs the reader.
 
 use super::{Lesson, Standing, Watch};
-use crate::{Session, parse};
+use crate::session::Session;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::travel::History;
+use ringscope_syntax::parse;
 
 /// The result of running a lesson.
 #[derive(Debug)]

@@ -292,7 +292,7 @@ fn another_engine_repeats_replication_and_expiry_if_the_date_is_ahead() {
     log.extend(log::read(&more.bytes).expect("it is whole"));
     let world = replay(&of_another_engine(&snapshot), &log, true).expect("it is whole").world;
     let name = |name| crate::data::TableName::new(name).expect("a name");
-    let count = |name| crate::transfer::newest_items(&world, &name).len();
+    let count = |name| crate::files::newest_items(&world, &name).len();
     let seats = world.global_table(&name("Seats")).expect("it has regions");
     let replicas = seats.replicas.iter().map(|it| count(seats.name_in(&seats.name, it.region)));
     assert_eq!((replicas.collect::<Vec<_>>(), count(name("Orders"))), (vec![11, 11], 35));

@@ -1,0 +1,171 @@
+//! Recognises the type of a file from its content. Its name decides only where the content could be
+//! either of two.
+//!
+//! ```text
+//! quorum.md.txt          ```setup            a lesson, which a browser or an editor has renamed
+//! customers.csv.txt      id;name             items
+//! Unicode Text.txt       UTF-16, with tabs   items
+//! notes.txt              cluster nodes=3     a scenario
+//! ```
+
+use crate::binary::{HEAD, no_text};
+use crate::csv::Dialect;
+use crate::encoding::Decoder;
+use crate::json::{Shape, unwrapped};
+use crate::unpack::beginning;
+use ringscope_syntax::is_command;
+
+/// Number of lines that are looked at for commands.
+const LINES: usize = 20;
+
+/// The type of a file.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Content {
+    /// A snapshot of a cluster.
+    Snapshot,
+    Scenario,
+    Lesson,
+    /// Items of a table, in any format that is read.
+    Items,
+    /// A data model of NoSQL Workbench.
+    Model,
+    /// The list of an export's data files, or its summary.
+    Manifest,
+    /// Nothing that is read; with the reason, if it is known.
+    Other(Option<String>),
+}
+
+impl Content {
+    /// Recognises a file by its beginning, which may be compressed, and by its name.
+    pub fn of(name: &str, head: &[u8]) -> Self {
+        let head = beginning(head, HEAD);
+        // A snapshot, or the recording of a run.
+        if head.starts_with(b"RINGSCOP") || head.starts_with(b"RINGRUN") {
+            return Self::Snapshot;
+        }
+        if head.starts_with(b"RINGS") {
+            let what = "this is a state file: open it with ringscope serve --state";
+            return Self::Other(Some(what.to_owned()));
+        }
+        if let Some(what) = no_text(&head) {
+            return Self::Other(Some(what));
+        }
+        let (mut decoder, mark) = Decoder::of(&head, None);
+        let mut text = Vec::new();
+        decoder.decode(&head[mark..], &mut text);
+        let text = String::from_utf8_lossy(&text);
+        let named = named(name);
+        let json = unwrapped(&text);
+        match text.trim_start().chars().next() {
+            _ if has_blocks(&text) => return Self::Lesson,
+            _ if json.trim_start().starts_with('{') && Shape::of(json) == Shape::Model => {
+                return Self::Model;
+            }
+            Some('{' | '[') => {
+                return match Shape::of(&text) {
+                    Shape::Manifest => Self::Manifest,
+                    _ => Self::Items,
+                };
+            }
+            _ if has_commands(&text) => return Self::Scenario,
+            _ => {}
+        }
+        let is_text = !text.contains('\0');
+        match named {
+            Some(named) => named,
+            None if is_text && is_table(&text) => Self::Items,
+            None if is_text && name.to_lowercase().ends_with(".txt") => Self::Scenario,
+            None => Self::Other(None),
+        }
+    }
+}
+
+/// Returns what the ending of a name stands for. Endings that compression, browsers and editors add
+/// do not count.
+fn named(name: &str) -> Option<Content> {
+    let name = name.to_lowercase();
+    let mut endings = name.split('.').skip(1).collect::<Vec<_>>().into_iter().rev();
+    let ending = endings.find(|it| !matches!(*it, "txt" | "gz" | "zst" | "gzip" | "download"));
+    match ending? {
+        "ringscope" => Some(Content::Snapshot),
+        "scenario" => Some(Content::Scenario),
+        "md" | "markdown" => Some(Content::Lesson),
+        "json" | "jsonl" | "ndjson" | "csv" | "tsv" | "tab" | "psv" => Some(Content::Items),
+        _ => None,
+    }
+}
+
+/// Whether a text has the blocks of a lesson.
+fn has_blocks(text: &str) -> bool {
+    let kinds = ["setup", "predict", "try", "goal", "solution"];
+    let block = |line: &str| line.trim().strip_prefix("```").map(|kind| kind.trim().to_lowercase());
+    text.split(['\n', '\r']).filter_map(block).any(|kind| kinds.contains(&&*kind))
+}
+
+/// Whether most lines begin with a command. A mistake in some of them does not matter.
+fn has_commands(text: &str) -> bool {
+    let lines = text.split(['\n', '\r']).map(str::trim).take_while(|line| *line != "---");
+    let is_idle = |line: &str| line.is_empty() || line.starts_with(['#', '/']);
+    let lines: Vec<&str> = lines.filter(|line| !is_idle(line)).take(LINES).collect();
+    let begins = |line: &str| {
+        let client = line.split_once(": ").filter(|(client, _)| client.starts_with("client"));
+        let line = client.map_or(line, |(_, line)| line).trim_start_matches(['!', '(', ' ']);
+        is_command(line.split(char::is_whitespace).next().unwrap_or_default())
+    };
+    let commands = lines.iter().filter(|line| begins(line)).count();
+    let is_cluster =
+        |line: &&str| *line == "cluster" || line.starts_with("cluster ") && line.contains('=');
+    2 * commands > lines.len() || lines.first().is_some_and(is_cluster)
+}
+
+/// Whether a separator divides most lines into cells.
+fn is_table(text: &str) -> bool {
+    let separator = Dialect::of(text, true, None).separator;
+    text.lines().take(2).all(|line| line.contains(separator)) && text.lines().nth(1).is_some()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn files_are_recognised_by_their_content() {
+        let utf16: Vec<u8> =
+            "id\tname\r\n1\tAda\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+        let excel =
+            [b"PK\x03\x04\x14\0\x06\0", &b"[Content_Types].xml xl/workbook.xml"[..]].concat();
+        let lesson = b"# Quorums\nSource: x\n\n```setup\ncluster\n```\n";
+        for (name, head, content) in [
+            ("lesson.txt", &b"# three nodes\ncluster nodes=3\nput T a"[..], Content::Scenario),
+            ("lesson.txt", b"cluster nodes=3\nfly away\n", Content::Scenario),
+            ("x", b"client2: put T a\nget T a\n", Content::Scenario),
+            ("notes.txt", b"anything", Content::Scenario),
+            ("quorum.md.txt", lesson, Content::Lesson),
+            ("quorum", lesson, Content::Lesson),
+            ("draft.md", b"# Draft", Content::Lesson),
+            ("customers.csv.txt", b"id;name\n1;Ada\n", Content::Items),
+            ("Unicode Text.txt", &utf16, Content::Items),
+            ("export", b"{\"id\":1}\n", Content::Items),
+            ("names.csv", b"name\nAda\n", Content::Items),
+            // Zstandard, without a checksum after its only block.
+            ("table.zst", b"\x28\xB5\x2F\xFD\x20\x0E\x71\0\0id,name\n1,Ada\n", Content::Items),
+            ("authors.csv", b"ORCID,name\n0000-0002,Ada\n", Content::Items),
+            ("copied.md", b"```json\n{\"DataModel\":[]}\n```\n", Content::Model),
+            ("empty.json", b"", Content::Items),
+            ("model.json", b"{\"DataModel\":[]}", Content::Model),
+            (
+                "manifest-files.json",
+                b"{\"itemCount\":1,\"dataFileS3Key\":\"x\"}\n",
+                Content::Manifest,
+            ),
+            ("a", b"RINGSCOP\x01", Content::Snapshot),
+            ("other.ringscope", b"no snapshot", Content::Snapshot),
+            ("picture.png", b"x", Content::Other(None)),
+            ("README", b"Some text.\n", Content::Other(None)),
+        ] {
+            assert_eq!(Content::of(name, head), content, "{name}");
+        }
+        let Content::Other(Some(what)) = Content::of("t.csv", &excel) else { panic!("recognised") };
+        assert_eq!(what, "this is an Excel workbook (.xlsx): save it as CSV UTF-8");
+    }
+}

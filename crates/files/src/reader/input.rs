@@ -1,0 +1,179 @@
+//! The text of a file that arrives in pieces, decompressed and decoded.
+
+use crate::binary::{HEAD, no_text};
+use crate::encoding::{Decoder, Encoding};
+use crate::unpack::Packing;
+use ringscope_engine::base::{Error, Result};
+
+/// Limit on the decompressed size of a file.
+pub const LARGEST: u64 = 1 << 30;
+
+/// The text of a file, as far as it has arrived.
+pub struct Input {
+    /// `None` until the first bytes of the file show it.
+    packing: Option<Packing>,
+    /// Bytes of the file. From `taken` on, they are not decompressed yet.
+    packed: Vec<u8>,
+    taken: usize,
+    pub has_ended: bool,
+    /// Whether nothing can be decompressed without more of the file.
+    is_hungry: bool,
+    /// Number of bytes that were read, and that they became.
+    pub read: u64,
+    pub unpacked: u64,
+    /// Decompressed bytes that are not decoded yet.
+    raw: Vec<u8>,
+    /// `None` until the beginning of the file has been recognised.
+    decoder: Option<Decoder>,
+    text: Vec<u8>,
+    /// Text before this position was taken.
+    begun: usize,
+    /// Whether the text has the end of the file.
+    pub is_over: bool,
+    /// The number of the line at the beginning of the text.
+    pub lines: LineCount,
+}
+
+/// The number of a line, from 1.
+#[derive(Clone, Copy)]
+pub struct LineCount {
+    pub line: u64,
+    /// Whether the last character was a carriage return. A line feed after it ends no other line.
+    is_after_return: bool,
+}
+
+impl LineCount {
+    fn pass(&mut self, text: &[u8]) {
+        for byte in text {
+            let is_second = *byte == b'\n' && self.is_after_return;
+            self.line += u64::from(matches!(byte, b'\n' | b'\r') && !is_second);
+            self.is_after_return = *byte == b'\r';
+        }
+    }
+}
+
+impl Default for Input {
+    fn default() -> Self {
+        Self {
+            packing: None,
+            packed: Vec::new(),
+            taken: 0,
+            has_ended: false,
+            is_hungry: true,
+            read: 0,
+            unpacked: 0,
+            raw: Vec::new(),
+            decoder: None,
+            text: Vec::new(),
+            begun: 0,
+            is_over: false,
+            lines: LineCount { line: 1, is_after_return: false },
+        }
+    }
+}
+
+impl Input {
+    /// Adds the next piece of the file.
+    pub fn feed(&mut self, piece: &[u8]) {
+        self.packed.drain(..std::mem::take(&mut self.taken));
+        self.packed.extend_from_slice(piece);
+        self.is_hungry = false;
+    }
+
+    /// Marks the end of the file.
+    pub fn end(&mut self) {
+        (self.has_ended, self.is_hungry) = (true, false);
+    }
+
+    /// Whether another piece is needed to continue.
+    pub fn needs_more(&self) -> bool {
+        !self.has_ended && self.is_hungry
+    }
+
+    /// The text that was not taken yet.
+    pub fn text(&self) -> &[u8] {
+        &self.text[self.begun..]
+    }
+
+    /// Takes text from the beginning.
+    pub fn take(&mut self, length: usize) {
+        let end = self.begun + length;
+        self.lines.pass(&self.text[self.begun..end]);
+        self.begun = end;
+    }
+
+    /// Whether the whole file has been decompressed.
+    fn is_unpacked(&self) -> bool {
+        let is_whole = self.packing.as_ref().is_none_or(Packing::is_complete);
+        self.has_ended && self.taken == self.packed.len() && is_whole
+    }
+
+    /// Decompresses another piece, and decodes it if the encoding is known. Returns false if there is
+    /// nothing to decompress.
+    ///
+    /// # Errors
+    /// If the file is damaged or too large.
+    pub fn unpack(&mut self) -> Result<bool> {
+        let waiting = &self.packed[self.taken..];
+        if self.packing.is_none() {
+            self.packing = Packing::of(waiting, self.has_ended);
+        }
+        let Some(packing) = &mut self.packing else {
+            self.is_hungry = true;
+            return Ok(false);
+        };
+        let (took, made) = packing.unpack(waiting, self.has_ended, &mut self.raw)?;
+        self.taken += took;
+        self.read += took as u64;
+        self.unpacked += made as u64;
+        if self.unpacked > LARGEST {
+            return Err(Error::refused("unpacked, this file is larger than 1 GB"));
+        }
+        self.decode();
+        self.is_hungry = took + made == 0;
+        Ok(!self.is_hungry)
+    }
+
+    /// Decodes the bytes that were decompressed.
+    fn decode(&mut self) {
+        let is_unpacked = self.is_unpacked();
+        let Some(decoder) = &mut self.decoder else { return };
+        self.text.drain(..std::mem::take(&mut self.begun));
+        decoder.decode(&self.raw, &mut self.text);
+        self.raw.clear();
+        if is_unpacked {
+            decoder.end(&mut self.text);
+            self.is_over = true;
+        }
+    }
+
+    /// The encoding, once it is recognised.
+    pub fn encoding(&self) -> Option<Encoding> {
+        self.decoder.as_ref().map(Decoder::encoding)
+    }
+
+    /// Recognises the encoding, and returns the beginning of the text and whether it is the whole
+    /// text. Returns `None` if too little of the file has arrived. However it arrives, the same
+    /// bytes decide.
+    ///
+    /// # Errors
+    /// If the file is not text, or damaged.
+    pub fn recognise(&mut self, known: Option<Encoding>) -> Result<Option<(Vec<u8>, bool)>> {
+        while self.raw.len() <= HEAD && !self.is_unpacked() {
+            if !self.unpack()? && !self.is_unpacked() {
+                return Ok(None);
+            }
+        }
+        let head = &self.raw[..self.raw.len().min(HEAD)];
+        let is_whole = self.raw.len() <= HEAD;
+        if let Some(what) = no_text(head) {
+            return Err(Error::invalid(what));
+        }
+        let ((mut decoder, mark), mut text) = (Decoder::of(head, known), Vec::new());
+        decoder.decode(&head[mark..], &mut text);
+        self.decoder = Some(Decoder::of(head, known).0);
+        self.raw.drain(..mark);
+        self.decode();
+        Ok(Some((text, is_whole)))
+    }
+}

@@ -1,0 +1,237 @@
+//! Looks through whole files before they are imported: how many items they have, which keys fit, and
+//! which columns have numbers.
+
+use crate::csv::{decimal_of, is_ambiguous};
+use crate::options::{Decimal, Format};
+use crate::propose::{KeySearch, Proposal};
+use crate::reader::{About, Layout, Row};
+use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind};
+
+/// Number of items in the preview.
+const PREVIEWED: usize = 5;
+
+/// The facts about the items of one or more files.
+#[derive(Clone, Debug, Default)]
+pub struct Survey {
+    /// Valid items, deleted ones included.
+    pub items: usize,
+    /// Items that an incremental export deletes.
+    pub deleted: usize,
+    /// Rows that are not a valid item, and the first of them.
+    pub refused: usize,
+    pub first_refused: Option<(u64, String)>,
+    /// Why the rest of a file cannot be read.
+    pub fault: Option<String>,
+    /// The first items.
+    pub preview: Vec<Item>,
+    search: KeySearch,
+    /// The keys of deleted items. They decide if the files have no other items.
+    deleted_keys: KeySearch,
+    is_csv: bool,
+    /// The columns of CSV, sorted by name.
+    numbers: Vec<NumberColumn>,
+    /// Numbers that are written with a point, and with a comma.
+    decimals: (u64, u64),
+    /// Number of rows that look like totals, and whether the last row does.
+    totals: (u64, bool),
+}
+
+#[derive(Clone, Debug)]
+struct NumberColumn {
+    name: Box<str>,
+    /// Numbers of cells that are numbers, and of others. Empty cells do not count.
+    numbers: u64,
+    others: u64,
+    /// The first cell that is not a number.
+    first_other: Box<str>,
+}
+
+/// Words in the first cell of a row with sums.
+const TOTALS: [&str; 8] =
+    ["total", "totals", "grand total", "sum", "summe", "gesamt", "total:", "sum:"];
+
+impl Survey {
+    /// Adds rows of a file, which has been read so far as `about` says.
+    pub fn add(&mut self, about: &About, rows: &[Row]) {
+        if self.items + self.refused == 0 {
+            self.is_csv = about.layout.format() == Format::Csv;
+            self.search = KeySearch::new(self.is_csv);
+        }
+        self.search.know(&about.keys);
+        for row in rows {
+            let item = match &row.item {
+                Ok(item) => item,
+                Err(why) => {
+                    self.refused += 1;
+                    self.first_refused.get_or_insert_with(|| (row.line, why.clone()));
+                    continue;
+                }
+            };
+            self.items += 1;
+            if row.is_deleted {
+                self.deleted += 1;
+                self.deleted_keys.add(item);
+                continue;
+            }
+            if self.preview.len() < PREVIEWED {
+                self.preview.push(item.clone());
+            }
+            self.search.add(item);
+            if let Layout::Csv { .. } = about.layout {
+                item.iter().for_each(|(name, value)| self.look_at(name, value));
+                let is_total = |value: &AttributeValue| match value {
+                    AttributeValue::S(text) => {
+                        TOTALS.iter().any(|total| total.eq_ignore_ascii_case(text.trim()))
+                    }
+                    _ => false,
+                };
+                let is_total = item.iter().any(|(_, value)| is_total(value));
+                self.totals = (self.totals.0 + u64::from(is_total), is_total);
+            }
+        }
+    }
+
+    /// Notes that the rest of a file cannot be read.
+    pub fn fail(&mut self, why: &str) {
+        self.fault.get_or_insert_with(|| why.to_owned());
+    }
+
+    fn look_at(&mut self, name: &str, value: &AttributeValue) {
+        let AttributeValue::S(text) = value else { return };
+        let found = self.numbers.binary_search_by(|column| (*column.name).cmp(name));
+        let at = found.unwrap_or_else(|at| {
+            let (name, first_other) = (name.into(), "".into());
+            self.numbers.insert(at, NumberColumn { name, numbers: 0, others: 0, first_other });
+            at
+        });
+        let column = &mut self.numbers[at];
+        if column.others > column.numbers + 9 {
+            return;
+        }
+        let decimal = decimal_of(text);
+        let digits = text.trim().trim_start_matches(['-', '+']);
+        // A postal code or an account number such as 01234 is text.
+        let is_code =
+            digits.len() > 1 && digits.starts_with('0') && !digits[1..].starts_with(['.', ',']);
+        if is_code || decimal.is_none() && !is_ambiguous(text) {
+            if column.others == 0 {
+                column.first_other = text.clone();
+            }
+            column.others += 1;
+            return;
+        }
+        column.numbers += 1;
+        self.decimals.0 += u64::from(decimal == Some(Decimal::Point));
+        self.decimals.1 += u64::from(decimal == Some(Decimal::Comma));
+    }
+
+    /// Proposes keys. In CSV, a column of numbers may also be a key of type number.
+    pub fn proposal(&self) -> Proposal {
+        if self.deleted > 0 && self.deleted == self.items {
+            let mut proposal = self.deleted_keys.proposal();
+            // A key has no other attributes, so a second one is the sort key.
+            proposal.sort = (proposal.candidates.len() == 2).then(|| 1 - proposal.partition);
+            return proposal;
+        }
+        let mut proposal = self.search.proposal();
+        if self.is_csv {
+            let is_number = |key: &&KeyAttribute| self.search.numbers().any(|it| *it == *key.name);
+            let numbers: Vec<KeyAttribute> =
+                proposal.candidates.iter().filter(is_number).cloned().collect();
+            let typed = numbers.into_iter().map(|key| KeyAttribute { kind: KeyKind::N, ..key });
+            proposal.candidates.extend(typed);
+        }
+        proposal
+    }
+
+    /// Returns how many items another one with the same key replaces, if that is known.
+    pub fn replaced(&self, partition: &str, sort: Option<&str>) -> Option<usize> {
+        self.search.replaced(partition, sort)
+    }
+
+    /// Returns the columns of CSV that have only numbers, as attributes of this type.
+    pub fn number_columns(&self) -> Vec<KeyAttribute> {
+        let numbers = self.numbers.iter().filter(|column| column.others == 0);
+        numbers.map(|column| KeyAttribute::new(column.name.clone(), KeyKind::N)).collect()
+    }
+
+    /// Returns the columns of CSV in which most cells are numbers, each with the first cell that is
+    /// none.
+    pub fn almost_numbers(&self) -> impl Iterator<Item = (&str, &str)> {
+        let almost = self.numbers.iter().filter(|it| it.others > 0 && it.numbers >= 2 * it.others);
+        almost.map(|column| (&*column.name, &*column.first_other))
+    }
+
+    /// Whether only the last row of CSV looks like a total of the others.
+    pub fn ends_with_total(&self) -> bool {
+        self.totals == (1, true) && self.items > 2
+    }
+
+    /// Returns the decimal sign of the numbers in CSV, if they all agree on it.
+    pub fn decimal(&self) -> Option<Decimal> {
+        match self.decimals {
+            (0, 1..) => Some(Decimal::Comma),
+            (1.., 0) => Some(Decimal::Point),
+            _ => None,
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::Reader;
+
+    fn surveyed(file: &str) -> Survey {
+        let (mut reader, mut survey) = (Reader::new(None, Vec::new()), Survey::default());
+        reader.feed(file.as_bytes());
+        reader.end();
+        loop {
+            let batch = reader.batch();
+            survey.add(reader.about(), &batch.rows);
+            if batch.is_last {
+                return survey;
+            }
+        }
+    }
+
+    fn named(keys: &[KeyAttribute]) -> Vec<String> {
+        keys.iter().map(ToString::to_string).collect()
+    }
+
+    #[test]
+    fn columns_of_numbers_are_found() {
+        let survey = surveyed("id;price;zip;n;x\na;1,5;01234;1;2\nb;1.234,5;99999;;x\n");
+        assert_eq!(named(&survey.number_columns()), ["n:N", "price:N"]);
+        assert_eq!(survey.decimal(), Some(Decimal::Comma));
+        assert_eq!(surveyed("id,n\n7,1.5\n").decimal(), Some(Decimal::Point));
+        assert_eq!(surveyed("id,n\n7,15\n").decimal(), None);
+        let almost = surveyed("id,n\na,1\nb,2\nc,n/a\nTotal,3\n");
+        assert_eq!(almost.almost_numbers().collect::<Vec<_>>(), [("n", "n/a")]);
+        assert!(almost.ends_with_total() && !surveyed("id\nTotal\na\nb\n").ends_with_total());
+    }
+
+    #[test]
+    fn numbers_in_text_may_be_keys_of_either_type() {
+        let survey = surveyed("id,name\n7,x\n8,\n");
+        let proposal = survey.proposal();
+        assert_eq!(named(&proposal.candidates), ["id", "id:N"]);
+        assert_eq!((survey.items, survey.preview.len(), survey.refused), (2, 2, 0));
+    }
+
+    #[test]
+    fn a_file_that_only_deletes_has_keys() {
+        let proposal = surveyed(r#"{"Keys":{"at":{"N":"1"},"id":{"S":"a"}}}"#).proposal();
+        assert_eq!(named(&proposal.candidates), ["at:N", "id"]);
+        assert_eq!((proposal.partition, proposal.sort), (1, Some(0)));
+    }
+
+    #[test]
+    fn items_with_the_same_key_are_counted() {
+        let rows: String = (0..200).map(|at| format!("k{},{at}\n", at % 100)).collect();
+        let survey = surveyed(&format!("id,n\n{rows}"));
+        assert_eq!((survey.items, survey.replaced("id", None)), (200, Some(100)));
+        assert_eq!(survey.replaced("id", Some("n")), Some(0));
+        assert_eq!(survey.proposal().sort, Some(1));
+    }
+}

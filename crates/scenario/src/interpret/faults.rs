@@ -1,0 +1,68 @@
+//! The lines that cause and end faults.
+
+use ringscope_engine::base::{Error, NodeId, Result, VirtualTime};
+use ringscope_engine::sim::{Command, LinkFault, Split};
+use ringscope_syntax::Line;
+
+/// Returns the engine's commands for a line about faults; none for any other line.
+pub(super) fn faults(line: &Line) -> Result<Vec<Command>> {
+    match line {
+        Line::Crash(nodes) => for_each("crash", nodes, Command::Crash),
+        Line::Restart(nodes) => for_each("restart", nodes, Command::Restart),
+        Line::Pause(nodes) => for_each("pause", nodes, Command::Pause),
+        Line::Resume(nodes) => for_each("resume", nodes, Command::Resume),
+        Line::Wipe(nodes) => for_each("wipe", nodes, Command::Wipe),
+        Line::Slow { node, by } => Ok(vec![Command::Slow { node: *node, by: *by }]),
+        Line::Clock { node, skew, drift } => {
+            Ok(vec![Command::SetClock { node: *node, skew: *skew, drift_ppm: *drift }])
+        }
+        Line::Split { nodes, from, oneway } => Ok(vec![Command::Split(Split {
+            nodes: nodes.clone(),
+            from: from.as_ref().map_or(Vec::new(), |names| names.0.clone()),
+            oneway: oneway.unwrap_or(false),
+        })]),
+        Line::Link { one, other, latency, loss, duplicate, oneway } => {
+            let fault = LinkFault {
+                latency: latency.unwrap_or_default(),
+                loss: loss.unwrap_or(0),
+                duplicate: duplicate.unwrap_or(0),
+            };
+            let between = ends(*one, *other)?;
+            Ok(vec![Command::SetLink { between, fault, oneway: oneway.unwrap_or(false) }])
+        }
+        Line::Heal => Ok(vec![Command::Heal]),
+        Line::Abandon => Ok(vec![Command::CrashCoordinators]),
+        Line::Date { date, stands } => {
+            let (date, stands) = (VirtualTime::ZERO + *date, stands.unwrap_or(false));
+            Ok(vec![Command::SetDate { date, stands }])
+        }
+        Line::Drop(message) => Ok(vec![Command::Drop(*message)]),
+        Line::Delay { message, by } => Ok(vec![Command::Delay { message: *message, by: *by }]),
+        Line::Duplicate(message) => Ok(vec![Command::Duplicate(*message)]),
+        _ => Ok(Vec::new()),
+    }
+}
+
+/// Returns the same command for each of these nodes.
+fn for_each(verb: &str, nodes: &[NodeId], command: fn(NodeId) -> Command) -> Result<Vec<Command>> {
+    if nodes.is_empty() {
+        return Err(Error::invalid(format!("name one or more nodes, such as: {verb} B C")));
+    }
+    let again = nodes.iter().enumerate().find(|(at, node)| nodes[..*at].contains(node));
+    match again {
+        Some((_, node)) => Err(Error::invalid(format!("{node} is named twice: name it once"))),
+        None => Ok(nodes.iter().copied().map(command).collect()),
+    }
+}
+
+/// Returns the two ends of a link, or `None` if every link is meant.
+fn ends(one: Option<NodeId>, other: Option<NodeId>) -> Result<Option<(NodeId, NodeId)>> {
+    match (one, other) {
+        (None, None) => Ok(None),
+        (Some(one), Some(other)) => Ok(Some((one, other))),
+        _ => Err(Error::invalid(
+            "a link connects two nodes, such as: link A B loss=10. Without nodes, the fault \
+             applies to all links",
+        )),
+    }
+}

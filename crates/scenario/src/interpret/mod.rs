@@ -1,0 +1,187 @@
+//! Translates lines into commands of the engine, with one file for each subject.
+//!
+//! A page loads only the code that it can reach. So there are three functions, each with more lines
+//! than the one before: [`cluster_commands`], [`script_commands`] and [`commands`].
+
+mod backups;
+mod call;
+mod conditions;
+mod contexts;
+mod faults;
+mod indexes;
+mod pages;
+mod regions;
+mod requests;
+mod scheduled;
+mod search;
+mod settings;
+mod topology;
+mod workloads;
+
+pub(crate) use call::NO_INPUT;
+pub(crate) use pages::{Shown, shown};
+pub use settings::cluster_config;
+pub(crate) use topology::changes;
+
+use crate::schema::{DEFAULT_PARTITION_KEY, schema};
+use backups::archiving;
+use conditions::{guard_of, update_item};
+use faults::faults;
+use indexes::alterations;
+use pages::pages;
+use regions::region_commands;
+use requests::{by_owners, read, request, write};
+use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_engine::node::{Action, Overrides};
+use ringscope_engine::sim::{Command, World};
+use ringscope_engine::travel::History;
+use ringscope_syntax::{Line, asked_as_logged, parse, table_as_logged};
+use scheduled::with_scheduling;
+use settings::{settings, suspension};
+use workloads::workload;
+
+/// Returns the engine's commands for a line at the cursor, in order; none for a line that only
+/// reads or waits.
+///
+/// # Errors
+/// If any part of the line is impossible in this cluster. A line is carried out in whole or not at
+/// all.
+pub fn commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    checked(history, with_scheduling(history, line, client, with_api)?)
+}
+
+/// Like [`commands`], without DynamoDB's API, so that a page can load that when it is first used.
+///
+/// # Errors
+/// As [`commands`], and for each line for which [`calls_api`] is true.
+pub fn script_commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    checked(history, with_scheduling(history, line, client, unchecked)?)
+}
+
+/// Like [`commands`], without DynamoDB's API and without the parser of lines.
+///
+/// # Errors
+/// As [`commands`], for `call`, and for `at` and `in`, whose argument is the text of a line.
+pub fn cluster_commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    checked(history, unchecked(history, line, client)?)
+}
+
+/// Whether a line is a `call`, or schedules one.
+pub fn calls_api(line: &Line) -> bool {
+    match line {
+        Line::Call { .. } => true,
+        Line::At { line, .. } | Line::In { line, .. } => {
+            parse(line).is_ok_and(|(line, _)| calls_api(&line))
+        }
+        _ => false,
+    }
+}
+
+fn checked(history: &History, commands: Vec<Command>) -> Result<Vec<Command>> {
+    commands.iter().try_for_each(|command| history.world().check(command))?;
+    Ok(commands)
+}
+
+fn with_api(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    match line {
+        Line::Call { operation, input } => {
+            call::commands(history.world(), (operation, input.as_deref()), client)
+        }
+        line => unchecked(history, line, client),
+    }
+}
+
+/// Returns the commands of a line without checking them against the cluster.
+fn unchecked(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    match line {
+        Line::Get { table, key, n, r, consistent, .. } => {
+            let overrides = Overrides { n: *n, r: *r, w: None };
+            read(history, client, (table, key), overrides, *consistent == Some(true))
+        }
+        Line::Table { name, partition_key, sort_key, resolve } => {
+            let partition_key = partition_key.as_deref().unwrap_or(DEFAULT_PARTITION_KEY);
+            let keys = (partition_key, sort_key.as_deref());
+            Ok(vec![Command::DefineTable(schema(name, keys, resolve.unwrap_or_default())?)])
+        }
+        Line::Put { table, key, condition, old, .. }
+        | Line::Delete { table, key, condition, old, .. } => {
+            let guard = guard_of(history, client, (table, key), condition.as_ref(), *old)?;
+            write(history, line, client, guard)
+        }
+        Line::Update { table, key, update, condition, .. } => {
+            let guard = guard_of(history, client, (table, key), condition.as_ref(), None)?;
+            request(history, client, (table, key), Overrides::default(), None, |schema, key| {
+                by_owners(schema, Overrides::default())?;
+                Ok(Action::Write(update_item(schema, key, update, guard.as_ref())?, guard))
+            })
+        }
+        Line::Query { .. } | Line::Scan { .. } => pages(history.world(), line, client),
+        Line::Ask { request, .. } => asked_as_logged(request, client),
+        Line::Search { .. } => search::commands(history.world(), line, client),
+        Line::Schema(text) => table_as_logged(text),
+        Line::Call { .. } => Err(Error::refused("call needs DynamoDB's API, which is not loaded")),
+        Line::At { .. } | Line::In { .. } => {
+            Err(Error::refused("at and in need the parser of commands, which is not loaded"))
+        }
+        Line::Replicate { .. } | Line::Isolate(_) | Line::Lag { .. } => region_commands(line),
+        Line::Suspend { switch, until } => Ok(vec![suspension(switch.as_deref(), *until)?]),
+        Line::Set { .. } => settings(history.world(), line),
+        Line::Workload { .. } => workload(history.world(), line),
+        line => match table_commands(history.world(), line, client)? {
+            Some(commands) => Ok(commands),
+            None => faults(line),
+        },
+    }
+}
+
+fn table_commands(world: &World, line: &Line, client: ClientId) -> Result<Option<Vec<Command>>> {
+    match alterations(world, line)?.or(changes(world, line)?) {
+        None => archiving(world, line, client),
+        commands => Ok(commands),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringscope_engine::sim::ClusterConfig;
+    use ringscope_engine::travel::Keep;
+
+    #[test]
+    fn smaller_interpreters_give_the_same_commands_or_refuse() -> Result<()> {
+        let history = History::new(World::new(ClusterConfig::default())?, Keep::ALL_EVENTS);
+        let create = r#"call CreateTable '{"TableName":"Music","BillingMode":"PAY_PER_REQUEST","AttributeDefinitions":[{"AttributeName":"id","AttributeType":"S"}],"KeySchema":[{"AttributeName":"id","KeyType":"HASH"}]}'"#;
+        let scheduled = format!("in 1s {}", crate::quoted(create));
+        for (text, needs_parser, needs_api) in [
+            ("put T k w=1", false, false),
+            ("put T k if=absent", false, false),
+            ("query T 'pk = \"a\"'", false, false),
+            ("crash A B", false, false),
+            ("at 2s 'crash B'", true, false),
+            (create, false, true),
+            (&scheduled, true, true),
+        ] {
+            let (line, client) = parse(text)?;
+            let all = commands(&history, &line, client)?;
+            let unless = |is_refused: bool| (!is_refused).then(|| all.clone());
+            assert_eq!(calls_api(&line), needs_api, "{text}");
+            assert_eq!(script_commands(&history, &line, client).ok(), unless(needs_api), "{text}");
+            let smallest = cluster_commands(&history, &line, client).ok();
+            assert_eq!(smallest, unless(needs_api || needs_parser), "{text}");
+        }
+        Ok(())
+    }
+
+    #[test]
+    fn only_the_argument_wait_turns_waiting_off() -> Result<()> {
+        for (text, waits) in [
+            ("get T k", true),
+            ("get T k wait=false", false),
+            ("get T 'wait=false'", true),
+            ("call ListTables", true),
+        ] {
+            assert_eq!(parse(text)?.0.waits(), waits, "{text}");
+        }
+        Ok(())
+    }
+}

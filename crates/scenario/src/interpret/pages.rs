@@ -1,0 +1,187 @@
+//! The requests of `query` and `scan` lines.
+
+use std::sync::Arc;
+
+use crate::keys::{entry_from_text, key_from_text, local_from_text};
+use crate::schema::schema_of;
+use ringscope_dynamodb::span_of;
+use ringscope_engine::base::{ClientId, Duration, Error, Result};
+use ringscope_engine::causality::HybridTime;
+use ringscope_engine::data::{
+    IndexKind, IndexName, IndexSchema, KeyAttribute, KeyValue, TableName, TableSchema,
+};
+use ringscope_engine::expression::{KeyCondition, Projection};
+use ringscope_engine::node::{ClientRequest, Freshness, LocalOrder, PageRequest, Span};
+use ringscope_engine::sim::{Command, World};
+use ringscope_engine::storage::ItemKey;
+use ringscope_syntax::expression::{PARTITION, SORT, condition, projection, with_placeholders};
+use ringscope_syntax::{Line, Segment};
+
+/// Returns the engine's commands for a `query` or `scan` line.
+pub(super) fn pages(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    // Only checked here: a wrong filter or projection is reported before the request is sent.
+    shown(line)?;
+    let (table, index, limit, consistent, after) = match line {
+        Line::Query { table, index, limit, consistent, after, .. }
+        | Line::Scan { table, index, limit, consistent, after, .. } => {
+            (table, index, limit, consistent, after)
+        }
+        _ => return Ok(Vec::new()),
+    };
+    let (schema, is_new) = schema_of(world, table)?;
+    let index = index.as_deref().map(|name| index_of(&schema, name)).transpose()?;
+    let (after, place) = match after {
+        Some(text) => behind(&schema, index, matches!(line, Line::Query { .. }), text)?,
+        None => (None, None),
+    };
+    let page = PageRequest {
+        source: source(&schema, index),
+        span: Span::Segment { number: 0, of: 1 },
+        reverse: false,
+        after,
+        limit: limit.unwrap_or(u32::MAX),
+        bytes: PageRequest::MOST_BYTES,
+        freshness: Freshness::of(consistent.unwrap_or(false)),
+        local: local(index, place),
+    };
+    let page = match line {
+        Line::Query { condition, reverse, .. } => {
+            let span = collection(&schema, index, condition)?;
+            PageRequest { span, reverse: reverse.unwrap_or(false), ..page }
+        }
+        Line::Scan { segment, at, .. } => {
+            let Segment { number, of } = segment.unwrap_or(Segment::WHOLE);
+            let freshness = freshness_of(page.freshness, *at)?;
+            let page = PageRequest { span: Span::Segment { number, of }, freshness, ..page };
+            // The segment of the starting key depends on the region's own table.
+            if of > 1 { world.page_for(client, page) } else { page }
+        }
+        _ => page,
+    };
+    if page.is_consistent() && index.is_some_and(IndexSchema::is_global) {
+        return Err(Error::invalid(
+            "a global index has no strongly consistent reads: leave consistent= out",
+        ));
+    }
+    let define = is_new.then_some(Command::DefineTable(schema));
+    let request = Command::Request(Arc::new(ClientRequest::of_page(client, page)?));
+    Ok(define.into_iter().chain([request]).collect())
+}
+
+fn freshness_of(asked: Freshness, at: Option<Duration>) -> Result<Freshness> {
+    match at {
+        None => Ok(asked),
+        Some(_) if asked == Freshness::Consistent => {
+            Err(Error::invalid("consistent= cannot be combined with at="))
+        }
+        Some(at) => Ok(Freshness::AsOf(HybridTime::end_of(at.0))),
+    }
+}
+
+fn index_of<'a>(schema: &'a TableSchema, name: &str) -> Result<&'a IndexSchema> {
+    schema
+        .index(&IndexName::new(name)?)
+        .ok_or_else(|| Error::not_found(format!("table {} has no index {name}", schema.name)))
+}
+
+/// Returns the table in which the items are stored. A global index has a table of its own.
+fn source(schema: &TableSchema, index: Option<&IndexSchema>) -> TableName {
+    match index {
+        Some(index) if index.is_global() => TableName::of_index(&schema.name, &index.name),
+        _ => schema.name.clone(),
+    }
+}
+
+/// Returns the range of items that a key condition selects.
+fn collection(schema: &TableSchema, index: Option<&IndexSchema>, condition: &str) -> Result<Span> {
+    let (text, mut placeholders) = with_placeholders(&named(schema, index, condition))?;
+    let table: Vec<KeyAttribute> = schema.sort_key.iter().cloned().collect();
+    let own = [schema.partition_key.clone()];
+    let (partition, sort) = match index {
+        Some(index) => (&index.partition[..], &index.sort[..]),
+        None => (&own[..], &table[..]),
+    };
+    let range = KeyCondition::parse(&text, &mut placeholders)?.on(partition, sort)?;
+    span_of(index, range).map_err(|error| Error::invalid(error.message))
+}
+
+/// Returns the order of the local index through which the table is read, if it is read through one.
+fn local(index: Option<&IndexSchema>, after: Option<KeyValue>) -> Option<LocalOrder> {
+    let index = index.filter(|index| index.kind == IndexKind::Local)?;
+    index.sort.first().map(|attribute| LocalOrder { attribute: attribute.clone(), after })
+}
+
+/// Returns the item after which a page continues, and the item's place in the order of a local
+/// index.
+fn behind(
+    schema: &TableSchema,
+    index: Option<&IndexSchema>,
+    is_query: bool,
+    text: &str,
+) -> Result<(Option<ItemKey>, Option<KeyValue>)> {
+    match index {
+        Some(index) if index.is_global() => Ok((Some(entry_from_text(schema, index, text)?), None)),
+        Some(index) if is_query => {
+            let (key, place) = local_from_text(schema, index, text)?;
+            Ok((Some(ItemKey::new(schema.name.clone(), key)), Some(place)))
+        }
+        // A scan of a local index follows the ring, as a scan of its table does.
+        _ => Ok((Some(ItemKey::new(schema.name.clone(), key_from_text(schema, text)?)), None)),
+    }
+}
+
+/// Replaces `pk` and `sk` in a key condition by the names of the key attributes.
+fn named(schema: &TableSchema, index: Option<&IndexSchema>, condition: &str) -> String {
+    let sort = match index {
+        Some(index) => index.sort.first(),
+        None => schema.sort_key.as_ref(),
+    };
+    let partition = index.map_or(Some(&schema.partition_key), |index| index.partition.first());
+    let is_name = |alias: &str| {
+        let mut names = partition.into_iter().chain(sort).map(|attribute| &*attribute.name);
+        names.any(|name| name == alias)
+    };
+    let replaced = |text: String, alias: &str, attribute: Option<&KeyAttribute>| match attribute {
+        Some(attribute) if !is_name(alias) => replace_word(&text, alias, &attribute.name),
+        _ => text,
+    };
+    let text = replaced(condition.to_owned(), PARTITION, partition);
+    replaced(text, SORT, sort)
+}
+
+/// Replaces a word everywhere except in strings.
+fn replace_word(text: &str, word: &str, by: &str) -> String {
+    let mut replaced = String::with_capacity(text.len());
+    let (mut in_string, mut rest) = (false, text);
+    let is_of_word = |c: char| c.is_alphanumeric() || c == '_';
+    while let Some(c) = rest.chars().next() {
+        let is_first = !replaced.ends_with(is_of_word);
+        let is_word = rest.strip_prefix(word).is_some_and(|rest| !rest.starts_with(is_of_word));
+        let taken = if is_word && is_first && !in_string { word.len() } else { c.len_utf8() };
+        if taken == word.len() && is_word && is_first && !in_string {
+            replaced += by;
+        } else {
+            in_string ^= c == '"' && !replaced.ends_with('\\');
+            replaced.push(c);
+        }
+        rest = &rest[taken..];
+    }
+    replaced
+}
+
+/// The filter and the projection of a line.
+pub(crate) struct Shown {
+    pub filter: Option<ringscope_engine::expression::Condition>,
+    pub project: Option<Projection>,
+}
+
+/// Parses the filter and the projection of a line.
+pub(crate) fn shown(line: &Line) -> Result<Shown> {
+    let (Line::Query { filter, project, .. } | Line::Scan { filter, project, .. }) = line else {
+        return Ok(Shown { filter: None, project: None });
+    };
+    Ok(Shown {
+        filter: filter.as_deref().map(condition).transpose()?,
+        project: project.as_deref().map(projection).transpose()?,
+    })
+}

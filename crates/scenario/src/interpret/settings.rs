@@ -1,0 +1,80 @@
+//! The lines that configure the cluster: `cluster`, `set` and `suspend`.
+
+use ringscope_engine::base::{Duration, Error, Result, VirtualTime};
+use ringscope_engine::node::ModeChanges;
+use ringscope_engine::sim::{ClusterConfig, Command, World};
+use ringscope_syntax::{Line, modes_in};
+
+/// Returns the configuration of a `cluster` line, or `None` for any other line.
+pub fn cluster_config(line: &Line) -> Option<ClusterConfig> {
+    let Line::Cluster {
+        nodes,
+        vnodes,
+        placement,
+        n,
+        r,
+        w,
+        seed,
+        network,
+        routing,
+        coordinator,
+        timeout,
+        data,
+        ..
+    } = line
+    else {
+        return None;
+    };
+    let default = ClusterConfig::default();
+    Some(ClusterConfig {
+        nodes: nodes.unwrap_or(default.nodes),
+        vnodes: vnodes.unwrap_or(default.vnodes),
+        placement: placement.unwrap_or(default.placement),
+        n: n.unwrap_or(default.n),
+        r: r.unwrap_or(default.r),
+        w: w.unwrap_or(default.w),
+        seed: seed.unwrap_or(default.seed),
+        network: network.unwrap_or(default.network),
+        routing: routing.unwrap_or(default.routing),
+        coordinator: coordinator.unwrap_or(default.coordinator),
+        timeout: timeout.unwrap_or(default.timeout),
+        modes: default.modes.with(modes_in(line)),
+        data: data.unwrap_or_default(),
+    })
+}
+
+pub(super) fn settings(world: &World, line: &Line) -> Result<Vec<Command>> {
+    let Line::Set { r, w, network, routing, coordinator, .. } = *line else {
+        return Ok(Vec::new());
+    };
+    let mut commands = Vec::new();
+    let config = world.config();
+    if r.is_some() || w.is_some() {
+        commands.push(Command::SetQuorum { r: r.unwrap_or(config.r), w: w.unwrap_or(config.w) });
+    }
+    commands.extend(network.map(Command::SetNetwork));
+    commands.extend(routing.map(Command::SetRouting));
+    commands.extend(coordinator.map(Command::SetCoordinator));
+    let modes = modes_in(line);
+    // Even if these are the present ones.
+    if modes != ModeChanges::default() {
+        commands.push(Command::SetModes(config.modes.with(modes)));
+    }
+    match commands.is_empty() {
+        true => Err(Error::invalid(
+            "give a setting to change: r=, w=, network=, routing=, coordinator=, quorum=, \
+             handoff=, repair=, timestamps=, gossip=, anti_entropy=, collection=, balancer= or \
+             throttling=",
+        )),
+        false => Ok(commands),
+    }
+}
+
+/// Returns the engine's command for a `suspend` line.
+pub(super) fn suspension(switch: Option<&str>, until: Option<Duration>) -> Result<Command> {
+    match (switch, until) {
+        (None, Some(until)) => Ok(Command::Suspend(Some(VirtualTime(until.0)))),
+        (Some("off"), None) => Ok(Command::Suspend(None)),
+        _ => Err(Error::invalid("give a time, such as: suspend until=30d, or end it: suspend off")),
+    }
+}

@@ -1,0 +1,73 @@
+//! Reports on the state of a cluster, as text.
+
+mod backups;
+mod balancer;
+mod faults;
+mod indexes;
+mod items;
+mod messages;
+mod nodes;
+mod regions;
+mod replicas;
+mod ring;
+mod topology;
+mod workloads;
+
+pub(crate) use items::results;
+
+use crate::check::check_run;
+use crate::keys::item_key;
+use backups::backups;
+use balancer::balancer;
+use faults::network;
+use indexes::indexes;
+use messages::{messages, traffic};
+use nodes::{nodes, views};
+use regions::regions;
+use replicas::{hints, locate, replicas};
+use ring::{placements, plan, ring};
+use ringscope_engine::base::Result;
+use ringscope_engine::sim::World;
+use ringscope_engine::travel::History;
+use ringscope_syntax::{Line, help};
+use topology::topology;
+use workloads::workloads;
+
+/// Returns the report that a line asks for, or `None` if the line does more than read the cluster's
+/// state.
+///
+/// # Errors
+/// If the line names an item that cannot exist.
+pub fn report(history: &History, line: &Line) -> Result<Option<String>> {
+    let world = history.world();
+    Ok(Some(match line {
+        Line::Replicas { table, key } => replicas(world, &item_key(world, table, key)?),
+        Line::Locate { table, key } => locate(world, &item_key(world, table, key)?),
+        Line::Check { table, key } => {
+            check_run(history, table.as_deref(), key.as_deref())?.to_string()
+        }
+        Line::Nodes => nodes(world),
+        Line::Network => network(world),
+        Line::Messages => messages(world),
+        Line::Ring => ring(world),
+        Line::Topology => topology(world),
+        Line::Balancer => balancer(world),
+        Line::Indexes => indexes(world),
+        Line::Backups => backups(world),
+        Line::Plan(line) => plan(world, line)?,
+        Line::Placements => placements(),
+        Line::Regions { table, key } => regions(world, table.as_deref(), key.as_deref())?,
+        Line::Hints => hints(world),
+        Line::Views => views(world),
+        Line::Traffic => traffic(world),
+        Line::Digest => digests(world),
+        Line::Help(name) => help(name.as_deref())?,
+        Line::Workloads => workloads(history),
+        _ => return Ok(None),
+    }))
+}
+
+/// Reports the digests of trace and state.
+fn digests(world: &World) -> String {
+    format!("trace {}\nstate {}\n", world.trace().digest(), world.state_digest())
+}

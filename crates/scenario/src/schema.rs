@@ -1,0 +1,53 @@
+//! The schemas of tables that lines declare, or use without declaring them.
+
+use ringscope_engine::base::{Error, Result};
+use ringscope_engine::data::{KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
+use ringscope_engine::sim::World;
+
+/// Partition key of a table that is used without having been declared.
+pub(crate) const DEFAULT_PARTITION_KEY: &str = "id";
+
+/// Returns the schema of a table that is used without having been declared.
+pub(crate) fn undeclared(name: &str) -> Result<TableSchema> {
+    schema(name, (DEFAULT_PARTITION_KEY, None), Resolution::default())
+}
+
+pub(crate) fn schema(
+    name: &str,
+    (partition_key, sort_key): (&str, Option<&str>),
+    resolution: Resolution,
+) -> Result<TableSchema> {
+    let partition_key = key_attribute(partition_key)?;
+    let sort_key = sort_key.map(key_attribute).transpose()?;
+    if sort_key.as_ref().is_some_and(|sort_key| sort_key.name == partition_key.name) {
+        return Err(Error::invalid(
+            "the partition key and the sort key must be different attributes",
+        ));
+    }
+    Ok(TableSchema::new(TableName::new(name)?, partition_key, sort_key, resolution))
+}
+
+/// Parses the declaration of a key attribute: a name, such as `iata`, and optionally a type, such
+/// as `year:N`.
+pub(crate) fn key_attribute(text: &str) -> Result<KeyAttribute> {
+    let (name, kind) = match text.rsplit_once(':') {
+        Some((name, "S")) => (name, KeyKind::S),
+        Some((name, "N")) => (name, KeyKind::N),
+        Some((name, "B")) => (name, KeyKind::B),
+        _ => (text, KeyKind::S),
+    };
+    match name.len() {
+        1..=255 => Ok(KeyAttribute::new(name, kind)),
+        _ => Err(Error::invalid(
+            "the name of a key attribute must have 1 to 255 bytes, such as iata",
+        )),
+    }
+}
+
+/// Returns the schema of a table, and whether the table has not been declared yet.
+pub(crate) fn schema_of(world: &World, table: &str) -> Result<(TableSchema, bool)> {
+    match world.table(&TableName::new(table)?) {
+        Some(schema) => Ok((schema.clone(), false)),
+        None => Ok((undeclared(table)?, true)),
+    }
+}

@@ -1,0 +1,97 @@
+//! Writes the request of a client as a line.
+
+use std::fmt::Write as _;
+
+use super::encoded::ask_line;
+use super::page::page_line;
+use crate::expression::{condition, update};
+use crate::line::WriteCondition;
+use crate::quoted::quoted;
+use ringscope_engine::node::Write;
+use ringscope_engine::node::{Action, ClientRequest, Guard, Overrides};
+
+/// Writes a request with its client, and with `wait=false`.
+pub(super) fn request_line(client_request: &ClientRequest) -> String {
+    let is_usual = client_request.overrides == Overrides::default();
+    let with =
+        |expressions: &str| verb_and_item(client_request) + expressions + &options(client_request);
+    let line = match &client_request.action {
+        Action::Get | Action::GetConsistent => Some(with("")),
+        Action::Write(write, None | Some(Guard::Version(_))) if write.replaces_whole_item() => {
+            Some(with(""))
+        }
+        Action::Write(write, guard) if is_usual => {
+            expressions_text(write, guard.as_ref()).map(|text| with(&text))
+        }
+        Action::Page(page) if is_usual => page_line(page),
+        _ => None,
+    };
+    client(client_request) + &line.unwrap_or_else(|| ask_line(client_request)) + " wait=false"
+}
+
+/// Returns the prefix that names the client; empty for the first one.
+fn client(client_request: &ClientRequest) -> String {
+    match client_request.client.0 {
+        0 => String::new(),
+        _ => format!("{}: ", client_request.client),
+    }
+}
+
+fn verb_and_item(client_request: &ClientRequest) -> String {
+    let (table, key) = (client_request.key.table().as_str(), client_request.key.key().to_string());
+    let mut text = format!("{} {} {}", client_request.action.verb(), quoted(table), quoted(&key));
+    if let Some(item) = client_request.action.item() {
+        let _ = write!(text, " {}", quoted(&item.to_dynamodb_json()));
+    }
+    text
+}
+
+fn options(client_request: &ClientRequest) -> String {
+    let mut text = String::new();
+    if let Some(condition) = client_request.action.condition() {
+        let _ = write!(text, " if={}", quoted(&condition.to_string()));
+    }
+    if client_request.action == Action::GetConsistent {
+        text += " consistent=true";
+    }
+    if let Some(context) = client_request.context.as_ref().filter(|context| !context.is_empty()) {
+        let _ = write!(text, " context='{context}'");
+    }
+    let overrides = &client_request.overrides;
+    for (name, value) in [("n", overrides.n), ("r", overrides.r), ("w", overrides.w)] {
+        if let Some(value) = value {
+            let _ = write!(text, " {name}={value}");
+        }
+    }
+    text
+}
+
+/// Writes the expressions of a write as they follow the table, key and item in a line, or returns
+/// `None` if no line can express them.
+fn expressions_text(write: &Write, guard: Option<&Guard>) -> Option<String> {
+    let mut text = String::new();
+    if let Write::Update { update: wanted, .. } = write {
+        // Only a text that is read back as the same expression can replay it.
+        let written = wanted.to_string();
+        if update(&written).as_ref() != Ok(wanted) {
+            return None;
+        }
+        text += " ";
+        text += &quoted(&written);
+    }
+    match guard {
+        Some(Guard::Version(_)) => return None,
+        Some(Guard::Attributes(wanted)) => {
+            let written = wanted.to_string();
+            let is_read_so = matches!(written.parse(), Ok(WriteCondition::Holds(_)));
+            if !is_read_so || condition(&written).as_ref() != Ok(wanted) {
+                return None;
+            }
+            text += " if=";
+            text += &quoted(&written);
+        }
+        Some(Guard::ReturnItems) | None if matches!(write, Write::Update { .. }) => {}
+        Some(Guard::ReturnItems) | None => text += " old=true",
+    }
+    Some(text)
+}

@@ -1,0 +1,36 @@
+//! The text of the scenario language: parses lines, and writes lines and commands.
+//!
+//! ```text
+//!   text ──parse──▶ Line ──Display──▶ text          Command ──command_line──▶ text
+//! ```
+//!
+//! `ringscope-scenario` runs the lines, and re-exports what a program needs of this crate. The other
+//! items are for Ringscope's own crates, and may change.
+//!
+//! | module | what it does |
+//! |---|---|
+//! | `quoted` | quotes an argument |
+//! | [`expression`] | expressions with literals instead of placeholders |
+//! | `line` | the commands with their arguments, and their text |
+//! | `usage` | an example of each command |
+//! | `parse` | reads a line, also as people paste it, and explains its mistakes |
+//! | `search`, `command` | writes a command of the engine as a line |
+//!
+//! Must not depend on: DynamoDB's API, the state of a cluster.
+
+mod command;
+pub mod expression;
+mod line;
+mod parse;
+mod quoted;
+mod search;
+mod usage;
+
+pub use command::{asked_as_logged, command_line, table_as_logged};
+pub use line::{Line, NodeNames, Segment, Term, WriteCondition, modes_in, wait_argument};
+pub use parse::{
+    marked, parse, script_line, typed as typed_script, unreadable_script, without_marks,
+};
+pub use quoted::quoted;
+pub use search::search_of;
+pub use usage::{help, is_command};

@@ -1,0 +1,133 @@
+//! Parses lines.
+
+mod mistakes;
+mod pasted;
+
+pub use mistakes::unreadable_script;
+pub use pasted::{marked, typed, without_marks};
+
+use crate::line::Line;
+use mistakes::{explain, unreadable};
+use ringscope_engine::base::{ClientId, Error, Region, Result};
+
+/// Parses one line, and returns it with the client that it names.
+///
+/// # Errors
+/// If the line is empty or cannot be understood.
+pub fn parse(text: &str) -> Result<(Line, ClientId)> {
+    let text = text.trim();
+    if text.is_empty() || text.starts_with('#') || text.starts_with("//") {
+        return Err(Error::invalid(
+            "type a command, such as: put Airports SEA '{\"city\":\"Seattle\"}'",
+        ));
+    }
+    if text.contains('\n') {
+        return Err(Error::invalid("these are several commands: enter them one by one"));
+    }
+    let mut reader = Reader { read: None };
+    goldenscript::generate(&mut reader, &format!("{}\n---\n", pasted::plain(text)))
+        .map_err(|error| unreadable(text, &error.to_string()))?;
+    let (command, prefix) = reader.read.ok_or_else(|| unreadable(text, ""))?;
+    Ok((understand(&command)?, client_of(prefix.as_deref())?))
+}
+
+/// Converts a command that `goldenscript` has read from a [`marked`] script.
+///
+/// # Errors
+/// As [`parse`].
+pub fn script_line(
+    command: &goldenscript::Command,
+    context: &goldenscript::Context,
+) -> Result<(Line, ClientId)> {
+    let client = client_of(context.prefix.as_deref())?;
+    Ok((understand(&pasted::command(command))?, client))
+}
+
+/// Converts a command that `goldenscript` has parsed.
+///
+/// # Errors
+/// If there is no such command, or an argument is wrong.
+fn understand(command: &goldenscript::Command) -> Result<Line> {
+    Line::try_from(command).map_err(|error| explain(&command.name, &error.to_string()))
+}
+
+/// Returns the client that a line's prefix names, or the first client if there is no prefix.
+fn client_of(prefix: Option<&str>) -> Result<ClientId> {
+    let Some(name) = prefix else { return Ok(ClientId(0)) };
+    if let Some(region) = Region::named(name) {
+        return Ok(ClientId::of_region(region));
+    }
+    let number = match name.strip_prefix("client") {
+        Some("") => Some(1),
+        Some(digits) => digits.parse::<u16>().ok().filter(|number| *number >= 1),
+        None => None,
+    };
+    match number {
+        Some(number) => Ok(ClientId(number - 1)),
+        None => Err(Error::invalid(format!(
+            "{name:?} is not a client: write client, client2, client3, … or a region, such as \
+             eu-west-1, before the colon"
+        ))),
+    }
+}
+
+/// Receives the parsed command from `goldenscript`, which passes commands only to a runner.
+struct Reader {
+    read: Option<(goldenscript::Command, Option<String>)>,
+}
+
+impl goldenscript::Runner for Reader {
+    type Command = goldenscript::Command;
+
+    fn run(
+        &mut self,
+        command: &goldenscript::Command,
+        context: &goldenscript::Context,
+    ) -> std::result::Result<String, Box<dyn std::error::Error>> {
+        self.read = Some((command.clone(), context.prefix.clone()));
+        Ok(String::new())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn mistakes_are_explained() {
+        for (line, word) in [
+            ("", "type a command"),
+            ("fly SEA", "there is no command \"fly\". The command help lists all"),
+            ("carsh B", "Did you mean crash?"),
+            ("Crash B", "Did you mean crash?"),
+            ("retsart B", "Did you mean restart?"),
+            ("put Airports SEA {\"a\":1}", "single quotes"),
+            ("crash 7", "not a node"),
+            ("drop 7", "not a message"),
+            ("cluster nodes=many", "whole number"),
+            ("cluster network=pigeon", "choose ideal, lan, wan, lnkd-ssd"),
+            ("get Airports", "missing"),
+            ("get Airports SEA r=two", "not a whole number"),
+            ("get Airports SEA r=256", "out of range"),
+            ("get Airports SEA wait=maybe", "neither true nor false"),
+            ("get Airports SEA now", "unexpected argument 'now'"),
+            ("put Airports SEA if=missing", "use if=absent"),
+            ("get Airports SEA consistent=very", "neither true nor false"),
+            ("run 5 parsecs", "not a duration"),
+            ("bob: get Airports SEA", "is not a client"),
+            ("workload keys=pareto", "choose uniform, zipf, hot-set or sequential"),
+            ("workload exponent=steep", "not an exponent"),
+            ("workload stop 3", "unknown workload"),
+            ("get A B\nget A C", "several commands"),
+        ] {
+            let message = parse(line).expect_err(line).message;
+            assert!(message.contains(word), "{line:?}: {message}");
+        }
+    }
+
+    #[test]
+    fn prefix_names_the_client() {
+        assert_eq!(parse("client3: get T k").unwrap().1, ClientId(2));
+        assert_eq!(parse("get T k").unwrap().1, ClientId(0));
+    }
+}
