@@ -1,60 +1,44 @@
-//! gzip (RFC 1952): a header, deflated bytes, a checksum and a length. A file may contain several
-//! of these, one after the other.
+//! gzip (RFC 1952), by the crate `flate2`. A file may contain several members, one after the other.
+//!
+//! The crate reads from a source that waits for more bytes. Files arrive here in pieces, so the
+//! source answers `WouldBlock` after each piece, and the crate continues with the next one.
 //!
 //! Decompression never writes more than the caller has room for. It is the caller that must limit
 //! how large a small file may become.
 
-use miniz_oxide::deflate::core::{
-    CompressorOxide, TDEFLFlush, compress_to_output, create_comp_flags_from_zip_params,
-};
-use miniz_oxide::inflate::stream::{InflateState, inflate};
-use miniz_oxide::{DataFormat, MZError, MZFlush, MZStatus};
+use std::collections::VecDeque;
+use std::io::{self, BufRead, Read, Write as _};
 
-use ringscope_engine::base::{Error, Result, crc32};
+use flate2::Compression;
+use flate2::bufread::GzDecoder;
+use flate2::write::GzEncoder;
+
+use ringscope_engine::base::{Error, Result};
 
 /// The first bytes of every gzip file.
 pub const MAGIC: [u8; 2] = [0x1F, 0x8B];
-/// Flags for the optional fields of a header.
-const HAS_CHECKSUM: u8 = 2;
-const HAS_EXTRA: u8 = 4;
-const HAS_NAME: u8 = 8;
-const HAS_COMMENT: u8 = 16;
-/// Limit on the size of a header, which has room for a file's name. A longer one counts as damage.
-const MAX_HEADER_BYTES: usize = 4096;
+/// Limits on the bytes that are read, and written, in one step.
+const STEP_IN: usize = 16 << 10;
+const STEP_OUT: usize = 64 << 10;
+/// Fills the output before each step, because an error of the crate does not say how many good bytes
+/// came before it. No text in UTF-8 has this byte.
+const UNWRITTEN: u8 = 0xFF;
 
 /// Decompresses a file that arrives in pieces.
 pub struct Gunzip {
-    part: MemberSection,
-    inflater: Box<InflateState>,
-    /// Bytes of a header or trailer that is not complete yet.
-    held: Vec<u8>,
-    checksum: u32,
-    /// Decompressed bytes, modulo 2³², as the trailer counts them.
-    length: u32,
+    /// `None` between members: the file may end here.
+    member: Option<Box<GzDecoder<Piece>>>,
+    /// The bytes of [`MAGIC`] that the member has yet to begin with.
+    magic: &'static [u8],
     /// An error that was found after good bytes. They are returned first, and the error by the next
     /// call.
     fault: Option<Error>,
 }
 
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum MemberSection {
-    Header,
-    Data,
-    Trailer,
-    /// The file may end here, or another header may begin.
-    Between,
-}
-
 impl Default for Gunzip {
     fn default() -> Self {
-        Self {
-            part: MemberSection::Header,
-            inflater: InflateState::new_boxed(DataFormat::Raw),
-            held: Vec::new(),
-            checksum: 0,
-            length: 0,
-            fault: None,
-        }
+        let member = Some(Box::new(GzDecoder::new(Piece::default())));
+        Self { member, magic: &MAGIC, fault: None }
     }
 }
 
@@ -65,26 +49,13 @@ impl Gunzip {
     /// # Errors
     /// If this is not a gzip file, or it is damaged.
     pub fn unpack(&mut self, packed: &[u8], out: &mut [u8]) -> Result<(usize, usize)> {
-        if let Some(fault) = &self.fault {
-            return Err(fault.clone());
-        }
         let (mut taken, mut made) = (0, 0);
-        while taken < packed.len() && self.fault.is_none() {
-            match self.part {
-                MemberSection::Data if made == out.len() => break,
-                MemberSection::Data => {
-                    let (took, gave) = self.inflate(&packed[taken..], &mut out[made..]);
-                    taken += took;
-                    made += gave;
-                    if (took, gave) == (0, 0) && self.part == MemberSection::Data {
-                        break;
-                    }
-                }
-                _ => {
-                    self.fault = self.take(packed[taken]).err();
-                    taken += 1;
-                }
-            }
+        while taken < packed.len() && made < out.len() && self.fault.is_none() {
+            let (piece, room) = (&packed[taken..], &mut out[made..]);
+            let (end, room_end) = (piece.len().min(STEP_IN), room.len().min(STEP_OUT));
+            let (took, gave) = self.step(&piece[..end], &mut room[..room_end]);
+            taken += took;
+            made += gave;
         }
         match &self.fault {
             Some(fault) if made == 0 => Err(fault.clone()),
@@ -94,47 +65,77 @@ impl Gunzip {
 
     /// Whether the file may end at this point.
     pub fn is_complete(&self) -> bool {
-        self.part == MemberSection::Between
+        self.member.is_none()
     }
 
-    fn inflate(&mut self, packed: &[u8], out: &mut [u8]) -> (usize, usize) {
-        let done = inflate(&mut self.inflater, packed, out, MZFlush::None);
-        let (took, gave) = (done.bytes_consumed, done.bytes_written);
-        self.checksum = crc32(self.checksum, &out[..gave]);
-        self.length = self.length.wrapping_add(gave as u32);
-        match done.status {
-            Ok(MZStatus::StreamEnd) => self.part = MemberSection::Trailer,
-            Ok(_) | Err(MZError::Buf) => {}
-            Err(_) => self.fault = Some(damaged("its compressed data is invalid")),
-        }
-        (took, gave)
-    }
-
-    /// Processes a byte of a header or trailer.
-    fn take(&mut self, byte: u8) -> Result<()> {
-        match self.part {
+    /// Returns the number of bytes read, and of bytes written. Neither slice may be empty.
+    fn step(&mut self, piece: &[u8], room: &mut [u8]) -> (usize, usize) {
+        let Some(member) = &mut self.member else {
             // Some writers fill up the last block of a tape with zeros.
-            MemberSection::Between if byte == 0 => return Ok(()),
-            MemberSection::Between => *self = Self::default(),
-            _ => {}
-        }
-        self.held.push(byte);
-        if self.part == MemberSection::Header {
-            if header_ends(&self.held)? {
-                self.held.clear();
-                self.part = MemberSection::Data;
+            let zeros = piece.iter().take_while(|byte| **byte == 0).count();
+            if zeros == 0 {
+                *self = Self::default();
             }
-        } else if self.held.len() == 8 {
-            let number = |at: usize| {
-                u32::from_le_bytes(self.held[at..at + 4].try_into().expect("four bytes"))
-            };
-            if (number(0), number(4)) != (self.checksum, self.length) {
-                return Err(damaged("its checksum is wrong"));
+            return (zeros, 0);
+        };
+        // The crate waits for ten bytes before it looks at the first.
+        let first = &piece[..piece.len().min(self.magic.len())];
+        let Some(magic) = self.magic.strip_prefix(first) else {
+            self.fault = Some(damaged("it has no gzip header"));
+            return (first.len(), 0);
+        };
+        self.magic = magic;
+        room.fill(UNWRITTEN);
+        member.get_mut().0.extend(piece);
+        let result = member.read(room);
+        let unread = &mut member.get_mut().0;
+        let took = piece.len() - unread.len();
+        unread.clear();
+        match result {
+            Ok(0) => self.member = None,
+            Ok(gave) => return (took, gave),
+            Err(error) if error.kind() == io::ErrorKind::WouldBlock => {}
+            Err(error) => {
+                self.fault = Some(damaged(reason(&error)));
+                let last = room.iter().rposition(|byte| *byte != UNWRITTEN);
+                return (took, last.map_or(0, |last| last + 1));
             }
-            self.held.clear();
-            self.part = MemberSection::Between;
         }
-        Ok(())
+        (took, 0)
+    }
+}
+
+/// The bytes of a piece that have not been read yet.
+#[derive(Default)]
+struct Piece(VecDeque<u8>);
+
+impl Read for Piece {
+    fn read(&mut self, into: &mut [u8]) -> io::Result<usize> {
+        self.fill_buf()?;
+        self.0.read(into)
+    }
+}
+
+impl BufRead for Piece {
+    fn fill_buf(&mut self) -> io::Result<&[u8]> {
+        match self.0.is_empty() {
+            true => Err(io::ErrorKind::WouldBlock.into()),
+            false => self.0.fill_buf(),
+        }
+    }
+
+    fn consume(&mut self, bytes: usize) {
+        self.0.consume(bytes);
+    }
+}
+
+/// Explains an error of the crate. Its errors differ only in their texts.
+fn reason(error: &io::Error) -> &'static str {
+    match error.to_string() {
+        text if text.contains("checksum") => "its checksum is wrong",
+        text if text.contains("too long") => "its header is too long",
+        text if text.contains("header") => "it uses an unknown compression method",
+        _ => "its compressed data is invalid",
     }
 }
 
@@ -142,74 +143,27 @@ fn damaged(why: &str) -> Error {
     Error::damaged(format!("this is not a gzip file, or it is damaged: {why}"))
 }
 
-/// Whether these bytes are a complete header.
-fn header_ends(held: &[u8]) -> Result<bool> {
-    if !MAGIC.starts_with(&held[..held.len().min(2)]) {
-        return Err(damaged("it has no gzip header"));
-    }
-    if held.len() < 10 {
-        return Ok(false);
-    }
-    if held[2] != 8 || held[3] & 0b1110_0000 != 0 {
-        return Err(damaged("it uses an unknown compression method"));
-    }
-    if held.len() > MAX_HEADER_BYTES {
-        return Err(damaged("its header is too long"));
-    }
-    Ok(rest_of_header(held[3], &held[10..]).is_some_and(<[u8]>::is_empty))
-}
-
-/// Returns what follows the optional fields of a header, or `None` if they are not complete.
-fn rest_of_header(flags: u8, rest: &[u8]) -> Option<&[u8]> {
-    let mut rest = rest;
-    if flags & HAS_EXTRA != 0 {
-        let length = u16::from_le_bytes([*rest.first()?, *rest.get(1)?]);
-        rest = rest.get(2 + usize::from(length)..)?;
-    }
-    for flag in [HAS_NAME, HAS_COMMENT] {
-        if flags & flag != 0 {
-            let end = rest.iter().position(|byte| *byte == 0)?;
-            rest = &rest[end + 1..];
-        }
-    }
-    rest.get(if flags & HAS_CHECKSUM != 0 { 2 } else { 0 }..)
-}
-
 /// Compresses a file that arrives in pieces.
-pub struct Gzip {
-    packer: Box<CompressorOxide>,
-    checksum: u32,
-    length: u32,
-}
+pub struct Gzip(Box<GzEncoder<Vec<u8>>>);
 
 impl Gzip {
     /// Begins a file by writing its header to `out`. The header has no time, so that the same items
     /// give the same bytes.
     pub fn begin(out: &mut Vec<u8>) -> Self {
-        out.extend(MAGIC);
-        // Deflate, no optional fields, no time, no particular level, an unknown system.
-        out.extend([8, 0, 0, 0, 0, 0, 0, 255]);
-        let packer = Box::new(CompressorOxide::new(create_comp_flags_from_zip_params(6, -15, 0)));
-        Self { packer, checksum: 0, length: 0 }
+        let mut encoder = Box::new(GzEncoder::new(Vec::new(), Compression::new(6)));
+        // The first write brings the header, even if it is empty.
+        let _empty = encoder.write(&[]).expect("memory suffices");
+        out.append(encoder.get_mut());
+        Self(encoder)
     }
 
     pub fn pack(&mut self, bytes: &[u8], out: &mut Vec<u8>) {
-        self.checksum = crc32(self.checksum, bytes);
-        self.length = self.length.wrapping_add(bytes.len() as u32);
-        self.push(bytes, TDEFLFlush::None, out);
+        self.0.write_all(bytes).expect("memory suffices");
+        out.append(self.0.get_mut());
     }
 
-    pub fn end(mut self, out: &mut Vec<u8>) {
-        self.push(&[], TDEFLFlush::Finish, out);
-        out.extend(self.checksum.to_le_bytes());
-        out.extend(self.length.to_le_bytes());
-    }
-
-    fn push(&mut self, bytes: &[u8], flush: TDEFLFlush, out: &mut Vec<u8>) {
-        compress_to_output(&mut self.packer, bytes, flush, |packed| {
-            out.extend_from_slice(packed);
-            true
-        });
+    pub fn end(self, out: &mut Vec<u8>) {
+        out.extend(self.0.finish().expect("memory suffices"));
     }
 }
 
@@ -263,8 +217,8 @@ mod tests {
             [31, 139, 8, 0, 0, 0, 0, 0, 0, 3, 203, 200, 4, 0, 172, 42, 147, 216, 2, 0, 0, 0];
         assert_eq!(unpacked(&plain, 3, 9).as_deref(), Ok(&b"hi"[..]));
         let mut full = plain.to_vec();
-        full[3] = HAS_CHECKSUM | HAS_EXTRA | HAS_NAME | HAS_COMMENT;
-        full.splice(10..10, *b"\x03\x00abcname\0comment\0\x12\x34");
+        full[3] = 0b1_1110;
+        full.splice(10..10, *b"\x03\x00abcname\0comment\0\x79\x71");
         assert_eq!(unpacked(&full, 1, 9).as_deref(), Ok(&b"hi"[..]));
         let twice = [&plain[..], &full, &[0, 0, 0]].concat();
         assert_eq!(unpacked(&twice, 5, 9).as_deref(), Ok(&b"hihi"[..]));
@@ -281,8 +235,33 @@ mod tests {
             assert_eq!(unpacked(&damaged, 9, 50).is_err(), matters, "byte {at}");
             assert!(unpacked(&file[..at], 9, 50).is_err(), "cut off at {at}");
         }
-        assert!(unpacked(&[&file[..], b"x"].concat(), 9, 50).is_err());
-        let endless = [&[31, 139, 8, HAS_NAME, 0, 0, 0, 0, 0, 3][..], &[b'n'; 9000]].concat();
-        assert!(unpacked(&endless, 100, 50).is_err());
+    }
+
+    #[test]
+    fn each_kind_of_damage_has_its_message() {
+        let file = packed(b"some text");
+        let with = |at: usize, byte: u8| [&file[..at], &[byte], &file[at + 1..]].concat();
+        let endless = [&with(3, 8)[..10], &[b'n'; 70_000]].concat();
+        for (file, why) in [
+            (with(1, 0), "it has no gzip header"),
+            ([&file[..], b"x"].concat(), "it has no gzip header"),
+            (with(2, 7), "it uses an unknown compression method"),
+            (endless, "its header is too long"),
+            (with(10, 0b111), "its compressed data is invalid"),
+            (with(file.len() - 1, 1), "its checksum is wrong"),
+        ] {
+            assert_eq!(unpacked(&file, 9, 50), Err(damaged(why)));
+        }
+    }
+
+    #[test]
+    fn the_bytes_before_damage_are_returned_first() {
+        // A block with two bytes as they are, then one of a type that does not exist.
+        let file = [&packed(b"")[..10], b"\0\x02\0\xFD\xFFhi\x07 and more"].concat();
+        let (mut gunzip, mut out) = (Gunzip::default(), [0; 50]);
+        let (took, made) = gunzip.unpack(&file, &mut out).expect("the error comes later");
+        assert_eq!(&out[..made], b"hi");
+        let error = damaged("its compressed data is invalid");
+        assert_eq!(gunzip.unpack(&file[took..], &mut out), Err(error));
     }
 }
