@@ -166,3 +166,47 @@ fn events_in(words: &str) -> String {
     let names: BTreeSet<&str> = names.map(|(name, _)| name).collect();
     names.into_iter().collect::<Vec<_>>().join(" ")
 }
+
+#[test]
+fn no_goal_depends_on_the_wording_of_an_event() {
+    let mut count = 0;
+    for file in files("lessons").into_iter().chain(files("lessons/de")) {
+        let text = fs::read_to_string(&file).expect("it can be read");
+        let lesson = Lesson::parse(&text).expect("it has no mistakes");
+        let events = lesson.goals.iter().map(|goal| goal.sights.len() + goal.spoilers.len());
+        let of_fields =
+            text.lines().filter(|line| line.contains(" => type=") && !line.contains(" text="));
+        assert_eq!(of_fields.clone().count(), events.sum::<usize>(), "{}", file.display());
+        count += of_fields.count();
+    }
+    assert!(count > 100, "only {count} events are expected");
+}
+
+#[test]
+fn the_pattern_that_is_offered_for_an_event_matches_it() {
+    for (name, lesson) in lessons() {
+        let solution = || lesson.solution.iter().map(String::as_str);
+        let offered = rehearse(&lesson, solution()).expect("it can be carried out").patterns;
+        // One pattern for each kind of event is enough.
+        let kind = |pattern: &str| {
+            let fields = pattern.split(' ').map(|field| match field.split_once('=') {
+                Some(("type" | "note" | "answer" | "stage" | "progress", _)) | None => field,
+                Some((name, _)) => name,
+            });
+            fields.collect::<String>()
+        };
+        let mut kinds = BTreeSet::new();
+        let goals: String = offered
+            .iter()
+            .filter(|pattern| kinds.insert(kind(pattern)))
+            .map(|pattern| {
+                format!("```goal\n{pattern}\nsee it => {pattern}\nbecause: It is.\n```\n")
+            })
+            .collect();
+        let text = format!("# T\nSource: S\n```setup\ncluster\n```\n{goals}```solution\nrun\n```");
+        let goals = Lesson::parse(&text).unwrap_or_else(|it| panic!("{name}: {it:?}")).goals;
+        let rehearsal = rehearse(&Lesson { goals, ..lesson.clone() }, solution());
+        let rehearsal = rehearsal.expect("it can be carried out");
+        assert!(rehearsal.watch.is_over(), "{name}\n{}", rehearsal.told());
+    }
+}

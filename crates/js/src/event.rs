@@ -3,8 +3,9 @@
 use serde::Serialize;
 
 use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, VirtualTime};
-use ringscope_engine::node::{Address, Answer, MessageKind};
+use ringscope_engine::node::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind};
+use ringscope_syntax::event::{answer_name, type_name};
 
 /// An event. Times are in milliseconds.
 #[derive(Clone, Debug, Default, PartialEq, Serialize)]
@@ -48,7 +49,7 @@ impl EventObject {
         let object = Self {
             seq: *seq,
             at: at_ms(*at),
-            r#type: type_of(kind),
+            r#type: type_name(kind),
             text: kind.to_string(),
             routine: kind.is_routine(),
             request: kind.request().map(|request| request.to_string()),
@@ -88,7 +89,7 @@ impl EventObject {
             }
             Kind::Answered { client, answer, took, .. } => Self {
                 client: Some(client.to_string()),
-                answer: Some(answer_of(answer)),
+                answer: Some(answer_name(answer)),
                 took: Some(ms(*took)),
                 ..self
             },
@@ -127,43 +128,26 @@ fn ms(span: Duration) -> f64 {
     span.0 as f64 / 1_000.0
 }
 
-fn type_of(kind: &EventKind) -> &'static str {
-    match kind {
-        EventKind::Started(_) => "started",
-        EventKind::Commanded(_) => "commanded",
-        EventKind::Asked { .. } => "asked",
-        EventKind::Sent { .. } => "sent",
-        EventKind::Delivered { .. } => "delivered",
-        EventKind::Refused { .. } => "refused",
-        EventKind::Synced { .. } => "synced",
-        EventKind::Noted { .. } => "noted",
-        EventKind::Answered { .. } => "answered",
-        EventKind::Crashed { .. } => "crashed",
-        EventKind::Restarted { .. } => "restarted",
-        EventKind::Lost { .. } => "lost",
-        EventKind::Duplicated { .. } => "duplicated",
-        EventKind::Held { .. } => "held",
-        EventKind::Resumed { .. } => "resumed",
-        EventKind::ClockSet { .. } => "clockSet",
-        EventKind::Wiped { .. } => "wiped",
-        EventKind::TornRecordCut { .. } => "tornRecordCut",
-        EventKind::Skipped { .. } => "skipped",
-        EventKind::Delayed { .. } => "delayed",
-        EventKind::WorkloadEnded { .. } => "workloadEnded",
-        EventKind::Archived { .. } => "archived",
-        EventKind::Replicated(_) => "replicated",
-    }
-}
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringscope_scenario::Session;
+    use ringscope_syntax::event::fields;
 
-fn answer_of(answer: &Answer) -> &'static str {
-    match answer {
-        Answer::Written { .. } => "written",
-        Answer::Read { .. } | Answer::Siblings { .. } => "read",
-        Answer::Failed(_) => "failed",
-        Answer::ConditionFailed { .. } => "conditionFailed",
-        Answer::Changed { .. } => "changed",
-        Answer::Rejected { .. } => "rejected",
-        Answer::Page(_) => "page",
-        Answer::Transacted(_) => "transacted",
+    #[test]
+    fn members_have_the_values_that_the_goals_of_lessons_match() {
+        let mut session = Session::default();
+        let script = "cluster\ncrash B\nput T k\nrestart B\nclock A skew=1s\nget T k r=3\n---\n";
+        session.run_script(script).expect("the lines are valid");
+        assert!(session.events().iter().count() > 20);
+        for event in session.events().iter() {
+            let object = serde_json::to_value(EventObject::of(event)).expect("it is JSON");
+            let fields = fields(&event.kind);
+            for (name, value) in object.as_object().expect("it is an object") {
+                if let Some(value) = value.as_str().filter(|_| name != "text") {
+                    assert!(fields.contains(&(name, value.to_owned())), "{name} of {event}");
+                }
+            }
+        }
     }
 }

@@ -15,10 +15,12 @@
 //! | `usage` | an example of each command |
 //! | `parse` | reads a line, also as people paste it, and explains its mistakes |
 //! | `search`, `command` | writes a command of the engine as a line |
+//! | [`event`] | events as fields with names, for goals of lessons and for JavaScript |
 //!
 //! Must not depend on: DynamoDB's API, the state of a cluster.
 
 mod command;
+pub mod event;
 pub mod expression;
 mod line;
 mod parse;

@@ -331,7 +331,7 @@ impl Goal {
 impl ExpectedEvent {
     fn read(text: &str) -> Result<Self> {
         let (name, pattern) = halves(text)?;
-        Ok(Self { name: name.to_owned(), pattern: Pattern::parse(pattern)? })
+        Ok(Self { name: name.to_owned(), pattern: Pattern::parse_event(pattern)? })
     }
 }
 
@@ -350,7 +350,7 @@ fn halves(text: &str) -> Result<(&str, &str)> {
     let halves = ARROWS.iter().find_map(|arrow| text.split_once(arrow));
     halves.map(|(one, other)| (one.trim(), other.trim())).ok_or_else(|| {
         ringscope_engine::base::Error::invalid(
-            "the arrow => is missing, as in: see written => {r} client: written as *",
+            "the arrow => is missing, as in: see written => type=answered answer=written",
         )
     })
 }

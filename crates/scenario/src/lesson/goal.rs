@@ -25,7 +25,7 @@ pub struct Goal {
     pub instead: String,
 }
 
-/// An event, recognised by its text in the trace.
+/// An event, recognised by its fields or by its text in the trace.
 #[derive(Clone, Debug)]
 pub struct ExpectedEvent {
     /// Name of the event in the explanations.
@@ -44,7 +44,7 @@ pub struct Condition {
 
 impl Condition {
     /// Whether the condition holds at the cursor. It does not if the report is impossible.
-    pub fn holds(&self, history: &History, bound: &super::pattern::Bound) -> bool {
+    pub fn holds(&self, history: &History, bound: &super::gaps::Bound) -> bool {
         let Ok(Some(printed)) = report(history, &self.look) else { return false };
         let mut texts = printed.lines().flat_map(texts_of_line);
         texts.any(|text| self.pattern.matches(&text, bound).is_some()) == self.wanted

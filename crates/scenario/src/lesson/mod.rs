@@ -29,11 +29,11 @@
 //!
 //! ```goal                                           a goal, and how it is checked
 //! A write with W=3 fails while an owner is down.
-//! see asked => {r} client: put Airports/SEA w=3     events as the trace prints them, in this order
-//! see failed => {r} client: failed: *
+//! see asked => type=asked request={r} w=3           events in this order: by their fields,
+//! see failed => {r} client: failed: *               or as the trace prints them
 //! hold nodes => C down*                             this report must have such a line
 //! lack hints => *SEA*                               and this one must have no such line
-//! spoil lost => * crash *                           an event after which it cannot be reached
+//! spoil lost => type=crashed                        an event after which it cannot be reached
 //! because: Two votes are not three: {failed}        shown when reached, with a link to the event
 //! instead: {lost} came first.                       shown when spoiled
 //! ```
@@ -54,7 +54,7 @@
 //! | file | what it does |
 //! |---|---|
 //! | `format` | parses a [`Lesson`], or reports its mistakes line by line |
-//! | `goal`, `pattern` | goals, and patterns that recognise events |
+//! | `goal`, `pattern`, `gaps` | goals, and patterns that recognise events |
 //! | `former` | former texts of events and reports, which older lessons contain |
 //! | `watch` | tracks which goals the reader has reached |
 //! | `rehearsal` | runs a lesson automatically, as its test |
@@ -63,6 +63,7 @@
 
 mod format;
 mod former;
+mod gaps;
 mod goal;
 mod pattern;
 mod rehearsal;
@@ -72,7 +73,7 @@ mod watch;
 
 pub use format::{Block, Lesson, Mistake, Question};
 pub use goal::{Condition, ExpectedEvent, Goal};
-pub use pattern::Pattern;
+pub use pattern::{Pattern, event_pattern};
 pub use rehearsal::{Rehearsal, rehearse};
 pub use watch::{Standing, Watch};
 

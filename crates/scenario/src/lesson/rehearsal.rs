@@ -1,7 +1,7 @@
 //! Runs a lesson automatically, as its test: its solution must reach every goal, and a run without
 //! the solution none that needs the reader.
 
-use super::{Lesson, Standing, Watch};
+use super::{Lesson, Standing, Watch, event_pattern};
 use crate::session::Session;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::travel::History;
@@ -12,8 +12,10 @@ use ringscope_syntax::parse;
 pub struct Rehearsal {
     /// The output of the lines.
     pub output: String,
-    /// The texts of the events after the setup, as goals see them: each once, in order.
+    /// The texts of the events after the setup: each once, in order.
     pub events: Vec<String>,
+    /// For each of these events, a pattern of fields that matches it: see [`event_pattern`].
+    pub patterns: Vec<String>,
     pub watch: Watch,
 }
 
@@ -59,14 +61,15 @@ pub fn rehearse<'a>(
         output += &format!("> {line}\n{}", say(&mut session, line)?);
         watch.look(history(&session)?);
     }
-    let mut events: Vec<String> = Vec::new();
+    let (mut events, mut patterns) = (Vec::new(), Vec::new());
     for event in history(&session)?.events().since(from).filter(|event| !event.kind.is_routine()) {
         let words = event.kind.to_string();
         if !events.contains(&words) {
             events.push(words);
+            patterns.push(event_pattern(&event.kind));
         }
     }
-    Ok(Rehearsal { output, events, watch })
+    Ok(Rehearsal { output, events, patterns, watch })
 }
 
 fn say(session: &mut Session, line: &str) -> Result<String> {

@@ -104,6 +104,7 @@ fn each_mistake_names_its_line() {
         ("(x) That", "( ) That", 11, "the correct one"),
         ("why: Because", "( ) Because", 11, "why:"),
         ("see asked => ", "see asked ", 20, "the arrow => is missing"),
+        ("{r} client: put T/*", "type=ask", 20, "unknown type of event"),
         ("see asked => {r} client: put T/*", "", 18, "nothing to check"),
         ("because: {asked} did it.", "", 18, "because:"),
         ("see asked", "spoil never => *x*\nsee asked", 18, "instead:"),

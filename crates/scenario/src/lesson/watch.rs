@@ -1,11 +1,13 @@
 //! Tracks which goals of a lesson are reached, and by which events.
 
 use super::former::texts_of_event;
-use super::pattern::Bound;
+use super::gaps::Bound;
+use super::pattern::TEXT;
 use super::{ExpectedEvent, Goal};
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::sim::Event;
 use ringscope_engine::travel::{BranchId, History};
+use ringscope_syntax::event::{Fields, fields};
 
 /// Number of partial matches that are followed for each goal. If there are more, the oldest are
 /// dropped.
@@ -66,10 +68,16 @@ impl Watch {
         let events = history.events();
         let is_open = self.standings().any(|(_, standing)| *standing == Standing::Open);
         let new = events.since(self.seen).take_while(|event| is_open && event.seq < end);
+        let mut expected =
+            self.goals.iter().flat_map(|goal| goal.sights.iter().chain(&goal.spoilers));
+        let needs_text = expected.any(|event| event.pattern.has_text());
         for event in new.filter(|event| !event.kind.is_routine()) {
-            let texts = texts_of_event(&event.kind);
+            let mut fields = fields(&event.kind);
+            if needs_text {
+                fields.extend(texts_of_event(&event.kind).into_iter().map(|text| (TEXT, text)));
+            }
             let each = self.goals.iter().zip(&mut self.progress);
-            each.for_each(|(goal, progress)| progress.follow(goal, event, &texts));
+            each.for_each(|(goal, progress)| progress.follow(goal, event, &fields));
         }
         self.seen = end.max(self.from);
         let each = self.goals.iter().zip(&mut self.progress);
@@ -88,20 +96,18 @@ impl Watch {
 }
 
 impl Progress {
-    /// Follows the goal through an event. `texts`: its text, and its former text if that differs.
-    fn follow(&mut self, goal: &Goal, event: &Event, texts: &[String]) {
+    /// Follows the goal through an event.
+    fn follow(&mut self, goal: &Goal, event: &Event, fields: &Fields) {
         if self.standing != Standing::Open {
             return;
         }
-        let is_spoil = |sight: &ExpectedEvent| {
-            texts.iter().any(|text| sight.pattern.matches(text, &Bound::new()).is_some())
-        };
+        let is_spoil =
+            |sight: &ExpectedEvent| !sight.pattern.match_fields(fields, &Bound::new()).is_empty();
         if let Some(spoil) = goal.spoilers.iter().position(is_spoil) {
             self.standing = Standing::Spoiled(spoil, event.seq);
             return;
         }
-        let could =
-            |sight: &ExpectedEvent| texts.iter().any(|text| sight.pattern.could_match(text));
+        let could = |sight: &ExpectedEvent| sight.pattern.could_match_fields(fields);
         let possible: Vec<Option<&ExpectedEvent>> =
             goal.sights.iter().map(|sight| could(sight).then_some(sight)).collect();
         if possible.iter().all(Option::is_none) {
@@ -113,9 +119,7 @@ impl Progress {
         let mut further = Vec::new();
         for way in self.ways.iter().chain([&beginning]) {
             let Some(Some(next)) = possible.get(way.seen.len()) else { continue };
-            let matches = texts.iter().filter_map(|text| next.pattern.matches(text, &way.bound));
-            let mut bounds: Vec<Bound> = matches.collect();
-            bounds.dedup();
+            let bounds = next.pattern.match_fields(fields, &way.bound);
             further.extend(bounds.into_iter().map(|bound| {
                 let seen = way.seen.iter().copied().chain([event.seq]).collect();
                 Way { seen, bound }

@@ -1,0 +1,170 @@
+//! The names of the kinds of events, and of their details. Lessons and programs contain them, so a
+//! name never changes.
+
+use ringscope_engine::coordinator::Vote;
+use ringscope_engine::global::Progress;
+use ringscope_engine::node::{Answer, Cause, Note};
+use ringscope_engine::sim::{ArchiveProgress, EventKind};
+use ringscope_engine::storage::Applied;
+
+/// Defines a function that names each variant of an enumeration, and a text with all these names,
+/// each after a space.
+macro_rules! names {
+    ($(#[$doc:meta])* $vis:vis fn $function:ident($of:ident), $all:ident:
+     $($($variant:ident)|+ $name:literal)+) => {
+        $(#[$doc])*
+        $vis fn $function(value: &$of) -> &'static str {
+            match value {
+                $($($of::$variant { .. })|+ => $name,)+
+            }
+        }
+
+        pub(super) const $all: &str = concat!($(" ", $name),+);
+    };
+}
+
+names! {
+    /// Returns the type of an event, such as `sent`.
+    pub fn type_name(EventKind), TYPES:
+    Started "started"
+    Commanded "commanded"
+    Asked "asked"
+    Sent "sent"
+    Delivered "delivered"
+    Refused "refused"
+    Synced "synced"
+    Noted "noted"
+    Answered "answered"
+    Crashed "crashed"
+    Restarted "restarted"
+    Lost "lost"
+    Duplicated "duplicated"
+    Held "held"
+    Resumed "resumed"
+    ClockSet "clockSet"
+    Wiped "wiped"
+    TornRecordCut "tornRecordCut"
+    Skipped "skipped"
+    Delayed "delayed"
+    WorkloadEnded "workloadEnded"
+    Archived "archived"
+    Replicated "replicated"
+}
+
+names! {
+    /// Returns the kind of a response, such as `written`.
+    pub fn answer_name(Answer), ANSWERS:
+    Written "written"
+    Read | Siblings "read"
+    Failed "failed"
+    ConditionFailed "conditionFailed"
+    Changed "changed"
+    Rejected "rejected"
+    Page "page"
+    Transacted "transacted"
+}
+
+names! {
+    /// Returns the kind of a decision of a node.
+    pub(super) fn note_name(Note), NOTES:
+    Coordinates "coordinates"
+    Applied "applied"
+    Voted "voted"
+    Reached "quorumReached"
+    Missed "quorumMissed"
+    Substituted "fallback"
+    Surpasses "versionChosen"
+    Repairs "repairStarted"
+    Confirmed "repairConfirmed"
+    KeepsHint "hintStored"
+    HandedOver "handedOver"
+    Suspects "suspects"
+    Trusts "trusts"
+    Exchanged "treesCompared"
+    Rebuilding "rebuildStarted"
+    Rebuilt "rebuilt"
+    Collected "tombstoneRemoved"
+    InBothLists "doubleQuorum"
+    Reruns "repeated"
+    Agreed "epochAgreed"
+    Follows "epochAdopted"
+    Waits "changeWaits"
+    Streams "fetchStarted"
+    Streamed "fetched"
+    Complete "fetchComplete"
+    Dropped "itemsDropped"
+    Leaves "left"
+    Prepares "prepared"
+    Promised "promised"
+    Proposes "proposed"
+    FoundChosen "alreadyChosen"
+    ConditionFalse "conditionFailed"
+    TriesAgain "preempted"
+    TurnsToRound "needsConsensus"
+    LearnsPromises "promisesLearned"
+    Balanced "balanced"
+    NotBalanced "notBalanced"
+    HotKey "hotKey"
+    IsLocked "locked"
+    CannotChange "updateRejected"
+    AsksForParts "pageRequested"
+    ToldPart "pageReceived"
+    Undecided "undecided"
+    Queues "indexUpdateSent"
+    Fills "backfillStarted"
+    Filled "backfilled"
+    Discarded "tableDeleted"
+    FoundMissing "entriesMissing"
+    Disowned "entryDropped"
+    Sweeps "expired"
+    Queued "queued"
+}
+
+names! {
+    /// Returns what a replica did with a version.
+    pub(super) fn outcome_name(Applied), OUTCOMES:
+    Stored "stored"
+    Superseded "superseded"
+    Known "known"
+}
+
+names! {
+    /// Returns why a replica received a version.
+    pub(super) fn cause_name(Cause), CAUSES:
+    Write "write"
+    Repair "repair"
+    Handoff "handoff"
+    AntiEntropy "antiEntropy"
+    Stream "stream"
+    Round "consensus"
+    Index "index"
+    Expiry "expiry"
+}
+
+names! {
+    /// Returns what became of a replica's vote.
+    pub(super) fn vote_name(Vote), VOTES:
+    Counted "counted"
+    Late "late"
+    Refused "refused"
+    TimedOut "timedOut"
+    Rebuilding "rebuilding"
+    Preempted "preempted"
+}
+
+names! {
+    /// Returns the progress of a backup or a restore.
+    pub(super) fn archive_name(ArchiveProgress), ARCHIVE:
+    BackedUp "backedUp"
+    Filling "restoring"
+    Restored "restored"
+    Failed "failed"
+}
+
+names! {
+    /// Returns the progress of the replication between regions.
+    pub(super) fn replication_name(Progress), REPLICATION:
+    Stored "stored"
+    Discarded "discarded"
+    Filled "backfilled"
+}
