@@ -3,7 +3,7 @@
 
 use super::{Lesson, Standing, Watch, event_pattern};
 use crate::session::Session;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, Result, SortedMap};
 use ringscope_engine::travel::History;
 use ringscope_syntax::parse;
 
@@ -62,9 +62,10 @@ pub fn rehearse<'a>(
         watch.look(history(&session)?);
     }
     let (mut events, mut patterns) = (Vec::new(), Vec::new());
+    let mut listed = SortedMap::default();
     for event in history(&session)?.events().since(from).filter(|event| !event.kind.is_routine()) {
         let words = event.kind.to_string();
-        if !events.contains(&words) {
+        if listed.insert(words.clone(), ()).is_none() {
             events.push(words);
             patterns.push(event_pattern(&event.kind));
         }
