@@ -39,9 +39,6 @@
 //! | [`sim`] | the world: queue, network, disks, clients, trace, snapshots |
 //! | [`travel`] | history of a run: bookmarks, jumps and branches |
 //!
-//! `#[inline(never)]` marks where work begins that plain reads and writes do not need. The page
-//! loads such a function later, which it could not if the function were a part of its caller.
-//!
 //! Deliberately absent: no module here knows of a browser or a screen, and no module below `sim`
 //! reads a clock, draws ambient randomness, or touches a network or a disk.
 

@@ -6,7 +6,6 @@ use crate::storage::ItemKey;
 
 impl Node {
     /// Forgets a table and its indexes. Pending requests about them end without an answer.
-    #[inline(never)]
     pub(super) fn forget(&mut self, table: &TableName) {
         let gone = |key: &ItemKey| key.table().belongs_to(table);
         self.store.forget(&self.lists, table);

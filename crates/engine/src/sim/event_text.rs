@@ -71,7 +71,6 @@ impl fmt::Display for EventKind {
     }
 }
 
-#[inline(never)]
 fn write_fault(f: &mut fmt::Formatter<'_>, event: &EventKind) -> fmt::Result {
     match event {
         EventKind::Lost { request, kind, from, to, why, .. } => {
@@ -119,7 +118,6 @@ fn write_fault(f: &mut fmt::Formatter<'_>, event: &EventKind) -> fmt::Result {
     }
 }
 
-#[inline(never)]
 fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
     match note {
         Note::Coordinates { request, owners, needed } => {

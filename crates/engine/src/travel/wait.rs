@@ -185,7 +185,6 @@ impl Wait {
 
     /// Suspends background work if the cluster is at rest and the next thing is due much later.
     /// Returns a report if nothing is due at all, and the cluster makes no progress.
-    #[inline(never)]
     fn look(&mut self, timeline: &mut dyn Timeline) -> Option<String> {
         let world = timeline.world();
         let (now, settling, work) =

@@ -107,7 +107,6 @@ impl Node {
     }
 
     /// Begins exchanges with all peers whose data is still needed.
-    #[inline(never)]
     pub(super) fn go_on_rebuilding(&mut self, effects: &mut Effects) {
         let again = self.time.now + self.settings.timeout.max(SOONEST);
         let Some(rebuild) = &mut self.state.background.rebuild else { return };

@@ -99,7 +99,6 @@ impl Node {
     }
 
     /// Checks the next batch of items, and deletes the expired ones.
-    #[inline(never)]
     pub(super) fn sweep(&mut self, effects: &mut Effects) {
         let after = self.state.optional_work.upkeep.as_ref().and_then(|it| it.sweeps.after.clone());
         let (mut last, mut room, mut expired) = (None, BATCH * TOMBSTONES_PER_ITEM, Vec::new());

@@ -76,7 +76,6 @@ pub fn definition(index: &IndexSchema, name: &TableName) -> u64 {
 
 impl Node {
     /// Drops the indexes that were deleted, and backfills new ones.
-    #[inline(never)]
     pub(in crate::node) fn configure_indexes(&mut self, effects: &mut Effects) {
         let mut wanted = Vec::new();
         for table in self.settings.tables.values() {
@@ -144,7 +143,6 @@ impl Node {
     }
 
     /// Continues the backfill, if that is due.
-    #[inline(never)]
     pub(in crate::node) fn go_on_filling(&mut self, effects: &mut Effects) {
         let now = self.time.now;
         let Some(upkeep) = &mut self.state.optional_work.upkeep else { return };

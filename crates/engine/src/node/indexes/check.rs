@@ -83,7 +83,6 @@ impl Node {
     }
 
     /// As an owner of index entries, answers which of them are missing here, or older.
-    #[inline(never)]
     pub(in crate::node) fn answer_entered(
         &mut self,
         peer: NodeId,
@@ -101,7 +100,6 @@ impl Node {
     }
 
     /// Queues the index entries that an owner lacks, if they still exist.
-    #[inline(never)]
     pub(in crate::node) fn enter_missing(
         &mut self,
         owner: NodeId,

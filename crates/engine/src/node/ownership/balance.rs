@@ -234,7 +234,6 @@ impl Node {
     }
 
     /// Reports the load or, as the conductor, decides what to move.
-    #[inline(never)]
     pub(in crate::node) fn look_after_balance(&mut self, effects: &mut Effects) {
         let (now, own, interval) = (self.time.now, self.id, self.settings.balance_interval());
         let conductor = self.conductor();

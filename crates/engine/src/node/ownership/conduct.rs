@@ -223,7 +223,6 @@ impl NodeSettings {
 impl Node {
     /// Takes the operator's changes, in order. Those that the topology already contains are left
     /// out.
-    #[inline(never)]
     pub(in crate::node) fn take_topology_changes(
         &mut self,
         operator_requests: Vec<(ChangeId, OperatorRequest)>,
@@ -315,7 +314,6 @@ impl Node {
     }
 
     /// Repeats what has not been answered. Runs each time the timer for changes is due.
-    #[inline(never)]
     pub(in crate::node) fn look_after_changes(&mut self, effects: &mut Effects) {
         let (now, patience) = (self.time.now, self.settings.patience());
         self.state.ownership.conduct.next = None;

@@ -71,7 +71,6 @@ impl Node {
 
     /// As an owner, answers which of the offered versions this node has. Everything in its store is
     /// durable.
-    #[inline(never)]
     pub(in crate::node) fn answer_strays(
         &mut self,
         peer: NodeId,
@@ -100,7 +99,6 @@ impl Node {
     }
 
     /// Drops the strays that an owner has, and hands over those that it lacks.
-    #[inline(never)]
     pub(in crate::node) fn drop_strays(
         &mut self,
         owner: NodeId,

@@ -372,7 +372,6 @@ impl Node {
     }
 
     /// Gives up a source that has been silent for too long, and asks another one, or retries.
-    #[inline(never)]
     pub(in crate::node) fn look_after_streaming(&mut self, effects: &mut Effects) {
         let (now, patience) = (self.time.now, self.settings.patience());
         let Some(streaming) = &mut self.state.ownership.streaming else { return };

@@ -164,7 +164,6 @@ impl Node {
     }
 
     /// Handles a message of a round on the next topology.
-    #[inline(never)]
     pub(in crate::node) fn receive_ballot(
         &mut self,
         peer: NodeId,

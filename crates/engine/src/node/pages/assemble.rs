@@ -64,7 +64,6 @@ impl NodeSettings {
 
 impl Node {
     /// Coordinates a query or scan.
-    #[inline(never)]
     pub(in crate::node) fn coordinate_page(
         &mut self,
         reply_to: Address,

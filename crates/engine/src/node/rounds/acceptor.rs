@@ -97,7 +97,6 @@ impl Node {
     }
 
     /// Handles a proposer's request for a promise.
-    #[inline(never)]
     pub(in crate::node) fn take_prepare(
         &mut self,
         proposer: NodeId,
@@ -130,7 +129,6 @@ impl Node {
     }
 
     /// Handles a proposer's request to accept a version.
-    #[inline(never)]
     pub(in crate::node) fn take_accept(
         &mut self,
         proposer: NodeId,

@@ -20,7 +20,6 @@ const LOOK: Duration = Duration::from_ms(100);
 
 impl World {
     /// Refuses commands to the archive that are not valid now.
-    #[inline(never)]
     pub(super) fn check_archiving(&self, archiving: &Archiving) -> Result<()> {
         let takes_time =
             !matches!(archiving, Archiving::BackUpDropped(_) | Archiving::KeepStream(_));
@@ -170,7 +169,6 @@ impl World {
 
     /// Carries out a command to the archive. Returns the request that is answered later, if there
     /// is one.
-    #[inline(never)]
     pub(super) fn carry_out_archiving(&mut self, archiving: Archiving) -> Option<RequestId> {
         let (begun, date) = (self.now, self.date());
         self.archive.expire(date);
@@ -288,7 +286,6 @@ impl World {
     }
 
     /// Handles the response to a request of the archive.
-    #[inline(never)]
     pub(super) fn on_archive_response(&mut self, by: RequestId, answer: Answer) {
         let job = self.archive.jobs().iter().find(|job| job.waits_for(by));
         let Some(request) = job.map(|job| job.request) else { return };

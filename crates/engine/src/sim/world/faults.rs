@@ -8,7 +8,6 @@ use crate::node::{Address, MESSAGE_LIFETIME, Message, MessageKind};
 
 impl World {
     /// Refuses a fault that is in force already, and the end of one that is not.
-    #[inline(never)]
     pub(super) fn check_fault(&self, command: &Command) -> Result<()> {
         let refuse_if = |wrong: bool, why: String| match wrong {
             true => Err(Error::refused(why)),
@@ -50,7 +49,6 @@ impl World {
         }
     }
 
-    #[inline(never)]
     pub(super) fn carry_out_fault(&mut self, command: Command) {
         let now = self.now;
         match command {

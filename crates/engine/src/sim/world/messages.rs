@@ -48,7 +48,6 @@ impl World {
         self.waiting_flights().any(|flight| flight.message == id)
     }
 
-    #[inline(never)]
     pub(super) fn carry_out_on_message(&mut self, command: Command) {
         match command {
             Command::Drop(id) => self.drop_message(id),

@@ -37,7 +37,6 @@ impl World {
         self.replication.as_ref()?.table(name)
     }
 
-    #[inline(never)]
     pub(super) fn check_regions(&self, table: &TableName, wanted: &Regions) -> Result<()> {
         let schema = self.tables.get(table).filter(|_| table.region().is_none());
         let schema =
@@ -149,7 +148,6 @@ impl World {
     }
 
     /// Redirects a request to the replica tables of its client's region.
-    #[inline(never)]
     pub(super) fn in_client_region(&self, mut request: ClientRequest) -> ClientRequest {
         let client = request.client;
         request.key = self.key_for(&request);

@@ -36,7 +36,6 @@ impl World {
     }
 
     /// Passes the end of a request on to replication, if it is about a global table.
-    #[inline(never)]
     pub(super) fn replicate_after(
         &mut self,
         id: RequestId,

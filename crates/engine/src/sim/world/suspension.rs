@@ -80,7 +80,6 @@ impl World {
     }
 
     /// Makes everything due that was postponed to this time.
-    #[inline(never)]
     fn bring_forward(&mut self, until: VirtualTime) {
         if self.queue.take_out(ScheduledStep::ends_suspension).is_some() {
             self.foreground -= 1;

@@ -13,7 +13,6 @@ use crate::ring::{Change, ChangeId, Forecast, OperatorRequest, Topology, Topolog
 
 impl World {
     /// Refuses a change that is not valid after all earlier requests.
-    #[inline(never)]
     pub(super) fn check_topology_request(&self, request: &OperatorRequest) -> Result<()> {
         let is_new =
             matches!(request, OperatorRequest::Change(Change::Add { .. } | Change::Replace { .. }));
@@ -132,7 +131,6 @@ impl World {
     }
 
     /// Records a request for a change, adds its new machine, and informs all nodes.
-    #[inline(never)]
     pub(super) fn request_topology_change(&mut self, request: OperatorRequest) {
         if let OperatorRequest::Change(Change::Replace { node, .. }) = &request {
             self.machines[node.index()].retired = Some(Retired::Replaced);

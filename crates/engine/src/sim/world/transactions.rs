@@ -56,7 +56,6 @@ impl World {
         Ok(())
     }
 
-    #[inline(never)]
     pub(super) fn begin_transaction(&mut self, request: RequestId, transaction: Arc<Transaction>) {
         // The first transaction creates the ledger.
         if transaction.is_write() && !self.tables.contains_key(&ledger::name()) {
@@ -85,7 +84,6 @@ impl World {
     }
 
     /// Handles the response to a request of a transaction coordinator.
-    #[inline(never)]
     pub(super) fn on_transaction_response(&mut self, by: RequestId, answer: Answer) {
         // Without a job, the coordinator has crashed since.
         let Some(at) = self.transactions.iter().position(|job| job.waits_for(by)) else { return };
@@ -163,7 +161,6 @@ impl World {
     }
 
     /// Handles a page of the ledger, and takes over the unfinished transactions in it.
-    #[inline(never)]
     pub(super) fn on_ledger_page(&mut self, part: &Span, answer: Answer) {
         let Span::Segment { number, of } = *part else { return };
         if self.takes_over_later() {

@@ -24,7 +24,6 @@ impl ScheduledStep {
 impl World {
     /// Refuses a workload that cannot run on its table, does not fit into memory or is one too
     /// many, and the end of one that does not run.
-    #[inline(never)]
     pub(super) fn check_workload(&self, command: &Command) -> Result<()> {
         match command {
             Command::StartWorkload(workload) => {
@@ -92,7 +91,6 @@ impl World {
         WorkloadId::all().find(|id| self.workloads.iter().all(|(taken, _)| taken != id))
     }
 
-    #[inline(never)]
     pub(super) fn carry_out_on_workload(&mut self, command: Command) {
         match command {
             Command::StartWorkload(workload) => {
@@ -126,7 +124,6 @@ impl World {
     }
 
     /// Sends the next request of a workload, or ends it if its span is over or its memory is full.
-    #[inline(never)]
     pub(super) fn go_on(&mut self, mut running: Box<Running>) {
         if running.ends().is_some_and(|ends| ends <= self.now) {
             return self.end_workload(&running);
