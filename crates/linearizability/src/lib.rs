@@ -20,13 +20,15 @@
 //! | `search`, `seen`, `budget` | the search for an order, its cache and its limits |
 //! | `conflict`, `reason` | the few operations that contradict each other, and a sentence about them |
 //! | `diagram` | a picture of operations in time, as text or SVG |
-//! | [`history`] | operations of clients on registers and texts, partitioned by key |
+//! | `call` | operations of clients on registers and texts |
+//! | [`history`] | the check of such operations, key by key |
 //! | `object` | the states of one key |
 //! | [`files`] | histories of Jepsen, Knossos and Porcupine, and JSON |
 //!
 //! Must not depend on: clocks, the cluster, the page.
 
 mod budget;
+mod call;
 mod conflict;
 mod diagram;
 pub mod files;

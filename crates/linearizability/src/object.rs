@@ -10,7 +10,7 @@
 
 use std::collections::BTreeMap;
 
-use crate::history::{Action, Call};
+use crate::call::{Action, Call};
 use crate::{Kind, Model, Operation, State};
 
 /// The operations on one key.
