@@ -28,10 +28,13 @@
 //! promises of the cluster's configuration. For the same reason the configuration does not change
 //! while faults are active.
 
+mod bank;
 mod check;
 pub mod compare;
+mod compat;
 mod coverage;
 mod draw;
+mod ending;
 mod find;
 mod plan;
 mod request;
@@ -42,24 +45,15 @@ pub mod serial;
 mod shrink;
 mod staleness;
 mod text;
-mod transfers;
 mod violation;
 
-#[doc(hidden)] // Former names, kept for compatibility.
-pub use self::{PlannedRequest as Asking, SentContext as Seen};
+#[doc(hidden)]
+pub use crate::compat::*;
 
 #[cfg(test)]
 mod forgotten;
 #[cfg(test)]
 mod mutations;
-#[cfg(test)]
-mod mutations_of_backups;
-#[cfg(test)]
-mod mutations_of_indexes;
-#[cfg(test)]
-mod mutations_of_topology;
-#[cfg(test)]
-mod mutations_of_transactions;
 
 pub use coverage::{Coverage, Tally, Trait};
 pub use find::{

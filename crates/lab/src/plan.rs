@@ -93,7 +93,7 @@ pub struct Plan {
     pub expires: bool,
     /// Whether the table has sort keys, so that several items share a partition key.
     pub has_collections: bool,
-    /// Whether the requests are transactions, which transfer money or meet other writes.
+    /// Whether the requests are transactions, which make payments between accounts or meet other writes.
     pub has_transfers: bool,
     /// The steps with their times, earliest first.
     pub steps: Vec<(VirtualTime, Step)>,

@@ -1,16 +1,15 @@
 //! Carries out plans.
 
 use std::collections::{BTreeMap, BTreeSet};
-use std::panic::{AssertUnwindSafe, catch_unwind};
 use std::sync::Arc;
 
+use super::bank::BankRun;
 use super::check::{Checker, why_not_at_rest};
-use super::transfers::Transfers;
+use super::ending::{End, Purpose, catch_panic, check_snapshot, healing, violation};
 use super::{
     Coverage, Expected, Invariant, Plan, PlannedRequest, SentContext, Step, TablePart, Violation,
 };
-use ringscope_engine::balancer::Policy;
-use ringscope_engine::base::{ClientId, Duration, NodeId, VirtualTime};
+use ringscope_engine::base::{ClientId, Duration, VirtualTime};
 use ringscope_engine::causality::{Context, HybridTime, Stamp};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::node::{
@@ -18,7 +17,7 @@ use ringscope_engine::node::{
     Overrides, PageRequest, Write,
 };
 use ringscope_engine::ring::{Change, OperatorRequest};
-use ringscope_engine::sim::{Command, Event, EventKind, Skew, TraceMode, World};
+use ringscope_engine::sim::{Command, Event, EventKind, World};
 
 /// The interval of background work while a run waits for something that takes many seconds.
 const SLOW_INTERVAL: Duration = Duration::from_ms(2_000);
@@ -79,103 +78,15 @@ pub(super) fn traced(plan: &Plan) -> Option<World> {
     (!has_panicked).then_some(end.world)
 }
 
-/// The end of a run.
-pub(super) struct End {
-    pub verdict: Result<(), Violation>,
-    pub coverage: Coverage,
-    /// A digest of all responses.
-    pub answers: u64,
-    pub world: World,
-}
-
-/// The purpose of a run, on which depends what it records.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum Purpose {
-    /// Only the events that checks read.
-    Check,
-    /// All events, but only for their digest. `checks_snapshot`: the run is compared with one that
-    /// continues from a snapshot.
-    Repeat { checks_snapshot: bool },
-    /// All events, which the world keeps.
-    Show,
-}
-
-impl Purpose {
-    pub fn mode(self) -> TraceMode {
-        match self {
-            Purpose::Check => TraceMode::Watched,
-            Purpose::Repeat { .. } | Purpose::Show => TraceMode::Full,
-        }
-    }
-
-    pub fn checks_snapshot(self) -> bool {
-        self == Purpose::Repeat { checks_snapshot: true }
-    }
-}
-
 /// Carries out a plan.
 fn run_to_end(plan: &Plan, purpose: Purpose) -> End {
     if plan.has_transfers {
-        return Transfers::new(plan, purpose).run_to_end();
+        return BankRun::new(plan, purpose).run_to_end();
     }
     let mut run = Run::new(plan, purpose);
     let verdict = catch_panic(&mut run, Run::carry_out, |run| &run.world);
     let Run { checker, world, .. } = run;
     End { verdict, coverage: checker.coverage, answers: checker.answers(), world }
-}
-
-/// Carries out a run, and turns a panic into a violation.
-pub(super) fn catch_panic<R>(
-    run: &mut R,
-    carry_out: fn(&mut R) -> Result<(), Violation>,
-    world: fn(&R) -> &World,
-) -> Result<(), Violation> {
-    catch_unwind(AssertUnwindSafe(|| carry_out(run))).unwrap_or_else(|panic| {
-        let text = panic.downcast_ref::<String>().cloned();
-        let text = text.or_else(|| panic.downcast_ref::<&str>().map(|text| (*text).to_owned()));
-        Err(violation(world(run), Invariant::NoPanic, text.unwrap_or_default()))
-    })
-}
-
-/// A violation that was found at the world's current time.
-pub(super) fn violation(world: &World, invariant: Invariant, what: impl Into<String>) -> Violation {
-    Violation { invariant, at: world.now(), what: what.into() }
-}
-
-/// The commands that end all faults. Those that do not apply are refused, which does no harm.
-pub(super) fn healing(world: &World) -> Vec<Command> {
-    let mut commands = Vec::new();
-    for node in (0..world.config().nodes).map(NodeId) {
-        commands.extend([Command::Resume(node), Command::Slow { node, by: Duration(0) }]);
-        if !world.faults().clock(node).is_right() {
-            let (skew, drift_ppm) = (Some(Skew(0)), Some(0));
-            commands.push(Command::SetClock { node, skew, drift_ppm });
-        }
-        commands.push(Command::Restart(node));
-    }
-    commands.push(Command::Heal);
-    let modes = world.config().modes;
-    if modes.balancer != Policy::Off {
-        commands.push(Command::SetModes(Modes { balancer: Policy::Off, ..modes }));
-    }
-    commands
-}
-
-/// Compares a world with one restored from its snapshot, after both have continued for a while.
-pub(super) fn check_snapshot(world: &World) -> Result<(), Violation> {
-    let (mut original, bytes) = (world.clone(), world.snapshot());
-    let fails = |what: String| violation(world, Invariant::SnapshotContinues, what);
-    let mut restored =
-        World::restore(&bytes).map_err(|error| fails(format!("it is refused: {error}")))?;
-    let span = Duration(4 * world.config().timeout.0 + 100_000);
-    for world in [&mut original, &mut restored] {
-        world.run_for(span);
-    }
-    let digests = |world: &World| (world.trace().digest(), world.state_digest());
-    match digests(&original) == digests(&restored) {
-        true => Ok(()),
-        false => Err(fails("the digests differ later".to_owned())),
-    }
 }
 
 pub(super) struct Run<'a> {

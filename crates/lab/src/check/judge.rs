@@ -51,7 +51,7 @@ impl Checker {
                 Ok(())
             }
             Answer::Page(page) => self.judge_page(request, page),
-            // Transactions have their own checks, in `transfers`.
+            // Transactions have their own checks, in `bank`.
             Answer::Transacted(_) => Ok(()),
             Answer::Siblings { items, context } => {
                 items.iter().for_each(|(stamp, _)| self.digest_stamp(*stamp));

@@ -4,11 +4,11 @@
 //! change the faults.
 
 mod backups;
+mod bank;
 mod cluster;
 mod faults;
 mod indexes;
 mod topology;
-mod transfers;
 mod workload;
 
 use super::{Bounds, Plan, Step};
@@ -63,7 +63,7 @@ impl Plan {
         }
         let has_transfers = is_drawn(seed, "transfers", bounds.transfers);
         if has_transfers {
-            steps.extend(transfers::draw(seed, layout));
+            steps.extend(bank::draw(seed, layout));
         }
         // A step has hundreds of bytes, and this sort moves each one only once.
         steps.sort_by_cached_key(|(at, _)| *at);
@@ -93,7 +93,7 @@ impl Plan {
             waits_for_collection: one_in_hundred(&mut stream, 25),
             is_repeated: one_in_hundred(&mut stream, REPEATED_PER_HUNDRED),
         };
-        if has_transfers { transfers::fitting(plan) } else { plan }
+        if has_transfers { bank::fitting(plan) } else { plan }
     }
 }
 

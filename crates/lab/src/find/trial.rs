@@ -3,7 +3,7 @@
 use std::sync::{Arc, LazyLock};
 
 use super::Anomaly;
-use crate::run::healing;
+use crate::ending::healing;
 use ringscope_engine::base::{ClientId, Duration, NodeId, RandomStream, RequestId, VirtualTime};
 use ringscope_engine::data::{
     AttributeValue, Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,

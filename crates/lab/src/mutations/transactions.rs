@@ -1,22 +1,22 @@
 //! Tests that deliberate mistakes in transactions violate an invariant.
 
-use super::mutations::{BOUNDS, catch, strict};
-use super::*;
+use super::{BOUNDS, catch, strict};
+use crate::*;
 use ringscope_engine::base::{Mutation, VirtualTime, with_mutation};
 use ringscope_engine::node::Timestamps;
 use ringscope_engine::sim::{Command, LinkFault};
 
-const TRANSFERS: Bounds = Bounds { transfers: 100, ..BOUNDS };
+const WITH_TRANSACTIONS: Bounds = Bounds { transfers: 100, ..BOUNDS };
 
 #[test]
 fn a_lock_that_is_ignored_is_caught() {
     let expected = [Invariant::TransactionWhole, Invariant::TransactionIsolated];
-    catch(Mutation::LocksIgnored, &expected, &TRANSFERS, |_| {});
+    catch(Mutation::LocksIgnored, &expected, &WITH_TRANSACTIONS, |_| {});
 }
 
 #[test]
 fn reading_items_only_once_is_caught() {
-    catch(Mutation::ReadOnce, &[Invariant::TransactionIsolated], &TRANSFERS, |_| {});
+    catch(Mutation::ReadOnce, &[Invariant::TransactionIsolated], &WITH_TRANSACTIONS, |_| {});
 }
 
 /// Plain writes meet transactions, and nodes often miss the first round about an item.
@@ -31,7 +31,7 @@ fn beside_plain_writes(plan: &mut Plan) {
 #[test]
 fn a_refused_write_that_is_stored_is_caught() {
     let expected = [Invariant::TransactionSerializable];
-    catch(Mutation::RefusedWriteKept, &expected, &TRANSFERS, beside_plain_writes);
+    catch(Mutation::RefusedWriteKept, &expected, &WITH_TRANSACTIONS, beside_plain_writes);
 }
 
 /// The scenario must contain the transactions exactly as they were sent, or it could not repeat the
@@ -39,7 +39,7 @@ fn a_refused_write_that_is_stored_is_caught() {
 #[test]
 fn a_violation_is_shrunk_to_a_scenario_that_repeats_it() {
     with_mutation(Mutation::ReadOnce, || {
-        let mut plans = (0..400).map(|seed| Plan::of_seed(seed, &TRANSFERS));
+        let mut plans = (0..400).map(|seed| Plan::of_seed(seed, &WITH_TRANSACTIONS));
         let found = plans.find_map(|plan| Some((run(&plan).verdict.err()?, plan)));
         let (violation, plan) = found.expect("it is caught");
         let short = shrink(&plan, &violation);

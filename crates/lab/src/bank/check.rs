@@ -3,13 +3,13 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{ACCOUNTS, INITIAL_BALANCE, PerAccount, Transfer, Transfers};
+use super::{ACCOUNTS, BankRun, INITIAL_BALANCE, Payment, PerAccount};
 use crate::{Invariant, Plan, Violation};
 use ringscope_engine::data::{Item, Key};
 use ringscope_engine::storage::ItemKey;
 
-impl Transfers<'_> {
-    /// Checks that a look is consistent, and includes all transfers that were known to be done
+impl BankRun<'_> {
+    /// Checks that a look is consistent, and includes all payments that were known to be done
     /// before.
     pub(super) fn check_look(
         &mut self,
@@ -43,8 +43,7 @@ impl Transfers<'_> {
             .filter_map(|(_, key, held)| Some((key.clone(), held.newest().item.clone()?)))
             .collect();
         let (mut balances, mut counts) = ([INITIAL_BALANCE; ACCOUNTS], [0; ACCOUNTS]);
-        for (number, Transfer { from, to, amount, responses }) in self.transfers.iter().enumerate()
-        {
+        for (number, Payment { from, to, amount, responses }) in self.payments.iter().enumerate() {
             let key = Key::from_text(&format!("receipt {number}")).expect("it is short");
             let key = ItemKey::new(self.plan.key(0).table().clone(), key);
             let was_done = items.contains_key(&key);

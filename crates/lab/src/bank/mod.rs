@@ -2,19 +2,19 @@
 //! runs, and the transaction coordinators crash too.
 //!
 //! ```text
-//!   transfer 7 of 30 from a to c, one transaction:     a look, one transactional read:
+//!   payment 7 of 30 from a to c, one transaction:     a look, one transactional read:
 //!     a          has − 30, count + 1, if has ≥ 30        a, b, c, d, e, f: the money of each
-//!     c          has + 30, count + 1                     account, and the number of its transfers
+//!     c          has + 30, count + 1                     account, and the number of its payments
 //!     receipt 7  from a, to c, amount 30
 //! ```
 //!
-//! So every *look* must find the same total of money. The counts show which transfers it includes:
+//! So every *look* must find the same total of money. The counts show which payments it includes:
 //! at least all those that were confirmed before it began. At rest, the balance of each account
-//! must match the receipts. Some transfers are sent again with the same token, and must be carried
+//! must match the receipts. Some payments are sent again with the same token, and must be carried
 //! out only once.
 //!
 //! The plan is that of an ordinary run, in which every read is replaced by a look, and every other
-//! request by a transfer. In between, transactions meet all other requests on [`pairs`] of items.
+//! request by a payment. In between, transactions meet all other requests on [`pairs`] of items.
 
 mod check;
 mod pairs;
@@ -24,7 +24,7 @@ use std::sync::Arc;
 
 use self::pairs::Pairs;
 use super::check::why_not_at_rest;
-use super::run::{End, Purpose, catch_panic, check_snapshot, healing, violation};
+use super::ending::{End, Purpose, catch_panic, check_snapshot, healing, violation};
 use super::{Coverage, Invariant, Plan, PlannedRequest, Step, Trait, Violation};
 use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key};
@@ -40,13 +40,13 @@ use ringscope_engine::storage::ItemKey;
 const ACCOUNTS: usize = Plan::KEYS as usize;
 /// The money of each account at the beginning.
 const INITIAL_BALANCE: i64 = 100;
-/// One of this many transfers is sent a second time.
+/// One of this many payments is sent a second time.
 const REPEATED_EVERY: usize = 5;
 
 /// A value for each account.
 type PerAccount = [i64; ACCOUNTS];
 
-/// The responses to a transfer.
+/// The responses to a payment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 struct Responses {
     is_done: bool,
@@ -54,7 +54,7 @@ struct Responses {
     unknown: u32,
 }
 
-struct Transfer {
+struct Payment {
     from: usize,
     to: usize,
     amount: i64,
@@ -62,15 +62,15 @@ struct Transfer {
 }
 
 enum Pending {
-    Transfer(usize),
-    /// `least`: the number of transfers of each account that were known to be done when the look
+    Payment(usize),
+    /// `least`: the number of payments of each account that were known to be done when the look
     /// began.
     Look {
         least: PerAccount,
     },
 }
 
-pub(super) struct Transfers<'a> {
+pub(super) struct BankRun<'a> {
     plan: &'a Plan,
     purpose: Purpose,
     world: World,
@@ -78,11 +78,11 @@ pub(super) struct Transfers<'a> {
     /// The events of the last step, whose memory is used again.
     events: Vec<Event>,
     pending: BTreeMap<RequestId, Pending>,
-    transfers: Vec<Transfer>,
+    payments: Vec<Payment>,
     pairs: Pairs<'a>,
-    /// By account: transfers that a response has confirmed.
+    /// By account: payments that a response has confirmed.
     confirmed: PerAccount,
-    /// By account: the highest number of transfers that a look has returned.
+    /// By account: the highest number of payments that a look has returned.
     seen: PerAccount,
     /// Nodes that have lost their disk and are not rebuilt.
     lost: Vec<NodeId>,
@@ -90,7 +90,7 @@ pub(super) struct Transfers<'a> {
     answers: u64,
 }
 
-impl<'a> Transfers<'a> {
+impl<'a> BankRun<'a> {
     pub fn new(plan: &'a Plan, purpose: Purpose) -> Self {
         let world =
             World::with_trace(plan.config, purpose.mode()).expect("a plan's configuration works");
@@ -101,7 +101,7 @@ impl<'a> Transfers<'a> {
             next_event: EventSeq::default(),
             events: Vec::new(),
             pending: BTreeMap::new(),
-            transfers: Vec::new(),
+            payments: Vec::new(),
             pairs: Pairs::new(plan),
             confirmed: PerAccount::default(),
             seen: PerAccount::default(),
@@ -209,25 +209,20 @@ impl<'a> Transfers<'a> {
             self.pending.insert(request, Pending::Look { least });
             return;
         }
-        let number = self.transfers.len();
+        let number = self.payments.len();
         let draw = (number as u64 + 1).wrapping_mul(0x9e37_79b9_7f4a_7c15) >> 32;
         let to = (account + 1 + draw as usize % (ACCOUNTS - 1)) % ACCOUNTS;
         let amount = 1 + (draw / 8 % 60) as i64;
-        self.transfers.push(Transfer {
-            from: account,
-            to,
-            amount,
-            responses: Responses::default(),
-        });
+        self.payments.push(Payment { from: account, to, amount, responses: Responses::default() });
         self.send(client, number);
         if number % REPEATED_EVERY == REPEATED_EVERY - 1 {
             self.send(client, number - number % 3);
         }
     }
 
-    /// Sends a transfer, for the first time or again.
+    /// Sends a payment, for the first time or again.
     fn send(&mut self, client: ClientId, number: usize) {
-        let Transfer { from, to, amount, .. } = self.transfers[number];
+        let Payment { from, to, amount, .. } = self.payments[number];
         let receipt = Key::from_text(&format!("receipt {number}")).expect("it is short");
         let receipt = ItemKey::new(self.plan.key(0).table().clone(), receipt);
         let id: AttributeValue = receipt.key().partition().clone().into();
@@ -245,8 +240,8 @@ impl<'a> Transfers<'a> {
         ];
         let token = Token::new(&format!("transfer {number}"), number.to_string().as_bytes());
         let request = self.transact(client, parts, Some(token));
-        self.transfers[number].responses.unknown += 1;
-        self.pending.insert(request, Pending::Transfer(number));
+        self.payments[number].responses.unknown += 1;
+        self.pending.insert(request, Pending::Payment(number));
     }
 
     /// Adds an amount to an account. If it is negative, the account must have that much.
@@ -317,10 +312,10 @@ impl<'a> Transfers<'a> {
             Answer::Transacted(outcome) => &**outcome,
             // The result is unknown, or the transaction was never started.
             Answer::Failed(failure) => {
-                if let Pending::Transfer(number) = pending
+                if let Pending::Payment(number) = pending
                     && !failure.leaves_write_unknown()
                 {
-                    self.transfers[*number].responses.unknown -= 1;
+                    self.payments[*number].responses.unknown -= 1;
                 }
                 return Ok(());
             }
@@ -332,15 +327,15 @@ impl<'a> Transfers<'a> {
             self.coverage.add_if(is_locked, Trait::TransactionsMet);
         }
         match (pending, outcome) {
-            (Pending::Transfer(number), outcome) => self.record_transfer(*number, outcome),
+            (Pending::Payment(number), outcome) => self.record_payment(*number, outcome),
             (Pending::Look { least }, Transacted::Read(items)) => self.check_look(least, items)?,
             _ => {}
         }
         Ok(())
     }
 
-    fn record_transfer(&mut self, number: usize, outcome: &Transacted) {
-        let Transfer { from, to, responses, .. } = &mut self.transfers[number];
+    fn record_payment(&mut self, number: usize, outcome: &Transacted) {
+        let Payment { from, to, responses, .. } = &mut self.payments[number];
         match outcome {
             Transacted::Written { .. } | Transacted::Repeated => {
                 let is_repeated = *outcome == Transacted::Repeated;

@@ -4,6 +4,11 @@
 //! Each test draws plans as a campaign does, changes them so that the mistake is likely to matter,
 //! and tries seeds until one run fails.
 
+mod backups;
+mod indexes;
+mod topology;
+mod transactions;
+
 use super::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
 use ringscope_engine::data::Resolution;

@@ -1,8 +1,8 @@
 //! Tests that deliberate mistakes in backups and point-in-time recovery violate an invariant.
 //! Without the mistake the same runs must pass.
 
-use super::mutations::{BOUNDS, catch, last_writer_wins};
-use super::*;
+use super::{BOUNDS, catch, last_writer_wins};
+use crate::*;
 use ringscope_engine::base::Mutation;
 use ringscope_engine::node::{Interval, ReadRepair, Switch};
 

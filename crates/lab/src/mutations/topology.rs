@@ -1,8 +1,8 @@
 //! Tests that deliberate mistakes in ownership changes violate an invariant. Without the mistake
 //! the same runs must pass.
 
-use super::mutations::{BOUNDS, catch, last_writer_wins};
-use super::*;
+use super::{BOUNDS, catch, last_writer_wins};
+use crate::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
 use ringscope_engine::node::{Interval, Modes, ReadRepair, Switch};
 use ringscope_engine::ring::{

@@ -1,7 +1,7 @@
 //! Pairs of items on which transactions meet plain writes, conditions, updates and reads.
 //!
 //! The time of a run is cut into slots of a few round trips. A third of them belong to the
-//! transfers. Another third have a new pair each, because the first round about an item races with
+//! payments. Another third have a new pair each, because the first round about an item races with
 //! plain writes. The rest share one pair, which lives through all faults.
 
 use std::collections::BTreeMap;
@@ -61,7 +61,7 @@ impl<'a> Pairs<'a> {
         }
     }
 
-    /// Draws the request for this time; `None` if it is the turn of a transfer. Its kind depends on
+    /// Draws the request for this time; `None` if it is the turn of a payment. Its kind depends on
     /// nothing but the time, so it stays the same while a plan is shrunk.
     pub fn draw(&mut self, now: VirtualTime) -> Option<(ItemKey, Action, Asked)> {
         let slot = now.0 / (SLOT * self.plan.config.network.typical_us());

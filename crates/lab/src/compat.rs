@@ -1,0 +1,3 @@
+//! Former names, which programs may still use.
+
+pub use crate::request::{PlannedRequest as Asking, SentContext as Seen};
