@@ -21,9 +21,10 @@ use std::fmt;
 use super::Output;
 use super::error::{ApiError, Result};
 use super::expressions::check_operator_name;
-use super::input::{Input, present};
+use super::input::Input;
 use super::shape::{Field, Rule, Shape, Structure};
 use super::value::MessageStyle;
+use crate::scalars::present;
 use ringscope_engine::data::Json;
 use types::check_type;
 
@@ -291,9 +292,9 @@ fn check_inside(value: &Json<'_>, shape: &Shape, path: &Path<'_>, found: &mut Fo
 fn holds(rule: &Rule, value: Option<&Json<'_>>) -> bool {
     let Some(value) = value else { return !matches!(rule, Rule::NotNull) };
     match (rule, value) {
-        (Rule::MinValue(least), Json::Number(digits)) => super::input::integer(digits) >= *least,
-        (Rule::Positive, Json::Number(digits)) => super::input::integer(digits) >= 1,
-        (Rule::MaxValue(most), Json::Number(digits)) => super::input::integer(digits) <= *most,
+        (Rule::MinValue(least), Json::Number(digits)) => crate::scalars::integer(digits) >= *least,
+        (Rule::Positive, Json::Number(digits)) => crate::scalars::integer(digits) >= 1,
+        (Rule::MaxValue(most), Json::Number(digits)) => crate::scalars::integer(digits) <= *most,
         (Rule::MinLength(least) | Rule::Fewest(least), value) => length(value) >= *least,
         (Rule::MaxLength(most) | Rule::AtMost(most) | Rule::FirstAtMost(most), value) => {
             length(value) <= *most
@@ -384,7 +385,7 @@ fn shown(value: &Json<'_>, shape: &Shape) -> String {
         (_, Json::String(text)) => text.to_string(),
         // A fraction was dropped before the value was checked.
         (Shape::Integer | Shape::Long, Json::Number(digits)) if digits.contains('.') => {
-            super::input::integer(digits).to_string()
+            crate::scalars::integer(digits).to_string()
         }
         (_, Json::Number(digits)) => (*digits).to_owned(),
         (_, Json::Bool(value)) => value.to_string(),

@@ -5,7 +5,8 @@ use std::sync::Arc;
 
 use super::Output;
 use ringscope_engine::data::Item;
-use ringscope_engine::node::Failure;
+use ringscope_engine::data::{IndexName, KeyFault};
+use ringscope_engine::node::{Answer, Failure};
 
 /// The type of an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -234,3 +235,26 @@ impl fmt::Display for ApiError {
 }
 
 impl std::error::Error for ApiError {}
+
+/// Returns the error for an answer that does not have what the request needs.
+pub(crate) fn unexpected(answer: &Answer) -> ApiError {
+    match answer {
+        Answer::Failed(failure) => ApiError::failed(*failure),
+        _ => ApiError::new(ErrorName::InternalServer, "Internal server error"),
+    }
+}
+
+/// Returns the error for an item with an empty value in this key attribute of an index.
+pub(crate) fn empty_index_key(fault: KeyFault, index: &IndexName, name: &str) -> ApiError {
+    ApiError::validation(format!(
+        "One or more parameter values are not valid. A value specified for a secondary index key is \
+         not supported. The AttributeValue for a key attribute cannot contain an empty {} value. \
+         IndexName: {index}, IndexKey: {name}",
+        empty_kind(fault)
+    ))
+}
+
+/// Returns the type of an empty key value, as errors name it.
+pub(crate) fn empty_kind(fault: KeyFault) -> &'static str {
+    if fault == KeyFault::EmptyBinary { "binary" } else { "string" }
+}

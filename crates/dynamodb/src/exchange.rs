@@ -10,7 +10,7 @@ use ringscope_engine::sim::{Command, World};
 
 /// Access to a world in which requests are carried out. The implementer can also record the run or
 /// forward its events.
-pub trait Stage {
+pub trait WorldAccess {
     fn world(&self) -> &World;
 
     /// Carries out a command. Returns the id of the request that it began, if it is one.
@@ -20,8 +20,8 @@ pub trait Stage {
     fn apply(&mut self, command: Command) -> ringscope_engine::base::Result<Option<RequestId>>;
 }
 
-/// A stage that can let virtual time pass until requests are answered.
-pub trait Awaiting: Stage {
+/// Access to a world that can also let virtual time pass until requests are answered.
+pub trait Awaiting: WorldAccess {
     /// Lets time pass until none of these requests waits for its answer. `requests` is in the order
     /// in which they began. Calls `take` with the index of a request and its answer.
     fn await_answers(&mut self, requests: &[RequestId], take: &mut dyn FnMut(usize, &Answer));
@@ -44,7 +44,7 @@ pub fn awaits_any(world: &World, requests: &[RequestId], done: &mut usize) -> bo
 /// Each request is parsed after those before it have entered: a table that one request creates
 /// exists for the next.
 pub fn exchange(
-    stage: &mut impl Awaiting,
+    access: &mut impl Awaiting,
     client: ClientId,
     requests: impl IntoIterator<Item = impl FnOnce(&World) -> Result<Call>>,
 ) -> Vec<Result<Output>> {
@@ -52,13 +52,13 @@ pub fn exchange(
     let mut entered = Vec::new();
     for parse in requests {
         let first = started.len();
-        let call = parse(stage.world());
-        let call = call.and_then(|call| enter(stage, call, client, &mut started));
+        let call = parse(access.world());
+        let call = call.and_then(|call| enter(access, call, client, &mut started));
         entered.push(call.map(|call| (call, first..started.len())));
     }
     let mut answers: Vec<Option<Answer>> = vec![None; started.len()];
     if !started.is_empty() {
-        stage.await_answers(&started, &mut |at, answer| answers[at] = Some(answer.clone()));
+        access.await_answers(&started, &mut |at, answer| answers[at] = Some(answer.clone()));
     }
     let finish = |entered: Result<(Call, Range<usize>)>| {
         let (call, its_answers) = entered?;
@@ -66,7 +66,7 @@ pub fn exchange(
             answers[its_answers].iter_mut().map(Option::take).collect();
         call.finish(
             &its_answers.expect("every request is answered, be it by a failure"),
-            stage.world(),
+            access.world(),
         )
     };
     entered.into_iter().map(finish).collect()
@@ -78,7 +78,7 @@ pub fn exchange(
 /// # Errors
 /// If the world refuses one of the commands.
 pub fn enter(
-    stage: &mut impl Stage,
+    access: &mut impl WorldAccess,
     call: Call,
     client: ClientId,
     started: &mut Vec<RequestId>,
@@ -86,9 +86,9 @@ pub fn enter(
     let refused = |error: ringscope_engine::base::Error| ApiError::validation(error.message);
     let commands = call.commands(client);
     // All commands are checked before the first is applied: a refused request must change nothing.
-    commands.iter().try_for_each(|command| stage.world().check(command)).map_err(refused)?;
+    commands.iter().try_for_each(|command| access.world().check(command)).map_err(refused)?;
     for command in commands {
-        started.extend(stage.apply(command).map_err(refused)?);
+        started.extend(access.apply(command).map_err(refused)?);
     }
     Ok(call)
 }

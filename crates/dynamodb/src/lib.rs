@@ -41,6 +41,9 @@ mod arn;
 mod backups;
 mod capacity;
 mod check;
+mod compat;
+mod dates;
+mod description;
 mod error;
 mod exchange;
 mod expressions;
@@ -52,22 +55,25 @@ mod output;
 mod pages;
 mod partiql;
 mod partitions;
+mod s3;
+mod scalars;
+mod schema;
 mod shape;
 mod streams;
 mod tables;
 #[cfg(test)]
 mod tests;
-mod transfers;
 mod unsupported;
+mod uuid;
 mod value;
 mod vectors;
 
 use arn::TableArns;
 pub use arn::{REGION, is_region};
-use check::has_malformed_value;
+use check::{check, has_malformed_value};
 use error::Result;
 pub use error::{ApiError, ErrorName};
-pub use exchange::{Awaiting, Stage, awaits_any, enter, exchange};
+pub use exchange::{Awaiting, WorldAccess, awaits_any, enter, exchange};
 use input::Input;
 pub use input::MAX_REQUEST_DEPTH;
 pub use items::Access;
@@ -77,15 +83,18 @@ use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Json, Resolution, TableName, TableSchema};
 use ringscope_engine::node::Answer;
 use ringscope_engine::sim::{Command, World};
-use shape::{Shape, Structure};
-pub use streams::{KinesisRecords, stream_specification};
-pub use tables::{ENDPOINT, add_index_request, create_request, settings_request, tags_of};
-pub use tables::{InsightsMode, KinesisDestination, retain_versions};
-pub use transfers::{
+pub use s3::{
     BulkProgress, BulkRecord, BulkTask, Compression, Counts, DataFile, ExportFiles, ExportTask,
-    ImportTask, ItemLocation, SourceFormat, Task, Transfers, Trouble, manifest_line,
+    ImportTask, ItemLocation, S3Tasks, SourceFormat, Task, Trouble, manifest_line,
 };
+pub use schema::tags_of;
+use shape::{Shape, Structure};
+pub use streams::{KinesisDestination, KinesisRecords, retain_versions, stream_specification};
+pub use tables::{ENDPOINT, InsightsMode, add_index_request, create_request, settings_request};
 use value::MessageStyle;
+
+#[doc(hidden)]
+pub use crate::compat::*;
 
 /// A valid request. It returns the commands to carry out, and builds the response from their
 /// answers.
@@ -138,7 +147,7 @@ static OPERATIONS: &[Operation] = &[
     Operation(
         "DescribeKinesisStreamingDestination",
         &inputs::NAMED_TABLE,
-        tables::describe_kinesis,
+        streams::describe_kinesis,
     ),
     Operation("DescribeLimits", &inputs::NOTHING, tables::describe_limits),
     Operation("DescribeStream", &inputs::DESCRIBE_STREAM, streams::describe),
@@ -148,12 +157,12 @@ static OPERATIONS: &[Operation] = &[
     Operation(
         "DisableKinesisStreamingDestination",
         &inputs::KINESIS_DESTINATION,
-        tables::disable_kinesis,
+        streams::disable_kinesis,
     ),
     Operation(
         "EnableKinesisStreamingDestination",
         &inputs::KINESIS_DESTINATION,
-        tables::enable_kinesis,
+        streams::enable_kinesis,
     ),
     Operation("ExecuteStatement", &inputs::EXECUTE_STATEMENT, partiql::execute),
     Operation("ExecuteTransaction", &inputs::EXECUTE_TRANSACTION, partiql::transaction),
@@ -193,7 +202,11 @@ static OPERATIONS: &[Operation] = &[
     Operation("UpdateGlobalTable", &inputs::UNSUPPORTED, global::make_legacy),
     Operation("UpdateGlobalTableSettings", &inputs::UNSUPPORTED, global::no_legacy),
     Operation("UpdateItem", &inputs::UPDATE_ITEM, items::update),
-    Operation("UpdateKinesisStreamingDestination", &inputs::UPDATE_KINESIS, tables::update_kinesis),
+    Operation(
+        "UpdateKinesisStreamingDestination",
+        &inputs::UPDATE_KINESIS,
+        streams::update_kinesis,
+    ),
     Operation("UpdateTable", &inputs::UPDATE_TABLE, tables::update),
     Operation(
         "UpdateTableReplicaAutoScaling",
@@ -245,7 +258,8 @@ impl Call {
         }
         let called = TableArns::take_from(&mut json);
         let work = |words| {
-            let work = parse(Input::checked(&json, structure, words)?.sent_by(client), world);
+            check(&json, structure, words)?;
+            let work = parse(Input::of(&json, words).sent_by(client), world);
             work.map_err(|error| {
                 if words == MessageStyle::New { detected(operation, error) } else { error }
             })

@@ -41,7 +41,7 @@ impl Output {
         match json {
             Json::Null => Self::Object(Vec::new()),
             Json::Bool(value) => Self::Bool(*value),
-            Json::Number(digits) => Self::Integer(super::input::integer(digits).unsigned_abs()),
+            Json::Number(digits) => Self::Integer(crate::scalars::integer(digits).unsigned_abs()),
             Json::String(text) => Self::text(&**text),
             Json::Bytes(bytes) => Self::Bytes(bytes.clone()),
             Json::Array(values) => Self::List(values.iter().map(Self::of).collect()),
@@ -97,7 +97,7 @@ impl Serialize for Output {
                 digits.map_err(S::Error::custom)?.serialize(serializer)
             }
             Self::Text(text) => serializer.serialize_str(text),
-            Self::Bytes(bytes) => serializer.serialize_str(&super::value::base64(bytes)),
+            Self::Bytes(bytes) => serializer.serialize_str(&crate::scalars::base64(bytes)),
             Self::List(values) => serializer.collect_seq(values),
             Self::Object(members) => {
                 let mut map = serializer.serialize_map(Some(members.len()))?;

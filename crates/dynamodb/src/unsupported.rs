@@ -1,11 +1,11 @@
 //! The operations that need S3 buckets, in a cluster without any: they return empty lists, or the
 //! service's own errors. A server with a folder for buckets answers them by
-//! [`Transfers`](super::Transfers).
+//! [`S3Tasks`](super::S3Tasks).
 
 use super::error::{ApiError, Result};
 use super::input::Input;
 use super::output::object;
-use super::transfers::{bulk_not_found, export_not_found, import_not_found};
+use super::s3::{bulk_not_found, export_not_found, import_not_found};
 use super::{Known, Output, Work};
 use ringscope_engine::sim::World;
 

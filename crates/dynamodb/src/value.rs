@@ -4,11 +4,8 @@
 
 use std::borrow::Cow;
 
-use base64::Engine as _;
-use base64::engine::general_purpose::STANDARD as BASE64;
-
 use super::error::{ApiError, Result};
-use super::input::{present, truth};
+use crate::scalars::{base64, binary, present, truth};
 use ringscope_engine::data::{
     AttributeValue, Item, Json, MAX_ATTRIBUTE_NAME_BYTES, MAX_DIGITS, MAX_NESTING, Number,
     NumberFault, Set,
@@ -37,15 +34,6 @@ impl MessageStyle {
             _ => Self::Old,
         }
     }
-}
-
-/// Decodes Base64.
-pub(super) fn binary(text: &str) -> Option<Box<[u8]>> {
-    BASE64.decode(text).ok().map(Vec::into_boxed_slice)
-}
-
-pub(super) fn base64(bytes: &[u8]) -> String {
-    BASE64.encode(bytes)
 }
 
 pub(super) fn too_deep() -> ApiError {

@@ -4,9 +4,10 @@ use super::super::Output;
 use super::super::arn::arn as table_arn;
 use super::super::error::{ApiError, Result};
 use super::super::output::object;
-use super::super::tables::{billing, index_details, key_schema_of, throughput};
-use super::super::tables::{id, unix_ms};
 use super::super::vectors;
+use crate::dates::unix_ms;
+use crate::schema::{billing, index_details, key_schema_of, throughput};
+use crate::uuid::id;
 use ringscope_engine::backup::{Backup, BackupId};
 use ringscope_engine::sim::World;
 

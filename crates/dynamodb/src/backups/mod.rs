@@ -12,15 +12,15 @@ use super::error::{ApiError, ErrorName, Result};
 use super::input::Input;
 use super::items::failed;
 use super::output::object;
-use super::streams::iso_date;
-use super::tables::{recoverable_since, unix_ms, unmark_recovery};
 use super::{Known, Output, Work};
+use crate::dates::{iso_date, unix_ms, unix_us};
+use crate::streams::{recoverable_since, unmark_recovery};
 use describe::{arn, described, details, id_in, kind_of, summary};
 use ringscope_engine::backup::{Backup, window};
 use ringscope_engine::base::{ClientId, VirtualTime};
 use ringscope_engine::data::{Resolution, TableName, TableSchema};
 use ringscope_engine::node::Answer;
-use ringscope_engine::sim::{Alteration, Archiving, Command, UNIX_EPOCH_S, World};
+use ringscope_engine::sim::{Alteration, Archiving, Command, World};
 
 /// Maximum number of backups on one page.
 const MAX_LISTED: usize = 100;
@@ -193,9 +193,4 @@ fn continuous(since: Option<(u8, VirtualTime)>, world: &World) -> Output {
         ("PointInTimeRecoveryDescription", Some(recovery)),
     ]);
     object([("ContinuousBackupsDescription", Some(description))])
-}
-
-/// Converts to microseconds since 1970.
-fn unix_us(instant: VirtualTime) -> u64 {
-    UNIX_EPOCH_S * 1_000_000 + instant.0
 }

@@ -9,7 +9,7 @@ pub(super) fn check_type(value: &Json<'_>, shape: &Shape, inside: bool) -> Resul
     match (shape, value) {
         (_, Json::Null) => Ok(()),
         (Shape::Text, Json::String(_)) => Ok(()),
-        (Shape::Flag, value) if crate::input::truth(value).is_some() => Ok(()),
+        (Shape::Flag, value) if crate::scalars::truth(value).is_some() => Ok(()),
         (Shape::Integer | Shape::Long | Shape::Double | Shape::Timestamp, Json::Number(_)) => {
             Ok(())
         }
@@ -81,7 +81,7 @@ fn check_base64(text: &str) -> Result<()> {
     let allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '+' | '/' | '=');
     match text.chars().find(|c| !allowed(*c)) {
         Some(c) => wrong(format!("Invalid Base64 character: '{c}'")),
-        None if crate::value::binary(text).is_none() => {
+        None if crate::scalars::binary(text).is_none() => {
             wrong("Invalid last non-pad Base64 character dectected".to_owned())
         }
         None => Ok(()),

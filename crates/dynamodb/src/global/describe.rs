@@ -3,8 +3,8 @@
 use super::super::Output;
 use super::super::arn::ACCOUNT;
 use super::super::output::object;
-use super::super::tables::{Subject, stored_setting};
 use super::overrides;
+use crate::schema::{Subject, stored_setting};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::global::{GlobalTable, ReplicaTable};

@@ -11,7 +11,7 @@ use super::super::Output;
 use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::tables::{Subject, pair, store_pair, store_setting, stored_setting};
+use crate::schema::{Subject, pair, store_pair, store_setting, stored_setting};
 use ringscope_engine::base::Region;
 use ringscope_engine::data::{TableSchema, TableSettings};
 

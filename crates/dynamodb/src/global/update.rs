@@ -3,13 +3,12 @@
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::tables::{
-    Subject, changeable, describe_table, has_regional_changes, settings_change, store_setting,
-};
 use super::super::{Known, Work, streams};
 use super::describe::{SETTINGS_MODE, with_regions};
 use super::limits::{check_strong, unsupported};
 use super::overrides;
+use crate::description::describe_table;
+use crate::schema::{Subject, changeable, settings_change, store_setting};
 use ringscope_engine::base::{ClientId, Duration, Region};
 use ringscope_engine::data::{StreamView, TableSchema};
 use ringscope_engine::global::{Consistency, GlobalTable, Regions};
@@ -128,8 +127,10 @@ fn own_region(client: ClientId, global: Option<&GlobalTable>) -> Region {
 }
 
 /// Carries out an UpdateTable about regions. Returns `None` for any other.
+/// `has_other_changes`: the request also changes something else.
 pub(in super::super) fn update_regions(
     input: Input<'_>,
+    has_other_changes: bool,
     world: &World,
 ) -> Result<Option<Box<dyn Work>>> {
     let has_actions = input.has("ReplicaUpdates") || input.has("GlobalTableWitnessUpdates");
@@ -139,7 +140,7 @@ pub(in super::super) fn update_regions(
     if !changes.contains(&true) {
         return Ok(None);
     }
-    if has_regional_changes(input) || changes.iter().filter(|is_there| **is_there).count() > 1 {
+    if has_other_changes || changes.iter().filter(|is_there| **is_there).count() > 1 {
         return Err(ApiError::invalid(
             "Replica modification must be the only operation in the request",
         ));

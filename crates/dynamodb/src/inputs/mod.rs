@@ -5,20 +5,20 @@ mod backups;
 mod features;
 mod global;
 mod partiql;
+mod s3;
 mod streams;
 mod tables;
 mod transactions;
-mod transfers;
 mod vectors;
 
 pub(super) use backups::*;
 pub(super) use features::*;
 pub(super) use global::*;
 pub(super) use partiql::*;
+pub(super) use s3::*;
 pub(super) use streams::*;
 pub(super) use tables::*;
 pub(super) use transactions::*;
-pub(super) use transfers::*;
 pub(super) use vectors::*;
 
 use super::shape::Rule::{

@@ -1,10 +1,10 @@
 //! Checks the keys in requests against the schema of their table.
 
-use super::super::error::{ApiError, Result};
+use super::super::error::{ApiError, Result, empty_index_key, empty_kind};
 use super::super::vectors;
 use ringscope_engine::data::{
-    AttributeValue, IndexKeyFault, IndexName, Item, Key, KeyAttribute, KeyFault,
-    MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES, TableSchema,
+    AttributeValue, IndexKeyFault, Item, Key, KeyAttribute, KeyFault, MAX_PARTITION_KEY_BYTES,
+    MAX_SORT_KEY_BYTES, TableSchema,
 };
 use ringscope_engine::expression::{Path, Rejection};
 
@@ -86,17 +86,13 @@ fn check_length(attribute: &KeyAttribute, value: &AttributeValue, most: usize) -
             Err(ApiError::validation(format!(
                 "One or more parameter values are not valid. The AttributeValue for a key attribute \
                  cannot contain an empty {} value. Key: {}",
-                empty(fault),
+                empty_kind(fault),
                 attribute.name
             )))
         }
         Some(KeyFault::TooLong(most)) => Err(ApiError::invalid(too_long(most))),
         Some(KeyFault::Type) | None => Ok(()),
     }
-}
-
-fn empty(fault: KeyFault) -> &'static str {
-    if fault == KeyFault::EmptyBinary { "binary" } else { "string" }
 }
 
 pub(in super::super) fn too_long(most: usize) -> &'static str {
@@ -141,20 +137,6 @@ pub(super) fn check_key_values<'a>(
         KeyFault::EmptyString | KeyFault::EmptyBinary => empty_index_key(why, index, name),
         KeyFault::TooLong(most) => ApiError::invalid(too_long(most)),
     })
-}
-
-/// Returns the error for an item with an empty value in this key attribute of an index.
-pub(in super::super) fn empty_index_key(
-    fault: KeyFault,
-    index: &IndexName,
-    name: &str,
-) -> ApiError {
-    ApiError::validation(format!(
-        "One or more parameter values are not valid. A value specified for a secondary index key is \
-         not supported. The AttributeValue for a key attribute cannot contain an empty {} value. \
-         IndexName: {index}, IndexKey: {name}",
-        empty(fault)
-    ))
 }
 
 /// Refuses paths into a key attribute of the table or of an index: key values are scalars.

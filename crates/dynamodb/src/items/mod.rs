@@ -11,10 +11,8 @@ mod write;
 
 pub use accesses::Access;
 pub(super) use batch::{batch_get, batch_write};
-pub(super) use keys::{
-    check_key_value, check_scalars, empty_index_key, key_item, key_of, too_long,
-};
-pub(super) use read::{failed, get, unexpected};
+pub(super) use keys::{check_key_value, check_scalars, key_item, key_of, too_long};
+pub(super) use read::{failed, get};
 pub(super) use transact::{cancelled, transact_get, transact_write};
 pub(super) use write::{delete, put, update};
 

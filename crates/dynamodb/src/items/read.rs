@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::super::capacity::{CapacityDetail, Consumed};
-use super::super::error::{ApiError, ErrorName, Result};
+use super::super::error::{ApiError, Result, unexpected};
 use super::super::expressions::{attributes_to_get, check_mixture, parsed, placeholders};
 use super::super::input::Input;
 use super::super::output::object;
@@ -68,14 +68,6 @@ impl ReadOptions {
             })),
             answer => Err(unexpected(answer)),
         }
-    }
-}
-
-/// Returns the error for an answer that does not have what the request needs.
-pub(in super::super) fn unexpected(answer: &Answer) -> ApiError {
-    match answer {
-        Answer::Failed(failure) => ApiError::failed(*failure),
-        _ => ApiError::new(ErrorName::InternalServer, "Internal server error"),
     }
 }
 

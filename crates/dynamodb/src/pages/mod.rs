@@ -21,10 +21,10 @@ use std::sync::Arc;
 
 use super::capacity::{CapacityDetail, Consumed};
 use super::error::Result;
-use super::items::unexpected;
 use super::output::object;
 use super::partitions;
 use super::{Output, Work};
+use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{HalfUnits, Item, TableSchema, read_units};
 use ringscope_engine::expression::{Condition, Projection};

@@ -6,7 +6,7 @@
 //! ```
 
 use crate::error::{ApiError, Result};
-use crate::value::{base64, binary};
+use crate::scalars::{base64, binary};
 use ringscope_engine::base::{Digest, DigestChain};
 use ringscope_engine::data::{AttributeValue, Item};
 

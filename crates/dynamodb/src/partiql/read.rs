@@ -19,7 +19,7 @@ use super::plan::plan;
 use super::statement::{Column, Statement, Verb};
 use super::write::{Options, text, typed_item};
 use crate::capacity::{CapacityDetail, Consumed};
-use crate::error::{ApiError, Result};
+use crate::error::{ApiError, Result, unexpected};
 use crate::input::Input;
 use crate::output::object;
 use crate::pages::{Source, check_of_query, start, units_of};
@@ -316,7 +316,7 @@ impl Selecting {
                 let items = taken.iter().map(|(_, item)| Arc::clone(item)).collect();
                 Ok(Found { items, last, units })
             }
-            (_, answer) => Err(items::unexpected(answer)),
+            (_, answer) => Err(unexpected(answer)),
         }
     }
 

@@ -6,11 +6,13 @@ use std::sync::Arc;
 
 use super::super::arn::{REGION, TableArns, is_region};
 use super::super::error::{ApiError, ErrorName, Result};
-use super::super::items::{key_item, unexpected};
+use super::super::items::key_item;
 use super::super::output::object;
-use super::super::tables::{KinesisDestination, uuid};
 use super::super::{Call, Output, Work};
 use super::changes::{Change, changes};
+use crate::error::unexpected;
+use crate::streams::KinesisDestination;
+use crate::uuid::uuid;
 use ringscope_engine::base::{ClientId, UNIX_EPOCH_S, VirtualTime};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{Item, TableSchema};

@@ -43,11 +43,17 @@
 //! - Each read scans the whole table, although it returns only what has changed.
 
 mod changes;
+mod destinations;
 mod iterator;
 mod kinesis;
 mod records;
 
 pub(super) use changes::{NetChange, net_changes};
+pub use destinations::{Destination as KinesisDestination, retain_versions};
+pub(super) use destinations::{
+    describe_kinesis, disable_kinesis, enable_kinesis, recoverable_since, unmark_recovery,
+    update_kinesis,
+};
 pub(super) use iterator::get_iterator;
 pub use kinesis::KinesisRecords;
 pub(super) use records::get_records;
@@ -56,8 +62,9 @@ use super::arn::{arn as table_arn, table_of_arn};
 use super::error::{ApiError, Result, not_found};
 use super::input::Input;
 use super::output::object;
-use super::tables::{key_schema_of, unix_ms};
 use super::{Known, Output, Work};
+use crate::dates::{label, unix_ms};
+use crate::schema::key_schema_of;
 use iterator::StreamPosition;
 use ringscope_engine::backup::ClosedStream;
 use ringscope_engine::base::{Digest, VirtualTime, heap_sort};
@@ -146,41 +153,6 @@ pub fn stream_specification(view: Option<StreamView>) -> Output {
 }
 
 // Names.
-
-/// Returns the label of a stream: the time at which it was enabled, in UTC.
-pub(super) fn label(created: VirtualTime) -> String {
-    let ms = unix_ms(created);
-    format!("{}.{:03}", to_second(ms), ms % 1_000)
-}
-
-/// Returns a date as errors show it. Milliseconds are only there if they are not 0.
-pub(super) fn iso_date(unix_ms: u64) -> String {
-    let ms = unix_ms % 1_000;
-    let ms = if ms == 0 { String::new() } else { format!(".{ms:03}") };
-    format!("{}{ms}Z", to_second(unix_ms))
-}
-
-fn to_second(unix_ms: u64) -> String {
-    let (days, ms) = (unix_ms / 86_400_000, unix_ms % 86_400_000);
-    let (year, month, day) = date(days);
-    let (hour, minute, second) = (ms / 3_600_000, ms / 60_000 % 60, ms / 1_000 % 60);
-    format!("{year:04}-{month:02}-{day:02}T{hour:02}:{minute:02}:{second:02}")
-}
-
-/// Converts days since 1 January 1970 to year, month and day. Years are taken to begin in March, so
-/// that a leap day is the last of its year.
-fn date(days: u64) -> (u64, u64, u64) {
-    let days = days + 719_468;
-    let (era, day_of_era) = (days / 146_097, days % 146_097);
-    let leaps = day_of_era / 1_460 + day_of_era / 146_096;
-    let year = (day_of_era + day_of_era / 36_524 - leaps) / 365;
-    let day_of_year = day_of_era - (365 * year + year / 4 - year / 100);
-    let month = (5 * day_of_year + 2) / 153;
-    let day = day_of_year - (153 * month + 2) / 5 + 1;
-    let is_next = month >= 10;
-    let month = if is_next { month - 9 } else { month + 3 };
-    (400 * era + year + u64::from(is_next), month, day)
-}
 
 pub(super) fn stream_arn(table: &TableName, stream: &Stream) -> String {
     format!("{}/stream/{}", table_arn(table), label(stream.created))
@@ -311,24 +283,4 @@ pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>>
         ("Shards", Some(Output::List(is_told.then_some(shard).into_iter().collect()))),
     ]);
     Known::work(Vec::new(), object([("StreamDescription", Some(description))]))
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn labels_are_dates() {
-        const DAY_US: u64 = 86_400_000_000;
-        for (us, expected) in [
-            (0, "2026-01-01T00:00:00.000"),
-            (1_234_567, "2026-01-01T00:00:01.234"),
-            (59 * DAY_US - 1, "2026-02-28T23:59:59.999"),
-            (59 * DAY_US, "2026-03-01T00:00:00.000"),
-            ((365 + 365 + 59) * DAY_US, "2028-02-29T00:00:00.000"),
-            ((365 + 365 + 366) * DAY_US, "2029-01-01T00:00:00.000"),
-        ] {
-            assert_eq!(label(VirtualTime(us)), expected);
-        }
-    }
 }

@@ -4,12 +4,13 @@ use std::sync::Arc;
 
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
-use super::super::items::{key_item, unexpected};
+use super::super::items::key_item;
 use super::super::output::object;
 use super::super::{Output, Work};
 use super::changes::{Change, changes};
 use super::iterator::{ShardIterator, StreamPosition, horizon, trimmed};
 use super::{Readable, find, limit, not_found};
+use crate::error::unexpected;
 use ringscope_engine::backup::ClosedStream;
 use ringscope_engine::base::{ClientId, Digest, UNIX_EPOCH_S, VirtualTime};
 use ringscope_engine::causality::HybridTime;

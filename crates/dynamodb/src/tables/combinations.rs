@@ -51,7 +51,7 @@ const NOTHING: &str = "At least one of ProvisionedThroughput, BillingMode, Updat
     WarmThroughput or TableClass is required";
 
 /// Whether a request changes anything but the regions of its table.
-pub(in super::super) fn has_regional_changes(input: Input<'_>) -> bool {
+pub(super) fn has_regional_changes(input: Input<'_>) -> bool {
     Changes(input).has_more_than(&[])
 }
 

@@ -6,13 +6,13 @@ use super::super::input::Input;
 use super::super::output::object;
 use super::super::streams;
 use super::super::{Known, Work, vectors};
-use super::describe::{defined_attributes, describe_table};
-use super::options::{classify, encrypt};
 use super::policies::create_policy;
-use super::quotas::check_units;
-use super::schema::{Definitions, Keys, NO_UNITS_ALLOWED, UNITS_WANTED, index, listed, units};
-use super::stored_settings::{Subject, limit, warm};
 use super::tags::tags;
+use crate::description::describe_table;
+use crate::schema::{
+    Definitions, Keys, NO_UNITS_ALLOWED, Subject, UNITS_WANTED, check_units, classify,
+    defined_attributes, encrypt, index, limit, listed, units, warm,
+};
 use ringscope_engine::data::{
     IndexKind, IndexSchema, Projected, Resolution, TableName, TableSchema, TableSettings,
 };

@@ -5,9 +5,9 @@ use super::super::error::Result;
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Known, Output, Work};
-use super::describe::unix_ms;
-use super::stored_settings::{Subject, replace_settings, store_setting, stored_setting};
-use super::{not_found, ready};
+use crate::dates::unix_ms;
+use crate::error::not_found;
+use crate::schema::{Subject, ready, replace_settings, store_setting, stored_setting};
 use ringscope_engine::data::{IndexSchema, TableName, TableSchema};
 use ringscope_engine::sim::World;
 

@@ -3,100 +3,35 @@
 
 mod combinations;
 mod create;
-mod describe;
 mod insights;
-mod kinesis;
 mod lockout;
-mod options;
 mod policies;
-mod quotas;
 mod request;
 mod restored;
-mod schema;
 mod settings;
-mod stored_settings;
 mod tags;
 mod update;
 
-pub(super) use combinations::has_regional_changes;
 pub(super) use create::{create, new_schema};
-
-pub(super) use describe::{
-    billing, defined_attributes, definition, describe_table, id, index_details, key_schema_of,
-    projection, throughput, unix_ms, uuid,
-};
-
 pub use insights::InsightsMode;
 pub(super) use insights::{describe_insights, list_insights, update_insights};
-pub use kinesis::{Destination as KinesisDestination, retain_versions};
-pub(super) use kinesis::{
-    describe_kinesis, disable_kinesis, enable_kinesis, recoverable_since, unmark_recovery,
-    update_kinesis,
-};
 pub(super) use policies::{delete_policy, get_policy, put_policy};
 pub use request::{add_index_request, create_request, settings_request};
-pub(super) use restored::{no_match, restored_schema, sorted};
-pub(super) use schema::{Definitions, projected};
-pub use stored_settings::tags_of;
-pub(super) use stored_settings::{
-    Subject, of_indexes, pair, remove, replace_settings, settings_change, store_pair,
-    store_setting, stored_setting,
-};
-
+pub(super) use restored::restored_schema;
 pub use settings::ENDPOINT;
 pub(super) use settings::{
     describe_endpoints, describe_expiry, describe_limits, list, update_expiry,
 };
 pub(super) use tags::{list_tags, tag, untag};
-pub(super) use update::{check_redefined, key_text, redefined, update};
+pub(super) use update::update;
 
-use self::describe::describe_deleted;
-use super::error::{ApiError, ErrorName, Result, not_found};
+use super::description::{describe_deleted, describe_table};
+use super::error::{ApiError, Result};
 use super::input::Input;
 use super::output::object;
+use super::schema::{changeable, named};
 use super::{Known, Work, global, streams};
-use ringscope_engine::data::{TableName, TableSchema};
 use ringscope_engine::sim::{Archiving, Command, World};
-
-/// Returns the table that an operation on tables names.
-pub(super) fn named<'w>(input: Input<'_>, world: &'w World) -> Result<&'w TableSchema> {
-    table(input.required("TableName"), world)
-}
-
-fn table<'w>(name: &str, world: &'w World) -> Result<&'w TableSchema> {
-    let found = TableName::new(name).ok().and_then(|name| world.table(&name));
-    found.ok_or_else(|| not_found(&format!("Table: {name} not found")))
-}
-
-/// Returns a table for an operation to which a table that is being restored does not exist yet.
-fn ready<'w>(name: &str, world: &'w World) -> Result<&'w TableSchema> {
-    let schema = table(name, world)?;
-    match world.restore_into(&schema.name) {
-        None => Ok(schema),
-        Some(_) => Err(not_found(&format!("Table: {name} not found"))),
-    }
-}
-
-/// Returns the table that an operation changes, unless it is being restored.
-pub(super) fn changeable<'w>(input: Input<'_>, world: &'w World) -> Result<&'w TableSchema> {
-    let schema = named(input, world)?;
-    check_ready(schema, world)?;
-    Ok(schema)
-}
-
-/// Refuses a table that is being restored.
-fn check_ready(schema: &TableSchema, world: &World) -> Result<()> {
-    match world.restore_into(&schema.name) {
-        None => Ok(()),
-        Some(_) => Err(ApiError::new(
-            ErrorName::ResourceInUse,
-            format!(
-                "Attempt to change a resource which is still in use: Table is being created: {}",
-                schema.name
-            ),
-        )),
-    }
-}
 
 pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = named(input, world)?;
@@ -123,7 +58,7 @@ pub(super) fn delete(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
         let commands = global::delete_in_region(regions, schema, input.client, world)?;
         return Known::work(commands, response);
     }
-    let is_recoverable = recoverable_since(schema, world).is_some();
+    let is_recoverable = streams::recoverable_since(schema, world).is_some();
     let backup = || world.unless_just_done(Archiving::BackUpDropped(schema.name.clone()));
     let drop = Command::DropTable(schema.name.clone());
     let backup = is_recoverable.then(backup).flatten().into_iter();

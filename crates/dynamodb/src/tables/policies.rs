@@ -11,12 +11,11 @@
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::streams::label;
 use super::super::{Known, Output, Work};
-use super::describe::unix_ms;
 use super::lockout::locks_out;
-use super::stored_settings::{Subject, replace_settings, store_setting, stored_setting};
-use super::{not_found, ready};
+use crate::dates::{label, unix_ms};
+use crate::error::not_found;
+use crate::schema::{Subject, ready, replace_settings, store_setting, stored_setting};
 use ringscope_engine::data::{Json, TableSchema, TableSettings};
 use ringscope_engine::sim::World;
 

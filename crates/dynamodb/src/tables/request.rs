@@ -4,9 +4,10 @@ use super::super::Output;
 use super::super::output::object;
 use super::super::streams::stream_specification;
 use super::super::vectors;
-use super::describe::{billing, definitions, key_schema, key_schema_of, projection};
-use super::options::{class_of, request_encryption};
-use super::stored_settings::{Subject, describe_limits_of, request_warmth, tags_of};
+use crate::schema::{
+    Subject, billing, class_of, definitions, describe_limits_of, key_schema, key_schema_of,
+    projection, request_encryption, request_warmth, tags_of,
+};
 use ringscope_engine::data::{IndexSchema, Stream, TableSchema};
 
 /// Returns the input of CreateTable for a table like this one. Its TTL attribute and its

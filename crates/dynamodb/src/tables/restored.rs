@@ -8,13 +8,12 @@ use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::vectors;
 use super::create::add;
-use super::options::{encrypt, keep_key};
-use super::quotas::check_units;
-use super::schema::{projected, units_in};
-use super::stored_settings::{Subject, keep_limits, limit};
 use super::update::check_all_paid;
-use ringscope_engine::base::heap_sort;
-use ringscope_engine::data::{IndexName, IndexSchema, Projected, TableSchema, TableSettings};
+use crate::schema::{
+    Subject, check_units, encrypt, keep_key, keep_limits, limit, no_match, projected, sorted,
+    units_in,
+};
+use ringscope_engine::data::{IndexName, IndexSchema, TableSchema, TableSettings};
 use ringscope_engine::sim::World;
 
 /// Returns the schema of the new table. `restored`: the engine's default for it.
@@ -114,20 +113,4 @@ fn matching<'a>(entry: Input<'_>, existing: &[&'a IndexSchema]) -> Result<&'a In
             && sorted(index.projection.clone()) == projection
     });
     matched.copied().ok_or_else(|| no_match(entry.required("IndexName")))
-}
-
-/// Returns the error for an index that the source does not have.
-pub(in super::super) fn no_match(name: &str) -> ApiError {
-    ApiError::validation(format!(
-        "Index {name} does not match a secondary index that existed in the source table and cannot be \
-         created during the restore operation"
-    ))
-}
-
-/// Puts the names of projected attributes into one order, because theirs does not matter.
-pub(in super::super) fn sorted(mut projection: Projected) -> Projected {
-    if let Projected::Include(names) = &mut projection {
-        heap_sort(names, Ord::cmp);
-    }
-    projection
 }

@@ -4,8 +4,7 @@ use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Known, Output, Work};
-use super::quotas::{MAX_OF_ACCOUNT, MAX_OF_TABLE};
-use super::{changeable, named};
+use crate::schema::{MAX_OF_ACCOUNT, MAX_OF_TABLE, changeable, named};
 use ringscope_engine::data::Expiry;
 use ringscope_engine::sim::{Alteration, Command, World};
 

@@ -5,20 +5,19 @@ use super::super::input::Input;
 use super::super::output::object;
 use super::super::streams;
 use super::super::{Known, Work, global, vectors};
-use super::changeable;
-use super::combinations::{Action, actions, check_together};
+use super::combinations::{Action, actions, check_together, has_regional_changes};
 use super::create::{self, MAX_GLOBAL, check_projections, store_index_throughput};
-use super::describe::{defined_attributes, describe_table};
-use super::options::{classify, encrypt, note_payment};
-use super::quotas::check_units;
-use super::schema::{Definitions, NO_UNITS_ALLOWED, units};
-use super::stored_settings::{Subject, limit, remove, warm};
+use crate::description::describe_table;
+use crate::schema::{
+    Definitions, NO_UNITS_ALLOWED, Subject, changeable, check_redefined, check_units, classify,
+    encrypt, limit, note_payment, remove, units, warm,
+};
 use ringscope_engine::base::VirtualTime;
-use ringscope_engine::data::{IndexName, IndexSchema, KeyAttribute, TableSchema};
+use ringscope_engine::data::{IndexName, IndexSchema, TableSchema};
 use ringscope_engine::sim::{Alteration, Command, World};
 
 pub(in super::super) fn update(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
-    if let Some(work) = global::update_regions(input, world)? {
+    if let Some(work) = global::update_regions(input, has_regional_changes(input), world)? {
         return Ok(work);
     }
     check_together(input)?;
@@ -254,28 +253,6 @@ fn new_index(input: Input<'_>, create: Input<'_>, schema: &TableSchema) -> Resul
         ))),
         _ => Ok(index),
     }
-}
-
-/// Refuses a key attribute that the table defines with another type.
-pub(in super::super) fn check_redefined(schema: &TableSchema, key: &KeyAttribute) -> Result<()> {
-    vectors::check_key(&schema.settings, key)?;
-    match defined_attributes(schema).iter().find(|it| it.name == key.name && it.kind != key.kind) {
-        Some(existing) => Err(redefined(&key_text(existing), &key_text(key))),
-        None => Ok(()),
-    }
-}
-
-/// Formats a key attribute for [`redefined`].
-pub(in super::super) fn key_text(key: &KeyAttribute) -> String {
-    format!("Schema:[SchemaElement: key{{{}:{}:HASH}}]", key.name, key.kind.descriptor())
-}
-
-/// Returns the error for two definitions of one attribute that differ.
-pub(in super::super) fn redefined(existing: &str, new: &str) -> ApiError {
-    ApiError::invalid(format!(
-        "Attributes cannot be redefined. Please check that your attribute has the same type as \
-         previously defined. Existing schema: {existing} New schema: {new}"
-    ))
 }
 
 /// Returns the position of the global index that an action names.

@@ -13,24 +13,24 @@ const INDEX: &str = r#""AttributeDefinitions":[{"AttributeName":"city","Attribut
 
 #[test]
 fn a_table_gets_no_index_and_no_replica_during_a_bulk_operation() {
-    let (world, mut transfers) = (world_with(&[PLAIN, MUSIC]), Transfers::default());
-    let admitted = |transfers: &Transfers, table: &str, change: &str| {
+    let (world, mut tasks) = (world_with(&[PLAIN, MUSIC]), S3Tasks::default());
+    let admitted = |tasks: &S3Tasks, table: &str, change: &str| {
         let body = format!(r#"{{"TableName":"{table}",{change}}}"#);
         let call = Call::parse("UpdateTable", &body, &world).expect(change);
-        transfers.admit(&call, &world)
+        tasks.admit(&call, &world)
     };
-    let (_, task) = transfers.answer("StartBulkPutItems", START, &world).expect("it is valid");
+    let (_, task) = tasks.answer("StartBulkPutItems", START, &world).expect("it is valid");
     let Some(Task::Bulk(task)) = task else { panic!("it is a new one") };
     for (change, what) in [(INDEX, "Index"), (REPLICA, "Replica")] {
-        let error = admitted(&transfers, "Plain", change).expect_err(what);
+        let error = admitted(&tasks, "Plain", change).expect_err(what);
         assert_eq!(error.name, ErrorName::ResourceInUse);
         let why = "creation is not allowed while table has ongoing bulk operation: Plain";
         assert!(error.message.ends_with(&format!("{what} {why}")), "{error}");
-        assert_eq!(admitted(&transfers, "Music", change), Ok(()));
+        assert_eq!(admitted(&tasks, "Music", change), Ok(()));
     }
-    assert_eq!(admitted(&transfers, "Plain", r#""DeletionProtectionEnabled":true"#), Ok(()));
-    transfers.end_bulk(&task, None, world.date());
+    assert_eq!(admitted(&tasks, "Plain", r#""DeletionProtectionEnabled":true"#), Ok(()));
+    tasks.end_bulk(&task, None, world.date());
     for change in [INDEX, REPLICA] {
-        assert_eq!(admitted(&transfers, "Plain", change), Ok(()));
+        assert_eq!(admitted(&tasks, "Plain", change), Ok(()));
     }
 }

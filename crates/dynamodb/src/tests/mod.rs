@@ -12,12 +12,12 @@ mod items;
 mod limits;
 mod pages;
 mod partiql;
+mod s3;
 mod scans;
 mod shapes;
 mod streams;
 mod tables;
 mod transactions;
-mod transfers;
 mod vectors;
 
 use super::*;

@@ -1,5 +1,5 @@
-//! Transfers between accounts, while nodes and coordinators crash. The sum of all accounts stays
-//! the same, and no read sees half of a transfer.
+//! Payments between accounts, while nodes and coordinators crash. The sum of all accounts stays
+//! the same, and no read sees half of a payment.
 
 use std::collections::BTreeMap;
 
@@ -12,11 +12,11 @@ use ringscope_engine::sim::{ClusterConfig, Command, EventKind, World};
 
 const ACCOUNTS: u64 = 6;
 const EACH: i64 = 100;
-const TRANSFERS: u32 = 60;
+const PAYMENTS: u32 = 60;
 
 /// The purpose of a request.
 enum Asked {
-    Transfer { number: u32 },
+    Payment { number: u32 },
     Look,
 }
 
@@ -25,7 +25,7 @@ struct Run {
     choices: RandomStream,
     asked: BTreeMap<RequestId, Asked>,
     seen: EventSeq,
-    /// The transfers that have ended, and whether they were carried out.
+    /// The payments that have ended, and whether they were carried out.
     done: BTreeMap<u32, bool>,
     looks: u32,
 }
@@ -54,7 +54,7 @@ impl Run {
     }
 
     /// Moves some money, and adds a receipt to the same transaction.
-    fn transfer(&mut self, number: u32) {
+    fn pay(&mut self, number: u32) {
         let from = self.choices.below(ACCOUNTS);
         let to = (from + 1 + self.choices.below(ACCOUNTS - 1)) % ACCOUNTS;
         let amount = 1 + self.choices.below(60);
@@ -76,7 +76,7 @@ impl Run {
         ];
         let body = format!(r#"{{"TransactItems":[{}]}}"#, all.join(","));
         for request in give(&mut self.world, "TransactWriteItems", &body) {
-            self.asked.insert(request, Asked::Transfer { number });
+            self.asked.insert(request, Asked::Payment { number });
         }
     }
 
@@ -106,10 +106,10 @@ impl Run {
                 continue;
             };
             match (self.asked.remove(&request), &*outcome) {
-                (Some(Asked::Transfer { number }), Transacted::Written { .. }) => {
+                (Some(Asked::Payment { number }), Transacted::Written { .. }) => {
                     self.done.insert(number, true);
                 }
-                (Some(Asked::Transfer { number }), _) => drop(self.done.insert(number, false)),
+                (Some(Asked::Payment { number }), _) => drop(self.done.insert(number, false)),
                 (Some(Asked::Look), Transacted::Read(items)) => {
                     self.looks += 1;
                     let has = items.iter().flatten().filter_map(|item| item.get("has"));
@@ -158,7 +158,7 @@ impl Run {
                     _ => None,
                 });
             if found != Some(was_done) {
-                return Err(format!("transfer {number}: reported as {was_done}, found {found:?}"));
+                return Err(format!("payment {number}: reported as {was_done}, found {found:?}"));
             }
         }
         Ok(())
@@ -173,13 +173,13 @@ fn give(world: &mut World, operation: &str, body: &str) -> Vec<RequestId> {
     commands.filter_map(|command| world.apply(command).expect("it is possible")).collect()
 }
 
-/// Makes transfers and reads, some at the same instant, while one node at a time is down and
+/// Makes payments and reads, some at the same instant, while one node at a time is down and
 /// coordinators crash.
 fn run(seed: u64) -> Result<Run, String> {
     let mut run = Run::new(seed);
     let mut down = None;
-    for number in 0..TRANSFERS {
-        run.transfer(number);
+    for number in 0..PAYMENTS {
+        run.pay(number);
         match run.choices.below(12) {
             0..4 => run.look(),
             4 if down.is_none() => {
@@ -205,7 +205,7 @@ fn run(seed: u64) -> Result<Run, String> {
 }
 
 #[test]
-fn transfers_are_atomic_and_keep_the_sum() {
+fn payments_are_atomic_and_keep_the_sum() {
     let (mut done, mut refused, mut looks) = (0, 0, 0);
     for seed in 0..12 {
         let run = run(seed).unwrap_or_else(|why| panic!("seed {seed}: {why}"));

@@ -4,10 +4,10 @@
 //! It has the grammar of other conditions, but each of its terms compares one attribute with values.
 //! DynamoDB checks it in three stages: the expression, the partition key, the other attributes.
 
-use super::index::VectorIndex;
 use crate::error::{ApiError, Result};
 use crate::expressions::parsed;
 use crate::input::Input;
+use crate::schema::VectorIndex;
 use ringscope_engine::data::{AttributeValue, KeyKind};
 use ringscope_engine::expression::{Comparator, Condition, Function, Placeholders, Step};
 use ringscope_engine::vector::floats::rounded;

@@ -1,13 +1,12 @@
 //! The rules for vector indexes in CreateTable, UpdateTable and restores.
 
-use super::index::{VectorIndex, has_index, indexes};
 use crate::error::{ApiError, ErrorName, Result, not_found};
 use crate::input::Input;
-use crate::tables::{
-    Definitions, check_redefined, defined_attributes, key_text, no_match, redefined, remove, sorted,
+use crate::schema::{
+    Definitions, VectorIndex, check_redefined, defined_attributes, has_index, indexes, key_text,
+    no_match, redefined, remove, sorted, vector_text,
 };
-use ringscope_engine::data::{KeyAttribute, TableSchema, TableSettings};
-use ringscope_engine::vector::VectorField;
+use ringscope_engine::data::{TableSchema, TableSettings};
 
 /// Maximum number of vector indexes of a table (Developer Guide, "Quotas", "Vector indexes").
 const MAX_INDEXES: usize = 5;
@@ -123,20 +122,6 @@ fn check_addition(index: &VectorIndex, schema: &TableSchema) -> Result<()> {
         Some(existing) => Err(redefined(&existing, &vector_text(index))),
         None => index.keys().try_for_each(|key| check_redefined(schema, key)),
     }
-}
-
-/// Refuses a new key attribute that a vector index uses for its vectors.
-pub(crate) fn check_key(settings: &TableSettings, key: &KeyAttribute) -> Result<()> {
-    match indexes(settings).find(|index| index.field.attribute == key.name) {
-        Some(index) => Err(redefined(&vector_text(&index), &key_text(key))),
-        None => Ok(()),
-    }
-}
-
-/// Formats the vector attribute of an index, as errors show it.
-fn vector_text(index: &VectorIndex) -> String {
-    let VectorField { attribute, dimensions, .. } = &index.field;
-    format!("VectorIndexSchema:[VectorAttribute: key{{{attribute}:L:{dimensions}}}]")
 }
 
 /// Refuses provisioned throughput for a table that has vector indexes.

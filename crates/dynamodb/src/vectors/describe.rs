@@ -2,11 +2,11 @@
 
 use std::cell::Cell;
 
-use super::index::{VectorIndex, has_index, indexes};
 use super::writes::billed_bytes;
 use crate::Output;
 use crate::arn::index_arn;
 use crate::output::object;
+use crate::schema::{VectorIndex, has_index, indexes};
 use ringscope_engine::data::{Item, TableSchema, TableSettings};
 use ringscope_engine::sim::World;
 

@@ -1,6 +1,6 @@
 //! The entries of a vector index: the items that are in it, and their projected attributes.
 
-use super::index::VectorIndex;
+use crate::schema::VectorIndex;
 use ringscope_engine::data::{Item, Projected, TableSchema};
 use ringscope_engine::vector::floats::to_list;
 

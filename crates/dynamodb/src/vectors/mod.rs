@@ -3,14 +3,13 @@
 //! A vector index names an attribute that has a list of numbers in each item. A search returns the
 //! items whose vectors are nearest to a given one.
 //!
-//! The cluster stores nothing for an index but its definition, among the settings of its table. A
+//! The cluster stores nothing for an index but its definition, a [`VectorIndex`] of its table. A
 //! search brings that definition to the replicas, which compare the vectors of the table's own items
 //! ([`ringscope_engine::vector`]). So it is exact, while DynamoDB's is approximate, and a new index
 //! needs no backfill.
 //!
 //! | file | contents |
 //! |---|---|
-//! | `index` | the definition of an index, and how it is stored |
 //! | `define` | the rules for indexes in CreateTable, UpdateTable and restores |
 //! | `describe` | indexes in responses |
 //! | `entry` | the attributes that an index has of an item, and their size |
@@ -27,12 +26,11 @@ mod condition;
 mod define;
 mod describe;
 mod entry;
-mod index;
 mod search;
 mod writes;
 
-pub(super) use define::{change, check_billing, check_key, create, restore, updates};
+pub(super) use crate::schema::{VectorIndex, has_index, indexes};
+pub(super) use define::{change, check_billing, create, restore, updates};
 pub(super) use describe::{descriptions, details, table_bytes, update_request};
-pub(super) use index::{VectorIndex, has_index, indexes};
 pub(super) use search::search;
 pub(super) use writes::{billed_bytes, check_item, check_update, written_bytes};

@@ -4,13 +4,12 @@ use std::sync::Arc;
 
 use super::condition::{self, SearchCondition};
 use super::entry::{DIMENSION_BYTES, Entry};
-use super::index::{VectorIndex, indexes};
 use crate::capacity::CapacityDetail;
-use crate::error::{ApiError, Result};
+use crate::error::{ApiError, Result, unexpected};
 use crate::expressions::{check_mixture, parsed, placeholders};
 use crate::input::Input;
-use crate::items::unexpected;
 use crate::output::object;
+use crate::schema::{VectorIndex, indexes};
 use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyValue, TableSchema};

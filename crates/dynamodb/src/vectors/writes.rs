@@ -1,9 +1,8 @@
 //! Writes to a table with vector indexes: the values that they may store, and their cost.
 
 use super::entry::{DIMENSION_BYTES, Entry};
-use super::index::{VectorIndex, indexes};
-use crate::error::{ApiError, Result};
-use crate::items::empty_index_key;
+use crate::error::{ApiError, Result, empty_index_key};
+use crate::schema::{VectorIndex, indexes};
 use ringscope_engine::data::{AttributeValue, Item, KeyFault, TableSchema};
 use ringscope_engine::expression::Update;
 use ringscope_engine::vector::Element;

@@ -229,7 +229,7 @@ fn an_import_creates_its_table_with_indexes() {
         "S3BucketSource": {"S3Bucket": "bucket"}, "InputFormat": "DYNAMODB_JSON",
         "TableCreationParameters": table,
     });
-    let answer = Transfers::default().answer("ImportTable", &import.to_string(), &world());
+    let answer = S3Tasks::default().answer("ImportTable", &import.to_string(), &world());
     let Ok((_, Some(Task::Import(task)))) = answer else { panic!("the import begins") };
     assert_eq!(create_request(&task.schema).to_json().parse::<Value>().ok(), Some(table));
 }

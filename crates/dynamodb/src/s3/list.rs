@@ -5,9 +5,9 @@ use super::super::arn::{arn as table_arn, table_of_arn};
 use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::tables::id;
 use super::record::Job;
-use super::{Task, Transfers};
+use super::{S3Tasks, Task};
+use crate::uuid::id;
 use ringscope_engine::base::{Digest, VirtualTime, heap_sort};
 use ringscope_engine::sim::World;
 
@@ -16,7 +16,7 @@ const DEFAULT_PAGE: usize = 10;
 /// Fewer digits are refused by SDKs.
 const TOKEN_DIGITS: usize = 112;
 
-impl Transfers {
+impl S3Tasks {
     /// Lists exports in reverse order of their ARNs. Those of a table are left out once that is
     /// deleted, even if another one has its name.
     pub(super) fn list_exports(

@@ -17,9 +17,9 @@
 
 use super::super::Output;
 use super::super::arn::{REGION, arn as table_arn};
-use super::super::streams::label;
-use super::super::value::base64;
 use super::record::{Export, Period};
+use crate::dates::label;
+use crate::scalars::base64;
 use ringscope_engine::base::{Digest, VirtualTime};
 use serde::Serialize;
 

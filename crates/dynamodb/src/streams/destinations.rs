@@ -5,13 +5,12 @@
 //! recovery. So a server that delivers records switches recovery on, and a setting hides that from
 //! requests.
 
-use super::super::error::{ApiError, Result};
-use super::super::input::Input;
-use super::super::output::object;
-use super::super::{Known, Output, Work};
-use super::describe::id;
-use super::ready;
-use super::stored_settings::{Subject, replace_settings, store_setting, stored_setting};
+use crate::error::{ApiError, Result};
+use crate::input::Input;
+use crate::output::object;
+use crate::schema::{Subject, ready, replace_settings, store_setting, stored_setting};
+use crate::uuid::id;
+use crate::{Known, Output, Work};
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::{Alteration, Command, World};
@@ -64,16 +63,13 @@ fn mark(schema: &TableSchema, is_retained: bool) -> Command {
 }
 
 /// Returns the command that makes a table's point-in-time recovery the user's own, if it is not.
-pub(in super::super) fn unmark_recovery(schema: &TableSchema) -> Option<Command> {
+pub(crate) fn unmark_recovery(schema: &TableSchema) -> Option<Command> {
     stored_setting(&schema.settings, RETAINED, Subject::Table).map(|_| mark(schema, false))
 }
 
 /// Returns the first instant that a request can restore; `None` if its user has not enabled
 /// point-in-time recovery.
-pub(in super::super) fn recoverable_since(
-    schema: &TableSchema,
-    world: &World,
-) -> Option<VirtualTime> {
+pub(crate) fn recoverable_since(schema: &TableSchema, world: &World) -> Option<VirtualTime> {
     let is_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
     world.earliest_restorable(schema).filter(|_| !is_marked)
 }
@@ -128,7 +124,7 @@ fn invalid_state(why: &str) -> ApiError {
     ))
 }
 
-pub(in super::super) fn enable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+pub(crate) fn enable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = ready(input.required("TableName"), world)?;
     let arn = input.required("StreamArn");
     let mut all = destinations(schema);
@@ -145,7 +141,7 @@ pub(in super::super) fn enable_kinesis(input: Input<'_>, world: &World) -> Resul
     stored(schema, &all, input, "ENABLING", ENABLING)
 }
 
-pub(in super::super) fn disable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+pub(crate) fn disable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = ready(input.required("TableName"), world)?;
     if precision(input, ENABLING).is_some() {
         return Err(ApiError::validation(
@@ -163,7 +159,7 @@ pub(in super::super) fn disable_kinesis(input: Input<'_>, world: &World) -> Resu
     stored(schema, &all, input, "DISABLING", ENABLING)
 }
 
-pub(in super::super) fn update_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+pub(crate) fn update_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = ready(input.required("TableName"), world)?;
     let Some(wanted) = precision(input, UPDATING) else {
         return Err(ApiError::validation(
@@ -191,7 +187,7 @@ pub(in super::super) fn update_kinesis(input: Input<'_>, world: &World) -> Resul
     stored(schema, &all, input, "UPDATING", UPDATING)
 }
 
-pub(in super::super) fn describe_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+pub(crate) fn describe_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = ready(input.required("TableName"), world)?;
     let described = destinations(schema).into_iter().map(|it| {
         let status = if it.is_active { "ACTIVE" } else { "DISABLED" };

@@ -39,21 +39,17 @@ fn unix(hours: u64) -> u64 {
     UNIX_EPOCH_S + hours * 3_600
 }
 
-fn asked(transfers: &mut Transfers, operation: &str, body: &Value, world: &World) -> Value {
-    let answer = transfers.answer(operation, &body.to_string(), world);
+fn asked(tasks: &mut S3Tasks, operation: &str, body: &Value, world: &World) -> Value {
+    let answer = tasks.answer(operation, &body.to_string(), world);
     let text = answer.map_or_else(|error| error.to_json(), |(output, _)| output.to_json());
     serde_json::from_str(&text).expect("a response is JSON")
 }
 
 /// Begins an export, and reads its table.
-fn exported(
-    transfers: &mut Transfers,
-    world: &mut World,
-    more: &Value,
-) -> (ExportFiles, Vec<String>) {
+fn exported(tasks: &mut S3Tasks, world: &mut World, more: &Value) -> (ExportFiles, Vec<String>) {
     let mut body = json!({"TableArn": ARN, "S3Bucket": "exports"});
     body.as_object_mut().expect("an object").extend(more.as_object().expect("an object").clone());
-    let (_, task) = transfers
+    let (_, task) = tasks
         .answer("ExportTableToPointInTime", &body.to_string(), world)
         .unwrap_or_else(|error| panic!("{body}: {error}"));
     let Some(Task::Export(task)) = task else { panic!("it is a new one") };
@@ -69,19 +65,19 @@ fn exported(
 
 #[test]
 fn a_full_export_has_the_items_as_of_its_time() {
-    let (mut world, mut transfers) = (recorded(), Transfers::default());
+    let (mut world, mut tasks) = (recorded(), S3Tasks::default());
     let item =
         |id: &str, v: u32| format!(r#"{{"Item":{{"id":{{"S":"{id}"}},"v":{{"N":"{v}"}}}}}}"#);
-    let (_, now) = exported(&mut transfers, &mut world, &json!({}));
+    let (_, now) = exported(&mut tasks, &mut world, &json!({}));
     assert_eq!(now, [item("a", 2), item("b", 1)]);
-    let (_, then) = exported(&mut transfers, &mut world, &json!({"ExportTime": unix(1) - 1}));
+    let (_, then) = exported(&mut tasks, &mut world, &json!({"ExportTime": unix(1) - 1}));
     assert_eq!(then, [item("a", 1), item("c", 1)]);
 }
 
 #[test]
 fn a_filtered_export_has_only_the_items_and_attributes_that_match() {
-    let (mut world, mut transfers) = (recorded(), Transfers::default());
-    let mut lines = |more: Value| exported(&mut transfers, &mut world, &more).1;
+    let (mut world, mut tasks) = (recorded(), S3Tasks::default());
+    let mut lines = |more: Value| exported(&mut tasks, &mut world, &more).1;
     let is_one =
         json!({"FilterExpression": "v = :v", "ExpressionAttributeValues": {":v": {"N": "1"}}});
     let found = lines(json!({"FilterSpecification": is_one}));
@@ -97,7 +93,7 @@ fn a_filtered_export_has_only_the_items_and_attributes_that_match() {
 
     let mut answer = |filter: &Value| {
         let body = json!({"TableArn": ARN, "S3Bucket": "exports", "FilterSpecification": filter});
-        asked(&mut transfers, "ExportTableToPointInTime", &body, &world)
+        asked(&mut tasks, "ExportTableToPointInTime", &body, &world)
     };
     assert_eq!(answer(&of_a)["ExportDescription"]["FilterSpecification"], of_a);
     of_a["FilterExpression"] = "id <> :a".into();
@@ -108,13 +104,13 @@ fn a_filtered_export_has_only_the_items_and_attributes_that_match() {
 
 #[test]
 fn an_incremental_export_has_what_changed_in_its_period() {
-    let (mut world, mut transfers) = (recorded(), Transfers::default());
+    let (mut world, mut tasks) = (recorded(), S3Tasks::default());
     let mut lines = |view: Value| {
         let period =
             json!({"ExportFromTime": unix(1), "ExportToTime": unix(2), "ExportViewType": view});
         let more =
             json!({"ExportType": "INCREMENTAL_EXPORT", "IncrementalExportSpecification": period});
-        let (files, lines) = exported(&mut transfers, &mut world, &more);
+        let (files, lines) = exported(&mut tasks, &mut world, &more);
         assert!(files.data_key(0).starts_with("AWSDynamoDB/data/"));
         let lines = lines.iter().map(|line| serde_json::from_str(line).expect("a line is JSON"));
         let mut lines: Vec<Value> = lines.collect();
@@ -149,10 +145,10 @@ fn an_incremental_export_has_what_changed_in_its_period() {
 
 #[test]
 fn the_manifests_name_the_table_and_the_files() {
-    let (mut world, mut transfers) = (recorded(), Transfers::default());
+    let (mut world, mut tasks) = (recorded(), S3Tasks::default());
     let arn = ARN.replace("us-east-1", "eu-west-1");
     let more = json!({"TableArn": arn, "S3Prefix": "daily/", "ExportType": "FULL_EXPORT"});
-    let (mut files, lines) = exported(&mut transfers, &mut world, &more);
+    let (mut files, lines) = exported(&mut tasks, &mut world, &more);
     let key = files.data_key(3);
     let (id, name) = key
         .strip_prefix("daily/AWSDynamoDB/")
@@ -169,7 +165,7 @@ fn the_manifests_name_the_table_and_the_files() {
         names.map(|name| format!("{folder}/manifest-{name}"))
     );
     let [sum, list, _, summary] = manifests.map(|(_, text)| text);
-    assert_eq!(sum, crate::value::base64(&Digest::of(list.as_bytes()).0));
+    assert_eq!(sum, crate::scalars::base64(&Digest::of(list.as_bytes()).0));
     let list: Value = serde_json::from_str(&list).expect("a single line");
     assert_eq!(
         (&list["itemCount"], &list["md5Checksum"]),
@@ -186,11 +182,11 @@ fn the_manifests_name_the_table_and_the_files() {
     );
 
     let described = json!({"ExportArn": format!("{ARN}/export/{id}")});
-    let running = asked(&mut transfers, "DescribeExport", &described, &world);
+    let running = asked(&mut tasks, "DescribeExport", &described, &world);
     assert_eq!(running["ExportDescription"]["ExportStatus"], "IN_PROGRESS");
     assert_eq!(running["ExportDescription"].get("ItemCount"), None);
-    transfers.end_export(&files, None, world.date());
-    let export = asked(&mut transfers, "DescribeExport", &described, &world);
+    tasks.end_export(&files, None, world.date());
+    let export = asked(&mut tasks, "DescribeExport", &described, &world);
     let export = &export["ExportDescription"];
     assert_eq!((&export["ExportStatus"], &export["ItemCount"]), (&json!("COMPLETED"), &json!(2)));
     assert_eq!(export["ExportManifest"], format!("{folder}/manifest-summary.json"));
@@ -199,7 +195,7 @@ fn the_manifests_name_the_table_and_the_files() {
 
 #[test]
 fn invalid_exports_have_the_errors_of_aws() {
-    let (world, mut transfers) = (recorded(), Transfers::default());
+    let (world, mut tasks) = (recorded(), S3Tasks::default());
     let period = |from: Value, to: Value| {
         json!({"ExportType": "INCREMENTAL_EXPORT",
             "IncrementalExportSpecification": {"ExportFromTime": from, "ExportToTime": to}})
@@ -234,13 +230,13 @@ fn invalid_exports_have_the_errors_of_aws() {
         body.as_object_mut()
             .expect("an object")
             .extend(more.as_object().expect("an object").clone());
-        let error = asked(&mut transfers, "ExportTableToPointInTime", &body, &world);
+        let error = asked(&mut tasks, "ExportTableToPointInTime", &body, &world);
         let (kind, text) = (error["__type"].as_str(), error["message"].as_str());
         assert!(kind.is_some_and(|kind| kind.ends_with(&format!("#{name}Exception"))), "{error}");
         assert!(text.is_some_and(|text| text.contains(message)), "{error}");
     }
     let without = json!({"TableArn": ARN, "S3Bucket": "exports"});
-    let error = asked(&mut transfers, "ExportTableToPointInTime", &without, &world_with(&[PLAIN]));
+    let error = asked(&mut tasks, "ExportTableToPointInTime", &without, &world_with(&[PLAIN]));
     assert_eq!(error["message"], "Point in time recovery is not enabled for table 'Plain'");
     for (operation, body, message) in [
         ("DescribeExport", json!({"ExportArn": ARN}), "Invalid Export ARN"),
@@ -260,17 +256,17 @@ fn invalid_exports_have_the_errors_of_aws() {
             "Invalid Request: Provided nextToken is invalid: x",
         ),
     ] {
-        let error = asked(&mut transfers, operation, &body, &world);
+        let error = asked(&mut tasks, operation, &body, &world);
         assert!(error["message"].as_str().is_some_and(|text| text.starts_with(message)), "{error}");
     }
 }
 
 #[test]
 fn a_client_token_stands_for_one_export() {
-    let (world, mut transfers) = (recorded(), Transfers::default());
+    let (world, mut tasks) = (recorded(), S3Tasks::default());
     let mut export = |token: &str, prefix: &str| {
         let body = json!({"TableArn": ARN, "S3Bucket": "exports", "S3Prefix": prefix, "ClientToken": token});
-        asked(&mut transfers, "ExportTableToPointInTime", &body, &world)
+        asked(&mut tasks, "ExportTableToPointInTime", &body, &world)
     };
     let first = export("t", "a")["ExportDescription"]["ExportArn"].clone();
     assert!(first.is_string());
@@ -284,14 +280,14 @@ fn a_client_token_stands_for_one_export() {
 
 #[test]
 fn exports_are_listed_in_pages_the_newest_first() {
-    let (mut world, mut transfers) = (recorded(), Transfers::default());
+    let (mut world, mut tasks) = (recorded(), S3Tasks::default());
     for _ in 0..12 {
-        exported(&mut transfers, &mut world, &json!({}));
+        exported(&mut tasks, &mut world, &json!({}));
         pass_hour(&mut world);
     }
     let (mut body, mut found, mut pages) = (json!({"TableArn": ARN}), Vec::new(), 0);
     loop {
-        let page = asked(&mut transfers, "ListExports", &body, &world);
+        let page = asked(&mut tasks, "ListExports", &body, &world);
         let arns = page["ExportSummaries"].as_array().expect("a list").iter();
         found.extend(arns.map(|it| it["ExportArn"].as_str().expect("a text").to_owned()));
         pages += 1;
@@ -304,18 +300,18 @@ fn exports_are_listed_in_pages_the_newest_first() {
     assert!(found.is_sorted_by(|one, other| one > other));
     done(&mut world, "DeleteTable", r#"{"TableName":"Plain"}"#);
     done(&mut world, "CreateTable", PLAIN);
-    let none = asked(&mut transfers, "ListExports", &json!({"TableArn": ARN}), &world);
+    let none = asked(&mut tasks, "ListExports", &json!({"TableArn": ARN}), &world);
     assert_eq!(none, json!({"ExportSummaries": []}), "this is another table");
-    let all = asked(&mut transfers, "ListExports", &json!({"MaxResults": 25}), &world);
+    let all = asked(&mut tasks, "ListExports", &json!({"MaxResults": 25}), &world);
     assert_eq!(all["ExportSummaries"].as_array().map(Vec::len), Some(12));
     pass_days(&mut world, 91);
-    let none = asked(&mut transfers, "ListExports", &json!({}), &world);
+    let none = asked(&mut tasks, "ListExports", &json!({}), &world);
     assert_eq!(none, json!({"ExportSummaries": []}), "they are kept for 90 days");
 }
 
 #[test]
 fn an_import_describes_its_source_and_its_table() {
-    let (world, mut transfers) = (recorded(), Transfers::default());
+    let (world, mut tasks) = (recorded(), S3Tasks::default());
     let table = |name: &str| {
         json!({"TableName": name, "BillingMode": "PAY_PER_REQUEST",
             "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
@@ -327,7 +323,7 @@ fn an_import_describes_its_source_and_its_table() {
             "InputCompressionType": "GZIP", "TableCreationParameters": table(name), "ClientToken": "t"})
     };
     let (begun, task) =
-        transfers.answer("ImportTable", &request("New").to_string(), &world).expect("it is valid");
+        tasks.answer("ImportTable", &request("New").to_string(), &world).expect("it is valid");
     let Some(Task::Import(task)) = task else { panic!("it is a new one") };
     assert_eq!(
         (&*task.bucket, &*task.prefix, task.compression),
@@ -347,10 +343,10 @@ fn an_import_describes_its_source_and_its_table() {
         (&begun["ImportStatus"], &begun["ProcessedItemCount"]),
         (&json!("IN_PROGRESS"), &json!(0))
     );
-    transfers.count(&task, Counts { imported: 9, errors: 1, bytes: 70 });
-    transfers.end_import(&task, None, world.date());
+    tasks.count(&task, Counts { imported: 9, errors: 1, bytes: 70 });
+    tasks.end_import(&task, None, world.date());
     let described = json!({"ImportArn": begun["ImportArn"]});
-    let import = asked(&mut transfers, "DescribeImport", &described, &world);
+    let import = asked(&mut tasks, "DescribeImport", &described, &world);
     let import = &import["ImportTableDescription"];
     assert_eq!(
         (&import["ImportStatus"], &import["FailureCode"]),
@@ -358,14 +354,14 @@ fn an_import_describes_its_source_and_its_table() {
     );
     let counts = ["ProcessedItemCount", "ImportedItemCount", "ErrorCount", "ProcessedSizeBytes"];
     assert_eq!(counts.map(|name| &import[name]), [10, 9, 1, 70].map(|it| json!(it)).each_ref());
-    let listed = asked(&mut transfers, "ListImports", &json!({"PageSize": 1}), &world);
+    let listed = asked(&mut tasks, "ListImports", &json!({"PageSize": 1}), &world);
     assert_eq!(listed["ImportSummaryList"][0]["ImportArn"], begun["ImportArn"]);
 
     let mut refused = |change: &dyn Fn(&mut Value)| {
         let mut body = request("Other");
         body["ClientToken"] = json!("u");
         change(&mut body);
-        let error = asked(&mut transfers, "ImportTable", &body, &world);
+        let error = asked(&mut tasks, "ImportTable", &body, &world);
         error["message"].as_str().unwrap_or_else(|| panic!("{error}")).to_owned()
     };
     let taken = refused(&|body| body["TableCreationParameters"] = table("Plain"));

@@ -2,7 +2,7 @@
 //! the operations that describe and list them.
 //!
 //! ```text
-//!   request ──▶ Transfers ──▶ response: IN_PROGRESS
+//!   request ──▶ S3Tasks ────▶ response: IN_PROGRESS
 //!                   │ Task                                   the server, which has files
 //!                   ▼
 //!        export: reads the table as of a time ──▶ ExportFiles ──▶ manifests and data files
@@ -10,7 +10,7 @@
 //!        bulk operation: objects of the bucket ──▶ an existing table, and reports
 //!                   │
 //!                   ▼
-//!               Transfers: COMPLETED or FAILED
+//!                S3Tasks: COMPLETED or FAILED
 //! ```
 //!
 //! An export reads the table as a restore does ([`ringscope_engine::backup`]), from enough owners of
@@ -42,11 +42,12 @@ pub use record::{Counts, Trouble};
 use super::arn::TableArns;
 use super::check::check;
 use super::error::{ApiError, ErrorName, Result};
-use super::input::{self, Input, present};
+use super::input::{self, Input};
 use super::output::object;
 use super::shape::Structure;
 use super::value::MessageStyle;
 use super::{Output, inputs};
+use crate::scalars::present;
 use bulk::BulkOperation;
 use record::{Export, Import};
 use ringscope_engine::base::{Duration, VirtualTime};
@@ -72,7 +73,7 @@ const OPERATIONS: [(&str, &Structure); 10] = [
 
 /// The exports, imports and bulk operations of a cluster.
 #[derive(Clone, Debug, Default, Serialize, Deserialize)]
-pub struct Transfers {
+pub struct S3Tasks {
     /// Number of those that have begun so far.
     begun: u32,
     exports: Vec<Export>,
@@ -92,7 +93,7 @@ pub enum Task {
     Bulk(Box<BulkTask>),
 }
 
-impl Transfers {
+impl S3Tasks {
     /// Lets each export and import take at least this long.
     pub fn taking_at_least(self, least: Duration) -> Self {
         Self { least, ..self }

@@ -1,12 +1,12 @@
 //! The class of a table, its encryption, and the dates of changes to its billing.
 
-use super::super::Output;
-use super::super::arn::{ACCOUNT, REGION};
-use super::super::error::{ApiError, Result};
-use super::super::input::Input;
-use super::super::output::object;
-use super::describe::unix_ms;
 use super::stored_settings::{Subject, store_setting, stored_setting};
+use crate::Output;
+use crate::arn::{ACCOUNT, REGION};
+use crate::dates::unix_ms;
+use crate::error::{ApiError, Result};
+use crate::input::Input;
+use crate::output::object;
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::data::TableSettings;
 
@@ -22,7 +22,7 @@ const STANDARD: &str = "STANDARD";
 const INFREQUENT: &str = "STANDARD_INFREQUENT_ACCESS";
 
 /// Stores `TableClass`. `now`: the date of the change, if the table exists already.
-pub(super) fn classify(
+pub(crate) fn classify(
     input: Input<'_>,
     settings: &mut TableSettings,
     now: Option<VirtualTime>,
@@ -44,7 +44,7 @@ pub(super) fn classify(
 }
 
 /// Describes `TableClassSummary`, if a request has set the class.
-pub(super) fn describe_class(settings: &TableSettings) -> Option<Output> {
+pub(crate) fn describe_class(settings: &TableSettings) -> Option<Output> {
     let stored = stored_setting(settings, CLASS, Subject::Table);
     let since = stored.and_then(|stored| stored.split(' ').nth(1)?.parse().ok());
     (stored.is_some() || settings.is_infrequent).then(|| {
@@ -55,13 +55,13 @@ pub(super) fn describe_class(settings: &TableSettings) -> Option<Output> {
     })
 }
 
-pub(super) fn class_of(settings: &TableSettings) -> &'static str {
+pub(crate) fn class_of(settings: &TableSettings) -> &'static str {
     if settings.is_infrequent { INFREQUENT } else { STANDARD }
 }
 
 /// Stores `SSESpecification`. Nothing is encrypted here. DynamoDB's own keys, the default, are not
 /// stored: descriptions do not show them.
-pub(super) fn encrypt(
+pub(crate) fn encrypt(
     specification: Option<Input<'_>>,
     settings: &mut TableSettings,
 ) -> Result<()> {
@@ -89,7 +89,7 @@ pub(super) fn encrypt(
 }
 
 /// Takes over the key of another table.
-pub(super) fn keep_key(from: &TableSettings, to: &mut TableSettings) {
+pub(crate) fn keep_key(from: &TableSettings, to: &mut TableSettings) {
     store_setting(
         to,
         KEY,
@@ -99,7 +99,7 @@ pub(super) fn keep_key(from: &TableSettings, to: &mut TableSettings) {
 }
 
 /// Describes `SSEDescription`, if the table has a key of its own.
-pub(super) fn describe_encryption(settings: &TableSettings) -> Option<Output> {
+pub(crate) fn describe_encryption(settings: &TableSettings) -> Option<Output> {
     stored_setting(settings, KEY, Subject::Table).map(|key| {
         object([
             ("Status", Some("ENABLED".into())),
@@ -110,7 +110,7 @@ pub(super) fn describe_encryption(settings: &TableSettings) -> Option<Output> {
 }
 
 /// Returns `SSESpecification` as a request sets it.
-pub(super) fn request_encryption(settings: &TableSettings) -> Option<Output> {
+pub(crate) fn request_encryption(settings: &TableSettings) -> Option<Output> {
     stored_setting(settings, KEY, Subject::Table).map(|key| {
         object([
             ("Enabled", Some(Output::Bool(true))),
@@ -125,7 +125,7 @@ pub(super) fn request_encryption(settings: &TableSettings) -> Option<Output> {
 type Payments = (Option<(u64, u64)>, Option<(u64, u64)>);
 
 /// Records when the throughput or the billing mode of a table or an index changes.
-pub(super) fn note_payment(
+pub(crate) fn note_payment(
     settings: &mut TableSettings,
     subject: Subject<'_>,
     (before, after): Payments,
@@ -162,7 +162,7 @@ fn lowered(settings: &TableSettings, subject: Subject<'_>, ms: u64) -> u64 {
 }
 
 /// Describes `ProvisionedThroughput`, with the dates of its changes.
-pub(super) fn describe_payment(
+pub(crate) fn describe_payment(
     settings: &TableSettings,
     subject: Subject<'_>,
     paid: Option<(u64, u64)>,
@@ -184,7 +184,7 @@ pub(super) fn describe_payment(
 
 /// Describes `BillingModeSummary` of a table that is or was billed per request. `is_new`: it is
 /// being created.
-pub(super) fn describe_billing(settings: &TableSettings, is_new: bool) -> Option<Output> {
+pub(crate) fn describe_billing(settings: &TableSettings, is_new: bool) -> Option<Output> {
     let since = stored_setting(settings, ON_DEMAND_SINCE, Subject::Table)
         .and_then(|since| since.parse().ok());
     let is_on_demand = settings.throughput.is_none();

@@ -17,13 +17,12 @@
 
 use std::fmt;
 
-use super::super::arn::REGION;
-use super::super::error::{ApiError, ErrorName, Result};
-use super::super::input::Input;
-use super::super::output::object;
-use super::super::partitions;
-use super::super::{Known, Output, Work};
 use super::quotas::MAX_OF_TABLE;
+use crate::arn::REGION;
+use crate::error::{ApiError, ErrorName, Result};
+use crate::input::Input;
+use crate::output::object;
+use crate::{Known, Output, Work, partitions};
 use ringscope_engine::data::{TableSchema, TableSettings};
 use ringscope_engine::sim::{Alteration, Command};
 
@@ -31,11 +30,11 @@ use ringscope_engine::sim::{Alteration, Command};
 const RESERVED: &str = "aws:";
 
 /// Read and write units, each of which may be unset.
-pub(in super::super) type Pair = (Option<u64>, Option<u64>);
+pub(crate) type Pair = (Option<u64>, Option<u64>);
 
 /// The table or the index to which a setting belongs.
 #[derive(Clone, Copy)]
-pub(in super::super) enum Subject<'a> {
+pub(crate) enum Subject<'a> {
     Table,
     Index(&'a str),
 }
@@ -57,7 +56,7 @@ fn key(setting: &str, subject: Subject<'_>) -> String {
 }
 
 /// Whether a tag is a setting, and not a tag of the user.
-pub(super) fn is_setting(key: &str) -> bool {
+pub(crate) fn is_setting(key: &str) -> bool {
     key.starts_with(RESERVED)
 }
 
@@ -66,7 +65,7 @@ pub fn tags_of(settings: &TableSettings) -> impl Iterator<Item = &(Box<str>, Box
     settings.tags.iter().filter(|(key, _)| !is_setting(key))
 }
 
-pub(in super::super) fn stored_setting<'a>(
+pub(crate) fn stored_setting<'a>(
     settings: &'a TableSettings,
     setting: &str,
     subject: Subject<'_>,
@@ -76,7 +75,7 @@ pub(in super::super) fn stored_setting<'a>(
 }
 
 /// Returns the values of a setting for all indexes that have it, in the order of their names.
-pub(in super::super) fn of_indexes<'a>(
+pub(crate) fn of_indexes<'a>(
     settings: &'a TableSettings,
     setting: &'a str,
 ) -> impl Iterator<Item = &'a str> {
@@ -86,7 +85,7 @@ pub(in super::super) fn of_indexes<'a>(
 }
 
 /// Changes a setting, or removes it.
-pub(in super::super) fn store_setting(
+pub(crate) fn store_setting(
     settings: &mut TableSettings,
     setting: &str,
     subject: Subject<'_>,
@@ -101,13 +100,13 @@ pub(in super::super) fn store_setting(
 }
 
 /// Returns the command that replaces the settings of a table.
-pub(in super::super) fn settings_change(schema: &TableSchema, settings: TableSettings) -> Command {
+pub(crate) fn settings_change(schema: &TableSchema, settings: TableSettings) -> Command {
     let throughputs = schema.indexes.iter().map(|index| index.throughput).collect();
     Command::Alter(schema.name.clone(), Alteration::Describe(settings, throughputs))
 }
 
 /// Replaces the settings of a table, and responds with this.
-pub(in super::super) fn replace_settings(
+pub(crate) fn replace_settings(
     schema: &TableSchema,
     settings: TableSettings,
     response: Output,
@@ -116,13 +115,13 @@ pub(in super::super) fn replace_settings(
 }
 
 /// Removes the settings of an index.
-pub(in super::super) fn remove(settings: &mut TableSettings, index: &str) {
+pub(crate) fn remove(settings: &mut TableSettings, index: &str) {
     let is_of_index = |key: &str| key.split_once('/').is_some_and(|(_, name)| name == index);
     settings.tags.retain(|(key, _)| !(is_setting(key) && is_of_index(key)));
 }
 
 /// Reads a setting of two numbers, each of which may be unset.
-pub(in super::super) fn pair(settings: &TableSettings, name: &str, subject: Subject<'_>) -> Pair {
+pub(crate) fn pair(settings: &TableSettings, name: &str, subject: Subject<'_>) -> Pair {
     let mut numbers = stored_setting(settings, name, subject)
         .unwrap_or_default()
         .split(' ')
@@ -130,7 +129,7 @@ pub(in super::super) fn pair(settings: &TableSettings, name: &str, subject: Subj
     (numbers.next().flatten(), numbers.next().flatten())
 }
 
-pub(in super::super) fn store_pair(
+pub(crate) fn store_pair(
     settings: &mut TableSettings,
     setting: &str,
     subject: Subject<'_>,
@@ -152,7 +151,7 @@ const ON_DEMAND: &str = "on-demand";
 const WARM: &str = "warm";
 
 /// Stores `OnDemandThroughput`. -1 removes a limit.
-pub(super) fn limit(
+pub(crate) fn limit(
     requested: Option<Input<'_>>,
     settings: &mut TableSettings,
     subject: Subject<'_>,
@@ -188,7 +187,7 @@ pub(super) fn limit(
 }
 
 /// Takes over the on-demand limits of another table or index.
-pub(super) fn keep_limits(
+pub(crate) fn keep_limits(
     (from, source): (&TableSettings, Subject<'_>),
     (to, target): (&mut TableSettings, Subject<'_>),
 ) {
@@ -217,7 +216,7 @@ fn warmth(settings: &TableSettings, subject: Subject<'_>, paid: Option<(u64, u64
 
 /// Stores `WarmThroughput`, which can only be raised. `is_new`: the table or the index is being
 /// created.
-pub(super) fn warm(
+pub(crate) fn warm(
     input: Input<'_>,
     settings: &mut TableSettings,
     subject: Subject<'_>,
@@ -258,7 +257,7 @@ pub(super) fn warm(
 }
 
 /// Describes `OnDemandThroughput`, if there are limits.
-pub(super) fn describe_limits_of(settings: &TableSettings, subject: Subject<'_>) -> Option<Output> {
+pub(crate) fn describe_limits_of(settings: &TableSettings, subject: Subject<'_>) -> Option<Output> {
     let (read, write) = pair(settings, ON_DEMAND, subject);
     let is_limited = settings.throughput.is_none() && (read.is_some() || write.is_some());
     is_limited.then(|| {
@@ -271,7 +270,7 @@ pub(super) fn describe_limits_of(settings: &TableSettings, subject: Subject<'_>)
 
 /// Describes `WarmThroughput` with its status. A new table or index has it only if the request set
 /// it.
-pub(super) fn describe_warmth(
+pub(crate) fn describe_warmth(
     settings: &TableSettings,
     subject: Subject<'_>,
     paid: Option<(u64, u64)>,
@@ -289,7 +288,7 @@ pub(super) fn describe_warmth(
 }
 
 /// Returns `WarmThroughput` as a request sets it.
-pub(super) fn request_warmth(settings: &TableSettings, subject: Subject<'_>) -> Option<Output> {
+pub(crate) fn request_warmth(settings: &TableSettings, subject: Subject<'_>) -> Option<Output> {
     let (read, write) = pair(settings, WARM, subject);
     stored_setting(settings, WARM, subject).map(|_| {
         object([

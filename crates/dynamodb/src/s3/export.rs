@@ -5,16 +5,19 @@ use std::sync::Arc;
 use super::super::arn::{TableArns, arn as table_arn, table_of_arn};
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
-use super::super::items::{key_item, unexpected};
+use super::super::items::key_item;
 use super::super::output::object;
 use super::super::partitions;
-use super::super::streams::{NetChange, iso_date, net_changes};
-use super::super::tables::{id, recoverable_since};
+use super::super::streams::{NetChange, net_changes};
 use super::super::{Call, Output, Work};
 use super::files::ExportFiles;
 use super::filter::Filter;
 use super::record::{Export, Job, Period, repeated};
-use super::{Repeatable, Task, Transfers, Trouble};
+use super::{Repeatable, S3Tasks, Task, Trouble};
+use crate::dates::iso_date;
+use crate::error::unexpected;
+use crate::streams::recoverable_since;
+use crate::uuid::id;
 use ringscope_engine::base::{ClientId, Duration, UNIX_EPOCH_S, VirtualTime};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{Item, TableName, TableSchema};
@@ -35,7 +38,7 @@ pub struct ExportTask {
     pub files: ExportFiles,
 }
 
-impl Transfers {
+impl S3Tasks {
     pub(super) fn begin_export(
         &mut self,
         input: Input<'_>,

@@ -19,12 +19,14 @@ use super::super::arn::{ACCOUNT, REGION};
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::tables::{changeable, id, unix_ms};
 use super::super::{Call, Output, table, vectors};
 use super::export::{check_prefix, invalid};
 use super::list::page;
 use super::record::{Job, repeated};
-use super::{Compression, Repeatable, Task, Transfers, Trouble};
+use super::{Compression, Repeatable, S3Tasks, Task, Trouble};
+use crate::dates::unix_ms;
+use crate::schema::changeable;
+use crate::uuid::id;
 use ringscope_engine::base::{ClientId, VirtualTime};
 use ringscope_engine::data::{TableName, TableSchema};
 use ringscope_engine::sim::{Alteration, Command, World};
@@ -141,7 +143,7 @@ impl BulkOperation {
     }
 }
 
-impl Transfers {
+impl S3Tasks {
     pub(super) fn begin_bulk(
         &mut self,
         input: Input<'_>,

@@ -5,11 +5,12 @@
 use std::sync::Arc;
 
 use super::super::super::error::{ApiError, Result};
-use super::super::super::input::{self, present};
+use super::super::super::input::{self};
 use super::super::super::output::object;
 use super::super::super::value::{self, MessageStyle};
 use super::super::super::{Call, Output};
 use super::BulkTask;
+use crate::scalars::present;
 use ringscope_engine::data::{Item, Json, MAX_ITEM_SIZE};
 use ringscope_engine::sim::World;
 

@@ -1,14 +1,14 @@
 //! The provisioned throughput that a table and an account can have (Developer Guide, "Quotas"). The
 //! units of a table include those of its global indexes.
 
-use super::super::arn::REGION;
-use super::super::error::{ApiError, ErrorName, Result};
+use crate::arn::REGION;
+use crate::error::{ApiError, ErrorName, Result};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::World;
 
 /// Maximum number of read units, and of write units, of one table and of all tables together.
-pub(super) const MAX_OF_TABLE: u64 = 40_000;
-pub(super) const MAX_OF_ACCOUNT: u64 = 80_000;
+pub(crate) const MAX_OF_TABLE: u64 = 40_000;
+pub(crate) const MAX_OF_ACCOUNT: u64 = 80_000;
 
 const REFER: &str = "Refer to the Amazon DynamoDB Developer Guide for current limits and how to request higher limits.";
 
@@ -27,7 +27,7 @@ fn units_of(schema: &TableSchema) -> Units {
 
 /// Refuses a table with more units than it or the account can have. `before`: the present table, if
 /// this one replaces it. It may have too many units already, and keep or lower them.
-pub(in super::super) fn check_units(
+pub(crate) fn check_units(
     before: Option<&TableSchema>,
     after: &TableSchema,
     world: &World,

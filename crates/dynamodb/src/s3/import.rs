@@ -4,9 +4,10 @@ use super::super::Output;
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
-use super::super::tables::{id, new_schema};
+use super::super::tables::new_schema;
 use super::record::{Import, Job, repeated};
-use super::{Counts, Repeatable, Task, Transfers, Trouble};
+use super::{Counts, Repeatable, S3Tasks, Task, Trouble};
+use crate::uuid::id;
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::World;
@@ -54,7 +55,7 @@ impl Compression {
     }
 }
 
-impl Transfers {
+impl S3Tasks {
     pub(super) fn begin_import(
         &mut self,
         input: Input<'_>,

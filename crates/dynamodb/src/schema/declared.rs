@@ -1,14 +1,15 @@
 //! Keys and indexes as requests define them.
 
-use super::super::error::{ApiError, Result};
-use super::super::input::Input;
+use crate::error::{ApiError, Result};
+use crate::input::Input;
+use ringscope_engine::base::heap_sort;
 use ringscope_engine::data::{IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected};
 
 /// Maximum throughput that a request can ask for, in capacity units.
 const MAX_UNITS: i64 = 1_000_000_000_000;
 
 /// The attributes that keys can use, and their types.
-pub(in super::super) struct Definitions(Vec<(Box<str>, KeyKind)>);
+pub(crate) struct Definitions(Vec<(Box<str>, KeyKind)>);
 
 impl Definitions {
     pub fn of(input: Input<'_>) -> Self {
@@ -51,12 +52,12 @@ impl Definitions {
 }
 
 /// Formats names: `[a, b]`.
-pub(super) fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
+pub(crate) fn listed<'a>(names: impl Iterator<Item = &'a str>) -> String {
     format!("[{}]", names.collect::<Vec<_>>().join(", "))
 }
 
 /// A key schema: its partition key attributes and its sort key attributes.
-pub(super) struct Keys {
+pub(crate) struct Keys {
     pub partition: Vec<KeyAttribute>,
     pub sort: Vec<KeyAttribute>,
 }
@@ -156,14 +157,14 @@ fn check_roles(keys: &[(&str, &str)], most: usize) -> Result<usize> {
 }
 
 /// Reads a secondary index. The caller checks what its kind requires of the keys.
-pub(super) fn index(input: Input<'_>, kind: IndexKind, keys: Keys) -> Result<IndexSchema> {
+pub(crate) fn index(input: Input<'_>, kind: IndexKind, keys: Keys) -> Result<IndexSchema> {
     let name = IndexName::new(input.required("IndexName"))?;
     let projection = projected(input)?;
     let Keys { partition, sort } = keys;
     Ok(IndexSchema { name, kind, partition, sort, projection, throughput: None })
 }
 
-pub(in super::super) fn projected(input: Input<'_>) -> Result<Projected> {
+pub(crate) fn projected(input: Input<'_>) -> Result<Projected> {
     let Some(projection) = input.inside("Projection") else { return Ok(Projected::All) };
     let kind = projection.text("ProjectionType").unwrap_or("null");
     let names: Vec<Box<str>> = projection.texts("NonKeyAttributes").map(Box::from).collect();
@@ -187,12 +188,12 @@ pub(in super::super) fn projected(input: Input<'_>) -> Result<Projected> {
 }
 
 /// Reads `ProvisionedThroughput`: read and write units, within their bounds. `of` ends the message.
-pub(super) fn units(input: Input<'_>, of: &str) -> Result<Option<(u64, u64)>> {
+pub(crate) fn units(input: Input<'_>, of: &str) -> Result<Option<(u64, u64)>> {
     units_in(input.inside("ProvisionedThroughput"), of)
 }
 
 /// As [`units`], given the throughput itself.
-pub(super) fn units_in(throughput: Option<Input<'_>>, of: &str) -> Result<Option<(u64, u64)>> {
+pub(crate) fn units_in(throughput: Option<Input<'_>>, of: &str) -> Result<Option<(u64, u64)>> {
     let Some(throughput) = throughput else { return Ok(None) };
     let unit = |name: &str| match throughput.integer(name).unwrap_or(1) {
         given if given > MAX_UNITS => Err(ApiError::validation(format!(
@@ -203,7 +204,23 @@ pub(super) fn units_in(throughput: Option<Input<'_>>, of: &str) -> Result<Option
     Ok(Some((unit("ReadCapacityUnits")?, unit("WriteCapacityUnits")?)))
 }
 
-pub(super) const NO_UNITS_ALLOWED: &str = "Neither ReadCapacityUnits nor WriteCapacityUnits can \
+pub(crate) const NO_UNITS_ALLOWED: &str = "Neither ReadCapacityUnits nor WriteCapacityUnits can \
     be specified when BillingMode is PAY_PER_REQUEST";
-pub(super) const UNITS_WANTED: &str = "ReadCapacityUnits and WriteCapacityUnits must both be \
+pub(crate) const UNITS_WANTED: &str = "ReadCapacityUnits and WriteCapacityUnits must both be \
     specified when BillingMode is PROVISIONED";
+
+/// Returns the error for an index that the source does not have.
+pub(crate) fn no_match(name: &str) -> ApiError {
+    ApiError::validation(format!(
+        "Index {name} does not match a secondary index that existed in the source table and cannot be \
+         created during the restore operation"
+    ))
+}
+
+/// Puts the names of projected attributes into one order, because theirs does not matter.
+pub(crate) fn sorted(mut projection: Projected) -> Projected {
+    if let Projected::Include(names) = &mut projection {
+        heap_sort(names, Ord::cmp);
+    }
+    projection
+}

@@ -1,14 +1,13 @@
 //! The definition of a vector index. It is stored as a setting of its table, in the JSON of the
 //! request that creates it, together with the `AttributeDefinitions` of its search schema.
 
+use super::declared::{Definitions, projected};
+use super::describe::{definition, projection};
+use super::stored_settings::{Subject, of_indexes, store_setting, stored_setting};
 use crate::Output;
 use crate::error::{ApiError, Result};
 use crate::input::Input;
 use crate::output::object;
-use crate::tables::{
-    Definitions, Subject, definition, of_indexes, projected, projection, store_setting,
-    stored_setting,
-};
 use crate::value::MessageStyle;
 use ringscope_engine::data::{IndexName, Json, KeyAttribute, Projected, TableSettings};
 use ringscope_engine::vector::{Distance, Element, VectorField};
@@ -22,9 +21,9 @@ const MAX_INLINE_FILTERS: usize = 18;
 #[derive(Clone, PartialEq, Eq)]
 pub(crate) struct VectorIndex {
     pub name: IndexName,
-    pub(super) field: VectorField,
-    pub(super) distance: Distance,
-    pub(super) projection: Projected,
+    pub(crate) field: VectorField,
+    pub(crate) distance: Distance,
+    pub(crate) projection: Projected,
 }
 
 /// Returns the vector indexes of a table, in the order of their names.
@@ -43,7 +42,7 @@ pub(crate) fn has_index(settings: &TableSettings, name: &str) -> bool {
 
 impl VectorIndex {
     /// Reads an index, and checks the rules that do not depend on its table.
-    pub(super) fn read(given: Input<'_>, definitions: &Definitions) -> Result<Self> {
+    pub(crate) fn read(given: Input<'_>, definitions: &Definitions) -> Result<Self> {
         let dimensions = given.integer("Dimensions").and_then(|it| usize::try_from(it).ok());
         let Some(dimensions @ 1..=MAX_DIMENSIONS) = dimensions else {
             return Err(ApiError::invalid(format!(
@@ -71,7 +70,7 @@ impl VectorIndex {
     }
 
     /// Adds this index to the settings of a table.
-    pub(super) fn store(&self, settings: &mut TableSettings) {
+    pub(crate) fn store(&self, settings: &mut TableSettings) {
         let definitions = Output::List(self.keys().map(definition).collect());
         let members =
             self.members().into_iter().chain([("AttributeDefinitions", Some(definitions))]);
@@ -80,7 +79,7 @@ impl VectorIndex {
     }
 
     /// Returns the members of the request that creates this index.
-    pub(super) fn members(&self) -> [(&'static str, Option<Output>); 6] {
+    pub(crate) fn members(&self) -> [(&'static str, Option<Output>); 6] {
         let named = |name: &str| ("AttributeName", Some(Output::text(name)));
         let elements = self.field.search_schema.iter().map(|element| {
             let role = role(element.is_partition_key);
@@ -102,7 +101,7 @@ impl VectorIndex {
         self.field.search_schema.iter().map(|element| &element.key)
     }
 
-    pub(super) fn partition_key(&self) -> Option<&KeyAttribute> {
+    pub(crate) fn partition_key(&self) -> Option<&KeyAttribute> {
         self.field.search_schema.iter().find(|it| it.is_partition_key).map(|it| &it.key)
     }
 
