@@ -29,4 +29,6 @@ mod properties;
 mod scenarios;
 #[path = "../server/mod.rs"]
 mod server;
+#[path = "../compatibility/snapshot-3/files.rs"]
+mod snapshot_3;
 mod snapshots;

@@ -47,6 +47,7 @@ pub mod backup;
 pub mod balancer;
 pub mod base;
 pub mod causality;
+mod compat;
 pub mod consensus;
 pub mod coordinator;
 pub mod data;

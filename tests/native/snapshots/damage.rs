@@ -1,7 +1,7 @@
 //! Damaged, foreign and hostile bytes must be refused with a reason, and take little memory.
 
 use ringscope::base::{Digest, ErrorKind};
-use ringscope::sim::{World, seal, unseal};
+use ringscope::sim::{SNAPSHOT_VERSION, World, seal, unseal};
 
 use super::lasting::{FILES, bytes, foreign};
 use crate::allocation::height;
@@ -77,7 +77,7 @@ fn other_files_are_not_snapshots() {
 
 #[test]
 fn other_versions_are_named() {
-    for version in [0, 3, u32::MAX] {
+    for version in [0, SNAPSHOT_VERSION + 1, u32::MAX] {
         let mut other = bytes("idle");
         other[8..12].copy_from_slice(&version.to_le_bytes());
         let message = World::open(&other).expect_err("another version").message;

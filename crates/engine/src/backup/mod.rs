@@ -76,5 +76,5 @@ pub use archive::{Archive, Backup, BackupId, Content, Row, restored};
 pub use closed_stream::ClosedStream;
 pub use job::{Job, JobRequest, NextStep, Response, Task};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{JobRequest as Ask, NextStep as Next, Response as Heard};
+#[doc(hidden)]
+pub use crate::compat::backup::*;

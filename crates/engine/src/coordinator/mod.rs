@@ -31,8 +31,8 @@ pub use tally::{Seat, Tally};
 
 use serde::{Deserialize, Serialize};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{MergedItem as Found, PageResponse as Part, ReplicaItem as Told};
+#[doc(hidden)]
+pub use crate::compat::coordinator::*;
 
 /// How a coordinator counts the response of a replica, or its absence.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -81,8 +81,5 @@ pub use table::{Expiry, KeyAttribute, KeyKind, Resolution, TableSchema, TableSet
 pub use units::{HalfUnits, read_units, write_units};
 pub use value::{AttributeValue, MAX_NESTING, Set};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{
-    HalfUnits as Halves, TableSettings as TableAbout, VersionRetention as Recording,
-    with_size_limits as limited,
-};
+#[doc(hidden)]
+pub use crate::compat::data::*;

@@ -83,7 +83,6 @@ impl fmt::Display for KeyAttribute {
 
 /// The schema of a table: its primary key, its indexes, and its settings.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "Written", into = "Written")]
 pub struct TableSchema {
     pub name: TableName,
     pub partition_key: KeyAttribute,
@@ -119,81 +118,6 @@ pub struct TableSettings {
     pub is_infrequent: bool,
     /// The keys and values of the tags, sorted.
     pub tags: Vec<(Box<str>, Box<str>)>,
-}
-
-/// The serialized form of a schema. A table without indexes and settings has the same bytes as
-/// before these existed, so that digests and snapshots stay valid.
-#[derive(Serialize, Deserialize)]
-struct Written {
-    name: TableName,
-    partition_key: KeyAttribute,
-    sort_key: Option<KeyAttribute>,
-    rest: Rest,
-}
-
-/// The rest of a schema, apart from [`VersionRetention`].
-type More = (Resolution, Vec<IndexSchema>, Option<Expiry>, TableSettings);
-
-#[derive(Serialize, Deserialize)]
-enum Rest {
-    LastWriterWins,
-    Siblings,
-    More(Box<More>),
-    /// Without a stream: the beginning of the recording, and its days.
-    Recorded(Box<(More, (VirtualTime, Option<u8>))>),
-    Streamed(Box<(More, VersionRetention)>),
-}
-
-impl From<TableSchema> for Written {
-    fn from(schema: TableSchema) -> Self {
-        let TableSchema {
-            name,
-            partition_key,
-            sort_key,
-            resolution,
-            indexes,
-            expiry,
-            settings,
-            recording,
-        } = schema;
-        let is_plain =
-            indexes.is_empty() && expiry.is_none() && settings == TableSettings::default();
-        let rest = match (resolution, recording) {
-            (_, Some(VersionRetention { since, days, stream: None })) => {
-                Rest::Recorded(Box::new(((resolution, indexes, expiry, settings), (since, days))))
-            }
-            (_, Some(recording)) => {
-                Rest::Streamed(Box::new(((resolution, indexes, expiry, settings), recording)))
-            }
-            (Resolution::LastWriterWins, _) if is_plain => Rest::LastWriterWins,
-            (Resolution::Siblings, _) if is_plain => Rest::Siblings,
-            _ => Rest::More(Box::new((resolution, indexes, expiry, settings))),
-        };
-        Self { name, partition_key, sort_key, rest }
-    }
-}
-
-impl From<Written> for TableSchema {
-    fn from(Written { name, partition_key, sort_key, rest }: Written) -> Self {
-        let plain = |resolution| (resolution, Vec::new(), None, TableSettings::default());
-        let mut recording = None;
-        let (resolution, indexes, expiry, settings) = match rest {
-            Rest::LastWriterWins => plain(Resolution::LastWriterWins),
-            Rest::Siblings => plain(Resolution::Siblings),
-            Rest::More(more) => *more,
-            Rest::Recorded(more) => {
-                let (more, (since, days)) = *more;
-                recording = Some(VersionRetention { since, days, stream: None });
-                more
-            }
-            Rest::Streamed(more) => {
-                let (more, kept) = *more;
-                recording = Some(kept);
-                more
-            }
-        };
-        Self { name, partition_key, sort_key, resolution, indexes, expiry, settings, recording }
-    }
 }
 
 /// The handling of concurrent writes to the same item.
@@ -348,18 +272,6 @@ mod tests {
         assert_eq!(table.as_index(), None);
         let bytes = postcard::to_allocvec(&name).expect("memory suffices");
         assert_eq!(postcard::from_bytes(&bytes), Ok(name));
-    }
-
-    #[test]
-    fn a_table_without_settings_is_written_in_few_bytes() {
-        let plain = schema();
-        let bytes = |schema: &TableSchema| postcard::to_allocvec(schema).expect("memory suffices");
-        assert_eq!(bytes(&plain).len(), "Flights".len() + "airport".len() + "number".len() + 7);
-        let mut more = schema();
-        more.expiry = Some(Expiry { attribute: "gone".into(), hides: false });
-        for schema in [plain, more] {
-            assert_eq!(postcard::from_bytes(&bytes(&schema)), Ok(schema));
-        }
     }
 
     #[test]

@@ -84,8 +84,8 @@ pub use program::{Comparator, Function, Step};
 pub use projection::Projection;
 pub use update::{Action, Change, SetValue, Update};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::PlaceholderWriter as Named;
+#[doc(hidden)]
+pub use crate::compat::expression::*;
 
 #[cfg(test)]
 mod tests;

@@ -112,5 +112,5 @@ pub use settings::{
 pub use state::{Node, Reading};
 pub use step::Input;
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::PromiseContent as Told;
+#[doc(hidden)]
+pub use crate::compat::node::*;

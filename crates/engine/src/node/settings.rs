@@ -112,12 +112,11 @@ impl FromStr for Interval {
 }
 
 /// Defines the modes of replication, each with its type and its default. The scenario language and
-/// snapshots name a mode as its field is named.
+/// files name a mode as its field is named. A file without that name gets the default.
 macro_rules! modes {
     ($($(#[$about:meta])* $mode:ident: $kind:ty = $default:expr,)+) => {
         /// How a cluster replicates, beyond N, R and W.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-        #[serde(try_from = "Written", into = "Written")]
         pub struct Modes {
             $($(#[$about])* pub $mode: $kind,)+
         }
@@ -148,7 +147,7 @@ macro_rules! modes {
 
             /// Calls `write` for each mode, with its name, its value, and whether that differs from
             /// the default.
-            fn each(
+            pub(crate) fn each(
                 &self,
                 mut write: impl FnMut(&str, &dyn fmt::Display, bool) -> fmt::Result,
             ) -> fmt::Result {
@@ -192,62 +191,9 @@ modes! {
     throttling: Switch = Switch::On,
 }
 
-/// The serialised form of [`Modes`]. Newer modes share a number with the switch for collection.
-/// While they have their defaults, the bytes are those of older versions, whose digests and
-/// snapshots therefore stay valid.
-///
-/// ```text
-///   bit 3 throttling is off · bits 2 and 1 the balancer's policy · bit 0 collection is off
-/// ```
-#[derive(Serialize, Deserialize)]
-struct Written {
-    quorum: QuorumMode,
-    handoff: Switch,
-    repair: ReadRepair,
-    timestamps: Timestamps,
-    gossip: Interval,
-    anti_entropy: Interval,
-    others: u32,
-}
-
-impl From<Modes> for Written {
-    fn from(modes: Modes) -> Self {
-        let Modes { quorum, handoff, repair, timestamps, gossip, anti_entropy, .. } = modes;
-        let others =
-            modes.collection as u32 | (modes.balancer as u32) << 1 | (modes.throttling as u32) << 3;
-        Self { quorum, handoff, repair, timestamps, gossip, anti_entropy, others }
-    }
-}
-
-impl TryFrom<Written> for Modes {
-    type Error = &'static str;
-
-    fn try_from(written: Written) -> std::result::Result<Self, &'static str> {
-        let Written { quorum, handoff, repair, timestamps, gossip, anti_entropy, .. } = written;
-        let others = written.others as usize;
-        let collection = Switch::ALL[others & 1];
-        let balancer =
-            Policy::ALL.get(others >> 1 & 3).ok_or("there is no such balancer policy")?;
-        let throttling = Switch::ALL.get(others >> 3).ok_or("there are no such modes")?;
-        let (balancer, throttling) = (*balancer, *throttling);
-        Ok(Self {
-            quorum,
-            handoff,
-            repair,
-            timestamps,
-            gossip,
-            anti_entropy,
-            collection,
-            balancer,
-            throttling,
-        })
-    }
-}
-
 impl fmt::Display for Modes {
     /// Writes the modes that differ from the default as the scenario language does, each after a
-    /// space; with `{:#}` all of them. Throttling is written only if it is off, so that older
-    /// digests stay valid.
+    /// space; with `{:#}` all of them, but throttling only if it is off.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all = f.alternate();
         self.each(|name, value, differs| match differs || all && name != "throttling" {
@@ -307,31 +253,5 @@ pub type Tables = SortedMap<TableName, TableSchema>;
 impl NodeSettings {
     pub fn is_sloppy(&self) -> bool {
         self.modes.quorum == QuorumMode::Sloppy
-    }
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn newer_modes_change_only_the_last_byte() {
-        let off = Modes::default();
-        let bytes = postcard::to_allocvec(&off).expect("it can be encoded");
-        let (collected, rest) = bytes.split_last().expect("there are some");
-        assert_eq!(*collected, Switch::On as u8);
-        for collection in [Switch::On, Switch::Off] {
-            for balancer in Policy::ALL {
-                for throttling in [Switch::On, Switch::Off] {
-                    let modes = Modes { collection, balancer: *balancer, throttling, ..off };
-                    let bytes = postcard::to_allocvec(&modes).expect("it can be encoded");
-                    assert!(bytes.starts_with(rest) && bytes.len() == rest.len() + 1);
-                    assert_eq!(postcard::from_bytes(&bytes), Ok(modes));
-                }
-            }
-        }
-        for unknown in [6, 16] {
-            assert!(postcard::from_bytes::<Modes>(&[rest, &[unknown]].concat()).is_err());
-        }
     }
 }

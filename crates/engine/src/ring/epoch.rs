@@ -43,7 +43,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::plan::{Basis, Change, MOST_TOKENS, targets};
-use super::stage::{ActiveChange, ChangeId, Epoch, OperatorRequest, Stage, TopologyChange};
+use super::stage::{ActiveChange, ChangeId, ChangeStage, Epoch, OperatorRequest, TopologyChange};
 use super::{Ring, Vnode};
 use crate::base::{Error, NodeId, Result, heap_sort};
 
@@ -160,9 +160,9 @@ impl Topology {
     fn cancelled(&self) -> Result<Self> {
         match &self.underway {
             None => Err(Error::refused("no change is in progress")),
-            Some(ActiveChange { stage: Stage::Read, change, .. }) => Err(Error::refused(format!(
-                "cannot cancel {change}: reads already use the new owners"
-            ))),
+            Some(ActiveChange { stage: ChangeStage::Read, change, .. }) => Err(Error::refused(
+                format!("cannot cancel {change}: reads already use the new owners"),
+            )),
             Some(ActiveChange { change: Change::Replace { node, .. }, .. }) => Err(Error::refused(
                 format!("cannot cancel the replacement of {node}: it was declared dead"),
             )),
@@ -182,7 +182,7 @@ impl Topology {
     /// change begins. `None` if there is no change.
     pub fn advanced(&self) -> Option<Self> {
         let Some(underway) = &self.underway else { return self.begun() };
-        let next_stage = Stage::ALL.into_iter().find(|stage| *stage > underway.stage);
+        let next_stage = ChangeStage::ALL.into_iter().find(|stage| *stage > underway.stage);
         let change = underway.change.clone();
         let mut underway = underway.clone();
         let Some(stage) = next_stage else {
@@ -191,7 +191,7 @@ impl Topology {
             underway.steps_done += 1;
             let mut next = match underway.targets.is_empty() {
                 true => self.next_epoch(TopologyChange::Done(change)),
-                false => self.next_epoch(underway.staged(Stage::Prepare)),
+                false => self.next_epoch(underway.staged(ChangeStage::Prepare)),
             };
             next.vnodes = reached;
             underway.since = next.epoch;
@@ -237,13 +237,13 @@ impl Topology {
             Ok(rings) if rings.is_empty() => self.next_epoch(TopologyChange::Done(change)),
             Ok(rings) => {
                 let targets = rings.iter().map(|ring| ring.vnodes().into()).collect();
-                let (basis, stage) = (self.basis.after(&change), Stage::Prepare);
+                let (basis, stage) = (self.basis.after(&change), ChangeStage::Prepare);
                 let since = self.epoch.next();
                 let (weights, vnodes) = (self.basis.weights.clone(), self.basis.vnodes);
                 let steps_done = 0;
                 let mut underway =
                     ActiveChange { id, change, stage, since, targets, steps_done, weights, vnodes };
-                let mut next = self.next_epoch(underway.staged(Stage::Prepare));
+                let mut next = self.next_epoch(underway.staged(ChangeStage::Prepare));
                 next.basis = basis;
                 next.underway = Some(underway);
                 next

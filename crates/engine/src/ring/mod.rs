@@ -47,16 +47,15 @@ pub use facts::{Bound, Forecast, Shares};
 pub use placement::{Placement, Weight};
 pub use plan::{Basis, Change, MOST_NODES, MOST_TOKENS, MOST_VNODES, targets};
 pub use preference::PreferenceLists;
-pub use stage::{ActiveChange, ChangeId, Epoch, OperatorRequest, Stage, Swap, TopologyChange};
+pub use stage::{
+    ActiveChange, ChangeId, ChangeStage, Epoch, OperatorRequest, Swap, TopologyChange,
+};
 pub use token::Token;
 pub use topology::{Ring, Vnode, Zone};
 pub use walk::{SearchStep, Verdict};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{
-    ActiveChange as Underway, OperatorRequest as Wish, SearchStep as WalkStep,
-    TopologyChange as Turn,
-};
+#[doc(hidden)]
+pub use crate::compat::ring::*;
 
 #[cfg(test)]
 mod tests;

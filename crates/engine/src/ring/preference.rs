@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::epoch::Topology;
 use super::plan::Basis;
-use super::stage::{Epoch, Stage, Swap};
+use super::stage::{ChangeStage, Epoch, Swap};
 use super::{Placement, Ring, Shares, Token, Verdict, Vnode};
 use crate::base::{NodeId, heap_sort};
 
@@ -79,7 +79,7 @@ impl PreferenceLists {
         heap_sort(&mut everyone, NodeId::cmp);
         everyone.dedup();
         let have_moved =
-            topology.underway.as_ref().is_some_and(|underway| underway.stage == Stage::Read);
+            topology.underway.as_ref().is_some_and(|underway| underway.stage == ChangeStage::Read);
         let Some(target) = target else {
             let owners = owners_of(&before, &before, n);
             let swaps = Vec::new();
@@ -177,7 +177,7 @@ impl PreferenceLists {
 
     /// The nodes that are about to own a token range, ascending; none if no change is under way.
     pub fn pending_owners(&self) -> Vec<NodeId> {
-        let have_moved = self.stage() == Some(Stage::Read);
+        let have_moved = self.stage() == Some(ChangeStage::Read);
         let swaps = self.swaps.iter().flatten();
         let pending = swaps.map(|swap| if have_moved { swap.leaves } else { swap.joins });
         let mut pending: Vec<NodeId> = pending.collect();
@@ -191,7 +191,7 @@ impl PreferenceLists {
         self.owners == other.owners && self.ring.vnodes() == other.ring.vnodes()
     }
 
-    fn stage(&self) -> Option<Stage> {
+    fn stage(&self) -> Option<ChangeStage> {
         Some(self.topology.underway.as_ref()?.stage)
     }
 
@@ -205,7 +205,7 @@ impl PreferenceLists {
     /// paired with. `None` before the stage `write`.
     #[inline]
     pub fn swap_of_range(&self, index: usize) -> Option<Swap> {
-        match self.swaps.is_empty() || self.stage() == Some(Stage::Prepare) {
+        match self.swaps.is_empty() || self.stage() == Some(ChangeStage::Prepare) {
             true => None,
             false => self.swaps[index],
         }

@@ -39,7 +39,7 @@ pub struct ChangeId(pub u32);
 
 /// The stage of a change. The module doc of `epoch` says what each one guarantees.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum Stage {
+pub enum ChangeStage {
     /// All nodes learn which change is to come.
     Prepare,
     /// Old and new owners take writes.
@@ -50,11 +50,11 @@ pub enum Stage {
     Read,
 }
 
-impl Stage {
+impl ChangeStage {
     pub const ALL: [Self; 4] = [Self::Prepare, Self::Write, Self::Stream, Self::Read];
 }
 
-impl fmt::Display for Stage {
+impl fmt::Display for ChangeStage {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         f.pad(match self {
             Self::Prepare => "prepare",
@@ -87,7 +87,7 @@ impl fmt::Display for OperatorRequest {
 pub struct ActiveChange {
     pub id: ChangeId,
     pub change: Change,
-    pub stage: Stage,
+    pub stage: ChangeStage,
     /// The epoch in which this stage began.
     pub since: Epoch,
     /// The vnodes of the rings ahead: the next step's first, the last step's last.
@@ -114,7 +114,7 @@ pub enum TopologyChange {
     /// A change was added to the queue.
     Queued(Change),
     /// A change reached a stage.
-    Staged { change: Change, stage: Stage, step: u32, steps: u32 },
+    Staged { change: Change, stage: ChangeStage, step: u32, steps: u32 },
     /// A change is complete.
     Done(Change),
     /// A change was cancelled before its end.
@@ -160,7 +160,7 @@ pub struct Swap {
 
 impl ActiveChange {
     /// Enters a stage of the current step.
-    pub(super) fn staged(&mut self, stage: Stage) -> TopologyChange {
+    pub(super) fn staged(&mut self, stage: ChangeStage) -> TopologyChange {
         self.stage = stage;
         let (step, steps) = (self.steps_done + 1, self.steps());
         TopologyChange::Staged { change: self.change.clone(), stage, step, steps }

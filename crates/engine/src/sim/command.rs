@@ -3,11 +3,9 @@
 use std::fmt;
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-
 use super::clock::Skew;
 use super::faults::{LinkFault, Split, bare_span};
-use super::{Alteration, Archiving, NetworkPreset, Routing, Workload, alteration, nested};
+use super::{Alteration, Archiving, NetworkPreset, Routing, Workload, alteration};
 use crate::base::{Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId};
 use crate::data::{Resolution, TableName, TableSchema};
 use crate::global::{RegionFault, Regions};
@@ -15,7 +13,9 @@ use crate::node::{ClientRequest, Coordinators, Modes};
 use crate::ring::OperatorRequest;
 
 /// A change to the world, made from outside.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+///
+/// Its `serde` encoding is a stored format, which every later version reads.
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Command {
     /// Declares a table.
     DefineTable(TableSchema),
@@ -71,7 +71,6 @@ pub enum Command {
     Schedule {
         at: VirtualTime,
         /// Any command but this one.
-        #[serde(with = "nested")]
         command: Box<Command>,
     },
     /// Changes the replication modes for later requests and background work.

@@ -77,7 +77,6 @@ impl FromStr for Routing {
 
 /// Everything that a cluster starts from. With the commands that follow, it determines the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(try_from = "Written", into = "Written")]
 pub struct ClusterConfig {
     /// Number of nodes.
     pub nodes: u16,
@@ -229,65 +228,6 @@ impl ClusterConfig {
     }
 }
 
-/// The serialised form of a configuration. The coordinators, the placement and the sample data share
-/// a number with the vnodes, so that a configuration without them has the same bytes as before these
-/// existed: digests and snapshots stay valid.
-#[derive(Serialize, Deserialize)]
-struct Written {
-    nodes: u16,
-    /// From the lowest bit: 15 bits of vnodes, 1 of the coordinators, 8 of the placement, 8 of the
-    /// sample data.
-    vnodes_and_more: u32,
-    n: u8,
-    r: u8,
-    w: u8,
-    seed: u64,
-    network: NetworkPreset,
-    routing: Routing,
-    timeout: Duration,
-    modes: Modes,
-}
-
-impl From<ClusterConfig> for Written {
-    fn from(config: ClusterConfig) -> Self {
-        let ClusterConfig { nodes, n, r, w, seed, network, routing, timeout, modes, .. } = config;
-        let choices = (config.coordinator as u32) << 15
-            | (config.placement as u32) << 16
-            | (config.data as u32) << 24;
-        let vnodes_and_more = u32::from(config.vnodes) | choices;
-        Self { nodes, vnodes_and_more, n, r, w, seed, network, routing, timeout, modes }
-    }
-}
-
-impl TryFrom<Written> for ClusterConfig {
-    type Error = &'static str;
-
-    fn try_from(written: Written) -> std::result::Result<Self, &'static str> {
-        let Written { nodes, n, r, w, seed, network, routing, timeout, modes, .. } = written;
-        let [low, high, placement, data] = written.vnodes_and_more.to_le_bytes();
-        let vnodes = u16::from_le_bytes([low, high & 0x7f]);
-        let coordinator = Coordinators::ALL[usize::from(high >> 7)];
-        let placement = Placement::ALL.get(usize::from(placement));
-        let placement = *placement.ok_or("there is no such placement")?;
-        let data = *SampleData::ALL.get(usize::from(data)).ok_or("there is no such sample data")?;
-        Ok(Self {
-            nodes,
-            vnodes,
-            placement,
-            n,
-            r,
-            w,
-            seed,
-            network,
-            routing,
-            coordinator,
-            timeout,
-            modes,
-            data,
-        })
-    }
-}
-
 fn check_quorum(name: &str, what: &str, votes: u8, n: u8) -> Result<()> {
     if votes == 0 {
         return Err(Error::invalid(format!(
@@ -324,20 +264,5 @@ mod tests {
             let message = wrong.check().expect_err("was accepted").message;
             assert!(message.contains(word), "{message:?} does not say {word:?}");
         }
-    }
-
-    #[test]
-    fn a_choice_of_placement_or_coordinator_changes_no_other_bytes() {
-        let random = ClusterConfig { vnodes: 1_024, ..ClusterConfig::default() };
-        let equal = ClusterConfig { placement: Placement::EqualRanges, ..random };
-        let bytes = postcard::to_allocvec(&random).expect("it can be encoded");
-        assert_eq!(bytes[..5], [5, 0x80, 0x08, 3, 2], "nodes, vnodes, N, R");
-        let any = ClusterConfig { coordinator: Coordinators::Any, ..random };
-        for config in [random, equal, any, ClusterConfig { vnodes: 1, ..any }] {
-            let bytes = postcard::to_allocvec(&config).expect("it can be encoded");
-            assert_eq!(postcard::from_bytes(&bytes), Ok(config));
-        }
-        let unknown = [&[5, 0x80, 0x80, 0x08], &bytes[3..]].concat();
-        assert!(postcard::from_bytes::<ClusterConfig>(&unknown).is_err());
     }
 }

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::clock::Clock;
 use super::faults::Loss;
-use super::{ArchiveProgress, ClusterConfig, Command};
+use super::{ArchiveProgress, ClusterConfig, Command, live_encoding};
 use crate::base::{
     ClientId, Duration, EventSeq, Incarnation, MessageId, NodeId, RequestId, VirtualTime,
     WorkloadId,
@@ -31,9 +31,13 @@ pub enum EventKind {
     /// A run began with a new cluster.
     Started(ClusterConfig),
     /// A command other than a request was carried out.
-    Commanded(Box<Command>),
+    Commanded(#[serde(with = "live_encoding::command")] Box<Command>),
     /// A client began a request.
-    Asked { request: RequestId, client_request: Arc<ClientRequest> },
+    Asked {
+        request: RequestId,
+        #[serde(with = "live_encoding::request")]
+        client_request: Arc<ClientRequest>,
+    },
     /// A message was sent. It arrives at `arrives_at`, unless it is lost or delayed.
     Sent {
         message: MessageId,
@@ -118,7 +122,11 @@ pub enum EventKind {
     TornRecordCut { node: NodeId },
     /// A scheduled command, or a workload's request, was not valid at its time. The reason counts
     /// towards the digests, by which shared links are compared: other words for it change them.
-    Skipped { command: Box<Command>, why: String },
+    Skipped {
+        #[serde(with = "live_encoding::command")]
+        command: Box<Command>,
+        why: String,
+    },
     /// A message in flight was delayed, and now arrives at `arrives_at`. If it was refused, that is
     /// when its sender is notified.
     Delayed {

@@ -39,8 +39,8 @@ mod extent;
 mod faults;
 mod index_note_text;
 mod indexes;
+mod live_encoding;
 mod machine;
-mod nested;
 mod network;
 mod past;
 mod queue;
@@ -53,6 +53,7 @@ mod streams;
 mod trace;
 mod traffic;
 mod view;
+mod wire;
 mod workload;
 mod world;
 
@@ -81,8 +82,5 @@ pub use view::{Flight, NodeRole, NodeStatus, Replica};
 pub use workload::{Exponent, HotSet, KeyPattern, Keys, Running, Workload};
 pub use world::{Origin, World};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{
-    ArchiveProgress as ArchiveNews, ItemHistory as Life, ItemState as Turn, NodeRole as Standing,
-    TableHistory as TablePast,
-};
+#[doc(hidden)]
+pub use crate::compat::sim::*;

@@ -7,7 +7,7 @@
 
 use super::client::SavedClient;
 use super::faults::{Faults, Waiting};
-use super::snapshot::{Wire, WireMachine, WireRecord};
+use super::snapshot::{Exact, ExactMachine, ExactRecord};
 use super::world::ScheduledStep;
 use super::{Command, Limits};
 use crate::base::{NodeId, VirtualTime, WorkloadId};
@@ -19,7 +19,7 @@ use crate::transaction::Job;
 /// The upper limit of counters. No real run reaches it, and adding to it cannot overflow.
 const MAX_COUNT: u64 = 1 << 62;
 
-impl Wire {
+impl Exact {
     /// Whether everything that is referred to exists and fits together, and nothing is scheduled in
     /// the past.
     pub(super) fn is_sound(&self) -> bool {
@@ -111,7 +111,7 @@ impl Wire {
             && everyone.map(|node| Address::Node(*node)).all(|node| self.is_known(node))
     }
 
-    fn machine_is_sound(&self, machine: &WireMachine) -> bool {
+    fn machine_is_sound(&self, machine: &ExactMachine) -> bool {
         let known = |address| self.is_known(address);
         let possible = |request: &ClientRequest| self.is_possible(request);
         let owners = machine.hints.iter().map(|(owner, _)| *owner);
@@ -119,9 +119,9 @@ impl Wire {
             && owners.is_sorted_by(|one, next| one < next)
             && machine.hints.iter().all(|(owner, _)| self.is_known(Address::Node(*owner)))
             && machine.pending.iter().all(|record| match record {
-                WireRecord::Own(_) | WireRecord::Past(_) => true,
-                WireRecord::Hint(owner, _) => self.is_known(Address::Node(*owner)),
-                WireRecord::Other(record) => {
+                ExactRecord::Own(_) | ExactRecord::Past(_) => true,
+                ExactRecord::Hint(owner, _) => self.is_known(Address::Node(*owner)),
+                ExactRecord::Other(record) => {
                     record.version().is_none() && self.record_is_sound(record)
                 }
             })

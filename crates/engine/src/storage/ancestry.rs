@@ -169,8 +169,9 @@ mod tests {
         store.replay(&Record::Own { key: key.clone(), version: version(1, None) });
         let ancestors: Vec<Ancestor> =
             [version(2, Some(1)), version(3, Some(2))].iter().map(Ancestor::from).collect();
-        let newest = Version::new(stamp(4), None).with_ancestors(Some(ancestors));
-        assert_eq!(newest.origin(), Some(Origin::Version(stamp(3))));
+        let origin = Some(Origin::Version(stamp(3)));
+        let mark = RoundMark { origin, ancestors, ..RoundMark::default() }.stored();
+        let newest = Version { mark, ..Version::new(stamp(4), None) };
         for _ in 0..2 {
             store.replay(&Record::Own { key: key.clone(), version: newest.clone() });
             let logged = [version(1, None), version(2, Some(1)), version(3, Some(2))];

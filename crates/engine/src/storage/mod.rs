@@ -48,5 +48,5 @@ pub use log::{CommitLog, DiskState, Lsn, Record};
 pub use store::{IndexBook, Store};
 pub use version::{Applied, Held, Lock, RoundMark, TransactionMark, Version};
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{ClusterState as Charter, TransactionMark as Mark};
+#[doc(hidden)]
+pub use crate::compat::storage::*;

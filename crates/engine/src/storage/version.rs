@@ -71,19 +71,6 @@ impl Version {
         Self { stamp, item, context: None, mark: None }
     }
 
-    /// Returns this version with other ancestors, oldest first. It was made from the last one. `None`
-    /// if the table does not record its changes.
-    pub fn with_ancestors(self, ancestors: Option<Vec<Ancestor>>) -> Self {
-        let origin_of = |all: &Vec<Ancestor>| match all.last() {
-            Some(ancestor) => Origin::Version(ancestor.stamp),
-            None => Origin::Nothing,
-        };
-        let (origin, ancestors) =
-            (ancestors.as_ref().map(origin_of), ancestors.unwrap_or_default());
-        let mark = self.mark.as_deref().cloned().unwrap_or_default();
-        Self { mark: RoundMark { origin, ancestors, ..mark }.stored(), ..self }
-    }
-
     /// Returns this version without its ancestors and its lineage, for a change log.
     pub fn without_ancestors(self) -> Self {
         match self.mark {

@@ -75,5 +75,5 @@ pub use self::{
     wait::{Goal, Wait, Waited},
 };
 
-#[doc(hidden)] // Names of version 0.1.
-pub use self::{Bookmark as Mark, QuietPeriod as Pause};
+#[doc(hidden)]
+pub use crate::compat::travel::*;

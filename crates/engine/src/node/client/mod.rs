@@ -8,16 +8,16 @@
 //! | `transaction` | requests about several items, all or none |
 //! | `page`, `sort_range`, `freshness` | queries and scans |
 //! | `answer` | the outcome of each of them |
-//! | `former` | the serialised form of actions, and their former names |
+//! | `wire` | actions as files store them |
 
 mod answer;
-mod former;
 mod freshness;
 mod guard;
 mod page;
 mod request;
 mod sort_range;
 mod transaction;
+mod wire;
 mod write;
 
 pub use answer::{Answer, Failure};

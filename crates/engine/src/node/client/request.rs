@@ -12,14 +12,18 @@ use super::write::Write;
 use crate::base::{ClientId, Error, Result};
 use crate::causality::Context;
 use crate::data::Item;
+use crate::expression;
 use crate::storage::ItemKey;
 
 /// A client's request.
+///
+/// Its `serde` encoding is a stored format, which every later version reads.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct ClientRequest {
     pub client: ClientId,
     /// The item. For a query or scan, [`PageRequest::key`].
     pub key: ItemKey,
+    #[serde(with = "super::wire")]
     pub action: Action,
     pub overrides: Overrides,
     /// For a write to a table that keeps siblings: the versions that the writer has read, and now
@@ -55,7 +59,7 @@ impl fmt::Display for ClientRequest {
 }
 
 /// The operation that a request asks for.
-#[derive(Clone, Debug, PartialEq, Eq)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Action {
     Get,
     /// A strongly consistent read: it returns the latest acknowledged write, or a later one, and no
@@ -103,6 +107,12 @@ impl ClientRequest {
 }
 
 impl Action {
+    /// Returns a write whose answer has the item before and after it.
+    pub(crate) fn returning_items(condition: Option<expression::Condition>, write: Write) -> Self {
+        let returns_items = write.replaces_whole_item().then_some(Guard::ReturnItems);
+        Self::Write(write, condition.map(Guard::Attributes).or(returns_items))
+    }
+
     pub fn is_write(&self) -> bool {
         match self {
             Action::Get | Action::GetConsistent | Action::Page(_) => false,

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, heap_sort, mutated};
 use crate::consensus::{Ballot, Round};
 use crate::node::{Body, Effect, Effects, Node, NodeSettings, Note};
-use crate::ring::{ChangeId, Epoch, OperatorRequest, PreferenceLists, Stage, Swap, Topology};
+use crate::ring::{ChangeId, ChangeStage, Epoch, OperatorRequest, PreferenceLists, Swap, Topology};
 use crate::storage::EpochAcceptor;
 
 /// The shortest time after which a message about the topology is repeated.
@@ -196,7 +196,7 @@ impl Conduct {
     fn streaming_owners(&self, lists: &PreferenceLists) -> Vec<NodeId> {
         let topology = lists.topology();
         let Some(underway) = &topology.underway else { return Vec::new() };
-        if underway.stage != Stage::Stream {
+        if underway.stage != ChangeStage::Stream {
             return Vec::new();
         }
         let mut pending = lists.pending_owners();

@@ -26,7 +26,7 @@ use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::node::replica::{ChangeLogPart, OnceDurable};
 use crate::node::{Body, Cause, Effects, Node, Note, Stream};
-use crate::ring::{Epoch, PreferenceLists, Stage, Swap, Token};
+use crate::ring::{ChangeStage, Epoch, PreferenceLists, Swap, Token};
 use crate::storage::{Held, ItemKey, Record};
 
 /// The most items that a part can have.
@@ -136,7 +136,7 @@ impl Node {
     /// Whether this node has fetched all the data that the present stage requires.
     pub(super) fn has_streamed(&self) -> bool {
         match &self.lists.topology().underway {
-            Some(underway) if underway.stage == Stage::Stream => {
+            Some(underway) if underway.stage == ChangeStage::Stream => {
                 let streamed = self.store.cluster_state().streamed;
                 streamed.is_some_and(|epoch| epoch >= underway.since)
                     || !self.lists.pending_owners().contains(&self.id)
@@ -148,7 +148,7 @@ impl Node {
     /// Begins to fetch data, if the present stage requires it.
     pub(in crate::node) fn begin_streaming(&mut self, effects: &mut Effects) {
         let underway = self.lists.topology().underway.as_ref();
-        let since = underway.filter(|it| it.stage == Stage::Stream).map(|it| it.since);
+        let since = underway.filter(|it| it.stage == ChangeStage::Stream).map(|it| it.since);
         let streaming = &self.state.ownership.streaming;
         // The epoch has changed, but not the stage: the stream goes on.
         if streaming.as_ref().map(|it| it.since) == since && since.is_some() {

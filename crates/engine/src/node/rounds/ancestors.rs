@@ -104,7 +104,9 @@ mod tests {
     /// Makes a version at 9 from one at 5, which carries those at 1 to 4. Returns what it carries.
     fn carried_if(reported: &[u64], quorum: Option<usize>) -> Vec<u64> {
         let ancestors = (1..5).map(|at| Ancestor::from(&Version::new(stamp(at), None))).collect();
-        let found = Version::new(stamp(5), None).with_ancestors(Some(ancestors));
+        let origin = Some(Origin::Version(stamp(4)));
+        let mark = RoundMark { origin, ancestors, ..RoundMark::default() }.stored();
+        let found = Version { mark, ..Version::new(stamp(5), None) };
         let reported: Vec<Stamp> = reported.iter().map(|at| stamp(*at)).collect();
         let carried = carried(&found, &reported, quorum);
         carried.iter().map(|ancestor| ancestor.stamp.time.clock_us()).collect()

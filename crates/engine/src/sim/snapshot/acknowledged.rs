@@ -9,7 +9,6 @@
 
 use std::collections::BTreeMap;
 
-use super::bytes::{Reader, Writer};
 use super::data::Data;
 use super::values::{read_key, read_version, write_key, write_version};
 use super::{Contents, damaged, fresh};
@@ -19,6 +18,7 @@ use crate::data::{Resolution, TableName};
 use crate::node::Answer;
 use crate::sim::World;
 use crate::sim::machine::Machine;
+use crate::sim::wire::bytes::{Reader, Writer};
 use crate::storage::{Held, ItemKey, Version};
 use crate::transaction::ledger;
 

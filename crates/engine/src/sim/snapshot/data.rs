@@ -1,20 +1,22 @@
 //! Part 1 of a snapshot: the data, which every later engine can read. The parent module describes
 //! its bytes.
 
-use std::str::FromStr;
 use std::sync::Arc;
 
-use super::bytes::{Reader, Writer};
+use super::format::Format;
 use super::global::{self, GlobalData};
 use super::pool::empty_stamp;
-use super::schema::{read_schema, write_schema};
+use super::settings::{read_settings, settings};
+use super::state::readable_streams;
 use super::values::{read_key, read_version, write_key, write_version};
 use crate::backup::{Archive, Backup, BackupId, ClosedStream, Content, Row};
-use crate::base::{Error, Incarnation, NodeId, Result, VirtualTime};
+use crate::base::{Incarnation, NodeId, VirtualTime};
 use crate::causality::HybridTime;
-use crate::data::{Key, TableName, TableSchema, VersionRetention};
-use crate::node::Coordinators;
+use crate::data::{Key, TableName, TableSchema};
+use crate::global::Replication;
 use crate::ring::{Weight, Zone};
+use crate::sim::wire::Stored;
+use crate::sim::wire::bytes::{Reader, Writer};
 use crate::sim::{ClusterConfig, Limits, NetworkPreset, World};
 use crate::storage::{ItemKey, Version};
 
@@ -67,7 +69,7 @@ pub(super) fn write(
     w.count(world.tables.len());
     for schema in world.tables.values() {
         w.flag(world.restore_into(&schema.name).is_none());
-        write_schema(schema, w);
+        schema.write(w);
     }
     write_items(versions, w);
     w.number(world.archive.begun());
@@ -76,28 +78,19 @@ pub(super) fn write(
         w.number(backup.id.0);
         w.text(&backup.name);
         w.number(backup.created.0);
-        write_schema(&backup.schema, w);
+        backup.schema.write(w);
         w.flag(backup.content.is_some());
         w.ascending(rows);
     }
-    let is_readable = |closed: &&ClosedStream| closed.stream.is_readable(world.date());
-    let streams: Vec<_> = world.archive.streams().iter().filter(is_readable).collect();
-    // Empty lists at the end are left out, as in the snapshots of earlier versions.
-    if !streams.is_empty() || world.replication().is_some() {
-        w.count(streams.len());
-        streams.into_iter().for_each(|closed| write_stream(closed, w));
-    }
-    if let Some(replication) = world.replication() {
-        global::write(replication, w);
-    }
+    let streams = readable_streams(world);
+    w.count(streams.len());
+    streams.into_iter().for_each(|closed| write_stream(closed, w));
+    global::write(world.replication().unwrap_or(&Replication::default()), w);
 }
 
 fn write_stream(closed: &ClosedStream, w: &mut Writer) {
-    let recording = Some(VersionRetention {
-        stream: Some(closed.stream),
-        ..closed.schema.recording.unwrap_or_default()
-    });
-    write_schema(&TableSchema { recording, ..closed.schema.clone() }, w);
+    closed.schema.write(w);
+    closed.stream.write(w);
     w.count(closed.versions.len());
     for (key, version) in closed.versions.iter() {
         write_key(key.key(), w);
@@ -105,69 +98,14 @@ fn write_stream(closed: &ClosedStream, w: &mut Writer) {
     }
 }
 
-fn read_stream(r: &mut Reader<'_>) -> Option<ClosedStream> {
-    let schema = read_schema(r)?;
-    let stream = schema.recording?.stream.filter(|stream| !stream.is_on())?;
+fn read_stream(r: &mut Reader<'_>, format: Format) -> Option<ClosedStream> {
+    let (schema, stream) = format.closed_stream(r)?;
     let versions = r.list(|r| {
         let key = read_key(r, false)?;
         schema.check_key(&key).ok()?;
         Some((ItemKey::new(schema.name.clone(), key), read_version(r)?))
     })?;
     Some(ClosedStream { schema, stream, versions: versions.into() })
-}
-
-/// Returns all arguments of the line that sets up this cluster, and the present values of two of
-/// them.
-fn settings(world: &World) -> String {
-    let config = &world.config;
-    let ClusterConfig { nodes, vnodes, placement, n, r, w, seed, network, routing, .. } = config;
-    let now = world.lists.topology().basis.vnodes;
-    // Left out as long as it has its default, so that older digests stay valid.
-    let coordinator = match config.coordinator {
-        Coordinators::Replica => String::new(),
-        coordinator => format!(" coordinator={coordinator}"),
-    };
-    format!(
-        "nodes={nodes} vnodes={vnodes} placement={placement} n={n} r={r} w={w} seed={seed} \
-         network={network} routing={routing}{coordinator} timeout={}{:#} network_now={} vnodes_now={now}",
-        config.timeout, config.modes, world.network.preset
-    )
-}
-
-fn read_settings(text: &str) -> Result<(ClusterConfig, (NetworkPreset, u16))> {
-    fn set<T: FromStr>(place: &mut T, text: &str) -> Result<()> {
-        *place = text.parse().map_err(|_| Error::invalid("it is none of the values"))?;
-        Ok(())
-    }
-    let mut config = ClusterConfig::default();
-    let (mut network_now, mut vnodes_now) = (None, None);
-    for setting in text.split(' ') {
-        let (name, value) = setting.split_once('=').unwrap_or_default();
-        match name {
-            "nodes" => set(&mut config.nodes, value)?,
-            "vnodes" => set(&mut config.vnodes, value)?,
-            "placement" => set(&mut config.placement, value)?,
-            "n" => set(&mut config.n, value)?,
-            "r" => set(&mut config.r, value)?,
-            "w" => set(&mut config.w, value)?,
-            "seed" => set(&mut config.seed, value)?,
-            "network" => set(&mut config.network, value)?,
-            "routing" => set(&mut config.routing, value)?,
-            "coordinator" => set(&mut config.coordinator, value)?,
-            "timeout" => set(&mut config.timeout, value)?,
-            "network_now" => set(network_now.insert(config.network), value)?,
-            "vnodes_now" => set(vnodes_now.insert(config.vnodes), value)?,
-            mode => match config.modes.set(mode, value) {
-                Ok(true) => {}
-                Ok(false) => return Err(Error::invalid("there is no such setting")),
-                Err(_) => return Err(Error::invalid("it is none of the values")),
-            },
-        }
-    }
-    config.check()?;
-    let vnodes_now = vnodes_now.unwrap_or(config.vnodes);
-    ClusterConfig { vnodes: vnodes_now, nodes: 1, n: 1, r: 1, w: 1, ..config }.check()?;
-    Ok((config, (network_now.unwrap_or(config.network), vnodes_now)))
 }
 
 /// Writes the nodes as they will be once all ownership changes, in progress or waiting, are done.
@@ -243,7 +181,7 @@ fn share_items(of_one: &mut [(ItemKey, Version)]) {
 
 impl Data {
     /// Reads part 1. `None` if the bytes are damaged, or describe an impossible cluster.
-    pub fn read(r: &mut Reader<'_>) -> Option<Self> {
+    pub fn read(r: &mut Reader<'_>, format: Format) -> Option<Self> {
         let (config, in_force) = read_settings(r.text()?).ok()?;
         let now = VirtualTime(r.number()?);
         let mut nodes = Vec::new();
@@ -251,13 +189,12 @@ impl Data {
             nodes.push(read_seat(r)?);
         }
         let floor = HybridTime::new(r.number()?, r.number()?);
-        let tables = r.list(|r| Some((r.flag()?, read_schema(r)?)))?;
+        let tables = r.list(|r| Some((r.flag()?, format.table(r)?)))?;
         let versions = read_items(r)?;
         let begun = r.number()?;
-        let backups = r.list(|r| read_backup(r, &versions))?;
-        let streams = if r.is_at_end() { Vec::new() } else { r.list(read_stream)? };
-        let global =
-            if r.is_at_end() { GlobalData::default() } else { GlobalData::read(r, &tables)? };
+        let backups = r.list(|r| read_backup(r, format, &versions))?;
+        let streams = format.last_list(r, |r| r.list(|r| read_stream(r, format)))?;
+        let global = format.last_list(r, |r| GlobalData::read(r, &tables))?;
         let members = nodes.iter().filter(|seat| seat.is_member).count();
         let schemas = tables.iter().map(|(_, schema)| schema);
         let is_past = |schema: &TableSchema| {
@@ -292,9 +229,13 @@ impl Data {
     }
 }
 
-fn read_backup(r: &mut Reader<'_>, versions: &[(ItemKey, Version)]) -> Option<Backup> {
+fn read_backup(
+    r: &mut Reader<'_>,
+    format: Format,
+    versions: &[(ItemKey, Version)],
+) -> Option<Backup> {
     let (id, name) = (BackupId(r.number()?), r.text()?.into());
-    let (created, schema) = (VirtualTime(r.number()?), read_schema(r)?);
+    let (created, schema) = (VirtualTime(r.number()?), format.table(r)?);
     let is_there = r.flag()?;
     let numbers = r.ascending(versions.len())?;
     let rows = rows_of(&numbers, versions, &schema.name)?;
@@ -330,42 +271,4 @@ pub(super) fn version_of(table: &TableName, (key, item): &Row) -> (ItemKey, Vers
 pub(super) fn members(nodes: &[Seat]) -> Vec<NodeId> {
     let all = (0..).map(NodeId).zip(nodes);
     all.filter(|(_, seat)| seat.is_member).map(|(node, _)| node).collect()
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::base::Duration;
-    use crate::node::{Interval, Modes, QuorumMode, ReadRepair};
-    use crate::ring::Placement;
-    use crate::sim::Routing;
-
-    #[test]
-    fn a_snapshot_has_every_setting() {
-        let other = ClusterConfig {
-            nodes: 6,
-            vnodes: 3,
-            placement: Placement::EqualRanges,
-            n: 4,
-            r: 1,
-            w: 3,
-            seed: 9,
-            network: NetworkPreset::Ymmr,
-            routing: Routing::TokenAware,
-            coordinator: Coordinators::Any,
-            timeout: Duration::from_ms(70),
-            modes: Modes {
-                quorum: QuorumMode::Sloppy,
-                repair: ReadRepair::Off,
-                gossip: Interval::OFF,
-                ..Modes::default()
-            },
-            ..ClusterConfig::default()
-        };
-        for config in [ClusterConfig::default(), other] {
-            let world = World::new(config).expect("a valid configuration");
-            let (read, _) = read_settings(&settings(&world)).expect("it was just written");
-            assert_eq!(read, config);
-        }
-    }
 }

@@ -7,9 +7,7 @@ use super::damaged;
 use crate::base::{Error, Result, crc32c};
 
 /// The version of the snapshot format that this engine writes.
-pub const SNAPSHOT_VERSION: u32 = 1;
-/// The format version for bodies of 4 GiB and more: their length has eight bytes.
-const LARGE: u32 = 2;
+pub const SNAPSHOT_VERSION: u32 = 3;
 
 const MAGIC: &[u8; 8] = b"RINGSCOP";
 /// Position of the length in the file.
@@ -30,30 +28,24 @@ fn most_body(file: usize) -> usize {
 /// Returns the number of bytes of the length field; `None` if the format version is unknown.
 fn length_bytes(version: u32) -> Option<usize> {
     match version {
-        SNAPSHOT_VERSION => Some(4),
-        LARGE => Some(8),
+        1 => Some(4),
+        2..=SNAPSHOT_VERSION => Some(8),
         _ => None,
     }
 }
 
 /// Compresses a body, and puts the header before it.
 pub fn seal(body: &[u8]) -> Vec<u8> {
-    let is_large = u32::try_from(body.len()).is_err();
-    seal_as(if is_large { LARGE } else { SNAPSHOT_VERSION }, body)
-}
-
-fn seal_as(version: u32, body: &[u8]) -> Vec<u8> {
-    let length = length_bytes(version).expect("it is one of ours");
-    let header = LENGTH + length + SUM_BYTES;
+    let claimed = (body.len() as u64).to_le_bytes();
+    let header = LENGTH + claimed.len() + SUM_BYTES;
     let mut bytes = vec![0; header];
     bytes.extend_from_slice(&miniz_oxide::deflate::compress_to_vec(body, LEVEL));
     // Zeros at the end keep a body that compresses very well within the allowed ratio.
     let least = body.len().saturating_sub(LITTLE).div_ceil(MOST_RATIO);
     bytes.resize(bytes.len().max(least), 0);
     bytes[..8].copy_from_slice(MAGIC);
-    bytes[8..LENGTH].copy_from_slice(&version.to_le_bytes());
-    let claimed = (body.len() as u64).to_le_bytes();
-    bytes[LENGTH..LENGTH + length].copy_from_slice(&claimed[..length]);
+    bytes[8..LENGTH].copy_from_slice(&SNAPSHOT_VERSION.to_le_bytes());
+    bytes[LENGTH..header - SUM_BYTES].copy_from_slice(&claimed);
     let sum = crc32c(&[&bytes[..header - SUM_BYTES], &bytes[header..]]);
     bytes[header - SUM_BYTES..header].copy_from_slice(&sum.to_le_bytes());
     bytes
@@ -83,7 +75,7 @@ pub fn unseal_up_to(bytes: &[u8], most: usize) -> Result<Vec<u8>> {
     let Some(length) = length_bytes(version) else {
         return Err(Error::damaged(format!(
             "this snapshot has format version {version}, but this Ringscope reads versions up to \
-             {LARGE}: open it with a newer one"
+             {SNAPSHOT_VERSION}: open it with a newer one"
         )));
     };
     let header = LENGTH + length + SUM_BYTES;
@@ -147,8 +139,11 @@ mod tests {
     }
 
     #[test]
-    fn a_length_of_eight_bytes_is_read() {
-        let sealed = seal_as(LARGE, b"as if it were larger");
+    fn version_2_is_read() {
+        let mut sealed = seal(b"as if it were larger");
+        sealed[8] = 2;
+        let sum = crc32c(&[&sealed[..20], &sealed[24..]]);
+        sealed[20..24].copy_from_slice(&sum.to_le_bytes());
         assert_eq!(unseal(&sealed).as_deref(), Ok(&b"as if it were larger"[..]));
         assert!((0..sealed.len()).all(|end| unseal(&sealed[..end]).is_err()));
     }

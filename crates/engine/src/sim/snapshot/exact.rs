@@ -7,7 +7,6 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::bytes::ascended;
 use super::data::{Data, rows_of};
 use super::pool::empty_stamp;
 use crate::backup::{Archive, Job};
@@ -22,6 +21,7 @@ use crate::sim::faults::Faults;
 use crate::sim::machine::{Machine, Retired};
 use crate::sim::queue::EventQueue;
 use crate::sim::traffic::Traffic;
+use crate::sim::wire::bytes::ascended;
 use crate::sim::world::ScheduledStep;
 use crate::sim::{ClusterConfig, Network, NetworkPreset};
 use crate::storage::{CommitLog, DiskState, ItemKey, Lsn, Record, Store, Version};
@@ -29,7 +29,7 @@ use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
 /// (`tests/native/determinism.rs` checks that): an engine with another tag reads only the data.
-pub const EXACT_TAG: u32 = 7;
+pub const EXACT_TAG: u32 = 8;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or
 /// this many times the size of the body if that is more.
@@ -37,16 +37,13 @@ const MOST_MEMORY: usize = 1 << 30;
 const MOST_TIMES: usize = 32;
 
 #[derive(Serialize, Deserialize)]
-pub(in crate::sim) struct Wire {
+pub(in crate::sim) struct Exact {
     /// Taken from part 1.
     #[serde(skip)]
     pub config: ClusterConfig,
-    /// At the beginning of part 2, and only if there are global tables.
-    #[serde(skip)]
+    /// Only if there are global tables.
     pub replication: Option<Box<Replication>>,
-    /// At the end of part 2, and only if the date was set. Otherwise virtual time equals the date
-    /// in part 1.
-    #[serde(skip)]
+    /// Only if the date was set. Otherwise virtual time equals the date in part 1.
     pub time: Option<Time>,
     pub network: Network,
     pub faults: Faults,
@@ -56,7 +53,7 @@ pub(in crate::sim) struct Wire {
     pub trace_chain: DigestChain,
     /// All distinct log records that have no version.
     pub records: Vec<Record>,
-    pub machines: Vec<WireMachine>,
+    pub machines: Vec<ExactMachine>,
     pub operator_requests: Vec<(ChangeId, OperatorRequest)>,
     pub home: NetworkPreset,
     pub clients: Vec<SavedClient>,
@@ -78,7 +75,7 @@ pub(in crate::sim) struct Time {
 
 /// One machine. Version numbers are stored as distances, each from the one before.
 #[derive(Serialize, Deserialize)]
-pub(in crate::sim) struct WireMachine {
+pub(in crate::sim) struct ExactMachine {
     /// The versions that it holds, then those that it keeps as hints, then those of its change log.
     pub own: Vec<u32>,
     pub hints: Vec<(NodeId, Vec<u32>)>,
@@ -86,7 +83,7 @@ pub(in crate::sim) struct WireMachine {
     /// The other records on its disk, as indices into the world's `records`.
     pub facts: Vec<u32>,
     /// The records that are not durable yet.
-    pub pending: Vec<WireRecord>,
+    pub pending: Vec<ExactRecord>,
     /// Number of durable records.
     pub durable: u64,
     pub incarnation: Incarnation,
@@ -99,7 +96,7 @@ pub(in crate::sim) struct WireMachine {
 
 /// A log record that refers to its version by number.
 #[derive(Serialize, Deserialize)]
-pub(in crate::sim) enum WireRecord {
+pub(in crate::sim) enum ExactRecord {
     Own(u32),
     Hint(NodeId, u32),
     Past(u32),
@@ -132,22 +129,15 @@ pub(in crate::sim) struct Parts {
     pub transactions: Vec<transaction::Job>,
 }
 
-impl Wire {
+impl Exact {
     /// Returns `None` if the bytes are not valid.
-    pub(super) fn read(mut bytes: &[u8], data: &Data) -> Option<Self> {
-        let mut replication = None;
-        if !data.global.tables.is_empty() {
-            let state: Replication;
-            (state, bytes) = postcard::take_from_bytes(bytes).ok()?;
-            replication = Some(Box::new(state.with_tables(data.global.tables.clone())));
-        }
-        let (wire, rest) = postcard::take_from_bytes::<Self>(bytes).ok()?;
-        let wire = Self { replication, ..wire };
-        if rest.is_empty() {
-            return Some(wire);
-        }
-        let (time, rest) = postcard::take_from_bytes(rest).ok()?;
-        rest.is_empty().then_some(Self { time: Some(time), ..wire })
+    pub(super) fn read(bytes: &[u8], data: &Data) -> Option<Self> {
+        let (exact, rest) = postcard::take_from_bytes::<Self>(bytes).ok()?;
+        let tables = &data.global.tables;
+        let replication =
+            exact.replication.map(|state| Box::new(state.with_tables(tables.clone())));
+        let fits = rest.is_empty() && replication.is_none() == tables.is_empty();
+        fits.then_some(Self { replication, ..exact })
     }
 
     /// Returns `None` if this does not fit the data.
@@ -167,7 +157,7 @@ impl Wire {
         let tables = data.tables.iter().map(|(_, schema)| (schema.name.clone(), schema.clone()));
         let tables: Arc<Tables> = Arc::new(tables.collect());
         let settings = self.config.node_settings(&tables);
-        let wanted = self.machines.iter().map(WireMachine::version_count).sum::<usize>();
+        let wanted = self.machines.iter().map(ExactMachine::version_count).sum::<usize>();
         let most = MOST_MEMORY.max(bytes.saturating_mul(MOST_TIMES));
         if wanted > most / Store::ENTRY_BYTES {
             return None;
@@ -225,31 +215,31 @@ fn archive(jobs: Vec<(Job, Vec<u32>)>, data: &Data) -> Option<Archive> {
     archive.is_sound().then_some(archive)
 }
 
-impl WireRecord {
+impl ExactRecord {
     fn of(self, versions: &[(ItemKey, Version)]) -> Option<Record> {
         let find = |at: u32| {
             let all = versions.get(at as usize).cloned();
             all.filter(|(_, version)| version.stamp != empty_stamp())
         };
         Some(match self {
-            WireRecord::Own(at) => {
+            ExactRecord::Own(at) => {
                 let (key, version) = find(at)?;
                 Record::Own { key, version }
             }
-            WireRecord::Hint(owner, at) => {
+            ExactRecord::Hint(owner, at) => {
                 let (key, version) = find(at)?;
                 Record::Hint { owner, key, version }
             }
-            WireRecord::Past(at) => {
+            ExactRecord::Past(at) => {
                 let (key, version) = find(at)?;
                 Record::Past { key, version }
             }
-            WireRecord::Other(record) => record,
+            ExactRecord::Other(record) => record,
         })
     }
 }
 
-impl WireMachine {
+impl ExactMachine {
     /// Returns the number of versions that it refers to.
     fn version_count(&self) -> usize {
         let hints = self.hints.iter().map(|(_, hints)| hints.len()).sum::<usize>();

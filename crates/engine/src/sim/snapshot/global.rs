@@ -10,12 +10,12 @@
 
 use std::collections::BTreeMap;
 
-use super::bytes::{Reader, Writer};
 use super::values::{read_key, write_key};
 use crate::base::{Region, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{TableName, TableSchema};
 use crate::global::{GlobalTable, ReplicaTable, Replication};
+use crate::sim::wire::bytes::{Reader, Writer};
 use crate::storage::ItemKey;
 
 /// The global tables of a snapshot.

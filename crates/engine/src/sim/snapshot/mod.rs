@@ -4,24 +4,26 @@
 //! # The format
 //!
 //! ```text
-//!   file    "RINGSCOP" · version u32 · length of the body · CRC32C u32 · body, deflated · zeros
+//!   file    "RINGSCOP" · version u32 · length of the body u64 · CRC32C u32 · body, deflated · zeros
 //!   body    engine: text · exact tag: number · length of part 1 u32 · part 1: data · part 2: exact
 //! ```
 //!
-//! The length of the body is a `u32` in version 1. Version 2 has a `u64`, and is only for bodies of
-//! 4 GiB and more. If part 1 is that large, its length is `u32::MAX`, followed by a `u64`.
+//! This is version 3. Versions 1 and 2 are only read: `envelope` and `format` have their
+//! differences. If part 1 has 4 GiB or more, its length is `u32::MAX`, followed by a `u64`.
 //!
-//! Integers of fixed size (`u32`) are little-endian. The CRC covers all bytes before and after it.
+//! Integers of fixed size (`u32`, `u64`) are little-endian. The CRC covers all bytes before and after it.
 //! Deflate is that of RFC 1951, without a wrapper. A body is at most 64 KiB larger than 16 times
 //! its file, so that a small file cannot claim much memory: if it compresses better, zeros follow
-//! it. The MD5 of parts 1 and 2 is the *digest of the state*.
+//! it.
 //!
 //! **Part 1, the data**, never changes its meaning. Its encodings (number, text, flag, list, maybe)
-//! are those of [`bytes`]; items, keys and versions those of [`values`]; tables those of
-//! [`schema`]:
+//! are those of [`wire::bytes`](super::wire::bytes); items, keys and versions those of [`values`].
+//! Tables and streams are records of [`wire`](super::wire), which also says how to add a setting:
 //!
 //! ```text
-//!   data      settings: text                       all arguments of the line `cluster …`, and the
+//!   data      0, version: numbers
+//!             digest of the state: 16 bytes
+//!             settings: text                       all arguments of the line `cluster …`, and the
 //!                                                  present values: network_now=, vnodes_now=
 //!             now: instant                         the date, by which everything here is dated
 //!             nodes: as many as in the settings    member: flag, zone, weight in tenths,
@@ -33,8 +35,8 @@
 //!             begun: number                        number of backups begun so far
 //!             backups: list                        number, name: text, created: instant, table,
 //!                                                  complete: flag, rows: ascending
-//!             streams: list, if there are any      table, list of versions, each with its key
-//!             global tables: list, if there are any: see [`global`]. Then streams may be an empty list.
+//!             streams: list                        table, stream, list of versions, each with its key
+//!             global tables: list                  see `global`
 //!   ascending list of numbers, each as its distance from the one before; the first as itself + 1
 //! ```
 //!
@@ -48,12 +50,13 @@
 //! `postcard`'s encoding: which versions each node has, the nodes' state, messages in flight,
 //! faults, random streams. Only engines with the same *exact tag* ([`EXACT_TAG`]) read it. An
 //! engine with another tag, or one that cannot decode part 2, restores the data alone ([`fresh`]).
-//! If there are global tables, the state of their replication comes first. If the date was set, virtual time and the calendar follow at the end.
 //!
 //! | file | content |
 //! |---|---|
 //! | `envelope` | header, checksum, compression; refuses damaged and oversized files |
-//! | `data`, `global`, `schema`, `values`, `bytes` | part 1 |
+//! | `state` | gathers the state of a world, and computes its digest |
+//! | `format` | the version of part 1, and how earlier ones differ |
+//! | `data`, `settings`, `global`, `values` | part 1 |
 //! | `pool` | the list in which each version is stored once |
 //! | `exact` | part 2 |
 //! | `fresh` | builds a cluster from part 1 alone |
@@ -64,33 +67,32 @@
 //! restored. It completes ownership changes at once.
 
 mod acknowledged;
-mod bytes;
 mod data;
 mod envelope;
 mod exact;
+mod format;
 mod fresh;
 mod global;
 mod pool;
-mod schema;
+mod settings;
+mod state;
 mod values;
 
 use serde::{Deserialize, Serialize};
 
-use self::bytes::{Reader, Writer, read_length, steps, write_length};
-use self::data::{Data, Numbers, version_of};
+use self::data::Data;
+use self::format::Format;
 use self::pool::Pool;
+use self::state::{State, held};
 use super::World;
-use super::client::Client;
-use super::distinct::{distinct, name};
-use super::machine::Machine;
-use crate::base::{Digest, Error, Result, VirtualTime, heap_sort};
-use crate::node::{Node, SavedNode};
-use crate::storage::{Held, ItemKey, Record, Version};
+use super::wire::bytes::{Reader, Writer, read_length, write_length};
+use crate::base::{Digest, Error, Result, VirtualTime};
+use crate::storage::{Held, ItemKey, Version};
 
 pub use acknowledged::{Acknowledged, read_acknowledged, write_acknowledged};
 pub use envelope::{SNAPSHOT_VERSION, seal, unseal, unseal_up_to};
 pub use exact::EXACT_TAG;
-pub(super) use exact::{Parts, Time, Wire, WireMachine, WireRecord};
+pub(super) use exact::{Exact, ExactMachine, ExactRecord, Parts};
 
 /// A summary of a snapshot, to tell it from others.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -143,8 +145,7 @@ impl World {
     /// Returns the digest of the state. Equal worlds have equal digests, and so has a restored
     /// world.
     pub fn state_digest(&self) -> Digest {
-        let (body, state) = self.body();
-        Digest::of(&body[state..])
+        State::with(self, |world, state| state.digest(world))
     }
 
     /// Returns the summary of a snapshot taken now.
@@ -154,8 +155,8 @@ impl World {
 
     /// Returns a snapshot and its summary, in little more time than either takes.
     pub fn snapshot_and_summary(&self) -> (Vec<u8>, Summary) {
-        let (body, state) = self.body();
-        (seal(&body), self.summary_with(Digest::of(&body[state..])))
+        let (body, digest) = self.body();
+        (seal(&body), self.summary_with(digest))
     }
 
     fn summary_with(&self, state_digest: Digest) -> Summary {
@@ -218,140 +219,22 @@ impl World {
         opened.ok_or_else(|| damaged("its contents contradict each other"))
     }
 
-    /// Returns the body, and the position at which the state begins in it.
-    fn body(&self) -> (Vec<u8>, usize) {
-        let mut writer = Writer::default();
-        writer.text(env!("CARGO_PKG_VERSION"));
-        writer.number(EXACT_TAG);
-        let mut state = writer.bytes.len() + 4;
-        writer.bytes.extend_from_slice(&[0; 4]);
-        let archive = &self.archive;
-        let rows = archive.backups().iter().map(|backup| {
-            let rows = backup.content.iter().flat_map(|content| content.rows.iter());
-            rows.map(|row| version_of(&backup.schema.name, row)).collect()
-        });
-        let of_jobs = archive.jobs().iter().map(|job| {
-            let (table, rows) = job.rows()?;
-            Some(rows.iter().map(|row| version_of(table, row)).collect())
-        });
-        let of_jobs = of_jobs.map(Option::unwrap_or_default);
-        let rows: Vec<Vec<(ItemKey, Version)>> = rows.chain(of_jobs).collect();
-        let mut pool = Pool::default();
-        rows.iter().for_each(|rows| pool.add(rows.iter().map(|(key, version)| (key, version))));
-        self.machines.iter().for_each(|machine| add(machine, &mut pool));
-        let (versions, places) = pool.settle();
-        let (backups, others) = places.split_at(archive.backups().len());
-        data::write(self, &versions, backups, &mut writer);
-        let mut body = writer.bytes;
-        state += write_length(&mut body, state);
-        let wire = self.wire(others.iter().cloned());
-        if let Some(replication) = &self.replication {
-            body = postcard::to_extend(replication, body).expect("replication can be encoded");
-        }
-        let mut body = postcard::to_extend(&wire, body).expect("a world can be encoded");
-        if let Some(time) = &wire.time {
-            body = postcard::to_extend(time, body).expect("so can its time");
-        }
-        (body, state)
-    }
-
-    /// Returns part 2. `places` are those of jobs, and then those of machines.
-    fn wire(&self, mut places: impl Iterator<Item = Numbers>) -> Wire {
-        let mut next = || places.next().expect("every place was added");
-        let jobs = self.archive.jobs().iter();
-        let jobs = jobs.map(|job| (job.clone().with_rows(Vec::new()), steps(next()))).collect();
-        let facts: Vec<Vec<Record>> =
-            self.machines.iter().map(|machine| machine.store().facts().collect()).collect();
-        let records = distinct(facts.iter().flatten());
-        let index = |record: &Record| {
-            let at = records.binary_search_by(|other| name(other).cmp(&name(record)));
-            at.expect("every record of a store is among the distinct ones") as u32
-        };
-        let facts = facts.iter().map(|facts| {
-            let mut facts: Vec<u32> = facts.iter().map(index).collect();
-            heap_sort(&mut facts, u32::cmp);
-            steps(facts)
-        });
-        let machines = self.machines.iter().zip(facts);
-        let machines = machines.map(|(machine, facts)| wired(machine, facts, &mut next)).collect();
-        Wire {
-            config: self.config,
-            replication: None,
-            time: (!self.calendar.is_unset())
-                .then_some(Time { now: self.now, calendar: self.calendar }),
-            network: self.network.clone(),
-            faults: self.faults.clone(),
-            next_request: self.next_request,
-            next_message: self.next_message,
-            next_event: self.trace.end(),
-            trace_chain: self.trace.chain(),
-            records: records.into_iter().cloned().collect(),
-            machines,
-            operator_requests: self.operator_requests.clone(),
-            home: self.home,
-            clients: self.clients.iter().map(Client::save).collect(),
-            queue: self.queue.to_sorted().into_iter().map(|(at, h)| (at, h.clone())).collect(),
-            alarms: self.alarms.iter().collect(),
-            timers: self.timers.iter().collect(),
-            traffic: self.traffic.clone(),
-            jobs,
-            transactions: self.transactions.clone(),
-        }
-    }
-}
-
-/// Returns all versions of an item, newest first.
-fn all<'a>(
-    (key, held): (&'a ItemKey, &'a Held),
-) -> impl Iterator<Item = (&'a ItemKey, &'a Version)> {
-    held.versions().iter().rev().map(move |version| (key, version))
-}
-
-/// Returns the versions that a machine holds.
-fn held(machine: &Machine) -> impl Iterator<Item = (&ItemKey, &Version)> {
-    machine.store().iter().flat_map(all)
-}
-
-/// Adds the places of a machine: its versions, its hints for each owner, its change log, and each
-/// record that is not durable. [`wired`] relies on this order.
-fn add<'a>(machine: &'a Machine, pool: &mut Pool<'a>) {
-    pool.add(held(machine));
-    let store = machine.store();
-    for owner in store.hints().owners() {
-        pool.add(store.hints().of(owner).flat_map(all));
-    }
-    let past = store.changes().iter();
-    pool.add(past.flat_map(|(key, past)| past.iter().rev().map(move |version| (key, version))));
-    for record in machine.appended() {
-        pool.add(record.key().zip(record.version()).into_iter());
-    }
-}
-
-/// Returns a machine with the version numbers of these places.
-fn wired(machine: &Machine, facts: Vec<u32>, next: &mut impl FnMut() -> Numbers) -> WireMachine {
-    let own = steps(next());
-    let hints = machine.store().hints().owners();
-    let hints = hints.map(|owner| (owner, steps(next()))).collect();
-    let past = steps(next());
-    let pending = machine.appended().map(|record| match (next().first(), record) {
-        (Some(at), Record::Own { .. }) => WireRecord::Own(*at),
-        (Some(at), Record::Hint { owner, .. }) => WireRecord::Hint(*owner, *at),
-        (Some(at), Record::Past { .. }) => WireRecord::Past(*at),
-        (_, other) => WireRecord::Other(other.clone()),
-    });
-    WireMachine {
-        own,
-        hints,
-        past,
-        facts,
-        pending: pending.collect(),
-        durable: machine.log.durable().0,
-        incarnation: machine.log.incarnation(),
-        disk: machine.log.disk_state(),
-        retired: machine.retired,
-        syncing: machine.syncing,
-        is_restored: machine.is_restored,
-        node: machine.node.as_ref().map(Node::save).map(SavedNode::without_records),
+    /// Returns the body of a snapshot, and the digest of the state.
+    fn body(&self) -> (Vec<u8>, Digest) {
+        State::with(self, |world, state| {
+            let digest = state.digest(world);
+            let mut writer = Writer::default();
+            writer.text(env!("CARGO_PKG_VERSION"));
+            writer.number(EXACT_TAG);
+            writer.bytes.extend_from_slice(&[0; 4]);
+            let begin = writer.bytes.len();
+            Format::write(digest, &mut writer);
+            data::write(world, state.versions, state.backups, &mut writer);
+            let mut body = writer.bytes;
+            write_length(&mut body, begin);
+            body.extend_from_slice(state.exact);
+            (body, digest)
+        })
     }
 }
 
@@ -371,11 +254,12 @@ impl<'a> Contents<'a> {
         let engine = reader.text()?.into();
         let tag: u32 = reader.number()?;
         let length = read_length(&mut reader)?;
-        let digest = Digest::of(reader.rest());
+        let parts = reader.rest();
         let data = reader.raw(length)?;
         let exact = (tag, reader.rest());
         let mut reader = Reader::new(data);
-        let data = Data::read(&mut reader).filter(|_| reader.is_at_end())?;
+        let (format, digest) = Format::read(&mut reader, parts)?;
+        let data = Data::read(&mut reader, format).filter(|_| reader.is_at_end())?;
         Some(Self { engine, exact, data, digest })
     }
 
@@ -391,8 +275,8 @@ impl<'a> Contents<'a> {
 fn open(body: &[u8]) -> Option<Opened> {
     let contents = Contents::read(body)?;
     let (tag, exact) = contents.exact;
-    let wire = (tag == EXACT_TAG).then(|| Wire::read(exact, &contents.data)).flatten();
-    let parts = wire.and_then(|wire| wire.into_parts(&contents.data, body.len()));
+    let exact = (tag == EXACT_TAG).then(|| Exact::read(exact, &contents.data)).flatten();
+    let parts = exact.and_then(|exact| exact.into_parts(&contents.data, body.len()));
     let Some(parts) = parts else {
         return contents.at_rest();
     };
@@ -410,6 +294,7 @@ mod tests {
 
     use super::super::ClusterConfig;
     use super::super::world::ScheduledStep;
+    use super::data::Numbers;
     use super::*;
     use crate::base::{MessageId, NodeId, RequestId};
     use crate::causality::HybridTime;
@@ -419,16 +304,16 @@ mod tests {
     fn a_refusal_to_vote_that_belongs_to_no_request_is_damage() {
         let world = World::new(ClusterConfig::default()).expect("it works");
         for request in [Some(RequestId(0)), None] {
-            let mut wire = world.wire(std::iter::repeat_with(Numbers::new));
-            assert!(wire.is_sound());
+            let mut exact = world.exact(std::iter::repeat_with(Numbers::new));
+            assert!(exact.is_sound());
             let [from, to] = [0, 1].map(|node| Address::Node(NodeId(node)));
             let body = Body::Ahead { lists: Arc::clone(&world.lists) };
             let message =
                 Message { request, clock: HybridTime::default(), epoch: world.lists.epoch(), body };
             let (id, sent_at) = (MessageId(0), VirtualTime::ZERO);
             let arrival = ScheduledStep::Arrival { id, from, to, sent_at, message };
-            wire.queue.push((sent_at, arrival));
-            assert_eq!(wire.is_sound(), request.is_some());
+            exact.queue.push((sent_at, arrival));
+            assert_eq!(exact.is_sound(), request.is_some());
         }
     }
 }

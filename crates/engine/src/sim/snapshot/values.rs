@@ -6,9 +6,9 @@
 //!              6 L list of values    7 SS list of texts   8 NS list of texts   9 BS list of bytes
 //!   key        value (S, N or B), then maybe another one
 //!   stamp      microseconds of the clock, logical counter, node, incarnation, counter: numbers
-//!   version    stamp; the sum of 1 if an item follows (else it is a tombstone), 2 for a mark, 4 for
-//!              an origin, 8 for a list of withdrawn stamps, 16 for a lineage; these in this order;
-//!              maybe a context: text, such as A1:2,B1:4-6
+//!   version    stamp; its parts: a number with one bit for each; these parts, in the order of their
+//!              bits; maybe a context: text, such as A1:2,B1:4-6
+//!   parts      1 item (a tombstone has none), 2 mark, 4 origin, 8 list of withdrawn stamps, 16 lineage
 //!   mark       0 locked by a transaction that deletes the item: request;
 //!              1 locked by a transaction that writes an item: request, item;
 //!              2 committed: microseconds of the clock, logical counter
@@ -22,16 +22,27 @@
 
 use std::sync::Arc;
 
-use super::bytes::{Reader, Writer};
 use super::pool::empty_stamp;
 use crate::base::{Incarnation, NodeId, RequestId};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::{Lineage, LineageParts};
 use crate::data::{AttributeValue, Item, Key, KeyValue, MAX_NESTING, Number, Set};
+use crate::sim::wire::bytes::{Reader, Writer};
 use crate::storage::{Ancestor, Lock, Origin, RoundMark, TransactionMark, Version};
 
 /// Limit on each part of an index entry's key, in bytes.
 const MOST_OF_ENTRY: usize = 1 << 15;
+
+/// The bits of a version's optional parts. A new part gets the next bit, and is stored last.
+mod part {
+    pub const ITEM: u32 = 1;
+    pub const MARK: u32 = 1 << 1;
+    pub const ORIGIN: u32 = 1 << 2;
+    pub const WITHDRAWN: u32 = 1 << 3;
+    pub const LINEAGE: u32 = 1 << 4;
+    /// A version with any other bit is from a later engine.
+    pub const KNOWN: u32 = ITEM | MARK | ORIGIN | WITHDRAWN | LINEAGE;
+}
 
 pub(super) fn write_item(item: &Item, w: &mut Writer) {
     w.count(item.len());
@@ -186,23 +197,23 @@ pub(super) fn read_version(r: &mut Reader<'_>) -> Option<Version> {
     is_possible.then(|| Version { stamp, item, context, mark: mark.stored() })
 }
 
-/// Writes a version without its context. `write_more` writes the rest of its origin.
+/// Writes a version without its context. `write_carried` writes the ancestors in its origin.
 fn write_ancestor(
     version: &Ancestor,
     lineage: Option<&Lineage<Stamp>>,
     w: &mut Writer,
-    write_more: impl FnOnce(&mut Writer),
+    write_carried: impl FnOnce(&mut Writer),
 ) {
     let Ancestor { stamp, item, transaction, origin, withdrawn } = version;
     write_stamp(*stamp, w);
-    let has = [
-        item.is_some(),
-        transaction.is_some(),
-        origin.is_some(),
-        !withdrawn.is_empty(),
-        lineage.is_some(),
-    ];
-    w.number(has.iter().rev().fold(0, |bits, has| 2 * bits + u8::from(*has)));
+    let bit = |part: u32, is_there: bool| if is_there { part } else { 0 };
+    w.number(
+        bit(part::ITEM, item.is_some())
+            | bit(part::MARK, transaction.is_some())
+            | bit(part::ORIGIN, origin.is_some())
+            | bit(part::WITHDRAWN, !withdrawn.is_empty())
+            | bit(part::LINEAGE, lineage.is_some()),
+    );
     item.iter().for_each(|item| write_item(item, w));
     transaction.iter().for_each(|mark| write_mark(mark, w));
     if let Some(origin) = origin {
@@ -210,7 +221,7 @@ fn write_ancestor(
         if let Origin::Version(stamp) = origin {
             write_stamp(*stamp, w);
         }
-        write_more(w);
+        write_carried(w);
     }
     if !withdrawn.is_empty() {
         write_stamps(withdrawn, w);
@@ -231,23 +242,24 @@ fn write_stamps(stamps: &[Stamp], w: &mut Writer) {
 
 fn read_ancestor(
     r: &mut Reader<'_>,
-    read_more: impl FnOnce(&mut Reader<'_>) -> Option<()>,
+    read_carried: impl FnOnce(&mut Reader<'_>) -> Option<()>,
 ) -> Option<(Ancestor, Option<Lineage<Stamp>>)> {
     let stamp = read_stamp(r)?;
-    let what = r.number::<u8>().filter(|what| *what < 32)?;
-    let item = if what & 1 == 1 { Some(Arc::new(read_item(r)?)) } else { None };
-    let transaction = if what & 2 == 2 { Some(read_mark(r)?) } else { None };
-    let origin = match what & 4 == 4 {
+    let parts = r.number::<u32>().filter(|parts| parts & !part::KNOWN == 0)?;
+    let has = |part: u32| parts & part != 0;
+    let item = if has(part::ITEM) { Some(Arc::new(read_item(r)?)) } else { None };
+    let transaction = if has(part::MARK) { Some(read_mark(r)?) } else { None };
+    let origin = match has(part::ORIGIN) {
         true => Some(r.maybe(read_stamp)?.map_or(Origin::Nothing, Origin::Version)),
         false => None,
     };
     if origin.is_some() {
-        read_more(r)?;
+        read_carried(r)?;
     }
-    let withdrawn = if what & 8 == 8 { r.list(read_stamp)? } else { Vec::new() };
-    let lineage = if what & 16 == 16 { Some(read_lineage(r, stamp)?) } else { None };
+    let withdrawn = if has(part::WITHDRAWN) { r.list(read_stamp)? } else { Vec::new() };
+    let lineage = if has(part::LINEAGE) { Some(read_lineage(r, stamp)?) } else { None };
     let is_possible = match stamp == empty_stamp() {
-        true => what == 1,
+        true => parts == part::ITEM,
         false => {
             let (clock_us, incarnation) = (stamp.time.clock_us(), stamp.dot.incarnation.0);
             !matches!(origin, Some(Origin::Version(older)) if older >= stamp)

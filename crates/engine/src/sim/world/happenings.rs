@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 use super::super::faults::FaultEffect;
 use super::super::machine::Retired;
 use super::super::workload::Running;
-use super::super::{Command, EventKind, Loss};
+use super::super::{Command, EventKind, Loss, live_encoding};
 use super::World;
 use crate::base::{MessageId, NodeId, RequestId, VirtualTime};
 use crate::global::Wake;
@@ -41,7 +41,7 @@ pub(in crate::sim) enum ScheduledStep {
         lsn: Lsn,
     },
     /// A scheduled command is due.
-    Scheduled(Box<Command>),
+    Scheduled(#[serde(with = "live_encoding::command")] Box<Command>),
     /// A workload sends a request, or ends.
     WorkloadDue(Box<Running>),
     /// A backup, a restore or a transaction continues after a pause.

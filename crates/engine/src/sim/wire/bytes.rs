@@ -1,4 +1,4 @@
-//! The basic encodings of a snapshot's data: numbers, texts, and lists of them.
+//! The basic encodings of stored data: numbers, texts, and lists of them.
 //!
 //! ```text
 //!   number   seven bits a byte, the lowest first; all bytes but the last have the highest bit set
@@ -11,7 +11,7 @@
 
 /// Writes values in these encodings, one after the other.
 #[derive(Default)]
-pub(super) struct Writer {
+pub(in crate::sim) struct Writer {
     pub bytes: Vec<u8>,
 }
 
@@ -61,7 +61,7 @@ const ELEMENT: usize = 64;
 
 /// Reads values in these encodings. Its methods return `None` if the bytes end too early, or are
 /// invalid.
-pub(super) struct Reader<'a> {
+pub(in crate::sim) struct Reader<'a> {
     rest: &'a [u8],
     /// Memory that may still be allocated.
     room: usize,
@@ -170,7 +170,7 @@ impl<'a> Reader<'a> {
 }
 
 /// Converts ascending numbers to distances, as [`Writer::ascending`] writes them.
-pub(super) fn steps(mut numbers: Vec<u32>) -> Vec<u32> {
+pub(in crate::sim) fn steps(mut numbers: Vec<u32>) -> Vec<u32> {
     let mut next = 0;
     for number in &mut numbers {
         let own = *number + 1;
@@ -181,7 +181,7 @@ pub(super) fn steps(mut numbers: Vec<u32>) -> Vec<u32> {
 }
 
 /// Converts distances back to numbers, if these ascend and are below `bound`.
-pub(super) fn ascended(mut steps: Vec<u32>, bound: usize) -> Option<Vec<u32>> {
+pub(in crate::sim) fn ascended(mut steps: Vec<u32>, bound: usize) -> Option<Vec<u32>> {
     let mut next = 0u32;
     for step in &mut steps {
         let own = next.checked_add(*step).filter(|own| *own > next && *own as usize <= bound)?;
@@ -191,18 +191,15 @@ pub(super) fn ascended(mut steps: Vec<u32>, bound: usize) -> Option<Vec<u32>> {
     Some(steps)
 }
 
-/// Writes the length of part 1 before its start. Returns by how much this has moved part 1: a
-/// length beyond `u32` needs more bytes.
-pub fn write_length(body: &mut Vec<u8>, start: usize) -> usize {
+/// Writes the length of part 1 before its start. A length beyond `u32` needs more bytes, and
+/// so moves part 1.
+pub fn write_length(body: &mut Vec<u8>, start: usize) {
     let length = body.len() - start;
     let short = u32::try_from(length).unwrap_or(u32::MAX);
     body[start - 4..start].copy_from_slice(&short.to_le_bytes());
-    if short < u32::MAX {
-        return 0;
+    if short == u32::MAX {
+        body.splice(start..start, (length as u64).to_le_bytes());
     }
-    let long = (length as u64).to_le_bytes();
-    body.splice(start..start, long);
-    long.len()
 }
 
 /// Reads the length of part 1.

@@ -1,0 +1,93 @@
+//! Former names and functions, which programs may still use. Each module here is exported again by
+//! the module of the same name. The engine itself uses none of them.
+
+use std::sync::Arc;
+
+use crate::data::Item;
+use crate::node::{Action, Change, Condition, Guard, Write};
+use crate::storage::{Ancestor, Origin, RoundMark, Version};
+
+pub mod backup {
+    pub use crate::backup::{JobRequest as Ask, NextStep as Next, Response as Heard};
+}
+
+pub mod coordinator {
+    pub use crate::coordinator::{MergedItem as Found, PageResponse as Part, ReplicaItem as Told};
+}
+
+pub mod data {
+    pub use crate::data::{
+        HalfUnits as Halves, TableSettings as TableAbout, VersionRetention as Recording,
+        with_size_limits as limited,
+    };
+}
+
+pub mod expression {
+    pub use crate::expression::PlaceholderWriter as Named;
+}
+
+pub mod node {
+    pub use crate::node::PromiseContent as Told;
+}
+
+pub mod ring {
+    pub use crate::ring::{
+        ActiveChange as Underway, ChangeStage as Stage, OperatorRequest as Wish,
+        SearchStep as WalkStep, TopologyChange as Turn,
+    };
+}
+
+pub mod sim {
+    pub use crate::sim::{
+        ArchiveProgress as ArchiveNews, ItemHistory as Life, ItemState as Turn,
+        NodeRole as Standing, TableHistory as TablePast,
+    };
+}
+
+pub mod storage {
+    pub use crate::storage::{ClusterState as Charter, TransactionMark as Mark};
+}
+
+pub mod travel {
+    pub use crate::travel::{Bookmark as Mark, QuietPeriod as Pause};
+}
+
+/// The variants of version 0.1.
+#[doc(hidden)]
+#[expect(non_snake_case, non_upper_case_globals, reason = "they were names of variants")]
+impl Action {
+    pub const Delete: Self = Self::Write(Write::Delete, None);
+
+    pub fn Put(item: Arc<Item>) -> Self {
+        Self::Write(Write::Put(item), None)
+    }
+
+    pub fn PutIf(item: Arc<Item>, condition: Condition) -> Self {
+        Self::Write(Write::Put(item), Some(Guard::Version(condition)))
+    }
+
+    pub fn DeleteIf(condition: Condition) -> Self {
+        Self::Write(Write::Delete, Some(Guard::Version(condition)))
+    }
+
+    pub fn Change(change: Arc<Change>) -> Self {
+        let Change { condition, write } = Arc::unwrap_or_clone(change);
+        Self::returning_items(condition, write)
+    }
+}
+
+#[doc(hidden)]
+impl Version {
+    /// Returns this version with other ancestors, oldest first. It was made from the last one. `None`
+    /// if the table does not record its changes.
+    pub fn with_ancestors(self, ancestors: Option<Vec<Ancestor>>) -> Self {
+        let origin_of = |all: &Vec<Ancestor>| match all.last() {
+            Some(ancestor) => Origin::Version(ancestor.stamp),
+            None => Origin::Nothing,
+        };
+        let (origin, ancestors) =
+            (ancestors.as_ref().map(origin_of), ancestors.unwrap_or_default());
+        let mark = self.mark.as_deref().cloned().unwrap_or_default();
+        Self { mark: RoundMark { origin, ancestors, ..mark }.stored(), ..self }
+    }
+}

@@ -1,0 +1,119 @@
+//! The settings of the cluster in part 1 of a snapshot: one text, `nodes=5 vnodes=16 …`.
+//!
+//! A setting that is missing has its default.
+
+use std::str::FromStr;
+
+use crate::base::{Error, Result};
+use crate::sim::wire::modes;
+use crate::sim::{ClusterConfig, NetworkPreset, World};
+
+/// Returns all arguments of the line that sets up this cluster, and the present values of two of
+/// them.
+pub(super) fn settings(world: &World) -> String {
+    // The sample data is among the items.
+    let ClusterConfig {
+        nodes,
+        vnodes,
+        placement,
+        n,
+        r,
+        w,
+        seed,
+        network,
+        routing,
+        coordinator,
+        timeout,
+        modes,
+        data: _,
+    } = &world.config;
+    let (network_now, vnodes_now) = (world.network.preset, world.lists.topology().basis.vnodes);
+    format!(
+        "nodes={nodes} vnodes={vnodes} placement={placement} n={n} r={r} w={w} seed={seed} \
+         network={network} routing={routing} coordinator={coordinator} timeout={timeout} {} \
+         network_now={network_now} vnodes_now={vnodes_now}",
+        modes::named(modes)
+    )
+}
+
+/// Returns the configuration, the present network, and the present number of vnodes.
+pub(super) fn read_settings(text: &str) -> Result<(ClusterConfig, (NetworkPreset, u16))> {
+    fn set<T: FromStr>(place: &mut T, text: &str) -> Result<()> {
+        *place = text.parse().map_err(|_| Error::invalid("it is none of the values"))?;
+        Ok(())
+    }
+    let mut config = ClusterConfig::default();
+    let (mut network_now, mut vnodes_now) = (None, None);
+    for setting in text.split(' ') {
+        let (name, value) = setting.split_once('=').unwrap_or_default();
+        match name {
+            "nodes" => set(&mut config.nodes, value)?,
+            "vnodes" => set(&mut config.vnodes, value)?,
+            "placement" => set(&mut config.placement, value)?,
+            "n" => set(&mut config.n, value)?,
+            "r" => set(&mut config.r, value)?,
+            "w" => set(&mut config.w, value)?,
+            "seed" => set(&mut config.seed, value)?,
+            "network" => set(&mut config.network, value)?,
+            "routing" => set(&mut config.routing, value)?,
+            "coordinator" => set(&mut config.coordinator, value)?,
+            "timeout" => set(&mut config.timeout, value)?,
+            "network_now" => set(network_now.insert(config.network), value)?,
+            "vnodes_now" => set(vnodes_now.insert(config.vnodes), value)?,
+            mode => match config.modes.set(mode, value) {
+                Ok(true) => {}
+                Ok(false) => return Err(Error::invalid("there is no such setting")),
+                Err(_) => return Err(Error::invalid("it is none of the values")),
+            },
+        }
+    }
+    config.check()?;
+    let vnodes_now = vnodes_now.unwrap_or(config.vnodes);
+    ClusterConfig { vnodes: vnodes_now, nodes: 1, n: 1, r: 1, w: 1, ..config }.check()?;
+    Ok((config, (network_now.unwrap_or(config.network), vnodes_now)))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::Duration;
+    use crate::node::{Coordinators, Interval, Modes, QuorumMode, ReadRepair};
+    use crate::ring::Placement;
+    use crate::sim::Routing;
+
+    #[test]
+    fn a_snapshot_has_every_setting() {
+        let other = ClusterConfig {
+            nodes: 6,
+            vnodes: 3,
+            placement: Placement::EqualRanges,
+            n: 4,
+            r: 1,
+            w: 3,
+            seed: 9,
+            network: NetworkPreset::Ymmr,
+            routing: Routing::TokenAware,
+            coordinator: Coordinators::Any,
+            timeout: Duration::from_ms(70),
+            modes: Modes {
+                quorum: QuorumMode::Sloppy,
+                repair: ReadRepair::Off,
+                gossip: Interval::OFF,
+                ..Modes::default()
+            },
+            ..ClusterConfig::default()
+        };
+        for config in [ClusterConfig::default(), other] {
+            let world = World::new(config).expect("a valid configuration");
+            let (read, _) = read_settings(&settings(&world)).expect("it was just written");
+            assert_eq!(read, config);
+        }
+    }
+
+    #[test]
+    fn a_missing_setting_has_its_default_and_an_unknown_one_is_refused() {
+        let (read, _) = read_settings("nodes=7").expect("an earlier version wrote it");
+        assert_eq!(read, ClusterConfig { nodes: 7, ..ClusterConfig::default() });
+        assert!(read_settings("nodes=7 later=on").is_err());
+    }
+}

@@ -1,0 +1,192 @@
+//! The state of a world, gathered for its digest or for a snapshot.
+
+use serde::Serialize;
+
+use super::data::{Numbers, version_of};
+use super::exact::{Exact, ExactMachine, ExactRecord, Time};
+use super::pool::Pool;
+use crate::backup::ClosedStream;
+use crate::base::{Digest, heap_sort};
+use crate::node::{Node, SavedNode};
+use crate::sim::client::Client;
+use crate::sim::distinct::{distinct, name};
+use crate::sim::machine::Machine;
+use crate::sim::wire::bytes::steps;
+use crate::sim::{ClusterConfig, SampleData, World};
+use crate::storage::{Held, ItemKey, Record, Version};
+
+pub(super) struct State<'a> {
+    /// All versions, each once.
+    pub versions: &'a [(&'a ItemKey, &'a Version)],
+    /// The version numbers of each backup's rows.
+    pub backups: &'a [Numbers],
+    /// Part 2.
+    pub exact: &'a [u8],
+}
+
+impl State<'_> {
+    /// Gathers the state of a world, and passes it to `take`.
+    pub fn with<T>(world: &World, take: fn(&World, &State<'_>) -> T) -> T {
+        let archive = &world.archive;
+        let rows = archive.backups().iter().map(|backup| {
+            let rows = backup.content.iter().flat_map(|content| content.rows.iter());
+            rows.map(|row| version_of(&backup.schema.name, row)).collect()
+        });
+        let of_jobs = archive.jobs().iter().map(|job| {
+            let (table, rows) = job.rows()?;
+            Some(rows.iter().map(|row| version_of(table, row)).collect())
+        });
+        let of_jobs = of_jobs.map(Option::unwrap_or_default);
+        let rows: Vec<Vec<(ItemKey, Version)>> = rows.chain(of_jobs).collect();
+        let mut pool = Pool::default();
+        rows.iter().for_each(|rows| pool.add(rows.iter().map(|(key, version)| (key, version))));
+        world.machines.iter().for_each(|machine| add(machine, &mut pool));
+        let (versions, places) = pool.settle();
+        let (backups, others) = places.split_at(archive.backups().len());
+        let exact = postcard::to_allocvec(&world.exact(others.iter().cloned()));
+        let exact = &exact.expect("a world can be encoded");
+        take(world, &State { versions: &versions, backups, exact })
+    }
+
+    /// Returns the digest of the state. It is computed from the live types, so the encoding of
+    /// part 1 has no effect on it.
+    pub fn digest(&self, world: &World) -> Digest {
+        let mut bytes = Vec::new();
+        // The sample data is among the items.
+        encode(&ClusterConfig { data: SampleData::None, ..world.config }, &mut bytes);
+        encode(&(world.date(), world.archive.begun(), self.backups), &mut bytes);
+        encode(&world.tables.values().collect::<Vec<_>>(), &mut bytes);
+        encode(&self.versions, &mut bytes);
+        for backup in world.archive.backups() {
+            let about = (backup.id, &backup.name, backup.created, backup.content.is_some());
+            encode(&(about, &backup.schema), &mut bytes);
+        }
+        for closed in readable_streams(world) {
+            encode(&(&closed.schema, closed.stream, &*closed.versions), &mut bytes);
+        }
+        for table in world.replication().iter().flat_map(|replication| replication.tables()) {
+            encode(&(&table.name, table.consistency, table.witness), &mut bytes);
+            for replica in &table.replicas {
+                encode(&(replica.region, replica.added, replica.is_filled), &mut bytes);
+            }
+        }
+        bytes.extend_from_slice(self.exact);
+        Digest::of(&bytes)
+    }
+}
+
+fn encode(value: &impl Serialize, bytes: &mut Vec<u8>) {
+    *bytes = postcard::to_extend(value, std::mem::take(bytes)).expect("a world can be encoded");
+}
+
+/// Returns the closed streams that can still be read. The others are no part of the state.
+pub(super) fn readable_streams(world: &World) -> Vec<&ClosedStream> {
+    let all = world.archive.streams().iter();
+    all.filter(|closed| closed.stream.is_readable(world.date())).collect()
+}
+
+impl World {
+    /// Returns part 2. `places` are those of jobs, and then those of machines.
+    pub(super) fn exact(&self, mut places: impl Iterator<Item = Numbers>) -> Exact {
+        let mut next = || places.next().expect("every place was added");
+        let jobs = self.archive.jobs().iter();
+        let jobs = jobs.map(|job| (job.clone().with_rows(Vec::new()), steps(next()))).collect();
+        let facts: Vec<Vec<Record>> =
+            self.machines.iter().map(|machine| machine.store().facts().collect()).collect();
+        let records = distinct(facts.iter().flatten());
+        let index = |record: &Record| {
+            let at = records.binary_search_by(|other| name(other).cmp(&name(record)));
+            at.expect("every record of a store is among the distinct ones") as u32
+        };
+        let facts = facts.iter().map(|facts| {
+            let mut facts: Vec<u32> = facts.iter().map(index).collect();
+            heap_sort(&mut facts, u32::cmp);
+            steps(facts)
+        });
+        let machines = self.machines.iter().zip(facts);
+        let machines =
+            machines.map(|(machine, facts)| exact_machine(machine, facts, &mut next)).collect();
+        Exact {
+            config: self.config,
+            replication: self.replication.clone(),
+            time: (!self.calendar.is_unset())
+                .then_some(Time { now: self.now, calendar: self.calendar }),
+            network: self.network.clone(),
+            faults: self.faults.clone(),
+            next_request: self.next_request,
+            next_message: self.next_message,
+            next_event: self.trace.end(),
+            trace_chain: self.trace.chain(),
+            records: records.into_iter().cloned().collect(),
+            machines,
+            operator_requests: self.operator_requests.clone(),
+            home: self.home,
+            clients: self.clients.iter().map(Client::save).collect(),
+            queue: self.queue.to_sorted().into_iter().map(|(at, h)| (at, h.clone())).collect(),
+            alarms: self.alarms.iter().collect(),
+            timers: self.timers.iter().collect(),
+            traffic: self.traffic.clone(),
+            jobs,
+            transactions: self.transactions.clone(),
+        }
+    }
+}
+
+/// Returns all versions of an item, newest first.
+fn all<'a>(
+    (key, held): (&'a ItemKey, &'a Held),
+) -> impl Iterator<Item = (&'a ItemKey, &'a Version)> {
+    held.versions().iter().rev().map(move |version| (key, version))
+}
+
+/// Returns the versions that a machine holds.
+pub(super) fn held(machine: &Machine) -> impl Iterator<Item = (&ItemKey, &Version)> {
+    machine.store().iter().flat_map(all)
+}
+
+/// Adds the places of a machine: its versions, its hints for each owner, its change log, and each
+/// record that is not durable. [`exact_machine`] relies on this order.
+fn add<'a>(machine: &'a Machine, pool: &mut Pool<'a>) {
+    pool.add(held(machine));
+    let store = machine.store();
+    for owner in store.hints().owners() {
+        pool.add(store.hints().of(owner).flat_map(all));
+    }
+    let past = store.changes().iter();
+    pool.add(past.flat_map(|(key, past)| past.iter().rev().map(move |version| (key, version))));
+    for record in machine.appended() {
+        pool.add(record.key().zip(record.version()).into_iter());
+    }
+}
+
+/// Returns a machine with the version numbers of these places.
+fn exact_machine(
+    machine: &Machine,
+    facts: Vec<u32>,
+    next: &mut impl FnMut() -> Numbers,
+) -> ExactMachine {
+    let own = steps(next());
+    let hints = machine.store().hints().owners();
+    let hints = hints.map(|owner| (owner, steps(next()))).collect();
+    let past = steps(next());
+    let pending = machine.appended().map(|record| match (next().first(), record) {
+        (Some(at), Record::Own { .. }) => ExactRecord::Own(*at),
+        (Some(at), Record::Hint { owner, .. }) => ExactRecord::Hint(*owner, *at),
+        (Some(at), Record::Past { .. }) => ExactRecord::Past(*at),
+        (_, other) => ExactRecord::Other(other.clone()),
+    });
+    ExactMachine {
+        own,
+        hints,
+        past,
+        facts,
+        pending: pending.collect(),
+        durable: machine.log.durable().0,
+        incarnation: machine.log.incarnation(),
+        disk: machine.log.disk_state(),
+        retired: machine.retired,
+        syncing: machine.syncing,
+        is_restored: machine.is_restored,
+        node: machine.node.as_ref().map(Node::save).map(SavedNode::without_records),
+    }
+}

@@ -1,0 +1,130 @@
+//! Tables and their changes, in snapshots since format 3 and in commands since format 2.
+
+use super::bytes::{Reader, Writer};
+use super::stored::{Stored, choice, record};
+use crate::data::{
+    Expiry, IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected, Resolution,
+    Stream, StreamView, TableName, TableSchema, TableSettings, VersionRetention,
+};
+use crate::sim::{Alteration, Archiving, Source};
+
+record!(TableSchema {
+    name,
+    partition_key,
+    sort_key,
+    resolution,
+    indexes,
+    expiry,
+    settings,
+    recording
+});
+record!(TableSettings { created, throughput, is_protected, is_infrequent, tags });
+record!(IndexSchema { name, kind, partition, sort, projection, throughput });
+record!(KeyAttribute { name, kind });
+record!(Expiry { attribute, hides });
+record!(VersionRetention { since, days, stream });
+record!(Stream { created, since, until, view });
+
+choice!(KeyKind { 0 => S, 1 => N, 2 => B, });
+choice!(Resolution { 0 => LastWriterWins, 1 => Siblings, });
+choice!(IndexKind { 0 => Global, 1 => Local, });
+choice!(Projected { 0 => All, 1 => KeysOnly, 2 => Include(names), });
+choice!(StreamView { 0 => KeysOnly, 1 => NewImage, 2 => OldImage, 3 => NewAndOldImages, });
+
+choice!(Alteration {
+    0 => AddIndex(index),
+    1 => DropIndex(name),
+    2 => TimeToLive(expiry),
+    3 => Describe(settings, throughputs),
+    4 => PointInTimeRecovery(days),
+    5 => Stream(view),
+});
+
+choice!(Archiving {
+    0 => CreateBackup { client, table, name },
+    1 => DeleteBackup(backup),
+    2 => Restore { client, from, name, schema },
+    3 => BackUpDropped(table),
+    4 => KeepStream(table),
+});
+
+choice!(Source { 0 => Backup(backup), 1 => Instant(table, at), });
+
+impl Stored for TableName {
+    fn write(&self, w: &mut Writer) {
+        w.text(self.as_str());
+    }
+
+    fn read(r: &mut Reader<'_>) -> Option<Self> {
+        Self::try_from(r.text()?.to_owned()).ok()
+    }
+}
+
+impl Stored for IndexName {
+    fn write(&self, w: &mut Writer) {
+        w.text(self.as_str());
+    }
+
+    fn read(r: &mut Reader<'_>) -> Option<Self> {
+        r.word()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::VirtualTime;
+
+    #[test]
+    fn every_part_of_a_table_is_read_back() {
+        let (key, other) =
+            (KeyAttribute::new("id", KeyKind::N), KeyAttribute::new("b", KeyKind::B));
+        let name = TableName::new("Music").expect("letters");
+        let plain = TableSchema::new(name, key.clone(), None, Resolution::Siblings);
+        let index = |name: &str, kind, projection, throughput| IndexSchema {
+            name: name.parse().expect(name),
+            kind,
+            partition: vec![other.clone(), key.clone()],
+            sort: vec![other.clone()],
+            projection,
+            throughput,
+        };
+        let full = TableSchema {
+            sort_key: Some(other.clone()),
+            resolution: Resolution::LastWriterWins,
+            indexes: vec![
+                index("one", IndexKind::Global, Projected::All, Some((1, 70_000))),
+                index("two", IndexKind::Local, Projected::KeysOnly, None),
+                index("three", IndexKind::Global, Projected::Include(vec!["x".into()]), None),
+            ],
+            expiry: Some(Expiry { attribute: "gone".into(), hides: true }),
+            settings: TableSettings {
+                created: VirtualTime(1 << 40),
+                throughput: Some((5, 6)),
+                is_protected: true,
+                is_infrequent: true,
+                tags: vec![("k".into(), "v".into())],
+            },
+            recording: Some(VersionRetention {
+                since: VirtualTime(9),
+                days: Some(35),
+                stream: None,
+            }),
+            ..plain.clone()
+        };
+        let (created, since, until) = (VirtualTime(7), VirtualTime(8), Some(VirtualTime(1 << 40)));
+        let stream = Some(Stream { created, since, until, view: StreamView::OldImage });
+        let recording = Some(VersionRetention { stream, ..VersionRetention::default() });
+        let streamed = TableSchema { recording, ..plain.clone() };
+        for schema in [plain, full, streamed] {
+            let mut writer = Writer::default();
+            schema.write(&mut writer);
+            let mut reader = Reader::new(&writer.bytes);
+            assert_eq!(TableSchema::read(&mut reader), Some(schema));
+            assert!(reader.is_at_end());
+            for end in 0..writer.bytes.len() {
+                assert_eq!(TableSchema::read(&mut Reader::new(&writer.bytes[..end])), None);
+            }
+        }
+    }
+}
