@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, heap_sort, mutated};
 use crate::consensus::{Ballot, Round};
 use crate::node::{Body, Effect, Effects, Node, NodeSettings, Note};
-use crate::ring::{ChangeId, Epoch, OperatorRequest, PreferenceLists, Stage, Swap, Topology};
+use crate::ring::{ChangeId, ChangeStage, Epoch, OperatorRequest, PreferenceLists, Swap, Topology};
 use crate::storage::EpochAcceptor;
 
 /// The shortest time after which a message about the topology is repeated.
@@ -196,7 +196,7 @@ impl Conduct {
     fn streaming_owners(&self, lists: &PreferenceLists) -> Vec<NodeId> {
         let topology = lists.topology();
         let Some(underway) = &topology.underway else { return Vec::new() };
-        if underway.stage != Stage::Stream {
+        if underway.stage != ChangeStage::Stream {
             return Vec::new();
         }
         let mut pending = lists.pending_owners();
@@ -223,7 +223,6 @@ impl NodeSettings {
 impl Node {
     /// Takes the operator's changes, in order. Those that the topology already contains are left
     /// out.
-    #[inline(never)]
     pub(in crate::node) fn take_topology_changes(
         &mut self,
         operator_requests: Vec<(ChangeId, OperatorRequest)>,
@@ -315,7 +314,6 @@ impl Node {
     }
 
     /// Repeats what has not been answered. Runs each time the timer for changes is due.
-    #[inline(never)]
     pub(in crate::node) fn look_after_changes(&mut self, effects: &mut Effects) {
         let (now, patience) = (self.time.now, self.settings.patience());
         self.state.ownership.conduct.next = None;

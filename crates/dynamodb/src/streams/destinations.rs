@@ -1,0 +1,205 @@
+//! The Kinesis data streams to which a table sends its changes. They are stored here; a server
+//! delivers their records ([`KinesisRecords`](crate::KinesisRecords)).
+//!
+//! Records are computed from old versions, which nodes keep only for a stream or for point-in-time
+//! recovery. So a server that delivers records switches recovery on, and a setting hides that from
+//! requests.
+
+use crate::error::{ApiError, Result};
+use crate::input::Input;
+use crate::output::object;
+use crate::schema::{Subject, ready, replace_settings, store_setting, stored_setting};
+use crate::uuid::id;
+use crate::{Known, Output, Work};
+use ringscope_engine::base::VirtualTime;
+use ringscope_engine::data::TableSchema;
+use ringscope_engine::sim::{Alteration, Command, World};
+
+/// The setting that lists the destinations, one per line.
+const KINESIS: &str = "kinesis";
+/// The setting of a table whose point-in-time recovery is on only for its destination, and the days
+/// for which its versions are then kept.
+const RETAINED: &str = "kinesis-versions";
+const RETAINED_DAYS: u8 = 1;
+
+const PRECISION: &str = "ApproximateCreationDateTimePrecision";
+const ENABLING: &str = "EnableKinesisStreamingConfiguration";
+const UPDATING: &str = "UpdateKinesisStreamingConfiguration";
+
+/// A Kinesis data stream that is or was a destination.
+#[derive(Clone)]
+pub struct Destination {
+    pub arn: String,
+    is_active: bool,
+    /// The precision of times in its records, if a request has set it.
+    pub(crate) precision: Option<String>,
+}
+
+impl Destination {
+    /// Returns the data stream that gets the changes of a table, if there is one.
+    pub fn active(schema: &TableSchema) -> Option<Self> {
+        destinations(schema).into_iter().find(|destination| destination.is_active)
+    }
+}
+
+/// Returns the commands that make the nodes keep old versions for a destination, or end that.
+pub fn retain_versions(schema: &TableSchema, is_wanted: bool) -> Vec<Command> {
+    let is_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
+    let recovery =
+        |days| Command::Alter(schema.name.clone(), Alteration::PointInTimeRecovery(days));
+    match schema.recording.and_then(|recording| recording.days) {
+        None if is_wanted => vec![recovery(Some(RETAINED_DAYS)), mark(schema, true)],
+        Some(RETAINED_DAYS) if is_marked && is_wanted => Vec::new(),
+        Some(RETAINED_DAYS) if is_marked => vec![recovery(None), mark(schema, false)],
+        _ => unmark_recovery(schema).into_iter().collect(),
+    }
+}
+
+fn mark(schema: &TableSchema, is_retained: bool) -> Command {
+    let mut settings = schema.settings.clone();
+    store_setting(&mut settings, RETAINED, Subject::Table, is_retained.then(|| "on".to_owned()));
+    let throughputs = schema.indexes.iter().map(|index| index.throughput).collect();
+    Command::Alter(schema.name.clone(), Alteration::Describe(settings, throughputs))
+}
+
+/// Returns the command that makes a table's point-in-time recovery the user's own, if it is not.
+pub(crate) fn unmark_recovery(schema: &TableSchema) -> Option<Command> {
+    stored_setting(&schema.settings, RETAINED, Subject::Table).map(|_| mark(schema, false))
+}
+
+/// Returns the first instant that a request can restore; `None` if its user has not enabled
+/// point-in-time recovery.
+pub(crate) fn recoverable_since(schema: &TableSchema, world: &World) -> Option<VirtualTime> {
+    let is_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
+    world.earliest_restorable(schema).filter(|_| !is_marked)
+}
+
+/// Returns the destinations of a table, the newest first.
+fn destinations(schema: &TableSchema) -> Vec<Destination> {
+    let one = |line: &str| {
+        let mut words = line.splitn(3, ' ');
+        let (state, precision, arn) = (words.next()?, words.next()?, words.next()?);
+        Some(Destination {
+            arn: arn.to_owned(),
+            is_active: state == "on",
+            precision: Some(precision.to_owned()).filter(|precision| precision != "-"),
+        })
+    };
+    let stored = stored_setting(&schema.settings, KINESIS, Subject::Table).unwrap_or_default();
+    stored.lines().filter_map(one).collect()
+}
+
+/// Stores the destinations, and responds with the status that one of them passes through.
+fn stored(
+    schema: &TableSchema,
+    all: &[Destination],
+    input: Input<'_>,
+    status: &'static str,
+    configuration: &'static str,
+) -> Result<Box<dyn Work>> {
+    let line = |it: &Destination| {
+        let state = if it.is_active { "on" } else { "off" };
+        format!("{state} {} {}", it.precision.as_deref().unwrap_or("-"), it.arn)
+    };
+    let lines: Vec<String> = all.iter().map(line).collect();
+    let mut settings = schema.settings.clone();
+    store_setting(&mut settings, KINESIS, Subject::Table, Some(lines.join("\n")));
+    let precision = precision(input, configuration).map(Output::text);
+    let response = object([
+        ("TableName", Some(Output::text(schema.name.as_str()))),
+        ("StreamArn", Some(Output::text(input.required("StreamArn")))),
+        ("DestinationStatus", Some(status.into())),
+        (configuration, (status != "DISABLING").then(|| object([(PRECISION, precision)]))),
+    ]);
+    replace_settings(schema, settings, response)
+}
+
+fn precision<'a>(input: Input<'a>, configuration: &str) -> Option<&'a str> {
+    input.inside(configuration)?.text(PRECISION)
+}
+
+fn invalid_state(why: &str) -> ApiError {
+    ApiError::validation(format!(
+        "Table is not in a valid state to enable Kinesis Streaming Destination: {why}"
+    ))
+}
+
+pub(crate) fn enable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+    let schema = ready(input.required("TableName"), world)?;
+    let arn = input.required("StreamArn");
+    let mut all = destinations(schema);
+    if all.iter().any(|it| it.is_active) {
+        return Err(invalid_state(
+            "EnableKinesisStreamingDestination must be DISABLED or ENABLE_FAILED to perform ENABLE \
+             operation.",
+        ));
+    }
+    all.retain(|it| it.arn != arn);
+    let precision = precision(input, ENABLING).map(str::to_owned);
+    // A line break would end the line of the setting. No ARN has one.
+    all.insert(0, Destination { arn: arn.replace(['\r', '\n'], ""), is_active: true, precision });
+    stored(schema, &all, input, "ENABLING", ENABLING)
+}
+
+pub(crate) fn disable_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+    let schema = ready(input.required("TableName"), world)?;
+    if precision(input, ENABLING).is_some() {
+        return Err(ApiError::validation(
+            "Stream cannot be disabled using EnableKinesisStreamingConfiguration parameters",
+        ));
+    }
+    let mut all = destinations(schema);
+    let arn = input.required("StreamArn");
+    let Some(active) = all.iter_mut().find(|it| it.is_active && it.arn == arn) else {
+        return Err(invalid_state(
+            "KinesisStreamingDestination must be ACTIVE to perform DISABLE operation.",
+        ));
+    };
+    (active.is_active, active.precision) = (false, None);
+    stored(schema, &all, input, "DISABLING", ENABLING)
+}
+
+pub(crate) fn update_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+    let schema = ready(input.required("TableName"), world)?;
+    let Some(wanted) = precision(input, UPDATING) else {
+        return Err(ApiError::validation(
+            "Streaming destination cannot be updated with given parameters: \
+             UpdateKinesisStreamingConfiguration cannot be null or contain only null values",
+        ));
+    };
+    let mut all = destinations(schema);
+    let arn = input.required("StreamArn");
+    let Some(active) = all.iter_mut().find(|it| it.is_active && it.arn == arn) else {
+        return Err(invalid_state(&format!(
+            "Kinesis streaming is not in ACTIVE state. Updates are only allowed in ACTIVE state. \
+             TableName: {}",
+            schema.name
+        )));
+    };
+    if active.precision.as_deref().unwrap_or("MILLISECOND") == wanted {
+        return Err(ApiError::validation(format!(
+            "Invalid Request: Precision is already set to the desired value of {wanted} for tableId: \
+             {}, kdsArn: {arn}",
+            id(schema, world)
+        )));
+    }
+    active.precision = Some(wanted.to_owned());
+    stored(schema, &all, input, "UPDATING", UPDATING)
+}
+
+pub(crate) fn describe_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
+    let schema = ready(input.required("TableName"), world)?;
+    let described = destinations(schema).into_iter().map(|it| {
+        let status = if it.is_active { "ACTIVE" } else { "DISABLED" };
+        object([
+            ("StreamArn", Some(Output::text(it.arn))),
+            ("DestinationStatus", Some(status.into())),
+            (PRECISION, it.precision.map(Output::text)),
+        ])
+    });
+    let response = object([
+        ("TableName", Some(Output::text(schema.name.as_str()))),
+        ("KinesisDataStreamDestinations", Some(Output::List(described.collect()))),
+    ]);
+    Known::work(Vec::new(), response)
+}
