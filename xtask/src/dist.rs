@@ -3,17 +3,13 @@
 //! Hosts compress with gzip or brotli. The sizes are those of the strongest level of each, which
 //! hosts use that compress their files in advance.
 
+use crate::compress::{brotli, gzip};
 use crate::page::Build;
 use crate::project::Project;
 use crate::{hosts, page, setup, table};
 use anyhow::{Context, Result};
-use flate2::Compression;
-use flate2::write::GzEncoder;
 use std::fs;
-use std::io::Write;
-use std::num::NonZeroU64;
 use std::path::{Path, PathBuf};
-use zopfli::{Format, Options};
 
 /// Bytes of one file, or of several.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -55,7 +51,8 @@ fn sizes(folder: &Path, files: &[PathBuf]) -> Result<String> {
     let mut total = Size::default();
     for file in files {
         let bytes = fs::read(folder.join(file)).with_context(|| format!("reading {file:?}"))?;
-        let size = Size { raw: bytes.len(), gzip: gzip(&bytes)?.len(), brotli: brotli(&bytes)? };
+        let size =
+            Size { raw: bytes.len(), gzip: gzip(&bytes)?.len(), brotli: brotli(&bytes)?.len() };
         // Files that repeat the contents of others: a browser never loads both.
         let is_packed_too = files.contains(&PathBuf::from(format!("{}.gz", file.display())));
         if file != Path::new(hosts::SINGLE_FILE) && !is_packed_too {
@@ -69,29 +66,6 @@ fn sizes(folder: &Path, files: &[PathBuf]) -> Result<String> {
         rows.push(row("total of the others", total));
     }
     Ok(table::render(&rows))
-}
-
-/// Compresses with gzip at its strongest level.
-pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
-    encoder.write_all(bytes)?;
-    Ok(encoder.finish()?)
-}
-
-/// Like [`gzip`], but saves another 5% and takes seconds. For files that are stored compressed.
-pub fn small_gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let iterations = NonZeroU64::new(5).context("no iterations")?;
-    let options = Options { iteration_count: iterations, ..Options::default() };
-    let mut compressed = Vec::new();
-    zopfli::compress(options, Format::Gzip, bytes, &mut compressed)?;
-    Ok(compressed)
-}
-
-fn brotli(bytes: &[u8]) -> Result<usize> {
-    let parameters = brotli::enc::BrotliEncoderParams::default();
-    let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &parameters)?;
-    Ok(compressed.len())
 }
 
 /// Formats `1234567` as `1,234,567`.
@@ -117,12 +91,5 @@ mod tests {
         for (number, text) in cases {
             assert_eq!(with_thousands(number), text);
         }
-    }
-
-    #[test]
-    fn text_gets_smaller() {
-        let bytes = "the quick brown fox ".repeat(100).into_bytes();
-        assert!(gzip(&bytes).unwrap().len() < 100);
-        assert!(brotli(&bytes).unwrap() < 100);
     }
 }

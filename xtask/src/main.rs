@@ -11,6 +11,7 @@
 
 mod bench;
 mod bounded;
+mod compress;
 mod data;
 mod dist;
 mod e2e;
@@ -77,7 +78,7 @@ enum Task {
     Shots { states: Vec<String> },
     /// Measure speed, memory and sizes, each beside its goal (all of them if none is named)
     Bench(bench::Options),
-    /// Check the import rule, the native dependency tree, and the texts of each language
+    /// Check import cycles, layers, browser dependencies, and the texts of each language
     Tidy,
     /// Update the translation catalogues in www/text: adds new texts without a translation
     Text,

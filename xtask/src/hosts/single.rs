@@ -7,7 +7,7 @@
 //! of them.
 
 use super::{SDK, files_of_page, markup, read, read_text, write};
-use crate::dist::gzip;
+use crate::compress::gzip;
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;

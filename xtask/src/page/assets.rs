@@ -164,7 +164,7 @@ fn without_comments(html: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dist::gzip;
+    use crate::compress::gzip;
 
     #[test]
     fn a_style_sheet_has_its_imports_without_esbuild_too() {

@@ -15,7 +15,7 @@ pub mod profile;
 mod rare;
 mod sdk;
 
-use crate::dist::{gzip, small_gzip};
+use crate::compress::{gzip, small_gzip};
 use crate::hosts::{self, read};
 use crate::project::{Project, copy, output, prepare, prepare_without};
 use anyhow::{Context, Result, anyhow};
@@ -148,7 +148,8 @@ pub fn build_included(project: &Project, folder: &Path) -> Result<()> {
     hosts::finish(project, folder)
 }
 
-fn empty_dist(project: &Project) -> Result<PathBuf> {
+/// Removes the previous build from `dist`, and returns that folder.
+pub fn empty_dist(project: &Project) -> Result<PathBuf> {
     let dist = project.at("dist");
     if dist.exists() {
         fs::remove_dir_all(&dist).with_context(|| format!("removing {dist:?}"))?;
