@@ -2,10 +2,12 @@
 //! left, never from its own layer or from its right. Between crates, Cargo keeps the order.
 //!
 //! A path counts in a `use` as well as in an expression: `crate::…`, `super::…` where it leaves a
-//! top-level module, and every branch of a nested list.
+//! top-level module, and every branch of a nested list. Test code counts too. `compat` has no layer.
 
-use super::File;
-use super::source::{Token, is_name, tokens};
+use super::old_names::is_compat;
+use super::paths::{Crate, Module, Path};
+
+const ENGINE: &str = "crates/engine/src";
 
 /// From left to right. Modules of one layer do not import each other.
 const LAYERS: &[&[&str]] = &[
@@ -28,151 +30,84 @@ const LAYERS: &[&[&str]] = &[
     &["travel"],
 ];
 
-/// The first segment of a path from the crate's root, and the line on which it is.
-#[derive(Debug, PartialEq, Eq)]
-struct Reference<'a> {
-    segment: &'a str,
-    line: usize,
-}
-
-pub fn check(files: &[File]) -> Vec<String> {
-    files.iter().flat_map(check_file).collect()
-}
-
-fn check_file(file: &File) -> Vec<String> {
-    let Some(path) = module_path(&file.path) else {
+pub fn check(of: &Crate) -> Vec<String> {
+    if of.folder != ENGINE {
         return Vec::new();
-    };
+    }
+    let tops = of.modules.keys().filter(|module| module.len() == 1 && !is_compat(module));
+    let unknown = tops.map(|module| module[0]).filter(|name| layer(name).is_none()).map(|name| {
+        format!(
+            "{ENGINE}: module `{name}` has no layer: give it one in {ENGINE}/lib.rs and in \
+             xtask/src/tidy/imports.rs"
+        )
+    });
+    unknown.chain(of.paths().filter_map(|(module, path)| check_path(module, path))).collect()
+}
+
+fn check_path(module: &Module, path: &Path) -> Option<String> {
     // The crate's root lists the modules, and may name all of them.
-    let Some(own) = path.first().copied() else {
-        return Vec::new();
-    };
-    let Some(own_layer) = layer(own) else {
-        return vec![format!(
-            "{}: module `{own}` has no layer: give it one in crates/engine/src/lib.rs and in \
-             xtask/src/tidy/imports.rs",
-            file.path
-        )];
-    };
-    let complain = |reference: Reference| {
-        let Reference { segment, line } = reference;
-        let at = format!("{}:{line}", file.path);
-        match layer(segment) {
-            _ if segment == own => None,
-            Some(other) if other < own_layer => None,
-            Some(other) if other == own_layer => Some(format!(
-                "{at}: `{own}` imports `{segment}` of the same layer: move the shared code to a \
+    let own = *module.first().filter(|_| !is_compat(module))?;
+    let own_layer = layer(own)?;
+    let segment = first_from_root(module, path).filter(|it| !is_compat(&[it]))?;
+    let at = path.place();
+    match layer(segment) {
+        _ if segment == own => None,
+        Some(other) if other < own_layer => None,
+        Some(other) if other == own_layer => Some(format!(
+            "{at}: `{own}` imports `{segment}` of the same layer: move the shared code to a \
                  lower layer, or the code that joins them to a higher one"
-            )),
-            Some(_) => Some(format!(
-                "{at}: `{own}` imports `{segment}` of a higher layer: reverse the dependency, or \
+        )),
+        Some(_) => Some(format!(
+            "{at}: `{own}` imports `{segment}` of a higher layer: reverse the dependency, or \
                  move the code to a lower layer"
-            )),
-            None => Some(format!(
-                "{at}: `{own}` imports `{segment}` from the crate's root: import it from its module"
-            )),
-        }
-    };
-    references(&path, &tokens(&file.text)).into_iter().filter_map(complain).collect()
+        )),
+        None => Some(format!(
+            "{at}: `{own}` imports `{segment}` from the crate's root: import it from its module"
+        )),
+    }
 }
 
 fn layer(module: &str) -> Option<usize> {
     LAYERS.iter().position(|row| row.contains(&module))
 }
 
-/// Returns the module of a file of the engine: `["ring", "token"]` for
-/// `crates/engine/src/ring/token.rs`. Other crates have no layers, and give `None`.
-fn module_path(file: &str) -> Option<Vec<&str>> {
-    let inside = file.strip_prefix("crates/engine/src/")?.strip_suffix(".rs")?;
-    let mut path: Vec<&str> = inside.split('/').collect();
-    if matches!(path.last(), Some(&"mod")) || path == ["lib"] {
-        path.pop();
-    }
-    Some(path)
-}
-
-/// Returns all paths in a file that lead through the crate's root.
-fn references<'a>(file: &[&'a str], tokens: &[Token<'a>]) -> Vec<Reference<'a>> {
-    let text = |at: usize| tokens.get(at).map_or("", |token| token.text);
-    let mut found = Vec::new();
-    // The inline modules around this token, each as the depth of braces at which it begins.
-    let mut inline: Vec<usize> = Vec::new();
-    let mut depth = 0;
-    for at in 0..tokens.len() {
-        match text(at) {
-            "{" => {
-                if at >= 2 && text(at - 2) == "mod" && is_name(text(at - 1)) {
-                    inline.push(depth);
-                }
-                depth += 1;
-            }
-            "}" => {
-                depth = depth.saturating_sub(1);
-                if inline.last() == Some(&depth) {
-                    inline.pop();
-                }
-            }
-            "crate" | "super" if text(at + 1) == "::" && starts_path(tokens, at) => {
-                let climbs = (0..).take_while(|step| text(at + 2 * step) == "super").count();
-                let depth = file.len() + inline.len();
-                // A `super` that stays inside its top-level module imports nothing from another
-                // one.
-                if climbs == 0 || climbs == depth {
-                    let after = if climbs == 0 { at + 2 } else { at + 2 * climbs };
-                    branches(tokens, after, &mut found);
-                }
-            }
-            _ => {}
-        }
-    }
-    found
-}
-
-/// Whether this token is the first segment of its path; `self::super::x` counts as `super::x`.
-fn starts_path(tokens: &[Token], at: usize) -> bool {
-    let before = |steps: usize| at.checked_sub(steps).map_or("", |at| tokens[at].text);
-    before(1) != "::" || before(2) == "self" || !is_name(before(2)) || before(2) == "use"
-}
-
-/// Collects the first segments of the path or nested list that begins at `start`.
-fn branches<'a>(tokens: &[Token<'a>], start: usize, found: &mut Vec<Reference<'a>>) {
-    let Some(first) = tokens.get(start) else {
-        return;
+/// Returns the segment after the crate's root, if a path leads through the root and is not that of
+/// an exported macro.
+fn first_from_root<'a>(module: &Module, path: &Path<'a>) -> Option<&'a str> {
+    let segments = path.segments.strip_prefix(&["self"]).unwrap_or(&path.segments);
+    let climbs = segments.iter().take_while(|it| **it == "super").count();
+    let rest = match segments {
+        ["crate", rest @ ..] => rest,
+        _ if climbs == module.len() => &segments[climbs..],
+        _ => return None,
     };
-    let is_macro = tokens.get(start + 1).is_some_and(|token| token.text == "!");
-    if first.text != "{" {
-        if (is_name(first.text) && !is_macro) || first.text == "*" {
-            found.push(Reference { segment: first.text, line: first.line });
-        }
-        return;
-    }
-    let mut depth = 0;
-    for at in start..tokens.len() {
-        match tokens[at].text {
-            "{" => depth += 1,
-            "}" => depth -= 1,
-            _ => {}
-        }
-        if depth == 0 {
-            return;
-        }
-        let begins = depth == 1 && matches!(tokens[at].text, "{" | ",");
-        if begins && tokens.get(at + 1).is_some_and(|next| next.text != "}") {
-            branches(tokens, at + 1, found);
-        }
+    match rest {
+        [] => path.binds,
+        [_] if path.is_macro => None,
+        [first, ..] => Some(first),
     }
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::{paths, source};
     use super::*;
 
     fn complaints(path: &str, text: &str) -> Vec<String> {
-        check(&[File { path: path.to_owned(), text: text.to_owned() }])
+        check(&paths::crates(&source::parse(&[(path, text)]).unwrap())[0])
     }
 
-    fn segments<'a>(path: &[&'a str], source: &'a str) -> Vec<&'a str> {
-        references(path, &tokens(source)).into_iter().map(|it| it.segment).collect()
+    fn segments(module: &[&str], text: &str) -> Vec<String> {
+        let files = source::parse(&[(format!("src/{}.rs", module.join("/")), text)]).unwrap();
+        let crates = paths::crates(&files);
+        let found = crates[0].paths().filter_map(|(module, path)| first_from_root(module, path));
+        found.map(str::to_owned).collect()
+    }
+
+    #[test]
+    fn compat_has_no_layer() {
+        assert_eq!(complaints("crates/engine/src/compat.rs", "use crate::sim::World;"), [""; 0]);
+        assert_eq!(complaints("crates/engine/src/ring.rs", "use crate::compat::Old;"), [""; 0]);
     }
 
     #[test]
@@ -225,7 +160,7 @@ mod tests {
     #[test]
     fn nested_lists_are_followed_to_their_first_segments() {
         let source = "use crate::{base::{a, b::{c, d}}, ring, self as root, sim::{E,},};";
-        assert_eq!(segments(&["ui"], source), ["base", "ring", "self", "sim"]);
+        assert_eq!(segments(&["ui"], source), ["base", "base", "base", "ring", "root", "sim"]);
         assert_eq!(segments(&["ui"], "use {crate::base::X, crate::sim};"), ["base", "sim"]);
     }
 
@@ -240,7 +175,7 @@ mod tests {
     #[test]
     fn inline_modules_count_as_a_step() {
         let source = "mod tests { use super::*; fn f() { super::super::sim::g() } } super::data::h";
-        assert_eq!(segments(&["ring"], source), ["sim", "data"]);
+        assert_eq!(segments(&["ring"], source), ["data", "sim"]);
     }
 
     #[test]

@@ -2,8 +2,7 @@
 //!
 //! This is not a limit: an exhaustive match, or one thought that needs many lines, stays in one piece.
 
-use super::File;
-use super::source::{is_name, tokens};
+use super::source::{File, visit};
 use std::cmp::Reverse;
 
 /// Files from this many lines on are reported, and functions.
@@ -14,11 +13,10 @@ const FUNCTION_LINES: usize = 100;
 pub fn report(files: &[File]) -> Vec<String> {
     let mut long = Vec::new();
     for file in files {
-        let lines = file.text.lines().count();
-        if lines >= FILE_LINES {
-            long.push((lines, file.path.clone()));
+        if file.lines >= FILE_LINES {
+            long.push((file.lines, file.path.clone()));
         }
-        let functions = functions(&file.text).into_iter();
+        let functions = functions(file).into_iter();
         long.extend(
             functions
                 .filter(|(_, lines)| *lines >= FUNCTION_LINES)
@@ -31,37 +29,25 @@ pub fn report(files: &[File]) -> Vec<String> {
 
 /// Returns name and length of each function that has a body, counted from `fn` to the closing
 /// brace.
-fn functions(text: &str) -> Vec<(String, usize)> {
-    let tokens = tokens(text);
+fn functions(file: &File) -> Vec<(&str, usize)> {
     let mut found = Vec::new();
-    for (at, pair) in tokens.windows(2).enumerate() {
+    visit(&file.tokens, &mut |rest| {
         // `fn(u8)` is a type.
-        if pair[0].text != "fn" || !is_name(pair[1].text) {
-            continue;
+        if let [keyword, name, rest @ ..] = rest
+            && keyword.text == "fn"
+            && name.is_name()
+            && let Some(end) = rest.iter().find(|it| it.text == "{" || it.text == ";")
+            && end.text == "{"
+        {
+            found.push((name.text.as_str(), end.last_line - keyword.line + 1));
         }
-        let (mut braces, mut others) = (0usize, 0usize);
-        for token in &tokens[at..] {
-            match token.text {
-                "(" | "[" => others += 1,
-                ")" | "]" => others = others.saturating_sub(1),
-                ";" if braces == 0 && others == 0 => break,
-                "{" => braces += 1,
-                "}" => {
-                    braces = braces.saturating_sub(1);
-                    if braces == 0 && others == 0 {
-                        found.push((pair[1].text.to_owned(), token.line - pair[0].line + 1));
-                        break;
-                    }
-                }
-                _ => {}
-            }
-        }
-    }
+    });
     found
 }
 
 #[cfg(test)]
 mod tests {
+    use super::super::source::parse;
     use super::*;
 
     #[test]
@@ -73,17 +59,17 @@ mod tests {
                       }\n\
                       fn outer() {\nfn inner() {\n}\n}\n";
         let wanted = [("one", 1), ("three", 3), ("outer", 4), ("inner", 2)];
-        assert_eq!(functions(source), wanted.map(|(name, lines)| (name.to_owned(), lines)));
+        assert_eq!(functions(&parse(&[("src/a.rs", source)]).unwrap()[0]), wanted);
     }
 
     #[test]
     fn long_ones_are_reported_the_longest_first() {
         let body = "x();\n".repeat(FUNCTION_LINES);
         let text = format!("fn short() {{}}\nfn long() {{\n{body}}}\n");
-        let short = File { path: "src/short.rs".to_owned(), text: "\n".repeat(FILE_LINES - 1) };
-        let long = File { path: "src/long.rs".to_owned(), text: text + &"\n".repeat(FILE_LINES) };
+        let short = ("src/short.rs", "\n".repeat(FILE_LINES - 1));
+        let long = ("src/long.rs", text + &"\n".repeat(FILE_LINES));
         let file = format!("src/long.rs: {} lines", FILE_LINES + FUNCTION_LINES + 3);
         let function = format!("src/long.rs long: {} lines", FUNCTION_LINES + 2);
-        assert_eq!(report(&[short, long]), [file, function]);
+        assert_eq!(report(&parse(&[short, long]).unwrap()), [file, function]);
     }
 }

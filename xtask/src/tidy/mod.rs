@@ -1,40 +1,40 @@
 //! `cargo xtask tidy`: rules of this repository that no other tool checks.
 //!
+//! - [`cycles`]: no import cycles between modules.
+//! - [`old_names`]: only hidden re-exports import from a module named `compat`.
 //! - [`imports`]: the layers of the engine; a module imports only from its left.
-//! - [`dependencies`]: no browser crate in the native dependency tree.
+//! - [`browser`]: no browser crate in the native dependency tree, or in that of `crates/page`.
 //! - [`lengths`]: long files and functions. These are reported, not refused.
 //! - [`text`]: the page's texts and their translations in `www/text`, which `cargo xtask text`
 //!   updates.
 //!
-//! The rules read source through a small scanner ([`source`]), not through a full parser: they need
-//! only names, braces and lines. Its caveat: code that a macro generates is not seen.
+//! The rules read tokens ([`source`]). Those about imports collect the [`paths`] in them and
+//! [`resolve`] these. Caveat: code that a macro generates is not seen.
 
-mod dependencies;
+mod browser;
+mod cycles;
 mod gettext;
 mod imports;
 mod lengths;
+mod old_names;
+mod paths;
+mod resolve;
 mod source;
 mod text;
 
+use crate::hosts::{files, read_text};
 use crate::project::Project;
-use anyhow::{Context, Result, bail};
-use std::fs;
-use std::path::Path;
-
-/// A Rust file: its path from the repository's root, with `/`, and its text.
-struct File {
-    path: String,
-    text: String,
-}
+use anyhow::{Result, bail};
+use source::File;
 
 pub fn run(project: &Project) -> Result<()> {
-    let mut files = Vec::new();
-    for folder in ["src", "crates", "xtask/src", "tests", "benches"] {
-        read_files(&project.root, &project.at(folder), &mut files)?;
+    let files = read_files(project, &["src", "crates", "xtask/src", "tests", "benches"])?;
+    let mut complaints = Vec::new();
+    for of in paths::crates(&files) {
+        complaints
+            .extend([cycles::check(&of), old_names::check(&of), imports::check(&of)].concat());
     }
-    files.sort_by(|left, right| left.path.cmp(&right.path));
-    let mut complaints = imports::check(&files);
-    complaints.extend(dependencies::check(project)?);
+    complaints.extend(browser::check(project, &files));
     complaints.extend(text::check(project, &files)?);
     for long in lengths::report(&files) {
         println!("long: {long}");
@@ -53,25 +53,21 @@ pub fn run(project: &Project) -> Result<()> {
 
 /// `cargo xtask text`: brings the catalogues up to date with the page.
 pub fn write_texts(project: &Project) -> Result<()> {
-    let mut files = Vec::new();
-    read_files(&project.root, &project.at("src/ui"), &mut files)?;
-    files.sort_by(|left, right| left.path.cmp(&right.path));
-    text::write(project, &files)
+    text::write(project, &read_files(project, &["src", "crates"])?)
 }
 
-fn read_files(root: &Path, folder: &Path, files: &mut Vec<File>) -> Result<()> {
-    if !folder.is_dir() {
-        return Ok(());
-    }
-    for entry in fs::read_dir(folder).with_context(|| format!("reading {folder:?}"))? {
-        let path = entry?.path();
-        if path.is_dir() {
-            read_files(root, &path, files)?;
-        } else if path.extension().is_some_and(|extension| extension == "rs") {
-            let text = fs::read_to_string(&path).with_context(|| format!("reading {path:?}"))?;
-            let path = path.strip_prefix(root)?.to_string_lossy().replace('\\', "/");
-            files.push(File { path, text });
+/// Returns the Rust files below some folders, sorted by path.
+fn read_files(project: &Project, folders: &[&str]) -> Result<Vec<File>> {
+    let mut sources = Vec::new();
+    for folder in folders {
+        for file in files(&project.at(folder))? {
+            let path = format!("{folder}/{}", file.to_string_lossy().replace('\\', "/"));
+            if path.ends_with(".rs") {
+                let text = read_text(&project.at(&path))?;
+                sources.push((path, text));
+            }
         }
     }
-    Ok(())
+    sources.sort();
+    source::parse(&sources)
 }

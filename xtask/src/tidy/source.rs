@@ -1,184 +1,205 @@
-//! A scanner that splits Rust source into tokens, without comments, strings and characters.
+//! Rust source as trees of tokens, from `proc-macro2`, with their lines and with test code marked.
+//!
+//! The rules read tokens and not a syntax tree, because they also look into calls of macros.
 
-/// One token and the line that it stands on, counted from 1.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Token<'a> {
-    /// An identifier or number, `::`, or a single other character.
-    pub text: &'a str,
+use anyhow::{Result, anyhow};
+use proc_macro2::{Delimiter, Spacing, TokenStream, TokenTree};
+
+/// Keywords that begin an item or a statement, which a comma does not end.
+const ITEMS: [&str; 12] = [
+    "async", "const", "enum", "fn", "impl", "let", "mod", "static", "struct", "trait", "type",
+    "use",
+];
+
+pub struct File {
+    /// Relative to the repository's root, with `/`.
+    pub path: String,
+    pub lines: usize,
+    pub tokens: Vec<Token>,
+}
+
+pub struct Token {
+    /// A name, a literal as it is written, `::`, a single other character, or the opening bracket
+    /// of a group.
+    pub text: String,
+    /// Counted from 1.
     pub line: usize,
+    pub last_line: usize,
+    /// The tokens of a group.
+    pub inner: Vec<Token>,
+    /// Whether only tests compile it.
+    pub is_test: bool,
 }
 
-/// Returns the tokens of a file. Literals of text and lifetimes leave no token.
-pub fn tokens(source: &str) -> Vec<Token<'_>> {
-    parts(source).into_iter().filter(|(_, is_code)| *is_code).map(|(token, _)| token).collect()
+impl Token {
+    /// Keywords count as names.
+    pub fn is_name(&self) -> bool {
+        self.text.starts_with(|first: char| first.is_alphabetic() || first == '_')
+            && !self.text.contains(['"', '\''])
+    }
+
+    /// Returns the value of a string literal.
+    pub fn string(&self) -> Option<String> {
+        litrs::StringLit::parse(self.text.as_str()).ok().map(|it| it.value().to_owned())
+    }
 }
 
-/// Returns the first argument of each call of these macros, if it is a string, with its quotes:
-/// `"a"` for `name!("a", b)`.
-pub fn first_strings<'a>(source: &'a str, macros: &[&str]) -> Vec<Token<'a>> {
-    let parts = parts(source);
-    let called = parts.windows(4).filter_map(|part| match part {
-        [(name, true), (bang, true), (open, true), (string, false)]
-            if macros.contains(&name.text) && bang.text == "!" && open.text == "(" =>
-        {
-            Some(string.clone()).filter(|it| it.text.ends_with('"'))
+/// Splits files, given by path and text, into tokens.
+pub fn parse(sources: &[(impl AsRef<str>, impl AsRef<str>)]) -> Result<Vec<File>> {
+    let mut files = Vec::new();
+    for (path, text) in sources {
+        let (path, text) = (path.as_ref().to_owned(), text.as_ref());
+        let stream = text.parse::<TokenStream>().map_err(|error| {
+            anyhow!("{path}:{}: unbalanced bracket or invalid token", error.span().start().line)
+        })?;
+        files.push(File { path, lines: text.lines().count(), tokens: tokens(stream) });
+    }
+    let test_modules: Vec<String> = files.iter().flat_map(test_modules).collect();
+    for file in &mut files {
+        if test_modules.iter().any(|module| folder(&file.path).starts_with(module)) {
+            mark(&mut file.tokens);
         }
-        _ => None,
-    });
-    called.collect()
-}
-
-/// Returns everything but white space, and for each part whether it is code: comments, literals of
-/// text and lifetimes are not.
-fn parts(source: &str) -> Vec<(Token<'_>, bool)> {
-    let mut parts = Vec::new();
-    let mut line = 1;
-    let mut rest = source;
-    while let Some(first) = rest.chars().next() {
-        let skipped = comment(rest).or_else(|| quoted(rest)).or_else(|| character(rest));
-        let length = skipped.unwrap_or_else(|| match first {
-            _ if first.is_alphanumeric() || first == '_' => word(rest),
-            ':' if rest.starts_with("::") => 2,
-            _ => first.len_utf8(),
-        });
-        if !first.is_whitespace() {
-            parts.push((Token { text: &rest[..length], line }, skipped.is_none()));
-        }
-        line += rest[..length].matches('\n').count();
-        rest = &rest[length..];
     }
-    parts
+    Ok(files)
 }
 
-/// Whether a token is a name; keywords count as names.
-pub fn is_name(text: &str) -> bool {
-    text.starts_with(|first: char| first.is_alphabetic() || first == '_')
-}
-
-fn word(rest: &str) -> usize {
-    rest.find(|it: char| !it.is_alphanumeric() && it != '_').unwrap_or(rest.len())
-}
-
-/// The length of a comment that begins here; block comments nest.
-fn comment(rest: &str) -> Option<usize> {
-    if rest.starts_with("//") {
-        return Some(rest.find('\n').unwrap_or(rest.len()));
+/// Returns the folder of a file's submodules: `src/a/` for `src/a.rs` and for `src/a/mod.rs`.
+pub fn folder(path: &str) -> String {
+    match path.rsplit_once('/') {
+        Some((parent, "mod.rs")) => format!("{parent}/"),
+        Some((parent, "lib.rs" | "main.rs")) if parent.ends_with("src") => format!("{parent}/"),
+        _ => format!("{}/", path.trim_end_matches(".rs")),
     }
-    if !rest.starts_with("/*") {
-        return None;
+}
+
+/// Whether the tokens begin with these.
+pub fn starts_with(tokens: &[Token], texts: &[&str]) -> bool {
+    tokens.len() >= texts.len() && tokens.iter().zip(texts).all(|(it, text)| it.text == *text)
+}
+
+/// Visits each token at any depth, in the order of the source, together with the rest of its group.
+pub fn visit<'a>(tokens: &'a [Token], visitor: &mut impl FnMut(&'a [Token])) {
+    for (at, token) in tokens.iter().enumerate() {
+        visitor(&tokens[at..]);
+        visit(&token.inner, visitor);
     }
-    let (mut depth, mut at) = (0, 0);
-    while at < rest.len() {
-        let ahead = &rest.as_bytes()[at..];
-        if ahead.starts_with(b"/*") {
-            (depth, at) = (depth + 1, at + 2);
-        } else if ahead.starts_with(b"*/") {
-            (depth, at) = (depth - 1, at + 2);
-            if depth == 0 {
-                return Some(at);
+}
+
+fn tokens(stream: TokenStream) -> Vec<Token> {
+    let mut found: Vec<Token> = Vec::new();
+    let mut is_joined = false;
+    for tree in stream {
+        let follows_colon = is_joined && found.last().is_some_and(|last| last.text == ":");
+        is_joined = matches!(&tree, TokenTree::Punct(it) if it.spacing() == Spacing::Joint);
+        let (text, inner) = match &tree {
+            TokenTree::Punct(it) if it.as_char() == ':' && follows_colon => {
+                found.pop();
+                ("::".to_owned(), Vec::new())
             }
-        } else {
-            at += 1;
-        }
+            TokenTree::Group(group) => {
+                let bracket = match group.delimiter() {
+                    Delimiter::Brace => "{",
+                    Delimiter::Bracket => "[",
+                    Delimiter::Parenthesis | Delimiter::None => "(",
+                };
+                (bracket.to_owned(), tokens(group.stream()))
+            }
+            other => (other.to_string(), Vec::new()),
+        };
+        let (line, last_line) = (tree.span().start().line, tree.span().end().line);
+        found.push(Token { text, line, last_line, inner, is_test: false });
     }
-    Some(rest.len())
+    for at in 0..found.len() {
+        let length = test_length(&found[at..]);
+        mark(&mut found[at..at + length]);
+    }
+    found
 }
 
-/// The length of a string that begins here: plain, byte, C, or raw.
-fn quoted(rest: &str) -> Option<usize> {
-    let prefix = ["br", "cr", "b", "c", "r", ""]
-        .into_iter()
-        .find(|prefix| rest.strip_prefix(prefix).is_some_and(|it| it.starts_with(['"', '#'])))?;
-    let after = &rest[prefix.len()..];
-    let hashes = after.len() - after.trim_start_matches('#').len();
-    let inside = after[hashes..].strip_prefix('"')?;
-    let start = rest.len() - inside.len();
-    if prefix.ends_with('r') {
-        let end = format!("\"{}", "#".repeat(hashes));
-        return Some(inside.find(&end).map_or(rest.len(), |at| start + at + end.len()));
+/// Returns the number of tokens that an attribute at the start reserves for tests.
+fn test_length(tokens: &[Token]) -> usize {
+    let is_for_tests = |attribute: &Token| match &attribute.inner[..] {
+        [name, condition] if name.text == "cfg" => requires_test(&condition.inner),
+        [name] => name.text == "test",
+        _ => false,
+    };
+    if starts_with(tokens, &["#", "!", "["]) && is_for_tests(&tokens[2]) {
+        return tokens.len();
     }
-    if hashes > 0 {
-        return None;
+    if !starts_with(tokens, &["#", "["]) || !is_for_tests(&tokens[1]) {
+        return 0;
     }
-    Some(start + end_of_literal(inside, b'"'))
+    let mut is_item = false;
+    let end = tokens.iter().position(|token| {
+        is_item |= ITEMS.contains(&token.text.as_str());
+        token.text == ";" || token.text == "{" || (token.text == "," && !is_item)
+    });
+    end.map_or(tokens.len(), |end| end + 1)
 }
 
-/// The length of a character that begins here, or of a lifetime's apostrophe and name.
-fn character(rest: &str) -> Option<usize> {
-    let inside = rest.strip_prefix('\'')?;
-    let first = inside.chars().next()?;
-    if first == '\\' {
-        return Some(1 + end_of_literal(inside, b'\''));
-    }
-    if inside[first.len_utf8()..].starts_with('\'') {
-        return Some(first.len_utf8() + 2);
-    }
-    Some(1 + word(inside))
+/// Whether a condition of `cfg` is `test`, or `all(…)` with such a condition in it.
+fn requires_test(conditions: &[Token]) -> bool {
+    conditions.split(|token| token.text == ",").any(|condition| match condition {
+        [name] => name.text == "test",
+        [name, list] => name.text == "all" && requires_test(&list.inner),
+        _ => false,
+    })
 }
 
-/// Where a literal ends, past its closing delimiter, with escapes taken into account.
-fn end_of_literal(inside: &str, delimiter: u8) -> usize {
-    let bytes = inside.as_bytes();
-    let mut at = 0;
-    while at < bytes.len() && bytes[at] != delimiter {
-        at += if bytes[at] == b'\\' { 2 } else { 1 };
+fn mark(tokens: &mut [Token]) {
+    for token in tokens {
+        token.is_test = true;
+        mark(&mut token.inner);
     }
-    (at + 1).min(inside.len())
+}
+
+/// Returns the folders of the modules that a file declares for tests only.
+fn test_modules(file: &File) -> impl Iterator<Item = String> {
+    let declared = file.tokens.windows(2).filter(|it| it[0].is_test && it[0].text == "mod");
+    declared.map(|it| format!("{}{}/", folder(&file.path), it[1].text))
 }
 
 #[cfg(test)]
 mod tests {
     use super::*;
 
-    fn texts(source: &str) -> Vec<&str> {
-        tokens(source).into_iter().map(|token| token.text).collect()
+    /// Returns the names that begin with `x` outside test code.
+    fn outside_tests(sources: &[(&str, &str)]) -> Vec<String> {
+        let mut names = Vec::new();
+        for file in parse(sources).unwrap() {
+            visit(&file.tokens, &mut |rest| {
+                if !rest[0].is_test && rest[0].text.starts_with('x') {
+                    names.push(rest[0].text.clone());
+                }
+            });
+        }
+        names
     }
 
     #[test]
-    fn paths_are_names_and_double_colons() {
-        assert_eq!(
-            texts("use crate::a_1::{B, c};"),
-            ["use", "crate", "::", "a_1", "::", "{", "B", ",", "c", "}", ";"]
-        );
+    fn test_code_ends_with_its_item() {
+        let source = "#[cfg(test)] use a::{x0}; fn x1() {}
+            #[cfg(all(unix, test))] #[inline] pub fn f<A, B>() { x2 } const x3: u8 = 0;
+            struct S { #[cfg(test)] x4: u8, x5: u8 }
+            #[cfg(not(test))] fn x6() {} #[cfg(any(test, unix))] fn x7() {} #[test] fn x8() {}";
+        assert_eq!(outside_tests(&[("src/a.rs", source)]), ["x1", "x3", "x5", "x6", "x7"]);
     }
 
     #[test]
-    fn comments_leave_nothing() {
-        assert_eq!(texts("a // b\nc /* d /* e */ f */ g /// h"), ["a", "c", "g"]);
-        assert_eq!(texts("a /* open"), ["a"]);
+    fn files_of_test_modules_are_test_code() {
+        let sources = [
+            ("src/a/mod.rs", "#[cfg(test)] mod fake; mod fakes; fn x0() {}"),
+            ("src/a/fake.rs", "fn x1() {}"),
+            ("src/a/fake/deep.rs", "fn x2() {}"),
+            ("src/a/fakes.rs", "fn x3() {}"),
+            ("src/b.rs", "#![cfg(test)] fn x4() {} fn x5() {}"),
+        ];
+        assert_eq!(outside_tests(&sources), ["x0", "x3"]);
     }
 
     #[test]
-    fn strings_leave_nothing() {
-        assert_eq!(texts(r#"a "b \" c" d b"e" f c"g" h"#), ["a", "d", "f", "h"]);
-        assert_eq!(texts(r###"a r"\" b r#"c " d"# e br##"f "# g"## h"###), ["a", "b", "e", "h"]);
-        assert_eq!(texts("a \"open"), ["a"]);
-    }
-
-    #[test]
-    fn characters_and_lifetimes_leave_nothing() {
-        assert_eq!(texts(r"a '{' b '\'' c '\u{7d}' d 'é' e"), ["a", "b", "c", "d", "e"]);
-        assert_eq!(texts("&'a str, 'static 'b: loop"), ["&", "str", ",", ":", "loop"]);
-    }
-
-    #[test]
-    fn raw_names_and_attributes_are_not_strings() {
-        assert_eq!(texts("r#type #[x]"), ["r", "#", "type", "#", "[", "x", "]"]);
-    }
-
-    #[test]
-    fn macros_begin_with_strings() {
-        let source =
-            "/// text!(\"doc\")\ntext!(\"a\", b); text!(c); say!(\"d\");\nlater!(\n  \"e \\\n f\")";
-        let found = first_strings(source, &["text", "later"]);
-        let found: Vec<_> = found.iter().map(|token| (token.text, token.line)).collect();
-        assert_eq!(found, [("\"a\"", 2), ("\"e \\\n f\"", 4)]);
-    }
-
-    #[test]
-    fn lines_are_counted_through_everything() {
-        let source = "a\n/* b\n */ \"c\n\" d // e\nf";
-        let lines: Vec<_> = tokens(source).iter().map(|token| (token.text, token.line)).collect();
-        assert_eq!(lines, [("a", 1), ("d", 4), ("f", 5)]);
+    fn an_invalid_file_is_named() {
+        let error = parse(&[("src/a.rs", "\nfn f() {)")]).err().unwrap();
+        assert!(error.to_string().starts_with("src/a.rs:2: "), "{error}");
     }
 }

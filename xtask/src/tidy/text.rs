@@ -1,36 +1,39 @@
 //! Checks the translations of the page: each catalogue in `www/text` has a translation of every
-//! `text!("…")` and `later!("…")` in `src/ui`, with the same placeholders, and no other entries.
+//! `text!("…")` and `later!("…")` in `crates/page` and `src/ui`, with the same placeholders, and no
+//! other entries.
 //!
 //! The English text is the key, as with gettext, so a changed text needs a new translation.
 
-use super::File;
-use super::gettext::{self, Entry, unescaped};
-use super::source::first_strings;
+use super::gettext::{self, Catalogue, Entry};
+use super::source::{File, Token, starts_with, visit};
+use crate::hosts::read_text;
 use crate::project::Project;
 use anyhow::{Context, Result};
 use std::fs;
-use std::path::PathBuf;
+use std::path::{Path, PathBuf};
 
 const FOLDER: &str = "www/text";
 const WRITE: &str = "cargo xtask text";
-/// Both files list the languages: one for the page, one for the script that runs before the page
-/// has loaded.
-const LISTS: [&str; 2] = ["src/ui/text/language.rs", "www/language.js"];
+/// The two halves of the page.
+const PAGE: [&str; 2] = ["crates/page/src/", "src/ui/"];
+/// Lists the languages a second time, for the texts that are shown before the page has loaded.
+const SCRIPT: &str = "www/language.js";
 
 pub fn check(project: &Project, files: &[File]) -> Result<Vec<String>> {
     let used = used(files);
     let mut complaints = Vec::new();
     for path in catalogues(project)? {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        let file = fs::read_to_string(&path).with_context(|| format!("reading {path:?}"))?;
-        complaints.extend(compare(&used, &gettext::read(&file), &format!("{FOLDER}/{name}")));
+        complaints.extend(compare(&used, &read(&path)?.entries, &format!("{FOLDER}/{name}")));
         let code = name.trim_end_matches(".po");
-        for list in LISTS {
-            let text =
-                fs::read_to_string(project.at(list)).with_context(|| format!("reading {list}"))?;
-            if !text.contains(&format!("{code}: {{")) && !text.contains(&format!("\"{code}\"")) {
-                complaints.push(format!("{list} lacks the language of {FOLDER}/{name}"));
-            }
+        if !is_listed(files, code) {
+            complaints.push(format!(
+                "the page's list of languages lacks `code: \"{code}\"` for {FOLDER}/{name}"
+            ));
+        }
+        let script = read_text(&project.at(SCRIPT))?;
+        if !script.contains(&format!("{code}: {{")) && !script.contains(&format!("\"{code}\"")) {
+            complaints.push(format!("{SCRIPT} lacks the language of {FOLDER}/{name}"));
         }
     }
     Ok(complaints)
@@ -41,10 +44,11 @@ pub fn check(project: &Project, files: &[File]) -> Result<Vec<String>> {
 pub fn write(project: &Project, files: &[File]) -> Result<()> {
     let used = used(files);
     for path in catalogues(project)? {
-        let file = fs::read_to_string(&path).with_context(|| format!("reading {path:?}"))?;
-        let entries = renewed(&used, gettext::read(&file));
-        fs::write(&path, gettext::write(&entries)).with_context(|| format!("writing {path:?}"))?;
+        let Catalogue { header, entries } = read(&path)?;
+        let entries = renewed(&used, &entries);
         let open = entries.iter().filter(|entry| entry.words.is_empty()).count();
+        let file = gettext::write(&Catalogue { header, entries });
+        fs::write(&path, file).with_context(|| format!("writing {path:?}"))?;
         println!("{}: {} texts, {open} to translate (msgstr \"\")", path.display(), used.len());
     }
     Ok(())
@@ -60,14 +64,36 @@ fn catalogues(project: &Project) -> Result<Vec<PathBuf>> {
     Ok(paths)
 }
 
+fn read(path: &Path) -> Result<Catalogue> {
+    gettext::read(&read_text(path)?).with_context(|| format!("reading {path:?}"))
+}
+
+/// Visits the page's tokens outside its tests, each with its file and the rest of its group.
+fn visit_page(files: &[File], mut visitor: impl FnMut(&File, &[Token])) {
+    for file in files.iter().filter(|file| PAGE.iter().any(|it| file.path.starts_with(it))) {
+        visit(&file.tokens, &mut |rest| {
+            if !rest[0].is_test {
+                visitor(file, rest);
+            }
+        });
+    }
+}
+
+/// Whether the page's list of languages has one with this code.
+fn is_listed(files: &[File], code: &str) -> bool {
+    let field = ["code", ":", &format!("\"{code}\"")];
+    let mut is_listed = false;
+    visit_page(files, |_, rest| is_listed |= starts_with(rest, &field));
+    is_listed
+}
+
 /// Returns the texts of the page in the order of its files, without translations.
 fn used(files: &[File]) -> Vec<Entry> {
     let mut used: Vec<Entry> = Vec::new();
-    for file in files.iter().filter(|file| file.path.starts_with("src/ui/")) {
-        // Tests come last in a file; their texts are not the page's.
-        let code = file.text.split("\n#[cfg(test)]\nmod tests {").next().unwrap_or_default();
-        for string in first_strings(code, &["text", "later"]) {
-            let english = unescaped(&string.text[1..string.text.len() - 1]);
+    visit_page(files, |file, rest| {
+        if ["text", "later"].iter().any(|name| starts_with(rest, &[name, "!", "("]))
+            && let Some(english) = rest[2].inner.first().and_then(Token::string)
+        {
             let at = used.iter().position(|entry| entry.english == english);
             let at = at.unwrap_or_else(|| {
                 used.push(Entry { english, ..Entry::default() });
@@ -77,17 +103,16 @@ fn used(files: &[File]) -> Vec<Entry> {
                 used[at].places.push(file.path.clone());
             }
         }
-    }
+    });
     used
 }
 
-fn renewed(used: &[Entry], old: Vec<Entry>) -> Vec<Entry> {
+fn renewed(used: &[Entry], old: &[Entry]) -> Vec<Entry> {
     let new = used.iter().map(|entry| {
-        let known = old.iter().find(|other| other.english == entry.english).cloned();
-        Entry { places: entry.places.clone(), ..known.unwrap_or_else(|| entry.clone()) }
+        let known = old.iter().find(|other| other.english == entry.english);
+        Entry { places: entry.places.clone(), ..known.unwrap_or(entry).clone() }
     });
-    let head = old.iter().filter(|entry| entry.english.is_empty()).cloned();
-    head.chain(new).collect()
+    new.collect()
 }
 
 fn compare(used: &[Entry], catalogue: &[Entry], name: &str) -> Vec<String> {
@@ -108,9 +133,7 @@ fn compare(used: &[Entry], catalogue: &[Entry], name: &str) -> Vec<String> {
             Some(_) => {}
         }
     }
-    let is_unused = |entry: &&Entry| {
-        !entry.english.is_empty() && !used.iter().any(|other| other.english == entry.english)
-    };
+    let is_unused = |entry: &&Entry| !used.iter().any(|other| other.english == entry.english);
     complaints.extend(
         catalogue
             .iter()
@@ -132,10 +155,11 @@ fn gaps(text: &str) -> Vec<&str> {
 
 #[cfg(test)]
 mod tests {
+    use super::super::source::parse;
     use super::*;
 
     fn files(text: &str) -> Vec<File> {
-        vec![File { path: "src/ui/a.rs".to_owned(), text: text.to_owned() }]
+        parse(&[("src/ui/a.rs", text)]).unwrap()
     }
 
     fn catalogue(pairs: &[(&str, &str)]) -> Vec<Entry> {
@@ -150,8 +174,7 @@ mod tests {
     #[test]
     fn a_catalogue_has_exactly_the_texts_of_the_page() {
         let used = used(&files("text!(\"{a} of {b}\", a, b); later!(\"c\"); text!(\"d\")"));
-        let whole =
-            catalogue(&[("", "Language: de"), ("{a} of {b}", "{b}s {a}"), ("c", "C"), ("d", "D")]);
+        let whole = catalogue(&[("{a} of {b}", "{b}s {a}"), ("c", "C"), ("d", "D")]);
         assert_eq!(compare(&used, &whole, "de.po"), Vec::<String>::new());
         let wrong = catalogue(&[("{a} of {b}", "{a} von {c}"), ("c", ""), ("e", "E")]);
         let complaints = compare(&used, &wrong, "de.po");
@@ -164,10 +187,29 @@ mod tests {
     }
 
     #[test]
-    fn renewing_keeps_translations_and_the_head() {
+    fn renewing_keeps_translations() {
         let used = used(&files("text!(\"new\"); text!(\"old\")"));
-        let renewed = renewed(&used, catalogue(&[("", "head"), ("gone", "weg"), ("old", "alt")]));
+        let renewed = renewed(&used, &catalogue(&[("gone", "weg"), ("old", "alt")]));
         let pairs: Vec<_> = renewed.iter().map(|it| (&*it.english, &*it.words)).collect();
-        assert_eq!(pairs, [("", "head"), ("new", ""), ("old", "alt")]);
+        assert_eq!(pairs, [("new", ""), ("old", "alt")]);
+    }
+
+    #[test]
+    fn texts_and_languages_come_from_both_halves_of_the_page() {
+        let files = parse(&[
+            (
+                "crates/page/src/a.rs",
+                "/// text!(\"doc\")\ntext!(\"a\\u{2019}s\"); L { code: \"de\" }",
+            ),
+            ("src/cli/a.rs", "text!(\"b\"); L { code: \"fr\" }"),
+            (
+                "src/ui/a.rs",
+                "html! { <p>{ text!(\"c \\\n  d\") }</p> } #[test] fn f() { text!(\"e\") }",
+            ),
+        ]);
+        let files = files.unwrap();
+        let texts: Vec<_> = used(&files).into_iter().map(|entry| entry.english).collect();
+        assert_eq!(texts, ["a\u{2019}s", "c d"]);
+        assert!(is_listed(&files, "de") && !is_listed(&files, "fr"));
     }
 }
