@@ -1,6 +1,7 @@
 //! Runs Node scripts of `tests/e2e` against the built page in a real browser. This process serves
 //! the page. The scripts get its address in `RINGSCOPE_URL`, the folder in `RINGSCOPE_DIST` and the
-//! browsers in `CHROMIUM`, `CHROMIUM_SHELL` and `FIREFOX`.
+//! browsers in `CHROMIUM`, `CHROMIUM_SHELL`, `FIREFOX` and `WEBKIT_DRIVER`. WebKit needs a display,
+//! from `XVFB_RUN`.
 
 use crate::project::Project;
 use crate::server::Server;
@@ -24,6 +25,7 @@ pub fn node(project: &Project, browsers: &Browsers, dist: &Path) -> Result<Comma
     command.env("RINGSCOPE_URL", server.address()).env("RINGSCOPE_DIST", dist);
     command.env("CHROMIUM", &browsers.chromium).env("FIREFOX", &browsers.firefox);
     command.env("CHROMIUM_SHELL", &browsers.shell);
+    command.env("WEBKIT_DRIVER", &browsers.webkit_driver).env("XVFB_RUN", &browsers.xvfb_run);
     server.serve_beside();
     Ok(command)
 }

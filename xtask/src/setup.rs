@@ -6,12 +6,12 @@
 //! |---|---|---|
 //! | target `wasm32-unknown-unknown` | rustup | the page |
 //! | the command lines of wasm-bindgen and wasm-split | crates.io, into the cache folder | the page |
-//! | esbuild, `wasm-opt`, sample data, AWS's SDK, Playwright | npm, by the lock file | the page, end-to-end tests |
+//! | esbuild, `wasm-opt`, sample data, AWS's SDK, Playwright, ESLint, TypeScript | npm, by the lock file | the page, end-to-end tests, lints |
 //! | Trunk | crates.io, into the cache folder | `cargo xtask trunk --compare` |
 //! | dynoxide | crates.io, into the cache folder | `cargo xtask bench`, to compare with |
-//! | Chromium and its driver, Firefox | apt | wasm tests, end-to-end tests |
+//! | Chromium and its driver, Firefox, WebKit's driver and Xvfb | apt | wasm tests, end-to-end tests |
 //! | Python 3 with its module venv | apt | tests of exported programs and with real clients |
-//! | boto3, pytest | PyPI, into the cache folder | tests with real clients |
+//! | boto3, pytest, Ruff | PyPI, into the cache folder | tests with real clients, lints |
 //!
 //! Versions are fixed. The wasm-bindgen command line must have exactly the version of the crate,
 //! which a test below checks.
@@ -26,9 +26,9 @@ use std::path::PathBuf;
 use std::process::Command;
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
-/// Version of AWS's SDK for Python.
-const BOTO3: &str = "1.45.5";
-const PYTEST: &str = "8.4.2";
+/// Packages from PyPI, with their versions. boto3 is AWS's SDK for Python.
+const PYTHON_PACKAGES: [(&str, &str); 3] =
+    [("boto3", "1.45.5"), ("pytest", "8.4.2"), ("ruff", "0.17.8")];
 /// The oldest Node on which `wasm-opt` is known to run: Debian 12's.
 const NODE_FOR_PAGE: u32 = 18;
 /// The oldest Node that Playwright supports.
@@ -92,6 +92,10 @@ pub struct Browsers {
     pub driver: PathBuf,
     /// Needs no driver: Firefox and Playwright both speak WebDriver BiDi.
     pub firefox: PathBuf,
+    /// WebKitGTK's WebDriver server, which starts the browser itself.
+    pub webkit_driver: PathBuf,
+    /// Runs a program with a virtual display, which WebKitGTK needs.
+    pub xvfb_run: PathBuf,
 }
 
 /// A program that the tests need.
@@ -99,11 +103,11 @@ struct Wanted {
     /// Environment variable that can name its path.
     variable: &'static str,
     programs: &'static [&'static str],
-    /// Debian's package that contains it.
+    /// Debian's package that contains it, and after a space any other that it needs.
     package: &'static str,
 }
 
-const BROWSERS: [Wanted; 3] = [
+const BROWSERS: [Wanted; 5] = [
     Wanted {
         variable: "CHROMIUM",
         programs: &["chromium", "chromium-browser", "google-chrome"],
@@ -111,6 +115,13 @@ const BROWSERS: [Wanted; 3] = [
     },
     Wanted { variable: "CHROMEDRIVER", programs: &["chromedriver"], package: "chromium-driver" },
     Wanted { variable: "FIREFOX", programs: &["firefox-esr", "firefox"], package: "firefox-esr" },
+    Wanted {
+        variable: "WEBKIT_DRIVER",
+        programs: &["WebKitWebDriver"],
+        package: "webkit2gtk-driver",
+    },
+    // `xvfb-run` fails without xauth, which xvfb only recommends.
+    Wanted { variable: "XVFB_RUN", programs: &["xvfb-run"], package: "xvfb xauth" },
 ];
 
 /// Optional, because not every system with apt-get has this package.
@@ -178,20 +189,20 @@ pub fn dynoxide(project: &Project) -> Result<PathBuf> {
     Ok(project.tools().join("bin").join(DYNOXIDE.program))
 }
 
-/// Returns a Python that has boto3 and pytest, installed in the cache folder: the system's Python stays
-/// unchanged.
+/// Returns a Python that has [`PYTHON_PACKAGES`], installed in the cache folder: the system's Python
+/// stays unchanged.
 pub fn python(project: &Project) -> Result<PathBuf> {
     let folder = project.tools().join("python");
     let python = folder.join("bin/python");
-    let versions = ["-c", "import boto3, pytest; print(boto3.__version__, pytest.__version__)"];
-    let found = probe(project.command(&python).args(versions));
-    if found.is_some_and(|found| found == format!("{BOTO3} {PYTEST}")) {
+    let pinned = PYTHON_PACKAGES.map(|(name, version)| format!("{name}=={version}"));
+    let wanted = pinned.join(" ");
+    let list = "import sys, importlib.metadata as m; \
+                print(*(f'{name}=={m.version(name)}' for name in sys.argv[1:]))";
+    let names = PYTHON_PACKAGES.map(|(name, _)| name);
+    if probe(project.command(&python).args(["-c", list]).args(names)).as_ref() == Some(&wanted) {
         return Ok(python);
     }
-    say(&format!(
-        "Installing boto3 {BOTO3} and pytest {PYTEST} into {} (seconds)",
-        folder.display()
-    ));
+    say(&format!("Installing {wanted} into {} (seconds)", folder.display()));
     let create = |project: &Project| {
         prepare(project.command("python3").args(["-m", "venv", "--clear"]).arg(&folder))
     };
@@ -206,8 +217,9 @@ pub fn python(project: &Project) -> Result<PathBuf> {
     }
     let mut install = project.command(&python);
     install.args(["-m", "pip", "install", "--quiet", "--disable-pip-version-check"]);
-    prepare(install.args([format!("boto3=={BOTO3}"), format!("pytest=={PYTEST}")]))
-        .context("pip could not install boto3 and pytest: check that its registry is reachable")?;
+    prepare(install.args(pinned)).with_context(|| {
+        format!("pip could not install {wanted}: check that its registry is reachable")
+    })?;
     Ok(python)
 }
 
@@ -321,7 +333,7 @@ fn browsers(project: &Project) -> Result<Browsers> {
     if !missing.is_empty() {
         install_browsers(project, &missing)?;
     }
-    let [chromium, driver, firefox] = BROWSERS.map(|wanted| {
+    let [chromium, driver, firefox, webkit_driver, xvfb_run] = BROWSERS.map(|wanted| {
         wanted.find().with_context(|| format!("apt-get did not install {}", wanted.package))
     });
     let chromium = chromium?;
@@ -333,7 +345,14 @@ fn browsers(project: &Project) -> Result<Browsers> {
         }
     }
     let shell = SHELL.find().unwrap_or_else(|| chromium.clone());
-    Ok(Browsers { chromium, shell, driver: driver?, firefox: firefox? })
+    Ok(Browsers {
+        chromium,
+        shell,
+        driver: driver?,
+        firefox: firefox?,
+        webkit_driver: webkit_driver?,
+        xvfb_run: xvfb_run?,
+    })
 }
 
 fn install_browsers(project: &Project, missing: &[&Wanted]) -> Result<()> {

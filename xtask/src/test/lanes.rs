@@ -1,6 +1,7 @@
 //! Runs steps at the same time, each in a process of its own, whose output is printed when the step
 //! ends.
 
+use super::skipped;
 use super::steps::{Lane, Run, Step};
 use crate::bounded;
 use crate::project::Project;
@@ -8,7 +9,7 @@ use crate::table;
 use anyhow::{Context, Result};
 use std::fs::{self, File};
 use std::io::{self, Write};
-use std::path::{Path, PathBuf};
+use std::path::Path;
 use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
@@ -21,6 +22,8 @@ const STEP_LIMIT: Duration = Duration::from_secs(60 * 60);
 enum StepResult {
     Passed,
     Failed,
+    /// This machine lacks a tool that the set-up cannot install.
+    Skipped,
     NotRun,
 }
 
@@ -60,6 +63,7 @@ pub fn run(
             let outcome = match outcome {
                 StepResult::Passed => "passed",
                 StepResult::Failed => "FAILED",
+                StepResult::Skipped => "skipped",
                 StepResult::NotRun => "not run",
             };
             row(name, outcome, *seconds)
@@ -89,8 +93,11 @@ fn run_step(project: &Project, program: &Path, step: &'static Step, ended: &Ende
         let limit = if step.runs.contains(&Run::Long) { Duration::MAX } else { STEP_LIMIT };
         let mut child = command.spawn().with_context(|| format!("starting {program:?}"))?;
         let status = bounded::wait(&mut child, limit)?;
-        show(step, &log, start)?;
+        let text = fs::read(&log).with_context(|| format!("reading {log:?}"))?;
+        let text = String::from_utf8_lossy(&text);
+        show(step, &text, start)?;
         match status {
+            Some(status) if status.success() && skipped::is_in(&text) => StepResult::Skipped,
             Some(status) if status.success() => StepResult::Passed,
             Some(_) => StepResult::Failed,
             None => {
@@ -106,10 +113,9 @@ fn run_step(project: &Project, program: &Path, step: &'static Step, ended: &Ende
 }
 
 /// Prints the output of a step in one piece.
-fn show(step: &Step, log: &PathBuf, start: Instant) -> Result<()> {
-    let text = fs::read(log).with_context(|| format!("reading {log:?}"))?;
+fn show(step: &Step, text: &str, start: Instant) -> Result<()> {
     let mut output = io::stdout().lock();
     writeln!(output, "\n── {} ended after {:.1} s", step.name, start.elapsed().as_secs_f64())?;
-    output.write_all(&text)?;
+    output.write_all(text.as_bytes())?;
     output.flush().context("printing the output of a step")
 }

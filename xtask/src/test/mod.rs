@@ -12,8 +12,10 @@
 //! except those that need it.
 
 mod lanes;
+mod lint;
 mod outside;
 mod packages;
+mod skipped;
 mod steps;
 
 use crate::project::Project;
@@ -46,7 +48,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     let start = Instant::now();
     let browsers = setup::for_tests(project)?;
     if let [step] = steps[..] {
-        return (step.run)(project, &browsers);
+        return skipped::report((step.run)(project, &browsers));
     }
     println!("set-up: {:.1} s", start.elapsed().as_secs_f64());
     let failed = lanes::run(project, &steps, start)?;
@@ -77,7 +79,11 @@ fn chosen(options: &Options) -> Result<Vec<&'static Step>> {
         [] => step.runs.contains(&run),
         _ => is_in(&options.only, step),
     });
-    Ok(steps.filter(|step| !is_in(&options.skip, step)).collect())
+    let steps: Vec<_> = steps.filter(|step| !is_in(&options.skip, step)).collect();
+    if steps.is_empty() {
+        bail!("--skip leaves no step to run");
+    }
+    Ok(steps)
 }
 
 #[cfg(test)]
@@ -100,7 +106,8 @@ mod tests {
     fn steps_are_chosen_in_their_order() {
         assert_eq!(names("--only e2e,fmt").unwrap(), ["fmt", "e2e"]);
         assert_eq!(names("--only e2e,fmt --skip e2e").unwrap(), ["fmt"]);
-        assert_eq!(names("--quick --skip clippy").unwrap()[..2], ["fmt", "unit"]);
+        assert_eq!(names("--quick --skip clippy,lint").unwrap()[..2], ["fmt", "unit"]);
+        assert!(names("--only fmt --skip fmt").is_err());
         assert!(names("--quick --long").is_err());
         let error = names("--only format").unwrap_err().to_string();
         assert!(error.contains("fmt, clippy"), "{error}");

@@ -11,6 +11,7 @@
 //! A git URL has the last commit, without uncommitted changes.
 
 use super::outside::Outside;
+use super::skipped::Skipped;
 use crate::package::{self, Packages};
 use crate::project::{Project, copy, probe, run};
 use crate::setup::Browsers;
@@ -118,8 +119,8 @@ pub fn docker(project: &Project, _: &Browsers) -> Result<()> {
     if probe(project.command("docker").args(version)).is_some() {
         return test(project, project.command("node"), "docker.mjs");
     }
-    println!("No Docker engine answers: the image is not built, and the Dockerfile is only read");
-    run(&mut project.cargo(["test", "--workspace", "--test=native", "dockerfile::"]))
+    run(&mut project.cargo(["test", "--workspace", "--test=native", "dockerfile::"]))?;
+    Err(Skipped("no Docker engine answers, so the Dockerfile was only read").into())
 }
 
 fn built(package: &Path) -> Result<&Path> {

@@ -4,7 +4,7 @@
 //! all dependencies. Lints and documentation share one for each target. All other native steps,
 //! except `release`, share the build of `cargo test`.
 
-use super::packages;
+use super::{lint, packages};
 use crate::project::{Project, run as run_command};
 use crate::setup::{Browsers, WASM_TARGET};
 use crate::{bounded, e2e, page, setup, tidy, trunk};
@@ -74,12 +74,13 @@ const fn from_package(
 pub const STEPS: &[Step] = &[
     step("fmt", "formatting", Lane::Native, EACH_EDIT, fmt),
     step("clippy", "lints, natively and for wasm32", Lane::Native, EACH_EDIT, clippy),
+    step("lint", "lints of JavaScript and Python", Lane::Native, EACH_EDIT, lint::run),
     step("unit", "unit tests and golden scenarios", Lane::Native, &[Run::Quick], unit),
     step("native", "all native tests", Lane::Native, &[Run::Normal], native),
     step("clients", "AWS's SDKs against `ringscope serve`", Lane::Native, &[Run::Normal], clients),
     step("release", "the release build of the program", Lane::Native, &[Run::Normal], release),
     step("doc", "documentation and its links", Lane::Native, &[Run::Normal], doc),
-    step("tidy", "layers, dependencies, lengths, texts", Lane::Native, EACH_EDIT, check_tidy),
+    step("tidy", "imports, dependencies, lengths, texts", Lane::Native, EACH_EDIT, check_tidy),
     step("smoke", "the page in one browser", Lane::Browser, &[Run::Quick], smoke),
     step("page", "the release build of the page", Lane::Browser, &[Run::Normal], build_page),
     Step {
