@@ -17,12 +17,23 @@
       forbidden:
         "Die Content Security Policy dieser Website verhindert WebAssembly. Wer die Website betreibt, muss 'wasm-unsafe-eval' in script-src ergänzen.",
       failed: "Der Simulator konnte nicht geladen werden. Verbindung prüfen und die Seite neu laden.",
-      tooOld:
-        "Dieser Browser ist zu alt für die Version in einer einzigen Datei. Nötig ist Chromium 80, Firefox 113 oder Safari 16.4.",
+      tooOld: "Dieser Browser ist zu alt für Ringscope. Nötig ist mindestens {browsers}.",
+      or: "oder",
       fromFile: "Browser lassen eine Seite, die als Datei geöffnet wurde, keine anderen Dateien laden.",
       sandboxed:
         "Diese Seite steht in einem Sandbox-Frame, und ihr Server lässt solche Frames den Simulator nicht laden (er sendet den Header Access-Control-Allow-Origin nicht).",
       oneFile: "Version in einer einzigen Datei öffnen",
+      script: "Skript",
+      aboutScript: "Diese Befehle werden gleich ausgeführt.",
+      run: "Geteilte Simulation",
+      aboutRun: "Diese Befehle werden gleich wiederholt.",
+      fromSnapshot: "Sie beginnt mit einem Snapshot.",
+      opening: "{name} wird geladen …",
+      openingRun: "Die Simulation aus dem Link wird geöffnet.",
+      allLessons: "Alle Lektionen",
+      lessonNumber: "Lektion {number} von {count}",
+      firstStep: "Schritt 1 von {count}",
+      predict: "Vorhersage",
     },
   };
   const root = document.documentElement;
@@ -49,7 +60,7 @@
     });
     // The single-file version contains the catalogue.
     if (!("oneFile" in root.dataset)) document.head.append(preload);
-    // www/failure.js shows error messages from these texts.
+    // For www/failure.js and www/entrance, which have the English texts.
     root.loadingWords = WORDS[code];
     new MutationObserver((_, observer) => {
       const main = document.querySelector("main.loading");

@@ -38,7 +38,7 @@ pub fn write_page(www: &Path, folder: &Path) -> Result<()> {
         Some(file) => Ok(Some(element("", &read_text(&folder.join(file))?))),
         None => Ok(None),
     })?;
-    // So that www/language.js requests nothing.
+    // So that the page's scripts request nothing.
     let html = html.replacen("<html", "<html data-one-file", 1);
     let end = html.rfind("</body>").unwrap_or(html.len());
     let (page, rest) = html.split_at(end);

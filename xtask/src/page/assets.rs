@@ -4,6 +4,7 @@
 //! |---|---|
 //! | a style sheet | one file with all that it imports |
 //! | a script | a file: a strict content security policy runs no inline ones |
+//! | the script `entrance-data` | what `www/entrance` needs to know about the build, as JSON |
 //! | `<include src="…">` | the contents of that file |
 //! | a link for Trunk (`data-trunk`) | nothing |
 //!
@@ -11,11 +12,14 @@
 //! forever.
 
 use super::{Build, ENGINE, engine_files};
+use crate::dist::gzip;
 use crate::hosts::{digest, markup, read, read_text, write};
 use crate::project::{Project, copy, output};
-use anyhow::{Context, Result};
-use std::fs;
-use std::path::Path;
+use anyhow::{Context, Result, anyhow, ensure};
+use serde_json::{Value, json};
+use std::collections::BTreeMap;
+use std::path::{Path, PathBuf};
+use std::{fs, thread};
 
 /// Files and folders that the page fetches while it runs, and their places beside the page.
 const COPIED: [(&str, &str); 9] = [
@@ -30,29 +34,52 @@ const COPIED: [(&str, &str); 9] = [
     ("www/lecturers", "lecturers"),
 ];
 
-/// Writes the page into a folder that already holds the engine. `pack` compresses with gzip, and
-/// `bundle` returns the text of a style sheet or script, with all that it imports.
+/// The file beside the engine that lists, for each kind of entrance, the parts that it needs. An
+/// engine in one file has none.
+const ENTRANCE_PARTS: &str = "engine_parts.json";
+
+/// The dictionary with which links to runs are compressed.
+const DICTIONARY: &str = "src/ui/share/dictionary.txt";
+
+/// Compresses with gzip.
+type Pack = fn(&[u8]) -> Result<Vec<u8>>;
+
+/// Writes the page into a folder that already holds the engine. `pack` compresses the files that an
+/// entrance waits for, and `bundle` returns the text of a style sheet or script, with all that it
+/// imports.
 pub fn write_page(
     project: &Project,
     folder: &Path,
-    pack: fn(&[u8]) -> Result<Vec<u8>>,
+    pack: Pack,
     bundle: impl Fn(&str) -> Result<String>,
 ) -> Result<()> {
     let engine = Engine::name(folder, pack)?;
-    let asset = |source: &str| write_asset(folder, source, &engine.put_into(&bundle(source)?));
+    let asset = |source: &str, text: &str| write_asset(folder, source, &engine.put_into(text));
     let html = without_comments(&read_text(&project.at("index.html"))?);
     let html = markup::exchange(&html, "link", |link| match link.get("rel") {
         _ if link.get("data-trunk").is_some() => Ok(Some(String::new())),
         Some("stylesheet") => {
-            let name = asset(link.get("href").unwrap_or_default())?;
+            let source = link.get("href").unwrap_or_default();
+            let name = asset(source, &bundle(source)?)?;
             Ok(Some(format!("<link rel=\"stylesheet\" href=\"./{name}\">")))
         }
         _ => Ok(None),
     })?;
     let html = markup::exchange(&html, "script", |script| {
-        let name = asset(script.get("src").context("a script of index.html has no src")?)?;
-        let kind = script.get("type").map_or(String::new(), |kind| format!(" type=\"{kind}\""));
-        Ok(Some(format!("<script{kind} src=\"./{name}\"></script>")))
+        if script.get("id") == Some("entrance-data") {
+            let data = entrance_data(project, &engine)?.to_string().replace('<', "\\u003c");
+            return Ok(Some(format!(
+                "<script type=\"application/json\" id=\"entrance-data\">{data}</script>"
+            )));
+        }
+        let source = script.get("src").context("a script of index.html has no src")?;
+        let text = bundle(source)?;
+        let (kind, text) = match script.get("type") {
+            Some(kind) => (format!(" type=\"{kind}\""), text),
+            // The top-level names of a classic script would be global.
+            None => (String::new(), format!("(()=>{{\n{text}\n}})();\n")),
+        };
+        Ok(Some(format!("<script{kind} src=\"./{}\"></script>", asset(source, &text)?)))
     })?;
     let html = markup::exchange(&html, "include", |piece| {
         read_text(&project.at(piece.get("src").unwrap_or_default())).map(Some)
@@ -65,17 +92,77 @@ pub fn write_page(
     Ok(())
 }
 
+/// Returns the type `Build` of `www/entrance/entrance.js`.
+fn entrance_data(project: &Project, engine: &Engine) -> Result<Value> {
+    Ok(json!({
+        "main": engine.main.to_json(),
+        "parts": engine.parts.iter().map(|(entrance, files)| {
+            (entrance, files.iter().map(WasmFile::to_json).collect::<Vec<_>>())
+        }).collect::<BTreeMap<_, _>>(),
+        "lessons": lesson_paths(&project.at("lessons"))?,
+        "dictionary": read_text(&project.at(DICTIONARY))?,
+    }))
+}
+
+/// Returns the paths of the lessons that each language's index lists, in its order.
+fn lesson_paths(lessons: &Path) -> Result<BTreeMap<String, Vec<String>>> {
+    let mut paths = BTreeMap::new();
+    for index in crate::hosts::files(lessons)?.iter().filter(|file| file.ends_with("index.txt")) {
+        let language = index.parent().and_then(Path::to_str).filter(|name| !name.is_empty());
+        let text = read_text(&lessons.join(index))?;
+        let listed = text.lines().filter_map(|line| Some(line.split_once('\t')?.0.to_owned()));
+        paths.insert(language.unwrap_or("en").to_owned(), listed.collect());
+    }
+    Ok(paths)
+}
+
+/// A wasm file of the engine, which has a compressed copy beside it.
+#[derive(Clone, Default)]
+struct WasmFile {
+    name: String,
+    bytes: usize,
+    packed_bytes: usize,
+}
+
+impl WasmFile {
+    /// Writes the compressed copy. Many hosts do not compress wasm, or not well, so the page
+    /// unpacks this copy itself.
+    fn pack(folder: &Path, name: String, pack: Pack) -> Result<Self> {
+        let wasm = read(&folder.join(&name))?;
+        let packed = pack(&wasm)?;
+        fs::write(folder.join(format!("{name}.gz")), &packed)
+            .with_context(|| format!("compressing {name}"))?;
+        Ok(Self { name, bytes: wasm.len(), packed_bytes: packed.len() })
+    }
+
+    fn to_json(&self) -> Value {
+        json!({ "name": self.name, "bytes": self.bytes, "packedBytes": self.packed_bytes })
+    }
+}
+
+/// Reads and removes [`ENTRANCE_PARTS`].
+fn take_entrance_parts(folder: &Path) -> Result<BTreeMap<String, Vec<String>>> {
+    let file = folder.join(ENTRANCE_PARTS);
+    if !file.exists() {
+        return Ok(BTreeMap::new());
+    }
+    let parts = serde_json::from_slice(&read(&file)?).context(ENTRANCE_PARTS)?;
+    fs::remove_file(&file).with_context(|| format!("removing {file:?}"))?;
+    Ok(parts)
+}
+
 /// The engine's files, renamed so that their names contain a hash of their contents.
+#[derive(Default)]
 struct Engine {
     stem: String,
-    /// Size of the main file as the page fetches it.
-    bytes: usize,
-    /// Whether some functions are in a file of their own: `rare.rs`.
-    has_rare: bool,
+    main: WasmFile,
+    /// For each kind of entrance, the parts that it needs.
+    parts: BTreeMap<String, Vec<WasmFile>>,
 }
 
 impl Engine {
-    fn name(folder: &Path, pack: fn(&[u8]) -> Result<Vec<u8>>) -> Result<Self> {
+    fn name(folder: &Path, pack: Pack) -> Result<Self> {
+        let needed = take_entrance_parts(folder)?;
         let files = engine_files(folder)?;
         let contents = files.iter().map(|file| read(&folder.join(file)));
         let contents = contents.collect::<Result<Vec<_>>>()?;
@@ -87,17 +174,37 @@ impl Engine {
         }
         let glue = folder.join(renamed(&format!("{ENGINE}.js")));
         let mut text = read_text(&glue)?;
-        for file in files.iter().filter(|file| file.ends_with(".wasm")) {
+        let wasm_files = files.iter().filter(|file| file.ends_with(".wasm"));
+        for file in wasm_files.clone() {
             text = text.replace(&format!("./{file}"), &format!("./{}", renamed(file)));
         }
         write(&glue, &text)?;
-        // Many hosts do not compress wasm, or not well. `www/start.js` unpacks this file.
-        let main = folder.join(format!("{stem}_bg.wasm"));
-        let packed = pack(&read(&main)?)?;
-        fs::write(main.with_extension("wasm.gz"), &packed)
-            .with_context(|| format!("compressing {main:?}"))?;
-        let has_rare = folder.join(format!("{stem}_rare.wasm")).exists();
-        Ok(Self { stem, bytes: packed.len(), has_rare })
+        let main = format!("{ENGINE}_bg.wasm");
+        let is_awaited =
+            |file: &String| *file == main || needed.values().flatten().any(|it| it == file);
+        let (awaited, later): (Vec<_>, Vec<_>) = wasm_files.partition(|file| is_awaited(file));
+        let packed = thread::scope(|scope| -> Result<BTreeMap<_, _>> {
+            let start = |file: &String| {
+                let name = renamed(file);
+                scope.spawn(move || WasmFile::pack(folder, name, pack))
+            };
+            let runs: Vec<_> = awaited.into_iter().map(|file| (file, start(file))).collect();
+            for file in later {
+                WasmFile::pack(folder, renamed(file), gzip)?;
+            }
+            let ended = runs.into_iter().map(|(file, run)| {
+                Ok((file, run.join().map_err(|_| anyhow!("compressing {file} panicked"))??))
+            });
+            ended.collect()
+        })?;
+        let find = |file: &String| {
+            packed.get(file).cloned().with_context(|| format!("the engine has no file {file}"))
+        };
+        let mut parts = BTreeMap::new();
+        for (entrance, files) in &needed {
+            parts.insert(entrance.clone(), files.iter().map(find).collect::<Result<_>>()?);
+        }
+        Ok(Self { main: find(&main)?, parts, stem })
     }
 
     /// Returns links that make the browser fetch the engine at once, before the page's scripts ask
@@ -111,12 +218,10 @@ impl Engine {
     }
 
     fn put_into(&self, script: &str) -> String {
-        let rare = if self.has_rare { format!("./{}_rare.wasm", self.stem) } else { String::new() };
         script
-            .replace("./engine_rare.wasm", &rare)
             .replace("./engine.js", &format!("./{}.js", self.stem))
             .replace("./engine.wasm", &format!("./{}_bg.wasm", self.stem))
-            .replace("ENGINE_BYTES", &self.bytes.to_string())
+            .replace("ENGINE_BYTES", &self.main.packed_bytes.to_string())
     }
 }
 
@@ -131,17 +236,43 @@ pub fn bundled(project: &Project, how: Build, source: &str) -> Result<String> {
     output(&mut esbuild).with_context(|| format!("esbuild failed on {source}"))
 }
 
-/// Does the same without esbuild: replaces the imports of style sheets by their contents. The
-/// page's scripts import only the engine.
+/// Does the same without esbuild: replaces each import by the contents of its file, except that of
+/// the engine. An import must be one line, and must not rename anything.
 pub fn joined(file: &Path) -> Result<String> {
-    let mut text = String::new();
-    for line in read_text(file)?.lines() {
-        match line.strip_prefix("@import \"").and_then(|rest| rest.strip_suffix("\";")) {
-            Some(imported) => text += &joined(&file.with_file_name(imported))?,
-            None => text.extend([line, "\n"]),
+    let text = join(file, &mut Vec::new())?;
+    // The scripts now share one scope, in which a function would silently replace another one.
+    let mut functions = Vec::new();
+    for line in text.lines() {
+        let declared = line.trim_start_matches("async ").strip_prefix("function ");
+        if let Some((name, _)) = declared.and_then(|rest| rest.split_once('(')) {
+            ensure!(!functions.contains(&name), "{file:?} and its imports declare {name} twice");
+            functions.push(name);
         }
     }
     Ok(text)
+}
+
+/// Returns the text of a file with its imports, unless it is among those that are `included`.
+fn join(file: &Path, included: &mut Vec<PathBuf>) -> Result<String> {
+    let mut text = String::new();
+    if included.iter().any(|other| other == file) {
+        return Ok(text);
+    }
+    included.push(file.to_owned());
+    for line in read_text(file)?.lines() {
+        match imported(line) {
+            Some(name) => text += &join(&file.with_file_name(name), included)?,
+            None => text.extend([line.strip_prefix("export ").unwrap_or(line), "\n"]),
+        }
+    }
+    Ok(text)
+}
+
+/// Returns the file that a line of a style sheet or script imports, unless that is the engine.
+fn imported(line: &str) -> Option<&str> {
+    let of_script = || Some(line.strip_prefix("import ")?.split_once(" from \"./")?.1);
+    let name = line.strip_prefix("@import \"").or_else(of_script)?.strip_suffix("\";")?;
+    (name != "engine.js").then_some(name)
 }
 
 /// Writes the text of a style sheet or script into a file, and returns its name.
@@ -164,7 +295,22 @@ fn without_comments(html: &str) -> String {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::dist::gzip;
+
+    #[test]
+    fn a_script_has_each_import_once_without_esbuild_too() {
+        let www = Path::new(env!("CARGO_MANIFEST_DIR")).join("../www");
+        let script = joined(&www.join("entrance/entrance.js")).unwrap();
+        assert!(!script.contains("\nimport ") && !script.contains("\nexport "));
+        assert_eq!(script.matches("\nfunction element(").count(), 1);
+        assert!(joined(&www.join("start.js")).unwrap().contains("from \"./engine.js\""));
+    }
+
+    #[test]
+    fn the_lessons_of_each_language_are_listed() {
+        let paths =
+            lesson_paths(&Path::new(env!("CARGO_MANIFEST_DIR")).join("../lessons")).unwrap();
+        assert_eq!([&paths["en"][0], &paths["de"][0]], ["01-ring.md", "de/01-ring.md"]);
+    }
 
     #[test]
     fn a_style_sheet_has_its_imports_without_esbuild_too() {
@@ -188,29 +334,36 @@ mod tests {
         fs::create_dir_all(&folder).unwrap();
         let glue =
             "fetchPart(\"./engine_panels.wasm\"); imports = { \"./engine_bg.js\": bindings }";
-        for (name, text) in
-            [("engine.js", glue), ("engine_bg.wasm", "main"), ("engine_panels.wasm", "part")]
-        {
+        for (name, text) in [
+            ("engine.js", glue),
+            ("engine_bg.wasm", "main"),
+            ("engine_panels.wasm", "part"),
+            ("engine_scripts.wasm", "scripts"),
+            (ENTRANCE_PARTS, r#"{"run": ["engine_scripts.wasm"]}"#),
+        ] {
             write(&folder.join(name), text).unwrap();
         }
-        let Engine { stem, bytes, .. } = Engine::name(&folder, gzip).unwrap();
+        let Engine { stem, main, parts } = Engine::name(&folder, |_| Ok(vec![0; 3])).unwrap();
         let text = read_text(&folder.join(format!("{stem}.js"))).unwrap();
         assert_eq!(text, glue.replace("engine_panels", &format!("{stem}_panels")));
-        let packed = read(&folder.join(format!("{stem}_bg.wasm.gz"))).unwrap();
-        assert!(packed.starts_with(&[0x1f, 0x8b]) && packed.len() == bytes);
+        assert_eq!((main.bytes, main.packed_bytes), (4, 3));
+        let scripts = json!({"name": format!("{stem}_scripts.wasm"), "bytes": 7, "packedBytes": 3});
+        assert_eq!(parts["run"][0].to_json(), scripts);
+        let packed = read(&folder.join(format!("{stem}_panels.wasm.gz"))).unwrap();
+        assert_eq!(packed, gzip(b"part").unwrap(), "no entrance waits for this part");
+        assert_eq!(engine_files(&folder).unwrap(), [""; 0], "nothing keeps its first name");
         assert_eq!(read_text(&folder.join(format!("{stem}_panels.wasm"))).unwrap(), "part");
         fs::remove_dir_all(folder).unwrap();
     }
 
     #[test]
     fn scripts_get_the_names_and_the_size_of_the_engine() {
-        let engine = Engine { stem: "ringscope-1".to_owned(), bytes: 12, has_rare: true };
-        let script = "import a from \"./engine.js\"; b / ENGINE_BYTES; \"./engine.wasm.gz\"; \"./engine_rare.wasm\"";
+        let main = WasmFile { packed_bytes: 12, ..WasmFile::default() };
+        let engine = Engine { stem: "ringscope-1".to_owned(), main, ..Engine::default() };
+        let script = "import a from \"./engine.js\"; b / ENGINE_BYTES; \"./engine.wasm.gz\"";
         assert_eq!(
             engine.put_into(script),
-            "import a from \"./ringscope-1.js\"; b / 12; \"./ringscope-1_bg.wasm.gz\"; \"./ringscope-1_rare.wasm\""
+            "import a from \"./ringscope-1.js\"; b / 12; \"./ringscope-1_bg.wasm.gz\""
         );
-        let whole = Engine { has_rare: false, ..engine };
-        assert_eq!(whole.put_into("const RARE = \"./engine_rare.wasm\""), "const RARE = \"\"");
     }
 }

@@ -1,0 +1,253 @@
+// What a lesson, a script and a link to a run show and request before the engine has loaded: www/entrance.
+
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
+import { join } from "node:path";
+import { after, afterEach, before } from "node:test";
+import { openDialog } from "./page.mjs";
+import { NARROW, WIDE, address, closePages, fromXtask, launch, newPage, open, ready, test } from "./support.mjs";
+
+let browser;
+before(async () => {
+  browser = await launch();
+});
+after(() => browser?.close());
+afterEach(closePages);
+
+const EMBED = { width: 800, height: 640 };
+const MAIN_FILE = /_bg\.wasm(\.gz)?$/;
+const built = (name) => readFile(join(fromXtask("RINGSCOPE_DIST"), name), "utf8");
+
+/** Opens an address while the engine is held back. `page.deliver()` lets it load. */
+async function enter(rest, { files = {}, headers, ...options } = {}) {
+  const page = await newPage(browser, options);
+  const delivered = new Promise((resolve) => (page.deliver = resolve));
+  await page.route(MAIN_FILE, (route) => delivered.then(() => route.continue()));
+  for (const [name, body] of Object.entries(files)) {
+    const contentType = name.endsWith(".md") || name.endsWith(".txt") ? "text/plain; charset=utf-8" : "text/html";
+    await page.route((url) => url.pathname === new URL(address(name)).pathname, (route) => route.fulfill({ body, contentType, headers }));
+  }
+  await page.goto(address(rest), { waitUntil: "commit" });
+  return page;
+}
+
+/** Waits until the entrance is drawn with its style sheet. */
+const drawn = (page, selector) =>
+  page.waitForFunction((selector) => document.readyState !== "loading" && document.querySelector(`.entrance ${selector}`), selector);
+
+async function commands(page) {
+  await drawn(page, ".status");
+  return page.locator(".entrance-commands li").allTextContents();
+}
+
+// In the page: returns the texts of the lesson's first step, each with its markup and its place.
+function firstStep() {
+  const texts = ".lesson-place > :last-child, .lesson-steps i, h3, .part :is(h4, p, li, legend, .answer > span, code, em, strong, a)";
+  const isInteractive = (element) => element.closest(".tries, .goal, .lesson-end, details");
+  return [...document.querySelector(".lesson").querySelectorAll(texts)].filter((it) => !isInteractive(it)).map((element) => {
+    const { x, y, width, height } = element.getBoundingClientRect();
+    const { font, color } = getComputedStyle(element);
+    return [element.localName, element.textContent, element.href, font, color, [x, y, width, height].map(Math.round).join()];
+  });
+}
+
+/** Checks that the engine shows the first step exactly as the entrance does, and returns it. */
+async function staysInPlace(page) {
+  await drawn(page, ".lesson");
+  const early = await page.evaluate(firstStep);
+  assert.equal(await page.locator("#app :is(button, input, select, .ring)").count(), 0, "no controls, and no other cluster");
+  assert.ok(await page.locator("#loading-bar").isVisible());
+  page.deliver();
+  await page.locator("#lesson-step").waitFor();
+  assert.deepEqual(early, await page.evaluate(firstStep));
+  assert.deepEqual(page.complaints, []);
+  await page.context().close();
+  return early.map(([, text]) => text).join("\n");
+}
+
+test("a lesson's first step can be read before the engine has loaded, and does not move then", async () => {
+  for (const [rest, viewport, expected] of [
+    ["?lesson=01-ring", WIDE, /Lesson 1 of \d+.*Every node must be able/s],
+    ["?lesson=05-stale-read&embed=true&hide=trace", EMBED, /Stale reads.*Predict/s],
+    ["?lesson=07-hinted-handoff&lang=de", NARROW, /Lektion 7 von.*Vorhersage/s],
+  ]) {
+    assert.match(await staysInPlace(await enter(rest, { viewport })), expected);
+  }
+});
+
+const FOREIGN = `# Sets & *stars*
+SOURCE: a lecture
+
+A \`<script>\` is text, as are \\*stars\\*, 2 * 3 * 4 and [this](javascript:alert(1)).
+**Strong *and* more**, a [link](https://example.org/a_(b)) and [the coordinator](node:A):
+- one
+  continued
+- two
+1. first
+
+\`\`\`setup
+cluster nodes=3
+table Sets id
+\`\`\`
+
+\`\`\`predict
+Does it
+work?
+(X) Yes,
+it does.
+reply: Right,
+and more.
+( ) No.
+why: It is a secret.
+\`\`\`
+
+\`\`\`goal
+Put an item.
+see asked => {r} client: put Sets/a
+because: It was there.
+\`\`\`
+
+\`\`\`solution
+put Sets a '{}'
+\`\`\`
+`.replaceAll("\n", "\r\n");
+
+test("a lesson from a URL is shown in the same way, under a strict content security policy", async () => {
+  const manual = await readFile(new URL("../../docs/host.md", import.meta.url), "utf8");
+  const headers = { "content-security-policy": /^Content-Security-Policy: (.*)$/m.exec(manual)[1] };
+  const files = { "course/sets.md": FOREIGN, "": await built("index.html") };
+  const text = await staysInPlace(await enter("?lesson=course/sets.md", { files, headers }));
+  assert.match(text, /A <script> is text, as are \*stars\*/);
+  assert.doesNotMatch(text, /secret|Right/);
+});
+
+test("the lesson stays where the reader has scrolled it", async () => {
+  const page = await enter("?lesson=05-stale-read", { viewport: NARROW });
+  await drawn(page, ".lesson");
+  await page.locator(".lesson").evaluate((lesson) => {
+    lesson.scrollTop = 60;
+    return new Promise((scrolled) => (lesson.onscroll = () => scrolled()));
+  });
+  page.deliver();
+  await page.locator("#lesson-step").waitFor();
+  assert.equal(await page.locator(".lesson").evaluate((lesson) => lesson.scrollTop), 60);
+});
+
+test("for a lesson that cannot be read, the entrance names it and the engine says why", async () => {
+  const page = await enter("?lesson=<b>nope");
+  await drawn(page, ".hint");
+  assert.equal(await page.locator(".entrance .hint").textContent(), "Loading <b>nope…");
+  page.deliver();
+  await page.locator("#lesson-problem").waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
+const COMMANDS = ["cluster nodes=7", "table Notes id", `put Notes a '{"text":"<img src=x> é"}'`];
+const SCRIPT = `# A comment\n${COMMANDS[0]}\n---\nits output\n\n${COMMANDS.slice(1).join("\n")}\n`;
+
+test("a script's commands are shown as text, from the address and from a URL", async () => {
+  for (const scenario of [SCRIPT, "course/week-3.txt"]) {
+    const page = await enter(`?scenario=${encodeURIComponent(scenario)}`, { files: { "course/week-3.txt": SCRIPT } });
+    assert.deepEqual(await commands(page), COMMANDS);
+    assert.ok(await page.locator("#loading-bar").isVisible());
+    assert.deepEqual(page.complaints, []);
+  }
+});
+
+test("a link that the page has made shows its cluster and its commands", async () => {
+  const author = await newPage(browser);
+  await open(author, `?scenario=${encodeURIComponent(SCRIPT)}`);
+  await openDialog(author, "share");
+  const page = await enter(await author.locator("#share-link").inputValue());
+  const [cluster, ...others] = await commands(page);
+  assert.match(cluster, /^cluster nodes=7 /);
+  assert.deepEqual(others, ["table Notes id", `put Notes a '{"id":"a","text":"<img src=x> é"}'`]);
+  page.deliver();
+  await ready(page);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("links of earlier versions show their commands, and a damaged link shows a sentence", async () => {
+  for (const file of ["links.json", "0.2.0/links.json"]) {
+    for (const { fragment } of JSON.parse(await readFile(new URL(`../compatibility/${file}`, import.meta.url)))) {
+      const page = await enter(`#${fragment}`);
+      const lines = await commands(page);
+      const about = await page.locator(".entrance .told span").textContent();
+      assert.match(`${about} ${lines[0]}`, /replayed\. cluster nodes=|snapshot\. [a-z]+ /);
+      await page.context().close();
+    }
+  }
+  for (const link of ["AfLyBTAuMS4wmST-948est-BFQYKEHEAygkAALoOANIKAAAAthbDEUEm0AgC", "H_8", "not a link!"]) {
+    const page = await enter(`#run=${link}`);
+    assert.deepEqual(await commands(page), []);
+    assert.equal(await page.locator(".entrance .told span").textContent(), "Opening the simulation in this link.");
+    assert.deepEqual(page.complaints, []);
+  }
+});
+
+test("each entrance requests its own parts before the engine has loaded, and counts their bytes", async () => {
+  const part = (name, packedBytes) => ({ name: `${name}.wasm`, bytes: 3 * packedBytes, packedBytes });
+  const parts = { lesson: [part("scripts", 20), part("lessons", 3)], run: [part("scripts", 20)] };
+  const html = (await built("index.html")).replace(/(?<=id="entrance-data">)[^<]*/, (json) =>
+    JSON.stringify({ ...JSON.parse(json), main: part("main", 100), parts }).replaceAll("<", "\\u003c"),
+  );
+  const [lesson, run] = [["scripts.wasm.gz", "lessons.wasm.gz"], ["scripts.wasm.gz"]];
+  const live = html.replace("<head>", '<head><meta name="ringscope-live" content="live">');
+  const saveWork = () => sessionStorage.setItem(`ringscope/tab${location.pathname}`, "work");
+  for (const [rest, expected, bytes, { prepare, index = html } = {}] of [
+    ["", [], 100],
+    ["?lesson=01-ring", lesson, 123],
+    ["?lesson=01-ring&scenario=crash+B", lesson, 123],
+    ["?scenario=crash+B", run, 120],
+    ["#panel=item&run=AQ", run, 120],
+    ["", run, 120, { prepare: saveWork }],
+    ["", run, 120, { index: live }],
+    ["?scenario=crash+B", ["scripts.wasm"], 360, { prepare: () => delete window.DecompressionStream }],
+  ]) {
+    const page = await newPage(browser);
+    if (prepare) await page.addInitScript(prepare);
+    await page.route(/\.wasm(\.gz)?$/, () => {});
+    await page.route((url) => url.pathname.endsWith("/"), (route) => route.fulfill({ body: index, contentType: "text/html" }));
+    const requested = Promise.all(expected.map((name) => page.waitForRequest(address(name))));
+    await page.goto(address(rest), { waitUntil: "commit" });
+    await requested;
+    assert.equal(await page.locator("html[data-engine-bytes]").getAttribute("data-engine-bytes"), String(bytes), rest);
+    const preloaded = await page.locator("link[rel=preload]").evaluateAll((links) => links.map((it) => it.getAttribute("href")));
+    assert.deepEqual(preloaded.filter((name) => name.includes(".wasm") && !MAIN_FILE.test(name)), expected, rest);
+    await page.context().close();
+  }
+});
+
+test("the engine gets the lesson without another request", async () => {
+  const page = await enter("?lesson=01-ring&lang=de");
+  await drawn(page, ".lesson");
+  const fetched = () => performance.getEntriesByType("resource").filter(({ name }) => name.includes("/lessons/")).length;
+  // The lesson for the entrance, and the lesson and the list for the engine.
+  await page.waitForFunction(`(${fetched})() === 3`);
+  await page.route("**/lessons/**/*.md", (route) => route.abort());
+  page.deliver();
+  await page.locator("#lesson-step").waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
+test("if the engine cannot be loaded, the entrance says so and keeps its text", async () => {
+  const page = await newPage(browser);
+  await page.route(MAIN_FILE, (route) => route.abort());
+  await page.goto(address("?lesson=01-ring"));
+  assert.match(await page.locator("#loading-words[role=alert]").textContent(), /could not be loaded/);
+  assert.match(await page.locator(".lesson h3").textContent(), /Consistent hashing/);
+});
+
+test("the page in one file shows a lesson's first step too, and requests nothing", async () => {
+  const page = await newPage(browser);
+  const requests = [];
+  page.on("request", (request) => requests.push(request.url()));
+  await page.addInitScript(() => {
+    new MutationObserver(() => {
+      window.earlyTitle ??= document.querySelector(".entrance h3")?.textContent;
+    }).observe(document, { childList: true, subtree: true });
+  });
+  await page.goto(address("ringscope.html?lesson=01-ring&lang=de"));
+  assert.equal(await page.locator("#lesson-title").textContent(), await page.evaluate(() => window.earlyTitle));
+  assert.deepEqual([requests.filter((url) => !/^data:|ringscope\.html/.test(url)), page.complaints], [[], []]);
+});

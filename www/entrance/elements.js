@@ -1,0 +1,40 @@
+// Elements and texts of the entrances.
+
+/**
+ * Creates an element. Strings become text, never HTML.
+ * @param {string} tag
+ * @param {string} className
+ * @param {(Node | string)[]} children
+ */
+export function element(tag, className, ...children) {
+  const created = document.createElement(tag);
+  if (className) created.className = className;
+  created.append(...children);
+  return created;
+}
+
+// www/language.js has the translations.
+const ENGLISH = {
+  script: "Script",
+  aboutScript: "These commands are about to run.",
+  run: "Shared simulation",
+  aboutRun: "These commands are about to be replayed.",
+  fromSnapshot: "It starts from a snapshot.",
+  opening: "Loading {name}…",
+  openingRun: "Opening the simulation in this link.",
+  allLessons: "All lessons",
+  lessonNumber: "Lesson {number} of {count}",
+  firstStep: "Step 1 of {count}",
+  predict: "Predict",
+};
+
+/**
+ * Returns a text in the page's language, with its placeholders filled.
+ * @param {keyof typeof ENGLISH} key
+ * @param {Record<string, string | number>} values
+ */
+export function translate(key, values = {}) {
+  const root = /** @type {HTMLElement & { loadingWords?: Partial<typeof ENGLISH> }} */ (document.documentElement);
+  const text = root.loadingWords?.[key] ?? ENGLISH[key];
+  return text.replace(/\{(\w+)\}/g, (_, name) => String(values[name]));
+}

@@ -1,0 +1,145 @@
+// Serves the addresses that open something other than the default run: a lesson, a script, or a link to a run. It
+// requests at once all that the entrance needs, and shows the entrance's own text until the engine replaces it. The
+// default run has an animation instead: www/opening.
+//
+// The build joins this file and its imports into one classic script: see xtask/src/page/assets.rs.
+
+import { commandList, commandsOfScript, readRun } from "./commands.js";
+import { element, translate } from "./elements.js";
+import { showFrame } from "./frame.js";
+import { lessonStart } from "./lesson.js";
+
+/**
+ * @typedef {{ name: string, bytes: number, packedBytes: number }} WasmFile
+ *
+ * @typedef {object} Build
+ * @property {WasmFile} main
+ * @property {Record<string, WasmFile[] | undefined>} parts the parts that each kind of entrance needs
+ * @property {Record<string, string[]>} lessons for each language, the paths of its lessons below `lessons/`
+ * @property {string} dictionary the dictionary of links to runs
+ */
+
+/** @type {Build} */
+const build = embeddedJson("entrance-data");
+const isSingleFile = "oneFile" in document.documentElement.dataset;
+
+enter();
+
+function enter() {
+  const query = new URLSearchParams(location.search);
+  const lesson = query.get("lesson")?.trim();
+  const scenario = query.get("scenario")?.trim();
+  const run = new URLSearchParams(location.hash.slice(1)).get("run")?.trim();
+  // The entrance's own text is requested before the parts, so that it does not wait behind them.
+  if (lesson) showLesson(lesson, showFrame(query));
+  else if (run) showRun(run, showFrame(query));
+  else if (scenario) showScenario(scenario, showFrame(query));
+  const opensRun = run || scenario || hasSavedWork() || document.querySelector("meta[name=ringscope-live]");
+  preloadParts([...(lesson ? ["lesson"] : []), ...(opensRun ? ["run"] : [])]);
+}
+
+/**
+ * Requests the parts of the engine that these kinds of entrance need, and tells the progress bar their size.
+ * @param {string[]} kinds
+ */
+function preloadParts(kinds) {
+  const parts = new Map(kinds.flatMap((kind) => build.parts[kind] ?? []).map((file) => [file.name, file]));
+  const isPacked = typeof DecompressionStream === "function";
+  for (const name of parts.keys()) preload(isPacked ? `${name}.gz` : name);
+  const sizes = [build.main, ...parts.values()].map((file) => (isPacked ? file.packedBytes : file.bytes));
+  document.documentElement.dataset.engineBytes = String(sizes.reduce((sum, size) => sum + size));
+}
+
+/**
+ * Requests a file that the engine will fetch. The priority is low, so that style sheet and text come first.
+ * @param {string} href
+ */
+function preload(href) {
+  if (isSingleFile) return;
+  const link = document.createElement("link");
+  document.head.append(Object.assign(link, { rel: "preload", as: "fetch", crossOrigin: "anonymous", fetchPriority: "low", href }));
+}
+
+/** Whether the engine will restore the work of this tab, after a reload. */
+function hasSavedWork() {
+  try {
+    return parent === window && sessionStorage.getItem(`ringscope/tab${location.pathname}${location.search}`) !== null;
+  } catch {
+    return false;
+  }
+}
+
+/**
+ * @param {string} name the name of a bundled lesson, or a URL
+ * @param {Promise<import("./frame.js").Frame>} frame
+ */
+async function showLesson(name, frame) {
+  const { lang } = document.documentElement;
+  const listLanguage = lang in build.lessons ? lang : "en";
+  const paths = build.lessons[listLanguage];
+  const at = paths.findIndex((path) => path.split("/").at(-1) === `${name}.md`);
+  const isUrl = /[/.:]/.test(name);
+  const fetched = isUrl ? fetchText(name) : at < 0 ? "" : bundledText(`lessons/${paths[at]}`);
+  preload(listLanguage === "en" ? "lessons/index.txt" : `lessons/${listLanguage}/index.txt`);
+  const [text, { ring, panel }] = await Promise.all([fetched, frame]);
+  const position = isUrl ? name : translate("lessonNumber", { number: at + 1, count: paths.length });
+  // A list names the English lesson where there is no translation.
+  const language = isUrl ? undefined : paths[at]?.includes("/") ? listLanguage : "en";
+  const start = lessonStart(text, position, language);
+  (panel ?? ring).append(...(start ?? [element("p", "panel hint", translate("opening", { name }))]));
+}
+
+/**
+ * @param {string} scenario commands, or the URL of a script, which has no white space
+ * @param {Promise<import("./frame.js").Frame>} frame
+ */
+async function showScenario(scenario, frame) {
+  const commands = commandsOfScript(/\s/.test(scenario) ? scenario : await fetchText(scenario));
+  const about = commands.length > 0 ? translate("aboutScript") : translate("opening", { name: scenario });
+  (await frame).ring.append(...commandList(translate("script"), about, commands));
+}
+
+/**
+ * @param {string} link
+ * @param {Promise<import("./frame.js").Frame>} frame
+ */
+async function showRun(link, frame) {
+  // If the link is damaged, the engine says so.
+  const { commands, hasSnapshot } = await readRun(link, build.dictionary).catch(() => ({ commands: [], hasSnapshot: false }));
+  const about = translate(hasSnapshot ? "fromSnapshot" : commands.length > 0 ? "aboutRun" : "openingRun");
+  (await frame).ring.append(...commandList(translate("run"), about, commands));
+}
+
+/**
+ * Returns the text at a URL, or an empty one if it cannot be fetched. The engine then reports why.
+ * @param {string} url
+ */
+async function fetchText(url) {
+  try {
+    if (!["http:", "https:"].includes(new URL(url, location.href).protocol)) return "";
+    const response = await fetch(url, { priority: "high" });
+    if (!response.ok) return "";
+    const text = await response.text();
+    // The engine's request then needs no round trip, even if the host forbids caching.
+    preload(url);
+    return text;
+  } catch {
+    return "";
+  }
+}
+
+/**
+ * Returns the text of a file that comes with the page.
+ * @param {string} path
+ * @returns {Promise<string>}
+ */
+async function bundledText(path) {
+  if (!isSingleFile) return fetchText(path);
+  await new Promise((resolve) => addEventListener("DOMContentLoaded", resolve));
+  return embeddedJson("files")[path] ?? "";
+}
+
+/** @param {string} id */
+function embeddedJson(id) {
+  return JSON.parse(document.getElementById(id)?.textContent ?? "{}");
+}

@@ -1,0 +1,65 @@
+// The page's empty cards, in which an entrance shows its text. They have the classes of the engine's page, and so its
+// layout: www/style/layout.css.
+
+import { element } from "./elements.js";
+
+/**
+ * @typedef {object} Frame
+ * @property {HTMLElement} ring the room in the ring's card, above the progress bar
+ * @property {HTMLElement | undefined} panel the room in the side card, if the page will have that card
+ */
+
+/**
+ * Replaces the general loading page by the frame, as soon as the browser has parsed it. The progress bar and its text
+ * move into the frame.
+ * @param {URLSearchParams} query
+ * @returns {Promise<Frame>}
+ */
+export function showFrame(query) {
+  return new Promise((resolve) => {
+    new MutationObserver((_, observer) => {
+      const app = document.getElementById("app");
+      if (!app?.nextElementSibling) return;
+      observer.disconnect();
+      resolve(drawFrame(app, query));
+    }).observe(document.documentElement, { childList: true, subtree: true });
+  });
+}
+
+/**
+ * @param {HTMLElement} app
+ * @param {URLSearchParams} query
+ * @returns {Frame}
+ */
+function drawFrame(app, query) {
+  const modes = ["embed", "projector"].filter((name) => ["true", ""].includes(query.get(name) ?? "false"));
+  for (const mode of modes) document.documentElement.toggleAttribute(`data-${mode}`, true);
+  const hasTimeline = !query.get("hide")?.split(",").includes("trace");
+  const hasSide = !modes.includes("projector") && (query.get("show") !== "trace" || query.has("lesson"));
+
+  const ring = element("div", "entrance-room");
+  const progress = element("div", "entrance-progress", ...app.querySelectorAll("#loading-words, #loading-bar"));
+  const page = element("main", "page entrance", element("section", "card ring-pane", ring, progress));
+  page.classList.toggle("without-timeline", !hasTimeline);
+  page.classList.toggle("without-side", !hasSide);
+  if (hasTimeline) page.append(element("div", "card time-pane"));
+  const panel = hasSide ? element("div", "place") : undefined;
+  if (panel) page.append(element("div", "card side-pane", element("div", "places"), panel));
+  page.append(element("div", "playback"));
+
+  if (modes.length > 0) {
+    page.prepend(element("h1", "aloud", "Ringscope"));
+    app.replaceChildren(page);
+  } else {
+    app.replaceChildren(element("header", "head", element("h1", "brand", element("i", ""), "Ringscope")), page);
+  }
+  if (parent !== window && !document.hasFocus()) leaveWheelToHost();
+  return { ring, panel };
+}
+
+/** Lets the mouse wheel scroll the host page until the frame gets the focus, as the engine does. */
+function leaveWheelToHost() {
+  const root = document.documentElement;
+  root.toggleAttribute("data-left", true);
+  addEventListener("focus", () => root.removeAttribute("data-left"), { once: true });
+}

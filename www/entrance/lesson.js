@@ -1,0 +1,133 @@
+// The title and first step of a lesson, where and as the engine will show them. Commands and goals need the engine, so
+// the text ends before them. docs/lessons.md describes the format.
+
+import { element, translate } from "./elements.js";
+import { passages, spans } from "./prose.js";
+
+// The engine refuses longer lessons.
+const MAX_LESSON_LENGTH = 200_000;
+
+/**
+ * A visible part of a lesson.
+ * @typedef {object} Block
+ * @property {string} kind "prose", "heading", "predict", "try" or "goal"
+ * @property {string[]} lines
+ */
+
+/**
+ * Returns the elements for the side card, or undefined if the text is no lesson.
+ * @param {string} text
+ * @param {string} position the lesson's number in words, or its URL
+ * @param {string | undefined} language the language of the lesson, if it is known
+ */
+export function lessonStart(text, position, language) {
+  if (text.length > MAX_LESSON_LENGTH) return undefined;
+  const { title, blocks } = parseLesson(text);
+  if (!title) return undefined;
+  const ends = blocks.flatMap((block, at) => (endsStep(block, blocks[at + 1]) ? [at + 1] : []));
+  const step = blocks.slice(0, ends[0]).filter(({ kind }) => kind !== "try" && kind !== "goal");
+  const content = [element("h3", "", title), ...step.map((block) => element("div", "part", ...drawBlock(block)))];
+  if (language) for (const part of content) part.lang = language;
+  const article = element(
+    "article",
+    "lesson",
+    element("div", "lesson-place", element("span", "link back", `← ${translate("allLessons")}`), element("span", "", position)),
+    element("div", "lesson-steps", ...ends.map((_, at) => element("i", at === 0 ? "on" : ""))),
+    ...content,
+  );
+  // It has no controls, so the keyboard could not scroll it otherwise.
+  article.tabIndex = 0;
+  keepScrollPosition(article);
+  return [article, element("div", "outcome lesson-foot", element("p", "", translate("firstStep", { count: ends.length })))];
+}
+
+/** @param {string} text */
+function parseLesson(text) {
+  let title = "";
+  /** @type {Block[]} */
+  const blocks = [];
+  /**
+   * The paragraph or fenced block that the next line continues.
+   * @type {Block | undefined}
+   */
+  let open;
+  let isFenced = false;
+  for (const line of text.split("\n").map((line) => line.trimEnd())) {
+    const fence = /^\s*```(.*)/.exec(line);
+    const heading = /^(##?)\s+(.*)/.exec(line);
+    if (isFenced) {
+      isFenced = line.trim() !== "```";
+      if (isFenced) open?.lines.push(line.trim());
+      else open = undefined;
+    } else if (fence) {
+      isFenced = true;
+      open = { kind: fence[1].trim().toLowerCase(), lines: [] };
+      if (["predict", "try", "goal"].includes(open.kind)) blocks.push(open);
+    } else if (heading?.[1] === "#") {
+      title ||= heading[2];
+    } else if (heading || !line) {
+      if (heading) blocks.push({ kind: "heading", lines: [heading[2]] });
+      open = undefined;
+    } else if (!/^source:/i.test(line)) {
+      if (!open) blocks.push((open = { kind: "prose", lines: [] }));
+      open.lines.push(line);
+    }
+  }
+  return { title, blocks };
+}
+
+/**
+ * Whether a step ends with a block: with a question, with the goal of its commands, or before a heading.
+ * @param {Block} block
+ * @param {Block | undefined} next
+ */
+function endsStep({ kind }, next) {
+  if (!next || next.kind === "heading" || kind === "predict") return true;
+  if (kind === "try") return next.kind !== "try" && next.kind !== "goal";
+  return kind === "goal" && next.kind !== "goal";
+}
+
+/** @param {Block} block */
+function drawBlock({ kind, lines }) {
+  if (kind === "heading") return [element("h4", "", ...spans(lines[0]))];
+  return kind === "predict" ? [drawQuestion(lines)] : passages(lines);
+}
+
+/**
+ * Draws a question and its answers, without anything that tells the correct one.
+ * @param {string[]} lines
+ */
+function drawQuestion(lines) {
+  const texts = [""];
+  let isExplanation = false;
+  for (const line of lines) {
+    const answer = /^\(\s*x?\s*\)\s*(.*)/i.exec(line);
+    if (answer) texts.push(answer[1]);
+    isExplanation = !answer && (isExplanation || /^(why|reply):/i.test(line));
+    if (!answer && !isExplanation) texts.push(`${texts.pop()} ${line}`.trim());
+  }
+  const [question, ...answers] = texts;
+  return element(
+    "fieldset",
+    "question",
+    element("legend", "", element("span", "kicker", translate("predict")), ...spans(question)),
+    ...answers.map((answer) => element("div", "answer", element("i", ""), element("span", "", ...spans(answer)))),
+  );
+}
+
+/**
+ * Scrolls the engine's lesson as far as the reader has scrolled this one.
+ * @param {HTMLElement} article
+ */
+function keepScrollPosition(article) {
+  let top = 0;
+  article.addEventListener("scroll", () => {
+    if (article.isConnected) top = article.scrollTop;
+  });
+  new MutationObserver((_, observer) => {
+    const successor = document.getElementById("lesson-step")?.closest(".lesson");
+    if (!successor) return;
+    observer.disconnect();
+    successor.scrollTop = top;
+  }).observe(document.body, { childList: true, subtree: true });
+}
