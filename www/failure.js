@@ -4,8 +4,24 @@
   const SINGLE_FILE = "ringscope.html";
   // The messages in the page's language, from www/language.js. English ones are below.
   const translated = document.documentElement.loadingWords ?? {};
-  // Only the single-file version of the page contains the engine in an element.
-  const isSingleFile = () => document.getElementById("engine") !== null;
+  const isSingleFile = () => "oneFile" in document.documentElement.dataset;
+
+  // The newest features that the page needs, and the first browsers that have them all: see docs/host.md.
+  const isTooOld =
+    !CSS.supports("selector(:has(a))") ||
+    !CSS.supports("color", "color-mix(in srgb, red, blue)") ||
+    (isSingleFile() && typeof DecompressionStream !== "function");
+  const browsers = `Chrome 111, Edge 111, Firefox 121 ${translated.or ?? "or"} Safari ${isSingleFile() ? "16.4" : "16.2"}`;
+  const tooOld = (translated.tooOld ?? "This browser is too old for Ringscope, which needs at least {browsers}.").replace("{browsers}", browsers);
+
+  // The engine may start all the same, with a wrong layout. So the notice is outside of what the engine replaces.
+  if (isTooOld) {
+    addEventListener("DOMContentLoaded", () => {
+      const notice = Object.assign(document.createElement("p"), { className: "too-old", textContent: tooOld });
+      notice.setAttribute("role", "alert");
+      document.body.prepend(notice);
+    });
+  }
 
   /** Shows an error message. `linksToSingleFile`: also links to the single-file version, which would work here. */
   const show = (message, linksToSingleFile) => {
@@ -30,8 +46,8 @@
       show(translated.noWasm ?? "This browser cannot run WebAssembly, or it is turned off. Use a current version of Chrome, Edge, Firefox or Safari.");
     } else if (/content security policy|unsafe-eval/i.test(text)) {
       show(translated.forbidden ?? "This site's content security policy blocks WebAssembly. The site's administrator must add 'wasm-unsafe-eval' to script-src.");
-    } else if (isSingleFile() && typeof DecompressionStream !== "function") {
-      show(translated.tooOld ?? "This browser is too old for the single-file version, which needs Chromium 80, Firefox 113 or Safari 16.4.");
+    } else if (isTooOld) {
+      show(tooOld);
     } else if (location.protocol === "file:" && !isSingleFile()) {
       show(translated.fromFile ?? "Browsers do not let a page that was opened as a file load other files.", true);
     } else if (self.origin === "null" && !isSingleFile()) {

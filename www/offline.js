@@ -1,38 +1,79 @@
 // Registers the service worker (www/sw.js), which makes the page work offline, and offers new versions of the page.
 //
-//   page started ──▶ 3 seconds later: register ──▶ the worker stores all files
-//   a new version is stored ──▶ event "new-version" ──▶ src/ui/version.rs shows a notice
-//   the reader agrees ──▶ event "take-version" ──▶ the new worker takes over, and the page reloads
+//   the page has loaded its parts ──▶ register ──▶ the worker stores all files
+//   a new version is stored ──────────────────────────────┬─▶ event "new-version" ──▶ the page shows a notice
+//   event "part-failed", and the site has another engine ─┘
+//   the reader agrees ──▶ event "take-version" ──▶ the new worker, if any, takes over, and the page reloads
 //
 // Pages in frames register no worker, because their reader visits another site. This is a module script, so the
 // single-file version, which replaces all module scripts, does not contain it.
 
-// Delay after the start, so that storing the files does not slow down the first actions of the reader.
-const DELAY_MS = 3_000;
+const root = document.documentElement;
+// The name of the engine's script, which changes with any of the engine's files.
+const ENGINE = /ringscope-[0-9a-f]{16}\.js/;
+
+/** Waits until an attribute of the root element has a value. */
+function until(attribute, value) {
+  return new Promise((resolve) => {
+    const check = () => {
+      if (root.getAttribute(attribute) !== value) return;
+      observer.disconnect();
+      resolve();
+    };
+    const observer = new MutationObserver(check);
+    observer.observe(root, { attributeFilter: [attribute] });
+    check();
+  });
+}
 
 async function register() {
   const registration = await navigator.serviceWorker.register("sw.js");
-  const watch = (worker) => worker?.addEventListener("statechange", () => offer(registration));
+  const check = () => {
+    // Without an active worker, this is the first visit: there is no older version to replace.
+    if (registration.waiting && registration.active && navigator.serviceWorker.controller) offer();
+  };
+  const watch = (worker) => worker?.addEventListener("statechange", check);
   watch(registration.installing);
   registration.addEventListener("updatefound", () => watch(registration.installing));
-  offer(registration);
+  check();
 }
 
-function offer({ waiting }) {
-  // Without a controller, this is the first visit: there is no older version to replace.
-  if (!waiting || !navigator.serviceWorker.controller) return;
-  addEventListener("take-version", () => {
-    navigator.serviceWorker.addEventListener("controllerchange", () => location.reload());
-    // The reader may have agreed in another tab already.
-    if (waiting.state === "activated") location.reload();
-    else waiting.postMessage("take over");
-  });
+async function offer() {
+  // The notice exists only from then on.
+  await until("data-ready", "true");
   dispatchEvent(new Event("new-version"));
 }
 
-if (self === top && "serviceWorker" in navigator) {
-  addEventListener("engine-started", () => {
-    // An error means that storage is blocked. Then the page only works online.
-    setTimeout(() => register().catch(() => {}), DELAY_MS);
+/** Whether a reload would give this tab another engine. */
+async function hasOtherEngine() {
+  // "reload" also replaces the copy in the browser's HTTP cache.
+  const response = await fetch(location.href, { cache: "reload" });
+  const theirs = ENGINE.exec(await response.text())?.[0];
+  const ours = ENGINE.exec(document.querySelector("link[rel=modulepreload]").href)[0];
+  return response.ok && theirs !== undefined && theirs !== ours;
+}
+
+/** Lets a worker that waits take over. There is none if the reader has agreed in another tab already. */
+async function activateWaitingWorker() {
+  const worker = (await navigator.serviceWorker.getRegistration())?.waiting;
+  if (!worker) return;
+  await new Promise((resolve) => {
+    worker.addEventListener("statechange", resolve);
+    worker.postMessage("take over");
   });
+}
+
+// An error means that there is no connection. The page offers to try the part again.
+addEventListener("part-failed", () => hasOtherEngine().then((isNew) => isNew && offer(), () => {}));
+
+addEventListener("take-version", async () => {
+  // An error means that this page cannot have a worker, as in a sandboxed frame.
+  await activateWaitingWorker().catch(() => {});
+  location.reload();
+});
+
+if (self === top && "serviceWorker" in navigator) {
+  // Not earlier, so that the worker's downloads delay nothing. An error means that storage is blocked. Then the page
+  // only works online.
+  until("data-parts", "loaded").then(register).catch(() => {});
 }

@@ -1,16 +1,20 @@
 // The service worker, which makes the page work offline. At installation it stores all files of one version, and then
 // answers the page's requests with them. So a page never gets files of two versions.
 //
-// `cargo xtask dist` writes VERSION and FILES above this: see xtask/src/hosts/offline.rs.
+// During a deployment, a host or its CDN may send files of two versions. So each file must have the checksum that the
+// build gave it. Otherwise the installation fails, and the browser tries again at the next visit.
+//
+// `cargo xtask dist` writes VERSION and CHECKSUMS above this: see xtask/src/hosts/offline.rs.
 
 // Cache names contain the path of the page, because the same host may have other copies of it.
 const CACHE_PREFIX = `ringscope ${registration.scope} `;
 const CACHE = CACHE_PREFIX + VERSION;
 // The AWS SDK is large, and only readers who run code need it. So it is stored when it is first used.
-const SDK = new URL("sdk/code.js", registration.scope).href;
+const SDK = "sdk/code.js";
 
-addEventListener("install", (event) => event.waitUntil(storeFiles()));
-addEventListener("activate", (event) => event.waitUntil(deleteOlderCaches()));
+addEventListener("install", (event) => event.waitUntil(install()));
+// With `claim`, the tab of the first visit gets its later parts from the cache too.
+addEventListener("activate", (event) => event.waitUntil(deleteOlderCaches().then(() => clients.claim())));
 addEventListener("message", ({ data }) => {
   if (data === "take over") skipWaiting();
 });
@@ -19,22 +23,77 @@ addEventListener("fetch", (event) => {
   if (method === "GET" && url.startsWith(registration.scope)) event.respondWith(answer(event.request));
 });
 
+async function install() {
+  await storeFiles();
+  // A broken page cannot offer the new version.
+  if (await isActiveVersionBroken()) await skipWaiting();
+}
+
 async function storeFiles() {
-  // If a name contains a hash of the file, a copy in the browser's HTTP cache is always up to date.
-  const request = (name) => new Request(name, { cache: /[0-9a-f]{16}/.test(name) ? "default" : "no-cache" });
   // An older version's cache has the SDK if the reader has run code before.
-  const sdk = (await caches.match(SDK)) ? [SDK] : [];
-  // The engine's main file exists compressed and uncompressed. www/start.js fetches only one of the two.
-  const unused = typeof DecompressionStream === "function" ? "_bg.wasm" : ".gz";
-  const files = FILES.filter((name) => !name.endsWith(unused));
+  const sdk = SDK in CHECKSUMS && (await caches.match(SDK)) ? [SDK] : [];
+  // Each wasm file exists compressed and uncompressed. The page fetches only one of the two.
+  const unused = typeof DecompressionStream === "function" ? ".wasm" : ".wasm.gz";
+  const names = Object.keys(CHECKSUMS).filter((name) => !name.endsWith(unused) && !name.startsWith("sdk/"));
+  const files = await Promise.all([...names, ...sdk].map(async (name) => [name, await fetchOwn(name)]));
   const cache = await caches.open(CACHE);
-  await cache.addAll([...files, ...sdk].map(request));
+  try {
+    await Promise.all(files.map(([name, response]) => cache.put(name, response)));
+  } catch (error) {
+    await caches.delete(CACHE);
+    throw error;
+  }
+}
+
+/** Fetches a file of this version. Throws if the host sends anything else. */
+async function fetchOwn(name) {
+  // If a name contains a hash of the file, a copy in the browser's HTTP cache is always up to date.
+  const first = await fetch(name, { cache: /[0-9a-f]{16}/.test(name) ? "default" : "no-cache" });
+  if (await isOwn(name, first)) return first;
+  // Most CDNs have no copy for an address with a new query.
+  const second = await fetch(`${name}?version=${VERSION}`, { cache: "reload" });
+  // A copy without that address, which a worker script or a module would otherwise take as its own.
+  if (await isOwn(name, second)) return new Response(await second.blob(), { headers: second.headers });
+  throw new Error(`${name} is not the file of version ${VERSION}`);
+}
+
+async function isOwn(name, response) {
+  if (!response.ok) return false;
+  const checksum = crc32(new Uint8Array(await response.clone().arrayBuffer()));
+  // Some hosts send a .gz file with `Content-Encoding: gzip`. The browser has then decompressed it.
+  return checksum === CHECKSUMS[name] || checksum === CHECKSUMS[name.replace(/\.gz$/, "")];
+}
+
+const CRC_TABLE = Int32Array.from({ length: 256 }, (_, crc) => {
+  for (let bit = 0; bit < 8; bit += 1) crc = (crc >>> 1) ^ (crc & 1 ? 0xedb88320 : 0);
+  return crc;
+});
+
+function crc32(bytes) {
+  let crc = -1;
+  for (let at = 0; at < bytes.length; at += 1) crc = (crc >>> 8) ^ CRC_TABLE[(crc ^ bytes[at]) & 0xff];
+  return ~crc >>> 0;
+}
+
+/** Returns the names of the caches of other versions, the oldest first. */
+async function otherCaches() {
+  return (await caches.keys()).filter((name) => name.startsWith(CACHE_PREFIX) && name !== CACHE);
+}
+
+/** Whether the active worker has stored a page whose scripts it lacks. Workers without checksums could do that. */
+async function isActiveVersionBroken() {
+  for (const cacheName of await otherCaches()) {
+    const page = await caches.match("./", { cacheName });
+    // A failed installation may have left an empty cache.
+    if (!page) continue;
+    const names = (await page.text()).match(/[\w-]+-[0-9a-f]{16}\.(js|css)\b/g) ?? [];
+    return (await Promise.all(names.map((name) => caches.match(name, { cacheName })))).includes(undefined);
+  }
+  return false;
 }
 
 async function deleteOlderCaches() {
-  for (const name of await caches.keys()) {
-    if (name.startsWith(CACHE_PREFIX) && name !== CACHE) await caches.delete(name);
-  }
+  for (const name of await otherCaches()) await caches.delete(name);
 }
 
 async function answer(request) {
@@ -43,7 +102,7 @@ async function answer(request) {
   const found = await caches.match(name.replace(/\/index\.html$/, "/"), { cacheName: CACHE });
   if (found) return found;
   const response = await fetch(request);
-  if (name === SDK && response.ok) {
+  if (name === registration.scope + SDK && (await isOwn(SDK, response))) {
     const copy = response.clone();
     // An error means that the storage is full. The SDK is then fetched again next time.
     await caches.open(CACHE).then((cache) => cache.put(name, copy)).catch(() => {});

@@ -7,6 +7,7 @@ import { createServer } from "node:http";
 import { extname, join } from "node:path";
 import { after, afterEach, before } from "node:test";
 import { pathToFileURL } from "node:url";
+import { crc32 } from "node:zlib";
 import { openDialog, show } from "./page.mjs";
 import { closePages, fromXtask, launch, launchOwned, newPage, ready, test } from "./support.mjs";
 
@@ -45,7 +46,8 @@ async function host({ headers = {}, types = {}, files = {} } = {}) {
   it.server = createServer(async (request, response) => {
     if (it.isDown) return request.socket.destroy();
     const name = new URL(request.url, "http://host").pathname.slice(1) || "index.html";
-    const body = it.files[name] ?? (await readFile(join(DIST, name)).catch(() => null));
+    const given = [request.url.slice(1), name].find((key) => key in it.files);
+    const body = given ? it.files[given] : await readFile(join(DIST, name)).catch(() => null);
     const type = { ...TYPES, ...types }[extname(name)] ?? "text/plain";
     response.writeHead(body === null ? 404 : 200, { "content-type": type, ...headers }).end(body);
   });
@@ -77,6 +79,38 @@ async function getsSample(page) {
   await show(page, "tables");
   await page.locator("#load").click();
   await page.locator(".sample", { hasText: "3,376" }).waitFor();
+}
+
+const built = (name) => readFile(join(DIST, name), "utf8");
+
+/** Returns the files in which a later version differs. Its title begins with "New: ". */
+async function newVersion() {
+  const index = (await built("index.html")).replace(/<title>/, "<title>New: ");
+  const worker = (await built("sw.js")).replace(/VERSION = "/, "$&new").replace(/"\.\/":\d+/, `"./":${crc32(index)}`);
+  return { "index.html": index, "sw.js": worker };
+}
+
+/** Returns a page of another version: it names scripts and an engine that the host does not have. */
+const pageOfOtherVersion = async () => (await built("index.html")).replace(/-[0-9a-f]{16}/g, "-0123456789abcdef");
+
+/** Registers the worker, or looks for a newer one. Returns the state in which its installation ends. */
+const install = (page) =>
+  page.evaluate(async () => {
+    const known = await navigator.serviceWorker.getRegistration();
+    const registration = await (known?.update() ?? navigator.serviceWorker.register("sw.js"));
+    const worker = registration.installing ?? registration.waiting ?? registration.active;
+    while (worker.state === "installing") await new Promise((changed) => (worker.onstatechange = changed));
+    return worker.state === "redundant" ? "failed" : "installed";
+  });
+
+const BLANK = '<!doctype html><title>Blank</title><link rel="icon" href="data:,">';
+
+/** Opens an empty page of a host, which registers no worker by itself. */
+async function openBlank(site) {
+  site.files["blank.html"] = BLANK;
+  const page = await newPage(browser, { home: site.address, serviceWorkers: "allow" });
+  await page.goto(`${site.address}blank.html`);
+  return page;
 }
 
 test("in a sandboxed frame the page works if its server allows such frames to load it", async () => {
@@ -192,9 +226,7 @@ test("after one visit the page works offline, and a new version waits until the 
   await opensFaults(page);
   assert.deepEqual(page.complaints, []);
 
-  const [index, worker] = await Promise.all(["index.html", "sw.js"].map((it) => readFile(join(DIST, it), "utf8")));
-  site.files["index.html"] = index.replace(/<title>/, "<title>New: ");
-  site.files["sw.js"] = worker.replace(/VERSION = "/, '$&new');
+  Object.assign(site.files, await newVersion());
   site.isDown = false;
   await page.reload();
   await ready(page);
@@ -210,6 +242,119 @@ test("after one visit the page works offline, and a new version waits until the 
   assert.ok(await fetchesSdk());
   site.isDown = true;
   assert.ok(await fetchesSdk());
+});
+
+test("the service worker stores nothing while the host sends a file of another version", async () => {
+  const site = await host();
+  const page = await openBlank(site);
+  for (const stale of [{ "index.html": await pageOfOtherVersion() }, { "lessons/01-ring.md": "# An older lesson" }]) {
+    site.files = stale;
+    assert.equal(await install(page), "failed");
+    assert.deepEqual(await page.evaluate(() => caches.keys()), []);
+  }
+  site.files = {};
+  assert.equal(await install(page), "installed");
+  const stored = await page.evaluate(async () => {
+    const cache = await caches.open((await caches.keys())[0]);
+    return (await cache.keys()).map(({ url }) => url);
+  });
+  assert.ok(stored.some((url) => url.endsWith("_bg.wasm.gz")));
+  assert.deepEqual(stored.filter((url) => url.endsWith(".wasm")), [], "only the compressed copies are stored");
+});
+
+test("the service worker gets past an old index.html in a CDN", async () => {
+  const [, version] = /VERSION = "(\w+)"/.exec(await built("sw.js"));
+  const files = { "index.html": await pageOfOtherVersion(), [`?version=${version}`]: await built("index.html") };
+  const site = await host({ files });
+  const page = await openBlank(site);
+  assert.equal(await install(page), "installed");
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+  site.isDown = true;
+  await page.goto(site.address);
+  await ready(page);
+});
+
+test("a browser whose service worker has stored a broken page recovers by itself", async () => {
+  // A worker that stores whatever the host sends.
+  const careless = `
+    const cacheName = "ringscope " + registration.scope + " old";
+    oninstall = (event) => event.waitUntil(caches.open(cacheName).then((cache) => cache.add("./")));
+    onfetch = (event) => event.respondWith(caches.match(event.request, { cacheName }).then((it) => it ?? fetch(event.request)));`;
+  const site = await host({ files: { "index.html": await pageOfOtherVersion(), "sw.js": careless } });
+  const page = await openBlank(site);
+  await install(page);
+  await page.evaluate(() => navigator.serviceWorker.ready.then(() => true));
+  await page.goto(site.address);
+  assert.ok(page.complaints.length > 0, "the stored page is broken");
+  await page.evaluate(() => {
+    navigator.serviceWorker.oncontrollerchange = () => (window.isReplaced = true);
+  });
+  site.files = {};
+  await install(page);
+  await page.waitForFunction(() => window.isReplaced);
+  await page.reload();
+  await ready(page);
+});
+
+test("the service worker is registered only when the page has loaded its parts", async () => {
+  const site = await host();
+  const page = await newPage(browser, { home: site.address, serviceWorkers: "allow" });
+  await page.addInitScript(() => {
+    const register = navigator.serviceWorker.register.bind(navigator.serviceWorker);
+    navigator.serviceWorker.register = (script) => {
+      window.partsAtRegistration = document.documentElement.dataset.parts ?? "none";
+      return register(script);
+    };
+  });
+  await page.goto(site.address);
+  assert.equal(await (await page.waitForFunction(() => window.partsAtRegistration)).jsonValue(), "loaded");
+});
+
+for (const [where, attributes] of [["a tab"], ["a frame", 'src="./"'], ["a sandboxed frame", 'sandbox="allow-scripts" src="./"']]) {
+  test(`${where} whose part fails offers to reload, but only after a deployment`, async () => {
+    const site = await host({ files: { "course.html": course(attributes) }, headers: { "access-control-allow-origin": "*" } });
+    const page = await newPage(browser, { home: site.address });
+    await page.goto(site.address + (attributes ? "course.html" : ""));
+    const frame = page.frames().at(-1);
+    await ready(frame);
+    const failPart = async () => {
+      const checked = page.waitForEvent("requestfinished", (request) => request.url() === site.address);
+      await frame.evaluate(() => dispatchEvent(new Event("part-failed")));
+      await checked;
+    };
+    await frame.evaluate(() => {
+      window.offers = 0;
+      addEventListener("new-version", () => (window.offers += 1));
+    });
+    await failPart();
+    site.files["index.html"] = await pageOfOtherVersion();
+    await failPart();
+    await frame.locator("#new-version").waitFor();
+    assert.equal(await frame.evaluate(() => window.offers), 1);
+
+    Object.assign(site.files, await newVersion());
+    await frame.locator("#new-version button", { hasText: "Update" }).click();
+    await frame.waitForFunction(() => document.title.startsWith("New: "));
+    await ready(frame);
+  });
+}
+
+test("a browser that is too old is told which versions work", async () => {
+  const manual = await readFile(new URL("../../docs/host.md", import.meta.url), "utf8");
+  const [, browsers] = /^The page needs at least (.*?)\. /m.exec(manual);
+  const site = await host();
+  const page = await newPage(browser, { home: site.address });
+  await page.goto(site.address);
+  assert.equal(await page.locator(".too-old").count(), 0);
+  await page.addInitScript(() => {
+    const supports = CSS.supports;
+    CSS.supports = (...query) => !query[0].includes(":has(") && supports(...query);
+  });
+  await page.reload();
+  await ready(page);
+  assert.equal(await page.locator(".too-old").textContent(), `This browser is too old for Ringscope, which needs at least ${browsers}.`);
+  await page.goto(`${site.address}?lang=de`);
+  assert.match(await page.locator(".too-old").textContent(), /zu alt.*Firefox \d+ oder Safari/);
 });
 
 test("a page from a temporary server removes the service worker at its address", async () => {

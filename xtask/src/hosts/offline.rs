@@ -1,10 +1,12 @@
-//! Writes the service worker of a build: `www/sw.js`, preceded by the build's version and its list
-//! of files. Any change in the files gives another version, by which browsers notice that there is
+//! Writes the service worker of a build: `www/sw.js`, preceded by the build's version and the
+//! checksum of each file. Any change in the files gives another version, by which browsers notice that there is
 //! a new worker.
 
-use super::{SDK, digest, files_of_page, read_text, write};
+use super::{digest, files_of_page, read_text, write};
 use crate::project::copy;
 use anyhow::Result;
+use flate2::Crc;
+use serde_json::{Map, Value};
 use std::path::Path;
 
 const WORKER: &str = "sw.js";
@@ -12,14 +14,22 @@ const WORKER: &str = "sw.js";
 pub fn write_worker(www: &Path, folder: &Path) -> Result<()> {
     let mut files = files_of_page(folder)?;
     files.retain(|(name, _)| is_kept(name));
-    // The version also covers the SDK, which the worker stores when it is first used, not at
-    // installation.
-    let version = digest(files.iter().map(|(_, bytes)| &bytes[..]));
-    files.retain(|(name, _)| !name.starts_with(SDK));
-    let names: Vec<_> = files.iter().map(|(name, _)| address(name)).collect();
-    let head =
-        format!("const VERSION = \"{version}\";\nconst FILES = {};\n", serde_json::json!(names));
-    write(&folder.join(WORKER), &(head + &read_text(&www.join(WORKER))?))
+    let script = read_text(&www.join(WORKER))?;
+    // The version also covers the script: two workers must never share a cache.
+    let version = digest(files.iter().map(|(_, bytes)| &bytes[..]).chain([script.as_bytes()]));
+    let checksums =
+        files.iter().map(|(name, bytes)| (address(name).to_owned(), checksum(bytes).into()));
+    let checksums = Value::from(checksums.collect::<Map<_, _>>());
+    let head = format!("const VERSION = \"{version}\";\nconst CHECKSUMS = {checksums};\n");
+    write(&folder.join(WORKER), &(head + &script))
+}
+
+/// Returns the CRC-32 of a file. It tells versions apart, and is no defence against a hostile host,
+/// which could replace the worker too.
+fn checksum(bytes: &[u8]) -> u32 {
+    let mut crc = Crc::new();
+    crc.update(bytes);
+    crc.sum()
 }
 
 /// Replaces the worker by one that removes itself. A server on the reader's own machine soon stops,
