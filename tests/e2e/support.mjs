@@ -16,7 +16,7 @@ export const WIDE = { width: 1440, height: 900 };
 export const NARROW = { width: 390, height: 844 };
 
 // Time after which anything counts as hung, in milliseconds; generous, because machines are slow at times.
-const PATIENCE = 120_000;
+export const PATIENCE = 120_000;
 
 /** A test that fails if its page hangs. A script inside such a page never returns, and Node would wait forever. */
 export const test = (name, run) => nodeTest(name, { timeout: 5 * PATIENCE }, run);

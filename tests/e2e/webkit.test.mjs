@@ -1,0 +1,74 @@
+// The smoke test in WebKit, the engine of Safari, and what differs there.
+
+import assert from "node:assert/strict";
+import { after, before } from "node:test";
+import { address, test } from "./support.mjs";
+import { launchWebKit } from "./webdriver.mjs";
+
+let webkit;
+before(async () => {
+  webkit = await launchWebKit();
+});
+after(() => webkit?.close());
+
+/** Opens the page, waits until it can be used, and from then on collects its errors. */
+async function open(rest = "") {
+  await webkit.goto("about:blank");
+  await webkit.goto(address(rest));
+  await webkit.waitFor(() => {
+    const { ready, failed } = document.documentElement.dataset;
+    if (failed) throw new Error(document.getElementById("loading-words").textContent);
+    return ready === "true";
+  });
+  await webkit.evaluate(() => {
+    window.complaints = [];
+    console.error = (...what) => window.complaints.push(what.join(" "));
+    addEventListener("error", ({ message }) => window.complaints.push(message));
+    addEventListener("unhandledrejection", ({ reason }) => window.complaints.push(String(reason)));
+  });
+}
+
+const complaints = () => webkit.evaluate(() => window.complaints);
+const textOf = (selector) => webkit.waitFor((selector) => document.querySelector(selector)?.textContent, selector);
+const says = (start) => webkit.waitFor((start) => document.querySelector("#status .told").title.startsWith(start), start);
+
+test("in WebKit the page loads with its parts, writes, and reads with a crashed replica", async () => {
+  await open("?speed=16");
+  await says("Write succeeded");
+  await webkit.click('.steps [data-step="c"]');
+  await says("Read succeeded");
+  await webkit.waitFor(() => document.documentElement.dataset.parts === "loaded");
+  assert.equal(await webkit.evaluate(() => document.querySelectorAll(".ring [aria-label*=', down']").length), 1);
+  assert.equal(await webkit.evaluate(() => document.querySelector(".too-old")), null);
+  assert.deepEqual(await complaints(), []);
+});
+
+test("in WebKit a lesson opens, and runs its commands", async () => {
+  await open("?lesson=01-ring");
+  await webkit.click("#step-next");
+  await webkit.click(".tries li > button");
+  assert.match(await textOf(".tries li.is-done"), /locate Airports SEA/);
+  assert.deepEqual(await complaints(), []);
+});
+
+test("in WebKit, which counts storage in bytes, the tab Snapshots shows that it is nearly full", async () => {
+  await open();
+  await webkit.evaluate(() => {
+    // Like a snapshot, this text is not Latin-1, so WebKit counts two bytes for each character.
+    const piece = "一".repeat(50_000);
+    let count = 0;
+    try {
+      for (; ; count += 1) localStorage.setItem(`other/${count}`, piece);
+    } catch {
+      localStorage.removeItem(`other/${count - 1}`);
+    }
+  });
+  try {
+    await open("#panel=snapshots");
+    await webkit.waitFor(() => document.querySelector("#panel-snapshots form") !== null);
+    const room = await webkit.evaluate(() => document.getElementById("storage-room")?.textContent ?? "no use is shown");
+    assert.ok(Number(/([\d.]+)%/.exec(room)?.[1]) > 90, room);
+  } finally {
+    await webkit.evaluate(() => localStorage.clear());
+  }
+});
