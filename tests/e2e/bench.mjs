@@ -17,12 +17,31 @@ import {
   show,
   showAllEvents,
 } from "./page.mjs";
-import { address, launch, newPage, open } from "./support.mjs";
+import { PATIENCE, address, launch, newPage } from "./support.mjs";
 
 const REPEATS = 7;
+const SLOW_REPEATS = 5;
+
+// A lecturer's script. Its seven nodes tell its cluster from the default one.
+const SCRIPT = `cluster nodes=7 vnodes=8 seed=3
+table Cities id
+put Cities rome '{"hills":7}'
+get Cities rome`;
+
+// The ways into the page. `rest` returns the end of the address. `shows` runs in the page, and returns the time once
+// the entrance's own text or picture is there. `nodes` is the size of its cluster, and `use` clicks until the click's
+// result is visible.
+const ENTRANCES = {
+  bare: { rest: () => "", shows: moves, nodes: 5, use: crashReplica },
+  scenario: { rest: () => `?scenario=${encodeURIComponent(SCRIPT)}`, shows: showsScript, nodes: 7, use: crashReplica },
+  run: { rest: linkToRun, shows: showsScript, nodes: 7, use: crashReplica },
+  lesson: { rest: () => "?lesson=01-ring", shows: showsLesson, nodes: 4, use: runLessonCommand },
+};
 
 // The measurement of each row, by the row's name.
 const ROWS = {
+  ...Object.fromEntries(Object.keys(ENTRANCES).flatMap(rowsOfEntrance)),
+
   // Quorum puts in the engine alone, compiled as for the page: see benches/browser.rs. The address is that of
   // a page with nothing else.
   "engine.put.wasm": async () => {
@@ -60,41 +79,6 @@ const ROWS = {
     return { value, unit: "kB" };
   },
 
-  // All files until ring, playback, put, get, delete and crash can be used, without the sample data. The
-  // parts are held back, to prove that none is needed for that.
-  "page.usable_bytes": async () => {
-    const browser = await launch();
-    const page = await newPage(browser);
-    const sizes = weigh(page, (url) => !url.includes("/data/"));
-    await page.route(isPart, () => {});
-    await open(page);
-    await rests(page);
-    await show(page, "item");
-    await page.fill("#key", "K");
-    await page.fill("#item", "{}");
-    for (const [button, words] of [["put", /^Write succeeded/], ["get", /^Read succeeded/], ["delete", /^(Delete|Write) succeeded/]]) {
-      await page.click(`#${button}`);
-      await says(page, words);
-      await rests(page);
-    }
-    await page.getByRole("button", { name: /^Crash replica/ }).click();
-    await page.locator(".ring [aria-label*=', down']").waitFor();
-    const value = sum(await sizes());
-    await browser.close();
-    return { value, unit: "kB" };
-  },
-
-  // The largest file of panels that load later.
-  "page.part_bytes": async () => {
-    const browser = await launch();
-    const page = await newPage(browser);
-    const sizes = weigh(page, isPart);
-    await openPanels(page);
-    const value = Math.max(...(await sizes()));
-    await browser.close();
-    return { value, unit: "kB" };
-  },
-
   // All responses until each panel has been open, without the sample data.
   "page.total": async () => {
     const browser = await launch();
@@ -105,14 +89,6 @@ const ROWS = {
     await browser.close();
     return { value, unit: "kB" };
   },
-
-  // From the start of the navigation until a message has moved, on a slow connection.
-  "page.motion_ms": () =>
-    onSlowLine(async (page, address) => {
-      await page.goto(address, { waitUntil: "commit" });
-      const moved = await page.waitForFunction(moves, null, { polling: "raf" });
-      return moved.jsonValue();
-    }),
 
   // The engine's memory after ten minutes of virtual time with a write and a read in each second, and then
   // half a minute of real time at sixteen times the watchable speed. The spread is the memory after five
@@ -168,9 +144,6 @@ const ROWS = {
     }
     return summary(times, "ms");
   },
-
-  // The same on a slow connection.
-  "page.usable_ms.slow": () => onSlowLine(usableAfter),
 
   // Script per frame, 95th percentile, while gossip between 100 nodes of 256 vnodes keeps more than 2,000
   // messages in flight, and one write is in progress.
@@ -297,6 +270,87 @@ const ROWS = {
     return { value: slowest, unit: "ms", spread: [median, slowest] };
   },
 };
+
+/** Returns the three rows of an entrance, which share their visits. */
+function rowsOfEntrance(name) {
+  let visits;
+  const row = (figure, unit) => async () => {
+    visits ??= await visitsThrough(ENTRANCES[name]);
+    return summary(visits.map((visit) => visit[figure]), unit);
+  };
+  return [
+    [`entrance.${name}.bytes`, row("kilobytes", "kB")],
+    [`entrance.${name}.usable_ms`, row("usableMs", "ms")],
+    [`entrance.${name}.first_ms`, row("firstMs", "ms")],
+  ];
+}
+
+async function visitsThrough({ rest, shows, nodes, use }) {
+  const end = await rest();
+  return onSlowLine(async (page, address) => {
+    await page.goto(address + end, { waitUntil: "commit" });
+    const firstMs = await (await page.waitForFunction(shows)).jsonValue();
+    await page.waitForFunction(
+      (nodes) =>
+        document.documentElement.dataset.ready === "true" &&
+        document.querySelectorAll('.ring [aria-label^="Node "]').length === nodes,
+      nodes,
+    );
+    const usableMs = await use(page);
+    return { firstMs, usableMs, kilobytes: await page.evaluate(kilobytesUntil, usableMs) };
+  });
+}
+
+/** Returns the fragment of the link that the page offers for the run of the script. */
+async function linkToRun() {
+  const browser = await launch();
+  const page = await newPage(browser);
+  await openLoaded(page, `?scenario=${encodeURIComponent(SCRIPT)}`);
+  await openDialog(page, "share");
+  const link = await page.locator("#share-link").inputValue();
+  await browser.close();
+  return new URL(link).hash;
+}
+
+/** Waits until an element exists, and returns the page's time. Playwright's own waiting looks only twice a second. */
+async function appears(page, selector) {
+  const found = await page.waitForFunction((selector) => document.querySelector(selector) && performance.now(), selector);
+  return found.jsonValue();
+}
+
+/** Clicks with the mouse, as soon as an element exists. */
+async function clickSoon(page, selector) {
+  await appears(page, selector);
+  await page.locator(selector).first().click();
+}
+
+async function crashReplica(page) {
+  await clickSoon(page, '.steps [data-step="c"]');
+  return appears(page, ".ring [aria-label*=', down']");
+}
+
+async function runLessonCommand(page) {
+  await clickSoon(page, "#step-next");
+  await clickSoon(page, ".tries li > button");
+  return appears(page, ".tries li.is-done");
+}
+
+// In the page: returns the size of all responses that had ended at a time, as they were sent.
+function kilobytesUntil(ms) {
+  const entries = ["navigation", "resource"].flatMap((type) => performance.getEntriesByType(type));
+  return entries.filter((entry) => entry.responseEnd <= ms).reduce((sum, entry) => sum + entry.transferSize, 0) / 1000;
+}
+
+// In the page, once per frame: these two return the time if their text has been painted, else false.
+function showsScript() {
+  const isPainted = performance.getEntriesByName("first-contentful-paint").length > 0;
+  return isPainted && /nodes=7/.test(document.querySelector(".entrance-commands")?.innerText) && performance.now();
+}
+
+function showsLesson() {
+  const isPainted = performance.getEntriesByName("first-contentful-paint").length > 0;
+  return isPainted && /Every node must/.test(document.querySelector(".lesson")?.innerText) && performance.now();
+}
 
 /** Starts to import a CSV file with this many rows, and waits until the first have been written. */
 async function beginImport(page, count) {
@@ -458,9 +512,6 @@ function weigh(page, counts = () => true) {
 
 const sum = (sizes) => Math.round(sizes.reduce((sum, size) => sum + size, 0) * 10) / 10;
 
-// Whether an address is that of a part that loads later. The engine's own file ends in _bg.wasm.
-const isPart = (url) => /_(?!bg\.)\w+\.wasm$/.test(String(url));
-
 // Returns the addresses of the page's modules, and of what is loaded early for them: the engine.
 async function filesOfEngine() {
   const html = await (await fetch(address())).text();
@@ -495,14 +546,15 @@ async function usableAfter(page, address) {
 }
 
 // Measures on a connection with 1.6 Mbit/s and a latency of 150 ms, from a host that compresses, with a fresh
-// profile each time.
+// profile each time. Returns the results.
 async function onSlowLine(measure) {
   const host = await compressing();
-  const times = [];
-  for (let repeat = 0; repeat < REPEATS; repeat += 1) {
+  const results = [];
+  for (let repeat = 0; repeat < SLOW_REPEATS; repeat += 1) {
     const browser = await launch();
     const context = await browser.newContext({ serviceWorkers: "block" });
     const page = await context.newPage();
+    page.setDefaultTimeout(PATIENCE);
     const line = await context.newCDPSession(page);
     await line.send("Network.enable");
     await line.send("Network.emulateNetworkConditions", {
@@ -511,11 +563,11 @@ async function onSlowLine(measure) {
       downloadThroughput: 1_600_000 / 8,
       uploadThroughput: 750_000 / 8,
     });
-    times.push(await measure(page, host.address));
+    results.push(await measure(page, host.address));
     await browser.close();
   }
   host.close();
-  return summary(times, "ms");
+  return results;
 }
 
 // In the page: returns the frames per second, measured for this many milliseconds.

@@ -25,7 +25,10 @@ pub struct Options {
     /// Print one JSON array instead of a table
     #[arg(long)]
     json: bool,
-    /// Rows to measure
+    /// Measure the page that is in dist/, and do not build it again
+    #[arg(long)]
+    no_build: bool,
+    /// Rows to measure; a name that ends in a full stop stands for all rows that begin with it
     #[arg(value_name = "ROW")]
     rows: Vec<String>,
 }
@@ -53,7 +56,7 @@ struct Row {
     peer: Option<&'static str>,
 }
 
-const ROWS: [Row; 46] = [
+const ROWS: [Row; 54] = [
     Row { name: "engine.put.native", goal: "≥ 500,000", source: Source::Engine, peer: None },
     Row {
         name: "engine.put.native.token-aware",
@@ -151,13 +154,23 @@ const ROWS: [Row; 46] = [
         peer: Some("serve.get.rate.constant"),
     },
     Row { name: "serve.get.rate.constant", goal: "none", source: Source::Serve, peer: None },
+    Row { name: "entrance.bare.bytes", goal: "≤ 800", source: Source::Page, peer: None },
+    Row { name: "entrance.bare.usable_ms", goal: "≤ 7,000", source: Source::Page, peer: None },
+    Row { name: "entrance.bare.first_ms", goal: "≤ 1,500", source: Source::Page, peer: None },
+    Row { name: "entrance.scenario.bytes", goal: "≤ 1,200", source: Source::Page, peer: None },
+    Row {
+        name: "entrance.scenario.usable_ms", goal: "≤ 7,000", source: Source::Page, peer: None
+    },
+    Row { name: "entrance.scenario.first_ms", goal: "≤ 1,500", source: Source::Page, peer: None },
+    Row { name: "entrance.run.bytes", goal: "≤ 1,200", source: Source::Page, peer: None },
+    Row { name: "entrance.run.usable_ms", goal: "≤ 7,000", source: Source::Page, peer: None },
+    Row { name: "entrance.run.first_ms", goal: "≤ 1,500", source: Source::Page, peer: None },
+    Row { name: "entrance.lesson.bytes", goal: "≤ 1,200", source: Source::Page, peer: None },
+    Row { name: "entrance.lesson.usable_ms", goal: "≤ 7,000", source: Source::Page, peer: None },
+    Row { name: "entrance.lesson.first_ms", goal: "≤ 1,500", source: Source::Page, peer: None },
     Row { name: "page.bytes", goal: "≤ 60", source: Source::Page, peer: None },
-    Row { name: "page.usable_bytes", goal: "≤ 500", source: Source::Page, peer: None },
-    Row { name: "page.part_bytes", goal: "≤ 150", source: Source::Page, peer: None },
     Row { name: "page.total", goal: "none", source: Source::Page, peer: None },
-    Row { name: "page.motion_ms", goal: "≤ 2,000", source: Source::Page, peer: None },
     Row { name: "page.usable_ms", goal: "≤ 400", source: Source::Page, peer: None },
-    Row { name: "page.usable_ms.slow", goal: "≤ 4,000", source: Source::Page, peer: None },
     Row { name: "page.memory_mb", goal: "≤ 150, flat", source: Source::Page, peer: None },
     Row { name: "page.frames", goal: "60", source: Source::Page, peer: None },
     Row { name: "page.frames.import", goal: "60", source: Source::Page, peer: None },
@@ -174,7 +187,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
         let names: Vec<&str> =
             rows.iter().filter(|row| row.source == source).map(|row| row.name).collect();
         if !names.is_empty() {
-            lines.extend(parse(&measure(project, source, &names)?)?);
+            lines.extend(parse(&measure(project, options, source, &names)?)?);
         }
     }
     let figures = rows.iter().map(|row| figure(row, &lines)).collect::<Result<Vec<_>>>()?;
@@ -186,7 +199,7 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     Ok(())
 }
 
-fn measure(project: &Project, source: Source, rows: &[&str]) -> Result<String> {
+fn measure(project: &Project, options: &Options, source: Source, rows: &[&str]) -> Result<String> {
     match source {
         Source::Engine => {
             output(project.cargo(["bench", "--quiet", "--bench", "engine", "--"]).args(rows))
@@ -204,6 +217,7 @@ fn measure(project: &Project, source: Source, rows: &[&str]) -> Result<String> {
             let folder = match source {
                 Source::Browser => page::build_engine_alone(project)?,
                 Source::Api => page::build_api_alone(project)?,
+                _ if options.no_build => project.at("dist"),
                 _ => page::build(project, Build::Release)?,
             };
             let mut node = e2e::node(project, &browsers, &folder)?;
@@ -216,13 +230,16 @@ fn measure(project: &Project, source: Source, rows: &[&str]) -> Result<String> {
 
 /// Returns the named rows, or all, and the peers that they are compared with.
 fn chosen<'a>(rows: &'a [Row], names: &[String]) -> Result<Vec<&'a Row>> {
+    let matches = |row: &Row, name: &str| {
+        row.name == name || (name.ends_with('.') && row.name.starts_with(name))
+    };
     for name in names {
-        if !rows.iter().any(|row| row.name == name) {
+        if !rows.iter().any(|row| matches(row, name)) {
             let known: Vec<_> = rows.iter().map(|row| row.name).collect();
             bail!("there is no row {name:?}: the rows are {}", known.join(", "));
         }
     }
-    let is_named = |row: &Row| names.is_empty() || names.iter().any(|name| name == row.name);
+    let is_named = |row: &Row| names.is_empty() || names.iter().any(|name| matches(row, name));
     let is_peer = |row: &Row| rows.iter().any(|it| is_named(it) && it.peer == Some(row.name));
     Ok(rows.iter().filter(|row| is_named(row) || is_peer(row)).collect())
 }
@@ -302,6 +319,12 @@ mod tests {
         assert_eq!(names(chosen(&SAMPLE, &["put.wasm".into()]).unwrap()).len(), 2);
         assert_eq!(names(chosen(&SAMPLE, &["put.native".into()]).unwrap()), ["put.native"]);
         assert!(chosen(&SAMPLE, &["put".into()]).unwrap_err().to_string().contains("put.wasm"));
+    }
+
+    #[test]
+    fn a_name_with_a_full_stop_at_its_end_chooses_a_group() {
+        assert_eq!(names(chosen(&SAMPLE, &["put.".into()]).unwrap()), ["put.native", "put.wasm"]);
+        assert!(chosen(&SAMPLE, &["get.".into()]).is_err());
     }
 
     #[test]
