@@ -313,7 +313,17 @@ test("with reduced motion the wait before a timeout is skipped", async () => {
   const page = await loaded({ reducedMotion: "reduce", viewport: NARROW });
   const [, second] = await owners(page, "DEN");
   await breakNode(page, "pause", second);
+  // Collects each virtual time that the clock shows, in milliseconds.
+  await page.locator("#clock").evaluate((clock) => {
+    const read = () => parseFloat(clock.textContent) * (clock.textContent.endsWith("ms") ? 1 : 1000);
+    window.shown = new Set([read()]);
+    new MutationObserver(() => window.shown.add(read())).observe(clock, { childList: true });
+  });
   await put(page, { item: "{}", votes: "3" });
   await says(page, /^Request failed after/);
+  const shown = await page.evaluate(() => [...window.shown]);
+  const longestJump = Math.max(...shown.slice(1).map((ms, at) => ms - shown[at]));
+  // Messages take less than a millisecond, and the timeout is a second. A slow machine may need several jumps.
+  assert.ok(longestJump > 50 && shown.length < 40, `the clock showed ${shown.join(", ")}`);
   assert.deepEqual(page.complaints, []);
 });

@@ -17,6 +17,7 @@ import {
   rests,
   says,
   show,
+  words,
   PLACES,
 } from "./page.mjs";
 
@@ -136,11 +137,33 @@ test("pause, step, and play again", async () => {
 });
 
 test("with reduced motion messages do not move, and the result is the same", async () => {
-  const page = await newPage(browser, { reducedMotion: "reduce" });
-  await openLoaded(page);
-  await put(page);
-  await says(page, /^Write succeeded/);
+  const still = await firstWrite("reduce");
+  const moving = await firstWrite("no-preference");
+  // Reduced motion draws one picture for each of about a dozen events. A frame shows at most 60 ms of playback, so even a
+  // slow machine draws many more for messages that move.
+  assert.ok(still.pictures >= 4 && still.pictures <= 20, `${still.pictures} pictures with reduced motion`);
+  assert.ok(moving.pictures > 40, `${moving.pictures} pictures without`);
+  assert.equal(still.result, moving.result);
 });
+
+/** Plays the page's first write. Returns its result, and how many different pictures of messages were drawn. */
+async function firstWrite(reducedMotion) {
+  const page = await newPage(browser, { reducedMotion, viewport: NARROW });
+  await open(page, "?seed=7&autoplay=false");
+  await page.evaluate(() => {
+    window.pictures = new Set();
+    const look = () => {
+      window.pictures.add(document.querySelector(".ring canvas").toDataURL());
+      requestAnimationFrame(look);
+    };
+    look();
+  });
+  await page.click("#play");
+  await says(page, /^Write succeeded/);
+  const seen = { result: await words(page), pictures: await page.evaluate(() => window.pictures.size) };
+  await page.close();
+  return seen;
+}
 
 test("on a phone nothing scrolls sideways, in any panel", async () => {
   const page = await newPage(browser, { viewport: NARROW, hasTouch: true });
