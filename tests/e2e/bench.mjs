@@ -288,8 +288,10 @@ function rowsOfEntrance(name) {
 async function visitsThrough({ rest, shows, nodes, use }) {
   const end = await rest();
   return onSlowLine(async (page, address) => {
+    // Noted inside the page, so that the time of our own question does not count.
+    await page.addInitScript(`(function look() { (window.firstMs = (${shows})()) || requestAnimationFrame(look); })()`);
     await page.goto(address + end, { waitUntil: "commit" });
-    const firstMs = await (await page.waitForFunction(shows)).jsonValue();
+    const firstMs = await (await page.waitForFunction(() => window.firstMs)).jsonValue();
     await page.waitForFunction(
       (nodes) =>
         document.documentElement.dataset.ready === "true" &&
