@@ -30,6 +30,7 @@
       fromSnapshot: "Sie beginnt mit einem Snapshot.",
       opening: "{name} wird geladen …",
       openingRun: "Die Simulation aus dem Link wird geöffnet.",
+      lessons: "Lektionen",
       allLessons: "Alle Lektionen",
       lessonNumber: "Lektion {number} von {count}",
       firstStep: "Schritt 1 von {count}",

@@ -22,6 +22,7 @@ const ENGLISH = {
   fromSnapshot: "It starts from a snapshot.",
   opening: "Loading {name}…",
   openingRun: "Opening the simulation in this link.",
+  lessons: "Lessons",
   allLessons: "All lessons",
   lessonNumber: "Lesson {number} of {count}",
   firstStep: "Step 1 of {count}",

@@ -28,17 +28,19 @@ export function lessonStart(text, position, language) {
   const step = blocks.slice(0, ends[0]).filter(({ kind }) => kind !== "try" && kind !== "goal");
   const content = [element("h3", "", title), ...step.map((block) => element("div", "part", ...drawBlock(block)))];
   if (language) for (const part of content) part.lang = language;
+  const back = element("span", "link back", `← ${translate("allLessons")}`);
   const article = element(
     "article",
     "lesson",
-    element("div", "lesson-place", element("span", "link back", `← ${translate("allLessons")}`), element("span", "", position)),
+    element("div", "lesson-place", back, element("span", "", position)),
     element("div", "lesson-steps", ...ends.map((_, at) => element("i", at === 0 ? "on" : ""))),
     ...content,
   );
   // It has no controls, so the keyboard could not scroll it otherwise.
   article.tabIndex = 0;
   keepScrollPosition(article);
-  return [article, element("div", "outcome lesson-foot", element("p", "", translate("firstStep", { count: ends.length })))];
+  const foot = element("div", "outcome lesson-foot", element("p", "", translate("firstStep", { count: ends.length })));
+  return [element("h2", "aloud", translate("lessons")), article, foot];
 }
 
 /** @param {string} text */
