@@ -24,9 +24,10 @@
 //! | `ringscope-linearizability` | [`linearizability`] | the verdict on a history of concurrent operations |
 //! | `ringscope-lab` | [`lab`] | campaigns of seeded runs with faults, and their checks |
 //! | `ringscope-js` | [`js`] | the JavaScript API |
-//! | `ringscope` | [`ui`], `cli` | the page; the command line and DynamoDB's protocol over HTTP (native only) |
+//! | `ringscope-page` | | the page without a browser |
+//! | `ringscope` | `cli` | the browser half of the page; the command line and DynamoDB's protocol over HTTP (native only) |
 //!
-//! Nothing below `ui` knows that a screen exists. Each crate has a program in its `examples`.
+//! Nothing below the page knows that a screen exists. Each of those crates has a program in its `examples`.
 //!
 //! The manual is in the repository's folder `docs`:
 //!
@@ -37,9 +38,16 @@
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 
+// The name `ui` belongs to the paths of earlier versions.
+#[cfg(target_arch = "wasm32")]
+#[path = "ui/mod.rs"]
+mod browser;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
-pub mod ui;
+mod compat;
+
+#[doc(hidden)]
+pub use compat::{transfer, ui};
 
 pub use ringscope_dynamodb as api;
 pub use ringscope_engine::{
@@ -51,6 +59,3 @@ pub use ringscope_js as js;
 pub use ringscope_lab as lab;
 pub use ringscope_linearizability as linearizability;
 pub use ringscope_scenario::{self as scenario, lesson};
-
-#[doc(hidden)]
-pub use ringscope_scenario::transfer;

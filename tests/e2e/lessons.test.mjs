@@ -189,15 +189,15 @@ test("the lesson editor reports errors at once", async () => {
   await state("The solution reaches every goal.");
 
   // A goal that the solution misses is named, and so are the events that it could require.
-  await page.fill("#lesson-text", example.replace("see failed => {a} client: failed: *\n", ""));
+  await page.fill("#lesson-text", example.replace("see failed => type=answered request={a} answer=failed\n", ""));
   await page.locator("#lesson-text").evaluate((it) => {
     const at = it.value.indexOf("see again");
     it.setSelectionRange(at, at);
   });
   await page.click("#show-goal-events");
-  await page.click("#goal-events button:has-text('{a} client: failed: ')");
-  assert.match(await page.inputValue("#lesson-text"), /see first => \{a\} client: failed: .*\nsee again/);
-  await page.fill("#lesson-text", example.replace("{a} client: failed: *", "nothing of this kind"));
+  await page.click("#goal-events button:has-text('answer=failed')");
+  assert.match(await page.inputValue("#lesson-text"), /see first => type=answered request=\{a\} .*answer=failed.*\nsee again/);
+  await page.fill("#lesson-text", example.replace("type=answered request={a} answer=failed", "nothing of this kind"));
   await state("The solution does not reach goal 1.");
 
   // It opens as for a reader, with a note for its author, and is still there later.

@@ -1,4 +1,4 @@
-//! The stored messages of the page's opening must be those of the engine: see `src/ui/opening.rs`.
+//! The stored messages of the page's opening must be those of the engine: see `crates/page/src/session/opening.rs`.
 //!
 //! `UPDATE_GOLDENFILES=1 cargo test --test native opening` writes them again.
 
@@ -8,9 +8,10 @@ use std::fs;
 use ringscope::base::tenths;
 use ringscope::node::{Address, MessageKind};
 use ringscope::sim::Flight;
-use ringscope::ui::geometry::{FlightPath, Stop};
-use ringscope::ui::opening;
-use ringscope::ui::stage::Stage;
+use ringscope_page::drawing::geometry::{FlightPath, Stop};
+use ringscope_page::ring::messages::flights;
+use ringscope_page::session::Stage;
+use ringscope_page::session::opening;
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/opening/messages.html");
 
@@ -56,7 +57,7 @@ fn document() -> String {
 
 /// Returns the messages that are drawn: those of the put.
 fn requests(stage: &Stage) -> Vec<Flight> {
-    let drawn = stage.flights().map(|motion| motion.flight);
+    let drawn = flights(stage).map(|motion| motion.flight);
     drawn.inspect(|flight| assert!(flight.request.is_some(), "{flight:?} is for nobody")).collect()
 }
 

@@ -7,7 +7,8 @@ use std::path::PathBuf;
 use std::process::{Child, Command, Stdio};
 
 use ringscope::sim::{ClusterConfig, World};
-use ringscope::ui::stage::{Recording, Stage};
+use ringscope_page::files::recording::Recording;
+use ringscope_page::session::Stage;
 
 const PAGE: &str = "<!DOCTYPE html><html><head><title>Ringscope</title></head><body></body></html>";
 
@@ -135,7 +136,7 @@ fn the_recording_of_a_restarted_server_is_exact() {
     let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
     let mut recording = Recording::read(&recording).expect("it is whole");
     while !recording.go_on(&mut || true) {}
-    assert_eq!(stage.show_recording(recording), None, "the run differs from the recorded one");
+    assert_eq!(recording.show(&mut stage), None, "the run differs from the recorded one");
     assert_eq!(stage.world().summary().items, 2);
     drop(fs::remove_dir_all(folder));
 }

@@ -1,6 +1,6 @@
 //! A cluster that takes requests and scenario commands. Its time passes only when its user lets it.
 
-use ringscope_dynamodb::{ApiError, Awaiting, Call, Output, Stage, awaits_any, exchange};
+use ringscope_dynamodb::{ApiError, Awaiting, Call, Output, WorldAccess, awaits_any, exchange};
 use ringscope_engine::base::{ClientId, Duration, Error, EventSeq, RequestId, Result, VirtualTime};
 use ringscope_engine::node::Answer;
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, Limits, TraceMode, World};
@@ -56,7 +56,7 @@ impl Cluster {
         requests: impl IntoIterator<Item = impl FnOnce(&World) -> std::result::Result<Call, ApiError>>,
     ) -> Vec<std::result::Result<Output, ApiError>> {
         let mut scene = self.scene();
-        if let WorldAccess::Recorded(history) = &mut scene.ground {
+        if let Ground::Recorded(history) = &mut scene.ground {
             history.begin_line();
         }
         exchange(&mut scene, CLIENT, requests)
@@ -198,10 +198,10 @@ impl Cluster {
 
     fn scene(&mut self) -> Exchange<'_> {
         let ground = match &mut self.bare {
-            Some(world) => WorldAccess::Bare(world, &mut self.taken),
+            Some(world) => Ground::Bare(world, &mut self.taken),
             None => {
                 let history = self.session.history_mut();
-                WorldAccess::Recorded(history.expect("a cluster always has a world"))
+                Ground::Recorded(history.expect("a cluster always has a world"))
             }
         };
         Exchange { ground, news: self.news.as_mut(), immediate_answers: Vec::new() }
@@ -223,37 +223,37 @@ fn moves_in_time(line: &Line) -> bool {
 }
 
 /// The world, with its record or without.
-enum WorldAccess<'a> {
+enum Ground<'a> {
     Recorded(&'a mut History),
     /// With reused memory for its events.
     Bare(&'a mut World, &'a mut Vec<Event>),
 }
 
-impl WorldAccess<'_> {
+impl Ground<'_> {
     fn world(&self) -> &World {
         match self {
-            WorldAccess::Recorded(history) => history.world(),
-            WorldAccess::Bare(world, _) => world,
+            Ground::Recorded(history) => history.world(),
+            Ground::Bare(world, _) => world,
         }
     }
 
     fn timeline(&mut self) -> &mut dyn Timeline {
         match self {
-            WorldAccess::Recorded(history) => *history,
-            WorldAccess::Bare(world, _) => *world,
+            Ground::Recorded(history) => *history,
+            Ground::Bare(world, _) => *world,
         }
     }
 
     /// Passes the events since `from` to `see`.
     fn look(&mut self, from: EventSeq, see: &mut dyn FnMut(&Event)) {
         match self {
-            WorldAccess::Recorded(history) => {
+            Ground::Recorded(history) => {
                 let end = history.moment().events;
                 let events = history.events();
                 // After going back in time, the history also has the events after the present one.
                 events.since(from).take_while(|event| event.seq < end).for_each(see);
             }
-            WorldAccess::Bare(world, taken) => {
+            Ground::Bare(world, taken) => {
                 **taken = world.take_events(std::mem::take(*taken));
                 taken.iter().for_each(see);
             }
@@ -263,7 +263,7 @@ impl WorldAccess<'_> {
 
 /// The world, and the list of events for listeners.
 struct Exchange<'a> {
-    ground: WorldAccess<'a>,
+    ground: Ground<'a>,
     news: Option<&'a mut Vec<Event>>,
     /// Answers that arrived while a command was applied, before anything waited for them: a restore
     /// from a backup has its data at once.
@@ -272,11 +272,7 @@ struct Exchange<'a> {
 
 impl Exchange<'_> {
     /// Runs the world as long as `goes_on` is true. Passes each event to `take`, and to listeners.
-    fn flow(
-        &mut self,
-        mut goes_on: impl FnMut(&WorldAccess<'_>) -> bool,
-        take: &mut dyn FnMut(&Event),
-    ) {
+    fn flow(&mut self, mut goes_on: impl FnMut(&Ground<'_>) -> bool, take: &mut dyn FnMut(&Event)) {
         let mut seen = self.ground.world().trace().end();
         let mut left = SLICE;
         while goes_on(&self.ground) && self.ground.timeline().step() {
@@ -301,7 +297,7 @@ impl Exchange<'_> {
     }
 }
 
-impl Stage for Exchange<'_> {
+impl WorldAccess for Exchange<'_> {
     fn world(&self) -> &World {
         self.ground.world()
     }
@@ -309,8 +305,8 @@ impl Stage for Exchange<'_> {
     fn apply(&mut self, command: Command) -> Result<Option<RequestId>> {
         let from = self.ground.world().trace().end();
         let began = match &mut self.ground {
-            WorldAccess::Recorded(history) => history.apply(command)?,
-            WorldAccess::Bare(world, _) => world.apply(command)?,
+            Ground::Recorded(history) => history.apply(command)?,
+            Ground::Bare(world, _) => world.apply(command)?,
         };
         let mut early = std::mem::take(&mut self.immediate_answers);
         self.visit_events(from, &mut |event| {

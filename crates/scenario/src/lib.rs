@@ -42,7 +42,7 @@ mod text;
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,
 };
-pub use interpret::{calls_api, cluster_commands, cluster_config, commands, script_commands};
+pub use interpret::{cluster_config, commands};
 pub use keys::item_key;
 pub use log::{log_by, log_head, log_of, session_log};
 pub use report::report;
@@ -52,6 +52,13 @@ pub use ringscope_syntax::{
 pub use session::{
     ActiveSchedule, Printout, Schedule, Scheduling, Session, comparison, go, let_time_pass,
     pass_time, scheduled_name, travel,
+};
+
+// For the page, which loads the language in parts. These change with it.
+#[doc(hidden)]
+pub use {
+    interpret::{calls_api, cluster_commands, needs_parser, script_commands},
+    report::is_report,
 };
 
 #[doc(hidden)]

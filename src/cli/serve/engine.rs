@@ -18,7 +18,7 @@ use super::lines::Script;
 use super::pace::{Pace, Time};
 use super::s3::S3Jobs;
 use super::state::State;
-use crate::api::{ApiError, Call, ErrorName, Output, Stage, Transfers, enter};
+use crate::api::{ApiError, Call, ErrorName, Output, S3Tasks, WorldAccess, enter};
 use crate::base::{ClientId, Region, RequestId, Result};
 use crate::node::Answer;
 use crate::scenario::Session;
@@ -286,7 +286,7 @@ impl Engine {
             Ok(request) => request,
             Err(response) => return self.reply([(*response, client)]),
         };
-        if self.s3_jobs.is_some() && Transfers::answers(operation) {
+        if self.s3_jobs.is_some() && S3Tasks::answers(operation) {
             let response = self.answer_s3_request(operation, body);
             return self.reply([(response, client)]);
         }
@@ -472,7 +472,7 @@ fn describe(world: &World, table: &str) -> Option<Output> {
     call.finish(&[], world).ok()?.get("Table").cloned()
 }
 
-impl Stage for Engine {
+impl WorldAccess for Engine {
     fn world(&self) -> &World {
         self.world.as_ref().expect("the world is only away while a line is carried out")
     }

@@ -26,7 +26,7 @@ use tokio::sync::oneshot::error::TryRecvError;
 use super::engine::{Engine, Response};
 use super::lifecycle::bare;
 use super::state::StatePath;
-use crate::api::{KinesisDestination, KinesisRecords, Stage, retain_versions};
+use crate::api::{KinesisDestination, KinesisRecords, WorldAccess, retain_versions};
 use crate::base::{Duration, Error, Result, VirtualTime};
 use crate::data::TableName;
 use crate::sim::Command;

@@ -295,7 +295,7 @@ fn needs_a_past(line: &Line) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::api::Stage;
+    use crate::api::WorldAccess;
     use crate::base::UNIX_EPOCH_S;
     use pace::{Pace, Time};
     use tokio::sync::oneshot::{Receiver, channel};

@@ -1,21 +1,38 @@
 //! Clients other than the page's user: the host page around this one, and SDK code that runs beside
 //! it. Each receives the result of its request or command once that is known.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::Driver;
+use super::{Access, Feature};
 use crate::api::ApiError;
 use crate::base::{Error, Result};
 use crate::travel::BranchId;
-use crate::ui::host::message;
-use crate::ui::stage::{Response, Stage};
-use crate::ui::tables::Request;
-use crate::ui::text::text;
-use crate::ui::transcript::Outcome;
+use ringscope_page::data::tables::Request;
+use ringscope_page::session::on_demand::{Code, not_loaded};
+use ringscope_page::session::transcript::Outcome;
+use ringscope_page::session::{FollowUp, Response, Stage};
+use ringscope_page::{host, text};
 
 /// Clients that wait for a result.
-#[derive(Default)]
-pub struct Clients(Vec<Client>);
+pub struct Clients {
+    driver: Access,
+    waiting: RefCell<Vec<Client>>,
+}
+
+impl Feature for Clients {
+    fn new(driver: Access) -> Self {
+        Self { driver, waiting: RefCell::default() }
+    }
+
+    fn proceed(self: Rc<Self>) {
+        self.answer_clients();
+    }
+
+    fn before_view(&self) {
+        self.answer_clients();
+    }
+}
 
 struct Client {
     /// The line's number in the command history.
@@ -32,50 +49,57 @@ enum Callback {
     Outcome(Box<dyn FnOnce(Result<Outcome>)>),
 }
 
-impl Driver {
-    /// Sends a DynamoDB API request and passes its response to `callback`. Status 0 means that the page
-    /// switched to another branch first; the body then says so in words.
+impl Clients {
+    /// Sends a DynamoDB API request and passes its response to `callback`. Status 0 means that there
+    /// is none; the body then says why, in words.
     pub fn request(
         self: &Rc<Self>,
         operation: String,
         body: String,
         callback: impl FnOnce(Response) + 'static,
     ) {
-        let line = Request { operation, body }.line();
-        let number = self.read_stage(|stage| stage.transcript.next_number());
-        // Code may send thousands of requests between two frames, so the components are updated by
-        // the next frame.
-        let result = self.stage.borrow_mut().act(&line);
-        match result {
-            Ok(_) => self.wait(number, Callback::Response(Box::new(callback))),
-            Err(error) => callback(refusal(error)),
-        }
-        self.has_news.set(true);
-        if self.stage.borrow().is_animating() { self.request_frame() } else { self.changed() }
+        let (clients, line) = (Rc::clone(self), Request { operation, body }.line());
+        self.driver.with_code(vec![Code::Api], move || {
+            let Self { driver, .. } = &*clients;
+            let number = driver.stage().transcript.next_number();
+            let result = driver.stage_mut().act(&line);
+            match result {
+                Ok(FollowUp::CodeNotLoaded) => {
+                    callback(Response { status: 0, body: not_loaded().message })
+                }
+                Ok(_) => clients.wait(number, Callback::Response(Box::new(callback))),
+                Err(error) => callback(refusal(error)),
+            }
+            // Code may send thousands of requests between two frames.
+            if driver.stage().is_animating() { driver.redraw_soon() } else { driver.redraw() }
+        });
     }
 
     /// Runs a command for another client. Passes its outcome to `callback`, or the reason for which it
     /// was refused.
     pub fn command(self: &Rc<Self>, line: &str, callback: impl FnOnce(Result<Outcome>) + 'static) {
-        let number = self.read_stage(|stage| stage.transcript.next_number());
-        match message::permit(line).and_then(|()| self.act(line)) {
-            Ok(()) => self.wait(number, Callback::Outcome(Box::new(callback))),
-            Err(error) => callback(Err(error)),
-        }
+        let (clients, line) = (Rc::clone(self), line.to_owned());
+        self.driver.with_code(Code::missing([line.as_str()]), move || {
+            let number = clients.driver.stage().transcript.next_number();
+            match host::permit(&line).and_then(|()| clients.driver.act(&line)) {
+                Ok(()) => clients.wait(number, Callback::Outcome(Box::new(callback))),
+                Err(error) => callback(Err(error)),
+            }
+        });
     }
 
     fn wait(&self, line: u64, callback: Callback) {
-        let branch = self.read_stage(|stage| stage.history().branch().id);
-        self.clients.borrow_mut().0.push(Client { line, branch, callback });
+        let branch = self.driver.stage().history().branch().id;
+        self.waiting.borrow_mut().push(Client { line, branch, callback });
         self.answer_clients();
     }
 
     /// Passes on all results that are known by now.
-    pub(super) fn answer_clients(&self) {
-        let responses = self.stage.borrow_mut().take_responses();
+    fn answer_clients(&self) {
+        let responses = self.driver.stage_mut().take_responses();
         let mut results = Vec::new();
         {
-            let (stage, mut clients) = (self.stage.borrow(), self.clients.borrow_mut());
+            let (stage, mut clients) = (self.driver.stage(), self.waiting.borrow_mut());
             let here = stage.history().branch().id;
             let is_finished = |client: &mut Client| {
                 client.branch != here
@@ -88,7 +112,7 @@ impl Driver {
                         }
                     }
             };
-            for client in clients.0.extract_if(.., is_finished) {
+            for client in clients.extract_if(.., is_finished) {
                 let response = responses.iter().find(|(line, _)| *line == client.line);
                 let outcome = outcome(&stage, client.line).cloned();
                 results.push((client.callback, response.map(|(_, it)| it.clone()), outcome));

@@ -1,26 +1,36 @@
-//! The user's commands. The stage runs them; the driver does the parts that need the browser, and
-//! repeats a command whose code had to be loaded first.
+//! The user's commands. The stage runs them, and a feature does the part that needs a browser.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use super::Driver;
-use crate::base::{ClientId, Result};
+use crate::base::{ClientId, Error, Result};
 use crate::scenario::Line;
-use crate::ui::late::{self, Late};
-use crate::ui::stage::FollowUp;
+use ringscope_page::address::Place;
+use ringscope_page::session::FollowUp;
+use ringscope_page::session::on_demand::{Code, not_loaded};
+
+/// Where the last command was started with a button. Its result appears in that place.
+#[derive(Default)]
+pub(super) struct Started {
+    /// The open place.
+    place: Cell<Option<Place>>,
+    /// The place of the last command, and the command's number in the command history.
+    command: Cell<Option<(Place, u64)>>,
+}
 
 impl Driver {
-    /// Runs a typed command.
+    /// Runs a typed command. Its code has to be there: see [`Driver::with_code`].
     ///
     /// # Errors
     /// If the command is invalid or cannot run now.
     pub fn act(self: &Rc<Self>, text: &str) -> Result<()> {
-        let act = self.stage.borrow_mut().act(text);
-        let text = text.to_owned();
-        self.follow_up(act, move |driver| driver.act(&text))
+        let result = self.stage.borrow_mut().act(text);
+        self.follow_up(result, || text.to_owned())
     }
 
-    /// Runs a command as the first client.
+    /// Runs a command as the first client. A command whose code is missing runs once that has loaded,
+    /// and then only the command history shows an error.
     ///
     /// # Errors
     /// As [`Driver::act`].
@@ -28,71 +38,83 @@ impl Driver {
         self.run_as(line, ClientId(0))
     }
 
-    /// Runs a command as a client.
+    fn run_as(self: &Rc<Self>, line: &Line, client: ClientId) -> Result<()> {
+        let Some(code) = Code::of(line).filter(|code| !code.is_installed()) else {
+            return self.run_now(line, client);
+        };
+        let (driver, line) = (Rc::clone(self), line.clone());
+        self.with_code(vec![code], move || drop(driver.run_now(&line, client)));
+        Ok(())
+    }
+
+    /// As [`Driver::run`], but refuses a command whose code is missing.
     ///
     /// # Errors
     /// As [`Driver::act`].
-    pub fn run_as(self: &Rc<Self>, line: &Line, client: ClientId) -> Result<()> {
-        let act = self.stage.borrow_mut().run(line, client);
-        let line = line.clone();
-        self.follow_up(act, move |driver| driver.run_as(&line, client))
+    pub fn run_now(self: &Rc<Self>, line: &Line, client: ClientId) -> Result<()> {
+        let result = self.stage.borrow_mut().run(line, client);
+        self.follow_up(result, || line.to_string())
     }
 
-    /// Does the remaining work of a command. `retry` repeats a command whose code was still
-    /// loading.
     fn follow_up(
         self: &Rc<Self>,
-        act: Result<FollowUp>,
-        retry: impl FnOnce(&Rc<Self>) -> Result<()> + 'static,
+        result: Result<FollowUp>,
+        text: impl FnOnce() -> String,
     ) -> Result<()> {
-        let result = match act {
-            Ok(FollowUp::Done) => Ok(()),
-            Ok(FollowUp::CodeNotLoaded) => {
-                // The command history shows the error.
-                self.when_loaded(move |driver, _| drop(retry(driver)));
-                return Ok(());
+        let result = result.and_then(|work| match work {
+            FollowUp::Done => Ok(()),
+            FollowUp::CodeNotLoaded => {
+                self.stage.borrow_mut().transcript.refuse(&text(), &not_loaded());
+                Err(not_loaded())
             }
-            Ok(act) => late::loaded().map_or(Ok(()), |late| (late.page.follow_up)(self, act)),
-            Err(error) => {
-                self.changed();
-                return Err(error);
+            work => {
+                let done = self.features().into_iter().find_map(|feature| feature.follow_up(&work));
+                let done = done.unwrap_or_else(|| Err(not_loaded()));
+                done.inspect_err(|error| self.stage.borrow_mut().transcript.refuse_newest(error))
             }
-        };
-        if let Err(error) = &result {
-            self.stage.borrow_mut().transcript.refuse_newest(error);
-        }
-        self.take_scheduled();
+        });
+        self.proceed();
         self.changed();
         result
     }
 
-    /// Does the parts of a command that need the browser, such as taking a snapshot.
-    pub(in crate::ui) fn do_in_page(self: &Rc<Self>, act: FollowUp) -> Result<()> {
-        match act {
-            FollowUp::Done | FollowUp::CodeNotLoaded => {}
-            FollowUp::TakeSnapshot(name) => return self.take_snapshot(&name).map(drop),
-            FollowUp::RestoreSnapshot(name) => return self.restore_by_name(&name),
-            FollowUp::Schedule(schedule) => self.schedule(schedule),
-            FollowUp::Send(line) => self.send(line),
-        }
-        Ok(())
+    /// Runs a command of the open place. The place's result strip shows the outcome.
+    pub fn begin(self: &Rc<Self>, line: &Line) {
+        self.begin_as(line, ClientId(0));
     }
 
-    /// Calls `act` with the functions of [`late`], once they have loaded.
-    pub fn when_loaded(self: &Rc<Self>, act: impl FnOnce(&Rc<Self>, &'static Late) + 'static) {
-        if let Some(late) = late::loaded() {
-            return act(self, late);
-        }
-        let driver = Rc::clone(self);
-        wasm_bindgen_futures::spawn_local(async move {
-            match (late::load().await, late::loaded()) {
-                (Ok(()), Some(late)) => act(&driver, late),
-                (Err(error), _) => {
-                    driver.stage.borrow_mut().transcript.refuse("", &error);
-                    driver.changed();
-                }
-                (Ok(()), None) => {}
-            }
-        });
+    /// As [`Driver::begin`], for one of several clients.
+    pub fn begin_as(self: &Rc<Self>, line: &Line, client: ClientId) {
+        self.record_start();
+        // An error is in the command history, and the result strip shows it from there.
+        let _ = self.run_as(line, client);
+    }
+
+    /// Shows in the result strip why a field of the open place is invalid.
+    pub fn refuse_field(self: &Rc<Self>, error: &Error) {
+        self.record_start();
+        self.refuse(error);
+    }
+
+    /// Adds an error to the command history.
+    pub fn refuse(self: &Rc<Self>, error: &Error) {
+        self.stage.borrow_mut().transcript.refuse("", error);
+        self.changed();
+    }
+
+    fn record_start(&self) {
+        let number = self.stage.borrow().transcript.next_number();
+        self.started.command.set(self.started.place.get().map(|place| (place, number)));
+    }
+
+    /// The number of the last command, if it was started in this place.
+    pub fn begun_in(&self, place: Place) -> Option<u64> {
+        let (started_in, number) = self.started.command.get()?;
+        (started_in.id == place.id).then_some(number)
+    }
+
+    /// Notes which place is open.
+    pub fn open_place(&self, place: Place) {
+        self.started.place.set(Some(place));
     }
 }

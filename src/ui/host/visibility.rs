@@ -9,7 +9,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 
-use crate::ui::browser;
+use crate::browser::platform;
 
 #[wasm_bindgen]
 extern "C" {
@@ -27,10 +27,10 @@ extern "C" {
 pub fn on_change(callback: impl Fn(bool) + 'static) {
     let callback = Rc::new(callback);
     let is_in_view = Rc::new(Cell::new(false));
-    let report = move |is_in_view: bool| callback(is_in_view && !browser::document().hidden());
+    let report = move |is_in_view: bool| callback(is_in_view && !platform::document().hidden());
     {
         let (report, is_in_view) = (report.clone(), Rc::clone(&is_in_view));
-        EventListener::new(&browser::document(), "visibilitychange", move |_| {
+        EventListener::new(&platform::document(), "visibilitychange", move |_| {
             report(is_in_view.get());
         })
         .forget();
@@ -44,7 +44,7 @@ pub fn on_change(callback: impl Fn(bool) + 'static) {
     });
     let callback: Function = closure.into_js_value().into();
     let observer = IntersectionObserver::new(&callback);
-    if let (Ok(observer), Some(root)) = (observer, browser::document().document_element()) {
+    if let (Ok(observer), Some(root)) = (observer, platform::document().document_element()) {
         observer.observe(&root);
     }
 }
@@ -52,8 +52,8 @@ pub fn on_change(callback: impl Fn(bool) + 'static) {
 /// Sets a mark on the page while the frame does not have the focus. The style sheet then disables
 /// scrolling in the page, so that the mouse wheel scrolls the host page.
 pub fn leave_wheel_to_others() {
-    let mark = |is_left: bool| browser::mark_root("data-left", is_left);
-    mark(!browser::document().has_focus().unwrap_or(true));
-    EventListener::new(&browser::window(), "focus", move |_| mark(false)).forget();
-    EventListener::new(&browser::window(), "blur", move |_| mark(true)).forget();
+    let mark = |is_left: bool| platform::mark_root("data-left", is_left);
+    mark(!platform::document().has_focus().unwrap_or(true));
+    EventListener::new(&platform::window(), "focus", move |_| mark(false)).forget();
+    EventListener::new(&platform::window(), "blur", move |_| mark(true)).forget();
 }

@@ -1,44 +1,50 @@
-//! Lessons on the page: their list, their content, and the reader's progress.
-//!
-//! ```text
-//!   ?lesson=…, a card, a file ──▶ Origin ──text──▶ Lesson ──▶ LessonView      content for display
-//!                                                    └──────▶ LessonProgress  commands, answers, goals
-//!                                                                ├─ commands, in order ──▶ Stage
-//!                                                                └─ StoredProgress ──▶ storage
-//! ```
-//!
-//! | module | contents |
-//! |---|---|
-//! | [`index`] | the lessons that come with the page |
-//! | [`origin`] | the source of a lesson, and errors in opening it |
-//! | [`prose`] | the subset of Markdown that lessons use |
-//! | [`sheet`] | a lesson as the page shows it |
-//! | [`attendance`] | the reader's progress in an open lesson |
-//! | [`kept`] | the progress that is stored |
-//! | [`draft`] | a lesson in the editor |
-//!
-//! A lesson may come from an untrusted source. Its text never becomes HTML or script, its links
-//! lead only to web addresses, and its commands change only the simulated cluster.
-//!
-//! Must not depend on: DOM elements, storage, the network.
+//! The place Learn: the guide for a first visit, lessons, and their editor.
 
-pub mod attendance;
-pub mod draft;
-pub mod index;
-pub mod kept;
-pub mod origin;
-pub mod prose;
-pub mod sheet;
+mod authoring;
+mod editor;
+mod endpoint;
+mod goal;
+mod guide;
+mod lesson;
+mod lines;
+mod list;
+mod panel;
+mod preview;
+mod prose;
+mod question;
+mod state;
 
-pub use attendance::{GoalNews, LessonProgress, LineState, Shown, TryLine};
-pub use draft::{Check, Draft};
-pub use index::Listed;
-pub use kept::{MemoryTexts, StoredProgress};
-pub use origin::{LessonError, Origin};
-pub use sheet::{LessonView, Part};
+use yew::prelude::*;
 
-#[doc(hidden)] // Former names, kept for compatibility.
-pub use self::{
-    LessonError as Trouble, LessonProgress as Attendance, LessonView as Sheet,
-    StoredProgress as Kept,
+pub use state::Lessons;
+
+use super::driver::{Feature, Handle};
+use super::platform::parts::{Later, part};
+use super::widgets::{Draw, PlacePanels, TabPanel};
+use ringscope_page::lessons;
+
+/// The storage key that says that the user has finished or skipped the guide.
+pub const GUIDE_SEEN: &str = "ringscope/guide";
+
+pub static PANELS: PlacePanels = PlacePanels {
+    tabs: &[TabPanel::new(lessons::LESSONS, &LESSONS)],
+    // A lesson has its own strip.
+    result: |_| Html::default(),
 };
+
+part!(LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
+part!(pub EDITOR: Draw = |props| html! { <editor::LessonEditor ..props.clone() /> }, in editor);
+part!(
+    OPEN: fn(&Handle) -> Later<()> = |driver| Box::pin(Lessons::of(driver).open_from_address()),
+    in lessons
+);
+
+/// Opens the lesson that the address names, before the page is drawn. If the code cannot be fetched,
+/// the tab says so.
+pub async fn enter(driver: &Handle) {
+    if LESSONS.load().await.is_ok()
+        && let Ok(open) = OPEN.load().await
+    {
+        open(driver).await;
+    }
+}

@@ -3,14 +3,15 @@
 
 use yew::prelude::*;
 
-use super::super::faults::judges;
-use super::super::geometry::{self, Point};
-use super::super::outline::{font_size, translate};
-use super::super::scene::Scene;
 use super::Layout;
 use crate::base::{Duration, NodeId, hundredths, tenths};
 use crate::sim::NodeStatus;
-use crate::ui::text::{counts, text};
+use ringscope_page::cluster::faults::judges;
+use ringscope_page::drawing::geometry::{self, Point};
+use ringscope_page::drawing::paths::{font_size, translate};
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::text;
+use ringscope_page::text::counts;
 
 /// The subject of a badge.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

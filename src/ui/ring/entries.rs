@@ -8,12 +8,13 @@
 
 use yew::prelude::*;
 
-use super::super::driver::Handle;
-use super::super::geometry::{self, BAND_INNER, BAND_OUTER, Point, at_turn};
-use super::super::outline::{self, font_size};
-use super::super::scene::{EntryMark, Focus};
 use super::Layout;
 use super::replica_search::shortened;
+use crate::browser::driver::Handle;
+use ringscope_page::drawing::geometry::{self, BAND_INNER, BAND_OUTER, Point, at_turn};
+use ringscope_page::drawing::paths::{self, font_size};
+use ringscope_page::ring::scene::{EntryMark, Focus};
+use ringscope_page::session::Action;
 
 /// Radius of the names, outside the search for replicas.
 const NAMES: f64 = 478.0;
@@ -39,12 +40,12 @@ fn mark(at: usize, entry: &EntryMark, layout: Layout, driver: &Handle) -> Html {
     let Point { y, .. } = at_turn(turn, 1.0);
     let [from, to] = [turn - 0.15, turn + 0.15];
     let line = match y < geometry::CENTRE.y + 0.3 {
-        true => outline::arc(from, to, NAMES),
-        false => outline::arc_back(from, to, NAMES + font * 0.74),
+        true => paths::arc(from, to, NAMES),
+        false => paths::arc_back(from, to, NAMES + font * 0.74),
     };
     let onclick = {
         let (driver, key) = (driver.clone(), entry.key.clone());
-        move |_: MouseEvent| driver.focus_item(&key)
+        move |_: MouseEvent| driver.perform(Action::Focus(key.clone()))
     };
     let id = format!("rs-entry-{at}");
     let class = classes!("entry-mark", (entry.in_step < entry.owners).then_some("is-behind"));

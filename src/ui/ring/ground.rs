@@ -6,13 +6,13 @@ use std::sync::Arc;
 
 use yew::prelude::*;
 
-use super::super::geometry::{BAND_INNER, BAND_OUTER, CENTRE};
-use super::super::outline::{font_size, push_sector, push_tick};
-use super::super::palette;
 use super::VIEW_BOX;
 use crate::base::{NodeId, tenths};
 use crate::ring::{PreferenceLists, Ring, Token};
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::{BAND_INNER, BAND_OUTER, CENTRE};
+use ringscope_page::drawing::palette;
+use ringscope_page::drawing::paths::{font_size, push_sector, push_tick};
+use ringscope_page::text;
 
 /// Number of vnodes up to which each one is drawn. With more, arcs would be thinner than a pixel,
 /// so the band shows owners at [`SAMPLES`] positions.

@@ -8,12 +8,12 @@
 
 use yew::prelude::*;
 
-use super::super::elastic::{ChangeInProgress, Stretch};
-use super::super::geometry::BAND_INNER;
-use super::super::outline::push_sector;
-use super::super::palette;
 use crate::base::{NodeId, heap_sort};
-use crate::ring::Stage;
+use crate::ring::ChangeStage;
+use ringscope_page::cluster::ownership::{ChangeInProgress, Stretch};
+use ringscope_page::drawing::geometry::BAND_INNER;
+use ringscope_page::drawing::palette;
+use ringscope_page::drawing::paths::push_sector;
 
 /// Radii of the two rows: the old owner is between `MIDDLE` and `OUTER`, the new one below
 /// `MIDDLE`.
@@ -25,9 +25,9 @@ const NARROWEST: f64 = 1.0 / 2_400.0;
 /// Draws the old and the new owner of each range.
 pub(super) fn handover(moving: &ChangeInProgress) -> Html {
     let class = match moving.stage {
-        Stage::Prepare => "handover is-prepared",
-        Stage::Write | Stage::Stream => "handover",
-        Stage::Read => "handover has-moved",
+        ChangeStage::Prepare => "handover is-prepared",
+        ChangeStage::Write | ChangeStage::Stream => "handover",
+        ChangeStage::Read => "handover has-moved",
     };
     html! {
         <g {class}>

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::super::geometry::Point;
 use super::chips;
 use super::marks::{Mark, mark};
 use super::shapes::Shape;
 use crate::ring::Placement;
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::Point;
+use ringscope_page::text;
 
 #[derive(Properties, PartialEq)]
 pub struct LegendProps {

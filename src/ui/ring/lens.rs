@@ -10,16 +10,16 @@
 
 use yew::prelude::*;
 
-use super::super::geometry::CENTRE;
-use super::super::outline::{font_size, translate};
-use super::super::palette;
-use super::super::scene::Focus;
-use super::super::story::Story;
 use super::Layout;
 use super::replica_search::{reason, shortened};
 use crate::base::tenths;
 use crate::ring::{SearchStep, Verdict};
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::CENTRE;
+use ringscope_page::drawing::palette;
+use ringscope_page::drawing::paths::{font_size, translate};
+use ringscope_page::ring::scene::Focus;
+use ringscope_page::story::Story;
+use ringscope_page::text;
 
 /// Largest number of vnodes shown, from the start of the search.
 const MAX_SHOWN: usize = 9;
@@ -33,7 +33,8 @@ pub(super) fn lens(focus: &Focus, story: Option<&Story>, layout: Layout) -> Html
     // On the side of the client opposite to the votes.
     let coordinator = story.and_then(|story| story.coordinator);
     let below = coordinator.is_none_or(|node| {
-        super::super::geometry::node_point(layout.seat(node), layout.count).y <= CENTRE.y + 1.0
+        ringscope_page::drawing::geometry::node_point(layout.seat(node), layout.count).y
+            <= CENTRE.y + 1.0
     });
     let y = CENTRE.y + if below { DISTANCE } else { -DISTANCE };
     let left = CENTRE.x - (shown as f64 - 1.0) * cell / 2.0;

@@ -4,14 +4,14 @@
 
 use yew::prelude::*;
 
-use super::super::geometry::{self, Point};
-use super::super::outline::font_size;
-use super::super::palette;
-use super::super::scene::Scene;
 use super::Layout;
 use crate::base::tenths;
 use crate::sim::NodeStatus;
-use crate::ui::text::{counts, text};
+use ringscope_page::drawing::geometry::{self, Point};
+use ringscope_page::drawing::paths::font_size;
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::text;
+use ringscope_page::text::counts;
 
 /// The load of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -48,7 +48,7 @@ impl Load {
     pub fn words(self) -> String {
         let Self { items, bytes, served, percent, .. } = self;
         if let Some(served) = served {
-            let served = palette::grouped(served as usize);
+            let served = counts::grouped(served as usize);
             return text!(
                 "{items}, {served} reads and writes/s ({percent}% of the mean)",
                 items = counts::items(items),
@@ -56,7 +56,7 @@ impl Load {
                 percent
             );
         }
-        let (items, bytes) = (counts::items(items), palette::grouped(bytes as usize));
+        let (items, bytes) = (counts::items(items), counts::grouped(bytes as usize));
         match percent {
             0 => items,
             _ => {
@@ -85,10 +85,10 @@ pub(super) fn beside(
 ) -> Html {
     let font = layout.font() * 0.9;
     let is_short = layout.compact || zone.is_some();
-    let format_count = if is_short { palette::short } else { palette::grouped };
+    let format_count = if is_short { counts::short } else { counts::grouped };
     let count = match load.served {
         Some(rate) => format!("{}/s", format_count(rate as usize)),
-        None if load.weighs_bytes => format!("{}B", palette::short(load.bytes as usize)),
+        None if load.weighs_bytes => format!("{}B", counts::short(load.bytes as usize)),
         None => format_count(load.items),
     };
     let text = match zone {

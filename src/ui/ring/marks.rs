@@ -2,11 +2,11 @@
 
 use yew::prelude::*;
 
-use super::super::outline::translate;
-use super::super::story::ReplicaVote;
 use crate::base::hundredths;
 use crate::coordinator::Vote;
-use crate::ui::text::text;
+use ringscope_page::drawing::paths::translate;
+use ringscope_page::story::ReplicaVote;
+use ringscope_page::text;
 
 /// The state of a vote, as a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

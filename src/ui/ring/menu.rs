@@ -3,14 +3,16 @@
 
 use yew::prelude::*;
 
-use super::super::driver::Handle;
-use super::super::geometry::Point;
-use super::super::selection::Selection;
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
+use crate::browser::driver::Handle;
 use crate::node::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::Point;
+use ringscope_page::ring::messages::FlightOf;
+use ringscope_page::session::Cursor;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::text;
 
 /// Summarises a message in a few words.
 pub fn gist(flight: &Flight) -> &'static str {
@@ -130,7 +132,7 @@ pub(super) fn MessageMenu(props: &MenuProps) -> Html {
         }
     };
     let delay = by.trim().parse().map(|by| Line::Delay { message: *message, by });
-    let flight = driver.flight(*message);
+    let flight = driver.ask(FlightOf(*message));
     let style = format!("left:{}%;top:{}%", tenths(place.x / 10.0), tenths(place.y / 10.0));
     let class = classes!(
         "message-menu",
@@ -168,7 +170,7 @@ fn summary(driver: &Handle, message: MessageId, flight: Option<&Flight>) -> Html
     let Some(flight) = flight else {
         return html! { <p>{ text!("Message {message} was delivered or lost.", message) }</p> };
     };
-    let left = flight.arrives_at.since(VirtualTime(driver.now_us() as u64));
+    let left = flight.arrives_at.since(VirtualTime(driver.ask(Cursor).shown_us as u64));
     let took: Duration = flight.arrives_at.since(flight.sent_at);
     let when = match flight.request {
         Some(request) => text!(

@@ -7,13 +7,13 @@
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::super::browser;
-use super::super::geometry::{FlightPath, Point, SCENE};
-use super::super::motion::Motion;
-use super::super::palette::COLOURS;
 use super::shapes::Shape;
 use super::sprites::{Look, Sprite};
 use crate::base::{MessageId, heap_sort, tenths};
+use crate::browser::platform;
+use ringscope_page::drawing::geometry::{FlightPath, Point, SCENE};
+use ringscope_page::drawing::palette::COLOURS;
+use ringscope_page::session::motion::Motion;
 
 const FAINT_ALPHA: f64 = 0.5;
 /// Labels are shown up to this number of labelled messages, and this number of messages in total.
@@ -93,7 +93,7 @@ impl MessagePainter {
         self.text = read("--text", "#222");
         self.bad = read("--bad", "#b3261e");
         self.accent = read("--accent", "#1d5fd1");
-        self.is_still = browser::wants_less_motion();
+        self.is_still = platform::wants_less_motion();
     }
 
     /// Paints all messages for the current time.

@@ -4,7 +4,7 @@
 //!
 //! ```text
 //!   tools    menu of a message, line of a network partition
-//!   canvas   messages: painted in every frame by the page's driver, through a `MessagePainter`
+//!   canvas   messages: painted in every frame by `RingCanvas`
 //!   scene    ranges of the selected item, nodes with their votes, search for replicas: redrawn with the scene
 //!   ground   token ranges and client: redrawn with the topology
 //! ```
@@ -12,6 +12,7 @@
 //! For the keyboard, the ring is one tab stop. The arrow keys select a node, Enter opens it, `m`
 //! opens a message, `i` opens the item in focus, and Escape leaves the ring.
 
+mod canvas;
 mod chips;
 mod entries;
 mod ground;
@@ -29,17 +30,18 @@ pub mod picture;
 mod pointer;
 mod replica_search;
 mod shapes;
-mod size;
 mod sprites;
+pub mod status;
+pub mod suggestions;
 mod versions;
 mod vote_count;
 
+pub use canvas::RingCanvas;
 pub use legend::MessageLegend;
 pub use marks::{Mark, mark};
 pub use messages::MessagePainter;
-pub(super) use nodes::state_words;
+pub use nodes::state_words;
 pub use partition::CALL as PARTITION;
-pub use size::use_size;
 pub use sprites::Look;
 
 use std::rc::Rc;
@@ -48,18 +50,21 @@ use std::sync::Arc;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::driver::Handle;
-use super::faults::split_words;
-use super::geometry::{self, Point};
-use super::scene::Scene;
-use super::seats::Seats;
-use super::selection::Selection;
 use crate::base::{MessageId, NodeId};
-use crate::ui::text::{self, counts, later, text};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::widgets::size::use_size;
 use ground::Ground;
 use menu::MessageMenu;
 use nodes::Nodes;
 use replica_search::{ranges, walk};
+use ringscope_page::cluster::faults::split_words;
+use ringscope_page::drawing::geometry::{self, Point};
+use ringscope_page::drawing::seats::Seats;
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::session::{Action, Cursor};
+use ringscope_page::text::counts;
+use ringscope_page::{later, text};
 
 /// Width of the ring in CSS pixels below which it has fewer and larger details.
 const COMPACT_BELOW_PX: u32 = 420;
@@ -109,8 +114,6 @@ pub struct RingProps {
     pub driver: Handle,
     /// Called when a node is clicked, or opened by keyboard.
     pub on_node: Callback<NodeId>,
-    /// The canvas for messages. The driver paints it with a [`MessagePainter`].
-    pub canvas: NodeRef,
 }
 
 #[component]
@@ -158,7 +161,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
                 <Nodes scene={Rc::clone(scene)} {layout} {current} {on_click} />
                 { over_nodes(scene, layout, driver) }
             </svg>
-            <canvas ref={props.canvas.clone()} class="ring-layer ring-messages"
+            <canvas ref={RingCanvas::of(driver).element.clone()} class="ring-layer ring-messages"
                 aria-hidden="true"></canvas>
             { partition::preview(&tool, layout) }
             { partition::words(&tool, seats) }
@@ -224,15 +227,16 @@ fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option
     let on_message = {
         let (opened, driver) = (opened.clone(), driver.clone());
         use_callback(*opened, move |message: Option<MessageId>, before| {
-            let place = message.and_then(|message| driver.message_place(message));
-            let was_playing = before.map_or_else(|| driver.is_playing(), |it| it.was_playing);
+            let place = message.and_then(|message| RingCanvas::of(&driver).message_place(message));
+            let was_playing =
+                before.map_or_else(|| driver.ask(Cursor).is_playing, |it| it.was_playing);
             let next = message.zip(place);
             opened.set(next.map(|(message, place)| Opened { message, place, was_playing }));
             if let Some((message, _)) = next {
-                driver.set_playing(false);
-                driver.highlight(Some(Selection::Message(message)));
+                driver.perform(Action::SetPlaying(false));
+                driver.perform(Action::Select(Some(Selection::Message(message))));
             } else if before.is_some() && was_playing {
-                driver.set_playing(true);
+                driver.perform(Action::SetPlaying(true));
             }
         })
     };
@@ -262,7 +266,7 @@ impl Keys {
                 }
             }
             Key::Leave => blur(event),
-            Key::Message => self.on_message.emit(self.driver.message_after(None)),
+            Key::Message => self.on_message.emit(RingCanvas::of(&self.driver).message_after(None)),
             Key::Item => {
                 let key = scene.focus.as_ref().map(|focus| focus.key.clone());
                 self.driver.select(key.map(Selection::Item));

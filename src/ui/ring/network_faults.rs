@@ -3,13 +3,13 @@
 
 use yew::prelude::*;
 
-use super::super::faults::{FaultyLink, split_words};
-use super::super::geometry::{self, FlightPath, Point, Stop, at_turn};
-use super::super::outline::{push_sector, translate};
-use super::super::scene::Scene;
 use super::Layout;
 use crate::base::NodeId;
 use crate::sim::Split;
+use ringscope_page::cluster::faults::{FaultyLink, split_words};
+use ringscope_page::drawing::geometry::{self, FlightPath, Point, Stop, at_turn};
+use ringscope_page::drawing::paths::{push_sector, translate};
+use ringscope_page::ring::scene::Scene;
 
 /// Radii between which the sectors of a partition are drawn.
 const INNER: f64 = 62.0;

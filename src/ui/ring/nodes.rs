@@ -5,13 +5,6 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::super::faults::suspicion_words;
-use super::super::geometry::{self, Point};
-use super::super::outline::{font_size, translate};
-use super::super::palette;
-use super::super::scene::Scene;
-use super::super::selection::Selection;
-use super::super::story::Story;
 use super::Layout;
 use super::chips::{self, Chip};
 use super::load::{self, Load};
@@ -21,7 +14,14 @@ use super::vote_count::{self, Tally};
 use crate::base::{Duration, NodeId, tenths};
 use crate::ring::Change;
 use crate::sim::{NodeRole, NodeStatus, Replica};
-use crate::ui::text::text;
+use ringscope_page::cluster::faults::suspicion_words;
+use ringscope_page::drawing::geometry::{self, Point};
+use ringscope_page::drawing::palette;
+use ringscope_page::drawing::paths::{font_size, translate};
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::story::Story;
+use ringscope_page::text;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct NodesProps {
@@ -119,7 +119,7 @@ fn describe(
 }
 
 /// Whether the node is up, and whether it votes.
-pub(crate) fn state_words(status: &NodeStatus) -> &'static str {
+pub fn state_words(status: &NodeStatus) -> &'static str {
     match (status.standing, status.up) {
         (NodeRole::Gone, _) => return text!("removed"),
         (NodeRole::Replaced, _) => return text!("replaced"),

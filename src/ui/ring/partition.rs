@@ -11,16 +11,17 @@ use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
-use super::super::browser;
-use super::super::driver::Handle;
-use super::super::geometry::{self, Point};
-use super::super::outline::translate;
-use super::super::seats::Seats;
 use super::pointer::{Drag, Pressed, use_pointer};
 use super::{Layout, VIEW_BOX};
 use crate::base::{MessageId, tenths};
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use crate::browser::widgets::with_nodes;
 use crate::scenario::Line;
-use crate::ui::text::{text, with_nodes};
+use ringscope_page::drawing::geometry::{self, Point};
+use ringscope_page::drawing::paths::translate;
+use ringscope_page::drawing::seats::Seats;
+use ringscope_page::text;
 
 /// The window event that activates the tool.
 pub const CALL: &str = "partition-network";
@@ -126,7 +127,7 @@ fn use_drag(
 fn use_call(tool: &UseReducerHandle<PartitionTool>) {
     let tool = tool.dispatcher();
     use_effect_with((), move |()| {
-        let call = EventListener::new(&browser::window(), CALL, move |_| {
+        let call = EventListener::new(&platform::window(), CALL, move |_| {
             tool.dispatch(ToolAction::Arm(true))
         });
         move || drop(call)
@@ -140,7 +141,7 @@ fn use_escape(tool: &UseReducerHandle<PartitionTool>, pressed: &Pressed) {
     let (dispatcher, pressed) = (tool.dispatcher(), Rc::clone(pressed));
     use_effect_with(is_in_use, move |is_in_use| {
         let listener = is_in_use.then(|| {
-            EventListener::new(&browser::window(), "keydown", move |event| {
+            EventListener::new(&platform::window(), "keydown", move |event| {
                 let key = event.dyn_ref::<KeyboardEvent>().map(KeyboardEvent::key);
                 if key.is_some_and(|key| key == "Escape") {
                     pressed.take();

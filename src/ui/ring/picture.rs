@@ -12,11 +12,13 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, Element, HtmlCanvasElement, HtmlImageElement, Url};
 use yew::Callback;
 
-use super::super::browser;
-use super::super::driver::Handle;
-use super::super::view::time_text;
 use crate::base::{Error, Result};
-use crate::ui::text::text;
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
+use crate::browser::ring::RingCanvas;
+use ringscope_page::session::Cursor;
+use ringscope_page::text;
+use ringscope_page::text::counts::time_text;
 
 /// Inherited style properties that affect the ring's elements. Lengths are in units of the image.
 const INHERITED: [&str; 15] = [
@@ -47,8 +49,8 @@ const PNG_SCALE: u32 = 2;
 
 /// Saves the current picture as an SVG file. `callback` receives the error, or none.
 pub fn save_svg(driver: &Handle, callback: Callback<Option<String>>) {
-    let file = svg(driver).and_then(|text| browser::blob(text.as_bytes(), SVG_TYPE));
-    let saved = file.and_then(|file| browser::save_blob("ringscope.svg", &file));
+    let file = svg(driver).and_then(|text| platform::blob(text.as_bytes(), SVG_TYPE));
+    let saved = file.and_then(|file| platform::save_blob("ringscope.svg", &file));
     callback.emit(saved.err().map(|error| error.message));
 }
 
@@ -74,7 +76,7 @@ fn refused(_: JsValue) -> Error {
 
 /// Draws the SVG on a canvas, and saves that as a file.
 async fn rasterised(svg: &str) -> Result<()> {
-    let blob = browser::blob(svg.as_bytes(), SVG_TYPE)?;
+    let blob = platform::blob(svg.as_bytes(), SVG_TYPE)?;
     let address = Url::create_object_url_with_blob(&blob).map_err(refused)?;
     let image = HtmlImageElement::new().map_err(refused)?;
     image.set_src(&address);
@@ -82,7 +84,7 @@ async fn rasterised(svg: &str) -> Result<()> {
     // An error could only mean that the address is invalid, and it was created above.
     let _ = Url::revoke_object_url(&address);
     decoded.map_err(refused)?;
-    let canvas = browser::document().create_element("canvas").map_err(refused)?;
+    let canvas = platform::document().create_element("canvas").map_err(refused)?;
     let canvas: HtmlCanvasElement = canvas.unchecked_into();
     let [width, height] = [WIDTH, HEIGHT].map(|side| side as u32 * PNG_SCALE);
     canvas.set_width(width);
@@ -97,7 +99,7 @@ async fn rasterised(svg: &str) -> Result<()> {
     let save = Closure::once_into_js(|blob: Option<Blob>| {
         if let Some(blob) = blob {
             // This runs after the function has returned, so an error can no longer be reported.
-            let _ = browser::save_blob("ringscope.png", &blob);
+            let _ = platform::save_blob("ringscope.png", &blob);
         }
     });
     canvas.to_blob(save.unchecked_ref()).map_err(refused)
@@ -105,9 +107,9 @@ async fn rasterised(svg: &str) -> Result<()> {
 
 /// Builds the whole image.
 fn svg(driver: &Handle) -> Result<String> {
-    let square = browser::document().query_selector(".ring").map_err(refused)?;
+    let square = platform::document().query_selector(".ring").map_err(refused)?;
     let square = square.ok_or(JsValue::NULL).map_err(refused)?;
-    let style = browser::window().get_computed_style(&square).map_err(refused)?;
+    let style = platform::window().get_computed_style(&square).map_err(refused)?;
     let colour = |name: &str, default: &str| {
         let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
         value
@@ -125,7 +127,7 @@ fn svg(driver: &Handle) -> Result<String> {
         let element = square.query_selector(layer).map_err(refused)?;
         text += &copy(&element.ok_or(JsValue::NULL).map_err(refused)?)?;
     }
-    text += &driver.messages_as_svg();
+    text += &RingCanvas::of(driver).messages_as_svg();
     text += &caption(driver, &colour("--text", "#222"), &colour("--muted", "#666"));
     text += "</svg>\n";
     Ok(text)
@@ -151,7 +153,8 @@ fn copy(layer: &Element) -> Result<String> {
 
 /// Writes the styles of an element that differ from those of its parent.
 fn write_style(from: &Element, to: &Element) -> std::result::Result<(), JsValue> {
-    let computed = |element: &Element| browser::window().get_computed_style(element).ok().flatten();
+    let computed =
+        |element: &Element| platform::window().get_computed_style(element).ok().flatten();
     let parent_style = from.parent_element().and_then(|parent| computed(&parent));
     let (Some(own_style), Some(parent_style)) = (computed(from), parent_style) else {
         return Ok(());
@@ -179,7 +182,7 @@ fn write_style(from: &Element, to: &Element) -> std::result::Result<(), JsValue>
 
 /// The request in focus with its status, and the time, below the ring.
 fn caption(driver: &Handle, text: &str, muted: &str) -> String {
-    let story = driver.story_words();
+    let story = driver.view().scene.story.as_ref().map(|story| (story.title(), story.words()));
     let mut lines: Vec<String> = vec![String::new()];
     for word in story.iter().flat_map(|(_, words)| words.split_whitespace()) {
         if lines.last().is_some_and(|line| line.chars().count() + word.chars().count() > LINE) {
@@ -193,7 +196,7 @@ fn caption(driver: &Handle, text: &str, muted: &str) -> String {
         "<text x=\"40\" y=\"1035\" font-size=\"26\" font-weight=\"700\" fill=\"{text}\">{}</text>\
          <text x=\"960\" y=\"1035\" font-size=\"22\" text-anchor=\"end\" fill=\"{muted}\">{}</text>",
         escaped(story.as_ref().map_or("", |(title, _)| title)),
-        text!("at {at}", at = time_text(driver.now_us()))
+        text!("at {at}", at = time_text(driver.ask(Cursor).shown_us))
     );
     for (at, line) in lines.iter().take(3).enumerate() {
         let y = 1070 + 30 * at;

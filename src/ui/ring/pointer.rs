@@ -13,9 +13,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, MouseEvent, PointerEvent};
 use yew::prelude::*;
 
-use super::super::driver::Handle;
-use super::super::geometry::{Point, SCENE};
 use crate::base::MessageId;
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::ring::RingCanvas;
+use ringscope_page::drawing::geometry::{Point, SCENE};
 
 /// Largest movement of the pointer, in CSS pixels, that still counts as a click.
 const STEADY_PX: f64 = 8.0;
@@ -92,7 +93,7 @@ fn message_listeners(
     let moved = listen(square, "pointermove", move |event| {
         let Some(pointer) = event.dyn_ref::<MouseEvent>() else { return };
         let is_over = !is_on(event, ".message-menu")
-            && handle.message_at(scene_point(&root, pointer)).is_some();
+            && RingCanvas::of(&handle).message_at(scene_point(&root, pointer)).is_some();
         // The style sheet changes the pointer's shape.
         let _ = root.toggle_attribute_with_force("data-over-message", is_over);
     });
@@ -103,7 +104,7 @@ fn message_listeners(
         if dragged.take() || is_on(event, ".message-menu") {
             return;
         }
-        let message = handle.message_at(scene_point(&root, pointer));
+        let message = RingCanvas::of(&handle).message_at(scene_point(&root, pointer));
         if message.is_some() {
             event.stop_propagation();
         }
@@ -125,7 +126,7 @@ fn drag_listeners(
         let place = scene_point(&root, pointer);
         was_dragged.set(false);
         let draws = is_armed || pointer.pointer_type() != "touch";
-        let is_free = is_armed || handle.message_at(place).is_none();
+        let is_free = is_armed || RingCanvas::of(&handle).message_at(place).is_none();
         if draws && is_free && pointer.button() == 0 && !is_on(event, NO_GROUND) {
             press.set(Some((place, false)));
         }

@@ -4,16 +4,18 @@ use std::f64::consts::TAU;
 
 use yew::prelude::*;
 
-use super::super::driver::Handle;
-use super::super::geometry::{self, BAND_INNER, BAND_OUTER, Point, WALK_RADIUS, at_turn};
-use super::super::outline::{self, font_size, push_sector, translate};
-use super::super::palette;
-use super::super::scene::Focus;
-use super::super::selection::Selection;
 use super::Layout;
 use crate::base::{NodeId, tenths};
+use crate::browser::driver::Handle;
 use crate::ring::{Ring, SearchStep, Token, Verdict};
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::{
+    self, BAND_INNER, BAND_OUTER, Point, WALK_RADIUS, at_turn,
+};
+use ringscope_page::drawing::palette;
+use ringscope_page::drawing::paths::{self, font_size, push_sector, translate};
+use ringscope_page::ring::scene::Focus;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::text;
 
 /// Duration of the animation along the search, in milliseconds.
 const WALK_MS: f64 = 1_100.0;
@@ -100,7 +102,7 @@ pub fn walk(focus: &Focus, layout: Layout, driver: &Handle) -> Html {
     html! {
         <g class="walk" key={focus_key(focus)}>
             <path class="walk-line" pathLength="1"
-                d={outline::arc(start, start + span, WALK_RADIUS)} />
+                d={paths::arc(start, start + span, WALK_RADIUS)} />
             { for skipped }
             { for ranks }
             { key_marker(focus, start, layout, driver) }
@@ -166,8 +168,8 @@ fn key_marker(focus: &Focus, start: f64, layout: Layout, driver: &Handle) -> Htm
     let is_upper = at_turn(start, 1.0).y < geometry::CENTRE.y + 0.3;
     let [from, to] = [start - 0.3, start - gap];
     let (line, anchor, offset) = match is_upper {
-        true => (outline::arc(from, to, WALK_RADIUS + 8.0), "end", "100%"),
-        false => (outline::arc_back(from, to, WALK_RADIUS + 8.0 + font * 0.74), "start", "0"),
+        true => (paths::arc(from, to, WALK_RADIUS + 8.0), "end", "100%"),
+        false => (paths::arc_back(from, to, WALK_RADIUS + 8.0 + font * 0.74), "start", "0"),
     };
     let Point { x, y } = at_turn(start, WALK_RADIUS);
     let [inner, outer] = [BAND_INNER, BAND_OUTER].map(|radius| at_turn(start, radius));

@@ -4,10 +4,10 @@ use std::f64::consts::TAU;
 
 use web_sys::CanvasRenderingContext2d;
 
-use super::super::geometry::Point;
 use crate::base::tenths;
 use crate::node::MessageKind;
 use crate::sim::Flight;
+use ringscope_page::drawing::geometry::Point;
 
 /// The purpose of a message, as a shape.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]

@@ -1,13 +1,13 @@
 //! Messages as painted in one frame: position, shape and colour.
 
-use super::super::geometry::{FlightPath, Point, Stop};
-use super::super::motion::Motion;
-use super::super::palette::{self, COLOURS};
-use super::super::seats::Seats;
 use super::shapes::Shape;
 use crate::base::{MessageId, RequestId};
 use crate::node::{Address, MessageKind};
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::{FlightPath, Point, Stop};
+use ringscope_page::drawing::palette::{self, COLOURS};
+use ringscope_page::drawing::seats::Seats;
+use ringscope_page::session::motion::Motion;
+use ringscope_page::text;
 
 /// The number of the client's colour, after those of the nodes.
 const CLIENT: u8 = COLOURS as u8;

@@ -3,11 +3,11 @@
 
 use yew::prelude::*;
 
-use super::super::outline::font_size;
 use super::Layout;
 use crate::base::tenths;
 use crate::sim::Replica;
-use crate::ui::text::text;
+use ringscope_page::drawing::paths::font_size;
+use ringscope_page::text;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub(super) struct Versions {

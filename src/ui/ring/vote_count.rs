@@ -3,12 +3,12 @@
 
 use yew::prelude::*;
 
-use super::super::geometry::{CENTRE, Point};
-use super::super::outline::font_size;
-use super::super::story::{QuorumState, Story};
 use super::Layout;
 use crate::base::tenths;
-use crate::ui::text::text;
+use ringscope_page::drawing::geometry::{CENTRE, Point};
+use ringscope_page::drawing::paths::font_size;
+use ringscope_page::story::{QuorumState, Story};
+use ringscope_page::text;
 
 /// Distance between the centre of the client and the text.
 const BELOW_CLIENT: f64 = 30.0;

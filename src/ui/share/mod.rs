@@ -1,130 +1,20 @@
-//! A run as a link, and the addresses and markup that contain one.
-//!
-//! ```text
-//!   #run=…   base64url of
-//!            format · check · postcard(version, digests at the cursor, gap before each step) · deflate(steps)
-//!
-//!   steps    cluster nodes=5 vnodes=8 …        the first line of the session log
-//!            put Airports SEA '{"price":12}'   another line of it, in its short form
-//!            .load 61204                       the loader of sample data started, and ran for 61204 turns
-//!            .fill 61204                       as .load, but existing items were not overwritten
-//!            .on 12                            the loader continued for 12 turns
-//!            .stop 0                           the loader was stopped
-//!            .here 0                           the position of the cursor
-//!            .end 5000000                      the end of the run, in microseconds, if the cursor is before it
-//! ```
-//!
-//! | module | contents |
-//! |---|---|
-//! | `record` | writes the run on the stage as steps |
-//! | `packed` | encodes steps as text for an address, and decodes it within size limits |
-//! | `replay` | replays the steps in slices, and compares the digests |
-//! | `copies` | the addresses and markup that contain a link |
-//!
-//! A run that continues a snapshot has the snapshot in its link (format 3): `postcard(snapshot)` before
-//! the deflated steps, of which the first line is empty. If that is too long for a link, the user
-//! exports a file instead.
-//!
-//! Must not depend on: DOM elements, the clipboard.
+//! Runs in addresses: the dialog that makes links, the run that the page opens with, and the work that
+//! survives a reload.
 
-mod copies;
-mod packed;
-mod record;
-mod replay;
+mod dialog;
+mod opening;
+mod tab_work;
 
-pub use copies::{Look, Wishes, element, frame, link};
-pub use record::record;
-pub use replay::{Replay, Shown};
+use yew::prelude::*;
 
-use crate::base::Digest;
-use crate::sim::World;
+pub use opening::InitialRun;
 
-/// The part of a digest that a link contains.
-type DigestPrefix = [u8; 8];
+use super::driver::Handle;
+use super::platform::parts::part;
+use super::widgets::Draw;
 
-/// A run as stored in a link.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Run {
-    /// The version of Ringscope that made the link.
-    version: String,
-    digests: Digests,
-    origin: Origin,
-    steps: Vec<Step>,
-}
-
-/// The state in which a run begins.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Origin {
-    /// The command that creates the cluster.
-    Cluster(String),
-    Snapshot(Vec<u8>),
-}
-
-/// Digests that show whether a replay gives the same result.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-struct Digests {
-    trace: DigestPrefix,
-    state: DigestPrefix,
-}
-
-impl Digests {
-    fn of(world: &World) -> Self {
-        let prefix = |digest: Digest| {
-            let mut prefix = DigestPrefix::default();
-            prefix.copy_from_slice(&digest.0[..8]);
-            prefix
-        };
-        Self { trace: prefix(world.trace().digest()), state: prefix(world.state_digest()) }
-    }
-}
-
-/// An action of the run, and when it was done.
-#[derive(Clone, Debug, PartialEq, Eq)]
-struct Step {
-    gap: Gap,
-    action: Action,
-}
-
-/// The distance from the previous step.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-enum Gap {
-    /// This many microseconds. Everything due at the resulting time happens before the step.
-    Us(u64),
-    /// This many simulation steps. More steps follow at the same instant, so the time alone would
-    /// be ambiguous.
-    Happenings(u64),
-}
-
-/// An action of the run.
-#[derive(Clone, Debug, PartialEq, Eq)]
-enum Action {
-    /// A line of the scenario language.
-    Line(String),
-    /// The loader of sample data started, and ran for this many turns.
-    Load(u64),
-    /// As `Load`, but existing items were not overwritten.
-    Fill(u64),
-    /// The loader continued for this many turns.
-    GoOn(u64),
-    /// The loader was stopped.
-    Stop,
-    /// The position of the cursor.
-    Here,
-    /// The end of the run, in microseconds of virtual time.
-    End(u64),
-}
-
-impl Run {
-    /// The version of Ringscope that made the link.
-    pub fn version(&self) -> &str {
-        &self.version
-    }
-
-    /// Whether sample data was loaded.
-    pub fn has_sample(&self) -> bool {
-        self.steps.iter().any(|step| matches!(step.action, Action::Load(_) | Action::Fill(_)))
-    }
-}
-
-#[cfg(test)]
-mod tests;
+part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
+part!(
+    /// Saves the work of this tab.
+    pub KEEP_WORK: fn(&Handle) = tab_work::keep, in run
+);

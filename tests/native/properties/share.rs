@@ -3,8 +3,8 @@
 use proptest::prelude::*;
 use ringscope::scenario::{cluster_config, parse};
 use ringscope::sim::World;
-use ringscope::ui::share::{Replay, Run, record};
-use ringscope::ui::stage::Stage;
+use ringscope_page::session::Stage;
+use ringscope_page::share::{Replay, Run, record};
 
 proptest! {
     #![proptest_config(ProptestConfig::with_cases(96))]

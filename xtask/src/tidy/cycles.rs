@@ -10,13 +10,13 @@
 //! Caveat: a method or a `#[macro_use]` macro is called without a path, so the call is not seen.
 
 use super::old_names::is_compat;
-use super::paths::{Crate, Module, Path};
+use super::paths::{BROWSER, Crate, Module, Path};
 use super::resolve::route;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Modules of the root package that are checked like crates.
-const LARGE: [&str; 2] = ["ui", "cli"];
+const LARGE: [&str; 2] = [BROWSER.1, "cli"];
 
 /// For each module, the modules that it imports, each with the first path that does so.
 type Graph<'a> = BTreeMap<&'a str, BTreeMap<&'a str, &'a Path<'a>>>;
@@ -140,11 +140,13 @@ mod tests {
 
     #[test]
     fn the_page_and_the_command_line_are_checked_inside() {
-        for (folder, number) in [("ui", 1), ("cli", 1), ("other", 0)] {
+        for (folder, module, number) in
+            [("ui", "browser", 1), ("cli", "cli", 1), ("other", "other", 0)]
+        {
             let file = |name| format!("src/{folder}/{name}.rs");
             let found = complaints(&[
                 (&file("mod"), "pub use a::A;"),
-                (&file("a"), &format!("use crate::{folder}::b;")),
+                (&file("a"), &format!("use crate::{module}::b;")),
                 (&file("b"), "use super::A;"),
             ]);
             assert_eq!(found.len(), number, "{folder}: {found:?}");

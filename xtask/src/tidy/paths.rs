@@ -1,13 +1,16 @@
 //! Collects the modules of each crate, the names that they define, and the paths that they contain:
 //! in `use`, in types, in expressions and in calls of macros.
 //!
-//! A file's module follows from its path; `#[path]` is not read.
+//! A file's module follows from its path. `#[path]` is not read: [`BROWSER`] is its only use.
 
 use super::source::{File, Token, folder, starts_with};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Keywords that are followed by the name of a new item.
 const DEFINITIONS: [&str; 7] = ["const", "enum", "fn", "static", "struct", "trait", "type"];
+
+/// The folder of the page's browser half, and the name of its module.
+pub const BROWSER: (&str, &str) = ("src/ui/", "browser");
 
 /// The names that lead from the crate's root to a module; none for the root.
 pub type Module<'a> = Vec<&'a str>;
@@ -133,7 +136,11 @@ pub fn crates(files: &[File]) -> Vec<Crate<'_>> {
         let Some(start) = format!("/{}", file.path).find("/src/") else { continue };
         let (root, inside) = file.path.split_at(start + "src".len());
         let depth = folder(&file.path)[root.len() + 1..].matches('/').count();
-        let module: Module = inside[1..].trim_end_matches(".rs").split('/').take(depth).collect();
+        let mut module: Module =
+            inside[1..].trim_end_matches(".rs").split('/').take(depth).collect();
+        if file.path.starts_with(BROWSER.0) {
+            module[0] = BROWSER.1;
+        }
         let of = crates.entry(root).or_insert_with(|| Crate { folder: root, ..Crate::default() });
         for length in 0..=depth {
             of.contents(&module[..length].to_vec());

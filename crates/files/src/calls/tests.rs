@@ -131,7 +131,7 @@ fn writes_of_the_loader_become_batches_of_distinct_items() {
     assert_eq!(operations, ["BatchWriteItem", "PutItem"]);
 }
 
-/// Checks the syntax of a program; passes if this machine has no interpreter for it.
+/// Checks the syntax of a program with its interpreter.
 fn check(command: &str, arguments: &[&str], program: Program, name: &str) -> String {
     let text = script(program, &entries(&played(SESSION)));
     let folder =
@@ -140,10 +140,8 @@ fn check(command: &str, arguments: &[&str], program: Program, name: &str) -> Str
     let file = folder.join(name);
     std::fs::write(&file, &text).expect("a file");
     let done = std::process::Command::new(command).args(arguments).arg(&file).output();
-    if let Ok(done) = done {
-        let errors = String::from_utf8_lossy(&done.stderr);
-        assert!(done.status.success(), "{errors}\n{text}");
-    }
+    let done = done.unwrap_or_else(|error| panic!("the tests need {command}: {error}"));
+    assert!(done.status.success(), "{}\n{text}", String::from_utf8_lossy(&done.stderr));
     std::fs::remove_dir_all(&folder).expect("the folder");
     text
 }

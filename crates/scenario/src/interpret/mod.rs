@@ -55,15 +55,20 @@ pub fn commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<
 /// # Errors
 /// As [`commands`], and for each line for which [`calls_api`] is true.
 pub fn script_commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
-    checked(history, with_scheduling(history, line, client, unchecked)?)
+    checked(history, with_scheduling(history, line, client, with_logged)?)
 }
 
 /// Like [`commands`], without DynamoDB's API and without the parser of lines.
 ///
 /// # Errors
-/// As [`commands`], for `call`, and for `at` and `in`, whose argument is the text of a line.
+/// As [`commands`], for `call`, and for each line for which [`needs_parser`] is true.
 pub fn cluster_commands(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
     checked(history, unchecked(history, line, client)?)
+}
+
+/// Whether the argument of a line is another line, or an encoded request or table.
+pub fn needs_parser(line: &Line) -> bool {
+    matches!(line, Line::At { .. } | Line::In { .. } | Line::Ask { .. } | Line::Schema(_))
 }
 
 /// Whether a line is a `call`, or schedules one.
@@ -87,6 +92,15 @@ fn with_api(history: &History, line: &Line, client: ClientId) -> Result<Vec<Comm
         Line::Call { operation, input } => {
             call::commands(history.world(), (operation, input.as_deref()), client)
         }
+        line => with_logged(history, line, client),
+    }
+}
+
+/// Also decodes the lines in which a session log has requests and tables that no other line expresses.
+fn with_logged(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    match line {
+        Line::Ask { request, .. } => asked_as_logged(request, client),
+        Line::Schema(text) => table_as_logged(text),
         line => unchecked(history, line, client),
     }
 }
@@ -116,12 +130,10 @@ fn unchecked(history: &History, line: &Line, client: ClientId) -> Result<Vec<Com
             })
         }
         Line::Query { .. } | Line::Scan { .. } => pages(history.world(), line, client),
-        Line::Ask { request, .. } => asked_as_logged(request, client),
         Line::Search { .. } => search::commands(history.world(), line, client),
-        Line::Schema(text) => table_as_logged(text),
         Line::Call { .. } => Err(Error::refused("call needs DynamoDB's API, which is not loaded")),
-        Line::At { .. } | Line::In { .. } => {
-            Err(Error::refused("at and in need the parser of commands, which is not loaded"))
+        _ if needs_parser(line) => {
+            Err(Error::refused("this command needs the parser of commands, which is not loaded"))
         }
         Line::Replicate { .. } | Line::Isolate(_) | Line::Lag { .. } => region_commands(line),
         Line::Suspend { switch, until } => Ok(vec![suspension(switch.as_deref(), *until)?]),

@@ -33,6 +33,33 @@ use ringscope_syntax::{Line, help};
 use topology::topology;
 use workloads::workloads;
 
+/// Whether a line asks for a [`report`]. A page asks this before it loads the code of the reports.
+pub fn is_report(line: &Line) -> bool {
+    matches!(
+        line,
+        Line::Replicas { .. }
+            | Line::Locate { .. }
+            | Line::Check { .. }
+            | Line::Nodes
+            | Line::Network
+            | Line::Messages
+            | Line::Ring
+            | Line::Topology
+            | Line::Balancer
+            | Line::Indexes
+            | Line::Backups
+            | Line::Plan(_)
+            | Line::Placements
+            | Line::Regions { .. }
+            | Line::Hints
+            | Line::Views
+            | Line::Traffic
+            | Line::Digest
+            | Line::Help(_)
+            | Line::Workloads
+    )
+}
+
 /// Returns the report that a line asks for, or `None` if the line does more than read the cluster's
 /// state.
 ///
@@ -41,6 +68,7 @@ use workloads::workloads;
 pub fn report(history: &History, line: &Line) -> Result<Option<String>> {
     let world = history.world();
     Ok(Some(match line {
+        _ if !is_report(line) => return Ok(None),
         Line::Replicas { table, key } => replicas(world, &item_key(world, table, key)?),
         Line::Locate { table, key } => locate(world, &item_key(world, table, key)?),
         Line::Check { table, key } => {

@@ -22,7 +22,7 @@ use std::path::Path;
 
 use super::engine::{Engine, Response};
 use super::state::StatePath;
-use crate::api::{ApiError, Call, Stage, Task, Transfers, Trouble};
+use crate::api::{ApiError, Call, S3Tasks, Task, Trouble, WorldAccess};
 use crate::base::{Duration, Error, Result, VirtualTime};
 use crate::data::TableSchema;
 use crate::sim::{Alteration, Command};
@@ -39,7 +39,7 @@ const SLICE: usize = 1_000;
 /// The exports and imports of the cluster.
 pub struct S3Jobs {
     buckets: Buckets,
-    records: Transfers,
+    records: S3Tasks,
     place: Option<StatePath>,
     /// Minimum duration of each of them.
     least: Duration,
@@ -63,8 +63,8 @@ impl S3Jobs {
         std::fs::create_dir_all(folder).map_err(cannot)?;
         let place = state.map(|state| StatePath::with_suffix(state, ".transfers"));
         let stored = place.as_ref().map(StatePath::read).transpose()?.flatten();
-        let mut records: Transfers = match &stored {
-            None => Transfers::default(),
+        let mut records: S3Tasks = match &stored {
+            None => S3Tasks::default(),
             Some((bytes, _)) => serde_json::from_slice(bytes).map_err(|error| {
                 let path = place.as_ref().map(|place| place.path().display().to_string());
                 let path = path.unwrap_or_default();
@@ -232,7 +232,7 @@ impl Engine {
         if let Some(s3_jobs) = &mut self.s3_jobs {
             (s3_jobs.exports, s3_jobs.imports) = (Vec::new(), Vec::new());
             s3_jobs.bulk.clear();
-            s3_jobs.records = Transfers::default().taking_at_least(s3_jobs.least);
+            s3_jobs.records = S3Tasks::default().taking_at_least(s3_jobs.least);
             s3_jobs.keep();
         }
     }

@@ -19,7 +19,7 @@ use super::SLICE;
 use super::buckets::Buckets;
 use super::import::{MAX_FAILURES, is_temporary, open};
 use crate::api::{
-    ApiError, BulkProgress, BulkRecord, BulkTask, ErrorName, ItemLocation, Stage, Trouble,
+    ApiError, BulkProgress, BulkRecord, BulkTask, ErrorName, ItemLocation, Trouble, WorldAccess,
 };
 use crate::base::{Duration, VirtualTime};
 use lines::Lines;

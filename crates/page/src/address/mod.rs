@@ -1,0 +1,332 @@
+//! Parameters of the page's address: visible content, open tab, and appearance.
+//!
+//! ```text
+//!   ?show=console,faults   only this content          #panel=faults   the open tab
+//!   ?hide=snapshots,trace  everything except this
+//!   ?theme=dark            or light                   ?embed=true      no header, no footer
+//!   ?projector=true        present mode: large, high contrast, no panels
+//!   #run=…                 a run as a link: see `share`; other parameters of the run: see `run_options`
+//!   #compare=…             the text of a comparison: see `comparison`
+//!   ?lesson=05-stale-read  opens a lesson, by its name or address
+//! ```
+//!
+//! An invalid value is reported to the user and ignored. Unknown parameters, such as `utm_source`,
+//! are ignored without a message. Must not depend on: the browser's window and history, DOM
+//! elements.
+
+pub mod run_options;
+mod tabs;
+
+pub use tabs::{Destination, Place, Tab};
+
+use crate::text;
+use crate::text::language;
+use run_options::RunOptions;
+
+/// Content that an address can name. [`Destination`] gives its place on the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Panel {
+    /// The timeline.
+    Trace,
+    Console,
+    Tables,
+    Code,
+    Cluster,
+    Workload,
+    Faults,
+    Inspect,
+    Charts,
+    Run,
+    Backups,
+    Snapshots,
+    Lessons,
+    Files,
+    Share,
+}
+
+impl Panel {
+    pub const ALL: [Panel; 15] = [
+        Panel::Trace,
+        Panel::Console,
+        Panel::Tables,
+        Panel::Code,
+        Panel::Cluster,
+        Panel::Workload,
+        Panel::Faults,
+        Panel::Inspect,
+        Panel::Charts,
+        Panel::Run,
+        Panel::Backups,
+        Panel::Snapshots,
+        Panel::Lessons,
+        Panel::Files,
+        Panel::Share,
+    ];
+
+    /// The name in addresses and element ids.
+    pub fn id(self) -> &'static str {
+        match self {
+            Panel::Trace => "trace",
+            Panel::Console => "console",
+            Panel::Tables => "tables",
+            Panel::Code => "code",
+            Panel::Cluster => "cluster",
+            Panel::Workload => "workload",
+            Panel::Faults => "faults",
+            Panel::Inspect => "inspect",
+            Panel::Charts => "charts",
+            Panel::Run => "run",
+            Panel::Backups => "backups",
+            Panel::Snapshots => "snapshots",
+            Panel::Lessons => "lessons",
+            Panel::Files => "files",
+            Panel::Share => "share",
+        }
+    }
+
+    /// The name shown on the page.
+    pub fn label(self) -> &'static str {
+        match self {
+            Panel::Trace => text!("Trace"),
+            Panel::Console => text!("Console"),
+            Panel::Tables => text!("Tables"),
+            Panel::Code => text!("Code"),
+            Panel::Cluster => text!("Cluster"),
+            Panel::Workload => text!("Workload"),
+            Panel::Faults => text!("Faults"),
+            Panel::Inspect => text!("Inspector"),
+            Panel::Charts => text!("Charts"),
+            Panel::Run => text!("History"),
+            Panel::Backups => text!("Backups"),
+            Panel::Snapshots => text!("Snapshots"),
+            Panel::Lessons => text!("Lessons"),
+            Panel::Files => text!("Files"),
+            Panel::Share => text!("Share"),
+        }
+    }
+
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|panel| panel.id() == name)
+    }
+}
+
+/// The parameters of an address.
+#[derive(Clone, PartialEq, Eq)]
+pub struct Address {
+    /// The available panels, in the order of their tabs.
+    pub panels: Vec<Panel>,
+    /// Whether the page has no header and footer, and is as high as its content.
+    pub embed: bool,
+    pub projector: bool,
+    /// Options of the run and of its playback.
+    pub run_options: RunOptions,
+    /// Invalid parameters, in words.
+    pub mistakes: Vec<String>,
+}
+
+impl Address {
+    /// Parses a query, with or without its question mark.
+    pub fn of_query(query: &str) -> Self {
+        let mut mistakes = Vec::new();
+        let mut panels = Panel::ALL.to_vec();
+        let (mut embed, mut projector) = (false, false);
+        let mut options = RunOptions::default();
+        for (name, value) in pairs(query) {
+            match name {
+                "show" => {
+                    let shown = parse_panels(name, &value, &mut mistakes);
+                    // The trace belongs to the ring, so it stays unless it is hidden explicitly.
+                    let stays = |panel: &Panel| *panel == Panel::Trace || shown.contains(panel);
+                    if !shown.is_empty() {
+                        panels.retain(stays);
+                    }
+                }
+                "hide" => {
+                    let hidden = parse_panels(name, &value, &mut mistakes);
+                    panels.retain(|panel| !hidden.contains(panel));
+                }
+                "theme" if !matches!(&*value, "light" | "dark") => {
+                    mistakes.push(ignored(name, &value, text!("choose light or dark")));
+                }
+                "lang" if language::named(&value).is_none() => {
+                    let codes = language::ALL.map(|language| language.code).join(", ");
+                    mistakes.push(ignored(
+                        name,
+                        &value,
+                        &text!("choose among {names}", names = codes),
+                    ));
+                }
+                "embed" => read_switch(name, &value, &mut embed, &mut mistakes),
+                "projector" => read_switch(name, &value, &mut projector, &mut mistakes),
+                _ => {
+                    let result = options.read(name, &value);
+                    mistakes.extend(result.err().map(|advice| ignored(name, &value, &advice)));
+                }
+            }
+        }
+        if lesson_of_query(query).is_some() {
+            // A lesson in the address needs the panel for lessons, even if `show` or `hide` removes
+            // it.
+            let shown = std::mem::replace(&mut panels, Panel::ALL.to_vec());
+            panels.retain(|panel| shown.contains(panel) || *panel == Panel::Lessons);
+        }
+        Self { panels, embed, projector, run_options: options, mistakes }
+    }
+}
+
+/// The lesson in a query, by name or address.
+pub fn lesson_of_query(query: &str) -> Option<String> {
+    pairs(query).find(|(name, _)| *name == "lesson").map(|(_, value)| value)
+}
+
+/// The panel that a fragment opens, or an error if its name is unknown. None if the fragment names
+/// no panel.
+pub fn panel_of_fragment(fragment: &str) -> Option<Result<Panel, String>> {
+    let value = opened_name(fragment)?;
+    Some(Panel::named(&value).ok_or_else(|| ignored("panel", &value, &choices())))
+}
+
+/// The name of the tab or panel that a fragment opens.
+pub(crate) fn opened_name(fragment: &str) -> Option<String> {
+    pairs(fragment).find(|(name, _)| *name == "panel").map(|(_, value)| value)
+}
+
+/// The run in a fragment, still encoded.
+pub fn run_of_fragment(fragment: &str) -> Option<String> {
+    pairs(fragment).find(|(name, _)| *name == "run").map(|(_, value)| value)
+}
+
+/// The text of a comparison in a fragment.
+pub fn comparison_of_fragment(fragment: &str) -> Option<String> {
+    pairs(fragment).find(|(name, _)| *name == "compare").map(|(_, value)| value)
+}
+
+/// Returns the fragment with another open tab. Its other parts stay.
+pub fn with_tab(fragment: &str, tab: Tab) -> String {
+    with_opened(fragment, tab.id)
+}
+
+/// Returns the fragment with another open panel. Its other parts stay.
+pub fn with_panel(fragment: &str, panel: Panel) -> String {
+    with_opened(fragment, panel.id())
+}
+
+fn with_opened(fragment: &str, name: &str) -> String {
+    let parameters = fragment.trim_start_matches('#').split('&');
+    let parameters =
+        parameters.filter(|parameter| !parameter.is_empty() && !parameter.starts_with("panel="));
+    let mut text = "#".to_owned();
+    for parameter in parameters {
+        text += parameter;
+        text.push('&');
+    }
+    text + "panel=" + name
+}
+
+fn read_switch(name: &str, value: &str, state: &mut bool, mistakes: &mut Vec<String>) {
+    match value {
+        "true" | "" => *state = true,
+        "false" => *state = false,
+        _ => mistakes.push(ignored(name, value, text!("choose true or false"))),
+    }
+}
+
+fn parse_panels(name: &str, value: &str, mistakes: &mut Vec<String>) -> Vec<Panel> {
+    let mut panels = Vec::new();
+    for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
+        match Panel::named(panel_name) {
+            Some(panel) => panels.push(panel),
+            None => mistakes.push(ignored(name, panel_name, &choices())),
+        }
+    }
+    panels
+}
+
+fn choices() -> String {
+    let names = Panel::ALL.map(Panel::id);
+    text!("choose among {names}", names = names.join(", "))
+}
+
+pub(crate) fn ignored(name: &str, value: &str, advice: &str) -> String {
+    text!("Ignored URL parameter {name}={value}: {choose}.", name, value, choose = advice)
+}
+
+/// Returns the names and decoded values of a query or fragment.
+fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
+    let parameters =
+        text.trim_start_matches(['?', '#']).split('&').filter(|parameter| !parameter.is_empty());
+    parameters.map(|parameter| {
+        let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
+        (name, decoded(value))
+    })
+}
+
+/// Decodes percent encoding. Invalid sequences stay as they are.
+fn decoded(text: &str) -> String {
+    let bytes = text.as_bytes();
+    let digit = |at: usize| bytes.get(at).and_then(|byte| (*byte as char).to_digit(16));
+    let mut plain = Vec::with_capacity(bytes.len());
+    let mut at = 0;
+    while at < bytes.len() {
+        match (bytes[at], digit(at + 1), digit(at + 2)) {
+            (b'%', Some(high), Some(low)) => {
+                plain.push((high * 16 + low) as u8);
+                at += 3;
+            }
+            (byte, ..) => {
+                plain.push(if byte == b'+' { b' ' } else { byte });
+                at += 1;
+            }
+        }
+    }
+    String::from_utf8_lossy(&plain).into_owned()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    fn ids(query: &str) -> Vec<&'static str> {
+        Address::of_query(query).panels.into_iter().map(Panel::id).collect()
+    }
+
+    #[test]
+    fn panels_are_shown_and_hidden_by_name() {
+        assert_eq!(ids("").len(), Panel::ALL.len());
+        assert_eq!(ids("?show=faults,console"), ["trace", "console", "faults"]);
+        assert_eq!(ids("?hide=trace&show=console%2Cfaults"), ["console", "faults"]);
+        assert_eq!(ids("?show=console&hide=console,trace"), [""; 0]);
+        assert_eq!(ids("?show=faults&lesson=01-ring"), ["trace", "faults", "lessons"]);
+    }
+
+    #[test]
+    fn invalid_values_are_reported_and_ignored() {
+        let query = "?show=consol&theme=blue&embed=maybe&utm_source=x&projector=true";
+        let address = Address::of_query(query);
+        assert_eq!(address.panels.len(), Panel::ALL.len());
+        assert!(!address.embed && address.projector);
+        let mistakes = address.mistakes.join("\n");
+        assert_eq!(address.mistakes.len(), 3, "{mistakes}");
+        assert!(mistakes.contains("show=consol: choose among trace, console"));
+        assert!(mistakes.contains("theme=blue") && mistakes.contains("embed=maybe"), "{mistakes}");
+        assert!(Address::of_query("?theme=dark&embed").mistakes.is_empty());
+    }
+
+    #[test]
+    fn the_fragment_names_the_open_panel_and_keeps_the_rest() {
+        assert!(panel_of_fragment("").is_none() && panel_of_fragment("#run=abc").is_none());
+        let open = |fragment| panel_of_fragment(fragment).expect("it names one").map(Panel::id);
+        assert_eq!(open("#panel=faults"), Ok("faults"));
+        assert!(open("#panel=fault").is_err_and(|error| error.contains("panel=fault:")));
+        assert_eq!(run_of_fragment("#panel=faults&run=a-B_"), Some("a-B_".to_owned()));
+        assert_eq!(with_panel("", Panel::Charts), "#panel=charts");
+        let moved = with_tab("#run=a%20b&panel=faults&x=1", Tab::new("branches", "", &[]));
+        assert_eq!(moved, "#run=a%20b&x=1&panel=branches");
+    }
+
+    #[test]
+    fn encoding_is_undone_and_invalid_encoding_is_kept() {
+        assert_eq!(decoded("a+b%2Cc%C3%A9"), "a b,cé");
+        assert_eq!(decoded("100%&%2".trim_end()), "100%&%2");
+    }
+}

@@ -1,0 +1,70 @@
+//! Places and their tabs, and everything else that an address can open. Each feature declares its own.
+
+use super::Panel;
+use crate::text;
+use ringscope_lab::Anomaly;
+
+/// One of the main tabs beside the ring.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Place {
+    /// The name in element ids.
+    pub id: &'static str,
+    /// The name on the page, in English.
+    pub label: &'static str,
+    /// The icon, as a path in a square of 20 units.
+    pub icon: &'static str,
+    pub tabs: &'static [Tab],
+}
+
+impl Place {
+    pub fn label(self) -> &'static str {
+        text::of(self.label)
+    }
+
+    /// Returns the tabs of this place on a page with these panels.
+    pub fn tabs_among(self, panels: &[Panel]) -> Vec<Tab> {
+        let is_shown = |tab: &Tab| tab.panels.iter().any(|panel| panels.contains(panel));
+        self.tabs.iter().copied().filter(is_shown).collect()
+    }
+}
+
+/// A tab within a place. It has one task.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Tab {
+    /// The name in addresses and element ids.
+    pub id: &'static str,
+    label: &'static str,
+    /// The tab is on the page if `?show=` and `?hide=` leave one of these.
+    panels: &'static [Panel],
+    /// Whether the tab opens over the timeline, if that is beside it.
+    pub is_wide: bool,
+}
+
+impl Tab {
+    /// `label` is the name on the page, in English.
+    pub const fn new(id: &'static str, label: &'static str, panels: &'static [Panel]) -> Self {
+        Self { id, label, panels, is_wide: false }
+    }
+
+    pub const fn wide(self) -> Self {
+        Self { is_wide: true, ..self }
+    }
+
+    pub fn label(self) -> &'static str {
+        text::of(self.label)
+    }
+}
+
+/// Anything that an address or another part of the page can open.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Destination {
+    Tab(Tab),
+    Timeline,
+    Inspector,
+    /// Import and export.
+    Files,
+    Share,
+    LessonEditor,
+    /// The search for a run with this anomaly.
+    Find(Anomaly),
+}

@@ -1,0 +1,269 @@
+//! Active faults in words, each with the command that ends it.
+
+use crate::drawing::seats::Seats;
+use crate::session::lines;
+use crate::text;
+use crate::text::counts::names;
+use ringscope_engine::base::{Duration, NodeId, Region, VirtualTime};
+use ringscope_engine::global::{RegionFault, Replication};
+use ringscope_engine::sim::{LinkFault, NodeStatus, Skew, Split, World};
+use ringscope_scenario::Line;
+
+/// A faulty link. Without nodes, the fault applies to all links that have no fault of their own.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct FaultyLink {
+    pub between: Option<(NodeId, NodeId)>,
+    pub fault: LinkFault,
+    pub oneway: bool,
+}
+
+impl FaultyLink {
+    pub fn words(&self) -> String {
+        let link = match (self.between, self.oneway) {
+            (Some((a, b)), true) => text!("Link from {a} to {b}", a, b),
+            (Some((a, b)), false) => text!("Link between {a} and {b}", a, b),
+            (None, _) => text!("All links").to_owned(),
+        };
+        let LinkFault { latency, loss, duplicate } = self.fault;
+        let mut faults = Vec::new();
+        if latency > Duration::default() {
+            faults.push(text!("+{latency} latency", latency));
+        }
+        if loss > 0 {
+            faults.push(text!("{loss}% message loss", loss));
+        }
+        if duplicate > 0 {
+            faults.push(text!("{duplicate}% duplicated messages", duplicate));
+        }
+        let faults = faults.into_iter().reduce(|one, other| text!("{one}, {other}", one, other));
+        text!("{link}: {faults}", link, faults = faults.unwrap_or_default())
+    }
+
+    /// The command that ends the fault.
+    fn end(&self) -> Line {
+        let (one, other) = self.between.unzip();
+        let oneway = self.oneway.then_some(true);
+        Line::Link { one, other, latency: None, loss: None, duplicate: None, oneway }
+    }
+}
+
+/// Faults of the network and of clocks, and scheduled commands.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Faults {
+    pub splits: Vec<Split>,
+    pub links: Vec<FaultyLink>,
+    /// The regions of all global tables, each with its fault.
+    pub regions: Vec<(Region, Option<RegionFault>)>,
+    /// Scheduled commands with their times, earliest first.
+    pub scheduled: Vec<(VirtualTime, String)>,
+    /// The error of each node's clock.
+    pub ahead: Vec<Skew>,
+}
+
+/// An active fault in words, and the command that ends it, if there is one.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ActiveFault {
+    pub words: String,
+    pub end: Option<Line>,
+}
+
+impl Faults {
+    pub fn of(world: &World) -> Self {
+        let faults = world.faults();
+        let link_faults: Vec<(NodeId, NodeId, LinkFault)> = faults.links().collect();
+        let mut links = Vec::new();
+        for (a, b, fault) in &link_faults {
+            let same_back = link_faults.contains(&(*b, *a, *fault));
+            if !same_back || a < b {
+                let between = Some((*a, *b));
+                links.push(FaultyLink { between, fault: *fault, oneway: !same_back });
+            }
+        }
+        let everywhere = faults.everywhere();
+        if !everywhere.is_none() {
+            links.push(FaultyLink { between: None, fault: everywhere, oneway: false });
+        }
+        let nodes = (0..world.config().nodes).map(NodeId);
+        Self {
+            splits: faults.splits().to_vec(),
+            links,
+            regions: world.replication().map(regions).unwrap_or_default(),
+            scheduled: world.scheduled().into_iter().map(|(at, c)| (at, c.to_string())).collect(),
+            ahead: nodes.map(|node| faults.clock(node).ahead(world.now())).collect(),
+        }
+    }
+
+    /// Lists all active faults.
+    pub fn in_force(&self, nodes: &[NodeStatus]) -> Vec<ActiveFault> {
+        let end =
+            |description: String, end: Line| ActiveFault { words: description, end: Some(end) };
+        let mut all: Vec<ActiveFault> = Vec::new();
+        for split in &self.splits {
+            all.push(end(
+                split_words(split, Seats::of(nodes.iter().map(|status| status.standing))),
+                Line::Heal,
+            ));
+        }
+        all.extend(self.links.iter().map(|link| end(link.words(), link.end())));
+        for &(region, fault) in &self.regions {
+            all.extend(fault.map(|fault| match fault {
+                RegionFault::Isolated => {
+                    end(text!("{region} is isolated from the other regions", region), Line::Heal)
+                }
+                RegionFault::Lag(span) => end(
+                    text!("Messages from and to {region} take {span} longer", region, span),
+                    Line::Lag { region, by: Duration::default() },
+                ),
+            }));
+        }
+        for status in nodes.iter().filter(|status| !status.standing.is_over()) {
+            let node = status.node;
+            match (status.up, status.whole) {
+                (false, true) => {
+                    all.push(end(text!("{node} is down", node), lines::restart(&[node])))
+                }
+                (false, false) => all.push(end(
+                    text!("{node} is down and has lost its disk", node),
+                    lines::restart(&[node]),
+                )),
+                (true, false) => all.push(ActiveFault {
+                    words: text!("{node} is rebuilding after disk loss", node),
+                    end: None,
+                }),
+                (true, true) => {}
+            }
+            if status.paused {
+                let description = text!(
+                    "{node} is paused (messages and timers waiting: {waiting})",
+                    node,
+                    waiting = status.waiting
+                );
+                all.push(end(description, Line::Resume(vec![node])));
+            }
+            if status.slow_by > Duration::default() {
+                let description = text!(
+                    "{node} is slow: messages and disk writes take {span} longer",
+                    node,
+                    span = status.slow_by
+                );
+                all.push(end(description, Line::Slow { node, by: Duration::default() }));
+            }
+            if !status.clock.is_right() {
+                let description =
+                    text!("Clock of {node}: {error}", node, error = self.clock_words(status));
+                let (skew, drift) = (Some(Skew::default()), Some(0));
+                all.push(end(description, Line::Clock { node, skew, drift }));
+            }
+        }
+        all
+    }
+
+    /// Describes the error of a node's clock.
+    pub fn clock_words(&self, status: &NodeStatus) -> String {
+        let ahead = self.ahead.get(status.node.index()).copied().unwrap_or_default();
+        let shown = match ahead.0 {
+            0 => text!("correct").to_owned(),
+            1.. => text!("{ahead} ahead", ahead),
+            _ => text!("{behind} behind", behind = Skew(-ahead.0)),
+        };
+        match status.clock.drift_ppm {
+            0 => shown,
+            ppm @ 1.. => text!("{shown}, gains {drift} µs per second", shown, drift = ppm),
+            ppm => text!("{shown}, loses {drift} µs per second", shown, drift = ppm.unsigned_abs()),
+        }
+    }
+}
+
+fn regions(replication: &Replication) -> Vec<(Region, Option<RegionFault>)> {
+    let used = Region::all().filter(|region| replication.uses(*region));
+    used.map(|region| (region, replication.links().fault_of(region))).collect()
+}
+
+/// Describes which nodes a partition separates.
+pub fn split_words(split: &Split, seats: Seats) -> String {
+    let all = || seats.nodes();
+    let is_here = |node: &NodeId| split.nodes.contains(node);
+    let is_there = |node: &NodeId| match split.from.is_empty() {
+        true => !is_here(node),
+        false => split.from.contains(node),
+    };
+    let named = |nodes: Vec<NodeId>| names(&nodes);
+    let here = named(all().filter(is_here).collect());
+    let there = named(all().filter(is_there).collect());
+    match split.oneway {
+        true => {
+            text!(
+                "One-way network partition: messages from {here} to {there} are lost",
+                here,
+                there
+            )
+        }
+        false => text!("Network partition: {here} cannot communicate with {there}", here, there),
+    }
+}
+
+/// Describes which nodes suspect a node. None if there are none.
+pub fn suspicion_words(node: NodeId, nodes: &[NodeStatus]) -> Option<String> {
+    suspects_words(node, nodes).map(|by| text!("suspected {by}", by))
+}
+
+/// Names the nodes that suspect a node: `by 2 of 4 (A, B)`.
+pub fn suspects_words(node: NodeId, nodes: &[NodeStatus]) -> Option<String> {
+    let suspecting: Vec<NodeId> = nodes
+        .iter()
+        .filter(|other| other.suspects.contains(&node))
+        .map(|other| other.node)
+        .collect();
+    let judges = judges(node, nodes);
+    (!suspecting.is_empty()).then(|| {
+        text!(
+            "by {count} of {judges} nodes ({names})",
+            count = suspecting.len(),
+            judges,
+            names = names(&suspecting)
+        )
+    })
+}
+
+/// Number of nodes that could suspect a node: all that are up, except itself.
+pub fn judges(node: NodeId, nodes: &[NodeStatus]) -> usize {
+    nodes.iter().filter(|other| other.up && other.node != node).count()
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::Stage;
+    use ringscope_engine::base::ClientId;
+    use ringscope_engine::sim::ClusterConfig;
+
+    #[test]
+    fn every_fault_is_listed_with_the_command_that_ends_it() {
+        let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+        for line in [
+            "split A B oneway=true",
+            "link A C loss=10 oneway=true",
+            "link D E latency=5ms",
+            "link duplicate=3",
+            "crash C",
+            "pause D",
+            "slow B 20ms",
+            "clock E skew='-5s' drift=20",
+            "in 5s 'crash A'",
+        ] {
+            stage.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+        }
+        let in_force = |stage: &Stage| {
+            let world = stage.world();
+            Faults::of(world).in_force(&world.node_statuses())
+        };
+        assert_eq!(Faults::of(stage.world()).scheduled.len(), 1);
+        let faults = in_force(&stage);
+        assert_eq!(faults.len(), 8, "{faults:?}");
+        for fault in faults.iter().rev() {
+            let end = fault.end.as_ref().expect("it can be ended");
+            stage.run(end, ClientId(0)).unwrap_or_else(|error| panic!("{end}: {error}"));
+        }
+        assert_eq!(in_force(&stage), []);
+    }
+}

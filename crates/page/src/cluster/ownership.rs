@@ -1,0 +1,194 @@
+//! A change of ownership as the page shows it: its stage, the nodes it waits for, and the token
+//! ranges that change owner.
+
+use crate::session::forecast::{Plan, requested_change};
+use crate::session::{Query, Stage};
+use crate::text;
+use crate::text::counts::names;
+use ringscope_engine::base::{ClientId, NodeId, Result, heap_sort};
+use ringscope_engine::ring::{Change, ChangeStage, PreferenceLists, Swap};
+use ringscope_engine::sim::World;
+use ringscope_scenario::{Line, cluster_commands};
+
+/// A part of the ring in which one node replaces another as a replica.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Stretch {
+    /// The start, in turns.
+    pub from: f64,
+    /// The end, in turns.
+    pub to: f64,
+    pub swap: Swap,
+    /// Number of items there on the old replica, and on the new one.
+    pub items: [u32; 2],
+}
+
+impl Stretch {
+    /// The share of the items that the new replica has already.
+    pub fn share(&self) -> f64 {
+        let [old, new] = self.items.map(f64::from);
+        if old == 0.0 { 0.0 } else { (new / old).min(1.0) }
+    }
+}
+
+/// The change in progress.
+#[derive(Clone, Debug, PartialEq)]
+pub struct ChangeInProgress {
+    pub change: Change,
+    pub stage: ChangeStage,
+    pub step: u32,
+    pub steps: u32,
+    /// Number of token ranges that change owner.
+    pub ranges: usize,
+    pub stretches: Vec<Stretch>,
+}
+
+/// The state of all changes of ownership.
+#[derive(Clone, Debug, PartialEq)]
+pub struct OwnershipChanges {
+    pub epoch: u32,
+    pub moving: Option<ChangeInProgress>,
+    pub queue: Vec<String>,
+    pub leaving: Vec<NodeId>,
+    /// Nodes that do not use the current ring yet, including those that are down.
+    pub behind: Vec<NodeId>,
+}
+
+impl OwnershipChanges {
+    /// Returns none if nothing changes.
+    pub fn of(world: &World) -> Option<Self> {
+        let lists = world.preference_lists();
+        let topology = lists.topology();
+        world.is_changing().then(|| Self {
+            epoch: topology.epoch.0,
+            moving: ChangeInProgress::of(world, lists),
+            queue: topology.queue.iter().map(|(_, change)| change.to_string()).collect(),
+            leaving: topology.leaving.clone(),
+            behind: lists
+                .members()
+                .iter()
+                .copied()
+                .filter(|node| is_behind(world, *node))
+                .collect(),
+        })
+    }
+
+    /// Describes the current change, and the nodes that are not yet on the current ring.
+    pub fn words(&self) -> String {
+        let behind = match self.behind.as_slice() {
+            [] => String::new(),
+            nodes => {
+                let nodes = names(nodes);
+                format!(
+                    " {}",
+                    text!(
+                        "Not yet on the current ring (epoch {epoch}): {nodes}.",
+                        epoch = self.epoch,
+                        nodes
+                    )
+                )
+            }
+        };
+        let now = match (&self.moving, self.leaving.as_slice()) {
+            (Some(moving), _) => moving.words(),
+            (None, []) => text!("Nodes are agreeing on the new ring.").to_owned(),
+            (None, leaving) => {
+                text!("{leaving} transfers its data, then leaves.", leaving = names(leaving))
+            }
+        };
+        now + &behind
+    }
+}
+
+fn is_behind(world: &World, node: NodeId) -> bool {
+    let epoch = world.preference_lists().epoch();
+    world.node(node).is_none_or(|it| it.lists().epoch() != epoch)
+}
+
+impl ChangeInProgress {
+    fn of(world: &World, lists: &PreferenceLists) -> Option<Self> {
+        let underway = lists.topology().underway.as_ref()?;
+        let ring = lists.ring();
+        let mut counts = vec![[0u32; 2]; ring.vnodes().len()];
+        for (node, key, _) in world.stored() {
+            let at = ring.successor(key.position);
+            if let Some(swap) = lists.planned_swap(at) {
+                // From the stage `Read` on, `planned_swap` returns the swap in reverse. Corrected
+                // below.
+                counts[at][0] += u32::from(node == swap.leaves);
+                counts[at][1] += u32::from(node == swap.joins);
+            }
+        }
+        let have_moved = underway.stage == ChangeStage::Read;
+        let mut stretches: Vec<Stretch> = Vec::new();
+        let mut ranges = 0;
+        for (at, [left, joined]) in counts.into_iter().enumerate() {
+            let Some(Swap { leaves, joins }) = lists.planned_swap(at) else { continue };
+            ranges += 1;
+            let (swap, items) = match have_moved {
+                true => (Swap { leaves: joins, joins: leaves }, [joined, left]),
+                false => (Swap { leaves, joins }, [left, joined]),
+            };
+            let to = ring.vnodes()[at].token.turn();
+            let from = to - ring.width(at);
+            // Neighbouring ranges with the same swap are drawn as one.
+            match stretches.last_mut() {
+                Some(last) if last.swap == swap && (last.to - from).abs() < 1e-9 => {
+                    last.to = to;
+                    last.items = [last.items[0] + items[0], last.items[1] + items[1]];
+                }
+                _ => stretches.push(Stretch { from, to, swap, items }),
+            }
+        }
+        let (step, steps) = (underway.steps_done + 1, underway.steps());
+        let change = underway.change.clone();
+        Some(Self { change, stage: underway.stage, step, steps, ranges, stretches })
+    }
+
+    /// Number of items that new replicas have already, and that they will have in the end.
+    pub fn items(&self) -> [u32; 2] {
+        let add = |sum: [u32; 2], it: &Stretch| {
+            [sum[0] + it.items[1].min(it.items[0]), sum[1] + it.items[0]]
+        };
+        self.stretches.iter().fold([0, 0], add)
+    }
+
+    fn words(&self) -> String {
+        let mut owners: Vec<NodeId> = self.stretches.iter().map(|it| it.swap.joins).collect();
+        heap_sort(&mut owners, NodeId::cmp);
+        owners.dedup();
+        let new = names(&owners);
+        let [there, all] = self.items();
+        match self.stage {
+            ChangeStage::Prepare => text!("Sending the new ring to all nodes.").to_owned(),
+            ChangeStage::Write => text!(
+                "Writes go to the old and the new replicas, and need W acknowledgements from each \
+                 group. New replicas: {new}.",
+                new
+            ),
+            ChangeStage::Stream if owners.len() == 1 => {
+                text!("{new} is copying its data: {there} of {all} items.", new, there, all)
+            }
+            ChangeStage::Stream => {
+                text!("{new} are copying their data: {there} of {all} items.", new, there, all)
+            }
+            ChangeStage::Read => text!(
+                "Reads go to the new replicas. Writes still go to both the old and the new ones."
+            )
+            .to_owned(),
+        }
+    }
+}
+
+/// The forecast for a command; none if the command changes no ownership. An error if the command
+/// cannot run now.
+pub struct PlanOf<'a>(pub &'a Line);
+
+impl Query for PlanOf<'_> {
+    type View = Result<Option<Plan>>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        let commands = cluster_commands(stage.history(), self.0, ClientId(0))?;
+        let change = commands.iter().find_map(requested_change);
+        change.map(|change| Plan::in_world(stage.world(), change)).transpose()
+    }
+}

@@ -1,0 +1,50 @@
+//! Backups, the jobs that write and restore them, and the past of a table.
+
+use crate::session::{Query, Stage};
+use ringscope_engine::backup::{Backup, Job};
+use ringscope_engine::data::TableSchema;
+use ringscope_engine::sim::TableHistory;
+
+/// The backups, with those of deleted tables.
+pub struct Backups;
+
+impl Query for Backups {
+    type View = Vec<Backup>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        stage.world().backups().cloned().collect()
+    }
+}
+
+/// The number of backups in the archive.
+pub struct BackupCount;
+
+impl Query for BackupCount {
+    type View = usize;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        stage.world().archive().backups().len()
+    }
+}
+
+/// The backups and restores in progress.
+pub struct Jobs;
+
+impl Query for Jobs {
+    type View = Vec<Job>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        stage.world().archive().jobs().to_vec()
+    }
+}
+
+/// The earlier states of a table; none without point-in-time recovery.
+pub struct PastOf<'a>(pub &'a TableSchema);
+
+impl Query for PastOf<'_> {
+    type View = Option<TableHistory>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        stage.world().past_of(self.0)
+    }
+}

@@ -1,0 +1,106 @@
+//! Reads DynamoDB's responses for display.
+
+use serde::Deserialize;
+use serde_json::value::RawValue;
+
+use super::Form;
+use crate::text;
+use crate::text::counts;
+use ringscope_engine::data::{Item, TableSchema};
+
+/// At most this many columns are shown; the response itself has the others.
+const COLUMNS: usize = 7;
+
+#[derive(Deserialize)]
+struct Wire<'a> {
+    #[serde(rename = "__type")]
+    kind: Option<String>,
+    #[serde(alias = "Message")]
+    message: Option<String>,
+    #[serde(rename = "Items", borrow, default)]
+    items: Vec<&'a RawValue>,
+    #[serde(rename = "Item", borrow)]
+    item: Option<&'a RawValue>,
+    #[serde(rename = "Attributes", borrow)]
+    attributes: Option<&'a RawValue>,
+    #[serde(rename = "Count")]
+    count: Option<usize>,
+    #[serde(rename = "ScannedCount")]
+    scanned: Option<usize>,
+    #[serde(rename = "LastEvaluatedKey", borrow)]
+    last: Option<&'a RawValue>,
+}
+
+/// The parts of a response that the page shows.
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Reply {
+    /// Name and message of an error.
+    pub error: Option<(String, String)>,
+    pub items: Vec<Item>,
+    /// Columns of the result table, key attributes first.
+    pub columns: Vec<String>,
+    /// `Count` and `ScannedCount` of a page: items returned, and items evaluated.
+    pub counts: Option<[usize; 2]>,
+    /// `LastEvaluatedKey` as JSON, where the next page begins.
+    pub next: Option<String>,
+}
+
+impl Reply {
+    /// Reads a response. One that cannot be read gives an empty reply.
+    pub fn of(json: &str, schema: Option<&TableSchema>, form: Option<&Form>) -> Self {
+        let Ok(wire) = serde_json::from_str::<Wire>(json) else { return Self::default() };
+        let error = wire.kind.map(|kind| {
+            let name = kind.rsplit('#').next().unwrap_or_default().to_owned();
+            (name, wire.message.unwrap_or_default())
+        });
+        let raw = wire.items.into_iter().chain(wire.item).chain(wire.attributes);
+        let items: Vec<Item> =
+            raw.filter_map(|raw| Item::from_dynamodb_json(raw.get()).ok()).collect();
+        let count = wire.count;
+        Self {
+            error,
+            columns: columns(&items, schema, form),
+            items,
+            counts: count.map(|count| [count, wire.scanned.unwrap_or(count)]),
+            next: wire.last.map(|last| last.get().to_owned()),
+        }
+    }
+
+    /// Describes the size of a page in a sentence; `None` if the response is not a page.
+    pub fn words(&self) -> Option<String> {
+        let [count, scanned] = self.counts?;
+        let items = counts::items(count);
+        let items = match scanned == count {
+            true => items,
+            false => text!("{items} returned, {scanned} evaluated", items, scanned),
+        };
+        Some(match self.next {
+            Some(_) => text!("{items}. There may be more on the next page.", items),
+            None => items + ".",
+        })
+    }
+}
+
+/// Returns the columns: key attributes of the table and the index, then attributes in the form's
+/// conditions, then all others.
+fn columns(items: &[Item], schema: Option<&TableSchema>, form: Option<&Form>) -> Vec<String> {
+    let mut columns: Vec<String> = Vec::new();
+    let mut add = |name: &str| {
+        if !columns.iter().any(|column| column == name) {
+            columns.push(name.to_owned());
+        }
+    };
+    let has_attribute = |name: &str| items.iter().any(|item| item.get(name).is_some());
+    if let Some(schema) = schema {
+        let keys = ["", form.map_or("", |form| &form.index)];
+        let keys = keys.map(|index| super::Source::of(schema, index));
+        let keys = keys.iter().flat_map(|source| source.partition.iter().chain(&source.sort));
+        keys.filter(|key| has_attribute(&key.name)).for_each(|key| add(&key.name));
+    }
+    let conditions =
+        form.iter().flat_map(|form| &form.clauses).map(|clause| clause.attribute.trim());
+    conditions.filter(|name| has_attribute(name)).for_each(&mut add);
+    items.iter().flat_map(Item::iter).for_each(|(name, _)| add(name));
+    columns.truncate(COLUMNS);
+    columns
+}

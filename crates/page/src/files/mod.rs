@@ -1,0 +1,4 @@
+//! Imported files: previews of tables, and recordings of a server.
+
+pub mod preview;
+pub mod recording;

@@ -1,0 +1,50 @@
+//! The place Learn. Lessons on the page: their list, their content, and the reader's progress.
+//!
+//! ```text
+//!   ?lesson=…, a card, a file ──▶ Origin ──text──▶ Lesson ──▶ LessonView      content for display
+//!                                                    └──────▶ LessonProgress  commands, answers, goals
+//!                                                                ├─ commands, in order ──▶ Stage
+//!                                                                └─ StoredProgress ──▶ storage
+//! ```
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`index`] | the lessons that come with the page |
+//! | [`origin`] | the source of a lesson, and errors in opening it |
+//! | [`prose`] | the subset of Markdown that lessons use |
+//! | [`view`] | a lesson as the page shows it |
+//! | [`progress`] | the reader's progress in an open lesson |
+//! | [`stored`] | the progress that is stored |
+//! | [`draft`] | a lesson in the editor |
+//!
+//! A lesson may come from an untrusted source. Its text never becomes HTML or script, its links
+//! lead only to web addresses, and its commands change only the simulated cluster.
+//!
+//! Must not depend on: DOM elements, storage, the network.
+
+pub mod draft;
+pub mod index;
+pub mod origin;
+pub mod progress;
+pub mod prose;
+pub mod stored;
+pub mod view;
+
+pub use draft::{Check, Draft};
+pub use index::Listed;
+pub use origin::{LessonError, Origin};
+pub use progress::{GoalNews, LessonProgress, LineState, Shown, TryLine};
+pub use stored::StoredProgress;
+pub use view::{LessonView, Part};
+
+use crate::address::{Panel, Place, Tab};
+use crate::later;
+
+pub const LESSONS: Tab = Tab::new("lessons", later!("Lessons"), &[Panel::Lessons]);
+
+pub const PLACE: Place = Place {
+    id: "learn",
+    label: later!("Learn"),
+    icon: "M2.5 7L10 3.5 17.5 7 10 10.5zM5.5 8.8V13c2 2 7 2 9 0V8.8",
+    tabs: &[LESSONS],
+};

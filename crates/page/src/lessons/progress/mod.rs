@@ -1,0 +1,378 @@
+//! A reader's progress in a lesson: commands that ran, answers to questions, and goals.
+//!
+//! Each command waits for the one before it, so a reader who clicks fast gets the same result as
+//! one who watches. A reached goal stays reached when the reader goes to another time or branch.
+//! Its explanation refers to events of the branch on which it was reached.
+
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use super::{LessonView, Origin, Part, StoredProgress};
+use crate::session::Stage;
+use crate::session::transcript::Outcome;
+use crate::text;
+use ringscope_engine::base::{Error, EventSeq, Result, VirtualTime};
+use ringscope_engine::travel::BranchId;
+use ringscope_scenario as scenario;
+use ringscope_scenario::lesson::{Block, Lesson, Standing, Watch};
+
+/// A command of the lesson that the reader can run.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct TryLine {
+    pub text: String,
+    /// The text above the line.
+    pub caption: String,
+    pub state: LineState,
+}
+
+/// State of a command.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum LineState {
+    #[default]
+    Open,
+    /// Waits for the commands before it.
+    Waits,
+    Going,
+    /// Finished, with its output.
+    Done(String),
+    /// Rejected, or its request failed; with the reason.
+    Failed(String),
+}
+
+/// State of a goal in this attempt.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub enum Shown {
+    #[default]
+    Open,
+    /// By these events, in the order of the goal's sights.
+    Reached(Vec<Point>),
+    /// By this event, which matches the goal's spoil with this index.
+    Spoiled(usize, Point),
+}
+
+/// An event to which the reader can jump.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Point {
+    pub branch: BranchId,
+    pub event: EventSeq,
+    pub at: VirtualTime,
+    /// As the trace prints it.
+    pub words: String,
+}
+
+/// Reports that a goal was reached or spoiled, for example to the page that embeds this one.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GoalNews {
+    /// The lesson's name, URL or file name.
+    pub lesson: String,
+    /// Counted from 1.
+    pub goal: usize,
+    /// How many goals the lesson has.
+    pub goals: usize,
+    /// If false, the goal was spoiled, and can be reached in another attempt.
+    pub is_reached: bool,
+}
+
+/// Position of a command: its group, and its index in the group.
+type LinePosition = (usize, usize);
+
+/// The command that is running.
+#[derive(Debug)]
+struct RunningLine {
+    position: LinePosition,
+    /// Its number in the command history.
+    number: u64,
+    /// Branch and event at which it began.
+    from: (BranchId, EventSeq),
+}
+
+/// A reader's progress in a lesson.
+pub struct LessonProgress {
+    pub origin: Origin,
+    pub lesson: Rc<Lesson>,
+    pub sheet: Rc<LessonView>,
+    /// The current step.
+    pub step: usize,
+    /// The commands by group; the last group is the solution.
+    pub groups: Vec<Vec<TryLine>>,
+    pub goals: Vec<Shown>,
+    /// Answers and reached goals, with those of earlier attempts.
+    pub kept: StoredProgress,
+    /// Whether this attempt runs the solution. Then no goal is recorded as reached.
+    pub is_solution: bool,
+    watch: Watch,
+    cluster: u64,
+    /// The branch on which the reader last was in the lesson's cluster.
+    pub branch: BranchId,
+    judged_at: Option<(BranchId, EventSeq)>,
+    /// Set while the reader looks at an event: its position, and the branch to return to.
+    visiting: Option<((BranchId, EventSeq), BranchId)>,
+    queue: VecDeque<LinePosition>,
+    running: Option<RunningLine>,
+    /// Not reported yet.
+    reports: Vec<GoalNews>,
+}
+
+impl LessonProgress {
+    /// Begins a lesson: runs its setup in a new cluster. The previous history stays as a branch.
+    ///
+    /// # Errors
+    /// If a setup command fails; the message names it. The previous history is then back on the
+    /// stage.
+    pub fn begin(
+        origin: Origin,
+        lesson: Rc<Lesson>,
+        mut kept: StoredProgress,
+        stage: &mut Stage,
+    ) -> Result<Self> {
+        set_up(&lesson, stage)?;
+        let groups = lesson.blocks.iter().filter_map(|block| match block {
+            Block::Try(lines) => Some(lines),
+            _ => None,
+        });
+        let group = |(at, lines): (usize, &Vec<String>)| -> Vec<TryLine> {
+            let mut captions = lesson.captions.get(at).into_iter().flatten();
+            let line = |text: &String| TryLine {
+                text: text.clone(),
+                caption: captions.next().cloned().unwrap_or_default(),
+                state: LineState::Open,
+            };
+            lines.iter().map(line).collect()
+        };
+        let sheet = LessonView::of(&lesson);
+        kept.goals.resize(sheet.goals.len(), false);
+        kept.answers.resize(sheet.questions.len(), None);
+        for (answer, question) in kept.answers.iter_mut().zip(&sheet.questions) {
+            *answer = answer.filter(|answer| *answer < question.answers.len());
+        }
+        Ok(Self {
+            groups: groups.chain([&lesson.solution]).enumerate().map(group).collect(),
+            goals: vec![Shown::Open; sheet.goals.len()],
+            watch: Watch::new(lesson.goals.clone(), stage.history()),
+            cluster: stage.cluster(),
+            branch: stage.history().branch().id,
+            sheet: Rc::new(sheet),
+            step: 0,
+            is_solution: false,
+            judged_at: None,
+            visiting: None,
+            queue: VecDeque::new(),
+            running: None,
+            reports: Vec::new(),
+            origin,
+            lesson,
+            kept,
+        })
+    }
+
+    /// Returns the index of the solution's group.
+    pub fn solution(&self) -> usize {
+        self.groups.len() - 1
+    }
+
+    /// Whether the stage shows the lesson's cluster, and not another one.
+    pub fn is_here(&self, stage: &Stage) -> bool {
+        stage.cluster() == self.cluster
+    }
+
+    /// Whether a command is running or waiting.
+    pub fn is_busy(&self) -> bool {
+        self.running.is_some() || !self.queue.is_empty()
+    }
+
+    /// Queues commands of a group. Commands from before finish at once.
+    pub fn queue(&mut self, group: usize, lines: std::ops::Range<usize>, stage: &mut Stage) {
+        self.finish_all(stage);
+        if let Some((_, from)) =
+            self.visiting.take().filter(|(position, _)| *position == cursor(stage))
+        {
+            // The reader only looked at a past event: the commands belong at the end of the branch.
+            stage.go_to_end(from);
+        }
+        for line in lines {
+            self.set((group, line), LineState::Waits);
+            self.queue.push_back((group, line));
+        }
+    }
+
+    /// Jumps to the time of an event.
+    pub fn visit(&mut self, point: &Point, stage: &mut Stage) {
+        self.finish_all(stage);
+        let from = match self.visiting.take() {
+            Some((position, from)) if position == cursor(stage) => from,
+            _ => stage.history().branch().id,
+        };
+        if stage.go_after(point.branch, point.event) {
+            self.visiting = Some((cursor(stage), from));
+        }
+    }
+
+    /// Starts the next command once the previous one has finished. Returns whether there was
+    /// anything to do.
+    pub fn start_next(&mut self, stage: &mut Stage) -> bool {
+        if !stage.is_line_over() {
+            return false;
+        }
+        if let Some(running) = self.running.take() {
+            self.settle(&running, stage);
+            // Judge now: what is true after this command can be false after the next one.
+            self.judge(stage);
+            return true;
+        }
+        let Some(position) = self.queue.pop_front() else { return false };
+        let text = self.groups[position.0][position.1].text.clone();
+        let number = stage.transcript.next_number();
+        match stage.begin_line(&text) {
+            Ok(()) => {
+                self.running = Some(RunningLine { position, number, from: cursor(stage) });
+                self.set(position, LineState::Going);
+            }
+            Err(error) => {
+                self.set(position, LineState::Failed(error.message));
+                self.drop_queue();
+            }
+        }
+        true
+    }
+
+    /// Finishes all running and waiting commands at once.
+    pub fn finish_all(&mut self, stage: &mut Stage) {
+        stage.finish_line();
+        while self.start_next(stage) {
+            stage.finish_line();
+        }
+    }
+
+    /// Records the outcome of a finished command.
+    fn settle(&mut self, running: &RunningLine, stage: &Stage) {
+        let mut entries = stage.transcript.entries();
+        let state = match entries.find(|entry| entry.number == running.number).map(|it| &it.outcome)
+        {
+            Some(Outcome::Done(output)) => LineState::Done(output.clone()),
+            Some(Outcome::Failed(why)) => LineState::Failed(why.clone()),
+            _ => LineState::Done(String::new()),
+        };
+        self.set(running.position, state);
+        let (branch, events) = cursor(stage);
+        if branch != running.from.0 || events < running.from.1 {
+            // The reader has jumped elsewhere, but the waiting commands were meant for the old
+            // place.
+            self.drop_queue();
+        }
+    }
+
+    fn drop_queue(&mut self) {
+        for position in std::mem::take(&mut self.queue) {
+            self.set(position, LineState::Open);
+        }
+    }
+
+    fn set(&mut self, (group, line): LinePosition, state: LineState) {
+        self.groups[group][line].state = state;
+    }
+
+    /// Judges the goals, and returns those that were reached or spoiled since the last call. Costs
+    /// nothing if there are no new events.
+    pub fn judge_goals(&mut self, stage: &Stage) -> Vec<GoalNews> {
+        self.judge(stage);
+        std::mem::take(&mut self.reports)
+    }
+
+    /// Updates the goals, but only at the end of the history: a reader who goes back looks at
+    /// events that were judged before.
+    fn judge(&mut self, stage: &Stage) {
+        if !self.is_here(stage) {
+            return;
+        }
+        let now = Some(cursor(stage));
+        self.branch = stage.history().branch().id;
+        if self.judged_at == now || !stage.history().is_at_end() {
+            return;
+        }
+        self.judged_at = now;
+        self.watch.look(stage.history());
+        for (at, (_, standing)) in self.watch.standings().enumerate() {
+            let is_reached = match (standing, &self.goals[at]) {
+                (_, Shown::Reached(_)) | (Standing::Spoiled(..), Shown::Spoiled(..)) => continue,
+                (Standing::Open, _) => {
+                    self.goals[at] = Shown::Open;
+                    continue;
+                }
+                (Standing::Reached(events), _) => {
+                    let points = events.iter().map(|event| point(*event, stage));
+                    self.goals[at] = Shown::Reached(points.collect());
+                    self.kept.goals[at] |= !self.is_solution;
+                    true
+                }
+                (Standing::Spoiled(spoil, event), _) => {
+                    self.goals[at] = Shown::Spoiled(*spoil, point(*event, stage));
+                    false
+                }
+            };
+            let lesson = self.origin.name().to_owned();
+            self.reports.push(GoalNews {
+                lesson,
+                goal: at + 1,
+                goals: self.goals.len(),
+                is_reached,
+            });
+        }
+    }
+
+    /// Whether the current step has an unanswered question, which blocks the next step.
+    pub fn has_open_question(&self) -> bool {
+        let parts =
+            self.sheet.steps.get(self.step).map_or(&[][..], |step| &self.sheet.parts[step.clone()]);
+        let is_open =
+            |part: &Part| matches!(part, Part::Question(at) if self.kept.answers[*at].is_none());
+        parts.iter().any(is_open)
+    }
+
+    /// How many goals are spoiled now.
+    pub fn spoiled(&self) -> usize {
+        self.goals.iter().filter(|goal| matches!(goal, Shown::Spoiled(..))).count()
+    }
+
+    /// How many goals are reached in this attempt.
+    pub fn reached(&self) -> usize {
+        self.goals.iter().filter(|goal| matches!(goal, Shown::Reached(_))).count()
+    }
+}
+
+fn set_up(lesson: &Lesson, stage: &mut Stage) -> Result<()> {
+    let first = lesson.setup.first().and_then(|line| scenario::parse(line).ok());
+    if first.and_then(|(line, _)| scenario::cluster_config(&line)).is_none() {
+        return Err(Error::invalid(text!(
+            "The setup must start with a cluster command, for example: cluster nodes=5"
+        )));
+    }
+    for (at, line) in lesson.setup.iter().enumerate() {
+        if let Err(error) = stage.begin_line(line) {
+            if at > 0 {
+                // The first command, `cluster`, has already replaced the world.
+                stage.bring_back();
+            }
+            return Err(Error { message: format!("{line}: {}", error.message), ..error });
+        }
+        stage.finish_line();
+    }
+    Ok(())
+}
+
+/// Returns the current branch and event.
+fn cursor(stage: &Stage) -> (BranchId, EventSeq) {
+    (stage.history().branch().id, stage.history().moment().events)
+}
+
+fn point(event: EventSeq, stage: &Stage) -> Point {
+    let found = stage.events().get(event);
+    Point {
+        branch: stage.history().branch().id,
+        event,
+        at: found.map_or(VirtualTime::default(), |event| event.at),
+        words: found.map(|event| event.kind.to_string()).unwrap_or_default(),
+    }
+}
+
+#[cfg(test)]
+mod tests;

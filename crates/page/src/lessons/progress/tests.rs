@@ -1,0 +1,144 @@
+//! Runs every lesson as the page does, frame by frame.
+
+use std::fs;
+use std::path::Path;
+
+use super::*;
+use crate::session::opening;
+
+fn begin_lesson(name: &str, stage: &mut Stage) -> LessonProgress {
+    let path =
+        Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons").join(format!("{name}.md"));
+    let text = fs::read_to_string(path).expect("there is such a lesson");
+    let lesson = Lesson::parse(&text).unwrap_or_else(|mistakes| panic!("{name}: {mistakes:?}"));
+    let origin = Origin::Own(name.to_owned());
+    LessonProgress::begin(origin, Rc::new(lesson), StoredProgress::default(), stage)
+        .unwrap_or_else(|error| panic!("{name}: {error}"))
+}
+
+/// Advances frame by frame until all commands have finished.
+fn play(lesson: &mut LessonProgress, stage: &mut Stage) -> Vec<GoalNews> {
+    let mut reports = Vec::new();
+    for _ in 0..200_000 {
+        while lesson.start_next(stage) {}
+        reports.extend(lesson.judge_goals(stage));
+        if !lesson.is_busy() {
+            return reports;
+        }
+        stage.frame(16.0, &mut || true);
+    }
+    panic!("no end: {:?}", lesson.groups);
+}
+
+fn all_lines(lesson: &LessonProgress, group: usize) -> std::ops::Range<usize> {
+    0..lesson.groups[group].len()
+}
+
+#[test]
+fn each_solution_reaches_its_goals_at_any_speed() {
+    let index =
+        fs::read_to_string(Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons/index.txt"));
+    let index = crate::lessons::index::read(&index.expect("there is an index"));
+    assert!(index.len() >= 18);
+    for listed in &index {
+        let mut ends = Vec::new();
+        for skips_ahead in [false, true] {
+            let mut stage = opening::stage();
+            let mut lesson = begin_lesson(listed.name(), &mut stage);
+            assert!(
+                lesson.judge_goals(&stage).is_empty(),
+                "{}: reached without its reader",
+                listed.name()
+            );
+            let solution = lesson.solution();
+            lesson.queue(solution, all_lines(&lesson, solution), &mut stage);
+            if skips_ahead {
+                lesson.finish_all(&mut stage);
+            }
+            let reports = play(&mut lesson, &mut stage);
+            assert_eq!(
+                lesson.reached(),
+                lesson.goals.len(),
+                "{}: {:?}",
+                listed.name(),
+                lesson.groups
+            );
+            assert_eq!(reports.len(), lesson.goals.len());
+            assert_eq!(lesson.kept.reached(), lesson.goals.len());
+            ends.push(stage.world().trace().digest());
+        }
+        assert_eq!(ends[0], ends[1], "{}: who watches comes to another end", listed.name());
+    }
+}
+
+#[test]
+fn a_goal_stays_reached_and_its_events_can_be_visited() {
+    let mut stage = opening::stage();
+    let mut lesson = begin_lesson("05-stale-read", &mut stage);
+    lesson.queue(0, all_lines(&lesson, 0), &mut stage);
+    let reports = play(&mut lesson, &mut stage);
+    assert_eq!(reports.len(), 1, "{:?}", lesson.groups);
+    assert!((reports[0].goal, reports[0].goals, reports[0].is_reached) == (1, 2, true));
+    let Shown::Reached(points) = lesson.goals[0].clone() else { panic!("{:?}", lesson.goals) };
+    let written = &points[1];
+    assert!(written.words.contains("written as"), "{written:?}");
+    // The goal stays reached on another branch.
+    stage.act("undo").expect("something was done");
+    stage.act("get Airports SEA").expect("it can be read");
+    assert!(lesson.judge_goals(&stage).is_empty() && lesson.reached() == 1);
+    assert!(stage.go_after(written.branch, written.event));
+    assert_eq!((stage.world().now(), stage.playing), (written.at, false));
+    assert!(stage.selected().is_some());
+    // Looking at the past undoes nothing.
+    assert!(lesson.judge_goals(&stage).is_empty() && lesson.reached() == 1);
+    stage.go_to_end(written.branch);
+    lesson.visit(written, &mut stage);
+    assert_eq!(stage.world().now(), written.at);
+    // The next command runs at the end of the branch.
+    lesson.queue(1, 0..1, &mut stage);
+    play(&mut lesson, &mut stage);
+    assert_eq!(lesson.reached(), 2, "{:?}", lesson.groups[1]);
+    // The lesson ignores other clusters.
+    stage.act("cluster nodes=3").expect("it can be built");
+    assert!(!lesson.is_here(&stage) && lesson.judge_goals(&stage).is_empty());
+}
+
+#[test]
+fn commands_change_only_the_cluster_and_a_failure_drops_the_waiting_ones() {
+    let text = "# T\nSource: s\n\n```setup\ncluster nodes=3\ntable T id\n```\n\n```try\nput T a '{}'\nsnapshot x\nput T b '{}'\n\
+                discard main\nrestore x\n```\n\n```goal\nw\nsee a => {r} client: put T/b\nbecause: {a}\n```\n\n\
+                ```solution\nput T b '{}'\n```\n";
+    let lesson = Rc::new(Lesson::parse(text).expect("it is a lesson"));
+    let mut stage = opening::stage();
+    let origin = Origin::File("x.md".to_owned());
+    let begin = |lesson: Rc<Lesson>, stage: &mut Stage| {
+        LessonProgress::begin(origin.clone(), lesson, StoredProgress::default(), stage)
+    };
+    let mut progress = begin(Rc::clone(&lesson), &mut stage).expect("its setup makes sense");
+    progress.queue(0, 0..5, &mut stage);
+    play(&mut progress, &mut stage);
+    let states = |progress: &LessonProgress| -> Vec<LineState> {
+        progress.groups[0].iter().map(|line| line.state.clone()).collect()
+    };
+    assert!(matches!(
+        &states(&progress)[..],
+        [LineState::Done(_), LineState::Failed(why), LineState::Open, LineState::Open, LineState::Open]
+            if why.contains("command bar")
+    ));
+    for refused in [3, 4] {
+        progress.queue(0, refused..refused + 1, &mut stage);
+        play(&mut progress, &mut stage);
+        assert!(matches!(&states(&progress)[refused], LineState::Failed(_)));
+    }
+    // A setup that fails halfway restores the previous history.
+    let before = stage.history().branch().id;
+    let wrong =
+        Lesson { setup: vec!["cluster nodes=3".into(), "crash Q".into()], ..(*lesson).clone() };
+    let refused = begin(Rc::new(wrong), &mut stage).err().expect("there is no node Q");
+    assert!(refused.message.starts_with("crash Q"), "{refused}");
+    assert_eq!(stage.history().branch().id, before);
+    let other = Lesson { setup: vec!["table U id".into()], ..(*lesson).clone() };
+    assert!(
+        begin(Rc::new(other), &mut stage).is_err_and(|error| error.message.contains("cluster"))
+    );
+}

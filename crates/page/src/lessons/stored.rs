@@ -1,0 +1,74 @@
+//! Stored progress in a lesson: its reached goals and the reader's answers. Each lesson has a key
+//! of its own with a few short lines of text. A goal that is missing there counts as not reached.
+
+use crate::storage::TextStorage;
+use ringscope_engine::base::Result;
+
+const PREFIX: &str = "ringscope/lesson/";
+
+/// Stored progress in a lesson.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StoredProgress {
+    /// For each goal, whether it was ever reached.
+    pub goals: Vec<bool>,
+    /// The index of the chosen answer to each question.
+    pub answers: Vec<Option<usize>>,
+}
+
+impl StoredProgress {
+    /// Reads the progress in the lesson with this name.
+    pub fn read(storage: &dyn TextStorage, name: &str) -> Self {
+        let mut progress = Self::default();
+        let text = storage.read(&format!("{PREFIX}{name}")).unwrap_or_default();
+        for line in text.lines() {
+            let Some((field, rest)) = line.split_once(' ') else { continue };
+            // A damaged text may be long: no lesson has this many goals or questions.
+            let values = rest.split(' ').take(200);
+            match field {
+                "goals" => progress.goals = values.map(|word| word == "yes").collect(),
+                "answers" => progress.answers = values.map(|word| word.parse().ok()).collect(),
+                _ => {}
+            }
+        }
+        progress
+    }
+
+    /// Stores the progress.
+    ///
+    /// # Errors
+    /// If there is no room.
+    pub fn write(&self, storage: &mut dyn TextStorage, name: &str) -> Result<()> {
+        let goals = self.goals.iter().map(|is_reached| if *is_reached { " yes" } else { " no" });
+        let answers = self.answers.iter().map(|answer| match answer {
+            Some(answer) => format!(" {answer}"),
+            None => " -".to_owned(),
+        });
+        let text =
+            format!("goals{}\nanswers{}\n", goals.collect::<String>(), answers.collect::<String>());
+        storage.write(&format!("{PREFIX}{name}"), &text)
+    }
+
+    /// How many goals were reached.
+    pub fn reached(&self) -> usize {
+        self.goals.iter().filter(|is_reached| **is_reached).count()
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::storage::MemoryTexts;
+
+    #[test]
+    fn progress_is_read_back_and_damaged_goals_count_as_not_reached() {
+        let mut storage = MemoryTexts::default();
+        assert_eq!(StoredProgress::read(&storage, "a"), StoredProgress::default());
+        let progress = StoredProgress { goals: vec![true, false], answers: vec![None, Some(2)] };
+        progress.write(&mut storage, "a").expect("there is room");
+        assert_eq!(StoredProgress::read(&storage, "a"), progress);
+        assert_eq!((StoredProgress::read(&storage, "a").reached(), storage.keys().len()), (1, 1));
+        storage.write("ringscope/lesson/b", "goals\nanswers x 1\n\u{0}").expect("there is room");
+        let damaged = StoredProgress::read(&storage, "b");
+        assert_eq!((damaged.reached(), damaged.answers), (0, vec![None, Some(1)]));
+    }
+}

@@ -1,0 +1,160 @@
+//! A lesson as the page shows it: divided into steps, with parsed prose.
+
+use std::ops::Range;
+
+use super::prose::{Passage, Span, passages, spans};
+use ringscope_scenario::lesson::{Block, ExpectedEvent, Goal, Lesson, Question};
+
+/// The content of a lesson for display. It does not change while the lesson is open.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct LessonView {
+    pub title: String,
+    /// Where to read more.
+    pub source: Vec<Span>,
+    pub parts: Vec<Part>,
+    /// The parts that are shown together. A step ends with its question, because the text after a
+    /// question may answer it.
+    pub steps: Vec<Range<usize>>,
+    pub questions: Vec<Prediction>,
+    pub goals: Vec<GoalView>,
+    /// The events that prose can name: the index of the goal, and of the event in that goal.
+    pub events: Vec<(usize, usize)>,
+}
+
+/// A part of a lesson. Numbers are indexes among parts of the same kind.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Part {
+    Heading(Vec<Span>),
+    Prose(Vec<Passage>),
+    Question(usize),
+    /// Commands to try.
+    Lines(usize),
+    Goal(usize),
+}
+
+/// A question that asks for a prediction.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Prediction {
+    pub words: Vec<Span>,
+    /// Each answer, and whether it is correct.
+    pub answers: Vec<(Vec<Span>, bool)>,
+    /// For each answer, the reply to a reader who chose it.
+    pub replies: Vec<Vec<Span>>,
+    pub why: Vec<Span>,
+}
+
+/// A goal, and the explanations of its outcome.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct GoalView {
+    pub words: Vec<Span>,
+    /// Shown when the goal is reached. Its events are those of the goal's sights, in their order.
+    pub because: Vec<Span>,
+    /// Shown when the goal is spoiled. Its events are the goal's spoils.
+    pub instead: Vec<Span>,
+}
+
+impl LessonView {
+    pub fn of(lesson: &Lesson) -> Self {
+        let (mut questions, mut groups) = (Vec::new(), 0);
+        let (names, events) = events(&lesson.goals);
+        let part = |block: &Block| match block {
+            Block::Heading(words) => Part::Heading(spans(words, &[])),
+            Block::Prose(prose) => Part::Prose(passages(prose, &names)),
+            Block::Predict(question) => {
+                questions.push(prediction(question));
+                Part::Question(questions.len() - 1)
+            }
+            Block::Try(_) => {
+                groups += 1;
+                Part::Lines(groups - 1)
+            }
+            Block::Goal(goal) => Part::Goal(*goal),
+        };
+        let parts: Vec<Part> = lesson.blocks.iter().map(part).collect();
+        let names = |sights: &[ExpectedEvent]| -> Vec<String> {
+            sights.iter().map(|sight| sight.name.clone()).collect()
+        };
+        let explanation = |words: &str, sights: &[ExpectedEvent]| {
+            let names = names(sights);
+            spans(words, &names.iter().map(String::as_str).collect::<Vec<_>>())
+        };
+        let goals = lesson.goals.iter().map(|goal| GoalView {
+            words: spans(&goal.words, &[]),
+            because: explanation(&goal.because, &goal.sights),
+            instead: explanation(&goal.instead, &goal.spoilers),
+        });
+        Self {
+            title: lesson.title.clone(),
+            source: spans(&lesson.source, &[]),
+            goals: goals.collect(),
+            events,
+            steps: steps(&parts),
+            parts,
+            questions,
+        }
+    }
+}
+
+/// Returns the names of all events that goals wait for, and their positions. Of events with the
+/// same name, prose refers to the first.
+fn events(goals: &[Goal]) -> (Vec<&str>, Vec<(usize, usize)>) {
+    let of_goal = |(number, goal): (usize, &'_ Goal)| -> Vec<(usize, usize)> {
+        (0..goal.sights.len()).map(|at| (number, at)).collect()
+    };
+    let positions: Vec<(usize, usize)> = goals.iter().enumerate().flat_map(of_goal).collect();
+    let names = positions.iter().map(|(goal, at)| goals[*goal].sights[*at].name.as_str()).collect();
+    (names, positions)
+}
+
+/// A step ends with a question, with the goal of its commands, or before a heading.
+fn steps(parts: &[Part]) -> Vec<Range<usize>> {
+    let mut steps = Vec::new();
+    let mut start = 0;
+    for (at, part) in parts.iter().enumerate() {
+        let ends = match (part, parts.get(at + 1)) {
+            (_, None | Some(Part::Heading(_))) | (Part::Question(_), _) => true,
+            (Part::Lines(_), next) => !matches!(next, Some(Part::Lines(_) | Part::Goal(_))),
+            (Part::Goal(_), next) => !matches!(next, Some(Part::Goal(_))),
+            _ => false,
+        };
+        if ends {
+            steps.push(start..at + 1);
+            start = at + 1;
+        }
+    }
+    steps
+}
+
+fn prediction(question: &Question) -> Prediction {
+    let answers = question.answers.iter().map(|(words, is_right)| (spans(words, &[]), *is_right));
+    Prediction {
+        words: spans(&question.words, &[]),
+        answers: answers.collect(),
+        replies: question.replies.iter().map(|reply| spans(reply, &[])).collect(),
+        why: spans(&question.why, &[]),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_step_ends_with_its_question() {
+        let (prose, question) = (|| Part::Prose(Vec::new()), Part::Question);
+        let parts = [
+            prose(),
+            question(0),
+            Part::Lines(0),
+            Part::Goal(0),
+            prose(),
+            Part::Lines(1),
+            prose(),
+            Part::Heading(Vec::new()),
+            question(1),
+            prose(),
+        ];
+        assert_eq!(steps(&parts), [0..2, 2..4, 4..6, 6..7, 7..9, 9..10]);
+        assert!(steps(&[]).is_empty());
+    }
+}

@@ -1,0 +1,59 @@
+//! Ringscope's page without a browser. An action goes in, and a view comes out:
+//!
+//! ```text
+//!   Action, or a command ──▶ Stage: the cluster, the cursor in virtual time, the selection
+//!                              │ each animation frame advances virtual time
+//!                              ├──▶ View: what all components show until the next event
+//!                              └──▶ Query: a view that one feature asks for
+//! ```
+//!
+//! The browser half, `src/ui`, has a folder of the same name for each feature.
+//!
+//! | feature | contents |
+//! |---|---|
+//! | [`ring`] | the scene on the ring, the messages in flight, and suggested steps |
+//! | [`views`] | the pictures beside the ring: the timeline of a request, and the trace of all events |
+//! | [`inspector`] | facts about the selected node, item, message or request |
+//! | [`lessons`] | the place Learn: lessons, and the reader's progress |
+//! | [`data`] | the place Data: requests to tables, SDK code, backups |
+//! | [`cluster`] | the place Cluster: faults, hints, suspicions, changes of ownership |
+//! | [`load`] | the place Load: activity, comparisons, the search for an anomaly |
+//! | [`history`] | the place History: the run and its branches, snapshots |
+//! | [`files`] | previews of imported files, and recordings |
+//! | [`share`] | a run as a link, and a link as a run |
+//! | [`host`] | messages to and from a page that embeds this one |
+//!
+//! | below the features | contents |
+//! |---|---|
+//! | [`session`] | the stage, its actions, playback and the command history |
+//! | [`story`] | the course of one request, assembled from its events |
+//! | [`loader`] | writes sample data and the rows of files by quorum puts |
+//! | [`address`] | the parameters of the page's address, and tabs |
+//! | [`drawing`] | positions, paths and colours |
+//! | [`mod@text`] | texts in the user's language |
+//! | [`storage`] | texts by key, as localStorage keeps them |
+//!
+//! [`shell`] is above the features: it lists the places, and assembles the view.
+//!
+//! This crate serves `src/ui` alone, and changes with it. Must not depend on: the browser.
+
+pub mod address;
+pub mod cluster;
+mod compat;
+pub mod data;
+pub mod drawing;
+pub mod files;
+pub mod history;
+pub mod host;
+pub mod inspector;
+pub mod lessons;
+pub mod load;
+pub mod loader;
+pub mod ring;
+pub mod session;
+pub mod share;
+pub mod shell;
+pub mod storage;
+pub mod story;
+pub mod text;
+pub mod views;

@@ -1,0 +1,30 @@
+//! Long computations in the background: in a web worker, or between frames if workers are not
+//! allowed.
+//!
+//! ```text
+//!   panel ── Task ──▶ Background ──▶ www/worker.js ──▶ begin ──▶ Work
+//!     ▲                    └── no worker: slices ──▶ begin ──▶ Work
+//!     └────────────────────── reports, as bytes ◀────────────────┘
+//! ```
+//!
+//! The code of the computations is a separate file, which only the worker loads.
+
+use serde::{Deserialize, Serialize};
+
+use super::find;
+use super::work::Work;
+use ringscope_lab::Search;
+
+/// A computation in the background.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Task {
+    /// Its reports are [`find::Report`]s.
+    Find(Search),
+}
+
+/// Begins a [`Task`], encoded with [`postcard`]. None if it is from another version of the page.
+pub fn begin(task: &[u8]) -> Option<Box<dyn Work>> {
+    match postcard::from_bytes(task).ok()? {
+        Task::Find(search) => Some(Box::new(find::Searching::new(search))),
+    }
+}

@@ -1,0 +1,48 @@
+//! The messages on the ring in one frame.
+
+use crate::session::motion::Motion;
+use crate::session::{Query, Stage};
+use ringscope_engine::base::{MessageId, RequestId, VirtualTime};
+use ringscope_engine::node::MessageKind;
+use ringscope_engine::sim::Flight;
+
+/// Returns the messages to draw between nodes: those in flight, and lost ones, which end half
+/// way. While playback is on but time stands still, none are drawn. Background traffic and the
+/// loader's messages are drawn only on request.
+pub fn flights(stage: &Stage) -> impl Iterator<Item = Motion> {
+    let under_way = stage.world().flights().map(|flight| stage.altered_messages().motion(flight));
+    let is_still = stage.is_at_rest() && stage.playing;
+    let now = VirtualTime(stage.cursor_us() as u64);
+    let lost = stage.altered_messages().lost().filter(move |lost| lost.flight.arrives_at >= now);
+    let loads = stage.loads();
+    let is_own =
+        move |request: Option<RequestId>| request.is_some_and(|request| stage.is_own(request));
+    under_way.chain(lost).filter(move |motion| {
+        !is_still
+            && (stage.shows_gossip
+                || (!is_quiet(motion.flight.kind) && (!loads || is_own(motion.flight.request))))
+    })
+}
+
+/// Whether a kind of message is constant background traffic, which distracts from requests.
+fn is_quiet(kind: MessageKind) -> bool {
+    matches!(
+        kind,
+        MessageKind::Gossip
+            | MessageKind::Load
+            | MessageKind::Index
+            | MessageKind::IndexAck
+            | MessageKind::IndexCheck
+    )
+}
+
+/// A message, while it is in flight.
+pub struct FlightOf(pub MessageId);
+
+impl Query for FlightOf {
+    type View = Option<Flight>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        stage.world().flight(self.0)
+    }
+}

@@ -1,0 +1,191 @@
+//! The contents of the ring until the next event. Built once per change, not per frame.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::cluster::faults::Faults;
+use crate::cluster::ownership::OwnershipChanges;
+use crate::drawing::seats::Seats;
+use crate::load::activity::per_second;
+use crate::session::Stage;
+use crate::session::selection::Selection;
+use crate::story::Story;
+use crate::text;
+use ringscope_engine::balancer::Policy;
+use ringscope_engine::base::NodeId;
+use ringscope_engine::index;
+use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep};
+use ringscope_engine::sim::{NodeStatus, Replica, World};
+use ringscope_engine::storage::{Held, ItemKey};
+
+/// The item in focus: its position, its replicas, and their versions.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Focus {
+    pub key: ItemKey,
+    pub walk: Vec<SearchStep>,
+    pub replicas: Vec<Replica>,
+    /// Its entries in the table's indexes.
+    pub entries: Vec<EntryMark>,
+}
+
+/// The index entry for the item in focus.
+#[derive(Clone, Debug, PartialEq)]
+pub struct EntryMark {
+    pub index: String,
+    pub key: ItemKey,
+    /// Number of replicas of the entry, and how many of them match the newest version of the item.
+    pub owners: usize,
+    pub in_step: usize,
+}
+
+impl EntryMark {
+    pub fn words(&self) -> String {
+        let Self { index, owners, in_step, .. } = self;
+        text!("{index}: up to date on {in_step} of {owners} replicas", index, in_step, owners)
+    }
+}
+
+impl Focus {
+    pub fn of(world: &World, key: &ItemKey) -> Self {
+        let (walk, replicas) = (world.walk(key), world.replicas(key));
+        let entries = entries(world, key, &replicas);
+        Self { key: key.clone(), walk, replicas, entries }
+    }
+}
+
+/// Finds the index entries for the newest version of an item, and how many of their replicas are up
+/// to date.
+fn entries(world: &World, key: &ItemKey, replicas: &[Replica]) -> Vec<EntryMark> {
+    let held = replicas.iter().filter_map(|replica| replica.held.as_ref());
+    let newest = held.map(Held::newest).max_by_key(|version| version.stamp);
+    let (Some(schema), Some(newest)) = (world.table(key.table()), newest) else {
+        return Vec::new();
+    };
+    let expected = index::entries(schema, key, newest);
+    expected
+        .map(|entry| {
+            let replicas = world.replicas(&entry.key);
+            let owners = replicas.iter().filter(|replica| replica.place.is_some());
+            let is_up_to_date = |replica: &&Replica| {
+                let held = replica.held.as_ref().map(Held::newest);
+                held.is_some_and(|held| held.stamp == entry.version.stamp)
+            };
+            let index = entry.key.table().as_index().map(|(_, index)| index.to_string());
+            EntryMark {
+                index: index.unwrap_or_default(),
+                owners: owners.clone().count(),
+                in_step: owners.filter(is_up_to_date).count(),
+                key: entry.key,
+            }
+        })
+        .collect()
+}
+
+/// Everything on the ring that is drawn in the virtual DOM.
+#[derive(Clone, Debug)]
+pub struct Scene {
+    /// The number of the cluster on this page. A change redraws the whole ring.
+    pub cluster: u64,
+    pub lists: Arc<PreferenceLists>,
+    pub nodes: Vec<NodeStatus>,
+    pub trouble: Faults,
+    /// The node that stores the hints, the replica that they are for, and their number.
+    pub hints: Vec<(NodeId, NodeId, usize)>,
+    /// Recent reads and writes per second of each node, by node number. Empty without a workload.
+    pub served: Vec<u32>,
+    /// Whether the load balancer evens out bytes.
+    pub weighs_bytes: bool,
+    /// The item in focus.
+    pub focus: Option<Focus>,
+    /// The request in focus.
+    pub story: Option<Rc<Story>>,
+    /// The selection.
+    pub selected: Option<Selection>,
+    /// The current change of ownership, if any.
+    pub elastic: Option<Rc<OwnershipChanges>>,
+}
+
+impl PartialEq for Scene {
+    fn eq(&self, other: &Self) -> bool {
+        self.cluster == other.cluster
+            && self.nodes == other.nodes
+            && self.trouble == other.trouble
+            && self.hints == other.hints
+            && self.served == other.served
+            && self.weighs_bytes == other.weighs_bytes
+            && self.focus == other.focus
+            && self.story == other.story
+            && self.selected == other.selected
+            && self.elastic == other.elastic
+            && self.lists == other.lists
+    }
+}
+
+impl Scene {
+    /// Returns the scene to draw until the next event.
+    pub fn of(stage: &Stage) -> Self {
+        let focus = stage.focused_item().map(|key| Focus::of(stage.world(), key));
+        Self {
+            cluster: stage.cluster(),
+            lists: stage.world().shared_preference_lists(),
+            nodes: stage.world().node_statuses(),
+            trouble: Faults::of(stage.world()),
+            hints: hints(stage.world()),
+            served: served(stage),
+            weighs_bytes: stage.world().config().modes.balancer == Policy::Storage,
+            focus,
+            story: stage.story().cloned().map(Rc::new),
+            selected: stage.selected().cloned(),
+            elastic: OwnershipChanges::of(stage.world()).map(Rc::new),
+        }
+    }
+
+    /// Positions of the nodes around the ring.
+    pub fn seats(&self) -> Seats {
+        Seats::of(self.nodes.iter().map(|status| status.standing))
+    }
+
+    /// Whether ownership has changed, or is changing.
+    pub fn is_elastic(&self) -> bool {
+        self.elastic.is_some() || self.lists.epoch() > Epoch::FIRST
+    }
+
+    /// The nodes that are on the ring.
+    pub fn seated(&self) -> impl Iterator<Item = &NodeStatus> {
+        self.nodes.iter().filter(|status| !status.standing.is_over())
+    }
+
+    /// The replicas that a node stores hints for, with the number of hints.
+    pub fn hints_of(&self, node: NodeId) -> impl Iterator<Item = (NodeId, usize)> {
+        self.hints
+            .iter()
+            .filter(move |(keeper, ..)| *keeper == node)
+            .map(|(_, owner, n)| (*owner, *n))
+    }
+}
+
+/// Counts the hints by the node that stores them and the replica that they are for.
+pub fn hints(world: &World) -> Vec<(NodeId, NodeId, usize)> {
+    let mut counts: Vec<(NodeId, NodeId, usize)> = Vec::new();
+    for (node, owner, ..) in world.hints() {
+        match counts.last_mut().filter(|last| (last.0, last.1) == (node, owner)) {
+            Some(last) => last.2 += 1,
+            None => counts.push((node, owner, 1)),
+        }
+    }
+    counts
+}
+
+/// Recent requests per second of each node, while a workload is running.
+fn served(stage: &Stage) -> Vec<u32> {
+    let world = stage.world();
+    if !world.has_workload() {
+        return Vec::new();
+    }
+    let (slot, span) = stage.history().metrics().activity().of_late(world.now());
+    let mut served = slot.served;
+    // An empty list would mean that no workload is running.
+    served.resize(served.len().max(1), 0);
+    served.iter_mut().for_each(|count| *count = per_second(*count, span).round() as u32);
+    served
+}

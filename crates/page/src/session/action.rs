@@ -1,0 +1,106 @@
+//! Actions: everything that the user does to the stage, apart from commands.
+
+use super::pace::Speed;
+use super::selection::Selection;
+use super::{Stage, opening};
+use ringscope_engine::base::{EventSeq, VirtualTime};
+use ringscope_engine::storage::ItemKey;
+use ringscope_engine::travel::BranchId;
+
+/// A change of playback, position or selection. No action fails: one that is impossible does nothing.
+#[derive(Clone, Debug, PartialEq)]
+pub enum Action {
+    /// Plays or pauses. If nothing is left to play, replays the request in focus.
+    PlayOrPause,
+    SetPlaying(bool),
+    SetSpeed(Speed),
+    /// Advances to the next event worth showing, and pauses.
+    Step,
+    StepBack,
+    /// Goes to just before an event of the current branch.
+    GoBefore(EventSeq),
+    /// Goes to just after an event of the current branch, and selects its subject.
+    GoAfter(EventSeq),
+    /// Goes to the last event up to a time.
+    Scrub(VirtualTime),
+    /// As `Scrub`, but the time that is shown stays where the pointer holds it.
+    ScrubExactly(VirtualTime),
+    SwitchBranch(BranchId),
+    /// Returns to the present of the server's cluster.
+    GoLive,
+    Select(Option<Selection>),
+    /// Puts an item into focus on the ring.
+    Focus(ItemKey),
+    /// Whether background traffic is drawn.
+    ShowGossip(bool),
+    /// Replaces the cluster with the one that the page opens with, and offers to undo that.
+    Reset,
+    /// Whether the page offers to return to the cluster that was replaced.
+    OfferUndo(bool),
+    /// Returns to the cluster that was replaced last.
+    BringBack,
+    StopLoading,
+}
+
+impl Stage {
+    pub fn perform(&mut self, action: Action) {
+        match action {
+            Action::PlayOrPause if self.playing && !self.is_animating() => self.play_again(),
+            Action::PlayOrPause => self.set_playing(!self.playing),
+            Action::SetPlaying(playing) => self.set_playing(playing),
+            Action::SetSpeed(speed) => self.pace.speed = speed,
+            Action::Step => self.step(),
+            // The error at the start of the branch needs no message: the slider shows it.
+            Action::StepBack => drop(self.step_back()),
+            Action::GoBefore(event) => self.go_before(event),
+            Action::GoAfter(event) => _ = self.go_after(self.history.branch().id, event),
+            Action::Scrub(at) => self.scrub(at),
+            Action::ScrubExactly(at) => self.scrub_exactly(at),
+            Action::SwitchBranch(branch) => _ = self.change_over_to(branch),
+            Action::GoLive => self.go_live(),
+            Action::Select(selected) => self.select(selected),
+            Action::Focus(key) => self.focus(key),
+            Action::ShowGossip(is_shown) => self.shows_gossip = is_shown,
+            Action::Reset => {
+                opening::begin_again(self);
+                self.offers_undo = true;
+            }
+            Action::OfferUndo(offers) => self.offers_undo = offers,
+            Action::BringBack => {
+                self.offers_undo = false;
+                self.bring_back();
+            }
+            Action::StopLoading => self.stop_loading(),
+        }
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::{Cursor, Query};
+
+    #[test]
+    fn play_replays_the_request_in_focus_once_nothing_moves() {
+        let mut stage = opening::stage();
+        stage.perform(Action::PlayOrPause);
+        assert!(!Cursor.view(&stage).is_playing);
+        stage.perform(Action::PlayOrPause);
+        while stage.is_animating() {
+            stage.frame(16.0, &mut || true);
+        }
+        let end = Cursor.view(&stage).now;
+        stage.perform(Action::PlayOrPause);
+        assert!(stage.is_animating() && Cursor.view(&stage).now < end);
+    }
+
+    #[test]
+    fn a_reset_can_be_undone() {
+        let mut stage = opening::stage();
+        let own = stage.cluster();
+        stage.perform(Action::Reset);
+        assert!(stage.offers_undo() && stage.cluster() != own);
+        stage.perform(Action::BringBack);
+        assert!(!stage.offers_undo() && stage.cluster() == own);
+    }
+}

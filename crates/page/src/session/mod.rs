@@ -1,0 +1,214 @@
+//! The stage: the simulated cluster of this page, the cursor in virtual time, and the selection.
+//!
+//! Three things change it. A command of the scenario language changes the cluster ([`Stage::run`]), so
+//! every change has a command. An [`Action`] changes how the cluster is viewed. An animation frame
+//! moves the cursor, and the simulation catches up with it ([`Stage::frame`]): a frame is a number of
+//! elapsed milliseconds, and a callback says whether it has time left.
+//!
+//! | module | state that it owns |
+//! |---|---|
+//! | `requests` | the user's latest requests, the focus and the selection |
+//! | [`transcript`] | the command history |
+//! | `calls` | requests of DynamoDB's API that wait for the cluster |
+//! | `loading` | the loader of sample data or of a file |
+//! | `following` | the connection with the cluster of a server |
+//! | `ownership` | the progress of a change of ownership |
+//! | [`motion`] | messages that are lost, delayed or redirected |
+//!
+//! Must not depend on: any feature. Features read the stage through a [`Query`].
+
+mod action;
+mod calls;
+mod commands;
+mod events;
+mod following;
+pub mod forecast;
+pub mod lines;
+mod loading;
+pub mod motion;
+pub mod on_demand;
+pub mod opening;
+mod ownership;
+pub mod pace;
+mod playback;
+mod query;
+mod replaying;
+mod requests;
+pub mod script;
+pub mod selection;
+pub mod transcript;
+mod travel;
+mod waiting;
+
+use std::rc::Rc;
+
+pub use action::Action;
+pub use calls::Response;
+pub use commands::{Done, FollowUp};
+pub use following::Live;
+#[cfg(test)]
+pub(crate) use following::tests::Cluster as FollowedCluster;
+pub use loading::{LoadAction, LoadSpan};
+pub use query::{Cursor, Position, Query};
+pub use replaying::Until;
+
+use crate::story::Story;
+use motion::AlteredMessages;
+use pace::Pace;
+use ringscope_engine::base::{EventSeq, RequestId};
+use ringscope_engine::sim::World;
+use ringscope_engine::storage::ItemKey;
+use ringscope_engine::travel::{BranchId, Comparison, Events, History, Keep};
+use ringscope_scenario::RunCheck;
+use selection::Selection;
+use transcript::Transcript;
+
+/// The simulated cluster of this page, and how it is viewed.
+pub struct Stage {
+    history: History,
+    /// The branch that a new cluster or a restored snapshot replaced.
+    replaced: Option<BranchId>,
+    /// Whether the page offers to return to that branch.
+    offers_undo: bool,
+    following: following::Following,
+    /// Virtual time shown on the page, in microseconds. Never before the time of the simulation.
+    cursor_us: f64,
+    pub playing: bool,
+    /// Whether travelling in the run paused playback. The next command resumes it.
+    resumes_on_command: bool,
+    /// The condition that ends the current line of a lesson.
+    line: Option<waiting::Until>,
+    pub pace: Pace,
+    /// Events before this one have been processed.
+    next_event: EventSeq,
+    requests: requests::Requests,
+    pub transcript: Transcript,
+    loading: loading::Loading,
+    /// For each branch, the event up to which the command history has been written.
+    logged_until: Vec<(BranchId, EventSeq)>,
+    /// The last comparison of two branches.
+    comparison: Option<Rc<Comparison>>,
+    /// Whether the run is linearizable, as checked last.
+    checked: Option<Rc<RunCheck>>,
+    /// The text of the live region for screen readers.
+    announcement: String,
+    /// Messages that are lost, delayed or redirected on their way.
+    altered_messages: AlteredMessages,
+    /// Facts about changes of ownership that the world does not keep.
+    changes: ownership::Changes,
+    /// DynamoDB API requests without a response.
+    calls: calls::Calls,
+    /// Whether background traffic is drawn.
+    pub shows_gossip: bool,
+}
+
+impl Stage {
+    pub fn new(world: World) -> Self {
+        let mut stage = Self {
+            pace: Pace::new(world.network()),
+            replaced: None,
+            offers_undo: false,
+            following: following::Following::default(),
+            logged_until: Vec::new(),
+            history: History::new(world, Keep::PAGE),
+            cursor_us: 0.0,
+            playing: true,
+            resumes_on_command: false,
+            line: None,
+            next_event: EventSeq(0),
+            requests: requests::Requests::default(),
+            transcript: Transcript::default(),
+            loading: loading::Loading::default(),
+            comparison: None,
+            checked: None,
+            announcement: String::new(),
+            altered_messages: AlteredMessages::default(),
+            changes: ownership::Changes::default(),
+            calls: calls::Calls::default(),
+            shows_gossip: false,
+        };
+        stage.catch_up_with_events();
+        stage
+    }
+
+    /// The world at the cursor.
+    pub fn world(&self) -> &World {
+        self.history.world()
+    }
+
+    /// The run, its branches, and the position of the cursor.
+    pub fn history(&self) -> &History {
+        &self.history
+    }
+
+    /// Virtual time at the cursor, in microseconds.
+    pub fn cursor_us(&self) -> f64 {
+        self.cursor_us
+    }
+
+    /// The last comparison of two branches.
+    pub fn comparison(&self) -> Option<&Rc<Comparison>> {
+        self.comparison.as_ref()
+    }
+
+    /// Whether the run is linearizable, as checked last.
+    pub fn checked(&self) -> Option<&Rc<RunCheck>> {
+        self.checked.as_ref()
+    }
+
+    /// The text to announce to screen readers.
+    pub fn announcement(&self) -> &str {
+        &self.announcement
+    }
+
+    /// The request in focus.
+    pub fn story(&self) -> Option<&Story> {
+        self.requests.in_focus()
+    }
+
+    /// Requests of the user, newest first.
+    pub fn stories(&self) -> impl Iterator<Item = &Story> {
+        self.requests.stories.iter().rev()
+    }
+
+    /// Selects something, or clears the selection. A selected request or item also comes into focus
+    /// on the ring.
+    pub fn select(&mut self, selected: Option<Selection>) {
+        self.requests.select(selected);
+    }
+
+    /// Whether a request is one of the user's latest.
+    pub(crate) fn is_own(&self, request: RequestId) -> bool {
+        self.requests.place_of(request).is_some()
+    }
+
+    /// The item in focus on the ring.
+    pub(crate) fn focused_item(&self) -> Option<&ItemKey> {
+        self.requests.key.as_ref()
+    }
+
+    pub(crate) fn altered_messages(&self) -> &AlteredMessages {
+        &self.altered_messages
+    }
+
+    pub(crate) fn offers_undo(&self) -> bool {
+        self.offers_undo
+    }
+
+    /// Puts an item into focus on the ring.
+    pub fn focus(&mut self, key: ItemKey) {
+        self.requests.key = Some(key);
+    }
+
+    pub fn selected(&self) -> Option<&Selection> {
+        self.requests.selected.as_ref()
+    }
+
+    /// Events around the cursor that are available without replaying the run.
+    pub fn events(&self) -> Events<'_> {
+        self.history.events()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,147 @@
+//! Commands whose code is large, and that few visits need.
+//!
+//! The built page is cut into files by which function can call which. So the stage calls this code only
+//! through a pointer, which the page installs once the file has loaded. Without the feature `parts`,
+//! all of it is there from the start.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use super::{Done, FollowUp, Stage};
+use crate::text;
+use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_scenario::{self as scenario, Line};
+
+/// Code that loads when it is first used.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Code {
+    /// DynamoDB's API with PartiQL, for `call`.
+    Api,
+    /// The rest of the language: reports with the linearizability checker, and scheduled commands with the
+    /// parser.
+    Language,
+}
+
+/// Carries out the commands of one [`Code`].
+pub type Interpreter = fn(&mut Stage, &Line, ClientId) -> Result<Done>;
+
+pub const API: Interpreter = |stage, line, client| match line {
+    Line::Call { operation, input } => {
+        let request = stage.call(operation, input.as_deref().unwrap_or("{}"), client)?;
+        Ok((FollowUp::Done, String::new(), request))
+    }
+    scheduled => stage.apply_or_send(scenario::commands(&stage.history, scheduled, client)?),
+};
+
+pub const LANGUAGE: Interpreter = |stage, line, client| {
+    match line {
+        _ if scenario::calls_api(line) => return Code::Api.interpret(stage, line, client),
+        Line::Check { table, key } => {
+            let check = scenario::check_run(&stage.history, table.as_deref(), key.as_deref())?;
+            let report = check.to_string();
+            stage.checked = Some(Rc::new(check));
+            return Ok((FollowUp::Done, report, None));
+        }
+        Line::Replicas { table, key } | Line::Locate { table, key } => {
+            stage.focus(scenario::item_key(stage.world(), table, key)?);
+        }
+        _ => {}
+    }
+    match scenario::report(&stage.history, line)? {
+        Some(report) => Ok((FollowUp::Done, report, None)),
+        None => stage.apply_or_send(scenario::script_commands(&stage.history, line, client)?),
+    }
+};
+
+const AT_START: [Option<Interpreter>; 2] =
+    if cfg!(feature = "parts") { [None; 2] } else { [Some(API), Some(LANGUAGE)] };
+
+thread_local! {
+    static INSTALLED: Cell<[Option<Interpreter>; 2]> = const { Cell::new(AT_START) };
+}
+
+impl Code {
+    /// Returns the code that a command needs, if it is any of these.
+    pub fn of(line: &Line) -> Option<Self> {
+        match line {
+            Line::Call { .. } => Some(Self::Api),
+            _ => (scenario::needs_parser(line) || scenario::is_report(line))
+                .then_some(Self::Language),
+        }
+    }
+
+    /// Returns the code that typed commands need, and that is not installed. The rest of the language
+    /// comes with the parser.
+    pub fn missing<'a>(commands: impl IntoIterator<Item = &'a str>) -> Vec<Self> {
+        let calls_api = |text: &str| {
+            // In a script, `!` marks a command that must fail.
+            let parsed = scenario::parse(text.trim_start_matches(['!', ' ']));
+            parsed.is_ok_and(|(line, _)| scenario::calls_api(&line))
+        };
+        let is_missing = !Self::Api.is_installed() && commands.into_iter().any(calls_api);
+        is_missing.then_some(Self::Api).into_iter().collect()
+    }
+
+    pub fn is_installed(self) -> bool {
+        INSTALLED.get()[self as usize].is_some()
+    }
+
+    pub fn install(self, interpreter: Interpreter) {
+        let mut installed = INSTALLED.get();
+        installed[self as usize] = Some(interpreter);
+        INSTALLED.set(installed);
+    }
+
+    pub(super) fn interpret(
+        self,
+        stage: &mut Stage,
+        line: &Line,
+        client: ClientId,
+    ) -> Result<Done> {
+        match INSTALLED.get()[self as usize] {
+            Some(interpret) => interpret(stage, line, client),
+            None => Ok((FollowUp::CodeNotLoaded, String::new(), None)),
+        }
+    }
+}
+
+/// The error for code whose file could not be fetched.
+pub fn not_loaded() -> Error {
+    Error::refused(text!(
+        "a part of the page could not be loaded: check the connection and try again"
+    ))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::session::opening;
+
+    #[test]
+    fn a_command_waits_for_its_code_and_leaves_no_trace_meanwhile() {
+        INSTALLED.set([None; 2]);
+        let mut stage = opening::stage();
+        let number = stage.transcript.next_number();
+        assert_eq!(stage.run(&Line::Nodes, ClientId(0)), Ok(FollowUp::CodeNotLoaded));
+        let put = r#"call PutItem '{"TableName":"Airports","Item":{"iata":{"S":"X"}}}'"#;
+        let scheduled = format!("in 1s {}", scenario::quoted(put));
+        for command in [put, &scheduled] {
+            assert_eq!(Code::missing(["nodes", command]), [Code::Api]);
+            assert_eq!(stage.act(command), Ok(FollowUp::CodeNotLoaded));
+            assert_eq!(stage.act_and_wait(command), Err(not_loaded()));
+        }
+        assert_eq!(stage.transcript.next_number(), number);
+
+        for command in ["nodes", "check", "in 1s 'crash B'"] {
+            assert_eq!(Code::missing([command]), []);
+            assert_eq!(stage.act(command), Ok(FollowUp::Done));
+        }
+        Code::Api.install(API);
+        assert_eq!(Code::missing([put]), []);
+        assert_eq!(
+            [stage.act(put), stage.act(&scheduled)],
+            [Ok(FollowUp::Done), Ok(FollowUp::Done)]
+        );
+        assert_eq!(stage.world().scheduled().len(), 2);
+    }
+}

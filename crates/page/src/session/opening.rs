@@ -1,0 +1,52 @@
+//! The opening animation: the page's first picture, and how it is shown before the engine has
+//! loaded.
+//!
+//! The engine is deterministic, so the first write is known in advance. Its messages and pictures
+//! are stored in `www/opening`, and a small script plays them while the wasm loads. The engine then
+//! continues from the time that the animation has reached.
+//!
+//! ```text
+//!   messages.html   the send and arrival of each message: from the engine, by `tests/native/opening.rs`
+//!   picture.html    the page at the start, and its changes over time: from the page itself, by
+//!                   `tests/e2e/opening.test.mjs`
+//!   opening.js      plays both
+//! ```
+//!
+//! Both tests fail if the stored files are out of date. `cargo xtask opening` writes them again.
+
+use super::{Stage, lines};
+use ringscope_engine::base::ClientId;
+use ringscope_engine::sim::{ClusterConfig, SampleData, World};
+
+/// The item of the first write. The search for its replicas skips a vnode, and the node that
+/// receives the request is not a replica. So the first picture shows both skipping and forwarding.
+const ITEM: &str = "{\"name\":\"Denver Intl\",\"city\":\"Denver\",\"state\":\"CO\",\"runways\":6}";
+
+/// The cluster that the page opens with.
+pub fn cluster() -> ClusterConfig {
+    ClusterConfig { vnodes: 8, seed: 7, data: SampleData::Airports, ..ClusterConfig::default() }
+}
+
+/// The stage that the page opens with, at the start of a quorum write.
+pub fn stage() -> Stage {
+    stage_of(cluster())
+}
+
+/// As [`stage`], with another cluster. Its configuration must be valid.
+pub fn stage_of(config: ClusterConfig) -> Stage {
+    let mut stage = Stage::new(World::new(config).expect("the opening cluster makes sense"));
+    write_first(&mut stage);
+    stage
+}
+
+/// Replaces the cluster on the stage with the one that the page opens with.
+pub fn begin_again(stage: &mut Stage) {
+    stage.replace(World::new(cluster()).expect("the opening cluster makes sense"));
+    write_first(stage);
+    stage.set_playing(true);
+}
+
+fn write_first(stage: &mut Stage) {
+    let put = lines::put("Airports", "DEN", ITEM, None);
+    stage.run(&put, ClientId(0)).expect("the first write makes sense");
+}

@@ -1,0 +1,132 @@
+//! Changes of ownership: the forecast of a change, and the progress messages of those under way.
+
+use super::Stage;
+use super::forecast::{Plan, begin_words, done_words, requested_change};
+use ringscope_engine::base::NodeId;
+use ringscope_engine::node::{MessageKind, Note};
+use ringscope_engine::ring::{Change, ChangeStage, Epoch, TopologyChange};
+use ringscope_engine::sim::Command;
+
+/// Facts about changes of ownership that the world does not keep.
+#[derive(Default)]
+pub(super) struct Changes {
+    /// Forecasts of the changes that were requested on this page.
+    plans: Vec<(Change, Plan)>,
+    /// Items transferred since the current change began. None if the page did not see it begin.
+    moved: Option<u32>,
+    /// The nodes that the current change was last reported to wait for, and the epoch of that
+    /// report.
+    waits: Option<(Epoch, Vec<NodeId>)>,
+    /// The newest epoch that was announced.
+    announced: Epoch,
+    /// The result of the last change, in words.
+    pub outcome: Option<String>,
+}
+
+impl Stage {
+    /// Stores the forecast of a change before it starts, to compare it with the result later.
+    pub(super) fn store_forecast(&mut self, command: &Command) {
+        if let Some(change) = requested_change(command)
+            && let Ok(plan) = Plan::in_world(self.world(), change)
+        {
+            self.changes.plans.retain(|(planned, _)| planned != change);
+            self.changes.plans.push((change.clone(), plan));
+        }
+    }
+
+    /// The result of the last change, in words, if it is known.
+    pub fn outcome(&self) -> Option<&String> {
+        self.changes.outcome.as_ref()
+    }
+
+    /// Resets the progress of the current change after the cursor moved. Epochs up to the current
+    /// one count as announced.
+    pub(super) fn forget_changes(&mut self) {
+        let announced = self.world().preference_lists().epoch();
+        let changes = std::mem::take(&mut self.changes);
+        self.changes = Changes { moved: None, announced, outcome: None, ..changes };
+    }
+
+    /// Processes a node's note about a change. Returns the text to announce, if any.
+    pub(super) fn process_change_note(&mut self, note: &Note) -> Option<String> {
+        match note {
+            Note::Complete { items } => {
+                self.changes.moved = self.changes.moved.map(|moved| moved + items);
+                None
+            }
+            Note::Waits { epoch, unaware, streaming } => {
+                self.changes.waits = Some((*epoch, [&unaware[..], streaming].concat()));
+                None
+            }
+            Note::Agreed { epoch, turn } if *epoch > self.changes.announced => {
+                self.changes.announced = *epoch;
+                self.announce_progress(turn)
+            }
+            _ => None,
+        }
+    }
+
+    fn announce_progress(&mut self, progress: &TopologyChange) -> Option<String> {
+        match progress {
+            TopologyChange::Staged { change, stage: ChangeStage::Prepare, step: 1, .. } => {
+                self.changes.moved = Some(0);
+                self.changes.outcome = None;
+                Some(begin_words(change, self.known_plan(change)))
+            }
+            TopologyChange::Done(change) => {
+                let moved = self.changes.moved.take();
+                let text = done_words(change, moved, self.replicas(), self.known_plan(change));
+                self.changes.outcome = Some(text.clone());
+                Some(text)
+            }
+            TopologyChange::Cancelled(_) | TopologyChange::Refused { .. } => {
+                self.changes.outcome = Some(format!("{progress}."));
+                self.changes.outcome.clone()
+            }
+            TopologyChange::Left(_) => Some(format!("{progress}.")),
+            _ => None,
+        }
+    }
+
+    /// The forecast of a change that was requested on this page.
+    fn known_plan(&self, change: &Change) -> Option<&Plan> {
+        let planned = self.changes.plans.iter().rfind(|(planned, _)| is_same(planned, change));
+        planned.map(|(_, plan)| plan)
+    }
+
+    /// Whether the current change waits for unreachable nodes. It then makes no progress until the
+    /// user restarts or resumes them, or heals the network.
+    pub(super) fn change_waits(&self) -> bool {
+        let world = self.world();
+        let Some((epoch, nodes)) = &self.changes.waits else { return false };
+        let is_silent = |node: &NodeId| !world.is_up(*node) || world.faults().is_paused(*node);
+        *epoch == world.preference_lists().epoch()
+            && (nodes.iter().any(is_silent) || !world.faults().splits().is_empty())
+            && !world.flights().any(|flight| flight.kind == MessageKind::StreamPart)
+    }
+
+    /// Whether a change is under way but only gossip is in flight.
+    pub(super) fn change_is_silent(&self) -> bool {
+        let world = self.world();
+        world.is_changing()
+            && world.next_motion_at().is_none()
+            && !world.flights().any(|flight| flight.kind != MessageKind::Gossip)
+    }
+
+    /// Total number of stored replicas: N per item.
+    fn replicas(&self) -> usize {
+        let lists = self.world().preference_lists();
+        // Count each item once, at the first replica of its preference list.
+        let first = |(node, key): &(_, &ringscope_engine::storage::ItemKey)| {
+            lists.at(key.position)[0] == *node
+        };
+        let stored = self.world().stored().map(|(node, key, _)| (node, key));
+        stored.filter(first).count() * lists.n()
+    }
+}
+
+/// Compares two changes by their text. The zone of a new node is left out, since the world chooses
+/// it.
+fn is_same(one: &Change, other: &Change) -> bool {
+    one.to_string() == other.to_string()
+}

@@ -1,0 +1,190 @@
+//! Playback. Each animation frame advances virtual time: first along the recorded part of the
+//! branch, then beyond its end.
+
+use super::Stage;
+use super::pace::Speed;
+use ringscope_engine::base::VirtualTime;
+use ringscope_engine::sim::World;
+
+/// Workload requests per second of real time above which single requests cannot be followed.
+const LEGIBLE_RATE: f64 = 40.0;
+/// Largest restore, in items, that is shown message by message.
+const LARGEST_ANIMATED: u32 = 50;
+/// Real time that one jump stands for while a workload is running under reduced motion, in
+/// milliseconds.
+const HOP_MS: f64 = 700.0;
+
+impl Stage {
+    /// Advances virtual time to `us` microseconds without showing the events in between.
+    pub fn begin_at(&mut self, us: u64) {
+        self.history.run_until(VirtualTime(us));
+        self.cursor_us = us as f64;
+        self.catch_up_with_events();
+    }
+
+    /// Shows the page from here on, playing or paused. If paused, the next command starts playback.
+    pub fn set_playback(&mut self, plays: bool) {
+        (self.playing, self.resumes_on_command) = (plays, !plays);
+    }
+
+    /// Whether the next frame would differ from this one.
+    pub fn is_animating(&self) -> bool {
+        self.playing && (self.line.is_some() || !self.is_at_rest() || self.loads())
+    }
+
+    /// Whether time passes as fast as possible, because much data is written: sample data, or a
+    /// restored table.
+    pub fn is_bulk_writing(&self) -> bool {
+        self.loads() || self.restores_much()
+    }
+
+    fn restores_much(&self) -> bool {
+        let mut jobs = self.world().archive().jobs().iter();
+        self.history.is_at_end()
+            && jobs.any(|job| job.size().is_some_and(|items| items > LARGEST_ANIMATED))
+    }
+
+    /// Whether playback has nothing more to show. Background work never ends and does not count.
+    /// Scheduled commands may lie far ahead, and count only while a request is open. Recorded
+    /// events, workloads and changes of ownership count, except a change that waits for unreachable
+    /// nodes.
+    pub(crate) fn is_at_rest(&self) -> bool {
+        if self.history.is_live() {
+            return !self.history.has_feed();
+        }
+        let world = self.world();
+        let waits = || world.outstanding_count() > 0 || self.requests.has_open();
+        self.history.is_at_end()
+            && !world.has_workload()
+            && (!world.is_changing() || self.change_waits())
+            && (world.is_idle()
+                || (world.next_motion_at().is_none() && !waits() && !world.scheduled().is_empty()))
+    }
+
+    /// Advances virtual time for one frame of `elapsed_ms`. Returns true if something happened.
+    ///
+    /// `time_left` is called now and then, and bounds the work of one frame.
+    pub fn frame(&mut self, elapsed_ms: f64, time_left: &mut dyn FnMut() -> bool) -> bool {
+        if !self.playing {
+            return false;
+        }
+        let waits = self.requests.has_open();
+        // A request that waits for a paused node does not complete by itself: it must not hold up
+        // the loader.
+        let reader_waits = waits && !self.is_at_rest();
+        if let Some(until) = self.line {
+            let end_us = match self.pace.speed {
+                Speed::Max => f64::INFINITY,
+                _ => self.cursor_us + self.pace.virtual_us(elapsed_ms),
+            };
+            self.pass_line(until, end_us, time_left);
+        } else if self.history.is_live() {
+            self.advance_live(elapsed_ms, time_left);
+        } else if self.loads() && !reader_waits {
+            self.pump(time_left);
+        } else {
+            self.advance(elapsed_ms, time_left);
+        }
+        self.catch_up_with_events()
+    }
+
+    /// Finishes the user's open requests at once. Called before bulk loading, which would otherwise
+    /// wait while they are played.
+    pub(super) fn end_requests(&mut self) {
+        while self.requests.has_open() && !self.is_at_rest() {
+            if !self.history.step() {
+                break;
+            }
+            self.cursor_us = self.world().now().0 as f64;
+            self.catch_up_with_events();
+        }
+    }
+
+    fn advance(&mut self, elapsed_ms: f64, time_left: &mut dyn FnMut() -> bool) {
+        if self.is_at_rest() {
+            return;
+        }
+        if self.pace.speed == Speed::Max || self.restores_much() {
+            let mut steps = || (0..64).all(|_| !self.is_at_rest() && self.history.step());
+            while time_left() && steps() {}
+            self.cursor_us = self.world().now().0 as f64;
+            return;
+        }
+        if self.world().next_motion_at().is_none() && !self.world().is_changing() {
+            self.skip_silence(time_left);
+        } else if self.change_is_silent() {
+            // No message is in flight: skip ahead to the next timeout, in bounded steps.
+            for _ in 0..64 {
+                if !self.change_is_silent() || !self.history.step() {
+                    break;
+                }
+            }
+            self.cursor_us = self.cursor_us.max(self.world().now().0 as f64);
+        } else {
+            self.cursor_us += self.pace.virtual_us(elapsed_ms);
+        }
+        self.catch_up(time_left);
+    }
+
+    /// Runs the simulation up to the cursor, while there is time left.
+    pub(super) fn catch_up(&mut self, time_left: &mut dyn FnMut() -> bool) {
+        let end = VirtualTime(self.cursor_us as u64);
+        let mut is_due =
+            || (0..64).all(|_| self.history.next_at() <= Some(end) && self.history.step());
+        while is_due() {
+            if !time_left() {
+                // The frame has no time left: the cursor falls back, and playback becomes slower.
+                self.cursor_us = self.world().now().0 as f64;
+                return;
+            }
+        }
+        self.history.run_until(end);
+    }
+
+    /// Whether a workload sends requests faster than a person can follow one by one.
+    pub fn is_rush(&self) -> bool {
+        let workloads = self.world().workloads();
+        let rate = workloads.iter().map(|running| running.workload.rate).sum();
+        rate > 0
+            && self.playing
+            && self.pace.per_second(rate).is_none_or(|rate| rate > LEGIBLE_RATE)
+    }
+
+    /// Skips to the next deadline or scheduled command, when no message is in flight until then.
+    fn skip_silence(&mut self, time_left: &mut dyn FnMut() -> bool) {
+        let is_silent = |world: &World, is_at_end: bool| {
+            world.next_motion_at().is_none() && !(is_at_end && world.is_idle())
+        };
+        while is_silent(self.history.world(), self.history.is_at_end())
+            && time_left()
+            && self.history.step()
+        {}
+        self.cursor_us = self.cursor_us.max(self.world().now().0 as f64);
+    }
+
+    /// Jumps to the next step. With reduced motion, this replaces the animation of messages.
+    pub fn hop(&mut self, time_left: &mut dyn FnMut() -> bool) -> bool {
+        if !self.playing || (self.line.is_none() && self.is_at_rest()) {
+            return false;
+        }
+        if let Some(until) = self.line {
+            let next = self.world().next_motion_at().map_or(f64::INFINITY, |at| at.0 as f64);
+            self.pass_line(until, next, time_left);
+            return self.catch_up_with_events();
+        }
+        if self.history.is_live() {
+            self.advance_live(HOP_MS, time_left);
+            return self.catch_up_with_events();
+        }
+        match self.world().next_motion_at() {
+            // Requests of workloads and streamed ranges are too many to show one by one.
+            _ if self.is_rush() || self.world().is_changing() => {
+                self.cursor_us += self.pace.virtual_us(HOP_MS);
+            }
+            Some(at) => self.cursor_us = self.cursor_us.max(at.0 as f64),
+            None => self.skip_silence(time_left),
+        }
+        self.catch_up(time_left);
+        self.catch_up_with_events()
+    }
+}

@@ -1,0 +1,53 @@
+//! Views that are made on request.
+
+use super::Stage;
+use super::pace::Pace;
+use ringscope_engine::base::VirtualTime;
+use ringscope_engine::sim::ClusterConfig;
+use ringscope_engine::travel::BranchId;
+
+/// A request for a view that only one feature shows. Components read the stage in no other way.
+pub trait Query {
+    type View;
+
+    fn view(self, stage: &Stage) -> Self::View;
+}
+
+/// The position of the cursor in this frame. The view of the components may be some frames older.
+pub struct Cursor;
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Position {
+    /// The number of the cluster: see [`Stage::cluster`].
+    pub cluster: u64,
+    pub config: ClusterConfig,
+    pub branch: BranchId,
+    /// The time of the simulation.
+    pub now: VirtualTime,
+    /// The time that is shown, in microseconds.
+    pub shown_us: f64,
+    pub is_playing: bool,
+    pub pace: Pace,
+    /// Whether the loader has work to do here.
+    pub is_loading: bool,
+    /// The number that the next command gets in the command history.
+    pub next_command: u64,
+}
+
+impl Query for Cursor {
+    type View = Position;
+
+    fn view(self, stage: &Stage) -> Position {
+        Position {
+            cluster: stage.cluster(),
+            config: *stage.world().config(),
+            branch: stage.history.branch().id,
+            now: stage.world().now(),
+            shown_us: stage.cursor_us,
+            is_playing: stage.playing,
+            pace: stage.pace,
+            is_loading: stage.loads(),
+            next_command: stage.transcript.next_number(),
+        }
+    }
+}

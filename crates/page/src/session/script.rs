@@ -1,0 +1,79 @@
+//! Scripts: several commands in one text.
+
+use super::on_demand::not_loaded;
+use super::{FollowUp, Stage};
+use crate::text;
+use ringscope_engine::base::{Error, Result};
+use ringscope_engine::travel::{Goal, Wait};
+use ringscope_scenario::Line;
+
+/// Returns the commands of a script with their line numbers. Leaves out comments, and the expected
+/// output of golden scripts, which follows a line `---`.
+pub fn commands(text: &str) -> Vec<(usize, &str)> {
+    let has_blocks = text.lines().any(|line| line.trim_end() == "---");
+    let (mut found, mut is_output) = (Vec::new(), false);
+    for (at, line) in text.lines().enumerate() {
+        let line = line.trim();
+        if has_blocks && (line == "---" || line.is_empty()) {
+            is_output = line == "---";
+        } else if !is_output && !line.is_empty() && !line.starts_with(['#', '/']) {
+            found.push((at + 1, line));
+        }
+    }
+    found
+}
+
+impl Stage {
+    /// Runs a command as [`Stage::act`] does, and waits until its request has completed.
+    ///
+    /// # Errors
+    /// As [`Stage::act`], and for commands of a script that a page cannot run.
+    pub fn act_and_wait(&mut self, text: &str) -> Result<()> {
+        // As in golden scripts, a line that begins with "!" must fail.
+        if let Some(refused) = text.strip_prefix('!') {
+            return match self.act(refused.trim()) {
+                Ok(_) => Err(Error::refused(text!(
+                    "this command was expected to fail (it begins with “!”), but it succeeded"
+                ))),
+                Err(_) => Ok(()),
+            };
+        }
+        let (line, client) = self.parse(text)?;
+        // A page always records the full trace.
+        if let Line::Trace(_) = line {
+            return Ok(());
+        }
+        let count = self.history.world().outstanding_count();
+        match self.run_and_log(text, &line, client)? {
+            FollowUp::Done => {}
+            FollowUp::CodeNotLoaded => return Err(not_loaded()),
+            _ => {
+                return Err(Error::refused(text!(
+                    "scripts cannot use snapshot commands on this page; remove this line"
+                )));
+            }
+        }
+        if line.waits() {
+            let report =
+                Wait::new(Goal::Outstanding(count), self.world()).finish(&mut self.history);
+            self.cursor_us = self.world().now().0 as f64;
+            self.catch_up_with_events();
+            if let Some(report) = report {
+                return Err(Error::refused(report.trim_end().to_owned()));
+            }
+        }
+        Ok(())
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_commands_of_a_script_are_found() {
+        let text = "cluster\n# a comment\nput T 1 '{}'\n---\n0s answer\n\ncrash B\n---\nok\n";
+        assert_eq!(commands(text), [(1, "cluster"), (3, "put T 1 '{}'"), (7, "crash B")]);
+        assert_eq!(commands("cluster\n\ncrash B"), [(1, "cluster"), (3, "crash B")]);
+    }
+}

@@ -1,0 +1,247 @@
+//! Travel in the run, and the page state that has to follow the cursor.
+
+use super::Stage;
+use super::motion::{AlteredMessages, departure};
+use super::requests::STORIES_KEPT;
+use super::selection::selection;
+use crate::story::Story;
+use crate::text;
+use ringscope_engine::base::{EventSeq, Result, VirtualTime, heap_sort};
+use ringscope_engine::sim::{RunStep, World};
+use ringscope_engine::travel::{BranchId, Target};
+use ringscope_scenario::{self as scenario, Line};
+
+/// Largest number of simulation steps that one step on the page passes over to reach an event worth
+/// showing.
+const STEPS_AT_ONCE: u32 = 100_000;
+
+impl Stage {
+    /// The commands of the current branch from number `from` on, for the copy that survives a
+    /// panic.
+    pub fn run_since(&self, from: usize) -> impl Iterator<Item = RunStep> {
+        self.history.branch().run().since(from)
+    }
+
+    /// Identifies the cluster among those of this page. A new cluster and a restored snapshot each
+    /// have a number.
+    pub fn cluster(&self) -> u64 {
+        self.history.branch().root.0.into()
+    }
+
+    /// Plays or pauses at the user's request. Travel no longer decides whether playback resumes.
+    pub fn set_playing(&mut self, playing: bool) {
+        (self.playing, self.resumes_on_command) = (playing, false);
+    }
+
+    /// Goes back to just before the request in focus, and plays from there.
+    pub fn play_again(&mut self) {
+        if let Some(first) = self.story().map(|story| story.first) {
+            self.go_before(first);
+            self.set_playing(true);
+        }
+    }
+
+    /// Pauses at the destination of a jump. The next command resumes playback.
+    pub(super) fn pause_for_travel(&mut self) {
+        self.resumes_on_command |= self.playing;
+        self.playing = false;
+    }
+
+    /// Advances to the next event worth showing, then pauses.
+    pub fn step(&mut self) {
+        self.set_playing(false);
+        self.history.forward(STEPS_AT_ONCE);
+        self.cursor_us = self.world().now().0 as f64;
+        self.catch_up_with_events();
+    }
+
+    /// Goes back to before the last event worth showing, then pauses.
+    ///
+    /// # Errors
+    /// If there is no such event.
+    pub fn step_back(&mut self) -> Result<()> {
+        self.set_playing(false);
+        self.history.back()?;
+        self.arrive();
+        Ok(())
+    }
+
+    /// Goes to a time on the current branch. A time outside the branch is moved to its start or
+    /// end.
+    pub fn scrub(&mut self, instant: VirtualTime) {
+        self.pause_for_travel();
+        let (start, end) = (self.history.start().at, self.history.branch().end.at);
+        let result = self.history.go(&Target::At(instant.clamp(start, end)));
+        assert!(result.is_ok(), "the branch has every instant between its start and its end");
+        self.arrive();
+    }
+
+    /// As [`Stage::scrub`], but leaves the cursor exactly where the pointer holds it. The world
+    /// stays at its last event, and the time shown may be later.
+    pub fn scrub_exactly(&mut self, instant: VirtualTime) {
+        self.scrub(instant);
+        if self.history.next_at().is_some_and(|next| next > instant) {
+            self.cursor_us = self.cursor_us.max(instant.0 as f64);
+        }
+    }
+
+    /// Goes to just before an event of the current branch.
+    pub fn go_before(&mut self, event: EventSeq) {
+        self.pause_for_travel();
+        // The event may come from a list that is about to be redrawn: its branch can be gone.
+        if self.history.go(&Target::Before(event)).is_ok() {
+            self.arrive();
+        }
+    }
+
+    /// Switches to a branch, at the position where the cursor last was on it. Returns false if the
+    /// branch no longer exists.
+    pub fn change_over_to(&mut self, branch: BranchId) -> bool {
+        if self.history.branch().id == branch {
+            return true;
+        }
+        let mut branches = self.history.branches().iter();
+        let name = branches
+            .find(|candidate| candidate.id == branch)
+            .map(|candidate| candidate.name.clone());
+        let is_found = name.is_some_and(|name| self.history.change_over(&name).is_ok());
+        if is_found {
+            self.pause_for_travel();
+            self.change_over();
+            self.arrive();
+        }
+        is_found
+    }
+
+    /// Goes to just after an event of any branch, and selects what the event is about. Returns
+    /// false if the branch or the event no longer exists.
+    pub fn go_after(&mut self, branch: BranchId, event: EventSeq) -> bool {
+        if !self.change_over_to(branch) {
+            return false;
+        }
+        self.pause_for_travel();
+        let is_found = self.history.go(&Target::After(event)).is_ok();
+        self.arrive();
+        let kind = self.events().get(event).map(|event| event.kind.clone());
+        self.select(kind.as_ref().and_then(selection));
+        is_found
+    }
+
+    /// Goes to the end of a branch, where the simulation continues.
+    pub fn go_to_end(&mut self, branch: BranchId) {
+        if self.change_over_to(branch) && self.history.go(&Target::End).is_ok() {
+            self.arrive();
+        }
+    }
+
+    /// Runs a command that travels in the run, except `compare`. Returns none for any other
+    /// command.
+    pub(super) fn travel(&mut self, line: &Line) -> Result<Option<String>> {
+        if let Line::Discard(_) | Line::Branch { .. } = line {
+            self.comparison = None;
+        }
+        let before = (self.history.branch().id, self.history.moment());
+        let output = scenario::go(&mut self.history, line)?;
+        if matches!(line, Line::Forward(_)) {
+            // `next_event` does not change here, so the events on the way are processed as if they had
+            // been played.
+            self.pause_for_travel();
+            self.cursor_us = self.world().now().0 as f64;
+        } else if before != (self.history.branch().id, self.history.moment()) {
+            if self.history.branch().id != before.0 {
+                self.change_over();
+            }
+            self.pause_for_travel();
+            self.arrive();
+        }
+        Ok(output)
+    }
+
+    /// Shows another cluster, on a branch of its own. [`Stage::bring_back`] returns to the one
+    /// before.
+    pub fn replace(&mut self, world: World) {
+        self.replaced = Some(self.history.branch().id);
+        self.history.begin(world);
+        self.change_over();
+        self.arrive();
+    }
+
+    /// Gives the current branch another name.
+    pub(crate) fn rename_branch(&mut self, name: &str) -> Result<()> {
+        self.history.rename(name).map(drop)
+    }
+
+    /// The name of the replaced cluster's branch, if it still exists.
+    pub fn replaced_name(&self) -> Option<String> {
+        let replaced =
+            self.history.branches().iter().find(|branch| Some(branch.id) == self.replaced);
+        replaced.map(|branch| branch.name.clone())
+    }
+
+    /// Returns to the cluster that was replaced last.
+    pub fn bring_back(&mut self) {
+        let Some(name) = self.replaced_name() else { return };
+        let before = self.history.branch().id;
+        let result = self.history.change_over(&name);
+        assert!(result.is_ok(), "the branch was just found");
+        self.replaced = Some(before);
+        self.change_over();
+        self.arrive();
+    }
+
+    /// Clears the state that belongs to the previous branch.
+    pub(super) fn change_over(&mut self) {
+        self.requests.stories.clear();
+        self.requests.focused = None;
+        self.checked = None;
+        let table =
+            |key: &ringscope_engine::storage::ItemKey| self.world().table(key.table()).is_some();
+        if !self.requests.key.as_ref().is_some_and(table) {
+            self.requests.key = None;
+        }
+        self.requests.selected = None;
+    }
+
+    /// Updates the page after the cursor moved. Requests are rebuilt from the events before it.
+    pub(super) fn arrive(&mut self) {
+        self.line = None;
+        let moment = self.history.moment();
+        let now = moment.events;
+        let branch = &self.history.branch().name;
+        self.announcement = text!("Now at {at} on branch {branch}.", at = moment.at, branch);
+        self.cursor_us = self.world().now().0 as f64;
+        self.pace.set_network(self.world().network());
+        self.forget_changes();
+        self.requests.stories.retain(|story| story.is_over() && story.last < now);
+        self.rebuild_requests(now);
+        self.requests.focus_anew();
+        self.next_event = now;
+    }
+
+    /// Rebuilds the latest requests from the recorded events, except those already complete.
+    fn rebuild_requests(&mut self, now: EventSeq) {
+        let complete: Vec<EventSeq> =
+            self.requests.stories.iter().map(|story| story.first).collect();
+        let requests = self.history.branch().asked_by_lines().skip_while(|first| *first >= now);
+        let missing: Vec<EventSeq> =
+            requests.take(STORIES_KEPT).filter(|first| !complete.contains(first)).collect();
+        let events = self.history.events();
+        let begin = events.first().unwrap_or(now);
+        let from = missing.iter().copied().filter(|first| *first >= begin).min().unwrap_or(now);
+        let mut stories: Vec<Story> = Vec::new();
+        let mut altered_messages = AlteredMessages::default();
+        for event in events.since(from).take_while(|event| event.seq < now) {
+            if missing.contains(&event.seq) {
+                stories.extend(self.begin_story(event));
+            } else {
+                stories.iter_mut().for_each(|story| story.add_event(event));
+            }
+            altered_messages.tell(event, |message| departure(&events, event.seq, message));
+        }
+        let at = self.history.world().now();
+        altered_messages.forget(at);
+        self.altered_messages = altered_messages;
+        self.requests.stories.append(&mut stories);
+        heap_sort(&mut self.requests.stories, |a, b| a.request.cmp(&b.request));
+    }
+}

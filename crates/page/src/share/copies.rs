@@ -1,0 +1,114 @@
+//! Addresses and markup that open a run.
+
+use std::fmt::Write;
+
+use crate::address::Panel;
+
+/// The colour theme of the page that a link opens.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Look {
+    /// The theme of the user's system.
+    #[default]
+    System,
+    Light,
+    Dark,
+}
+
+/// Options of the page that a link opens.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Wishes {
+    /// Whether it starts to play at once.
+    pub plays: bool,
+    pub look: Look,
+    /// Whether it opens in present mode.
+    pub projector: bool,
+    /// The only panel to show beside the ring and the timeline. `trace` shows no panel.
+    pub panel: Option<Panel>,
+}
+
+impl Wishes {
+    /// The options as parameters of the address, which are also attributes of the `<ring-scope>`
+    /// element.
+    fn parameters(&self) -> Vec<(&'static str, &'static str)> {
+        let look = match self.look {
+            Look::System => None,
+            Look::Light => Some("light"),
+            Look::Dark => Some("dark"),
+        };
+        let parameters = [
+            ("autoplay", self.plays.then_some("true")),
+            ("show", self.panel.map(Panel::id)),
+            ("theme", look),
+            ("projector", self.projector.then_some("true")),
+        ];
+        parameters.into_iter().filter_map(|(name, value)| Some((name, value?))).collect()
+    }
+}
+
+/// Returns the address that opens a run. `page` is the page's own address, without query and
+/// fragment.
+pub fn link(page: &str, run: &str, options: &Wishes) -> String {
+    address(page, run, &options.parameters())
+}
+
+fn address(page: &str, run: &str, parameters: &[(&str, &str)]) -> String {
+    let mut text = page.to_owned();
+    for (at, (name, value)) in parameters.iter().enumerate() {
+        // Writing to a string cannot fail.
+        let _ = write!(text, "{}{name}={value}", if at == 0 { '?' } else { '&' });
+    }
+    text + "#run=" + run
+}
+
+/// Returns the markup of a frame, to embed the run in another page.
+pub fn frame(page: &str, run: &str, options: &Wishes) -> String {
+    let mut parameters = options.parameters();
+    parameters.push(("embed", "true"));
+    let address = escaped(&address(page, run, &parameters));
+    format!(
+        "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"640\" loading=\"lazy\" \
+         allow=\"clipboard-write\"></iframe>"
+    )
+}
+
+/// Returns the markup of a `<ring-scope>` element, which creates such a frame, and of the script
+/// that it needs once per page.
+pub fn element(page: &str, run: &str, options: &Wishes) -> String {
+    let folder = page.rfind('/').map_or("", |at| &page[..=at]);
+    let mut text =
+        format!("<script src=\"{}ring-scope.js\" defer></script>\n<ring-scope", escaped(folder));
+    for (name, value) in options.parameters() {
+        let _ = write!(text, " {name}=\"{value}\"");
+    }
+    text + " run=\"" + run + "\"></ring-scope>"
+}
+
+fn escaped(text: &str) -> String {
+    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    const PAGE: &str = "https://example.org/a%22b/index.html";
+
+    #[test]
+    fn links_frames_and_elements_contain_the_options() {
+        let plain = Wishes::default();
+        assert_eq!(link(PAGE, "AbC", &plain), format!("{PAGE}#run=AbC"));
+        let panel = Some(Panel::Console);
+        let options = Wishes { plays: true, look: Look::Dark, projector: false, panel };
+        let query = "?autoplay=true&show=console&theme=dark";
+        assert_eq!(link(PAGE, "AbC", &options), format!("{PAGE}{query}#run=AbC"));
+        let frame = frame(PAGE, "AbC", &options);
+        assert!(frame.contains("&amp;theme=dark&amp;embed=true#run=AbC\""), "{frame}");
+        let element = element(PAGE, "AbC", &options);
+        // Not a module script: on another origin, that would need a CORS header from the server.
+        let script = "<script src=\"https://example.org/a%22b/ring-scope.js\" defer></script>\n";
+        assert!(element.starts_with(script), "{element}");
+        let attributes =
+            "<ring-scope autoplay=\"true\" show=\"console\" theme=\"dark\" run=\"AbC\">";
+        assert!(element.contains(attributes), "{element}");
+    }
+}

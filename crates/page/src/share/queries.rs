@@ -1,0 +1,42 @@
+//! The run on the stage, as texts to take along.
+
+use super::record;
+use crate::session::{Query, Stage, opening};
+use ringscope_engine::base::Result;
+use ringscope_scenario::session_log;
+
+/// The run as the text after `#run=`, or the reason why it has no link.
+pub struct LinkText;
+
+impl Query for LinkText {
+    type View = Result<String>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        record(stage)?.to_text()
+    }
+}
+
+/// The commands up to the cursor, as a script that replays them.
+pub struct Script;
+
+impl Query for Script {
+    type View = String;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        session_log(stage.world())
+    }
+}
+
+/// As [`LinkText`], if a reload would lose any work. A server's cluster needs no saving.
+pub struct TabWork;
+
+impl Query for TabWork {
+    type View = Option<Result<String>>;
+
+    fn view(self, stage: &Stage) -> Self::View {
+        // The first command is the page's own write.
+        let is_untouched = stage.history().branch().run().len() < 2
+            && *stage.world().config() == opening::cluster();
+        (stage.live().is_none() && !is_untouched).then(|| LinkText.view(stage))
+    }
+}

@@ -1,0 +1,135 @@
+//! Writes the run on the stage as the steps of a link.
+
+use super::{Action, Digests, Gap, Origin, Run, Step};
+use crate::session::{LoadAction, LoadSpan, Stage};
+use crate::text;
+use ringscope_engine::base::{Error, Result};
+use ringscope_engine::data::Item;
+use ringscope_engine::node::ClientRequest;
+use ringscope_engine::sim::{self, Command, RunLog};
+use ringscope_engine::travel::Moment;
+use ringscope_scenario::{command_line, log_head, quoted};
+
+/// Records the whole current branch, and the position of the cursor.
+///
+/// # Errors
+/// If the cursor is in the middle of loading sample data.
+pub fn record(stage: &Stage) -> Result<Run> {
+    let (world, branch) = (stage.world(), stage.history().branch());
+    let (origin, start) = match world.origin() {
+        sim::Origin::Fresh => (Origin::Cluster(log_head(world)), Moment::default()),
+        _ => {
+            let history = stage.history();
+            (Origin::Snapshot(history.origin_snapshot()), history.start())
+        }
+    };
+    let cursor = Moment::of(world);
+    let loads = stage.pieces_of(branch.run())?;
+    if loads.iter().any(|load| is_within(&cursor, load)) {
+        return Err(Error::refused(text!(
+            "sample data is still loading at this time: go to a time before or after that"
+        )));
+    }
+    let here = Position { moment: cursor, mid_instant: world.is_mid_instant() };
+    let mut steps = Steps { done: Vec::new(), last: start };
+    steps.write(branch.run(), &loads, here);
+    if !stage.history().is_at_end() {
+        steps.end(branch.end);
+    }
+    Ok(Run {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        digests: Digests::of(world),
+        origin,
+        steps: steps.done,
+    })
+}
+
+/// Whether the cursor is in the middle of a load. A link stores a load as one step, so it cannot
+/// express such a position.
+fn is_within(cursor: &Moment, load: &LoadSpan) -> bool {
+    let position = |moment: &Moment| (moment.happenings, moment.commands);
+    position(&load.before) < position(cursor) && position(cursor) < position(&load.after)
+}
+
+/// A position in a run.
+#[derive(Clone, Copy)]
+struct Position {
+    moment: Moment,
+    /// Whether more simulation steps are due at the same instant.
+    mid_instant: bool,
+}
+
+struct Steps {
+    done: Vec<Step>,
+    last: Moment,
+}
+
+impl Steps {
+    fn write(&mut self, run: &RunLog, loads: &[&LoadSpan], here: Position) {
+        let (mut next, mut loads) = (0, loads.iter().peekable());
+        let mut here = Some(here);
+        loop {
+            let load = loads.next_if(|load| load.before.commands <= next);
+            let ahead = match (load, run.get(next)) {
+                (Some(load), _) => load.before.happenings,
+                (None, Some(step)) => step.happenings,
+                (None, None) => u64::MAX,
+            };
+            // The cursor's step comes before the first action that lies after it.
+            let is_here = |here: &mut Position| {
+                here.moment.commands <= next && here.moment.happenings <= ahead
+            };
+            if let Some(here) = here.take_if(is_here) {
+                self.step(here, Action::Here);
+            }
+            if let Some(load) = load {
+                let LoadSpan { before, mid_instant, after, did, .. } = **load;
+                let action = match did {
+                    LoadAction::Begin(turns) => Action::Load(turns),
+                    LoadAction::Fill(turns) => Action::Fill(turns),
+                    LoadAction::GoOn(turns) => Action::GoOn(turns),
+                    LoadAction::Stop => Action::Stop,
+                };
+                self.step(Position { moment: before, mid_instant }, action);
+                (self.last, next) = (after, after.commands);
+            } else if let Some(step) = run.get(next) {
+                let (at, happenings, mid_instant) = (step.at, step.happenings, step.mid_instant);
+                let moment = Moment { at, happenings, ..Moment::default() };
+                self.step(Position { moment, mid_instant }, Action::Line(line(&step.command)));
+                next += 1;
+            } else {
+                return;
+            }
+        }
+    }
+
+    fn step(&mut self, Position { moment, mid_instant }: Position, action: Action) {
+        let gap = match mid_instant {
+            true => Gap::Happenings(moment.happenings - self.last.happenings),
+            false => Gap::Us(moment.at.0 - self.last.at.0),
+        };
+        self.last = moment;
+        self.done.push(Step { gap, action });
+    }
+
+    /// Adds the end of the run, which lies after the cursor.
+    fn end(&mut self, end: Moment) {
+        // Virtual time may have passed since the last simulation step, so the step contains both.
+        self.step(Position { moment: end, mid_instant: true }, Action::End(end.at.0));
+    }
+}
+
+/// Returns the shortest line that reads back as the same command.
+fn line(command: &Command) -> String {
+    let text = command_line(command);
+    let text = text.strip_suffix(" wait=false").unwrap_or(&text);
+    let Command::Request(request) = command else { return text.to_owned() };
+    let ClientRequest { action, .. } = &**request;
+    let Some(item) = action.item() else { return text.to_owned() };
+    let (typed, plain) = (item.to_dynamodb_json(), item.to_json());
+    let is_same = Item::parse(&plain).is_ok_and(|read| read.to_dynamodb_json() == typed);
+    match is_same {
+        true => text.replacen(&quoted(&typed), &quoted(&plain), 1),
+        false => text.to_owned(),
+    }
+}

@@ -1,0 +1,303 @@
+//! Replays the steps of a link in slices, and compares the result with the link's digests.
+
+use std::collections::VecDeque;
+
+use super::{Action, DigestPrefix, Digests, Gap, Origin, Run, Step};
+use crate::loader::Loader;
+use crate::session::{Stage, Until};
+use crate::text;
+use ringscope_engine::base::{Error, ErrorKind, Result, VirtualTime};
+use ringscope_engine::sim::{Limits, World};
+use ringscope_scenario as scenario;
+
+/// Largest number of simulation steps in a linked run, including sample data. They take a page a
+/// few seconds.
+const MAX_HAPPENINGS: u64 = 4 * Limits::BACKGROUND;
+
+/// Largest size of a link's snapshot, in bytes after decompression.
+const LARGEST_SNAPSHOT: usize = 16 << 20;
+
+/// Number of simulation steps in which version 0.1 loaded a row of the sample data.
+const FORMER_TURNS_PER_ROW: u64 = 38;
+
+/// A part of a link's step.
+enum Task {
+    Pass(Gap),
+    PassUntil(Until),
+    /// Advances virtual time to this instant, unless it is there already.
+    Wait(VirtualTime),
+    Command(String),
+    Load {
+        keeps: bool,
+    },
+    TakeTurns(u64),
+    /// Lets the loader begin to write so many rows in total.
+    LoadRows(u64),
+    StopLoading,
+    AtCursor,
+}
+
+/// The replay of a linked run.
+pub struct Replay {
+    version: String,
+    /// The digests in the link.
+    expected: Digests,
+    tasks: VecDeque<Task>,
+    count: usize,
+    stage: Stage,
+    /// Whether the run begins with only the data of a snapshot, without its faults and workloads.
+    begins_at_rest: bool,
+    sample: Option<String>,
+    /// Number of simulation steps that may still run.
+    pub(super) budget: u64,
+    /// The digests of the replay at the cursor's position.
+    found: Option<Digests>,
+    /// Why the replay stopped early, if another version made the link.
+    stopped_by: Option<String>,
+}
+
+/// A replayed run.
+pub struct Shown {
+    pub stage: Stage,
+    /// Differences from the page where the link was made, in words.
+    pub difference: Option<String>,
+}
+
+impl Replay {
+    /// Starts a replay. `sample` is the sample data, if the run uses any.
+    ///
+    /// # Errors
+    /// If the link does not begin with a valid cluster command.
+    pub fn new(run: Run, sample: Option<String>) -> Result<Self> {
+        let (world, begins_at_rest) = match &run.origin {
+            Origin::Cluster(line) => {
+                let (line, _) = scenario::parse(line)?;
+                let config = scenario::cluster_config(&line).ok_or_else(|| {
+                    Error::invalid(text!("the link does not begin with a cluster command"))
+                })?;
+                (World::new(config)?, false)
+            }
+            Origin::Snapshot(snapshot) => {
+                let opened = World::open_up_to(snapshot, LARGEST_SNAPSHOT)?;
+                (opened.world, !opened.is_exact)
+            }
+        };
+        let mut stage = Stage::new(world);
+        stage.set_playback(false);
+        let tasks: VecDeque<Task> = match run.version == env!("CARGO_PKG_VERSION") {
+            true => run.steps.into_iter().flat_map(tasks).collect(),
+            false => tasks_of_other_version(&run),
+        };
+        Ok(Self {
+            version: run.version,
+            expected: run.digests,
+            count: tasks.len(),
+            tasks,
+            stage,
+            begins_at_rest,
+            sample,
+            budget: MAX_HAPPENINGS,
+            found: None,
+            stopped_by: None,
+        })
+    }
+
+    /// The finished part, from 0 to 1.
+    pub fn progress(&self) -> f64 {
+        1.0 - self.tasks.len() as f64 / self.count.max(1) as f64
+    }
+
+    /// Continues while there is time left. Returns true once the replay is complete.
+    ///
+    /// # Errors
+    /// If the run contains a command that no link may contain, or is too long to replay.
+    pub fn go_on(&mut self, time_left: &mut dyn FnMut() -> bool) -> Result<bool> {
+        while let Some(task) = self.tasks.pop_front() {
+            match self.carry_out(task, time_left) {
+                Ok(None) => {}
+                Ok(Some(_)) if self.budget == 0 => {
+                    return Err(Error::refused(text!(
+                        "the linked history is too long to replay in a browser; ask for a snapshot \
+                         file instead"
+                    )));
+                }
+                Ok(Some(rest)) => {
+                    self.tasks.push_front(rest);
+                    if !time_left() {
+                        return Ok(false);
+                    }
+                }
+                // Such as `heal`, if the network partition was left out with the snapshot's faults.
+                Err(error) if self.begins_at_rest && error.kind != ErrorKind::Invalid => {}
+                // Another version may accept other commands. Show its run up to this point.
+                Err(error) if self.version != env!("CARGO_PKG_VERSION") => {
+                    self.stopped_by = Some(error.message);
+                    self.tasks.clear();
+                }
+                Err(error) => return Err(error),
+            }
+        }
+        Ok(true)
+    }
+
+    /// Runs one task. Returns its remaining part if the time was up.
+    fn carry_out(
+        &mut self,
+        task: Task,
+        time_left: &mut dyn FnMut() -> bool,
+    ) -> Result<Option<Task>> {
+        let (stage, budget) = (&mut self.stage, &mut self.budget);
+        let mut may_continue = |cost: u64| {
+            let has_time = *budget > 0 && time_left();
+            *budget = budget.saturating_sub(if has_time { cost } else { 0 });
+            has_time
+        };
+        let now = stage.world().now();
+        match task {
+            Task::Pass(Gap::Us(us)) => {
+                let until = VirtualTime(now.0.saturating_add(us).min(Limits::END.0));
+                return Ok(Some(Task::PassUntil(Until::Instant(until))));
+            }
+            Task::Pass(Gap::Happenings(count)) => {
+                let until = stage.world().happenings().saturating_add(count);
+                return Ok(Some(Task::PassUntil(Until::Happenings(until))));
+            }
+            Task::PassUntil(until) => {
+                let is_reached = stage.pass(until, &mut || may_continue(Stage::AT_ONCE));
+                return Ok((!is_reached).then_some(Task::PassUntil(until)));
+            }
+            Task::Wait(instant) if now < instant => {
+                let until = Until::Instant(instant.min(Limits::END));
+                return Ok(Some(Task::PassUntil(until)));
+            }
+            Task::Wait(_) => {}
+            Task::Command(line) => run_command(stage, &line)?,
+            Task::Load { keeps } => {
+                let loader = Loader::parse(self.sample.as_deref().unwrap_or_default())?;
+                stage.load(if keeps { loader.keeping_existing_items() } else { loader });
+            }
+            Task::TakeTurns(turns) => {
+                let left = stage.load_again(turns, &mut || may_continue(1));
+                return Ok((left > 0).then_some(Task::TakeTurns(left)));
+            }
+            Task::LoadRows(rows) => {
+                let is_done = stage.load_rows(rows, &mut || may_continue(1));
+                return Ok((!is_done).then_some(Task::LoadRows(rows)));
+            }
+            Task::StopLoading => stage.stop_loading(),
+            Task::AtCursor => {
+                self.found = Some(Digests::of(stage.world()));
+                if !self.tasks.is_empty() {
+                    stage.mark(text!("shared link"));
+                }
+            }
+        }
+        Ok(None)
+    }
+
+    /// Returns the stage at the shared position, with the whole run around it.
+    pub fn end(mut self) -> Shown {
+        self.stage.return_to_mark(text!("shared link"));
+        self.stage.set_playback(false);
+        let difference = self.difference();
+        Shown { stage: self.stage, difference }
+    }
+
+    fn difference(&self) -> Option<String> {
+        let (there, here) = (&self.version, env!("CARGO_PKG_VERSION"));
+        if let Some(why) = &self.stopped_by {
+            let at = self.stage.world().now();
+            return Some(text!(
+                "This link was created with Ringscope {there}. In this version ({here}), it can be \
+                 replayed only up to {at}: {why}",
+                there,
+                here,
+                at,
+                why
+            ));
+        }
+        let found = self.found.filter(|found| *found != self.expected)?;
+        let [trace, state] =
+            [(self.expected.trace, found.trace), (self.expected.state, found.state)]
+                .map(|(expected, found)| compared(expected, found));
+        Some(text!(
+            "This link was created with Ringscope {there}. In this version ({here}), the replay \
+             gives a different result. Trace digest: {trace}. State digest: {state}.",
+            there,
+            here,
+            trace,
+            state
+        ))
+    }
+}
+
+/// Returns the tasks of a link from another version. It has the progress of a load in turns, which
+/// are simulation steps, and this version may need more or fewer of them for the same rows.
+///
+/// A load that was not interrupted writes all rows. Of an interrupted one, the turns of version 0.1
+/// are converted to rows, in whole windows of the loader: once the rows of one window are written,
+/// those of the next one are under way. Later versions need about as many turns as this one.
+fn tasks_of_other_version(Run { version, steps, .. }: &Run) -> VecDeque<Task> {
+    let (mut all, mut turns) = (VecDeque::new(), 0_u64);
+    for (at, step) in steps.iter().enumerate() {
+        match step.action {
+            Action::Load(more) | Action::Fill(more) => turns = more,
+            Action::GoOn(more) => turns = turns.saturating_add(more),
+            _ => {}
+        }
+        let next = steps[at + 1..].iter().map(|step| &step.action).find(|next| {
+            let is_load = matches!(next, Action::Load(_) | Action::Fill(_));
+            is_load || matches!(next, Action::GoOn(_) | Action::Stop)
+        });
+        let rows = match next {
+            Some(Action::GoOn(_) | Action::Stop) => version.starts_with("0.1.").then(|| {
+                let window = Loader::WINDOW as u64;
+                (turns / FORMER_TURNS_PER_ROW).next_multiple_of(window) + window
+            }),
+            _ => Some(u64::MAX),
+        };
+        all.extend(tasks(step.clone()).into_iter().map(|task| match task {
+            Task::TakeTurns(turns) => rows.map_or(Task::TakeTurns(turns), Task::LoadRows),
+            other => other,
+        }));
+    }
+    all
+}
+
+fn tasks(step: Step) -> Vec<Task> {
+    let gap = Task::Pass(step.gap);
+    match step.action {
+        Action::Line(line) => vec![gap, Task::Command(line)],
+        Action::Load(turns) => vec![gap, Task::Load { keeps: false }, Task::TakeTurns(turns)],
+        Action::Fill(turns) => vec![gap, Task::Load { keeps: true }, Task::TakeTurns(turns)],
+        Action::GoOn(turns) => vec![gap, Task::TakeTurns(turns)],
+        Action::Stop => vec![gap, Task::StopLoading],
+        Action::Here => vec![gap, Task::AtCursor],
+        Action::End(us) => vec![gap, Task::Wait(VirtualTime(us))],
+    }
+}
+
+/// Runs a command of a link. Only commands that act on the cluster are allowed.
+fn run_command(stage: &mut Stage, line: &str) -> Result<()> {
+    let (read, client) = scenario::parse(line)?;
+    let is_command = scenario::calls_api(&read)
+        || (scenario::cluster_config(&read).is_none()
+            && !scenario::script_commands(stage.history(), &read, client)?.is_empty());
+    if !is_command {
+        return Err(Error::invalid(text!(
+            "the link contains an unsupported command: “{line}”",
+            line
+        )));
+    }
+    stage.act(line).map(drop)
+}
+
+fn compared(expected: DigestPrefix, found: DigestPrefix) -> String {
+    let hex =
+        |short: DigestPrefix| short.iter().take(4).map(|byte| format!("{byte:02x}")).collect();
+    let (there, here): (String, String) = (hex(expected), hex(found));
+    match there == here {
+        true => text!("{here} (unchanged)", here),
+        false => text!("{here} (was {there})", here, there),
+    }
+}

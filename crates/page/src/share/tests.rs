@@ -1,0 +1,240 @@
+//! Tests of runs that are shared as links and replayed.
+
+use super::*;
+use crate::loader::Loader;
+use crate::session::pace::Speed;
+use crate::session::transcript::Outcome;
+use crate::session::{Stage, opening};
+use ringscope_engine::base::ErrorKind;
+
+const SAMPLE: &str = include_str!("../../../../www/data/airports.json");
+
+/// Plays frame by frame until nothing moves.
+fn play_out(stage: &mut Stage) {
+    for frame in 0.. {
+        assert!(frame < 100_000, "it does not come to rest");
+        let mut slices = 0;
+        stage.frame(16.7, &mut || {
+            slices += 1;
+            slices < 400
+        });
+        if !stage.is_animating() {
+            return;
+        }
+    }
+}
+
+/// Sample data with `count` rows.
+fn rows(count: usize) -> String {
+    let rows: Vec<String> = (0..count).map(|row| format!("[\"k{row}\"]")).collect();
+    let rows = rows.join(",");
+    format!("{{\"table\":\"T\",\"key\":\"id\",\"columns\":[\"id\"],\"rows\":[{rows}]}}")
+}
+
+/// The page's opening run, played until nothing moves, with sample data about to load.
+fn before_loading(sample: &str) -> Stage {
+    let mut stage = opening::stage();
+    play_out(&mut stage);
+    stage.load(Loader::parse(sample).expect("it is whole"));
+    stage
+}
+
+fn opened(text: &str, sample: &str) -> Shown {
+    let run = Run::parse(text).expect("it is whole");
+    let sample = run.has_sample().then(|| sample.to_owned());
+    let mut replay = Replay::new(run, sample).expect("it begins with a cluster");
+    let mut slices = 0;
+    while !replay
+        .go_on(&mut || {
+            slices += 1;
+            slices % 50 != 0
+        })
+        .expect("it can be done again")
+    {}
+    replay.end()
+}
+
+#[track_caller]
+fn assert_same_after_replay(stage: &Stage, sample: &str) -> (usize, Stage) {
+    let text = record(stage).and_then(|run| run.to_text()).expect("it can be shared");
+    let shown = opened(&text, sample);
+    assert_eq!(shown.difference, None);
+    let (original, replayed) = (stage.world(), shown.stage.world());
+    assert_eq!(replayed.now(), original.now());
+    assert_eq!(replayed.trace().end(), original.trace().end());
+    assert_eq!(replayed.trace().digest(), original.trace().digest());
+    assert_eq!(replayed.state_digest(), original.state_digest());
+    assert!(!shown.stage.playing);
+    let ends = [stage, &shown.stage].map(|stage| stage.history().branch().end);
+    assert_eq!(ends[0], ends[1], "the run beyond the cursor is there too");
+    (text.len(), shown.stage)
+}
+
+/// Commands that a user might run in the first minutes.
+const ORDINARY: [&str; 20] = [
+    "get Airports SEA",
+    "crash B",
+    "put Airports SEA '{\"city\":\"Seattle\",\"price\":12}'",
+    "get Airports SEA r=1",
+    "restart B",
+    "set r=1 w=1",
+    "put Airports ZRH '{\"city\":\"Zürich\"}'",
+    "split A B",
+    "put Airports ZRH '{\"city\":\"Zurich\"}'",
+    "get Airports ZRH",
+    "heal",
+    "delete Airports SEA",
+    "get Airports SEA",
+    "crash C D",
+    "put Airports JFK '{\"n\":1}' w=3",
+    "restart C D",
+    "get Airports JFK",
+    "set quorum=sloppy",
+    "put Airports JFK '{\"n\":2}'",
+    "get Airports JFK consistent=true",
+];
+
+#[test]
+fn twenty_commands_with_the_airports_are_a_short_link() {
+    let mut stage = before_loading(SAMPLE);
+    play_out(&mut stage);
+    for line in ORDINARY {
+        stage.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+        play_out(&mut stage);
+    }
+    let (length, mut opened) = assert_same_after_replay(&stage, SAMPLE);
+    let address = "https://somebody.github.io/ringscope/#run=".len() + length;
+    assert!(address < 500, "the link has {address} characters");
+    // The replayed run continues exactly as the original.
+    for stage in [&mut stage, &mut opened] {
+        stage.act("put Airports SEA '{}'").unwrap();
+        stage.act("run 1s").unwrap();
+    }
+    assert_eq!(stage.world().trace().digest(), opened.world().trace().digest());
+    stage.act("goto event=3000").unwrap();
+    assert!(record(&stage).is_err_and(|error| error.message.contains("still loading")));
+}
+
+#[test]
+fn runs_with_a_cursor_in_the_past_and_interrupted_loading_can_be_shared() {
+    let sample = rows(1_000);
+    let mut stage = before_loading(&sample);
+    stage.pace.speed = Speed::Sixteen;
+    for pause in 0..3 {
+        stage.act("put Airports SEA '{\"n\":1}'").unwrap();
+        for _ in 0..60 {
+            let mut slices = 0;
+            stage.frame(16.7, &mut || {
+                slices += 1;
+                slices < 20
+            });
+        }
+        assert!(stage.loads(), "it is done after {pause} pauses");
+        assert!(stage.loader_here().unwrap().progress().0 > 0, "it has not gone on");
+    }
+    assert_same_after_replay(&stage, &sample);
+    stage.stop_loading();
+    play_out(&mut stage);
+    let (_, opened) = assert_same_after_replay(&stage, &sample);
+    assert!(!opened.loads());
+    assert_same_after_replay(&opened, &sample);
+    stage.act("crash A").unwrap();
+    play_out(&mut stage);
+    stage.act("undo").unwrap();
+    assert_same_after_replay(&stage, &sample);
+    stage.act("goto 500us").unwrap();
+    assert_same_after_replay(&stage, &sample);
+}
+
+#[test]
+fn a_replayed_load_keeps_existing_items() {
+    let mut stage = opening::stage();
+    stage.act("put Airports SEA '{\"mine\":true}'").unwrap();
+    play_out(&mut stage);
+    stage.load(Loader::parse(SAMPLE).expect("it is whole").keeping_existing_items());
+    play_out(&mut stage);
+    let (_, mut opened) = assert_same_after_replay(&stage, SAMPLE);
+    opened.act("get Airports SEA").unwrap();
+    play_out(&mut opened);
+    let newest = opened.transcript.entries().next().expect("it was asked").clone();
+    assert!(matches!(newest.outcome, Outcome::Done(output) if output.contains("\"mine\":true")));
+}
+
+#[test]
+fn a_run_that_continues_a_snapshot_contains_it() {
+    let mut stage = opening::stage();
+    play_out(&mut stage);
+    let snapshot = ringscope_engine::sim::World::restore(&stage.world().snapshot()).unwrap();
+    stage.replace(snapshot);
+    let (empty, _) = assert_same_after_replay(&stage, SAMPLE);
+    ORDINARY.iter().for_each(|line| stage.act_and_wait(line).unwrap());
+    (0..3).for_each(|_| drop(stage.act("undo").unwrap()));
+    let (all, _) = assert_same_after_replay(&stage, SAMPLE);
+    assert!(empty < 20_000 && all < empty + 2_000, "{empty} and {all} characters");
+}
+
+fn run(cluster: &str, lines: &[&str]) -> Run {
+    let step = |line: &&str| Step { gap: Gap::Us(5), action: Action::Line((*line).to_owned()) };
+    Run {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        digests: Digests { trace: [1; 8], state: [2; 8] },
+        origin: Origin::Cluster(cluster.to_owned()),
+        steps: lines.iter().map(step).collect(),
+    }
+}
+
+fn outcome(run: Run) -> ringscope_engine::base::Result<Option<String>> {
+    let mut replay = Replay::new(Run::parse(&run.to_text()?)?, None)?;
+    while !replay.go_on(&mut || true)? {}
+    Ok(replay.end().difference)
+}
+
+#[test]
+fn damaged_links_are_refused_with_a_reason() {
+    let text = run("cluster", &["crash A"]).to_text().unwrap();
+    assert!(Run::parse(&text).is_ok());
+    for at in 0..text.len() {
+        let other = if text.as_bytes()[at] == b'A' { "B" } else { "A" };
+        let changed = format!("{}{other}{}", &text[..at], &text[at + 1..]);
+        for damaged in [&text[..at], &*changed] {
+            let refused = Run::parse(damaged).expect_err("it is not what was written");
+            assert_eq!(refused.kind, ErrorKind::Invalid, "{refused}");
+        }
+    }
+    assert!(Run::parse(&"A".repeat(200_000)).is_err_and(|it| it.message.contains("too long")));
+}
+
+#[test]
+fn hostile_links_are_refused_before_they_cost_much() {
+    let bomb = "put T k '".to_owned() + &" ".repeat(3 << 20);
+    assert!(run(&bomb, &[]).to_text().is_err());
+    for (cluster, lines, why) in [
+        ("cluster nodes=60000", &[][..], "nodes"),
+        ("crash A", &[], "does not begin with a cluster"),
+        ("cluster", &["cluster nodes=3"], "unsupported command"),
+        ("cluster", &["snapshot x"], "unsupported command"),
+        ("cluster", &["crash Z"], "Z"),
+    ] {
+        let refused = outcome(run(cluster, lines)).expect_err(why);
+        assert!(refused.message.contains(why), "{refused}");
+    }
+    let mut endless = run("cluster", &["crash A"]);
+    endless.steps[0].gap = Gap::Us(u64::MAX >> 2);
+    let mut replay = Replay::new(endless, None).unwrap();
+    replay.budget = 10_000;
+    assert!(replay.go_on(&mut || true).is_err_and(|it| it.message.contains("too long to replay")));
+}
+
+#[test]
+fn a_link_of_another_version_is_replayed_and_differences_are_reported() {
+    let mut other = run("cluster", &["crash A", "invent B"]);
+    other.version = "0.0.1".to_owned();
+    let difference = outcome(other.clone()).unwrap().expect("it differs");
+    assert!(difference.contains("0.0.1") && difference.contains("only up to"), "{difference}");
+    other.steps[1].action = Action::Here;
+    let difference = outcome(other).unwrap().expect("it differs");
+    assert!(
+        difference.contains("was 01010101") && difference.contains("was 02020202"),
+        "{difference}"
+    );
+}

@@ -1,0 +1,93 @@
+//! The five places beside the ring, and what a name in an address opens.
+
+use crate::address::{Destination, Panel, Place, Tab, ignored, opened_name};
+use crate::{cluster, data, history, lessons, load, text};
+use ringscope_lab::Anomaly;
+
+pub const PLACES: [Place; 5] =
+    [lessons::PLACE, data::PLACE, cluster::PLACE, load::PLACE, history::PLACE];
+
+/// Returns the tabs of all places, in their order.
+pub fn tabs() -> impl Iterator<Item = Tab> {
+    PLACES.iter().flat_map(|place| place.tabs).copied()
+}
+
+/// Returns the index in [`PLACES`] of a tab's place.
+pub fn place_of(tab: Tab) -> usize {
+    PLACES.iter().position(|place| place.tabs.contains(&tab)).expect("each tab is in a place")
+}
+
+/// Returns what a name in an address opens: a tab, a search such as `find-stale-read`, or one of the
+/// panels that addresses have named since version 0.1.
+pub fn destination_named(name: &str) -> Option<Destination> {
+    let tab = tabs().find(|tab| tab.id == name).map(Destination::Tab);
+    let anomaly = || name.strip_prefix("find-").and_then(Anomaly::named).map(Destination::Find);
+    tab.or_else(anomaly).or_else(|| Panel::named(name).map(destination_of))
+}
+
+/// Returns the part of the page that shows the content of a panel.
+pub fn destination_of(panel: Panel) -> Destination {
+    Destination::Tab(match panel {
+        Panel::Trace => return Destination::Timeline,
+        Panel::Inspect => return Destination::Inspector,
+        Panel::Files => return Destination::Files,
+        Panel::Share => return Destination::Share,
+        Panel::Console => data::ITEM,
+        Panel::Tables | Panel::Backups => data::TABLES,
+        Panel::Code => data::CODE,
+        Panel::Cluster => cluster::NODES,
+        Panel::Workload => load::WORKLOAD,
+        Panel::Faults => cluster::FAULTS,
+        Panel::Charts => load::RESULTS,
+        Panel::Run => history::EVENTS,
+        Panel::Snapshots => history::SNAPSHOTS,
+        Panel::Lessons => lessons::LESSONS,
+    })
+}
+
+/// Returns what a fragment opens, or an error if its name is unknown. None if the fragment names
+/// nothing.
+pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> {
+    let name = opened_name(fragment)?;
+    let names = || tabs().map(|tab| tab.id).collect::<Vec<_>>().join(", ");
+    let advice = || text!("choose among {names}", names = names());
+    Some(destination_named(&name).ok_or_else(|| ignored("panel", &name, &advice())))
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn every_panel_name_opens_a_place_that_shows_it() {
+        for panel in Panel::ALL {
+            let destination = destination_named(panel.id()).expect("old addresses have this name");
+            if let Destination::Tab(tab) = destination {
+                let shown = PLACES[place_of(tab)].tabs_among(&[panel]);
+                assert!(shown.contains(&tab), "{panel:?} opens {tab:?}");
+            }
+        }
+    }
+
+    #[test]
+    fn a_place_without_content_has_no_tabs() {
+        let panels = [Panel::Faults, Panel::Console];
+        assert_eq!(cluster::PLACE.tabs_among(&panels), [cluster::FAULTS]);
+        assert_eq!(data::PLACE.tabs_among(&panels), [data::ITEM]);
+        assert!(lessons::PLACE.tabs_among(&panels).is_empty());
+    }
+
+    #[test]
+    fn each_tab_opens_by_its_own_name() {
+        for tab in tabs() {
+            assert_eq!(destination_named(tab.id), Some(Destination::Tab(tab)));
+        }
+    }
+
+    #[test]
+    fn a_fragment_opens_a_tab_or_lists_the_names() {
+        assert_eq!(opens_of_fragment("#panel=console"), Some(Ok(Destination::Tab(data::ITEM))));
+        let error = opens_of_fragment("#panel=nope").expect("it has a name").unwrap_err();
+        assert!(error.contains("panel=nope: choose among lessons, item"), "{error}");
+    }
+}

@@ -1,0 +1,148 @@
+//! The data that components show, taken from the stage after each event.
+
+use std::rc::Rc;
+use std::sync::Arc;
+
+use crate::cluster::node_state::{HintLine, hints, phis};
+use crate::history::bar::HistoryBar;
+use crate::ring::scene::Scene;
+use crate::session::pace::Pace;
+use crate::session::transcript::Entry;
+use crate::session::{Live, Stage};
+use ringscope_engine::base::{RequestId, VirtualTime};
+use ringscope_engine::data::TableSchema;
+use ringscope_engine::membership::Phi;
+use ringscope_engine::node::{Answer, Balancing, MessageKind};
+use ringscope_engine::sim::{ClusterConfig, Count, NetworkPreset, Running};
+use ringscope_engine::travel::{Comparison, Metrics};
+use ringscope_scenario::RunCheck;
+
+/// A request in the list of requests.
+#[derive(Clone, Debug, PartialEq)]
+pub struct StoryLine {
+    pub request: RequestId,
+    /// Its operation and its item.
+    pub title: String,
+    pub words: String,
+    /// Whether it was answered.
+    pub over: bool,
+    pub failed: bool,
+    /// Whether its condition was false.
+    pub refused: bool,
+    pub focused: bool,
+}
+
+/// The progress of loading sample data.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Loading {
+    pub table: String,
+    pub written: usize,
+    pub given_up: usize,
+    pub total: usize,
+    pub over: bool,
+}
+
+/// The state that all components share.
+#[derive(Clone, Debug, PartialEq)]
+pub struct View {
+    /// Changes with the state of features that the stage does not know, such as the open lesson.
+    pub revision: u32,
+    pub scene: Rc<Scene>,
+    pub config: ClusterConfig,
+    pub network: NetworkPreset,
+    pub playing: bool,
+    pub moves: bool,
+    /// The position of the cursor in the run, and the run's branches.
+    pub history_bar: Rc<HistoryBar>,
+    /// Where the cursor is, seen from the cluster that serves the page.
+    pub live: Option<Live>,
+    pub shows_gossip: bool,
+    pub pace: Pace,
+    pub transcript: Vec<Entry>,
+    pub stories: Vec<StoryLine>,
+    pub loading: Option<Loading>,
+    pub announcement: String,
+    /// Whether a new cluster has just replaced another one, so that the page offers to undo it.
+    pub offers_undo: bool,
+    /// The branch that a new cluster or a restored snapshot replaced.
+    pub replaced: Option<String>,
+    /// The last comparison of two branches.
+    pub comparison: Option<Rc<Comparison>>,
+    /// Whether the run is linearizable, as checked last.
+    pub checked: Option<Rc<RunCheck>>,
+    pub tables: Vec<TableSchema>,
+    /// The first stored hints, and their total number.
+    pub hints: (Vec<HintLine>, usize),
+    /// Messages and bytes sent so far, by kind.
+    pub traffic: Vec<(MessageKind, Count)>,
+    /// The phi values of each node for all other nodes, by node number. Empty for a node that is
+    /// down, and in large clusters.
+    pub phis: Vec<Vec<Phi>>,
+    /// Number of events in the trace.
+    pub events: u64,
+    /// Latencies, failures and stale reads of the run so far.
+    pub metrics: Arc<Metrics>,
+    pub now: VirtualTime,
+    /// The latest decision of the load balancer, if it is on.
+    pub balancing: Option<Balancing>,
+    /// The running workloads.
+    pub workloads: Vec<Running>,
+    /// The result of the last topology change.
+    pub outcome: Option<String>,
+}
+
+impl View {
+    pub fn of(stage: &Stage) -> Self {
+        let world = stage.world();
+        let scene = Rc::new(Scene::of(stage));
+        let focused = stage.story().map(|story| story.request);
+        let stories = stage.stories().map(|story| StoryLine {
+            request: story.request,
+            title: story.title(),
+            words: story.words(),
+            over: story.answer.is_some(),
+            failed: matches!(story.answer, Some((Answer::Failed(_), _))),
+            refused: matches!(story.answer, Some((Answer::ConditionFailed { .. }, _))),
+            focused: focused == Some(story.request),
+        });
+        let sample = stage.loader_here().filter(|loader| !loader.is_import());
+        let loading = sample.map(|loader| {
+            let (written, given_up, total) = loader.progress();
+            let table = loader.table.to_string();
+            Loading { table, written, given_up, total, over: loader.is_over() }
+        });
+        Self {
+            revision: 0,
+            scene,
+            config: *world.config(),
+            network: world.network(),
+            playing: stage.playing,
+            moves: stage.is_animating(),
+            history_bar: Rc::new(HistoryBar::of(stage)),
+            comparison: stage.comparison().cloned(),
+            checked: stage.checked().cloned(),
+            live: stage.live(),
+            shows_gossip: stage.shows_gossip,
+            pace: stage.pace,
+            transcript: stage.transcript.entries().take(30).cloned().collect(),
+            stories: stories.take(12).collect(),
+            loading,
+            announcement: stage.announcement().to_owned(),
+            offers_undo: stage.offers_undo(),
+            replaced: stage.replaced_name(),
+            tables: world.tables().cloned().collect(),
+            hints: hints(world),
+            traffic: MessageKind::all()
+                .map(|kind| (kind, world.traffic().of(kind)))
+                .filter(|(_, count)| count.messages > 0)
+                .collect(),
+            phis: phis(world),
+            events: world.trace().end().0,
+            metrics: Arc::clone(stage.history().metrics()),
+            now: world.now(),
+            balancing: world.balancing(),
+            workloads: world.workloads().into_iter().cloned().collect(),
+            outcome: stage.outcome().cloned(),
+        }
+    }
+}

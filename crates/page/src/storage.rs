@@ -1,0 +1,85 @@
+//! Texts by key: localStorage in a browser, or memory.
+
+use ringscope_engine::base::{Result, SortedMap};
+
+/// The highest limit that a browser sets for the localStorage of one site, in UTF-16 units, keys
+/// included.
+pub const QUOTA: usize = 5 << 20;
+
+/// Texts by key, in a storage that can be full.
+pub trait TextStorage {
+    fn keys(&self) -> Vec<String>;
+
+    fn read(&self, key: &str) -> Option<String>;
+
+    /// Returns the length of the text under a key, in UTF-16 units; 0 if there is none.
+    fn units(&self, key: &str) -> usize;
+
+    /// # Errors
+    /// If there is no room. Then the key still has its old text.
+    fn write(&mut self, key: &str, text: &str) -> Result<()>;
+
+    fn remove(&mut self, key: &str);
+
+    /// Returns how many units the storage holds when it is full. `used` are in it now.
+    fn limit(&self, _used: usize) -> usize {
+        QUOTA
+    }
+}
+
+/// Text storage in memory, for a page that may not store anything. The texts are lost when the tab
+/// closes.
+#[derive(Default)]
+pub struct MemoryTexts(SortedMap<String, String>);
+
+impl TextStorage for MemoryTexts {
+    fn keys(&self) -> Vec<String> {
+        self.0.keys().cloned().collect()
+    }
+
+    fn read(&self, key: &str) -> Option<String> {
+        self.0.get(&key.to_owned()).cloned()
+    }
+
+    fn units(&self, key: &str) -> usize {
+        self.read(key).map_or(0, |text| text.encode_utf16().count())
+    }
+
+    fn write(&mut self, key: &str, text: &str) -> Result<()> {
+        self.0.insert(key.to_owned(), text.to_owned());
+        Ok(())
+    }
+
+    fn remove(&mut self, key: &str) {
+        self.0.remove(&key.to_owned());
+    }
+}
+
+/// Returns how many more units a storage takes, to within a five-hundredth of [`QUOTA`]. `fits`
+/// tries to store a text of some length, and removes it again.
+///
+/// Browsers count differently: UTF-16 units, or bytes in one of several encodings.
+pub fn free_units(used: usize, mut fits: impl FnMut(usize) -> bool) -> usize {
+    let (mut low, mut high) = (0, QUOTA.saturating_sub(used));
+    if fits(high) {
+        return high;
+    }
+    while high - low > QUOTA / 500 {
+        let middle = low.midpoint(high);
+        if fits(middle) { low = middle } else { high = middle }
+    }
+    low
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn the_free_space_is_found_by_trying() {
+        assert_eq!(free_units(1_000, |units| 1_000 + units <= QUOTA), QUOTA - 1_000);
+        let free = free_units(1_000, |units| 2 * (1_000 + units) <= QUOTA);
+        assert!((QUOTA / 2 - 1_000 - free) <= QUOTA / 500, "{free}");
+        assert_eq!(free_units(QUOTA, |_| false), 0);
+    }
+}

@@ -1,0 +1,397 @@
+//! The story of one request, built from the events of the trace. The ring and the timeline draw it,
+//! and the page describes it in words.
+
+mod pages;
+mod rounds;
+mod status;
+mod words;
+
+use std::sync::Arc;
+
+pub use rounds::RoundPhase;
+pub use status::{Status, Tone};
+
+use crate::text;
+use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, RequestId, VirtualTime};
+use ringscope_engine::causality::Stamp;
+use ringscope_engine::coordinator::Vote;
+use ringscope_engine::node::{
+    Action, Address, Answer, Cause, ClientRequest, Failure, MessageKind, Note, PageRequest,
+};
+use ringscope_engine::ring::Swap;
+use ringscope_engine::sim::{Event, EventKind, Loss};
+
+/// A message of a request, as an arrow in the space-time diagram.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Arrow {
+    pub message: MessageId,
+    pub kind: MessageKind,
+    pub from: Address,
+    pub to: Address,
+    pub sent_at: VirtualTime,
+    pub arrives_at: VirtualTime,
+    pub fate: Fate,
+    /// The owner for which the receiver stores this version as a hint, if the coordinator named
+    /// one.
+    pub hint: Option<NodeId>,
+}
+
+impl Arrow {
+    /// Returns a short label: `hint`, or the kind of the message.
+    pub fn name(&self) -> String {
+        match self.hint {
+            Some(_) => text!("hint").to_owned(),
+            None => self.kind.to_string(),
+        }
+    }
+}
+
+/// Outcome of a message so far.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Fate {
+    UnderWay,
+    Delivered,
+    /// The receiver is down. The sender gets the refusal at `heard_at`.
+    Refused {
+        heard_at: VirtualTime,
+    },
+    /// The message will never be handled, and the sender gets no error.
+    Lost {
+        why: Loss,
+    },
+    /// The message arrived at a paused node and waits there.
+    Waiting,
+}
+
+/// The vote of one replica, or its place while the vote is missing.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct ReplicaVote {
+    /// The replica of the preference list that this vote belongs to.
+    pub owner: NodeId,
+    /// The node that votes: the owner, or a fallback instead of it.
+    pub replica: NodeId,
+    /// `None` until the replica has voted, or the coordinator has given up on it.
+    pub vote: Option<Vote>,
+    pub stamp: Option<Stamp>,
+    pub at: Option<VirtualTime>,
+    /// Whether it returned an older version than another replica.
+    pub stale: bool,
+}
+
+impl ReplicaVote {
+    fn new(owner: NodeId) -> Self {
+        Self { owner, replica: owner, vote: None, stamp: None, at: None, stale: false }
+    }
+
+    /// Names the node that votes, and the owner that it replaces: `D`, or `D for B`.
+    pub fn name(&self) -> String {
+        match self.owner == self.replica {
+            true => self.replica.to_string(),
+            false => text!("{replica} for {owner}", replica = self.replica, owner = self.owner),
+        }
+    }
+}
+
+/// A fallback that the coordinator asked instead of an owner.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub struct Fallback {
+    pub owner: NodeId,
+    pub fallback: NodeId,
+    /// Whether its vote counts towards the quorum, instead of the owner's.
+    pub counts: bool,
+    /// Whether it has stored the hint durably; never true for a read.
+    pub kept: bool,
+}
+
+/// Progress of a read repair.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Repair {
+    pub replicas: Vec<NodeId>,
+    /// For a blocking repair, how many replicas must have the version before the client gets its
+    /// answer.
+    pub blocking: Option<u8>,
+    /// Replicas that have stored the version they lacked.
+    pub done: Vec<NodeId>,
+}
+
+/// State of a request's quorum.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum QuorumState {
+    Open,
+    /// The quorum is reached, and the coordinator's answer is on its way.
+    Reached {
+        at: VirtualTime,
+    },
+    /// The coordinator has given up on the quorum.
+    Missed {
+        at: VirtualTime,
+        failure: Failure,
+    },
+}
+
+/// One request from its first message to its last vote.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Story {
+    pub request: RequestId,
+    pub client_request: Arc<ClientRequest>,
+    pub began: VirtualTime,
+    /// The event that began the request, and the last event that changed its story.
+    pub first: EventSeq,
+    pub last: EventSeq,
+    pub coordinator: Option<NodeId>,
+    /// In the order of the preference list.
+    pub ballots: Vec<ReplicaVote>,
+    pub have: u8,
+    pub needed: u8,
+    pub standing: QuorumState,
+    pub answer: Option<(Answer, Duration)>,
+    pub arrows: Vec<Arrow>,
+    /// When and where a version became durable.
+    pub stored: Vec<(VirtualTime, NodeId)>,
+    /// Fallbacks that the coordinator asked instead of owners.
+    pub fallbacks: Vec<Fallback>,
+    pub repair: Option<Repair>,
+    /// Phase of the consensus round that the votes belong to; `None` without consensus.
+    pub round: Option<RoundPhase>,
+    pub is_condition_false: bool,
+    /// Number of its consensus rounds that a higher ballot preempted.
+    pub preempted: u8,
+    /// Whether its table keeps siblings. Then a version with a lower timestamp is not stale.
+    pub keeps_siblings: bool,
+    /// The coordinator has crashed, so no further vote will be counted.
+    abandoned: bool,
+    /// Set while the item's token range moves to another node. The write then needs a quorum of the
+    /// old replicas and a quorum of the new ones.
+    pub both_lists: Option<Swap>,
+}
+
+impl Story {
+    /// Begins a story with the event that begins a request; `None` for any other event.
+    pub fn begin(event: &Event) -> Option<Self> {
+        let EventKind::Asked { request, client_request } = &event.kind else { return None };
+        Some(Self {
+            request: *request,
+            client_request: Arc::clone(client_request),
+            began: event.at,
+            first: event.seq,
+            last: event.seq,
+            coordinator: None,
+            ballots: Vec::new(),
+            have: 0,
+            needed: 0,
+            standing: QuorumState::Open,
+            answer: None,
+            arrows: Vec::new(),
+            stored: Vec::new(),
+            fallbacks: Vec::new(),
+            repair: None,
+            round: None,
+            is_condition_false: false,
+            preempted: 0,
+            keeps_siblings: false,
+            abandoned: false,
+            both_lists: None,
+        })
+    }
+
+    /// Adds an event to the story. Events that do not concern the request change nothing.
+    pub fn add_event(&mut self, event: &Event) {
+        // A crash belongs to no request, so it must be handled before the filter below.
+        if let EventKind::Crashed { node, .. } = event.kind
+            && self.coordinator == Some(node)
+        {
+            self.abandoned = true;
+            self.last = event.seq;
+        }
+        if event.kind.request() != Some(self.request) {
+            return;
+        }
+        self.last = event.seq;
+        match &event.kind {
+            EventKind::Sent { message, kind, from, to, arrives_at, .. }
+            | EventKind::Duplicated { copy: message, kind, from, to, arrives_at, .. } => {
+                self.arrows.push(Arrow {
+                    message: *message,
+                    kind: *kind,
+                    from: *from,
+                    to: *to,
+                    sent_at: event.at,
+                    arrives_at: *arrives_at,
+                    fate: Fate::UnderWay,
+                    hint: self.hint_in(*kind, *to),
+                });
+            }
+            EventKind::Delivered { message, .. } => self.settle(*message, Fate::Delivered),
+            EventKind::Refused { message, heard_at, .. } => {
+                self.settle(*message, Fate::Refused { heard_at: *heard_at });
+            }
+            EventKind::Lost { message, why, .. } => self.settle(*message, Fate::Lost { why: *why }),
+            EventKind::Held { message, .. } => self.settle(*message, Fate::Waiting),
+            EventKind::Delayed { message, arrives_at, .. } => self.delay(*message, *arrives_at),
+            EventKind::Answered { answer, took, .. } => {
+                self.answer = Some((answer.clone(), *took));
+            }
+            EventKind::Noted { node, note } => self.note(event.at, *node, note),
+            _ => {}
+        }
+    }
+
+    /// Returns the owner for which the receiver of a message stores a hint. The coordinator names
+    /// fallback and owner in the trace before it sends the message.
+    fn hint_in(&self, kind: MessageKind, to: Address) -> Option<NodeId> {
+        let carries_version = matches!(kind, MessageKind::Write | MessageKind::Repair);
+        let hint = self.fallbacks.iter().rfind(|hint| Address::Node(hint.fallback) == to);
+        hint.filter(|_| carries_version).map(|hint| hint.owner)
+    }
+
+    fn settle(&mut self, message: MessageId, fate: Fate) {
+        if let Some(arrow) = self.arrows.iter_mut().rfind(|arrow| arrow.message == message) {
+            arrow.fate = fate;
+        }
+    }
+
+    /// Changes the arrival time of a message or, if it was refused, of the refusal.
+    fn delay(&mut self, message: MessageId, until: VirtualTime) {
+        if let Some(arrow) = self.arrows.iter_mut().rfind(|arrow| arrow.message == message) {
+            match &mut arrow.fate {
+                Fate::Refused { heard_at } => *heard_at = until,
+                _ => arrow.arrives_at = until,
+            }
+        }
+    }
+
+    fn note(&mut self, at: VirtualTime, node: NodeId, note: &Note) {
+        match note {
+            Note::Coordinates { owners, needed, .. } => {
+                self.coordinator = Some(node);
+                self.needed = *needed;
+                self.ballots = owners.iter().copied().map(ReplicaVote::new).collect();
+                self.both_lists = None;
+            }
+            Note::InBothLists { leaves, joins, .. } => {
+                self.in_both_lists(Swap { leaves: *leaves, joins: *joins });
+            }
+            Note::Voted { replica, vote, stamp, have, needed, .. } => {
+                (self.have, self.needed) = (*have, *needed);
+                if let Some(ballot) = self.ballots.iter_mut().find(|b| b.replica == *replica) {
+                    ballot.vote = Some(*vote);
+                    ballot.stamp = *stamp;
+                    ballot.at = Some(at);
+                }
+                self.mark_stale();
+            }
+            Note::Surpasses { .. } => self.clear_votes(),
+            Note::Reached { stale, .. } => {
+                self.standing = QuorumState::Reached { at };
+                self.add_stale(stale);
+            }
+            Note::Missed { failure, .. } => {
+                self.standing = QuorumState::Missed { at, failure: *failure };
+            }
+            Note::Applied { cause, .. } => {
+                self.stored.push((at, node));
+                if let (Cause::Repair, Some(repair)) = (cause, &mut self.repair) {
+                    repair.done.push(node);
+                }
+            }
+            Note::KeepsHint { owner, .. } => {
+                self.stored.push((at, node));
+                let mut hints = self.fallbacks.iter_mut();
+                if let Some(hint) = hints.find(|h| (h.fallback, h.owner) == (node, *owner)) {
+                    hint.kept = true;
+                }
+            }
+            Note::Substituted { owner, fallback, counts, .. } => {
+                let (owner, fallback, counts) = (*owner, *fallback, *counts);
+                self.fallbacks.push(Fallback { owner, fallback, counts, kept: false });
+                let ballot = self.ballots.iter_mut().find(|ballot| ballot.owner == owner);
+                if let Some(ballot) = ballot.filter(|_| counts) {
+                    *ballot = ReplicaVote { replica: fallback, ..ReplicaVote::new(owner) };
+                }
+            }
+            Note::Repairs { replicas, blocking, needed, .. } => {
+                // A blocking repair also goes to replicas that have not answered yet. Nothing shows
+                // that those are stale.
+                let stale: Vec<NodeId> =
+                    replicas.iter().copied().filter(|r| self.answered(*r)).collect();
+                self.add_stale(&stale);
+                let (replicas, blocking) = (replicas.clone(), blocking.then_some(*needed));
+                self.repair = Some(Repair { replicas, blocking, done: Vec::new() });
+            }
+            note => self.note_page(at, node, note),
+        }
+    }
+
+    /// Adds a vote for the leaving and for the joining replica, unless they have one.
+    fn in_both_lists(&mut self, swap: Swap) {
+        self.both_lists = Some(swap);
+        for node in [swap.leaves, swap.joins] {
+            if !self.ballots.iter().any(|ballot| ballot.owner == node) {
+                self.ballots.push(ReplicaVote::new(node));
+            }
+        }
+    }
+
+    fn answered(&self, replica: NodeId) -> bool {
+        self.ballots.iter().any(|ballot| {
+            ballot.replica == replica && matches!(ballot.vote, Some(Vote::Counted | Vote::Late))
+        })
+    }
+
+    fn add_stale(&mut self, stale: &[NodeId]) {
+        for ballot in &mut self.ballots {
+            ballot.stale |= stale.contains(&ballot.replica);
+        }
+    }
+
+    fn mark_stale(&mut self) {
+        if self.keeps_siblings || self.is_write() {
+            return;
+        }
+        let answered =
+            |ballot: &ReplicaVote| matches!(ballot.vote, Some(Vote::Counted | Vote::Late));
+        let newest = self.ballots.iter().filter(|b| answered(b)).map(|b| b.stamp).max().flatten();
+        for ballot in &mut self.ballots {
+            ballot.stale = answered(ballot) && ballot.stamp < newest;
+        }
+    }
+
+    /// Whether the story is complete: the client has its answer, no message is under way, and every
+    /// vote has arrived or is no longer expected.
+    pub fn is_over(&self) -> bool {
+        self.answer.is_some()
+            && (self.abandoned || self.ballots.iter().all(|ballot| ballot.vote.is_some()))
+            && self.arrows.iter().all(|arrow| arrow.fate != Fate::UnderWay)
+    }
+
+    /// Returns the time of the last known event, which can lie in the future.
+    pub fn ends(&self) -> VirtualTime {
+        let arrivals = self.arrows.iter().map(|arrow| match arrow.fate {
+            Fate::Refused { heard_at } => heard_at,
+            _ => arrow.arrives_at,
+        });
+        arrivals.chain(self.ballots.iter().filter_map(|b| b.at)).max().unwrap_or(self.began)
+    }
+
+    /// Returns the request as lists show it: without the token that continues a query.
+    pub fn title(&self) -> String {
+        match &self.client_request.action {
+            Action::Page(page) if page.after.is_some() => {
+                let first = PageRequest { after: None, ..PageRequest::clone(page) };
+                text!("{query}, next page", query = first)
+            }
+            _ => self.client_request.to_string(),
+        }
+    }
+
+    fn is_search(&self) -> bool {
+        matches!(&self.client_request.action, Action::Page(page) if page.search().is_some())
+    }
+
+    pub fn is_write(&self) -> bool {
+        self.client_request.action.is_write()
+    }
+}
+
+#[cfg(test)]
+mod tests;

@@ -1,0 +1,162 @@
+//! The status of a request in two short lines: the result, and its figures.
+
+use super::{QuorumState, ReplicaVote, Story};
+use crate::text;
+use crate::text::counts;
+use ringscope_engine::base::NodeId;
+use ringscope_engine::coordinator::Vote;
+use ringscope_engine::node::{Action, Answer};
+
+/// Whether a status reports a success, a warning or an error.
+#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
+pub enum Tone {
+    #[default]
+    Plain,
+    Good,
+    /// The request completed, but returned stale data or siblings, or wrote nothing.
+    Warn,
+    Bad,
+}
+
+/// The status of a request: a title and a line of details.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Status {
+    pub tone: Tone,
+    pub title: String,
+    pub detail: String,
+}
+
+impl Status {
+    pub fn new(tone: Tone, title: impl Into<String>, detail: impl Into<String>) -> Self {
+        Self { tone, title: title.into(), detail: detail.into() }
+    }
+}
+
+impl Story {
+    /// Returns the status. `is_stale`: the read missed a write that had already been acknowledged.
+    pub fn status(&self, is_stale: bool) -> Status {
+        let Some((answer, took)) = &self.answer else { return self.open_status() };
+        let took = counts::span(*took);
+        let votes = self.votes_detail();
+        let good = |title: String| Status::new(Tone::Good, title, votes.clone());
+        let warn = |title: &str| Status::new(Tone::Warn, title, votes.clone());
+        match answer {
+            _ if is_stale => Status::new(
+                Tone::Warn,
+                text!("Stale read in {took}", took),
+                text!("A newer version had already been acknowledged. {votes}", votes),
+            ),
+            Answer::Written { .. } | Answer::Changed { .. } => {
+                good(text!("Write succeeded in {took}", took))
+            }
+            Answer::Read { item: Some(_), .. } => good(text!("Read succeeded in {took}", took)),
+            Answer::Siblings { items, .. } if items.len() == 1 => {
+                good(text!("Read succeeded in {took}", took))
+            }
+            Answer::Siblings { items, .. } if items.len() > 1 => {
+                warn(&text!("Read returned {count} siblings in {took}", count = items.len(), took))
+            }
+            Answer::Read { .. } | Answer::Siblings { .. } => {
+                good(text!("Item not found ({took})", took))
+            }
+            Answer::Page(page) => {
+                let items = counts::items(page.items.len());
+                good(text!("Found {items} in {took}", items, took))
+            }
+            Answer::ConditionFailed { .. } => warn(text!("Condition failed: nothing was written")),
+            Answer::Rejected { rejection, .. } => {
+                Status::new(Tone::Warn, text!("Write rejected"), rejection.message())
+            }
+            Answer::Transacted(outcome) => Status::new(
+                Tone::Good,
+                text!("Transaction finished in {took}", took),
+                sentence(&outcome),
+            ),
+            Answer::Failed(failure) => {
+                let title = match self.is_write() {
+                    true => text!("Write failed after {took}", took),
+                    false => text!("Read failed after {took}", took),
+                };
+                Status::new(Tone::Bad, title, sentence(failure))
+            }
+        }
+    }
+
+    /// The status while the client waits for the answer.
+    fn open_status(&self) -> Status {
+        let (item, table) = (self.client_request.key.to_string(), self.client_request.key.table());
+        let title = match &self.client_request.action {
+            Action::Page(page) if page.search().is_some() => text!("Searching {table}", table),
+            Action::Page(page) if page.is_scan() => text!("Scanning {table}", table),
+            Action::Page(_) => text!("Querying {table}", table),
+            _ if self.is_write() => text!("Writing {item}", item),
+            _ => text!("Reading {item}", item),
+        };
+        let (have, needed) = (self.have.min(self.needed), self.needed);
+        let detail = match (&self.standing, self.coordinator) {
+            (_, None) => text!("The client sends the request to a node.").to_owned(),
+            (QuorumState::Open, Some(node)) if self.is_write() => {
+                text!("{node} coordinates: {have} of {needed} acknowledgements", node, have, needed)
+            }
+            (QuorumState::Open, Some(node)) => {
+                text!("{node} coordinates: {have} of {needed} responses", node, have, needed)
+            }
+            (QuorumState::Reached { .. }, Some(node)) => {
+                text!("Quorum reached. {node} replies to the client.", node)
+            }
+            (QuorumState::Missed { failure, .. }, Some(_)) => sentence(failure),
+        };
+        Status::new(Tone::Plain, title, detail)
+    }
+
+    /// Names the replicas whose votes counted, and those that answered later.
+    fn votes_detail(&self) -> String {
+        let voters = |vote: Vote| -> Vec<String> {
+            self.ballots.iter().filter(|b| b.vote == Some(vote)).map(ReplicaVote::name).collect()
+        };
+        let (counted, late) = (voters(Vote::Counted), voters(Vote::Late));
+        if counted.is_empty() {
+            return String::new();
+        }
+        let names = counts::list(&counted);
+        let mut detail = match self.is_write() {
+            true => text!("Acknowledged by {names}.", names),
+            false if self.is_search() && counted.len() > 1 => {
+                text!("Merged from the nearest items of {names}.", names)
+            }
+            false if counted.len() == 1 => text!("Response from {names}.", names),
+            false => text!("Responses from {names}.", names),
+        };
+        if !late.is_empty() {
+            detail.push(' ');
+            detail += &text!("{names} answered later.", names = counts::list(&late));
+        }
+        for sentence in self.repairs_and_hints() {
+            detail.push(' ');
+            detail += &sentence;
+        }
+        detail
+    }
+
+    /// Describes completed read repairs and stored hints, in short sentences.
+    fn repairs_and_hints(&self) -> Vec<String> {
+        let names = |nodes: &[NodeId]| {
+            counts::list(&nodes.iter().map(ToString::to_string).collect::<Vec<_>>())
+        };
+        let repaired = self.repair.as_ref().filter(|repair| !repair.done.is_empty());
+        let repaired =
+            repaired.map(|it| text!("Read repair updated {nodes}.", nodes = names(&it.done)));
+        let hints = self.fallbacks.iter().filter(|hint| hint.kept).map(|hint| {
+            text!("{node} stores a hint for {owner}.", node = hint.fallback, owner = hint.owner)
+        });
+        repaired.into_iter().chain(hints).collect()
+    }
+}
+
+/// Writes a text of the engine as a sentence.
+fn sentence(text: &impl ToString) -> String {
+    let text = text.to_string();
+    let mut rest = text.chars();
+    let first = rest.next().map(char::to_uppercase);
+    format!("{}{}.", first.into_iter().flatten().collect::<String>(), rest.as_str())
+}

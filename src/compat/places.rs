@@ -1,0 +1,175 @@
+//! Places and tabs as enumerations. They know the tabs of version 0.2.
+
+use crate::lab::Anomaly;
+use ringscope_page::address::{self, Panel};
+use ringscope_page::shell::places::{self, PLACES};
+use ringscope_page::{cluster, data, history, lessons, load};
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Place {
+    Learn,
+    Data,
+    Cluster,
+    Load,
+    History,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Tab {
+    Lessons,
+    Item,
+    Query,
+    Code,
+    Tables,
+    Nodes,
+    Faults,
+    Settings,
+    Workload,
+    Results,
+    Compare,
+    Find,
+    Events,
+    Branches,
+    Snapshots,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Destination {
+    Tab(Tab),
+    Timeline,
+    Inspector,
+    Files,
+    Share,
+    LessonEditor,
+    Find(Anomaly),
+}
+
+impl Place {
+    pub const ALL: [Place; 5] =
+        [Place::Learn, Place::Data, Place::Cluster, Place::Load, Place::History];
+
+    pub fn id(self) -> &'static str {
+        PLACES[self as usize].id
+    }
+
+    pub fn label(self) -> &'static str {
+        PLACES[self as usize].label()
+    }
+
+    pub fn icon(self) -> &'static str {
+        PLACES[self as usize].icon
+    }
+
+    pub fn tabs(self, panels: &[Panel]) -> Vec<Tab> {
+        PLACES[self as usize].tabs_among(panels).into_iter().filter_map(Tab::former).collect()
+    }
+}
+
+impl Tab {
+    pub const ALL: [Tab; 15] = [
+        Tab::Lessons,
+        Tab::Item,
+        Tab::Query,
+        Tab::Code,
+        Tab::Tables,
+        Tab::Nodes,
+        Tab::Faults,
+        Tab::Settings,
+        Tab::Workload,
+        Tab::Results,
+        Tab::Compare,
+        Tab::Find,
+        Tab::Events,
+        Tab::Branches,
+        Tab::Snapshots,
+    ];
+
+    pub fn place(self) -> Place {
+        Place::ALL[places::place_of(self.current())]
+    }
+
+    pub fn id(self) -> &'static str {
+        self.current().id
+    }
+
+    pub fn label(self) -> &'static str {
+        self.current().label()
+    }
+
+    pub fn is_wide(self) -> bool {
+        self.current().is_wide
+    }
+
+    fn current(self) -> address::Tab {
+        match self {
+            Tab::Lessons => lessons::LESSONS,
+            Tab::Item => data::ITEM,
+            Tab::Query => data::QUERY,
+            Tab::Code => data::CODE,
+            Tab::Tables => data::TABLES,
+            Tab::Nodes => cluster::NODES,
+            Tab::Faults => cluster::FAULTS,
+            Tab::Settings => cluster::SETTINGS,
+            Tab::Workload => load::WORKLOAD,
+            Tab::Results => load::RESULTS,
+            Tab::Compare => load::COMPARE,
+            Tab::Find => load::FIND,
+            Tab::Events => history::EVENTS,
+            Tab::Branches => history::BRANCHES,
+            Tab::Snapshots => history::SNAPSHOTS,
+        }
+    }
+
+    fn former(tab: address::Tab) -> Option<Self> {
+        Self::ALL.into_iter().find(|former| former.current() == tab)
+    }
+}
+
+impl Destination {
+    pub fn named(name: &str) -> Option<Self> {
+        Self::former(places::destination_named(name)?)
+    }
+
+    pub fn of(panel: Panel) -> Self {
+        Self::former(places::destination_of(panel)).expect("panels open the tabs of version 0.2")
+    }
+
+    fn former(destination: address::Destination) -> Option<Self> {
+        Some(match destination {
+            address::Destination::Tab(tab) => Self::Tab(Tab::former(tab)?),
+            address::Destination::Timeline => Self::Timeline,
+            address::Destination::Inspector => Self::Inspector,
+            address::Destination::Files => Self::Files,
+            address::Destination::Share => Self::Share,
+            address::Destination::LessonEditor => Self::LessonEditor,
+            address::Destination::Find(anomaly) => Self::Find(anomaly),
+        })
+    }
+}
+
+pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> {
+    places::opens_of_fragment(fragment)?.map(Destination::former).transpose()
+}
+
+pub fn with_tab(fragment: &str, tab: Tab) -> String {
+    address::with_tab(fragment, tab.current())
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn former_tabs_keep_their_names_and_places() {
+        assert_eq!(
+            (Tab::Find.id(), Tab::Find.place(), Tab::Find.is_wide()),
+            ("find", Place::Load, true)
+        );
+        assert_eq!(Place::Cluster.tabs(&[Panel::Faults]), [Tab::Faults]);
+        assert_eq!(Destination::of(Panel::Backups), Destination::Tab(Tab::Tables));
+        assert_eq!(
+            opens_of_fragment(&with_tab("", Tab::Code)),
+            Some(Ok(Destination::Tab(Tab::Code)))
+        );
+    }
+}

@@ -1,0 +1,137 @@
+//! The Faults tab: active faults with buttons that end them, and forms that cause faults of nodes,
+//! clocks, the network and regions, at once or later.
+
+mod network;
+mod node;
+mod region;
+
+use yew::prelude::*;
+
+use crate::base::{Error, Result};
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::{chosen, options, typed};
+use crate::browser::widgets::hooks::use_text;
+use crate::browser::widgets::{PanelProps, with_nodes};
+use crate::scenario::Line;
+use network::{LinkForm, SplitForm};
+use node::NodeForm;
+use region::RegionForm;
+use ringscope_page::cluster::faults::ActiveFault;
+use ringscope_page::drawing::seats::Seats;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::number;
+
+#[component]
+pub fn FaultsPanel(props: &PanelProps) -> Html {
+    let after = use_text("");
+    let act = {
+        let (driver, after) = (props.driver.clone(), after.clone());
+        Callback::from(move |line: Result<Line>| {
+            match line.and_then(|line| scheduled(line, &after)) {
+                Ok(line) => driver.begin(&line),
+                Err(error) => driver.refuse_field(&error),
+            }
+        })
+    };
+    let view = &props.view;
+    let nodes = view.scene.seats();
+    let regions: Vec<_> = view.scene.trouble.regions.iter().map(|(region, _)| *region).collect();
+    html! {
+        <>
+            if !props.is_hidden { { in_force(view, &props.driver) } }
+            <NodeForm {nodes} act={act.clone()} />
+            <SplitForm {nodes} act={act.clone()} />
+            <LinkForm {nodes} act={act.clone()} />
+            if !regions.is_empty() { <RegionForm {regions} {act} /> }
+            <label class="after">{ text!("When") }
+                <select id="fault-after" onchange={chosen(&after)}>
+                    { options(&after, spans()) }
+                </select>
+            </label>
+        </>
+    }
+}
+
+/// Choices for the time at which a fault begins.
+fn spans() -> impl Iterator<Item = (String, String)> {
+    let spans = ["1ms", "50ms", "1s", "5s", "30s"];
+    std::iter::once((String::new(), text!("now").to_owned()))
+        .chain(spans.into_iter().map(|span| (span.to_owned(), text!("in {span}", span))))
+}
+
+/// Returns the command itself, or a command that schedules it.
+fn scheduled(line: Line, after: &str) -> Result<Line> {
+    match after {
+        "" => Ok(line),
+        span => Ok(Line::In { span: span.parse()?, line: line.to_string() }),
+    }
+}
+
+/// Parses the text of a field.
+fn value<T: std::str::FromStr<Err = Error>>(typed: &str) -> Result<T> {
+    typed.trim().parse()
+}
+
+/// Lists active faults, each with a button that ends it, and scheduled commands.
+fn in_force(view: &View, driver: &Handle) -> Html {
+    let faults = view.scene.trouble.in_force(&view.scene.nodes);
+    let scheduled = &view.scene.trouble.scheduled;
+    let line = |ActiveFault { words, end }: &ActiveFault| {
+        let button = end.clone().map(|end| {
+            let (driver, label) = (driver.clone(), end_label(&end));
+            let onclick = move |_: MouseEvent| driver.begin(&end);
+            html! { <button type="button" class="end small" {onclick}>{ label }</button> }
+        });
+        html! { <li key={words.clone()}><span>{ words.clone() }</span>{ button }</li> }
+    };
+    if faults.is_empty() && scheduled.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section class="in-force" aria-label={text!("Active and scheduled faults")}>
+            if !faults.is_empty() { <h3>{ text!("Active faults") }</h3> }
+            <ul id="in-force">{ for faults.iter().map(line) }</ul>
+            if !scheduled.is_empty() {
+                <h3>{ text!("Scheduled commands") }</h3>
+                <ul id="scheduled">
+                    { for scheduled.iter().map(|(at, command)| html! {
+                        <li><span>{ with_nodes(text!("At {at}: {command}"), &[
+                            ("at", html! { number(at) }),
+                            ("command", html! { <code>{ command.clone() }</code> }),
+                        ]) }</span></li>
+                    }) }
+                </ul>
+            }
+        </section>
+    }
+}
+
+/// Returns the label of the button that ends a fault.
+fn end_label(line: &Line) -> &'static str {
+    match line {
+        Line::Heal => text!("Heal"),
+        Line::Link { .. } => text!("Reset link"),
+        Line::Restart(_) => text!("Restart"),
+        Line::Resume(_) => text!("Resume"),
+        Line::Clock { .. } => text!("Reset clock"),
+        _ => text!("Reset speed"),
+    }
+}
+
+/// The names of all nodes, as choices.
+fn node_choices(seats: Seats) -> impl Iterator<Item = (String, String)> {
+    seats.nodes().map(|node| {
+        let name = node.to_string();
+        (name.clone(), name)
+    })
+}
+
+/// A field that holds a short text.
+fn field(id: &'static str, label: &'static str, state: &UseStateHandle<String>) -> Html {
+    html! {
+        <label>{ label }
+            <input {id} value={(**state).clone()} oninput={typed(state)} spellcheck="false" autocomplete="off" />
+        </label>
+    }
+}

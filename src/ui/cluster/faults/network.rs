@@ -1,0 +1,155 @@
+//! Forms that partition the network and cause faults on links.
+
+use yew::prelude::*;
+
+use super::node::FormProps;
+use super::{Seats, field, node_choices, value};
+use crate::base::{Duration, Error, NodeId, Result};
+use crate::browser::widgets::fields::{check, chosen, options, typed};
+use crate::browser::widgets::hooks::{use_flag, use_text};
+use crate::scenario::{Line, NodeNames};
+use ringscope_page::text;
+
+/// Up to this many nodes have checkboxes. In larger clusters the reader types their names.
+const MAX_CHECKBOXES: usize = 16;
+
+/// A network partition: the isolated nodes, and the nodes that they cannot reach.
+#[component]
+pub(super) fn SplitForm(props: &FormProps) -> Html {
+    let isolated = use_text("");
+    let peers = use_text("");
+    let oneway = use_flag(false);
+    let send = |line: Result<Line>| {
+        let act = props.act.clone();
+        move |_: MouseEvent| act.emit(line.clone())
+    };
+    let split = || {
+        let NodeNames(nodes) =
+            isolated.parse().map_err(|_| Error::invalid(text!("Choose the nodes to isolate")))?;
+        let from = if peers.trim().is_empty() { None } else { Some(value(&peers)?) };
+        Ok(Line::Split { nodes, from, oneway: oneway.then_some(true) })
+    };
+    html! {
+        <form class="fault-form" onsubmit={|event: SubmitEvent| event.prevent_default()}>
+            <fieldset>
+                <legend>{ text!("Network partition") }</legend>
+                <p class="hint wide">
+                    { text!("Lost messages produce no error. The sender only sees a timeout.") }
+                </p>
+                { chosen_nodes("split", text!("Isolate nodes"), &isolated, props.nodes) }
+                { chosen_nodes("from", text!("From (default: all other nodes)"), &peers, props.nodes) }
+                { check("split-oneway", &oneway, text!("One-way: only messages sent by the isolated nodes \
+                   are lost")) }
+                <div class="buttons wide">
+                    <button id="split" type="button" class="primary" onclick={send(split())}>
+                        { text!("Partition network") }
+                    </button>
+                    <button id="heal" type="button" onclick={send(Ok(Line::Heal))}>
+                        { text!("Heal network") }
+                    </button>
+                </div>
+            </fieldset>
+        </form>
+    }
+}
+
+/// Chooses nodes. The state holds their names, separated by spaces.
+fn chosen_nodes(
+    id: &'static str,
+    label: &'static str,
+    state: &UseStateHandle<String>,
+    seats: Seats,
+) -> Html {
+    if seats.count() > MAX_CHECKBOXES {
+        return html! {
+            <label class="wide">{ text!("{label}: names separated by spaces", label) }
+                <input id={format!("{id}-nodes")} value={(**state).clone()} oninput={typed(state)} />
+            </label>
+        };
+    }
+    let checkbox = |node: NodeId| {
+        let name = node.to_string();
+        let checked = state.split(' ').any(|other| other == name);
+        let onchange = {
+            let (state, name) = (state.clone(), name.clone());
+            move |_: Event| {
+                let others = state.split(' ').filter(|other| !other.is_empty() && *other != name);
+                let mut names: Vec<&str> = others.collect();
+                if !checked {
+                    names.push(&name);
+                }
+                state.set(names.join(" "));
+            }
+        };
+        html! {
+            <label class="check">
+                <input id={format!("{id}-{name}")} type="checkbox" {checked} {onchange} />{ name }
+            </label>
+        }
+    };
+    html! {
+        <div class="node-choice wide" role="group" aria-label={label}>
+            <span>{ label }</span>{ for seats.nodes().map(checkbox) }
+        </div>
+    }
+}
+
+/// Causes faults on one link or on all links.
+#[component]
+pub(super) fn LinkForm(props: &FormProps) -> Html {
+    let ends = [use_text(""), use_text("B")];
+    let latency = use_text("50ms");
+    let loss = use_text("0");
+    let duplicate = use_text("0");
+    let oneway = use_flag(false);
+    let is_single = !ends[0].is_empty();
+    let percent = |typed: &str| {
+        let share = typed.trim().parse::<u8>();
+        share.map_err(|_| Error::invalid(text!("Enter a percentage from 0 to 100")))
+    };
+    let line = || {
+        let end =
+            |at: usize| if is_single { value::<NodeId>(&ends[at]).map(Some) } else { Ok(None) };
+        let latency = value::<Duration>(&latency)?;
+        Ok(Line::Link {
+            one: end(0)?,
+            other: end(1)?,
+            latency: (latency > Duration::default()).then_some(latency),
+            loss: Some(percent(&loss)?).filter(|it| *it > 0),
+            duplicate: Some(percent(&duplicate)?).filter(|it| *it > 0),
+            oneway: (is_single && *oneway).then_some(true),
+        })
+    };
+    let line: Result<Line> = line();
+    let set = {
+        let act = props.act.clone();
+        move |_: MouseEvent| act.emit(line.clone())
+    };
+    let all = std::iter::once((String::new(), text!("all").to_owned()));
+    html! {
+        <form class="fault-form" onsubmit={|event: SubmitEvent| event.prevent_default()}>
+            <fieldset>
+                <legend>{ text!("Link faults") }</legend>
+                <label>{ text!("Node") }
+                    <select id="link-a" onchange={chosen(&ends[0])}>
+                        { options(&ends[0], all.chain(node_choices(props.nodes))) }
+                    </select>
+                </label>
+                if is_single {
+                    <label>{ text!("Peer") }
+                        <select id="link-b" onchange={chosen(&ends[1])}>
+                            { options(&ends[1], node_choices(props.nodes)) }
+                        </select>
+                    </label>
+                }
+                { field("link-latency", text!("Added delay"), &latency) }
+                { field("link-loss", text!("Loss (%)"), &loss) }
+                { field("link-duplicate", text!("Duplicates (%)"), &duplicate) }
+                if is_single { { check("link-oneway", &oneway, text!("One-way: node to peer only")) } }
+                <div class="buttons wide">
+                    <button id="link" type="button" onclick={set}>{ text!("Apply link faults") }</button>
+                </div>
+            </fieldset>
+        </form>
+    }
+}

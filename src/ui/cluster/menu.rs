@@ -1,0 +1,162 @@
+//! The popover of the cluster in the header: its quorums and network, and a form for a new cluster.
+
+use std::str::FromStr;
+
+use yew::prelude::*;
+
+use super::settings::quorum;
+use crate::base::{Error, Result};
+use crate::browser::widgets::fields::{chosen, options, problem};
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::browser::widgets::{PanelProps, popovers};
+use crate::ring::Placement;
+use crate::scenario::Line;
+use crate::sim::{ClusterConfig, NetworkPreset, SampleData};
+use ringscope_page::session::Action;
+use ringscope_page::{later, text};
+
+/// The number fields: their labels and ids.
+const FIELDS: [(&str, &str); 6] = [
+    (later!("Nodes"), "new-nodes"),
+    (later!("Replicas (N)"), "new-n"),
+    (later!("Vnodes per node"), "new-vnodes"),
+    (later!("Read quorum (R)"), "new-r"),
+    (later!("Write quorum (W)"), "new-w"),
+    (later!("Random seed"), "new-seed"),
+];
+
+/// The text in each of these fields.
+type Values = [String; FIELDS.len()];
+
+#[component]
+pub fn ClusterMenu(props: &PanelProps) -> Html {
+    let (view, driver) = (&props.view, &props.driver);
+    let default = view.config;
+    let values = use_state(|| {
+        let ClusterConfig { nodes, vnodes, n, r, w, seed, .. } = default;
+        [u64::from(nodes), n.into(), u64::from(vnodes), r.into(), w.into(), seed]
+            .map(|it| it.to_string())
+    });
+    let network = use_text(&default.network.to_string());
+    let placement = use_text(&default.placement.to_string());
+    let data = use_text(&SampleData::None.to_string());
+    let error = use_message();
+    let submit = {
+        let (driver, error) = (driver.clone(), error.clone());
+        let line = cluster_line(&values, [&network, &placement, &data]);
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let result = line.clone().and_then(|line| driver.run(&line));
+            if result.is_ok() {
+                popovers::close_all();
+                driver.perform(Action::OfferUndo(true));
+            }
+            error.set(result.err().map(|error| error.message));
+        })
+    };
+    let fields =
+        |range: std::ops::Range<usize>| range.map(|at| field(at, &values)).collect::<Html>();
+    html! {
+        <>
+            <h2>{ text!("Running cluster") }</h2>
+            { quorum(&view.config, view.network, driver, "now") }
+            <form class="new-cluster" onsubmit={submit}>
+                <h2>{ text!("New cluster") }</h2>
+                <div class="triple">{ fields(0..2) }{ sample_choice(&data) }</div>
+                <details class="more">
+                    <summary>{ text!("More options") }</summary>
+                    <div>
+                        <div class="triple">{ fields(2..FIELDS.len()) }{ word_choices(&network, &placement) }</div>
+                        <p class="hint">{ text!("Token placement: random gives each node tokens at random \
+                           positions; equal gives ranges of equal size, assigned to the nodes in turn.") }</p>
+                    </div>
+                </details>
+                <div class="buttons">
+                    <button id="new-cluster" type="submit" class="primary">{ text!("Create cluster") }</button>
+                </div>
+                { problem("new-problem", error.as_ref()) }
+            </form>
+        </>
+    }
+}
+
+fn choice(
+    id: &'static str,
+    label: &'static str,
+    state: &UseStateHandle<String>,
+    all: impl IntoIterator<Item = (String, String)>,
+) -> Html {
+    html! { <label>{ label }<select {id} onchange={chosen(state)}>{ options(state, all) }</select></label> }
+}
+
+fn sample_choice(data: &UseStateHandle<String>) -> Html {
+    let none = (SampleData::None.to_string(), text!("none").to_owned());
+    let airports = (SampleData::Airports.to_string(), text!("40 airports").to_owned());
+    choice("new-data", text!("Sample data"), data, [none, airports])
+}
+
+fn word_choices(network: &UseStateHandle<String>, placement: &UseStateHandle<String>) -> Html {
+    let same = |word: String| (word.clone(), word);
+    let networks = NetworkPreset::ALL.iter().map(|it| same(it.to_string()));
+    let placements = Placement::ALL.iter().map(|it| same(it.to_string()));
+    html! {
+        <>
+            { choice("new-network", text!("Network"), network, networks) }
+            { choice("new-placement", text!("Token placement"), placement, placements) }
+        </>
+    }
+}
+
+/// Returns the command that creates the cluster.
+fn cluster_line(values: &Values, [network, placement, data]: [&str; 3]) -> Result<Line> {
+    let [nodes, n, vnodes, r, w, seed] = values;
+    let with_data: SampleData = data.parse()?;
+    Ok(Line::Cluster {
+        nodes: Some(number(0, nodes)?),
+        vnodes: Some(number(2, vnodes)?),
+        placement: Some(placement.parse()?),
+        n: Some(number(1, n)?),
+        r: Some(number(3, r)?),
+        w: Some(number(4, w)?),
+        seed: Some(number(5, seed)?),
+        network: Some(network.parse()?),
+        routing: None,
+        coordinator: None,
+        timeout: None,
+        quorum: None,
+        handoff: None,
+        repair: None,
+        timestamps: None,
+        gossip: None,
+        anti_entropy: None,
+        collection: None,
+        balancer: None,
+        throttling: None,
+        data: (with_data != SampleData::None).then_some(with_data),
+    })
+}
+
+/// Parses the number in a field.
+fn number<T: FromStr>(at: usize, typed: &str) -> Result<T> {
+    typed.trim().parse().map_err(|_| {
+        let name = text::of(FIELDS[at].0);
+        Error::invalid(text!("{name}: enter a whole number in the allowed range", name))
+    })
+}
+
+fn field(at: usize, values: &UseStateHandle<Values>) -> Html {
+    let (label, id) = FIELDS[at];
+    let oninput = {
+        let values = values.clone();
+        move |event: InputEvent| {
+            let mut changed = (*values).clone();
+            changed[at] = event.target_unchecked_into::<web_sys::HtmlInputElement>().value();
+            values.set(changed);
+        }
+    };
+    html! {
+        <label>{ text::of(label) }
+            <input {id} inputmode="numeric" value={values[at].clone()} {oninput} aria-describedby="new-problem" />
+        </label>
+    }
+}

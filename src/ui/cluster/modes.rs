@@ -1,0 +1,152 @@
+//! The settings of replication, with their choices.
+
+use yew::prelude::*;
+
+use super::settings::set;
+use crate::balancer::Policy;
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::options;
+use crate::node::{Balancing, Interval, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use ringscope_page::{later, text};
+
+/// A setting: its label, its name in the command, and its explanation.
+type Mode = (&'static str, &'static str, &'static str);
+
+const QUORUM: Mode = (
+    later!("Quorum"),
+    "quorum",
+    later!(
+        "Strict: only the replicas of an item count towards the quorum. Sloppy: fallback nodes \
+         count too."
+    ),
+);
+const HANDOFF: Mode = (
+    later!("Hinted handoff"),
+    "handoff",
+    later!("A fallback node stores writes for an unavailable replica and delivers them later"),
+);
+const REPAIR: Mode = (
+    later!("Read repair"),
+    "repair",
+    later!(
+        "Updates stale replicas found by a read. Async: after the response. Blocking: before the \
+         response."
+    ),
+);
+const TIMESTAMPS: Mode = (
+    later!("Timestamps"),
+    "timestamps",
+    later!(
+        "Source of write timestamps. Wall: clock of the coordinator. HLC: hybrid logical clock. \
+         Quorum: highest timestamp in a read quorum, plus one. Arrival: one clock for all nodes."
+    ),
+);
+const GOSSIP: Mode = (
+    later!("Gossip"),
+    "gossip",
+    later!("How often each node exchanges heartbeats with another node"),
+);
+const ANTI_ENTROPY: Mode = (
+    later!("Anti-entropy"),
+    "anti_entropy",
+    later!("How often replicas compare Merkle trees and exchange versions that differ"),
+);
+const BALANCER: Mode = (
+    later!("Load balancer"),
+    "balancer",
+    later!(
+        "Moves token ranges between nodes to balance storage (bytes) or throughput (reads and \
+         writes per second)"
+    ),
+);
+const COLLECTION: Mode = (
+    later!("Tombstone collection"),
+    "collection",
+    later!("Removes a tombstone once all replicas have it"),
+);
+
+/// Shows the settings of replication. A choice takes effect at once.
+pub fn modes(modes: &Modes, balancing: Option<&Balancing>, driver: &Handle) -> Html {
+    fn names<T: ToString>(all: &[T]) -> Vec<String> {
+        all.iter().map(ToString::to_string).collect()
+    }
+    let spans = |now: &Interval, spans: [&str; 4]| {
+        let mut all: Vec<String> = spans.map(str::to_owned).to_vec();
+        let now = now.to_string();
+        if !all.contains(&now) {
+            all.insert(0, now);
+        }
+        all
+    };
+    let rows = [
+        (QUORUM, modes.quorum.to_string(), names(QuorumMode::ALL)),
+        (HANDOFF, modes.handoff.to_string(), names(Switch::ALL)),
+        (REPAIR, modes.repair.to_string(), names(ReadRepair::ALL)),
+        (TIMESTAMPS, modes.timestamps.to_string(), names(Timestamps::ALL)),
+        (GOSSIP, modes.gossip.to_string(), spans(&modes.gossip, ["off", "200ms", "1s", "5s"])),
+        (
+            ANTI_ENTROPY,
+            modes.anti_entropy.to_string(),
+            spans(&modes.anti_entropy, ["off", "1s", "10s", "60s"]),
+        ),
+        (COLLECTION, modes.collection.to_string(), names(Switch::ALL)),
+        (BALANCER, modes.balancer.to_string(), names(Policy::ALL)),
+    ];
+    let row = |((label, name, title), now, choices): (Mode, String, Vec<String>)| {
+        let [label, title] = [label, title].map(text::of);
+        let choices = choices.into_iter().map(|word| (word.clone(), word));
+        html! {
+            <label {title}>{ label }
+                <select id={format!("set-{name}")} onchange={set(driver, name)}>{ options(&now, choices) }</select>
+            </label>
+        }
+    };
+    html! {
+        <fieldset class="modes">
+            <legend>{ text!("Replication") }</legend>
+            { for rows.map(row) }
+            <p class="hint">{ modes_words(modes) }</p>
+            if modes.balancer != Policy::Off { { balancer_status(balancing) } }
+        </fieldset>
+    }
+}
+
+/// Shows the load balancer's latest finding and its last action.
+fn balancer_status(balancing: Option<&Balancing>) -> Html {
+    let finding = balancing.and_then(|balancer| balancer.finding);
+    let done = balancing.and_then(|balancer| balancer.done.last());
+    html! {
+        <div id="balancer-news">
+            <p class="hint">{ match finding {
+                Some(finding) => text!("Load balancer: {finding}.", finding),
+                None => text!("Load balancer: waiting for load reports from all nodes.").to_owned(),
+            } }</p>
+            if let Some(hot) = balancing.and_then(|balancer| balancer.hot.first()) {
+                <p class="hint">{ format!("{hot}.") }</p>
+            }
+            if let Some((at, why)) = done {
+                <p class="hint">{ text!("Last action at {at}: {why}.", at, why) }</p>
+            }
+        </div>
+    }
+}
+
+fn modes_words(modes: &Modes) -> &'static str {
+    match (modes.quorum, modes.handoff) {
+        (QuorumMode::Sloppy, _) => {
+            text!(
+                "Sloppy quorum: fallback nodes accept writes for unavailable replicas. Reads can \
+                 miss these writes until the hints are delivered."
+            )
+        }
+        (QuorumMode::Strict, Switch::On) => {
+            text!(
+                "Strict quorum: only the replicas of an item count. Hints are stored but do not \
+                 count."
+            )
+        }
+        (QuorumMode::Strict, Switch::Off) => {
+            text!("Strict quorum: only the replicas of an item count. No hints are stored.")
+        }
+    }
+}

@@ -1,0 +1,147 @@
+//! A table of the nodes, with the same data as the ring, and controls that add or remove nodes.
+
+use yew::prelude::*;
+
+use super::node_tables::{hints, views};
+use super::ownership::ElasticSection;
+use crate::base::{Duration, tenths};
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use crate::browser::ring::{PARTITION, state_words};
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::links::node_link;
+use crate::ring::Placement;
+use crate::scenario::Line;
+use crate::sim::NodeStatus;
+use ringscope_page::cluster::faults::suspicion_words;
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+use ringscope_page::text::number;
+
+#[component]
+pub fn NodesPanel(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, .. } = props;
+    let partition = |_: MouseEvent| platform::tell(PARTITION);
+    html! {
+        <>
+            { nodes(view, driver) }
+            <ElasticSection view={view.clone()} driver={driver.clone()}>
+                <button type="button" id="partition" onclick={partition}
+                    title={text!("Drag a line across the ring. The Faults tab has a form for the same.")}>
+                    { text!("Partition network") }
+                </button>
+            </ElasticSection>
+            <details class="more" id="more-of-nodes">
+                <summary>{ text!("Token ranges, hints and failure detector") }</summary>
+                <div>
+                    <p class="hint" id="ring-facts">{ ring_facts(&view.scene) }</p>
+                    { hints(view, driver) }
+                    { views(view, driver) }
+                </div>
+            </details>
+        </>
+    }
+}
+
+/// Shows all nodes in a table, with the same data as the ring.
+fn nodes(view: &View, driver: &Handle) -> Html {
+    let nodes = &view.scene.nodes;
+    let shares = view.scene.lists.shares();
+    let fullest = nodes.iter().map(|node| node.items).max().unwrap_or(0).max(1);
+    let row = |status: &NodeStatus| {
+        let part = status.items as f64 * 100.0 / fullest as f64;
+        let suspicion = suspicion_words(status.node, nodes);
+        let percent = |share: f64| tenths(share * 100.0) + "%";
+        let first =
+            shares.first.get(status.node.index()).copied().map_or_else(String::new, percent);
+        let replica_share =
+            text!("Replica for {share} of the ring", share = percent(shares.all_of(status.node)));
+        html! {
+            <tr key={status.node.to_string()} class={if status.up { "up" } else { "down" }}>
+                <th scope="row">{ node_link(driver, status.node) }</th>
+                <td>{ state_words(status) }{ for remarks(status, &view.scene).into_iter().chain(suspicion)
+                    .map(|aside| html! { <small>{ aside }</small> }) }</td>
+                <td class="number" title={replica_share}>{ number(first) }</td>
+                <td class="number filled" style={format!("--part:{}", tenths(part))}>
+                    { number(grouped(status.items)) }
+                </td>
+                <td>{ verb_button(status, driver) }</td>
+            </tr>
+        }
+    };
+    html! {
+        <div class="sideways">
+                <table class="nodes" id="nodes">
+                    <thead>
+                        <tr>
+                            <th>{ text!("Node") }</th><th>{ text!("State") }</th>
+                            <th title={text!("Share of the ring for which the node is replica 1")}>{ text!("Ring \
+                               share") }</th>
+                            <th title={text!("Stored items, with their index entries")}>{ text!("Items") }</th>
+                            <th><span class="aloud">{ text!("Action") }</span></th>
+                        </tr>
+                    </thead>
+                    <tbody>{ for nodes.iter().map(row) }</tbody>
+                </table>
+        </div>
+    }
+}
+
+/// Describes how the ring is divided, and how evenly the nodes share it.
+fn ring_facts(scene: &Scene) -> String {
+    let (lists, basis) = (&scene.lists, &scene.lists.topology().basis);
+    let ranges = grouped(lists.ring().vnodes().len());
+    let efficiency = tenths(lists.shares().efficiency(&basis.weights) * 100.0);
+    match basis.placement {
+        Placement::RandomTokens => text!(
+            "Random tokens (token ranges: {ranges}). Load-balance efficiency: {efficiency}% (mean \
+             load / maximum load).",
+            ranges,
+            efficiency
+        ),
+        Placement::EqualRanges => text!(
+            "Token ranges of equal size ({ranges}). Load-balance efficiency: {efficiency}% (mean \
+             load / maximum load).",
+            ranges,
+            efficiency
+        ),
+    }
+}
+
+/// Lists what is unusual about a node: hints, a wrong clock, a slowdown, another zone.
+fn remarks(status: &NodeStatus, scene: &Scene) -> Vec<String> {
+    let mut remarks = Vec::new();
+    if status.hints > 0 {
+        remarks.push(text!("hints stored: {hints}", hints = grouped(status.hints)));
+    }
+    if !status.clock.is_right() {
+        remarks.push(text!("clock: {error}", error = scene.trouble.clock_words(status)));
+    }
+    if status.slow_by > Duration::default() {
+        remarks.push(text!("slowed down by {span}", span = status.slow_by));
+    }
+    if scene.nodes.iter().any(|node| node.zone != status.zone) {
+        remarks.push(status.zone.to_string());
+    }
+    remarks
+}
+
+fn verb_button(status: &NodeStatus, driver: &Handle) -> Html {
+    if status.standing.is_over() {
+        return Html::default();
+    }
+    let nodes = vec![status.node];
+    let (line, verb, label) = match (status.up, status.paused) {
+        (true, false) => (Line::Crash(nodes), "crash", text!("Crash")),
+        (true, true) => (Line::Resume(nodes), "resume", text!("Resume")),
+        (false, _) => (Line::Restart(nodes), "restart", text!("Restart")),
+    };
+    let driver = driver.clone();
+    html! {
+        <button type="button" class="small" id={format!("{verb}-{}", status.node)}
+            onclick={move |_: MouseEvent| driver.begin(&line)}
+            aria-label={text!("{action} node {node}", action = label, node = status.node)}>{ label }</button>
+    }
+}

@@ -1,0 +1,207 @@
+//! Ownership changes: the stages of the current one, the queued ones, and buttons that show what a
+//! change would move before it starts.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::{Error, Result};
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::hooks::use_text;
+use crate::browser::widgets::with_nodes;
+use crate::ring::ChangeStage;
+use crate::scenario::Line;
+use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};
+use ringscope_page::session::forecast::title;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::{self, names};
+
+/// A button: its id, its label, and its command, or why there is none.
+#[derive(Clone, PartialEq)]
+pub struct Choice {
+    pub id: &'static str,
+    pub label: &'static str,
+    pub line: Result<Line>,
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ChoicesProps {
+    pub driver: Handle,
+    pub choices: Vec<Choice>,
+    /// Further buttons in the same row.
+    #[prop_or_default]
+    pub children: Html,
+}
+
+/// Buttons for ownership changes. The first click shows what the change would move; a second button
+/// applies it.
+#[component]
+pub fn Choices(props: &ChoicesProps) -> Html {
+    let chosen = use_state_eq(|| None::<Line>);
+    let forecast = use_state_eq(|| None::<std::result::Result<String, String>>);
+    let choose = |line: &Result<Line>| {
+        let (driver, chosen, forecast) = (props.driver.clone(), chosen.clone(), forecast.clone());
+        let line = line.clone();
+        move |_: MouseEvent| {
+            let plan =
+                line.as_ref().map_err(Clone::clone).and_then(|line| driver.ask(PlanOf(line)));
+            let description = plan.map(|plan| plan.map_or_else(String::new, |plan| plan.words()));
+            chosen.set(line.clone().ok().filter(|_| description.is_ok()));
+            forecast.set(Some(description.map_err(|error| error.message)));
+        }
+    };
+    let close = |line: Option<Line>| {
+        let (driver, chosen, forecast) = (props.driver.clone(), chosen.clone(), forecast.clone());
+        move |_: MouseEvent| {
+            if let Some(line) = &line {
+                driver.begin(line);
+            }
+            chosen.set(None);
+            forecast.set(None);
+        }
+    };
+    let button = |choice: &Choice| {
+        let is_chosen = chosen.as_ref().is_some_and(|chosen| choice.line.as_ref() == Ok(chosen));
+        html! {
+            <button type="button" id={choice.id} aria-pressed={is_chosen.to_string()}
+                onclick={choose(&choice.line)}>{ choice.label }</button>
+        }
+    };
+    let refused = forecast.as_ref().and_then(|forecast| forecast.as_ref().err());
+    html! {
+        <div class="elastic-choices">
+            <div class="buttons">{ for props.choices.iter().map(button) }{ props.children.clone() }</div>
+            if let (Some(line), Some(Ok(description))) = (&*chosen, &*forecast) {
+                <div class="elastic-plan" role="status">
+                    <p>{ description }</p>
+                    <div class="buttons">
+                        <button type="button" id="do-change" class="primary"
+                            onclick={close(Some(line.clone()))}>{ text!("Apply change") }</button>
+                        <button type="button" onclick={close(None)}>{ text!("Cancel") }</button>
+                    </div>
+                </div>
+            }
+            { problem("elastic-problem", refused) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ElasticProps {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    /// Buttons beside the one that adds a node.
+    pub children: Html,
+}
+
+/// Adding a node, and other changes of the ring.
+#[component]
+pub fn ElasticSection(props: &ElasticProps) -> Html {
+    let ElasticProps { view, driver, children } = props;
+    let vnodes = use_text(&view.scene.lists.topology().basis.vnodes.to_string());
+    let mut first = vec![Choice {
+        id: "add-node",
+        label: text!("Add node"),
+        line: Ok(Line::Add { node: None, weight: None }),
+    }];
+    if view.scene.elastic.as_ref().is_some_and(|it| it.moving.is_some()) {
+        first.push(Choice {
+            id: "cancel-change",
+            label: text!("Cancel change"),
+            line: Ok(Line::Cancel),
+        });
+    }
+    let count = vnodes.trim().parse().map(Line::Vnodes);
+    let count = count.map_err(|_| Error::invalid(text!("Vnodes per node: enter a whole number")));
+    let second = vec![Choice { id: "set-vnodes", label: text!("Set vnodes"), line: count }];
+    html! {
+        <section class="elastic">
+            <Choices driver={driver.clone()} choices={first}>{ children.clone() }</Choices>
+            { progress(view) }
+            <details class="more">
+                <summary>{ text!("Remove, replace and resize") }</summary>
+                <div>
+                    <p class="hint">
+                        { text!("To remove or replace a node, or change its weight, select the node in the \
+                           ring. Reads and writes continue during the change.") }
+                    </p>
+                    <label>{ text!("Vnodes per node") }
+                        <input id="vnodes" inputmode="numeric" value={(*vnodes).clone()}
+                            oninput={typed(&vnodes)} />
+                    </label>
+                    <Choices driver={driver.clone()} choices={second} />
+                </div>
+            </details>
+        </section>
+    }
+}
+
+/// Shows the stages of the current change, or the outcome of the last one.
+fn progress(view: &View) -> Html {
+    match (&view.scene.elastic, &view.outcome) {
+        (Some(elastic), _) => under_way(elastic),
+        (None, Some(outcome)) => {
+            html! { <div class="elastic-now"><p class="elastic-outcome">{ outcome }</p></div> }
+        }
+        (None, None) => Html::default(),
+    }
+}
+
+fn under_way(elastic: &OwnershipChanges) -> Html {
+    let head = elastic.moving.as_ref().map(|moving| {
+        let (change, step) = (title(&moving.change), moving.step);
+        let ranges = counts::token_ranges(moving.ranges);
+        match moving.steps {
+            1 => text!("{change}: moving {ranges}", change, ranges),
+            steps => text!(
+                "{change}: moving {ranges}, step {step} of {steps}",
+                change,
+                ranges,
+                step,
+                steps
+            ),
+        }
+    });
+    html! {
+        <div class="elastic-now">
+            if let Some(head) = head { <p><b>{ head }</b></p> }
+            if let Some(moving) = &elastic.moving { { stages(moving) } }
+            <p>{ elastic.words() }{ " " }
+                <small class="hint">{ text!("Epoch {epoch}", epoch = elastic.epoch) }</small></p>
+            if elastic.moving.is_some() && !elastic.leaving.is_empty() {
+                <p>{ text!("Nodes leaving the cluster: {leaving}", leaving = names(&elastic.leaving)) }</p>
+            }
+            if !elastic.queue.is_empty() {
+                <p>{ with_nodes(text!("Queued changes: {changes}"), &[("changes", html! { <code>{ elastic.queue.join(", ") }</code> })]) }</p>
+            }
+        </div>
+    }
+}
+
+fn stages(moving: &ChangeInProgress) -> Html {
+    let [copied, all] = moving.items();
+    let stage = |stage: ChangeStage| {
+        let class = match stage.cmp(&moving.stage) {
+            std::cmp::Ordering::Less => "is-over",
+            std::cmp::Ordering::Equal => "is-now",
+            std::cmp::Ordering::Greater => "is-to-come",
+        };
+        let current = (stage == moving.stage).then_some("step");
+        let part = match stage.cmp(&moving.stage) {
+            std::cmp::Ordering::Equal if stage == ChangeStage::Stream => copied * 100 / all.max(1),
+            std::cmp::Ordering::Less => 100,
+            _ => 0,
+        };
+        html! {
+            <li {class} aria-current={current} style={format!("--part:{part}")}>{ stage.to_string() }</li>
+        }
+    };
+    html! {
+        <ol class="stages" aria-label={text!("Stages")}>
+            { for ChangeStage::ALL.into_iter().map(stage) }
+            <li class="is-to-come">{ text!("done") }</li>
+        </ol>
+    }
+}

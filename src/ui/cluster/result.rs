@@ -1,0 +1,42 @@
+//! The result strip of the place Cluster.
+
+use yew::prelude::*;
+
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::result_strip::strip;
+use ringscope_page::session::forecast::title;
+use ringscope_page::shell::view::View;
+use ringscope_page::story::{Status, Tone};
+use ringscope_page::text;
+
+/// Number of faults that are named. The Faults tab lists all of them.
+const MAX_NAMED: usize = 3;
+
+pub fn result(props: &PanelProps) -> Html {
+    strip(&cluster(&props.view), None, Html::default())
+}
+
+/// Describes a change of the ring in progress, or else the active faults.
+fn cluster(view: &View) -> Status {
+    let scene = &view.scene;
+    if let Some(elastic) = &scene.elastic {
+        let change = elastic.moving.as_ref().map(|moving| title(&moving.change));
+        let change = change.unwrap_or_else(|| text!("The ring is changing").to_owned());
+        return Status::new(Tone::Plain, format!("{change}:"), elastic.words());
+    }
+    let faults = scene.trouble.in_force(&scene.nodes);
+    if faults.is_empty() {
+        return match &view.outcome {
+            Some(outcome) => Status::new(Tone::Good, text!("Done:"), outcome.clone()),
+            None => Status::new(Tone::Good, text!("Active faults:"), text!("none")),
+        };
+    }
+    let names: Vec<&str> =
+        faults.iter().take(MAX_NAMED).map(|fault| fault.words.as_str()).collect();
+    let names = names.join(" · ");
+    let text = match faults.len().saturating_sub(MAX_NAMED) {
+        0 => names,
+        more => text!("{names} and {more} more", names, more),
+    };
+    Status::new(Tone::Warn, text!("Active faults:"), text)
+}

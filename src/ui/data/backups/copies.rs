@@ -1,0 +1,127 @@
+//! Backups by name: create, list, restore and delete.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::{Restore, button, problem};
+use crate::backup::Backup;
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::typed;
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::data::TableSchema;
+use crate::scenario::Line;
+use ringscope_page::data::backups::{BackupCount, Backups};
+use ringscope_page::data::recovery::free_name;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::{self, grouped};
+
+#[derive(Properties, PartialEq)]
+pub struct BackUpProps {
+    pub driver: Handle,
+    pub schema: TableSchema,
+}
+
+/// Backs up the current items of a table.
+#[component]
+pub fn BackUp(props: &BackUpProps) -> Html {
+    let name = use_text("");
+    let error = use_message();
+    let count = props.driver.ask(BackupCount);
+    let proposed = format!("{}-{}", props.schema.name, count + 1);
+    let chosen = if name.trim().is_empty() { &proposed } else { name.trim() };
+    let line = Line::Backup {
+        table: props.schema.name.to_string(),
+        which: None,
+        name: Some(chosen.to_owned()),
+        wait: None,
+    };
+    let submit = {
+        let (driver, name, error) = (props.driver.clone(), name.clone(), error.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let result = driver.run(&line);
+            if result.is_ok() {
+                name.set(String::new());
+            }
+            error.set(result.err().map(|error| error.message));
+        }
+    };
+    html! {
+        <form class="restore-form" onsubmit={submit}>
+            <h3>{ text!("Backups") }</h3>
+            <label>{ text!("Name") }
+                <input id="backup-name" value={(*name).clone()} placeholder={proposed}
+                    oninput={typed(&name)} autocomplete="off" spellcheck="false"
+                    aria-describedby="backup-problem" />
+            </label>
+            <button id="back-up" type="submit">{ text!("Back up {table}", table = props.schema.name) }</button>
+            { problem("backup-problem", error.as_ref()) }
+        </form>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+pub struct CopiesProps {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    pub restored: Callback<String>,
+}
+
+/// Lists all backups, newest first, including those of deleted tables.
+#[component]
+pub fn Copies(props: &CopiesProps) -> Html {
+    let error = use_message();
+    let CopiesProps { view, driver, restored } = props;
+    let backups = driver.ask(Backups);
+    if backups.is_empty() {
+        return html! {
+            <p class="hint" id="no-backups">
+                { text!("No backups yet. Backups are stored outside the cluster, so they survive \
+                   table deletion and disk loss.") }
+            </p>
+        };
+    }
+    let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
+    let row = |backup: &Backup| {
+        let Backup { id, name, schema, created, content } = backup;
+        let size = match content {
+            Some(content) => format!(
+                "{}, {} KB",
+                counts::items(content.rows.len()),
+                grouped(content.bytes.div_ceil(1024) as usize)
+            ),
+            None => text!("in progress").to_owned(),
+        };
+        let drop = Line::Backup {
+            table: "drop".to_owned(),
+            which: Some(id.to_string()),
+            name: None,
+            wait: None,
+        };
+        let drop = button(None, "danger", text!("Delete").to_owned(), drop, (driver, &error));
+        html! {
+            <li key={id.0}>
+                <p><b>{ name.to_string() }</b>{ format!(" ({id})") }<br />
+                    <span class="hint">{ text!("{table} at {created} · {what}", table = schema.name, created, what = size) }</span>
+                </p>
+                if content.is_some() {
+                    <details>
+                        <summary>{ text!("Restore or delete") }</summary>
+                        <Restore id={id.to_string()} driver={driver.clone()} source={id.to_string()}
+                            proposed={free_name(schema.name.as_str(), is_taken)}
+                            restored={restored.clone()} />
+                        <div class="buttons">{ drop }</div>
+                    </details>
+                }
+            </li>
+        }
+    };
+    html! {
+        <>
+            <ol class="copies" id="backups">{ for backups.iter().rev().map(row) }</ol>
+            { problem("copies-problem", error.as_ref()) }
+        </>
+    }
+}

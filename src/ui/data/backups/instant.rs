@@ -1,0 +1,173 @@
+//! Point-in-time recovery: shows a table as of an earlier time, before anything is restored.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::slider::{Chosen, slider};
+use super::{Restore, button, grouped, pitr, problem};
+use crate::base::{Duration, VirtualTime};
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use crate::browser::widgets::hooks::use_message;
+use crate::data::TableSchema;
+use crate::sim::TableHistory;
+use ringscope_page::data::backups::PastOf;
+use ringscope_page::data::recovery::{Fate, Preview, Row, free_name};
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts;
+
+/// At most this many items that differ are listed.
+const MAX_LISTED: usize = 12;
+/// While time passes, the table's past is read again at most this often, in milliseconds.
+const READ_EVERY_MS: f64 = 300.0;
+
+#[derive(Properties, PartialEq)]
+pub struct InstantProps {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    pub schema: TableSchema,
+    pub restored: Callback<String>,
+}
+
+/// The table's past, with the time at which it was read.
+struct CachedPast {
+    schema: TableSchema,
+    view: Rc<View>,
+    at_ms: f64,
+    past: Rc<TableHistory>,
+}
+
+impl CachedPast {
+    fn is_fresh(&self, props: &InstantProps) -> bool {
+        let is_young = || platform::clock_ms() - self.at_ms < READ_EVERY_MS;
+        // A moving view is drawn again soon, so slightly old data is good enough.
+        self.schema == props.schema
+            && (Rc::ptr_eq(&self.view, &props.view) || (props.view.moves && is_young()))
+    }
+}
+
+fn read(last: &RefCell<Option<CachedPast>>, props: &InstantProps) -> Option<Rc<TableHistory>> {
+    let mut last = last.borrow_mut();
+    if let Some(last) = last.as_ref().filter(|last| last.is_fresh(props)) {
+        return Some(Rc::clone(&last.past));
+    }
+    let past = Rc::new(props.driver.ask(PastOf(&props.schema))?);
+    let (schema, view) = (props.schema.clone(), Rc::clone(&props.view));
+    *last = Some(CachedPast { schema, view, at_ms: platform::clock_ms(), past: Rc::clone(&past) });
+    Some(past)
+}
+
+#[component]
+pub fn Instant(props: &InstantProps) -> Html {
+    let InstantProps { view, driver, schema, restored } = props;
+    let chosen = use_state(|| None::<VirtualTime>);
+    let last = use_mut_ref(|| None::<CachedPast>);
+    let error = use_message();
+    let Some(past) = read(&last, props) else { return enable_form(driver, schema, &error) };
+    let latest = view.now.max(past.earliest);
+    let at = chosen.unwrap_or(latest).clamp(past.earliest, latest);
+    let preview = Preview::of(&past, at, MAX_LISTED);
+    let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
+    let choose = {
+        let chosen = chosen.clone();
+        Callback::from(move |at| chosen.set(Some(at)))
+    };
+    let changes = past.changes();
+    let slide = Chosen { changes: &changes, earliest: past.earliest, latest, at, choose };
+    html! {
+        <section class="instant" aria-label={text!("Point-in-time recovery")}>
+            <h3>{ text!("Point-in-time recovery") }</h3>
+            { slider(&slide) }
+            <p id="pitr-words" aria-live="polite">{ summary(&preview, at) }</p>
+            { rows(&preview) }
+            if !preview.is_same() {
+                <Restore id="pitr" driver={driver.clone()} source={schema.name.to_string()} at={Some(Duration(at.0))}
+                    proposed={free_name(schema.name.as_str(), is_taken)} restored={restored.clone()} />
+            }
+            <div class="buttons">
+                { button(Some("pitr-off"), "quiet", text!("Disable point-in-time recovery").to_owned(),
+                    pitr(schema, "off"), (driver, &error)) }
+            </div>
+            { problem("pitr-problem", error.as_ref()) }
+        </section>
+    }
+}
+
+/// Offers to enable point-in-time recovery.
+fn enable_form(
+    driver: &Handle,
+    schema: &TableSchema,
+    error: &UseStateHandle<Option<String>>,
+) -> Html {
+    html! {
+        <section class="instant" aria-label={text!("Point-in-time recovery")}>
+            <h3>{ text!("Point-in-time recovery") }</h3>
+            <p class="hint">
+                { text!("Once enabled, the table keeps overwritten and deleted items for 35 days. \
+                   You can view or restore it as of any time in that period.") }
+            </p>
+            <div class="buttons">
+                { button(Some("pitr-on"), "primary", text!("Enable point-in-time recovery for {table}", table = schema.name),
+                    pitr(schema, "on"), (driver, error)) }
+            </div>
+            { problem("pitr-problem", error.as_ref()) }
+        </section>
+    }
+}
+
+/// Describes the preview.
+fn summary(preview: &Preview, at: VirtualTime) -> String {
+    if preview.is_same() {
+        let items = counts::items(preview.items);
+        return text!(
+            "No changes between {at} and now ({items}). Choose an earlier time.",
+            at,
+            items
+        );
+    }
+    let counts = Fate::ALL.iter().zip(preview.counts).filter(|(_, count)| *count > 0);
+    let counts: Vec<String> =
+        counts.map(|(fate, count)| format!("{} {}", grouped(count), fate.words())).collect();
+    text!(
+        "At {at}: {items}. Now: {items_now}. {counts}.",
+        at,
+        items = counts::items(preview.items),
+        items_now = grouped(preview.items_now),
+        counts = counts.join(", ")
+    )
+}
+
+/// Lists the items that differ from now.
+fn rows(preview: &Preview) -> Html {
+    if preview.is_same() {
+        return Html::default();
+    }
+    let content = |when: &'static str, json: Option<&String>| {
+        let value = match json {
+            Some(json) => html! { <code class="json">{ json.clone() }</code> },
+            None => html! { <span class="none">{ text!("no item") }</span> },
+        };
+        html! { <><dt>{ when }</dt><dd title={json.cloned()}>{ value }</dd></> }
+    };
+    let row = |row: &Row| {
+        html! {
+            <li key={row.key.clone()}>
+                <p><code><b>{ row.key.clone() }</b></code>{ " " }
+                    <span class="fate">{ row.fate.words() }</span></p>
+                <dl>{ content(text!("then"), row.was.as_ref()) }{ content(text!("now"), row.is.as_ref()) }</dl>
+            </li>
+        }
+    };
+    let more = preview.counts.iter().sum::<usize>() - preview.rows.len();
+    html! {
+        <>
+            <ol class="fates" id="pitr-rows">{ for preview.rows.iter().map(row) }</ol>
+            if more > 0 {
+                <p class="hint">{ text!("And {more} more.", more = grouped(more)) }</p>
+            }
+        </>
+    }
+}

@@ -1,0 +1,205 @@
+//! Point-in-time recovery of tables, and backups that are stored outside the cluster.
+//!
+//! ```text
+//!   table      choice of the table
+//!   instant    a slider over its past, and its items at that time    ─▶ restore to a new table
+//!   copies     backups by name                                       ─▶ restore to a new table
+//! ```
+//!
+//! Looking at the past sends no request to the cluster, and changes nothing.
+
+mod copies;
+mod instant;
+mod slider;
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::backup::{Job, Task};
+use crate::base::Duration;
+use crate::browser::driver::Handle;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::{chosen, options, problem, typed};
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::data::{Resolution, TableSchema};
+use crate::scenario::Line;
+use ringscope_page::data::backups::Jobs;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+
+#[component]
+pub fn BackupsPanel(props: &PanelProps) -> Html {
+    let PanelProps { driver, is_hidden, .. } = props;
+    // A hidden panel is not updated, but keeps what was typed and chosen.
+    let shown = use_mut_ref(|| None::<Rc<View>>);
+    let table = use_text("");
+    let restored_name = use_message();
+    if !is_hidden {
+        shown.replace(Some(Rc::clone(&props.view)));
+    }
+    let Some(view) = &*shown.borrow() else { return Html::default() };
+    let selected = view.tables.iter().find(|schema| schema.name.as_str() == *table);
+    let schema = selected.or(view.tables.first());
+    let tables = view.tables.iter().map(|schema| schema.name.to_string());
+    let tables = tables.map(|name| (name.clone(), name));
+    let restored = {
+        let restored_name = restored_name.clone();
+        Callback::from(move |name: String| restored_name.set(Some(name)))
+    };
+    let jobs = driver.ask(Jobs);
+    html! {
+        <details class="more" id="recovery">
+            <summary>{ text!("Backups and point-in-time recovery") }</summary>
+            <div>
+            if let Some(schema) = schema {
+                <label>{ text!("Table") }
+                    <select id="backups-table" onchange={chosen(&table)}>
+                        { options(schema.name.as_str(), tables) }
+                    </select>
+                </label>
+                { past(schema, view, driver, &restored) }
+            }
+            <ul class="plain jobs" id="backups-told" role="status">
+                { for jobs.iter().map(job_progress) }
+                { for restored_name.iter().filter(|_| jobs.is_empty()).map(|name| restore_outcome(name, view)) }
+            </ul>
+            if let Some(schema) = schema.filter(|it| it.resolution != Resolution::Siblings) {
+                <copies::BackUp driver={driver.clone()} schema={schema.clone()} />
+            }
+            <copies::Copies view={Rc::clone(view)} driver={driver.clone()} {restored} />
+            </div>
+        </details>
+    }
+}
+
+/// Shows the past of a table, or why there is none.
+fn past(
+    schema: &TableSchema,
+    view: &Rc<View>,
+    driver: &Handle,
+    restored: &Callback<String>,
+) -> Html {
+    if schema.resolution == Resolution::Siblings {
+        return html! {
+            <p class="hint">
+                { text!("Backups and point-in-time recovery are not available for this table, \
+                   because it keeps siblings. They require a table with last write wins.") }
+            </p>
+        };
+    }
+    html! {
+        <instant::Instant view={Rc::clone(view)} driver={driver.clone()} schema={schema.clone()}
+            restored={restored.clone()} />
+    }
+}
+
+/// Shows the progress of a backup or a restore.
+fn job_progress(job: &Job) -> Html {
+    let status = match &job.task {
+        Task::Backup(id) => text!("Creating backup {id}.", id),
+        Task::Restore(schema) => text!("Restoring {table}.", table = schema.name),
+    };
+    html! {
+        <li>
+            { status }
+            if let Some((written, all)) = job.progress() {
+                <label>
+                    { " " }{ text!("{written} of {all} items written", written = grouped(written as usize), all = grouped(all as usize)) }
+                    <progress value={written.to_string()} max={all.to_string()} />
+                </label>
+            } else if job.is_indexing() {
+                { " " }{ text!("All items are restored. Indexes are backfilling.") }
+            }
+        </li>
+    }
+}
+
+/// Shows the outcome of the last restore that this panel began.
+fn restore_outcome(name: &str, view: &View) -> Html {
+    let exists = view.tables.iter().any(|schema| schema.name.as_str() == name);
+    let message = match exists {
+        true => text!("Table {name} is restored and ready to use.", name),
+        false => {
+            text!("Table {name} was not restored. The command history has the reason.", name)
+        }
+    };
+    html! { <li>{ message }</li> }
+}
+
+#[derive(Properties, PartialEq)]
+struct RestoreProps {
+    /// Distinguishes the fields of several forms.
+    id: AttrValue,
+    driver: Handle,
+    /// The table or the backup that is restored.
+    source: AttrValue,
+    /// The time as of which a table is restored.
+    #[prop_or_default]
+    at: Option<Duration>,
+    /// A name for the new table.
+    proposed: AttrValue,
+    /// Called with the name of the new table when a restore begins.
+    restored: Callback<String>,
+}
+
+/// Restores a table or a backup to a new table.
+#[component]
+fn Restore(props: &RestoreProps) -> Html {
+    let name = use_text("");
+    let error = use_message();
+    let chosen = if name.trim().is_empty() { props.proposed.as_str() } else { name.trim() };
+    let line = Line::Restore {
+        name: props.source.to_string(),
+        table: Some(chosen.to_owned()),
+        at: props.at,
+        wait: None,
+    };
+    let submit = {
+        let (driver, name, error) = (props.driver.clone(), name.clone(), error.clone());
+        let (new_table, restored) = (chosen.to_owned(), props.restored.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            let result = driver.run(&line);
+            if result.is_ok() {
+                restored.emit(new_table.clone());
+                name.set(String::new());
+            }
+            error.set(result.err().map(|error| error.message));
+        }
+    };
+    html! {
+        <form class="restore-form" onsubmit={submit}>
+            <label>{ text!("New table name") }
+                <input id={format!("{}-name", props.id)} value={(*name).clone()}
+                    placeholder={props.proposed.clone()} oninput={typed(&name)}
+                    autocomplete="off" spellcheck="false" />
+            </label>
+            <button id={format!("{}-restore", props.id)} type="submit" class="primary">{ text!("Restore") }</button>
+            <p class="problem" role="alert" hidden={error.is_none()}>
+                { (*error).clone().unwrap_or_default() }
+            </p>
+        </form>
+    }
+}
+
+/// A button that runs a command. If the command is refused, `error` gets the reason.
+fn button(
+    id: Option<&'static str>,
+    class: &'static str,
+    label: String,
+    line: Line,
+    (driver, error): (&Handle, &UseStateHandle<Option<String>>),
+) -> Html {
+    let (driver, error) = (driver.clone(), error.clone());
+    let onclick = move |_: MouseEvent| {
+        error.set(driver.run(&line).err().map(|error| error.message));
+    };
+    html! { <button type="button" {id} {class} {onclick}>{ label }</button> }
+}
+
+/// Returns the command that enables or disables point-in-time recovery.
+fn pitr(schema: &TableSchema, switch: &str) -> Line {
+    Line::Pitr { table: schema.name.to_string(), switch: switch.to_owned(), days: None }
+}

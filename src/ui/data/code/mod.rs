@@ -1,0 +1,172 @@
+//! An editor for code that calls the cluster with the AWS SDK for JavaScript, and its output. The
+//! code runs in a worker.
+//!
+//! | module | contents |
+//! |---|---|
+//! | [`run`] | one run after the other, and their output |
+//! | [`program`] | the worker, and its requests to the cluster |
+
+mod program;
+mod run;
+
+use yew::prelude::*;
+
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::code_field::CodeField;
+use crate::browser::widgets::fields::{chosen_value, options};
+use crate::browser::widgets::hooks::use_flag;
+use ringscope_page::data::code::SAMPLES;
+use ringscope_page::text;
+use run::{Denied, OutputLine, Run, Runs, State};
+
+/// Storage key of the reader's code.
+const KEPT: &str = "ringscope/code";
+const EDITOR: &str = "code-text";
+
+#[component]
+pub fn CodePanel(props: &PanelProps) -> Html {
+    let code = use_code();
+    let update = use_force_update();
+    let run = use_mut_ref(Run::default);
+    let indents = use_flag(false);
+    let runs = Runs {
+        run: run.clone(),
+        driver: props.driver.clone(),
+        update: Callback::from(move |()| update.force_update()),
+    };
+    let start = {
+        let (runs, code) = (runs.clone(), code.clone());
+        Callback::from(move |()| runs.start(&code))
+    };
+    let stop = {
+        let runs = runs.clone();
+        move |_: MouseEvent| runs.stop()
+    };
+    let submit = {
+        let start = start.clone();
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            start.emit(());
+        }
+    };
+    let toggle = {
+        let indents = indents.clone();
+        move |_: Event| indents.set(!*indents)
+    };
+    let on_change = on_change(&code);
+    let run = run.borrow();
+    html! {
+        <>
+            <form class="code-form" onsubmit={submit}>
+                { samples(&code) }
+                <CodeField id={EDITOR} label={text!("Code")} language="javascript" code={(*code).clone()} {on_change}
+                    on_run={start} indents={*indents} is_hidden={props.is_hidden} />
+                <div class="buttons">
+                    <button id="code-run" type="submit" class="primary" title={text!("Run (Ctrl+Enter)")}>
+                        { text!("Run") }
+                    </button>
+                    <button id="code-stop" type="button" onclick={stop} disabled={!run.is_going()}>
+                        { text!("Stop") }
+                    </button>
+                    <label class="check">
+                        <input id="code-tab" type="checkbox" checked={*indents} onchange={toggle} />
+                        { text!("Use Tab to indent") }
+                    </label>
+                </div>
+            </form>
+            { state(&run.state, !props.view.playing) }
+            <Output output={run.output.clone()} />
+            <p class="hint">
+                { text!("Your code uses the unmodified AWS SDK for JavaScript, connected to the \
+                   simulated cluster. To run a simulator command, call ringscope.act, for example: \
+                   await ringscope.act('crash B')") }
+            </p>
+        </>
+    }
+}
+
+/// Returns the code that the reader last wrote, or a sample.
+#[hook]
+fn use_code() -> UseStateHandle<String> {
+    use_state(|| platform::text_storage().read(KEPT).unwrap_or_else(|| SAMPLES[0].code.to_owned()))
+}
+
+fn on_change(code: &UseStateHandle<String>) -> Callback<String> {
+    let code = code.clone();
+    Callback::from(move |typed: String| {
+        platform::keep(KEPT, &typed);
+        code.set(typed);
+    })
+}
+
+/// Lists the samples. A chosen one replaces the code, and the editor can undo that.
+fn samples(code: &str) -> Html {
+    let choose = |event: Event| {
+        let chosen = chosen_value(&event);
+        if let Some(sample) = SAMPLES.iter().find(|sample| sample.id == chosen) {
+            platform::replace_text(EDITOR, sample.code);
+        }
+    };
+    let chosen = SAMPLES.iter().find(|sample| sample.code == code).map_or("", |sample| sample.id);
+    let own = (chosen.is_empty()).then(|| (String::new(), text!("Your own code").to_owned()));
+    let samples = SAMPLES.iter().map(|it| (it.id.to_owned(), text::of(it.label).to_owned()));
+    html! {
+        <label>{ text!("Sample") }
+            <select id="code-sample" onchange={choose}>{ options(chosen, own.into_iter().chain(samples)) }</select>
+        </label>
+    }
+}
+
+fn state(state: &State, stands: bool) -> Html {
+    let class = if matches!(state, State::Denied(_)) { "problem" } else { "hint" };
+    // There is a full version beside the single file if a host serves it under its own name.
+    let address = platform::page_address();
+    let beside = address.starts_with("http") && !address.ends_with('/');
+    html! {
+        <p id="code-state" role="status" {class}>
+            { state.words(stands) }
+            if *state == State::Denied(Denied::OneFile) && beside {
+                { " " }<a href="./#panel=code">{ text!("Open the full version") }</a>
+            }
+        </p>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct OutputProps {
+    output: Vec<OutputLine>,
+}
+
+/// Shows the output of the code, oldest first, and scrolls to the newest line.
+#[component]
+fn Output(props: &OutputProps) -> Html {
+    let list = use_node_ref();
+    {
+        let list = list.clone();
+        use_effect_with(props.output.len(), move |_| {
+            if let Some(list) = list.cast::<web_sys::Element>() {
+                list.set_scroll_top(list.scroll_height());
+            }
+        });
+    }
+    let one = |entry: &OutputLine| {
+        let line = entry.line;
+        let look = move |_: MouseEvent| platform::select_line(EDITOR, line as usize);
+        html! {
+            <li class={entry.is_bad.then_some("bad")}>
+                <span class="at">{ text::number(&entry.at) }</span>
+                <pre>{ entry.text.clone() }</pre>
+                if line > 0 {
+                    <button type="button" class="link" onclick={look}>{ text!("line {line}", line) }</button>
+                }
+            </li>
+        }
+    };
+    html! {
+        <ol id="code-output" class="code-output" role="log" aria-label={text!("Output")} tabindex="0" ref={list}
+            hidden={props.output.is_empty()}>
+            { for props.output.iter().map(one) }
+        </ol>
+    }
+}

@@ -1,0 +1,98 @@
+//! The failure page, which is shown after a panic, with the command history.
+//!
+//! A panic leaves the stage in an unknown state, and possibly borrowed. So the commands of the run
+//! are copied here after every change, and the failure page uses only this copy.
+
+use std::cell::{Cell, RefCell};
+
+use crate::browser::platform;
+use crate::scenario;
+use crate::sim::RunLog;
+use crate::travel::BranchId;
+use ringscope_page::session::Stage;
+use ringscope_page::text;
+
+struct Mirror {
+    branch: BranchId,
+    head: String,
+    steps: RunLog,
+}
+
+thread_local! {
+    static SHOWN: Cell<bool> = const { Cell::new(false) };
+    static MIRROR: RefCell<Mirror> =
+        const { RefCell::new(Mirror { branch: BranchId(0), head: String::new(), steps: RunLog::new() }) };
+}
+
+/// Copies the new commands of the stage's run.
+pub fn mirror(stage: &Stage) {
+    MIRROR.with_borrow_mut(|mirror| {
+        let branch = stage.history().branch().id;
+        if mirror.branch != branch || mirror.head.is_empty() {
+            let world = stage.world();
+            mirror.branch = branch;
+            mirror.steps = RunLog::new();
+            mirror.head = scenario::log_head(world);
+        }
+        mirror.steps.extend(stage.run_since(mirror.steps.len()));
+    });
+}
+
+/// Shows the failure page after any panic from now on.
+pub fn install() {
+    // Yew installs its own hook if it is given none.
+    yew::set_custom_panic_hook(Box::new(|info| {
+        // Later panics may be consequences of the first one, so only the first is shown.
+        if SHOWN.replace(true) {
+            return;
+        }
+        web_sys::console::error_1(&info.to_string().into());
+        show(&info.to_string());
+    }));
+}
+
+/// Panics, to test the failure page. Call `wasmBindings.fail_on_purpose()` in the browser's
+/// console.
+#[wasm_bindgen::prelude::wasm_bindgen]
+pub fn fail_on_purpose() {
+    panic!("test failure requested in the console");
+}
+
+fn session_log() -> String {
+    MIRROR.with(|mirror| match mirror.try_borrow() {
+        Ok(mirror) => scenario::log_by(&mirror.head, &mirror.steps, scenario::command_line),
+        Err(_) => text!("The command history is not available: the page failed while updating it.")
+            .to_owned(),
+    })
+}
+
+fn show(error: &str) {
+    let document = platform::document();
+    let (Some(body), Ok(page), Ok(title), Ok(message), Ok(log)) = (
+        document.body(),
+        document.create_element("main"),
+        document.create_element("h1"),
+        document.create_element("p"),
+        document.create_element("textarea"),
+    ) else {
+        return;
+    };
+    page.set_class_name("failure");
+    title.set_text_content(Some(text!("Ringscope has stopped working")));
+    message.set_text_content(Some(&text!(
+        "This is a bug in Ringscope. Your saved snapshots are safe. Please report the bug and \
+         include the command history below, which reproduces it. Then reload the page. Error: \
+         {what}",
+        what = error
+    )));
+    log.set_text_content(Some(&session_log()));
+    let _ = log.set_attribute("readonly", "");
+    let _ = log.set_attribute("rows", "16");
+    let _ = log.set_attribute("aria-label", text!("Command history"));
+    body.set_inner_html("");
+    let _ = page.append_child(&title);
+    let _ = page.append_child(&message);
+    let _ = page.append_child(&log);
+    let _ = body.append_child(&page);
+    let _ = document.document_element().map(|root| root.set_attribute("data-failed", "true"));
+}

@@ -1,0 +1,83 @@
+//! State that belongs to one feature, and that lasts as long as the page.
+
+use std::any::Any;
+use std::cell::{Ref, RefMut};
+use std::rc::Rc;
+
+use super::Handle;
+use crate::base::Result;
+use ringscope_page::session::{FollowUp, Stage};
+
+/// State with behaviour, such as the open lesson or the painter of the ring.
+///
+/// A feature starts when [`Feature::of`] first asks for it. The driver does not know its type, so its
+/// code can load with the components that use it.
+pub trait Feature: Any {
+    fn new(driver: Access) -> Self
+    where
+        Self: Sized;
+
+    /// Returns the page's one instance.
+    fn of(driver: &Handle) -> Rc<Self>
+    where
+        Self: Sized,
+    {
+        let mut features = driver.features().into_iter();
+        features.find_map(|it| (it as Rc<dyn Any>).downcast().ok()).unwrap_or_else(|| {
+            let feature = Rc::new(Self::new(Access(driver.clone())));
+            driver.features.borrow_mut().push(feature.clone());
+            feature
+        })
+    }
+
+    /// Continues the feature's work after each frame and each command, when time may have passed.
+    fn proceed(self: Rc<Self>) {}
+
+    /// Brings the feature up to date before the components get a new view.
+    fn before_view(&self) {}
+
+    /// Does the part of a command that needs a browser. None if that is for another feature.
+    fn follow_up(self: Rc<Self>, _: &FollowUp) -> Option<Result<()>> {
+        None
+    }
+
+    /// Paints what moves with time.
+    fn paint(&self, _: &Stage) {}
+
+    /// Adapts to a new size or new colours of the page.
+    fn resized(&self) {}
+}
+
+/// The driver as a feature has it: with the stage.
+pub struct Access(Handle);
+
+impl Access {
+    pub fn stage(&self) -> Ref<'_, Stage> {
+        self.0.stage.borrow()
+    }
+
+    /// Returns the stage, to change it. The components follow after [`super::Driver::redraw`].
+    pub fn stage_mut(&self) -> RefMut<'_, Stage> {
+        self.0.stage.borrow_mut()
+    }
+
+    /// Updates the components with a later frame, for changes that come faster than frames.
+    pub fn redraw_soon(&self) {
+        self.0.revision.update(|revision| revision + 1);
+        self.0.frames.has_news.set(true);
+        self.0.request_frame();
+    }
+
+    /// Requests a frame if the stage has something to play.
+    pub fn wake(&self) {
+        self.0.request_frame();
+    }
+}
+
+impl std::ops::Deref for Access {
+    type Target = Handle;
+
+    fn deref(&self) -> &Handle {
+        &self.0
+    }
+}

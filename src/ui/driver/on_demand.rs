@@ -1,0 +1,57 @@
+//! Fetches the code of commands that loads when it is first used.
+
+use std::cell::RefCell;
+use std::collections::VecDeque;
+use std::rc::Rc;
+
+use super::Driver;
+use crate::browser::platform::parts::part;
+use ringscope_page::session::on_demand::{self, Code, Interpreter};
+
+part!(pub API: Interpreter = on_demand::API, in api);
+part!(LANGUAGE: Interpreter = on_demand::LANGUAGE, in history);
+
+/// Calls that wait for code, oldest first.
+pub(super) type Waiting = RefCell<VecDeque<(Vec<Code>, Box<dyn FnOnce()>)>>;
+
+impl Driver {
+    /// Fetches and installs code. If that fails, the commands that need it are refused.
+    pub async fn fetch_code(code: &[Code]) {
+        for code in code {
+            let part = match code {
+                Code::Api => &API,
+                Code::Language => &LANGUAGE,
+            };
+            if let Ok(interpreter) = part.load().await {
+                code.install(interpreter);
+            }
+        }
+    }
+
+    /// Calls `act` once this code is fetched: at once if nothing is missing. Calls keep their order.
+    pub fn with_code(self: &Rc<Self>, code: Vec<Code>, act: impl FnOnce() + 'static) {
+        let is_first = self.waiting.borrow().is_empty();
+        if is_first && code.iter().all(|code| code.is_installed()) {
+            return act();
+        }
+        self.waiting.borrow_mut().push_back((code, Box::new(act)));
+        if is_first {
+            self.serve_waiting();
+        }
+    }
+
+    fn serve_waiting(self: &Rc<Self>) {
+        let driver = Rc::clone(self);
+        wasm_bindgen_futures::spawn_local(async move {
+            let Some(code) = driver.waiting.borrow().front().map(|(code, _)| code.clone()) else {
+                return;
+            };
+            Self::fetch_code(&code).await;
+            let first = driver.waiting.borrow_mut().pop_front();
+            if !driver.waiting.borrow().is_empty() {
+                driver.serve_waiting();
+            }
+            first.into_iter().for_each(|(_, act)| act());
+        });
+    }
+}

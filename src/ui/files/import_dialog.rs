@@ -1,0 +1,199 @@
+//! Imports a file that is chosen or dropped.
+
+use std::rc::Rc;
+
+use gloo::file::FileList;
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use super::folder::Dropped;
+use super::import_form::ImportForm;
+use super::script::Script;
+use super::state::{Importing, Looking};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::files::script::Scripts;
+use crate::browser::files::state::Files;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::problem;
+use ringscope_page::files::preview::ACCEPTED;
+use ringscope_page::loader::Refusal;
+use ringscope_page::session::Cursor;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+
+/// At most this many rejected items are listed.
+pub(super) const MAX_LISTED: usize = 50;
+
+/// Imports a file that is chosen or dropped.
+pub fn import(props: &PanelProps) -> Html {
+    let (view, driver) = (&props.view, &props.driver);
+    let choose = {
+        let driver = driver.clone();
+        Callback::from(move |event: Event| {
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            let files = input.files().map(FileList::from);
+            let files: Vec<Dropped> =
+                files.iter().flat_map(|files| files.iter().cloned()).map(Dropped::File).collect();
+            if !files.is_empty() {
+                Files::of(&driver).open_files(files, false);
+            }
+            input.set_value("");
+        })
+    };
+    let (result, chosen, importing, is_reading) = Files::of(driver).state(|files| {
+        let importing = files.importing.as_ref().map(|importing| progress(importing, driver));
+        let importing = Scripts::of(driver).running().map(|it| script(&it, driver)).or(importing);
+        // Most files are read before their progress could be seen.
+        let long = files.looking.as_ref().filter(|looking| looking.read > 0);
+        let importing = long.map(|it| looking(it, driver)).or(importing);
+        (files.result.clone(), files.chosen.clone(), importing, files.looking.is_some())
+    });
+    let result = result.unwrap_or_else(|| Ok(String::new()));
+    html! {
+            <section class="details">
+                <p class="hint">
+                    { text!("Accepts table items, snapshots and scripts. Drop files or a folder anywhere \
+                       on the page, or choose them here. The items of several files become one table.") }
+                </p>
+                <div class="buttons">
+                    <label class="button">
+                        { text!("Choose files") }
+                        <input id="choose-file" type="file" accept={ACCEPTED} multiple={true}
+                            onchange={choose.clone()} />
+                    </label>
+                    <label class="button">
+                        { text!("Choose a folder") }
+                        <input id="choose-folder" type="file" webkitdirectory={true} onchange={choose} />
+                    </label>
+                </div>
+                { problem("file-problem", result.as_ref().err()) }
+                <p class="hint" role="status" id="file-told">{ result.ok().unwrap_or_default() }</p>
+                if let Some(chosen) = chosen {
+                    <ImportForm key={chosen.number} chosen={Rc::clone(&chosen)} is_outdated={is_reading}
+                        view={Rc::clone(view)} driver={driver.clone()} />
+                }
+                { for importing }
+            </section>
+    }
+}
+
+/// Shows how far files have been read for their preview.
+fn looking(looking: &Looking, driver: &Handle) -> Html {
+    let percent = looking.read * 100 / looking.bytes.max(1);
+    html! {
+        <div class="importing" id="looking">
+            <label>
+                { text!("Reading {name}", name = looking.name) }
+                <progress value={percent.to_string()} max="100" />
+            </label>
+            <div class="buttons">
+                <button id="cancel-looking" onclick={driver.on_click(|driver| Files::of(driver).put_file_away())}>
+                    { text!("Cancel") }
+                </button>
+            </div>
+        </div>
+    }
+}
+
+/// Shows the progress of a script.
+fn script(script: &Script, driver: &Handle) -> Html {
+    let Script { name, done, total, .. } = script;
+    let (done, total) = (grouped(*done), grouped(*total));
+    html! {
+        <div class="importing" id="script">
+            <label>
+                { text!("Running {name}: {done} of {total} commands", name, done, total) }
+                <progress value={script.done.to_string()} max={script.total.to_string()} />
+            </label>
+            <div class="buttons">
+                <button id="cancel-script" onclick={driver.on_click(|driver| Scripts::of(driver).cancel_script())}>
+                    { text!("Cancel") }
+                </button>
+            </div>
+        </div>
+    }
+}
+
+/// Shows the progress of an import, or its result.
+fn progress(importing: &Importing, driver: &Handle) -> Html {
+    let (put, refused, read) = importing.progress;
+    let all = |is_over: bool| match is_over && !importing.was_stopped && importing.fault.is_none() {
+        true => grouped(read),
+        false => text!("{read} read so far", read = grouped(read)),
+    };
+    let words = text!(
+        "Items from {name}: imported {put} of {all}, rejected {refused}",
+        name = importing.name,
+        put = grouped(put),
+        all = all(importing.is_over),
+        refused = grouped(refused)
+    );
+    let mut after = match (importing.was_stopped, &importing.fault) {
+        (true, _) => format!(". {}", text!("Import stopped. Items already imported are kept.")),
+        (_, Some(fault)) => format!(". {}", text!("Import failed: {fault}", fault)),
+        _ => ".".to_owned(),
+    };
+    if importing.replaced > 0 {
+        let count = grouped(importing.replaced);
+        after += " ";
+        after += &text!("Items that replaced another one with the same key: {count}.", count);
+    }
+    let (cancel, back) = {
+        let (a, b) = (driver.clone(), driver.clone());
+        (
+            move |_: MouseEvent| Files::of(&a).cancel_import(),
+            move |_: MouseEvent| Files::of(&b).go_before_import(),
+        )
+    };
+    let percent = importing.read * 100 / importing.bytes.max(1);
+    let waits = !driver.ask(Cursor).is_loading && !importing.is_over;
+    html! {
+        <div class="importing" id="importing">
+            if importing.is_over {
+                <p role="status" id="import-result">{ words }{ after }</p>
+                <div class="buttons">
+                    <button id="before-import" onclick={back} title={format!("goto mark='{}'", importing.mark)}>
+                        { text!("Go back to before the import") }
+                    </button>
+                </div>
+            } else {
+                <label>
+                    { words }
+                    <progress value={percent.to_string()} max="100" />
+                    { text!("{read} of {bytes} KB read", read = grouped((importing.read / 1024) as usize), bytes = grouped((importing.bytes / 1024) as usize)) }
+                </label>
+                if waits {
+                    <p class="hint">
+                        { text!("Import paused. To continue, go to the end of its branch and press Play.") }
+                    </p>
+                }
+                <div class="buttons"><button id="cancel-import" onclick={cancel}>{ text!("Cancel") }</button></div>
+            }
+            { refusals(importing) }
+        </div>
+    }
+}
+
+fn refusals(importing: &Importing) -> Html {
+    let (shown, all) = (importing.refusals.len().min(MAX_LISTED), importing.progress.1);
+    if shown == 0 {
+        return Html::default();
+    }
+    let line = |refusal: &Refusal| {
+        let why = &refusal.why;
+        let (file, line) = (&refusal.file, grouped(refusal.line as usize));
+        let reason = match refusal.line {
+            0 => why.clone(),
+            _ if file.is_empty() => text!("line {line}: {why}", line, why),
+            _ => text!("{file}, line {line}: {why}", file, line, why),
+        };
+        html! { <li>{ reason }</li> }
+    };
+    html! {
+        <details class="refusals" open={true}>
+            <summary>{ text!("Rejected items ({all})", all = grouped(all)) }</summary>
+            <ol class="plain">{ for importing.refusals[..shown].iter().map(line) }</ol>
+            if all > shown { <p class="hint">{ text!("And {more} more.", more = grouped(all - shown)) }</p> }
+        </details>
+    }
+}

@@ -1,0 +1,283 @@
+//! The form for an import: a preview of the items, the table for them, and its keys.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::state::{Choice, Chosen};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::files::state::Files;
+use crate::browser::widgets::fields::{check, chosen, chosen_value, options, problem, typed};
+use crate::browser::widgets::hooks::{use_flag, use_message, use_text};
+use crate::data::{KeyAttribute, KeyKind, TableSchema};
+use ringscope_page::files::preview::{Correction, Preview};
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+
+#[derive(Properties)]
+pub struct FormProps {
+    pub chosen: Rc<Chosen>,
+    /// Whether the files are being read again, with other settings than those of the preview.
+    pub is_outdated: bool,
+    pub view: Rc<View>,
+    pub driver: Handle,
+}
+
+impl PartialEq for FormProps {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.chosen, &other.chosen)
+            && self.is_outdated == other.is_outdated
+            && Rc::ptr_eq(&self.view, &other.view)
+    }
+}
+
+/// Shows what the files were taken for, and chooses the table for their items, and its keys if the
+/// table is new.
+#[component]
+pub fn ImportForm(props: &FormProps) -> Html {
+    let Chosen { preview, name, .. } = &*props.chosen;
+    let candidates = &preview.proposal.candidates;
+    let text_of = |at: Option<usize>| {
+        at.and_then(|at| candidates.get(at)).map(ToString::to_string).unwrap_or_default()
+    };
+    let table = use_text(&props.chosen.table);
+    let partition = use_text(&text_of(Some(preview.proposal.partition)));
+    let sort = use_text(&text_of(preview.proposal.sort));
+    let (stops, numbers, keeps) = (use_flag(false), use_flag(false), use_flag(false));
+    let error = use_message();
+    let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
+    let import = {
+        let (driver, chosen, error) = (props.driver.clone(), props.chosen.clone(), error.clone());
+        let (table, partition, sort) = (table.clone(), partition.clone(), sort.clone());
+        let (stops, numbers, keeps_empty_strings) = (*stops, *numbers, *keeps);
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            let candidates = &chosen.preview.proposal.candidates;
+            let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
+            let (partition, sort) = (named(&partition), named(&sort));
+            let table = table.to_string();
+            let begun = Files::of(&driver).begin_import(Choice {
+                table,
+                partition,
+                sort,
+                stops,
+                numbers,
+                keeps_empty_strings,
+            });
+            error.set(begun.err().map(|error| error.message));
+        })
+    };
+    let keys = match known {
+        Some(schema) => schema.key_attributes().map(ToString::to_string).collect(),
+        None => vec![partition.to_string(), sort.to_string()],
+    };
+    let replaced = use_memo(keys, {
+        let chosen = Rc::clone(&props.chosen);
+        move |keys| replaced(&chosen.preview, keys)
+    });
+    html! {
+        <form class="import-form" id="import-form" onsubmit={import}>
+            <fieldset>
+                <legend>{ text!("Import {name}", name) }</legend>
+                { looked_at(preview, *numbers) }
+                { cells(preview) }
+                if preview.is_csv() {
+                    <details class="corrections">
+                        <summary>{ text!("Correct how the file is read") }</summary>
+                        { for Correction::ALL.map(|it| correction(it, &props.chosen, &props.driver)) }
+                        if !preview.survey.number_columns().is_empty() {
+                            { check("import-numbers", &numbers, text!("Import columns of numbers as numbers")) }
+                        }
+                        { check("import-empty", &keeps, text!("Import \"\" as an empty string")) }
+                    </details>
+                }
+                { source_table(&props.chosen, &props.driver) }
+                { table_field(&props.view, &table) }
+                { match known {
+                    Some(schema) => known_keys(schema),
+                    None => html! {
+                        <>
+                            { key_choice("import-partition", text!("Partition key"), &partition, candidates) }
+                            { key_choice("import-sort", text!("Sort key"), &sort, candidates) }
+                        </>
+                    },
+                } }
+                if *replaced > 0 {
+                    <p class="notice" id="import-replaced">
+                        { text!("Items that replace another one with the same key: {count}. A sort key can \
+                           keep them apart.", count = grouped(*replaced)) }
+                    </p>
+                }
+                { check("import-stops", &stops, text!("Stop on first error")) }
+                { problem("import-problem", error.as_ref()) }
+                { buttons(&props.driver, props.is_outdated) }
+            </fieldset>
+        </form>
+    }
+}
+
+/// Returns how many items share their key with another one.
+fn replaced(preview: &Preview, keys: &[String]) -> usize {
+    let name = |key: &String| {
+        key.trim_end_matches(":N").trim_end_matches(":B").trim_end_matches(":S").to_owned()
+    };
+    let names: Vec<String> = keys.iter().filter(|key| !key.is_empty()).map(name).collect();
+    let sort = names.get(1).map(|name| &**name);
+    names.first().and_then(|name| preview.survey.replaced(name, sort)).unwrap_or(0)
+}
+
+fn buttons(driver: &Handle, is_outdated: bool) -> Html {
+    let driver = driver.clone();
+    html! {
+        <div class="buttons">
+            <button id="import-begin" type="submit" class="primary" disabled={is_outdated}>{ text!("Import") }</button>
+            <button type="button" onclick={move |_| Files::of(&driver).put_file_away()}>{ text!("Cancel") }</button>
+        </div>
+    }
+}
+
+/// A list with the recognised value, and the others to choose from.
+fn correction(correction: Correction, of: &Rc<Chosen>, driver: &Handle) -> Html {
+    let choices = correction.choices(&of.preview, &of.options);
+    if choices.is_empty() {
+        return Html::default();
+    }
+    let driver = driver.clone();
+    let change = move |event: Event| {
+        let value = chosen_value(&event);
+        Files::of(&driver).correct(|options| correction.apply(&value, options));
+    };
+    html! {
+        <label>{ correction.label() }
+            <select id={correction.id()} onchange={change}>
+                { options(&correction.chosen(&of.options), choices) }
+            </select>
+        </label>
+    }
+}
+
+/// The choice of one of several tables whose items the files have.
+fn source_table(of: &Rc<Chosen>, driver: &Handle) -> Html {
+    if of.tables.is_empty() {
+        return Html::default();
+    }
+    let choices = of.tables.iter().map(|(name, items)| {
+        (name.to_string(), text!("{name} (items: {items})", name, items = grouped(*items as usize)))
+    });
+    let driver = driver.clone();
+    let change = move |event: Event| {
+        let value = chosen_value(&event);
+        Files::of(&driver).correct(|options| options.table = Some(value.as_str().into()));
+    };
+    html! {
+        <label>{ text!("Table in the file") }
+            <select id="import-source" onchange={change}>
+                { options(of.options.table.as_deref().unwrap_or_default(), choices) }
+            </select>
+        </label>
+    }
+}
+
+/// The name of the table: an existing one, or a new one.
+fn table_field(view: &View, table: &UseStateHandle<String>) -> Html {
+    html! {
+        <>
+            <label>{ text!("Table") }
+                <input id="import-table" value={(**table).clone()} oninput={typed(table)}
+                    list="import-tables" autocomplete="off" spellcheck="false"
+                    aria-describedby="import-problem" />
+            </label>
+            <datalist id="import-tables">
+                { for view.tables.iter().map(|schema| html! {
+                    <option value={schema.name.to_string()} />
+                }) }
+            </datalist>
+        </>
+    }
+}
+
+/// Describes the items, and lists the rows that were skipped.
+fn looked_at(preview: &Preview, numbers: bool) -> Html {
+    let items = grouped(preview.survey.items);
+    let mut words =
+        vec![text!("Items checked: {items}. Each item is imported as a quorum write.", items)];
+    if preview.is_csv() && !numbers {
+        words.push(text!("Columns other than keys are imported as strings.").to_owned());
+    }
+    if numbers {
+        words.extend(preview.survey.almost_numbers().map(|(column, cell)| {
+            text!(
+                "Column {column} is imported as strings, because “{cell}” is not a number.",
+                column,
+                cell
+            )
+        }));
+    }
+    words.extend(preview.skipped());
+    html! {
+        <>
+            <p class="hint">{ words.join(" ") }</p>
+            if let Some(mistake) = preview.mistake() {
+                <p class="notice">{ text!("Part of the file cannot be read: {mistake}.", mistake) }</p>
+            }
+        </>
+    }
+}
+
+/// The first attributes of the first items.
+fn cells(preview: &Preview) -> Html {
+    let (names, rows) = preview.cells();
+    if rows.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <table class="import-cells" id="import-cells" aria-label={text!("First items")}>
+            <thead>
+                <tr>{ for names.iter().map(|name| html! { <th scope="col">{ *name }</th> }) }</tr>
+            </thead>
+            <tbody>
+                { for rows.into_iter().map(|row| html! {
+                    <tr>{ for row.into_iter().map(|cell| html! { <td>{ cell }</td> }) }</tr>
+                }) }
+            </tbody>
+        </table>
+    }
+}
+
+/// Shows the keys of an existing table.
+fn known_keys(schema: &TableSchema) -> Html {
+    let keys: Vec<String> = schema.key_attributes().map(described).collect();
+    html! {
+        <p class="hint">
+            { text!("This table exists, with key {keys}. Imported items replace existing items \
+               with the same key.", keys = keys.join(", ")) }
+        </p>
+    }
+}
+
+fn key_choice(
+    id: &'static str,
+    label: &'static str,
+    state: &UseStateHandle<String>,
+    candidates: &[KeyAttribute],
+) -> Html {
+    let none = (id == "import-sort").then(|| (String::new(), text!("no sort key").to_owned()));
+    let choices = candidates.iter().map(|it| (it.to_string(), described(it)));
+    html! {
+        <label>{ label }
+            <select {id} onchange={chosen(state)}>
+                { options(state, none.into_iter().chain(choices)) }
+            </select>
+        </label>
+    }
+}
+
+fn described(key: &KeyAttribute) -> String {
+    let kind = match key.kind {
+        KeyKind::S => text!("string"),
+        KeyKind::N => text!("number"),
+        KeyKind::B => text!("binary"),
+    };
+    format!("{} ({kind})", key.name)
+}

@@ -1,0 +1,146 @@
+//! The branches of the history: switch, compare, rename and discard.
+
+use yew::prelude::*;
+
+use crate::browser::driver::Handle;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::typed;
+use crate::browser::widgets::hooks::use_text;
+use crate::scenario::Line;
+use crate::travel::{Comparison, Difference, Side};
+use ringscope_page::history::bar::BranchLine;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+
+/// At most this many items that differ are listed, and this many commands of each branch.
+const MAX_LISTED: usize = 20;
+
+#[component]
+pub fn BranchesPanel(props: &PanelProps) -> Html {
+    let name = use_text("");
+    if props.is_hidden {
+        return Html::default();
+    }
+    let (view, driver) = (&props.view, &props.driver);
+    let rename = {
+        let (driver, name) = (driver.clone(), name.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            driver.begin(&Line::Branch { name: None, rename: Some(name.trim().to_owned()) });
+            name.set(String::new());
+        }
+    };
+    html! {
+        <>
+            <p class="hint">
+                { text!("You can go back to any time in the history. Any change there starts a new \
+                   branch; the original branch is kept.") }
+            </p>
+            <section class="details" id="branches">
+                { for view.history_bar.branches.iter().map(|branch| row(branch, &view.history_bar.name, driver)) }
+            </section>
+            <form class="row" onsubmit={rename}>
+                <input id="run-name" aria-label={text!("New name of this branch")} value={(*name).clone()}
+                    oninput={typed(&name)} placeholder={text!("e.g. without crash")} />
+                <button type="submit" id="rename-branch">{ text!("Rename branch") }</button>
+            </form>
+            if let Some(comparison) = &view.comparison { { compared(comparison) } }
+        </>
+    }
+}
+
+fn row(branch: &BranchLine, present: &str, driver: &Handle) -> Html {
+    // The accessible name includes the branch, because a screen reader reads the button on its own.
+    let button = |label: &'static str, whole: String, line: Line| {
+        let driver = driver.clone();
+        let onclick = move |_: MouseEvent| driver.begin(&line);
+        html! { <button type="button" class="small" aria-label={whole} {onclick}>{ label }</button> }
+    };
+    let (name, branch_name) = (branch.name.clone(), &branch.name);
+    html! {
+        <div class={classes!("branch", branch.is_present.then_some("is-present"))} key={branch.id.0}>
+            <b>{ branch.name.clone() }</b>
+            <span class="hint">
+                { text!("{beginning}; commands: {lines}, events: {events}, end: {ends}", beginning = branch.beginning, lines = branch.lines, events = grouped(branch.events as usize), ends = branch.ends) }
+            </span>
+            if branch.is_present {
+                <span class="here">{ text!("current") }</span>
+            } else {
+                <div class="buttons">
+                    { button(text!("Switch"), text!("Switch to {branch}", branch = branch_name),
+                        Line::Branch { name: Some(name.clone()), rename: None }) }
+                    { button(text!("Compare"), text!("Compare with {branch}", branch = branch_name),
+                        Line::Compare { one: present.to_owned(), other: name.clone() }) }
+                    { button(text!("Discard"), text!("Discard {branch}", branch = branch_name),
+                        Line::Discard(name)) }
+                </div>
+            }
+        </div>
+    }
+}
+
+/// Two branches side by side.
+fn compared(comparison: &Comparison) -> Html {
+    let [left, right] = &comparison.sides;
+    let parted = match comparison.parted_at {
+        Some(at) => text!("The branches diverged at {at}.", at),
+        None => text!("The branches have no common history.").to_owned(),
+    };
+    let fact = |name: &'static str, of: &dyn Fn(&Side) -> String| {
+        html! { <tr><th scope="row">{ name }</th><td>{ of(left) }</td><td>{ of(right) }</td></tr> }
+    };
+    let only = |side: &Side| {
+        let shown = side.commands.iter().take(MAX_LISTED);
+        let lines = shown.map(|command| html! { <li><code>{ command.to_string() }</code></li> });
+        let more = side.commands.len().saturating_sub(MAX_LISTED);
+        html! {
+            <td><ul class="plain">{ for lines }
+                if more > 0 { <li>{ text!("and {more} more", more) }</li> }
+            </ul></td>
+        }
+    };
+    let more = comparison.items.len().saturating_sub(MAX_LISTED);
+    html! {
+        <section class="details" id="comparison">
+            <h3>{ text!("Comparison of {left} and {right}", left = left.name, right = right.name) }</h3>
+            <p class="hint">{ parted }</p>
+            <table class="compared">
+                <thead><tr><td></td><th scope="col">{ left.name.clone() }</th>
+                    <th scope="col">{ right.name.clone() }</th></tr></thead>
+                <tbody>
+                    { fact(text!("End time"), &|side| format!("{:#}", side.end.at)) }
+                    { fact(text!("Events since divergence"), &|side| grouped(side.events as usize)) }
+                    { fact(text!("Responses"), &|side| text!("{answered} ({failed} failed)", answered = side.answered, failed = side.failed)) }
+                    <tr><th scope="row">{ text!("Commands since divergence") }</th>{ only(left) }{ only(right) }</tr>
+                    { for comparison.items.iter().take(MAX_LISTED).map(differing) }
+                </tbody>
+            </table>
+            <p class="hint">
+                { match (comparison.items.len(), more) {
+                    (0, _) => text!("All items are identical on both branches.").to_owned(),
+                    (_, 0) => String::new(),
+                    (_, more) => text!("More items that differ: {more}", more),
+                } }
+            </p>
+        </section>
+    }
+}
+
+/// An item whose content differs.
+fn differing(difference: &Difference) -> Html {
+    let content = |at: usize| {
+        let all = difference.contents[at].iter().map(|item| {
+            html! {
+                <code class="json">{ item.to_json() }</code>
+            }
+        });
+        match difference.contents[at].is_empty() {
+            true => html! { text!("not stored") },
+            false => html! { <>{ for all }</> },
+        }
+    };
+    html! {
+        <tr><th scope="row"><code>{ difference.key.to_string() }</code></th>
+            <td>{ content(0) }</td><td>{ content(1) }</td></tr>
+    }
+}

@@ -1,0 +1,127 @@
+//! Commands and events of the history, to jump back to; and the history as a script.
+
+use yew::prelude::*;
+
+use super::linearizable::verdict;
+use super::mark_here;
+use crate::base::Duration;
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::typed;
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::scenario::Line;
+use crate::travel::MarkKind;
+use ringscope_page::history::bar::{Tick, TickKind};
+use ringscope_page::session::{Action, lines};
+use ringscope_page::text::counts::span;
+use ringscope_page::{share, text};
+
+#[component]
+pub fn EventsPanel(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, .. } = props;
+    let name = use_text("");
+    let undoes = view
+        .history_bar
+        .undoes
+        .as_ref()
+        .map_or_else(|| text!("Nothing to undo").to_owned(), |line| text!("Undo: {line}", line));
+    let undo = driver.on_click(|driver| driver.begin(&Line::Undo));
+    let mark = {
+        let (driver, name) = (driver.clone(), name.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            match name.trim() {
+                "" => mark_here(&driver),
+                name => driver.begin(&Line::Mark(name.to_owned())),
+            }
+            name.set(String::new());
+        }
+    };
+    html! {
+        <>
+            <form class="row" onsubmit={mark}>
+                <button type="button" id="undo" title={undoes} disabled={view.history_bar.undoes.is_none()}
+                    onclick={undo}>{ text!("Undo") }</button>
+                <input id="mark-name" aria-label={text!("Name of the bookmark")} value={(*name).clone()}
+                    oninput={typed(&name)} placeholder={text!("e.g. before crash")} />
+                <button type="submit" id="set-mark">{ text!("Add bookmark") }</button>
+            </form>
+            { verdict(view, driver) }
+            { ticks(&view.history_bar.ticks, driver) }
+            <Script driver={driver.clone()} />
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ScriptProps {
+    driver: Handle,
+}
+
+/// Shows the commands so far as a script that replays them.
+#[component]
+fn Script(props: &ScriptProps) -> Html {
+    let shown = use_message();
+    let toggle = {
+        let (driver, shown) = (props.driver.clone(), shown.clone());
+        move |_: MouseEvent| shown.set(shown.is_none().then(|| driver.ask(share::Script)))
+    };
+    let copy = {
+        let (driver, shown) = (props.driver.clone(), shown.clone());
+        move |_: MouseEvent| {
+            let log = driver.ask(share::Script);
+            if !platform::copy_text(&log) {
+                shown.set(Some(log));
+            }
+        }
+    };
+    html! {
+        <section class="details">
+            <div class="buttons">
+                <button type="button" id="copy-session" onclick={copy}
+                    title={text!("Copy the command history as a script that replays it")}>{ text!("Copy as script") }</button>
+                <button type="button" id="show-session" onclick={toggle}>
+                    { if shown.is_some() { text!("Hide script") } else { text!("Show as script") } }
+                </button>
+            </div>
+            if let Some(log) = &*shown {
+                <textarea id="session-log" readonly=true rows="8" aria-label={text!("Command history as a script")}
+                    value={log.clone()} />
+            }
+        </section>
+    }
+}
+
+/// Lists commands and events, latest first. A click goes to the time just before one.
+fn ticks(ticks: &[Tick], driver: &Handle) -> Html {
+    if ticks.is_empty() {
+        return html! { <p class="hint">{ text!("No commands or events yet.") }</p> };
+    }
+    let line = |tick: &Tick| {
+        let (driver, event) = (driver.clone(), tick.event);
+        let is_named = tick.kind == TickKind::Mark(MarkKind::Named);
+        let words = tick.words.clone();
+        let title = text!("Go to just before this");
+        let mark = match tick.kind {
+            TickKind::Line => "›",
+            TickKind::Mark(MarkKind::Named) => "⚑",
+            TickKind::Mark(MarkKind::Failure) => "✗",
+            TickKind::Mark(_) => "•",
+        };
+        let onclick = move |_: MouseEvent| match is_named {
+            true => driver.begin(&lines::go_to_mark(&words)),
+            false => driver.perform(Action::GoBefore(event)),
+        };
+        html! {
+            <li>
+                <button type="button" class={classes!("quiet", (!tick.is_past).then_some("is-ahead"))} {title} {onclick}>
+                    <span class="mark">{ mark }</span>
+                    <span class="when">{ span(Duration(tick.at.0)) }</span>
+                    <code>{ tick.words.clone() }</code>
+                </button>
+            </li>
+        }
+    };
+    html! { <ol class="ticks-list">{ for ticks.iter().rev().map(line) }</ol> }
+}

@@ -1,0 +1,257 @@
+//! The Snapshots tab: take, rename, restore, delete, schedule, import and export snapshots.
+//!
+//! No action asks for confirmation, because each can be undone in the same place.
+
+mod full;
+mod row;
+mod schedule;
+mod store;
+
+use gloo::file::callbacks::{FileReader, read_as_bytes};
+use gloo::file::{Blob, FileList};
+use web_sys::HtmlInputElement;
+use yew::prelude::*;
+
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
+use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::browser::widgets::{PanelProps, with_nodes};
+use full::Full;
+use ringscope_page::history::snapshots::{Listed, SnapshotsState, ago};
+use ringscope_page::session::Action;
+use ringscope_page::text;
+use row::SnapshotRow;
+use schedule::ScheduleForm;
+pub use store::Snapshots;
+
+/// Maximum size of a snapshot file in bytes. A larger file is refused before it is read.
+const LARGEST_FILE: u64 = 64 << 20;
+
+/// How often the ages of snapshots are updated, in milliseconds.
+const TICK_MS: i32 = 20_000;
+
+/// Called with the message about an action that succeeded, or with its error.
+type Report = Callback<Result<String, String>>;
+
+#[component]
+pub fn SnapshotsPanel(props: &PanelProps) -> Html {
+    let name = use_text("");
+    let (result, error) = (use_text(""), use_message());
+    let report = {
+        let (result, error) = (result.clone(), error.clone());
+        Callback::from(move |done: Result<String, String>| {
+            result.set(done.as_ref().ok().cloned().unwrap_or_default());
+            error.set(done.err());
+        })
+    };
+    let take = {
+        let (driver, name, report) = (props.driver.clone(), name.clone(), report.clone());
+        Callback::from(move |event: SubmitEvent| {
+            event.prevent_default();
+            // Without room for it, the snapshot waits in memory. The section for that reports it.
+            let taken = Snapshots::of(&driver).take_snapshot(&name);
+            name.set(String::new());
+            report.emit(Ok(taken.map_or(String::new(), |entry| {
+                text!("Snapshot “{name}” saved.", name = entry.name)
+            })));
+        })
+    };
+    let (view, driver) = (&props.view, &props.driver);
+    let shelf = &Snapshots::of(driver).state();
+    use_ticks(!props.is_hidden && !shelf.listed.entries.is_empty());
+    use_effect_with(shelf.deleted.clone(), |deleted| {
+        // The button that had the focus is gone: move the focus to the one that undoes the
+        // deletion.
+        if deleted.is_some() {
+            platform::focus("undo-delete");
+        }
+    });
+    html! {
+        <>
+            { notice(&shelf.listed) }
+            <form class="take" onsubmit={take}>
+                <button id="take" type="submit" class="primary">{ text!("Take snapshot") }</button>
+                <label>{ text!("Name (optional)") }
+                    <input id="snapshot-name" value={(*name).clone()} oninput={typed(&name)}
+                        placeholder={text!("e.g. before crash")} maxlength="80" />
+                </label>
+            </form>
+            { problem("snapshot-problem", error.as_ref()) }
+            <p class="hint" role="status" id="snapshot-told">{ (*result).clone() }</p>
+            { undo(shelf, view.replaced.as_ref(), driver, &report) }
+            if let Some(homeless) = &shelf.homeless {
+                <Full key={homeless.entry.id.clone()} homeless={homeless.clone()}
+                    listed={shelf.listed.clone()} driver={driver.clone()} report={report.clone()} />
+            }
+            { list(shelf, driver, &report) }
+            { room(&shelf.listed) }
+            <ScheduleForm schedule={shelf.schedule.clone()} driver={driver.clone()} />
+            <div class="buttons"><Import driver={driver.clone()} {report} /></div>
+        </>
+    }
+}
+
+/// Shows a warning about the storage, if there is one.
+fn notice(listed: &Listed) -> Html {
+    let words = match &listed.notice {
+        Some(notice) => notice.clone(),
+        None if platform::is_in_foreign_page() => {
+            let apart = text!(
+                "This page is embedded in another site. Snapshots saved here are available only on \
+                 that site. To use one elsewhere, export it to a file."
+            );
+            apart.to_owned()
+        }
+        None => return Html::default(),
+    };
+    html! { <p class="notice" id="storage-notice">{ words }</p> }
+}
+
+/// Draws the panel again at intervals while `ticks` is true, to update the ages of snapshots.
+#[hook]
+fn use_ticks(ticks: bool) {
+    let update = use_force_update();
+    use_effect_with(ticks, move |ticks| {
+        let ticker = ticks.then(|| platform::every(TICK_MS, move || update.force_update()));
+        move || drop(ticker)
+    });
+}
+
+/// Shows the last deletion and the last restore, with buttons that undo them.
+fn undo(
+    shelf: &SnapshotsState,
+    replaced: Option<&String>,
+    driver: &Handle,
+    report: &Report,
+) -> Html {
+    let go_back = {
+        let (driver, report) = (driver.clone(), report.clone());
+        move |_: MouseEvent| {
+            driver.perform(Action::BringBack);
+            report.emit(Ok(text!("Returned to the previous cluster.").to_owned()));
+        }
+    };
+    let put_back = {
+        let (driver, report) = (driver.clone(), report.clone());
+        move |_: MouseEvent| {
+            platform::focus("take");
+            let done =
+                Snapshots::of(&driver).put_back().map(|()| text!("Deletion undone.").to_owned());
+            report.emit(Ok(done.unwrap_or_default()));
+        }
+    };
+    html! {
+        <>
+            if let Some(name) = &shelf.deleted {
+                <div class="undo">
+                    <p>{ text!("Snapshot “{name}” deleted.", name) }</p>
+                    <button id="undo-delete" aria-label={text!("Undo deletion of “{name}”", name)}
+                        onclick={put_back}>{ text!("Undo") }</button>
+                </div>
+            }
+            if let Some(branch) = replaced {
+                <div class="undo">
+                    <p>{ with_nodes(text!("The previous cluster is kept as branch {branch}."), &[("branch", html! { <b>{ branch.clone() }</b> })]) }</p>
+                    <button id="undo-restore" title={format!("branch {branch}")}
+                        aria-label={text!("Undo: return to branch {branch}", branch)}
+                        onclick={go_back}>{ text!("Undo") }</button>
+                </div>
+            }
+        </>
+    }
+}
+
+fn list(shelf: &SnapshotsState, driver: &Handle, report: &Report) -> Html {
+    let entries = &shelf.listed.entries;
+    if entries.is_empty() {
+        return html! {
+            <p class="hint" id="no-snapshots">
+                { text!("No snapshots yet. A snapshot saves the whole cluster, including messages \
+                   in transit, so that you can restore it later.") }
+            </p>
+        };
+    }
+    let now_ms = js_sys::Date::now() as u64;
+    let rows = entries.iter().map(|entry| {
+        html! {
+            <SnapshotRow key={entry.id.clone()} entry={entry.clone()}
+                ago={ago(now_ms, entry.taken_ms)} driver={driver.clone()}
+                report={report.clone()} />
+        }
+    });
+    html! { <ol class="snapshots">{ for rows }</ol> }
+}
+
+/// Shows how full the storage is, once it is half full, and snapshots that cannot be read.
+fn room(listed: &Listed) -> Html {
+    let used =
+        listed.room.filter(|room| room.used >= room.limit / 2).map(|room| room.percent(room.used));
+    html! {
+        <>
+            if let Some(used) = used {
+                <p class="hint" id="storage-room">
+                    { text!("Browser storage for this site: {used} used.", used) }
+                </p>
+            }
+            if !listed.strangers.is_empty() {
+                <p class="hint" id="storage-strangers">
+                    { text!("Unreadable snapshots in the browser storage (left unchanged): {names}",
+                        names = listed.strangers.join(", ")) }
+                </p>
+            }
+        </>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ImportProps {
+    driver: Handle,
+    report: Report,
+}
+
+/// A button that imports a snapshot from a file.
+#[component]
+fn Import(props: &ImportProps) -> Html {
+    let reader = use_mut_ref(|| None::<FileReader>);
+    let import = {
+        let (driver, report) = (props.driver.clone(), props.report.clone());
+        Callback::from(move |event: Event| {
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            let Some(file) =
+                input.files().map(FileList::from).and_then(|files| files.first().cloned())
+            else {
+                return;
+            };
+            input.set_value("");
+            let (driver, report, name) = (driver.clone(), report.clone(), file.name());
+            if file.size() > LARGEST_FILE {
+                report.emit(Err(text!(
+                    "{name} is too large: choose a snapshot file (.ringscope) of at most 64 MB",
+                    name
+                )));
+                return;
+            }
+            let done = move |bytes: Result<Vec<u8>, gloo::file::FileReadError>| {
+                let imported = match bytes {
+                    Ok(bytes) => Snapshots::of(&driver)
+                        .import_snapshot(&name, &bytes)
+                        .map_err(|error| error.message),
+                    Err(_) => Err(text!("{name} could not be read: select the file again", name)),
+                };
+                let outcome = |notice: Option<String>| {
+                    let notice = notice.unwrap_or_default();
+                    text!("Imported {name}. Click Restore to load it. {notice}", name, notice)
+                };
+                report.emit(imported.map(outcome));
+            };
+            *reader.borrow_mut() = Some(read_as_bytes(&Blob::from(file), done));
+        })
+    };
+    html! {
+        <label class="button">
+            { text!("Import snapshot") }
+            <input id="import" type="file" accept=".ringscope" onchange={import} />
+        </label>
+    }
+}

@@ -1,0 +1,93 @@
+//! The form for snapshots at regular intervals of virtual time.
+
+use yew::prelude::*;
+
+use crate::base::{Error, Result};
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::scenario::Line;
+use ringscope_page::history::snapshots::Scheduled;
+use ringscope_page::text;
+
+#[derive(Properties, PartialEq)]
+pub struct ScheduleProps {
+    pub schedule: Option<Scheduled>,
+    pub driver: Handle,
+}
+
+#[component]
+pub fn ScheduleForm(props: &ScheduleProps) -> Html {
+    let (every, keep, error) = (use_text("10s"), use_text("5"), use_message());
+    let act = {
+        let (driver, error) = (props.driver.clone(), error.clone());
+        move |line: Result<Line>| {
+            let done = line.and_then(|line| driver.run(&line));
+            error.set(done.err().map(|error| error.message));
+        }
+    };
+    let start = {
+        let (act, every, keep) = (act.clone(), every.clone(), keep.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            act(schedule(&every, &keep));
+        }
+    };
+    let stop = move |_: MouseEvent| {
+        act(Ok(Line::Snapshots { switch: Some("off".to_owned()), every: None, keep: None }));
+    };
+    let words = props.schedule.as_ref().map(words);
+    html! {
+        <details class="schedule" id="schedule" open={props.schedule.is_some()}>
+            <summary>{ text!("Scheduled snapshots") }
+                if let Some(words) = words { <span class="hint" role="status">{ words }</span> }
+            </summary>
+            if let Some(why) = props.schedule.as_ref().and_then(|it| it.paused.as_ref()) {
+                <p class="notice" role="alert" id="schedule-paused">
+                    { text!("Scheduled snapshots are paused: {why}. Delete a snapshot, then click \
+                       Update to continue.", why) }
+                </p>
+            }
+            <form onsubmit={start}>
+                <label>{ text!("Interval (cluster time)") }
+                    <input id="schedule-every" value={(*every).clone()} oninput={typed(&every)}
+                        aria-describedby="schedule-problem" />
+                </label>
+                <label>{ text!("Snapshots to keep") }
+                    <input id="schedule-keep" inputmode="numeric" value={(*keep).clone()}
+                        oninput={typed(&keep)} aria-describedby="schedule-problem" />
+                </label>
+                <button id="schedule-start" type="submit">
+                    { if props.schedule.is_some() { text!("Update") } else { text!("Start") } }
+                </button>
+                if props.schedule.is_some() {
+                    <button id="schedule-stop" type="button" onclick={stop}>
+                        { text!("Stop") }
+                    </button>
+                }
+            </form>
+            { problem("schedule-problem", error.as_ref()) }
+        </details>
+    }
+}
+
+fn schedule(every: &str, keep: &str) -> Result<Line> {
+    let keep = keep
+        .trim()
+        .parse()
+        .map_err(|_| Error::invalid(text!("Snapshots to keep: enter a whole number")))?;
+    Ok(Line::Snapshots { switch: None, every: Some(every.trim().parse()?), keep: Some(keep) })
+}
+
+fn words(scheduled: &Scheduled) -> String {
+    let Scheduled { schedule, kept, paused } = scheduled;
+    match paused {
+        Some(_) => text!("paused").to_owned(),
+        None => text!(
+            "every {every}, {kept} of {keep} saved",
+            every = schedule.every,
+            kept,
+            keep = schedule.keep
+        ),
+    }
+}

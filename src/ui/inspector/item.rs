@@ -1,0 +1,244 @@
+//! The selected item: the versions on its replicas, and how these replicas were chosen.
+
+use yew::prelude::*;
+
+use crate::base::NodeId;
+use crate::browser::driver::Handle;
+use crate::browser::widgets::links::{held_html, named, node_link};
+use crate::browser::widgets::{PanelProps, with_nodes};
+use crate::data::KeyValue;
+use crate::ring::{SearchStep, Verdict};
+use crate::scenario::Line;
+use crate::sim::Replica;
+use crate::storage::{Applied, Version};
+use ringscope_page::ring::scene::{EntryMark, Focus, Scene};
+use ringscope_page::session::{Action, lines};
+use ringscope_page::text;
+use ringscope_page::text::counts::names;
+
+#[component]
+pub(super) fn ItemDetails(props: &PanelProps) -> Html {
+    let scene = &props.view.scene;
+    let Some(focus) = &scene.focus else {
+        return html! { <p class="hint">{ text!("Put or get an item to see its replicas here.") }</p> };
+    };
+    let (table, key) = lines::names(&focus.key);
+    let line = |line: Line, label: &'static str| {
+        let driver = props.driver.clone();
+        // If the command is refused, the command history has the reason.
+        let onclick = move |_: MouseEvent| drop(driver.run(&line));
+        html! { <button type="button" class="small" {onclick}>{ label }</button> }
+    };
+    html! {
+        <section class="details" aria-label={text!("Item {key}", key = focus.key)}>
+            <div class="row">
+                <h3>{ with_nodes(text!("Item {key}"), &[("key", html! { <code>{ focus.key.to_string() }</code> })]) }</h3>
+                // Index entries are read and written through their table only.
+                if focus.key.table().as_index().is_none() {
+                    { line(lines::get(&table, &key, None), text!("Get")) }
+                    { line(lines::delete(&table, &key), text!("Delete")) }
+                }
+            </div>
+            { replicas(focus, &props.driver) }
+            { entries(focus, &props.driver) }
+            { ring_position(scene, focus, &props.driver) }
+        </section>
+    }
+}
+
+/// Lists the versions on all replicas, and describes what stale replicas are missing.
+pub(super) fn replicas(focus: &Focus, driver: &Handle) -> Html {
+    html! {
+        <>
+            <div class="sideways">
+                <table class="replicas">
+                    <thead>
+                        <tr><th>{ text!("Node") }</th><th>{ text!("Role") }</th><th>{ text!("Version") }</th></tr>
+                    </thead>
+                    <tbody>{ for focus.replicas.iter().map(|replica| replica_row(replica, driver)) }</tbody>
+                </table>
+            </div>
+            { for lack_words(focus).into_iter().map(|sentence| html! {
+                <p class="hint stale-words">{ sentence }</p>
+            }) }
+        </>
+    }
+}
+
+fn replica_row(replica: &Replica, driver: &Handle) -> Html {
+    let place = match replica.place {
+        Some(place) => text!("replica {place}", place = place + 1),
+        None => text!("fallback").to_owned(),
+    };
+    let class = classes!(replica.stale.then_some("stale"), (!replica.up).then_some("down"));
+    html! {
+        <tr {class}>
+            <th scope="row">
+                { node_link(driver, replica.node) }
+                if !replica.up { { " (" }{ text!("down") }{ ")" } }
+            </th>
+            <td class="replica-place">{ place }</td>
+            <td>
+                { replica.held.as_ref().map_or_else(|| html! { <code>{ text!("not stored") }</code> }, held_html) }
+                if replica.stale { <b class="stale-mark">{ text!("stale") }</b> }
+                { for replica.hints.iter().map(|(owner, held)| html! {
+                    <div class="kept">
+                        { with_nodes(text!("hint for {owner}"), &[("owner", named(*owner))]) }
+                        { held_html(held) }
+                    </div>
+                }) }
+            </td>
+        </tr>
+    }
+}
+
+/// Describes what stale replicas are missing, with one sentence for each version.
+fn lack_words(focus: &Focus) -> Vec<String> {
+    let mut missed: Vec<(&Version, NodeId, Vec<NodeId>)> = Vec::new();
+    for replica in focus.replicas.iter().filter(|replica| replica.stale) {
+        let Some((holder, version)) = missing_version(replica, focus) else { continue };
+        match missed.iter_mut().find(|(other, ..)| other.dot() == version.dot()) {
+            Some((_, _, nodes)) => nodes.push(replica.node),
+            None => missed.push((version, holder, vec![replica.node])),
+        }
+    }
+    let sentence = |(version, holder, nodes): (&Version, NodeId, Vec<NodeId>)| {
+        let (is_one, dot, nodes) = (nodes.len() == 1, version.dot(), names(&nodes));
+        match (version.is_tombstone(), is_one) {
+            (true, true) => text!(
+                "{nodes} is stale. It is missing tombstone {dot}, which {holder} has.",
+                nodes,
+                dot,
+                holder
+            ),
+            (true, false) => text!(
+                "{nodes} are stale. They are missing tombstone {dot}, which {holder} has.",
+                nodes,
+                dot,
+                holder
+            ),
+            (false, true) => text!(
+                "{nodes} is stale. It is missing version {dot}, which {holder} has.",
+                nodes,
+                dot,
+                holder
+            ),
+            (false, false) => text!(
+                "{nodes} are stale. They are missing version {dot}, which {holder} has.",
+                nodes,
+                dot,
+                holder
+            ),
+        }
+    };
+    missed.into_iter().map(sentence).collect()
+}
+
+/// Returns a version that a stale replica is missing, and a node that has it.
+fn missing_version<'a>(replica: &Replica, focus: &'a Focus) -> Option<(NodeId, &'a Version)> {
+    let others = focus.replicas.iter().filter(|other| other.node != replica.node);
+    let mut held = others.flat_map(|other| {
+        let copies = other.held.iter().chain(other.hints.iter().map(|(_, held)| held));
+        copies.flat_map(|held| held.versions()).map(move |version| (other.node, version))
+    });
+    let is_missing = |version: &Version| match &replica.held {
+        Some(stored) => stored.outcome_of(version) == Applied::Stored,
+        None => true,
+    };
+    held.find(|(_, version)| is_missing(version))
+}
+
+/// Lists the item's index entries. Each has a position of its own on the ring.
+fn entries(focus: &Focus, driver: &Handle) -> Html {
+    if focus.entries.is_empty() {
+        return Html::default();
+    }
+    let entry = |entry: &EntryMark| {
+        let (driver, key) = (driver.clone(), entry.key.clone());
+        html! {
+            <li>
+                <button type="button" class="link" onclick={move |_: MouseEvent| driver.perform(Action::Focus(key.clone()))}
+                    title={text!("Show this index entry on the ring")}>{ entry.words() }</button>
+            </li>
+        }
+    };
+    html! {
+        <section class="details" aria-label={text!("Index entries")}>
+            <h3>{ text!("Index entries") }</h3>
+            <ul id="item-entries">{ for focus.entries.iter().map(entry) }</ul>
+        </section>
+    }
+}
+
+/// Shows the item's position on the ring, and how its replicas were chosen.
+fn ring_position(scene: &Scene, focus: &Focus, driver: &Handle) -> Html {
+    let owners = scene.lists.at(focus.key.position);
+    let fallbacks = scene.lists.fallbacks(focus.key.position);
+    let nodes = |nodes: &[NodeId]| -> Html {
+        nodes.iter().take(8).map(|node| node_link(driver, *node)).collect()
+    };
+    let step = |(at, step): (usize, &SearchStep)| {
+        let (class, words) = match step.verdict {
+            Verdict::Owner { place } => ("", text!("replica {place}", place = place + 1)),
+            Verdict::SameNode => {
+                ("skipped", text!("skipped: {node} is already a replica", node = step.vnode.node))
+            }
+            Verdict::SameZone => {
+                ("skipped", text!("skipped: its zone already has a replica").to_owned())
+            }
+        };
+        let token = step.vnode.token.to_string();
+        html! {
+            <tr {class}>
+                <td class="number">{ at + 1 }</td>
+                <td>{ named(step.vnode.node) }</td>
+                <td><code title={token.clone()}>{ format!("{}…", &token[..8]) }</code></td>
+                <td>{ words }</td>
+            </tr>
+        }
+    };
+    html! {
+        <>
+            <dl>
+                <dt>{ text!("Preference list") }</dt><dd class="links">{ nodes(owners) }</dd>
+                if !fallbacks.is_empty() {
+                    <dt>{ text!("Fallback nodes") }</dt><dd class="links">{ nodes(&fallbacks) }</dd>
+                }
+                <dt>{ text!("Position") }</dt>
+                <dd><code class="whole">{ focus.key.position.to_string() }</code></dd>
+            </dl>
+            { check(focus) }
+            <details class="more">
+                <summary>{ text!("How the replicas were chosen (vnodes visited: {count})", count = focus.walk.len()) }</summary>
+                <p class="hint">
+                    { text!("Clockwise from the item\u{2019}s position, each vnode adds its node \
+                       to the preference list, unless the node is already in it.") }
+                </p>
+                <table>
+                    <thead><tr>
+                        <th>{ text!("Step") }</th><th>{ text!("Node") }</th><th>{ text!("Token") }</th><th>{ text!("Result") }</th>
+                    </tr></thead>
+                    <tbody>{ for focus.walk.iter().enumerate().map(step) }</tbody>
+                </table>
+            </details>
+        </>
+    }
+}
+
+/// Shows a shell command that computes the position. There is none for binary keys, keys with a
+/// quotation mark, and keys with a sort key.
+fn check(focus: &Focus) -> Html {
+    let text = focus.key.to_string();
+    let is_plain = !matches!(focus.key.key().partition(), KeyValue::B(_)) && !text.contains('\'');
+    if !is_plain || focus.key.key().sort().is_some() {
+        return Html::default();
+    }
+    html! {
+        <p class="hint">
+            { with_nodes(text!("The position is the MD5 hash of the table name and key. To check \
+               it, run: {command}"), &[
+                ("command", html! { <code class="whole">{ format!("printf %s '{text}' | md5sum") }</code> }),
+            ]) }
+        </p>
+    }
+}

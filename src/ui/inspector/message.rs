@@ -1,0 +1,102 @@
+//! The selected message: its content, its outcome, and buttons that act on it while it is under
+//! way.
+
+use yew::prelude::*;
+
+use super::facts;
+use crate::base::{MessageId, Result};
+use crate::browser::driver::Handle;
+use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::browser::widgets::links::{address_link, request_link};
+use crate::scenario::Line;
+use ringscope_page::inspector::{MessageFacts, meaning};
+use ringscope_page::text;
+use ringscope_page::text::number;
+
+#[derive(Properties, PartialEq)]
+pub(super) struct MessageProps {
+    pub facts: MessageFacts,
+    pub driver: Handle,
+}
+
+#[component]
+pub(super) fn MessageDetails(props: &MessageProps) -> Html {
+    let MessageProps { facts: about, driver } = props;
+    let MessageFacts { message, kind, .. } = about;
+    let (arrives, span) = (about.arrives_at, about.took());
+    let arrival = match about.is_under_way {
+        true => text!("{arrives}, takes {span}", arrives, span),
+        false => text!("{arrives}, took {span}", arrives, span),
+    };
+    let state = match (about.is_to_come, about.is_under_way) {
+        (true, _) => text!("not sent yet"),
+        (_, true) => text!("in progress"),
+        (_, false) => text!("finished"),
+    };
+    let request = about.request.map(|request| {
+        let operation = about
+            .client_request
+            .as_ref()
+            .map_or_else(String::new, |operation| operation.to_string());
+        request_link(driver, request, &operation)
+    });
+    html! {
+        <section class="details" aria-label={text!("Message {message}", message)}>
+            <h3>{ text!("Message {message}: {kind}", message, kind) }<span class="badge-word">{ state }</span></h3>
+            <p class="hint">{ meaning(*kind) }</p>
+            if about.is_under_way {
+                <Actions message={*message} driver={driver.clone()} />
+            }
+            { facts([
+                (text!("From"), address_link(driver, about.from)),
+                (text!("To"), address_link(driver, about.to)),
+                (text!("Sent at"), html! { number(about.sent_at) }),
+                (text!("Arrival"), html! { arrival }),
+                (text!("Request"), request.unwrap_or_else(|| html! { text!("none (background traffic)") })),
+            ]) }
+            if let Some(original) = about.copy_of {
+                <p>{ text!("This is a duplicate of message {original}.", original) }</p>
+            }
+            if let Some(content) = &about.carries {
+                <div><b>{ text!("Content") }</b><pre class="says">{ content.clone() }</pre></div>
+            }
+            <p>{ about.fate.clone() }</p>
+        </section>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct ActionsProps {
+    message: MessageId,
+    driver: Handle,
+}
+
+/// Buttons that drop, duplicate or delay the message.
+#[component]
+fn Actions(props: &ActionsProps) -> Html {
+    let span = use_text("50ms");
+    let error = use_message();
+    let message = props.message;
+    let button = |line: Result<Line>, label: &'static str, class: &'static str| {
+        let (driver, error) = (props.driver.clone(), error.clone());
+        let onclick = move |_: MouseEvent| {
+            let result = line.clone().and_then(|line| driver.run(&line));
+            error.set(result.err().map(|error| error.message));
+        };
+        html! { <button type="button" {class} {onclick}>{ label }</button> }
+    };
+    let delay = span.trim().parse().map(|by| Line::Delay { message, by });
+    html! {
+        <>
+            <div class="buttons">
+                { button(Ok(Line::Drop(message)), text!("Drop"), "danger") }
+                { button(Ok(Line::Duplicate(message)), text!("Duplicate"), "") }
+                { button(delay, text!("Delay by"), "") }
+                <input id="delay-by" class="brief" aria-label={text!("Delay by")} value={(*span).clone()}
+                    oninput={typed(&span)} aria-describedby="message-problem" />
+            </div>
+            { problem("message-problem", error.as_ref()) }
+        </>
+    }
+}

@@ -1,0 +1,96 @@
+//! The inspector: details of the selected node, item, message or request, with links to related
+//! ones.
+
+mod item;
+mod message;
+mod node;
+mod request;
+
+use yew::prelude::*;
+
+use crate::browser::platform::parts::part;
+use crate::browser::widgets::links::{node_link, request_link};
+use crate::browser::widgets::{Draw, PanelProps};
+use item::ItemDetails;
+use message::MessageDetails;
+use node::NodeDetails;
+use request::RequestDetails;
+use ringscope_page::inspector::{Inspect, Inspected};
+use ringscope_page::session::selection::Selection;
+use ringscope_page::text;
+
+part!(
+    pub INSPECTOR: Draw =
+        |props| html! { <InspectPanel ..props.clone() /> },
+    in inspector
+);
+
+#[component]
+fn InspectPanel(props: &PanelProps) -> Html {
+    if props.is_hidden {
+        return Html::default();
+    }
+    let scene = &props.view.scene;
+    let (view, driver) = (props.view.clone(), props.driver.clone());
+    let selected = scene.selected.clone();
+    match (&driver.ask(Inspect), &selected) {
+        (Some(Inspected::Node(facts)), Some(Selection::Node(node)))
+            if node.index() < scene.nodes.len() =>
+        {
+            html! { <NodeDetails key={node.0} node={*node} facts={facts.clone()} {view} {driver} /> }
+        }
+        (Some(Inspected::Message(facts)), _) => {
+            html! { <MessageDetails facts={(**facts).clone()} {driver} /> }
+        }
+        (Some(Inspected::Request(facts)), _) => {
+            html! { <RequestDetails facts={(**facts).clone()} {view} {driver} /> }
+        }
+        (Some(Inspected::OutOfReach), _) => html! {
+            <p class="hint">
+                { text!("This message or request is too far from the current time to be shown. \
+                   Move the time slider closer to it, or select something else.") }
+            </p>
+        },
+        (Some(Inspected::Item), _) => html! { <ItemDetails {view} {driver} /> },
+        _ => html! {
+            <>
+                <ItemDetails {view} {driver} />
+                { overview(props) }
+            </>
+        },
+    }
+}
+
+/// Lists nodes and requests to select, while nothing is selected.
+fn overview(props: &PanelProps) -> Html {
+    let (view, driver) = (&props.view, &props.driver);
+    let nodes = view.scene.seated().map(|status| status.node);
+    html! {
+        <section class="details" aria-label={text!("Nodes and requests")}>
+            <p class="hint">
+                { text!("Click a node, message or item in the diagram to see its details, or select one below.") }
+            </p>
+            <h3>{ text!("Nodes") }</h3>
+            <div class="links">{ for nodes.map(|node| node_link(driver, node)) }</div>
+            if !view.stories.is_empty() {
+                <h3>{ text!("Requests") }</h3>
+                <ul class="plain">
+                    { for view.stories.iter().map(|story| html! {
+                        <li>{ request_link(driver, story.request, &story.title) }</li>
+                    }) }
+                </ul>
+            }
+        </section>
+    }
+}
+
+/// A list of names and values.
+fn facts<const COUNT: usize>(facts: [(&'static str, Html); COUNT]) -> Html {
+    html! {
+        <dl>
+            { for facts.into_iter().map(|(name, value)| html! {
+                <><dt>{ name }</dt><dd>{ value }</dd></>
+            }) }
+        </dl>
+    }
+}

@@ -1,0 +1,77 @@
+//! The lesson editor, the check of imported lessons, and what a lesson highlights on the ring.
+
+use std::rc::Rc;
+
+use super::state::Lessons;
+use crate::browser::platform;
+use crate::browser::platform::parts::part;
+use crate::lesson::Lesson;
+use crate::scenario;
+use ringscope_page::address::Destination;
+use ringscope_page::lessons::prose::RingPlace;
+use ringscope_page::lessons::{self, Check, LessonProgress, Origin};
+use ringscope_page::session::Action;
+use ringscope_page::session::selection::Selection;
+
+part!(CHECK: fn(&Lesson) -> Check = Check::of, in editor);
+
+/// The file name of a draft.
+const DRAFT: &str = "draft.md";
+
+impl Lessons {
+    /// Opens the editor with the text of the lesson opened last, or with the user's draft.
+    pub fn write_lesson(self: &Rc<Self>, is_opened: bool) {
+        let mut lessons = self.state.borrow_mut();
+        lessons.wants_to_edit = lessons.text.clone().filter(|_| is_opened);
+        drop(lessons);
+        self.driver.open(Destination::LessonEditor);
+    }
+
+    /// Returns the initial text of the editor, once.
+    pub fn take_text_to_edit(&self) -> Option<Rc<str>> {
+        self.state.borrow_mut().wants_to_edit.take()
+    }
+
+    /// Opens a draft as its readers will see it.
+    pub fn try_lesson(self: &Rc<Self>, text: &str) {
+        let (this, text) = (Rc::clone(self), text.to_owned());
+        wasm_bindgen_futures::spawn_local(async move {
+            this.begin_lesson(Origin::File(DRAFT.to_owned()), &text).await;
+            this.driver.open(Destination::Tab(lessons::LESSONS));
+        });
+    }
+
+    /// Highlights on the ring the node or replica that a lesson refers to.
+    pub fn show_spot(self: &Rc<Self>, spot: &RingPlace) {
+        let node = match spot {
+            RingPlace::Node(node) => Some(*node),
+            RingPlace::Replica { number, table, key } => {
+                let key = scenario::item_key(self.driver.stage().world(), table, key);
+                key.ok().and_then(|key| {
+                    self.driver.perform(Action::Focus(key.clone()));
+                    let stage = self.driver.stage();
+                    stage.world().preference_lists().at(key.position).get(number - 1).copied()
+                })
+            }
+        };
+        if node.is_some() {
+            self.driver.perform(Action::Select(node.map(Selection::Node)));
+        }
+    }
+
+    /// Runs the solution of a lesson and reports its errors. Runs after the lesson is on screen,
+    /// since this can take long.
+    pub(super) fn check_solution(self: &Rc<Self>, lesson: &Rc<Lesson>) {
+        let (this, lesson) = (Rc::clone(self), Rc::clone(lesson));
+        wasm_bindgen_futures::spawn_local(async move {
+            platform::pause(0).await;
+            // Without the code of the check, the lesson can still be read.
+            let Ok(check) = CHECK.load().await else { return };
+            let flaw = check(&lesson).problem();
+            let is_open = |open: &LessonProgress| Rc::ptr_eq(&open.lesson, &lesson);
+            if flaw.is_some() && this.state(|lessons| lessons.open.as_ref().is_some_and(is_open)) {
+                this.change(|lessons| lessons.flaw = flaw);
+            }
+        });
+    }
+}

@@ -1,0 +1,225 @@
+//! The lesson editor: the text, its errors, a preview, and events for its goals.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::preview::preview;
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::lessons::Lessons;
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::code_field::CodeField;
+use crate::browser::widgets::hooks::{use_flag, use_text};
+use crate::lesson::{Lesson, Mistake};
+use ringscope_page::lessons::draft::EXAMPLE;
+use ringscope_page::lessons::{Check, Draft};
+use ringscope_page::text;
+
+/// Storage key of the draft.
+const STORAGE_KEY: &str = "ringscope/lesson-draft";
+const EDITOR: &str = "lesson-text";
+/// The solution runs when nothing has been typed for this long, in milliseconds.
+const PAUSE_MS: i32 = 400;
+/// Names for events that the reader adds with a click.
+const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"];
+
+/// The text in the editor when it opens.
+struct InitialText {
+    text: String,
+    /// The reader's own draft, if the editor opened with another lesson instead.
+    replaced: Option<String>,
+}
+
+impl InitialText {
+    fn of(lesson_text: Option<Rc<str>>) -> Self {
+        let own_draft = platform::text_storage().read(STORAGE_KEY);
+        match lesson_text {
+            Some(lesson_text) => Self {
+                replaced: own_draft
+                    .filter(|own_draft| **own_draft != *lesson_text && own_draft != EXAMPLE),
+                text: lesson_text.to_string(),
+            },
+            None => Self { text: own_draft.unwrap_or_else(|| EXAMPLE.to_owned()), replaced: None },
+        }
+    }
+}
+
+#[component]
+pub fn LessonEditor(props: &PanelProps) -> Html {
+    let initial =
+        use_memo((), |()| InitialText::of(Lessons::of(&props.driver).take_text_to_edit()));
+    let text = use_text(&initial.text);
+    let own_draft = use_state(|| initial.replaced.clone());
+    let on_change = {
+        let text = text.clone();
+        Callback::from(move |typed: String| {
+            platform::keep(STORAGE_KEY, &typed);
+            text.set(typed);
+        })
+    };
+    let draft = use_memo((*text).clone(), |text| Draft::read(text));
+    let check = use_check(&text, &draft);
+    let shows_events = use_flag(false);
+    let restore = {
+        let own_draft = own_draft.clone();
+        move |_: MouseEvent| {
+            if let Some(text) = &*own_draft {
+                platform::replace_text(EDITOR, text);
+            }
+            own_draft.set(None);
+        }
+    };
+    html! {
+        <div class="lesson-editor" id="lesson-editor">
+            <div class="lesson-draft">
+                if own_draft.is_some() {
+                    <p class="notice">
+                        { text!("This text has replaced your own draft.") }{ " " }
+                        <button type="button" class="link" id="own-draft" onclick={restore}>
+                            { text!("Back to my draft") }
+                        </button>
+                    </p>
+                }
+                <CodeField id={EDITOR} label={text!("Lesson text")} language="lesson" code={(*text).clone()}
+                    {on_change} />
+                { buttons(&text, &draft, &props.driver) }
+            </div>
+            <div class="lesson-result">
+                { status(&draft, check.as_ref().as_ref()) }
+                if let Some(lesson) = &draft.lesson {
+                    { result(&text, lesson, check.as_ref().as_ref(), &shows_events) }
+                }
+            </div>
+        </div>
+    }
+}
+
+/// Buttons that open, save and reset the text.
+fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) -> Html {
+    let open = {
+        let (driver, text) = (driver.clone(), text.clone());
+        move |_: MouseEvent| Lessons::of(&driver).try_lesson(&text)
+    };
+    let save = {
+        let (draft, text) = (Rc::clone(draft), text.clone());
+        move |_: MouseEvent| {
+            let title = draft.lesson.as_ref().map_or("lesson", |lesson| lesson.title.as_str());
+            // A browser that refuses to save a file reports that itself.
+            let _ = platform::save_file(&file_name(title), text.as_bytes());
+        }
+    };
+    let new = |_: MouseEvent| platform::replace_text(EDITOR, EXAMPLE);
+    html! {
+        <div class="buttons">
+            <button type="button" id="try-draft" class="primary" disabled={draft.lesson.is_none()} onclick={open}>
+                { text!("Open as a reader") }
+            </button>
+            <button type="button" id="save-draft" onclick={save}>{ text!("Save as a file") }</button>
+            <button type="button" id="new-draft" onclick={new}>{ text!("Start from the example") }</button>
+        </div>
+    }
+}
+
+/// Runs the solution when the reader stops typing.
+#[hook]
+fn use_check(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Rc<Option<Check>> {
+    let check = use_state(|| Rc::new(None::<Check>));
+    let latest = use_mut_ref(String::new);
+    latest.replace((**text).clone());
+    {
+        let (check, draft) = (check.clone(), Rc::clone(draft));
+        use_effect_with((**text).clone(), move |text| {
+            let text = text.clone();
+            platform::after(PAUSE_MS, move || {
+                if *latest.borrow() == text {
+                    check.set(Rc::new(draft.lesson.as_ref().map(Check::of)));
+                }
+            });
+        });
+    }
+    Rc::clone(&check)
+}
+
+/// The errors in the draft, each with a link to its line, or the result of the check.
+fn status(draft: &Draft, check: Option<&Check>) -> Html {
+    let mistake = |mistake: &Mistake| {
+        let line = mistake.line;
+        let go = move |_: MouseEvent| platform::select_line(EDITOR, line);
+        html! {
+            <li>
+                <button type="button" class="link" onclick={go}>{ text!("Line {line}", line) }</button>
+                { ": " }{ mistake.what.clone() }
+            </li>
+        }
+    };
+    let (class, words) = match (draft.mistakes.len(), check.map(Check::problem)) {
+        (0, None) => ("hint", text!("Checking the solution…").to_owned()),
+        (0, Some(None)) => ("good", text!("The solution reaches every goal.").to_owned()),
+        (0, Some(Some(problem))) => ("problem", problem),
+        (1, _) => ("problem", text!("One error:").to_owned()),
+        (count, _) => ("problem", text!("{count} errors:", count)),
+    };
+    html! {
+        <div role="status" id="draft-state" {class}>
+            <p>{ words }</p>
+            if !draft.mistakes.is_empty() { <ul>{ for draft.mistakes.iter().map(mistake) }</ul> }
+        </div>
+    }
+}
+
+/// The preview, or the events of the solution.
+fn result(
+    text: &str,
+    lesson: &Lesson,
+    check: Option<&Check>,
+    shows_events: &UseStateHandle<bool>,
+) -> Html {
+    let choice = |events: bool, id: &'static str, label: &'static str| {
+        let state = shows_events.clone();
+        html! {
+            <button type="button" {id} aria-pressed={(**shows_events == events).to_string()}
+                onclick={move |_| state.set(events)}>{ label }</button>
+        }
+    };
+    html! {
+        <>
+            <div class="segments" role="group" aria-label={text!("Show")}>
+                { choice(false, "show-preview", text!("Preview")) }
+                { choice(true, "show-goal-events", text!("Events for goals")) }
+            </div>
+            if **shows_events { { events(text, check) } } else { { preview(lesson, check) } }
+        </>
+    }
+}
+
+/// The events of the solution. A click inserts one at the cursor.
+fn events(text: &str, check: Option<&Check>) -> Html {
+    let is_free = |name: &&&str| !text.contains(&format!("see {name} =>"));
+    let name = NAMES.iter().find(is_free).unwrap_or(&"event");
+    let event = |pattern: &String| {
+        let line = format!("see {name} => {pattern}\n");
+        let add = move |_: MouseEvent| {
+            platform::focus(EDITOR);
+            let _ = platform::type_text(&line);
+        };
+        html! { <li><button type="button" onclick={add}><code>{ pattern.clone() }</code></button></li> }
+    };
+    let events = check.map_or(&[][..], |check| &check.events);
+    html! {
+        <div class="goal-events">
+            <p class="hint">
+                { text!("Everything that happens in your solution. Place the cursor in a goal block, then click an \
+                   event to add it.") }
+            </p>
+            <ul id="goal-events">{ for events.iter().map(event) }</ul>
+        </div>
+    }
+}
+
+/// Returns the file name for a title: `stale-reads.md` for `Stale reads`.
+fn file_name(title: &str) -> String {
+    let words = title.split(|c: char| !c.is_alphanumeric()).filter(|word| !word.is_empty());
+    let name = words.map(str::to_lowercase).collect::<Vec<_>>().join("-");
+    format!("{name}.md")
+}

@@ -1,0 +1,49 @@
+//! The page of a server: how to reach its cluster from an application, and the latest requests.
+
+use yew::prelude::*;
+
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::session::transcript::{Entry, Outcome};
+use ringscope_page::text;
+
+/// Number of requests in the list.
+const MAX_LISTED: usize = 12;
+
+pub fn endpoint(props: &PanelProps) -> Html {
+    let mut requests = props.view.transcript.iter().filter(|entry| entry.request.is_some());
+    let listed: Vec<Html> =
+        requests.by_ref().take(MAX_LISTED).map(|entry| request(entry, props)).collect();
+    let address = platform::window().location().origin().unwrap_or_default();
+    html! {
+        <section class="guide" id="endpoint" aria-label={text!("Requests of your application")}>
+            <h3>{ text!("Requests of your application") }</h3>
+            if listed.is_empty() {
+                <p>{ text!("Point any AWS SDK or the AWS CLI to this server. Each request appears on the ring:") }</p>
+                <pre><code>{ format!("AWS_ENDPOINT_URL={address}") }</code></pre>
+            } else {
+                <ol class="transcript" reversed=true>{ for listed }</ol>
+            }
+        </section>
+    }
+}
+
+fn request(entry: &Entry, props: &PanelProps) -> Html {
+    let (class, words) = match &entry.outcome {
+        Outcome::Failed(words) => ("failed", words.clone()),
+        // The last line says how the request went. The lines before it are the item.
+        Outcome::Done(words) => ("done", words.lines().last().unwrap_or_default().to_owned()),
+        _ => ("pending", text!("Waiting for the response…").to_owned()),
+    };
+    let (driver, request) = (props.driver.clone(), entry.request);
+    let look = move |_: MouseEvent| driver.select(request.map(Selection::Request));
+    html! {
+        <li key={entry.number} {class}>
+            <button type="button" class="quiet" onclick={look} title={text!("Show request details")}>
+                <code>{ entry.line.clone() }</code>
+            </button>
+            <pre>{ words }</pre>
+        </li>
+    }
+}

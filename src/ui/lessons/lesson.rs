@@ -1,0 +1,191 @@
+//! The open lesson, one step at a time.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::goal::goal;
+use super::lines::lines;
+use super::list::back;
+use super::prose::{live_passages, words};
+use super::question::Question;
+use super::state::{Lessons, LessonsState};
+use crate::browser::driver::{Feature, Handle};
+use ringscope_page::lessons::{LessonProgress, Part};
+use ringscope_page::session::Action;
+use ringscope_page::text;
+
+pub fn lesson(
+    lessons: &LessonsState,
+    open: &LessonProgress,
+    is_here: bool,
+    driver: &Handle,
+) -> Html {
+    let sheet = &open.sheet;
+    let (number, next) = lessons.next();
+    let position = match (number, &lessons.listed) {
+        (Some(number), Some(Ok(listed))) => {
+            text!("Lesson {number} of {count}", number, count = listed.len())
+        }
+        _ => open.origin.name().to_owned(),
+    };
+    let language = lessons.language().map(str::to_owned);
+    let is_last = open.step + 1 == sheet.steps.len();
+    let next = next.map(|next| (next.name(), &*next.title));
+    html! {
+        <>
+            <article class="lesson">
+                <div class="lesson-place">{ back(driver) }<span>{ position }</span></div>
+                { progress(open) }
+                <h3 id="lesson-title" tabindex="-1" lang={language.clone()}>{ sheet.title.clone() }</h3>
+                if !is_here { { elsewhere(open, driver) } }
+                if let Some(flaw) = &lessons.flaw {
+                    <p class="notice" role="status" id="lesson-flaw">
+                        { text!("Note for the author:") }{ " " }{ flaw.clone() }
+                    </p>
+                }
+                if open.is_solution {
+                    { solution(open, driver) }
+                } else {
+                    { step(open, language.as_deref(), driver) }
+                }
+                if is_last || open.is_solution { { end(open, next, driver) } }
+                { options(open, driver) }
+            </article>
+            if !open.is_solution { { navigation(open, driver) } }
+        </>
+    }
+}
+
+/// Shows the reader's progress as a bar.
+fn progress(open: &LessonProgress) -> Html {
+    let steps = open.sheet.steps.len();
+    html! {
+        <div class="lesson-steps" aria-hidden="true">
+            { for (0..steps).map(|at| html! { <i class={(at <= open.step).then_some("on")} /> }) }
+        </div>
+    }
+}
+
+/// Shows the parts of the current step.
+fn step(open: &LessonProgress, language: Option<&str>, driver: &Handle) -> Html {
+    let sheet = &open.sheet;
+    let part = |at: usize| {
+        let part = &sheet.parts[at];
+        let is_text = matches!(part, Part::Heading(_) | Part::Prose(_));
+        let lang = language.filter(|_| is_text).map(str::to_owned);
+        let part = match part {
+            Part::Heading(heading) => html! { <h4>{ words(heading) }</h4> },
+            Part::Prose(prose) => live_passages(prose, open, driver),
+            Part::Question(number) => html! {
+                <Question sheet={Rc::clone(sheet)} number={*number} answer={open.kept.answers[*number]}
+                    driver={driver.clone()} />
+            },
+            Part::Lines(group) => lines(open, *group, text!("Try"), driver),
+            Part::Goal(number) => goal(open, *number, driver),
+        };
+        // The key contains the lesson's name, so that an answer chosen in one lesson is not shown
+        // in another.
+        let key = format!("{} {at}", open.origin.name());
+        html! { <div class="part" {key} {lang}>{ part }</div> }
+    };
+    let parts = sheet.steps.get(open.step).cloned().unwrap_or_default();
+    html! { <div id="lesson-step" tabindex="-1">{ for parts.map(part) }</div> }
+}
+
+/// Back and Next, which stay in view.
+fn navigation(open: &LessonProgress, driver: &Handle) -> Html {
+    let (step, steps) = (open.step, open.sheet.steps.len());
+    let go = |to: usize| {
+        let driver = driver.clone();
+        move |_: MouseEvent| Lessons::of(&driver).go_to_step(to)
+    };
+    let is_open = open.has_open_question();
+    let status = match is_open {
+        true => text!("Answer the question to continue.").to_owned(),
+        false => text!("Step {step} of {steps}", step = step + 1, steps),
+    };
+    html! {
+        <div class="outcome lesson-foot" id="lesson-navigation">
+            <p>{ status }</p>
+            if step > 0 { <button type="button" id="step-back" onclick={go(step - 1)}>{ text!("Back") }</button> }
+            if step + 1 < steps {
+                <button type="button" id="step-next" class="primary" disabled={is_open} onclick={go(step + 1)}>
+                    { text!("Next") }
+                </button>
+            }
+        </div>
+    }
+}
+
+/// Rarely used options: restart, solution, editor, and further reading.
+fn options(open: &LessonProgress, driver: &Handle) -> Html {
+    let restart = driver.on_click(|driver| Lessons::of(driver).begin_again(false));
+    let show = driver.on_click(|driver| Lessons::of(driver).show_solution());
+    let edit = driver.on_click(|driver| Lessons::of(driver).write_lesson(true));
+    html! {
+        <details class="more" id="lesson-options">
+            <summary>{ text!("Lesson options") }</summary>
+            <div>
+                <p class="source">{ text!("Further reading:") }{ " " }{ words(&open.sheet.source) }</p>
+                <div class="buttons">
+                    <button type="button" id="begin-again" onclick={restart}>{ text!("Restart lesson") }</button>
+                    if !open.is_solution {
+                        <button type="button" id="show-solution" onclick={show}>{ text!("Show solution") }</button>
+                    }
+                    <button type="button" id="edit-lesson" onclick={edit}>{ text!("Edit a copy") }</button>
+                </div>
+            </div>
+        </details>
+    }
+}
+
+/// A notice that the page shows a cluster other than the lesson's.
+fn elsewhere(open: &LessonProgress, driver: &Handle) -> Html {
+    let (driver, branch) = (driver.clone(), open.branch);
+    html! {
+        <div class="notice" role="status" id="lesson-elsewhere">
+            <p>{ text!("You are viewing a different cluster. The lesson\u{2019}s cluster is unchanged.") }</p>
+            <button type="button" onclick={move |_| driver.perform(Action::SwitchBranch(branch))}>
+                { text!("Back to the lesson’s cluster") }
+            </button>
+        </div>
+    }
+}
+
+fn solution(open: &LessonProgress, driver: &Handle) -> Html {
+    html! {
+        <div id="solution">
+            <p class="notice">
+                { text!("This is the solution, run in a separate cluster. It does not count \
+                   towards your goals. To solve the lesson yourself, restart it.") }
+            </p>
+            { lines(open, open.solution(), text!("Solution"), driver) }
+        </div>
+    }
+}
+
+/// Shows how many goals are reached, and offers the next lesson.
+fn end(open: &LessonProgress, next: Option<(&str, &str)>, driver: &Handle) -> Html {
+    let (reached, goals) = (open.reached(), open.goals.len());
+    let is_over = reached == goals && !open.is_solution;
+    let status = match is_over {
+        true => text!("All goals reached.").to_owned(),
+        false => text!("{reached} of {goals} goals reached.", reached, goals),
+    };
+    let next = next.map(|(name, title)| {
+        let (driver, name) = (driver.clone(), name.to_owned());
+        let onclick = move |_: MouseEvent| Lessons::of(&driver).choose_lesson(&name);
+        html! {
+            <button type="button" id="next-lesson" class={is_over.then_some("primary")} {onclick}>
+                { text!("Next: {title}", title) }
+            </button>
+        }
+    });
+    html! {
+        <footer class="lesson-end">
+            <p id="lesson-goals">{ status }</p>
+            { for next }
+        </footer>
+    }
+}

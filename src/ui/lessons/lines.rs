@@ -1,0 +1,71 @@
+//! The commands of a lesson as buttons, with their results.
+
+use yew::prelude::*;
+
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::lessons::Lessons;
+use ringscope_page::lessons::{LessonProgress, LineState, TryLine};
+use ringscope_page::text;
+
+/// Shows a group of commands; `kicker` is its heading.
+pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: &Handle) -> Html {
+    let lines = &open.groups[group];
+    let line = |(at, line): (usize, &TryLine)| {
+        let driver = driver.clone();
+        let onclick = move |_: MouseEvent| Lessons::of(&driver).carry_out(group, at..at + 1);
+        let (mark, aloud, class) = match &line.state {
+            LineState::Open => ("▸", "", ""),
+            LineState::Waits => ("▹", text!("waiting"), "is-waiting"),
+            LineState::Going => ("…", text!("in progress"), "is-going"),
+            LineState::Done(_) => ("✓", text!("done"), "is-done"),
+            LineState::Failed(_) => ("✗", text!("failed"), "is-failed"),
+        };
+        html! {
+            <li key={at} {class}>
+                if !line.caption.is_empty() { <p class="caption">{ line.caption.clone() }</p> }
+                <button type="button" {onclick}>
+                    <span class="state" aria-hidden="true">{ mark }</span>
+                    <code>{ line.text.clone() }</code>
+                    <span class="aloud">{ aloud }</span>
+                </button>
+                { output_html(&line.state) }
+            </li>
+        }
+    };
+    let is_active = |line: &TryLine| matches!(line.state, LineState::Waits | LineState::Going);
+    let is_busy = lines.iter().any(is_active);
+    let run = {
+        let (driver, count) = (driver.clone(), lines.len());
+        move |_: MouseEvent| Lessons::of(&driver).carry_out(group, 0..count)
+    };
+    let hurry = {
+        let driver = driver.clone();
+        move |_: MouseEvent| Lessons::of(&driver).hurry_lesson()
+    };
+    html! {
+        <div class="tries" id={format!("try-{}", group + 1)}>
+            <p class="kicker">{ kicker }</p>
+            <ol>{ for lines.iter().enumerate().map(line) }</ol>
+            <div class="buttons">
+                if is_busy {
+                    <button type="button" class="hurry" onclick={hurry}
+                        title={text!("Finish the running commands immediately")}>{ text!("Skip \
+                           animation") }</button>
+                } else if lines.len() > 1 {
+                    <button type="button" class="run-all" onclick={run}>
+                        { text!("Run all") }
+                    </button>
+                }
+            </div>
+        </div>
+    }
+}
+
+fn output_html(state: &LineState) -> Html {
+    match state {
+        LineState::Done(output) | LineState::Failed(output) if !output.is_empty() => {
+            html! { <pre tabindex="0">{ output.clone() }</pre> }
+        }
+        _ => Html::default(),
+    }
+}

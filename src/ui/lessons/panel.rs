@@ -1,0 +1,129 @@
+//! The Lessons tab: the list of lessons, and the open lesson. A lesson's text is never used as
+//! HTML.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::state::{Lessons, LessonsState};
+use super::{endpoint, guide, lesson, list};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use ringscope_page::lessons::{GoalNews, LessonError};
+use ringscope_page::text;
+
+#[component]
+pub fn LessonsPanel(props: &PanelProps) -> Html {
+    let (view, driver) = (&props.view, &props.driver);
+    let lessons = Lessons::of(driver);
+    {
+        let lessons = Rc::clone(&lessons);
+        use_effect_with((), move |()| {
+            wasm_bindgen_futures::spawn_local(lessons.open_from_address())
+        });
+    }
+    {
+        let driver = driver.clone();
+        use_effect_with(props.is_hidden, move |is_hidden| {
+            if !is_hidden {
+                Lessons::of(&driver).list_lessons();
+            }
+        });
+    }
+    if props.is_hidden {
+        return Html::default();
+    }
+    let is_here = lessons.is_here();
+    let is_listed = lessons.state(|state| state.open.is_none() && state.trouble.is_none());
+    let (aloud, revision) =
+        lessons.state(|state| (state.news.as_ref().map(announcement), state.revision));
+    html! {
+        <>
+            <p class="aloud" role="status">{ aloud.unwrap_or_default() }</p>
+            if is_listed && view.live.is_some() {
+                { endpoint::endpoint(props) }
+            } else if is_listed {
+                <guide::Guide ..props.clone() />
+            }
+            <Contents driver={driver.clone()} {revision} {is_here} />
+        </>
+    }
+}
+
+fn announcement(report: &GoalNews) -> String {
+    let (goal, goals) = (report.goal, report.goals);
+    match report.is_reached {
+        true => text!("Goal {goal} of {goals} reached.", goal, goals),
+        false => text!("Goal {goal} of {goals} can no longer be reached.", goal, goals),
+    }
+}
+
+/// The inner component is drawn only when one of these changes, the panel whenever anything moves.
+#[derive(Properties, PartialEq)]
+struct ContentsProps {
+    driver: Handle,
+    revision: u32,
+    /// Whether the page shows the lesson's cluster.
+    is_here: bool,
+}
+
+#[component]
+fn Contents(props: &ContentsProps) -> Html {
+    let ContentsProps { driver, revision, is_here } = props;
+    {
+        let driver = driver.clone();
+        use_effect_with(*revision, move |_| {
+            if let Some(id) = Lessons::of(&driver).lesson_focus() {
+                platform::focus(&id);
+            }
+        });
+    }
+    Lessons::of(driver).state(|lessons| {
+        let body = match (&lessons.trouble, &lessons.open) {
+            (Some(error), _) => problem(error, driver),
+            (None, Some(open)) => lesson::lesson(lessons, open, *is_here, driver),
+            (None, None) => list::list(lessons, driver),
+        };
+        html! { <>{ fetching(lessons) }{ body }</> }
+    })
+}
+
+fn fetching(lessons: &LessonsState) -> Html {
+    match &lessons.fetching {
+        Some(name) => html! {
+            <p class="hint" role="status">{ text!("Loading {name}…", name) }</p>
+        },
+        None => Html::default(),
+    }
+}
+
+/// Shows why a lesson could not be opened, and what the reader can do.
+fn problem(error: &LessonError, driver: &Handle) -> Html {
+    let mistake = |mistake: &crate::lesson::Mistake| {
+        html! {
+            <li><b>{ text!("{name}, line {line}", name = error.name, line = mistake.line) }</b>
+                <span>{ mistake.what.clone() }</span></li>
+        }
+    };
+    html! {
+        <>
+            { list::back(driver) }
+            <h3 id="lesson-title" tabindex="-1">{ text!("Cannot open lesson") }</h3>
+            <div class="problem" role="alert" id="lesson-problem">
+                <p><b>{ error.name.clone() }</b></p>
+                <p>{ error.what.clone() }</p>
+            </div>
+            if !error.mistakes.is_empty() {
+                <ol class="lesson-mistakes">{ for error.mistakes.iter().map(mistake) }</ol>
+                <div class="buttons">
+                    <button type="button" id="correct-lesson"
+                        onclick={driver.on_click(|driver| Lessons::of(driver).write_lesson(true))}>
+                        { text!("Correct in the editor") }
+                    </button>
+                </div>
+            }
+            { list::custom_lesson(driver) }
+        </>
+    }
+}

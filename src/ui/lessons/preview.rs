@@ -1,0 +1,80 @@
+//! The preview for a lesson's author: all steps, the correct answers, and whether the solution
+//! reaches each goal.
+
+use yew::prelude::*;
+
+use super::prose::{passages, with_events, words};
+use crate::lesson::{Block, Lesson};
+use ringscope_page::lessons::{Check, LessonView, Part};
+use ringscope_page::text;
+
+pub fn preview(lesson: &Lesson, check: Option<&Check>) -> Html {
+    let sheet = LessonView::of(lesson);
+    let tries: Vec<&Vec<String>> = lesson
+        .blocks
+        .iter()
+        .filter_map(|block| match block {
+            Block::Try(lines) => Some(lines),
+            _ => None,
+        })
+        .collect();
+    let part = |at: usize| match &sheet.parts[at] {
+        Part::Heading(heading) => html! { <h4>{ words(heading) }</h4> },
+        Part::Prose(prose) => passages(prose),
+        Part::Question(number) => question(&sheet, *number),
+        Part::Lines(group) => html! { <pre>{ tries[*group].join("\n") }</pre> },
+        Part::Goal(number) => goal(&sheet, *number, check),
+    };
+    let step = |(number, parts): (usize, &std::ops::Range<usize>)| {
+        html! {
+            <section>
+                <p class="kicker">{ text!("Step {number}", number = number + 1) }</p>
+                { for parts.clone().map(part) }
+            </section>
+        }
+    };
+    html! {
+        <article class="lesson lesson-preview" id="lesson-preview">
+            <h3>{ sheet.title.clone() }</h3>
+            { for sheet.steps.iter().enumerate().map(step) }
+        </article>
+    }
+}
+
+fn question(sheet: &LessonView, number: usize) -> Html {
+    let question = &sheet.questions[number];
+    let answer = |(at, (answer_text, is_right)): (usize, &(Vec<_>, bool))| {
+        let reply = question.replies.get(at).filter(|reply| !reply.is_empty());
+        html! {
+            <li>
+                if *is_right { <b class="good">{ text!("correct") }{ ": " }</b> }
+                { words(answer_text) }
+                if let Some(reply) = reply { <p class="hint">{ words(reply) }</p> }
+            </li>
+        }
+    };
+    html! {
+        <div>
+            <p><b>{ words(&question.words) }</b></p>
+            <ul>{ for question.answers.iter().enumerate().map(answer) }</ul>
+            <p class="hint">{ words(&question.why) }</p>
+        </div>
+    }
+}
+
+fn goal(sheet: &LessonView, number: usize, check: Option<&Check>) -> Html {
+    let view = &sheet.goals[number];
+    let state = match check.and_then(|check| check.reached.get(number)) {
+        Some(true) => text!("reached"),
+        Some(false) => text!("not reached yet"),
+        None => "",
+    };
+    let event = |_: usize| html! { <span class="event">{ "…" }</span> };
+    html! {
+        <div class="goal">
+            <p class="kicker">{ text!("Goal {number}", number = number + 1) }{ " · " }{ state }</p>
+            <p class="aim">{ words(&view.words) }</p>
+            <p class="because">{ with_events(&view.because, &event) }</p>
+        </div>
+    }
+}

@@ -1,0 +1,426 @@
+//! Lessons: fetches them on request, runs their commands one by one, and checks their goals.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use gloo::file::File;
+
+use crate::browser::driver::{Access, Driver, Feature};
+use crate::browser::{host, platform};
+use crate::files::text_of;
+use crate::lab::Anomaly;
+use crate::lesson::{Block, Lesson};
+use crate::travel::BranchId;
+use ringscope_page::address::{Destination, lesson_of_query};
+use ringscope_page::lessons::progress::Point;
+use ringscope_page::lessons::{
+    GoalNews, LessonError, LessonProgress, Listed, Origin, StoredProgress, index, origin,
+};
+use ringscope_page::session::on_demand::Code;
+use ringscope_page::session::{Action, Cursor};
+use ringscope_page::storage::TextStorage;
+use ringscope_page::text;
+use ringscope_page::text::language;
+
+/// The list of lessons, and the open one.
+pub struct Lessons {
+    pub(super) driver: Access,
+    pub(super) state: RefCell<LessonsState>,
+    /// The language in which the lesson of the address was opened.
+    opened_in: Cell<Option<&'static str>>,
+}
+
+impl Feature for Lessons {
+    fn new(driver: Access) -> Self {
+        let state = LessonsState {
+            listed: None,
+            open: None,
+            trouble: None,
+            fetching: None,
+            text: None,
+            flaw: None,
+            news: None,
+            wants_to_edit: None,
+            own: None,
+            cluster: None,
+            revision: 0,
+            focus: None,
+            storage: platform::text_storage(),
+        };
+        Self { driver, state: RefCell::new(state), opened_in: Cell::new(None) }
+    }
+
+    fn proceed(self: Rc<Self>) {
+        self.run_next_commands();
+    }
+
+    fn before_view(&self) {
+        self.update_goals();
+    }
+}
+
+pub struct LessonsState {
+    /// The lessons that come with the page, once fetched; or the reason why they could not be.
+    pub listed: Option<std::result::Result<Rc<[Listed]>, String>>,
+    pub open: Option<LessonProgress>,
+    /// Why a lesson could not be opened.
+    pub trouble: Option<LessonError>,
+    /// The name or address of the lesson that is being fetched.
+    pub fetching: Option<String>,
+    /// The text of the lesson that was opened last, even if it has errors.
+    pub text: Option<Rc<str>>,
+    /// The error in the open lesson's solution.
+    pub flaw: Option<String>,
+    /// The goal that was reached or spoiled last.
+    pub news: Option<GoalNews>,
+    /// The text that the editor opens with.
+    pub(super) wants_to_edit: Option<Rc<str>>,
+    /// The reader's own cluster, which lessons have replaced: its branch.
+    own: Option<BranchId>,
+    /// The number of the last lesson's cluster.
+    cluster: Option<u64>,
+    /// Incremented with every visible change.
+    pub revision: u32,
+    /// The element that should receive the focus, because the focused one is no longer there.
+    focus: Option<String>,
+    storage: Box<dyn TextStorage>,
+}
+
+impl LessonsState {
+    /// The saved progress of a lesson.
+    pub fn kept(&self, name: &str) -> StoredProgress {
+        StoredProgress::read(&*self.storage, name)
+    }
+
+    /// The language of the open lesson, if known.
+    pub fn language(&self) -> Option<&str> {
+        let Some(Ok(listed)) = &self.listed else { return None };
+        let Origin::Own(name) = &self.open.as_ref()?.origin else { return None };
+        listed.iter().find(|listed| listed.name() == name).map(Listed::language)
+    }
+
+    /// The number of the open lesson in the page's list, from 1, and the lesson after it.
+    pub fn next(&self) -> (Option<usize>, Option<&Listed>) {
+        let (Some(Ok(listed)), Some(open)) = (&self.listed, &self.open) else {
+            return (None, None);
+        };
+        let Origin::Own(name) = &open.origin else { return (None, None) };
+        let at = listed.iter().position(|listed| listed.name() == name);
+        (at.map(|at| at + 1), at.and_then(|at| listed.get(at + 1)))
+    }
+
+    fn keep(&mut self) {
+        if let Some(open) = &self.open {
+            // If storage is full, the progress lasts until the tab closes. There is nothing for the
+            // user to fix.
+            let _ = open.kept.write(&mut *self.storage, open.origin.name());
+        }
+    }
+}
+
+impl Lessons {
+    /// Reads the state of the lessons.
+    pub fn state<T>(&self, look: impl FnOnce(&LessonsState) -> T) -> T {
+        look(&self.state.borrow())
+    }
+
+    pub(super) fn change(self: &Rc<Self>, change: impl FnOnce(&mut LessonsState)) {
+        let mut lessons = self.state.borrow_mut();
+        change(&mut lessons);
+        lessons.revision += 1;
+        drop(lessons);
+        self.driver.redraw();
+    }
+
+    /// Returns the element that should receive the focus, once, after the lesson was fetched.
+    pub fn lesson_focus(&self) -> Option<String> {
+        let mut lessons = self.state.borrow_mut();
+        if lessons.fetching.is_none() { lessons.focus.take() } else { None }
+    }
+
+    /// Fetches the list of lessons, unless it was fetched before.
+    pub fn list_lessons(self: &Rc<Self>) {
+        let lessons = Rc::clone(self);
+        wasm_bindgen_futures::spawn_local(async move { lessons.fetch_list().await });
+    }
+
+    async fn fetch_list(self: &Rc<Self>) {
+        if self.state(|lessons| matches!(lessons.listed, Some(Ok(_)))) {
+            return;
+        }
+        let english = "lessons";
+        let folder = language::named(text::language()).map_or(english, |it| it.lessons);
+        let mut fetched = platform::fetch_text(&format!("{folder}/index.txt")).await;
+        if fetched.is_err() && folder != english {
+            fetched = platform::fetch_text("lessons/index.txt").await;
+        }
+        let listed = fetched.map(|text| index::read(&text).into()).map_err(|error| error.message);
+        self.change(|lessons| lessons.listed = Some(listed));
+    }
+
+    /// Opens a lesson that the user chose, and moves the focus to its title.
+    pub fn choose_lesson(self: &Rc<Self>, name_or_url: &str) {
+        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        wasm_bindgen_futures::spawn_local(Rc::clone(self).open_lesson(name_or_url.to_owned()));
+    }
+
+    /// Opens the lesson that the address names, unless that was done in the current language.
+    pub async fn open_from_address(self: Rc<Self>) {
+        let language = Some(text::language());
+        if let Some(lesson) = lesson_of_query(&platform::query())
+            && self.opened_in.replace(language) != language
+        {
+            self.open_lesson(lesson).await;
+        }
+    }
+
+    /// Opens a lesson by its name or address. The panel shows any errors.
+    async fn open_lesson(self: Rc<Self>, name_or_url: String) {
+        self.change(|lessons| {
+            (lessons.trouble, lessons.fetching) = (None, Some(name_or_url.clone()))
+        });
+        self.fetch_list().await;
+        match self.fetch_lesson(&name_or_url).await {
+            Ok((origin, text)) => self.begin_lesson(origin, &text).await,
+            Err(trouble) => self.show_error(trouble),
+        }
+    }
+
+    /// Whether the page shows the cluster of the open lesson, or no lesson is open.
+    pub fn is_here(&self) -> bool {
+        self.state(|state| {
+            state.open.as_ref().is_none_or(|open| open.is_here(&self.driver.stage()))
+        })
+    }
+
+    /// Opens the search for an anomaly. If the page shows the cluster of a lesson, the reader's own
+    /// one comes back first.
+    pub fn search_own_cluster(&self, anomaly: Anomaly) {
+        let (own, of_lesson) = self.state(|lessons| (lessons.own, lessons.cluster));
+        let here = Some(self.driver.stage().cluster());
+        if let Some(own) = own.filter(|_| of_lesson == here) {
+            self.driver.perform(Action::SwitchBranch(own));
+        }
+        self.driver.open(Destination::Find(anomaly));
+    }
+
+    async fn fetch_lesson(
+        &self,
+        name_or_url: &str,
+    ) -> std::result::Result<(Origin, String), LessonError> {
+        let error_of =
+            |what: String| LessonError { name: name_or_url.to_owned(), what, mistakes: Vec::new() };
+        let origin = Origin::of(name_or_url).map_err(|error| error_of(error.message))?;
+        let address = match &origin {
+            Origin::Own(name) => {
+                let path = self.state(|lessons| match &lessons.listed {
+                    Some(Ok(listed)) => {
+                        let found = listed.iter().find(|listed| listed.name() == name);
+                        found
+                            .map(|listed| listed.path.clone())
+                            .ok_or_else(|| lesson_not_found(listed))
+                    }
+                    Some(Err(error)) => Err(error.clone()),
+                    None => Err(String::new()),
+                });
+                format!("lessons/{}", path.map_err(error_of)?)
+            }
+            other => other.name().to_owned(),
+        };
+        let fetched = platform::fetch_or_status(&address).await;
+        fetched
+            .map(|text| (origin, text))
+            .map_err(|status| LessonError::unreachable(&address, status))
+    }
+
+    /// Opens a lesson from a file.
+    pub async fn open_lesson_file(self: &Rc<Self>, file: &File) {
+        let name = file.name();
+        let bytes = match file.size() > origin::LONGEST as u64 {
+            true => None,
+            false => platform::bytes_of(file.as_ref()).await,
+        };
+        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        match bytes.and_then(|bytes| text_of(&bytes).ok()) {
+            Some(text) => self.begin_lesson(Origin::File(name), &text).await,
+            None => self.show_error(LessonError {
+                name,
+                what: text!("This file is not a lesson. A lesson is a text file of up to 200 KB.")
+                    .to_owned(),
+                mistakes: Vec::new(),
+            }),
+        }
+    }
+
+    fn show_error(self: &Rc<Self>, error: LessonError) {
+        self.change(|lessons| {
+            (lessons.trouble, lessons.fetching) = (Some(error), None);
+        });
+    }
+
+    pub(super) async fn begin_lesson(self: &Rc<Self>, origin: Origin, text: &str) {
+        self.state.borrow_mut().text = Some(text.into());
+        match Lesson::parse(text) {
+            Ok(lesson) => {
+                Driver::fetch_code(&Code::missing(commands_of(&lesson))).await;
+                let lesson = Rc::new(lesson);
+                // The solutions of the page's own lessons are checked by tests.
+                let is_own = matches!(origin, Origin::Own(_));
+                self.attend(origin, Rc::clone(&lesson), false);
+                if !is_own {
+                    self.check_solution(&lesson);
+                }
+            }
+            Err(mistakes) => self.show_error(LessonError::mistakes(origin.name(), text, mistakes)),
+        }
+    }
+
+    /// Starts a lesson in a new cluster.
+    fn attend(self: &Rc<Self>, origin: Origin, lesson: Rc<Lesson>, is_solution: bool) {
+        let progress = self.state(|lessons| lessons.kept(origin.name()));
+        let name = origin.name().to_owned();
+        let before = self.driver.ask(Cursor);
+        let result = LessonProgress::begin(origin, lesson, progress, &mut self.driver.stage_mut());
+        match result {
+            Ok(mut open) => self.change(|lessons| {
+                open.is_solution = is_solution;
+                if lessons.cluster != Some(before.cluster) {
+                    lessons.own = Some(before.branch);
+                }
+                lessons.cluster = Some(self.driver.stage().cluster());
+                lessons.flaw = None;
+                (lessons.trouble, lessons.fetching) = (None, None);
+                lessons.open = Some(open);
+            }),
+            Err(error) => {
+                self.show_error(LessonError { name, what: error.message, mistakes: Vec::new() });
+            }
+        }
+    }
+
+    /// Restarts the open lesson. The progress is kept.
+    pub fn begin_again(self: &Rc<Self>, is_solution: bool) {
+        let open = |lessons: &LessonsState| {
+            lessons.open.as_ref().map(|open| (open.origin.clone(), Rc::clone(&open.lesson)))
+        };
+        if let Some((origin, lesson)) = self.state(open) {
+            self.attend(origin, lesson, is_solution);
+        }
+    }
+
+    /// Restarts the lesson, and runs its solution.
+    pub fn show_solution(self: &Rc<Self>) {
+        self.begin_again(true);
+        let solution = self.state(|lessons| {
+            let open = lessons.open.as_ref()?;
+            Some((open.solution(), open.groups.last()?.len()))
+        });
+        if let Some((group, count)) = solution {
+            self.carry_out(group, 0..count);
+        }
+    }
+
+    /// Returns to the list of lessons. The lesson's cluster stays until it is replaced.
+    pub fn leave_lesson(self: &Rc<Self>) {
+        self.change(|lessons| {
+            lessons.trouble = None;
+            if let Some(closed) = lessons.open.take() {
+                lessons.focus = Some(format!("lesson-{}", closed.origin.name()));
+            }
+        });
+    }
+
+    /// Runs commands of the open lesson, one after the other.
+    pub fn carry_out(self: &Rc<Self>, group: usize, lines: std::ops::Range<usize>) {
+        let mut lessons = self.state.borrow_mut();
+        if let Some(open) = &mut lessons.open {
+            open.queue(group, lines, &mut self.driver.stage_mut());
+        }
+        drop(lessons);
+        self.run_next_commands();
+        self.change(|_| {});
+    }
+
+    /// Finishes all running and waiting commands of the lesson at once.
+    pub fn hurry_lesson(self: &Rc<Self>) {
+        self.change(|lessons| {
+            if let Some(open) = &mut lessons.open {
+                open.finish_all(&mut self.driver.stage_mut());
+            }
+        });
+    }
+
+    /// Runs the next commands of the lesson that are due.
+    fn run_next_commands(self: &Rc<Self>) {
+        let mut lessons = self.state.borrow_mut();
+        let lessons = &mut *lessons;
+        let Some(open) = &mut lessons.open else { return };
+        while open.start_next(&mut self.driver.stage_mut()) {
+            lessons.revision += 1;
+            self.driver.redraw_soon();
+        }
+    }
+
+    /// Checks which goals were reached or spoiled, and reports them. Solutions that the page runs do
+    /// not count.
+    fn update_goals(&self) {
+        let mut lessons = self.state.borrow_mut();
+        let Some(open) = &mut lessons.open else { return };
+        let spoiled = open.spoiled();
+        let reports = open.judge_goals(&self.driver.stage());
+        let is_counted = !open.is_solution;
+        if reports.is_empty() && open.spoiled() == spoiled {
+            return;
+        }
+        lessons.revision += 1;
+        lessons.keep();
+        for report in reports.into_iter().filter(|_| is_counted) {
+            host::report_goal(&report);
+            lessons.news = Some(report);
+        }
+        self.driver.redraw_soon();
+    }
+
+    /// Stores the user's answer to a question.
+    pub fn answer_question(self: &Rc<Self>, question: usize, answer: usize) {
+        self.change(|lessons| {
+            if let Some(open) = &mut lessons.open {
+                open.kept.answers[question] = Some(answer);
+            }
+            lessons.keep();
+        });
+    }
+
+    /// Goes to another step of the open lesson.
+    pub fn go_to_step(self: &Rc<Self>, step: usize) {
+        self.change(|lessons| {
+            if let Some(open) = &mut lessons.open {
+                open.step = step.min(open.sheet.steps.len().saturating_sub(1));
+                lessons.focus = Some("lesson-step".to_owned());
+            }
+        });
+    }
+
+    /// Goes to just after an event. The lesson panel stays open.
+    pub fn go_to(self: &Rc<Self>, point: &Point) {
+        self.change(|lessons| {
+            if let Some(open) = &mut lessons.open {
+                open.visit(point, &mut self.driver.stage_mut());
+            }
+        });
+    }
+}
+
+fn lesson_not_found(listed: &[Listed]) -> String {
+    let names: Vec<&str> = listed.iter().map(Listed::name).collect();
+    text!("Lesson not found. Available lessons: {names}.", names = names.join(", "))
+}
+
+/// Returns all commands of a lesson.
+fn commands_of(lesson: &Lesson) -> impl Iterator<Item = &str> {
+    let tried = lesson.blocks.iter().flat_map(|block| match block {
+        Block::Try(lines) => &lines[..],
+        _ => &[],
+    });
+    lesson.setup.iter().chain(tried).chain(&lesson.solution).map(String::as_str)
+}

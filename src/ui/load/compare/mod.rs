@@ -1,0 +1,117 @@
+//! The tab Compare: the same workload on up to four configurations, side by side.
+//!
+//! ```text
+//!   form      the workload, the faults, and a column of settings for each configuration
+//!   running   runs them in slices, while the page's own cluster keeps running
+//!   results   the findings, a column of figures for each configuration, and charts
+//! ```
+
+mod form;
+mod results;
+mod running;
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+
+use crate::browser::platform;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::problem;
+use crate::browser::widgets::hooks::use_flag;
+use crate::sim::ClusterConfig;
+use ringscope_page::address::comparison_of_fragment;
+use ringscope_page::load::comparison::Draft;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use running::{State, use_runs};
+
+#[component]
+pub fn ComparePanel(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, is_hidden } = props;
+    let draft = use_state(|| Draft::beside(cluster_of(view)));
+    let runs = use_runs();
+    let shows_all = use_flag(false);
+    let proposed = use_mut_ref(|| (*draft).clone());
+    {
+        // Until the reader changes something, the proposal follows the page's cluster.
+        let (draft, view) = (draft.clone(), Rc::clone(view));
+        use_effect_with(*is_hidden, move |is_hidden| {
+            let is_linked = comparison_of_fragment(&platform::fragment()).is_some();
+            if !is_hidden && !is_linked && *proposed.borrow() == *draft {
+                let proposal = Draft::beside(cluster_of(&view));
+                proposed.replace(proposal.clone());
+                draft.set(proposal);
+            }
+        });
+    }
+    {
+        // A link brings its comparison, also into a page that is already open.
+        let (draft, runs) = (draft.clone(), runs.clone());
+        use_effect_with((), move |()| {
+            let open = move || {
+                let Some(text) = comparison_of_fragment(&platform::fragment()) else { return };
+                match Draft::of_text(&text) {
+                    Ok(linked) => {
+                        runs.begin(&linked);
+                        draft.set(linked);
+                    }
+                    Err(error) => runs.refuse(error.message),
+                }
+            };
+            open();
+            let listener = EventListener::new(&platform::window(), "hashchange", move |_| open());
+            move || drop(listener)
+        });
+    }
+    let submit = {
+        let (draft, runs) = (draft.clone(), runs.clone());
+        move |event: SubmitEvent| {
+            event.prevent_default();
+            runs.begin(&draft);
+        }
+    };
+    if *is_hidden {
+        return Html::default();
+    }
+    let state = runs.state();
+    let error = match &*state {
+        State::Failed(why) => Some(why),
+        _ => None,
+    };
+    let action = match *state {
+        State::Running(share) => html! {
+            <div class="row">
+                <progress id="compare-progress" max="1" value={share.to_string()}
+                    aria-label={text!("Progress of the comparison")} />
+                <button type="button" id="compare-cancel" class="small" onclick={runs.on_cancel()}>
+                    { text!("Cancel") }
+                </button>
+            </div>
+        },
+        _ => html! {
+            <button type="submit" id="compare-run" class="primary">{ text!("Compare") }</button>
+        },
+    };
+    html! {
+        <div class="comparison">
+            <form onsubmit={submit}>
+                <p class="hint">
+                    { text!("Runs the same workload, seed and faults on each configuration. Your \
+                       cluster does not change.") }
+                </p>
+                { form::form(&draft, &shows_all, &runs, action) }
+                { problem("compare-problem", error) }
+            </form>
+            if let State::Done(finished) = &*state {
+                <results::Results finished={Rc::clone(finished)} driver={driver.clone()}
+                    is_current={finished.draft == *draft} />
+            }
+        </div>
+    }
+}
+
+/// The page's cluster as it is now, with the network in force.
+fn cluster_of(view: &View) -> ClusterConfig {
+    ClusterConfig { network: view.network, ..view.config }
+}

@@ -1,0 +1,258 @@
+//! The results of a comparison: findings, figures, charts, and copies to take along.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+use yew::virtual_dom::VNode;
+
+use super::running::Finished;
+use crate::base::{Duration, Error, tenths};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::files::script::Scripts;
+use crate::browser::platform;
+use crate::lab::compare::{Compared, csv, percent, remarks};
+use crate::travel::Outcomes;
+use ringscope_page::load::comparison::chart::{self, Chart};
+use ringscope_page::load::comparison::sentence;
+use ringscope_page::session::Action;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::text::counts::grouped;
+use ringscope_page::text::number;
+use ringscope_page::{later, text};
+
+#[derive(Properties, PartialEq)]
+pub struct ResultsProps {
+    pub finished: Rc<Finished>,
+    pub driver: Handle,
+    /// Whether the form still describes this comparison.
+    pub is_current: bool,
+}
+
+#[component]
+pub fn Results(props: &ResultsProps) -> Html {
+    let ResultsProps { finished, driver, is_current } = props;
+    let compared = &finished.compared;
+    let copied = use_state(|| None::<bool>);
+    use_effect_with(Rc::clone(finished), |_| scroll_to_results());
+    let sentences: Vec<String> =
+        remarks(compared).iter().map(|remark| sentence(remark, compared)).collect();
+    let charts = charts(compared);
+    let link = {
+        let (finished, copied) = (Rc::clone(finished), copied.clone());
+        move |_: MouseEvent| {
+            let text = String::from(js_sys::encode_uri_component(&finished.draft.text()));
+            let address = platform::page_address();
+            let link = format!("{address}#panel=compare&compare={text}");
+            let copied = copied.clone();
+            wasm_bindgen_futures::spawn_local(async move {
+                let is_copied = platform::copied(&link).await;
+                copied.set(Some(is_copied));
+                if !is_copied {
+                    platform::set_fragment(|_| format!("#panel=compare&compare={text}"));
+                }
+            });
+        }
+    };
+    let save = |id: &'static str,
+                label: &'static str,
+                content: Box<dyn Fn() -> String>,
+                name: &'static str| {
+        let driver = driver.clone();
+        let onclick = move |_: MouseEvent| {
+            if let Err(error) = platform::save_file(name, content().as_bytes()) {
+                driver.refuse_field(&error);
+            }
+        };
+        html! { <button type="button" {id} {onclick}>{ label }</button> }
+    };
+    let as_csv = {
+        let finished = Rc::clone(finished);
+        Box::new(move || csv(&finished.compared))
+    };
+    let as_svg = {
+        let (charts, sentences) = (charts.clone(), sentences.clone());
+        Box::new(move || chart::with_colours(&chart::picture(&charts, &sentences), colour))
+    };
+    html! {
+        <section aria-label={text!("Results of the comparison")} id="compare-results">
+            if !is_current {
+                <p class="hint">{ text!("The settings have changed since this comparison.") }</p>
+            }
+            <p class="findings" id="compare-summary" role="status">{ sentences.join(" ") }</p>
+            <div class="comparison-charts">
+                { for charts.iter().map(figure) }
+                <p class="hint">
+                    { text!("Points are reads in a running cluster. Lines are what the model of Bailis et al. \
+                       (VLDB 2012) predicts. Both are without faults and repair.") }
+                </p>
+            </div>
+            { figures(finished, driver) }
+            <div class="row">
+                <button type="button" id="compare-link" onclick={link}>{ text!("Copy link") }</button>
+                { save("compare-csv", "CSV", as_csv, "comparison.csv") }
+                { save("compare-svg", "SVG", as_svg, "comparison.svg") }
+                <span class="hint" role="status">{ match *copied {
+                    None => "",
+                    Some(true) => text!("Copied."),
+                    Some(false) => text!("The browser blocked access to the clipboard. The link is in the address bar."),
+                } }</span>
+            </div>
+        </section>
+    }
+}
+
+/// Brings the findings into view, below the form.
+fn scroll_to_results() {
+    let element = |id| platform::document().get_element_by_id(id);
+    if let (Some(panel), Some(results)) = (element("panel-compare"), element("compare-results")) {
+        let [from, to] = [&results, &panel].map(|it| it.get_bounding_client_rect().top());
+        let margin = 8.0;
+        panel.set_scroll_top(panel.scroll_top() + (from - to - margin) as i32);
+    }
+}
+
+fn charts(compared: &[Compared]) -> Vec<Chart> {
+    let reads = chart::latencies(compared, text!("Latency of reads"), |it| &it.reads.latency);
+    let writes = chart::latencies(compared, text!("Latency of writes"), |it| &it.writes.latency);
+    reads.into_iter().chain(writes).chain([chart::freshness(compared)]).collect()
+}
+
+fn figure(chart: &Chart) -> Html {
+    html! {
+        <figure>
+            <figcaption>{ &chart.title }</figcaption>
+            { VNode::from_html_unchecked(chart.svg(&chart.title).into()) }
+        </figure>
+    }
+}
+
+/// Returns the value of one of the page's colours.
+fn colour(name: &str) -> String {
+    let panel = platform::document().query_selector(".comparison").ok().flatten();
+    let style =
+        panel.and_then(|panel| platform::window().get_computed_style(&panel).ok().flatten());
+    let value = style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default();
+    value.trim().to_owned()
+}
+
+/// A row of figures: its label, its explanation, and its value with its class.
+type Figure = (&'static str, &'static str, fn(&Compared) -> (String, &'static str));
+
+/// The classes of values that readers should notice.
+const STALE: &str = "warning";
+const FAILED: &str = "failed";
+
+const FIGURES: [Figure; 11] = [
+    (later!("Read latency p50"), "", |it| (latency(&it.results.reads, 500), "")),
+    (later!("Read latency p99"), "", |it| (latency(&it.results.reads, 990), "")),
+    (later!("Write latency p50"), "", |it| (latency(&it.results.writes, 500), "")),
+    (later!("Write latency p99"), "", |it| (latency(&it.results.writes, 990), "")),
+    (
+        later!("Stale reads"),
+        later!("Reads that miss a write which was acknowledged before"),
+        |it| share(it.results.stale, it.results.reads.latency.total(), STALE),
+    ),
+    (
+        later!("Failed requests"),
+        later!("Requests that got an error or no response in time"),
+        |it| share(it.results.failed(), it.results.requests(), FAILED),
+    ),
+    (
+        later!("Failed during faults"),
+        later!("Failed requests while a node was down, paused or partitioned off"),
+        |it| share(it.results.outage.failed, it.results.outage.requests, FAILED),
+    ),
+    (
+        later!("Messages per request"),
+        later!("Messages between clients and nodes, background work included"),
+        |it| (number(tenths(it.results.traffic_per_request()[0])), ""),
+    ),
+    (later!("Bytes per request"), later!("Content of these messages"), |it| {
+        (number(grouped(it.results.traffic_per_request()[1] as usize)), "")
+    }),
+    (
+        later!("Replicas differ for (p99)"),
+        later!("Time from the first replica that stores a write to the last one"),
+        |it| (span(it.results.differing.permille(990)), ""),
+    ),
+    (
+        later!("99.9% of reads are new after"),
+        later!(
+            "Time after a write until 99.9% of reads return it, without faults and repair, as the \
+             model predicts"
+        ),
+        |it| (span(Some(it.freshness.predicted.visibility(0.999))), ""),
+    ),
+];
+
+fn latency(outcomes: &Outcomes, permille: u64) -> String {
+    span(outcomes.latency.permille(permille))
+}
+
+fn span(span: Option<Duration>) -> String {
+    span.map_or_else(|| "–".to_owned(), |span| number(span.readable()))
+}
+
+fn share(count: u64, all: u64, class: &'static str) -> (String, &'static str) {
+    match (count, all) {
+        (_, 0) => ("–".to_owned(), ""),
+        (0, _) => ("0".to_owned(), ""),
+        _ => (number(format!("{}%", percent(count as f64 / all as f64))), class),
+    }
+}
+
+fn figures(finished: &Rc<Finished>, driver: &Handle) -> Html {
+    let compared = &finished.compared;
+    let head = |(at, one): (usize, &Compared)| {
+        html! { <th scope="col"><i class={format!("series is-{}", at + 1)} />{ &one.name }</th> }
+    };
+    let row = |(label, title, value): Figure| {
+        let cell = |one: &Compared| {
+            let (value, class) = value(one);
+            html! { <td class={classes!("number", class)}>{ value }</td> }
+        };
+        let title = (!title.is_empty()).then(|| text::of(title));
+        html! { <tr><th scope="row" {title}>{ text::of(label) }</th>{ for compared.iter().map(cell) }</tr> }
+    };
+    let opens = (0..compared.len())
+        .map(|at| html! { <td class="number">{ open(at, finished, driver) }</td> });
+    html! {
+        <div class="sideways" tabindex="0" role="group" aria-label={text!("Figures")}>
+            <table id="compare-figures">
+                <thead><tr><td></td>{ for compared.iter().enumerate().map(head) }</tr></thead>
+                <tbody>
+                    { for FIGURES.map(row) }
+                    <tr><th scope="row">{ text!("Open on the ring") }</th>{ for opens }</tr>
+                </tbody>
+            </table>
+        </div>
+    }
+}
+
+/// A button that opens the run of a configuration in the page: at its first stale read, if it has
+/// one.
+fn open(at: usize, finished: &Rc<Finished>, driver: &Handle) -> Html {
+    let stale = finished.compared[at].results.first_stale;
+    let label = if stale.is_some() { text!("First stale read") } else { text!("Start") };
+    let (finished, driver) = (Rc::clone(finished), driver.clone());
+    let onclick = move |_: MouseEvent| {
+        let configuration = &finished.configurations[at];
+        let mut scenario = configuration.scenario();
+        if let Some((_, time)) = stale {
+            scenario += &format!("run until={}us\n", time.0);
+        }
+        let (name, driver) = (configuration.name.clone(), driver.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            match Scripts::of(&driver).run_script(&name, &scenario).await {
+                Ok(_) => {
+                    driver.perform(Action::SetPlaying(stale.is_none()));
+                    if let Some((request, _)) = stale {
+                        driver.select(Some(Selection::Request(request)));
+                    }
+                }
+                Err(error) => driver.refuse_field(&Error::refused(error.message)),
+            }
+        });
+    };
+    html! { <button type="button" class="small" id={format!("compare-open-{}", at + 1)} {onclick}>{ label }</button> }
+}

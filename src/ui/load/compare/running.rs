@@ -1,0 +1,133 @@
+//! Runs a comparison in slices, so that the page stays responsive and its cluster keeps running.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::Result;
+use crate::browser::platform;
+use crate::lab::compare::{Compared, Comparing, Configuration};
+use ringscope_page::load::comparison::Draft;
+
+/// Time for the comparison before the browser may paint again, in milliseconds.
+const SLICE_MS: f64 = 12.0;
+/// Number of simulation steps after which the clock is read.
+const STEPS: u64 = 512;
+
+/// The comparison that was started last.
+#[derive(Clone, Default)]
+pub enum State {
+    #[default]
+    Idle,
+    /// The finished part, from 0 to 1.
+    Running(f64),
+    Done(Rc<Finished>),
+    Failed(String),
+}
+
+/// A comparison with its results.
+pub struct Finished {
+    pub draft: Draft,
+    pub configurations: Vec<Configuration>,
+    pub compared: Vec<Compared>,
+}
+
+/// Compared by address: a finished comparison never changes.
+impl PartialEq for Finished {
+    fn eq(&self, other: &Self) -> bool {
+        std::ptr::eq(self, other)
+    }
+}
+
+/// Starts and cancels comparisons.
+#[derive(Clone)]
+pub struct Runs {
+    state: UseStateHandle<Rc<State>>,
+    /// The number of the last comparison. An earlier one ends when it finds another number.
+    last: Rc<Cell<u32>>,
+}
+
+#[hook]
+pub fn use_runs() -> Runs {
+    let state = use_state(Rc::<State>::default);
+    let last = use_memo((), |()| Rc::new(Cell::new(0)));
+    Runs { state, last: Rc::clone(&last) }
+}
+
+impl Runs {
+    pub fn state(&self) -> Rc<State> {
+        Rc::clone(&self.state)
+    }
+
+    fn set(&self, state: State) {
+        self.state.set(Rc::new(state));
+    }
+
+    pub fn refuse(&self, why: String) {
+        self.last.set(self.last.get() + 1);
+        self.set(State::Failed(why));
+    }
+
+    pub fn on_cancel(&self) -> Callback<MouseEvent> {
+        let runs = self.clone();
+        Callback::from(move |_| {
+            runs.last.set(runs.last.get() + 1);
+            runs.set(State::Idle);
+        })
+    }
+
+    /// Starts a comparison, and cancels the one in progress.
+    pub fn begin(&self, draft: &Draft) {
+        let number = self.last.get() + 1;
+        self.last.set(number);
+        self.set(State::Running(0.0));
+        let (runs, draft) = (self.clone(), draft.clone());
+        wasm_bindgen_futures::spawn_local(async move {
+            let done = runs.compare(&draft, number).await;
+            if runs.last.get() == number {
+                runs.set(match done {
+                    Ok(Some((configurations, compared))) => {
+                        State::Done(Rc::new(Finished { draft, configurations, compared }))
+                    }
+                    Ok(None) => State::Idle,
+                    Err(error) => State::Failed(error.message),
+                });
+            }
+        });
+    }
+
+    /// Runs each configuration. Returns `None` if another comparison has begun since.
+    async fn compare(
+        &self,
+        draft: &Draft,
+        number: u32,
+    ) -> Result<Option<(Vec<Configuration>, Vec<Compared>)>> {
+        let configurations = draft.configurations()?;
+        let mut compared: Vec<Compared> = Vec::new();
+        for configuration in &configurations {
+            let mut comparing = Comparing::new(configuration)?;
+            while run_slice(&mut comparing)? {
+                let done = compared.len() as f64 + comparing.progress();
+                self.set(State::Running(done / configurations.len() as f64));
+                platform::breathe().await;
+                if self.last.get() != number {
+                    return Ok(None);
+                }
+            }
+            compared.push(comparing.finish());
+        }
+        Ok(Some((configurations, compared)))
+    }
+}
+
+/// Continues until the slice is over. Returns whether anything is left.
+fn run_slice(comparing: &mut Comparing) -> Result<bool> {
+    let began_ms = platform::clock_ms();
+    while comparing.advance(STEPS)? {
+        if platform::clock_ms() - began_ms > SLICE_MS {
+            return Ok(true);
+        }
+    }
+    Ok(false)
+}

@@ -1,0 +1,30 @@
+//! The place Load.
+
+pub mod background;
+mod charts;
+mod compare;
+mod find;
+mod result;
+pub mod wanted;
+mod workload;
+
+use yew::prelude::*;
+
+use super::platform::parts::part;
+use super::widgets::{Draw, PlacePanels, TabPanel};
+use ringscope_page::load;
+
+pub static PANELS: PlacePanels = PlacePanels {
+    tabs: &[
+        TabPanel::new(load::WORKLOAD, &WORKLOAD),
+        TabPanel::new(load::RESULTS, &RESULTS),
+        TabPanel::new(load::COMPARE, &COMPARE).on_demand(),
+        TabPanel::new(load::FIND, &FIND).on_demand(),
+    ],
+    result: result::result,
+};
+
+part!(WORKLOAD: Draw = |props| html! { <workload::WorkloadPanel ..props.clone() /> }, in load);
+part!(RESULTS: Draw = |props| html! { <charts::ChartsPanel ..props.clone() /> }, in load);
+part!(COMPARE: Draw = |props| html! { <compare::ComparePanel ..props.clone() /> }, in compare);
+part!(FIND: Draw = |props| html! { <find::FindPanel ..props.clone() /> }, in find);

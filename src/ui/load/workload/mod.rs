@@ -1,0 +1,74 @@
+//! The Workload tab: running workloads, the form for a new one, and live charts of all requests.
+
+mod knobs;
+mod live;
+
+use yew::prelude::*;
+
+use crate::base::WorkloadId;
+use crate::browser::driver::Handle;
+use crate::browser::widgets::{PanelProps, with_nodes};
+use crate::scenario::{Term, command_line};
+use crate::sim::{Command, Running};
+use knobs::Knobs;
+use live::Live;
+use ringscope_page::session::lines;
+use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
+use ringscope_page::text::number;
+
+#[component]
+pub fn WorkloadPanel(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, is_hidden } = props;
+    html! {
+        <>
+            { running_workloads(&view.workloads, driver) }
+            if !is_hidden { { live::tiles(view) } }
+            <Knobs driver={driver.clone()} />
+            if !is_hidden { <Live view={view.clone()} driver={driver.clone()} /> }
+        </>
+    }
+}
+
+/// Lists the running workloads, with buttons that stop them.
+fn running_workloads(workloads: &[Running], driver: &Handle) -> Html {
+    let stop = |id: String, which: Option<WorkloadId>, label: String| {
+        let driver = driver.clone();
+        let onclick = move |_: MouseEvent| driver.begin(&lines::workload(Term::Stop, which));
+        html! { <button type="button" class="small" {id} {onclick}>{ label }</button> }
+    };
+    let row = |running: &Running| {
+        let Running { id, workload, asked, .. } = running;
+        let command = command_line(&Command::StartWorkload(workload.clone()));
+        let until = match running.ends() {
+            Some(ends) => text!("until {ends}", ends),
+            None => text!("until stopped").to_owned(),
+        };
+        html! {
+            <li key={id.to_string()}>
+                <span title={command}>
+                    { with_nodes(text!("{workload} runs {until}. Requests sent: {asked}"), &[
+                        ("workload", html! { <b>{ id.to_string() }</b> }),
+                        ("asked", html! { number(grouped(*asked as usize)) }),
+                        ("until", html! { until }),
+                    ]) }
+                </span>
+                { stop(format!("stop-{id}"), Some(*id), text!("Stop {id}", id)) }
+            </li>
+        }
+    };
+    if workloads.is_empty() {
+        return Html::default();
+    }
+    html! {
+        <section class="in-force going-on" aria-label={text!("Running workloads")}>
+            <div class="row">
+                <h3>{ text!("Running workloads") }</h3>
+                if workloads.len() > 1 {
+                    { stop("stop-all".to_owned(), None, text!("Stop all").to_owned()) }
+                }
+            </div>
+            <ul id="workloads">{ for workloads.iter().map(row) }</ul>
+        </section>
+    }
+}

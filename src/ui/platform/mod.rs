@@ -1,0 +1,326 @@
+//! Direct calls to browser APIs.
+
+mod blobs;
+mod editor;
+pub mod parts;
+mod storage;
+mod timers;
+mod workers;
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen::{JsCast, JsValue};
+use wasm_bindgen_futures::JsFuture;
+use web_sys::{
+    Event, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver, Response,
+    SubmitEvent, SubmitEventInit,
+};
+use yew::NodeRef;
+
+use crate::base::{Error, Result};
+use ringscope_page::text;
+
+pub use blobs::{blob, blob_of, bytes_of, save_blob, save_file};
+pub use editor::{load_editor, replace_text, select_line, type_text};
+pub use storage::{ask_to_persist, keep, local_storage, text_storage};
+pub use timers::{after, breathe, every, pause, when_idle};
+pub use workers::PageWorker;
+
+pub fn window() -> web_sys::Window {
+    web_sys::window().expect("the page runs in a window")
+}
+
+pub fn document() -> web_sys::Document {
+    window().document().expect("a window has a document")
+}
+
+/// The parent window, if the page is in a frame.
+pub fn parent() -> Option<web_sys::Window> {
+    window().parent().ok().flatten().filter(|parent| *parent != window())
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Milliseconds since the page was loaded. For frames and time slices, never for the engine.
+    ///
+    /// An import reads it before each simulation step. Finding the window and its clock anew each
+    /// time would take a tenth of the import.
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    pub fn clock_ms() -> f64;
+}
+
+/// Whether a media query matches.
+pub fn matches_media(query: &str) -> bool {
+    window().match_media(query).ok().flatten().is_some_and(|list| list.matches())
+}
+
+/// How far the opening animation was played before the engine loaded, in microseconds of virtual
+/// time, and whether it is still playing.
+pub fn opening_at() -> Option<(u64, bool)> {
+    let root = document().document_element()?;
+    let us = root.get_attribute("data-opening")?.parse().ok()?;
+    Some((us, !root.has_attribute("data-opening-paused")))
+}
+
+/// The address of the feed, if the server of this page has a cluster to show.
+pub fn feed() -> Option<String> {
+    let element = document().query_selector("meta[name=ringscope-live]").ok()??;
+    element.get_attribute("content")
+}
+
+/// Fetches a text file next to the page.
+///
+/// # Errors
+/// If the address cannot be reached or does not respond with success.
+pub async fn fetch_text(address: &str) -> Result<String> {
+    fetch_or_status(address).await.map_err(|_| {
+        Error::refused(text!(
+            "{address} could not be loaded: check your connection and try again",
+            address
+        ))
+    })
+}
+
+/// Fetches a text from any address.
+///
+/// # Errors
+/// The status of the response, or none if there was no readable response.
+pub async fn fetch_or_status(address: &str) -> std::result::Result<String, Option<u16>> {
+    let response = JsFuture::from(window().fetch_with_str(address)).await.map_err(|_| None)?;
+    let response: Response = response.dyn_into().map_err(|_| None)?;
+    if !response.ok() {
+        return Err(Some(response.status()));
+    }
+    let text = JsFuture::from(response.text().map_err(|_| None)?).await.map_err(|_| None)?;
+    text.as_string().ok_or(None)
+}
+
+/// Copies text to the clipboard. Returns false if the page has no clipboard, as outside of secure
+/// contexts.
+pub fn copy_text(text: &str) -> bool {
+    let navigator = window().navigator();
+    let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into());
+    if !clipboard.is_ok_and(|clipboard| clipboard.is_object()) {
+        return false;
+    }
+    let copying = JsFuture::from(navigator.clipboard().write_text(text));
+    wasm_bindgen_futures::spawn_local(async move {
+        // In a frame without the permission this fails. The text is also shown, so the user can
+        // copy it from there.
+        let _ = copying.await;
+    });
+    true
+}
+
+/// Copies text to the clipboard, and returns whether that worked. It fails in a frame without the
+/// permission.
+pub async fn copied(text: &str) -> bool {
+    let navigator = window().navigator();
+    let clipboard = js_sys::Reflect::get(&navigator, &"clipboard".into());
+    if !clipboard.is_ok_and(|clipboard| clipboard.is_object()) {
+        return false;
+    }
+    JsFuture::from(navigator.clipboard().write_text(text)).await.is_ok()
+}
+
+/// Selects all text of the text area with this id, and focuses it.
+pub fn select_text(id: &str) {
+    focus(id);
+    let area = document().get_element_by_id(id);
+    if let Some(area) = area.and_then(|area| area.dyn_into::<HtmlTextAreaElement>().ok()) {
+        area.select();
+    }
+}
+
+/// Calls back when the page has to be repainted: after a change of size, colour scheme or reduced
+/// motion.
+pub fn on_appearance_change(mut callback: impl FnMut() + Clone + 'static) -> Vec<EventListener> {
+    let queries = ["(prefers-color-scheme: dark)", "(prefers-reduced-motion: reduce)"];
+    let lists = queries.iter().filter_map(|query| window().match_media(query).ok().flatten());
+    let mut listeners: Vec<EventListener> = lists
+        .map(|list| {
+            let mut callback = callback.clone();
+            EventListener::new(&list, "change", move |_| callback())
+        })
+        .collect();
+    listeners.push(EventListener::new(&window(), "resize", move |_| callback()));
+    listeners
+}
+
+/// Sends a submit event to a form when its submit button is clicked, or Enter is pressed in a
+/// field, which clicks that button. Browsers send none in a frame with `sandbox="allow-scripts"`,
+/// which may not submit forms. The page's forms never navigate.
+pub fn on_submit_clicked() -> EventListener {
+    let options = EventListenerOptions::enable_prevent_default();
+    EventListener::new_with_options(&window(), "click", options, |event| {
+        if event.default_prevented() {
+            return;
+        }
+        let target = event.target().and_then(|it| it.dyn_into::<web_sys::Element>().ok());
+        let button = target.and_then(|it| it.closest("button").ok().flatten());
+        let button = button.filter(|it| it.get_attribute("type").is_none_or(|it| it == "submit"));
+        let form = button.and_then(|it| it.closest("form").ok().flatten());
+        let Some(form) = form.and_then(|it| it.dyn_into::<HtmlFormElement>().ok()) else { return };
+        event.prevent_default();
+        let init = SubmitEventInit::new();
+        init.set_bubbles(true);
+        init.set_cancelable(true);
+        let submit = SubmitEvent::new_with_event_init_dict("submit", &init);
+        if let Some(submit) = submit.ok().filter(|_| form.report_validity()) {
+            // A listener that handles the event has cancelled it, as this one cancels the click.
+            let _ = form.dispatch_event(&submit);
+        }
+    })
+}
+
+/// Calls back when a media query starts or stops to match.
+pub fn on_media_change(query: &str, callback: impl Fn(bool) + 'static) -> Option<EventListener> {
+    let list = window().match_media(query).ok().flatten()?;
+    let watched = list.clone();
+    Some(EventListener::new(&list, "change", move |_| callback(watched.matches())))
+}
+
+/// Whether to show steps instead of animations, as set in the address or in the user's system.
+pub fn wants_less_motion() -> bool {
+    let root = document().document_element();
+    match root.and_then(|root| root.get_attribute("data-motion")).as_deref() {
+        Some("reduce") => true,
+        Some("full") => false,
+        _ => matches_media("(prefers-reduced-motion: reduce)"),
+    }
+}
+
+/// Shows what the page is loading, and the finished part, from 0 to 1.
+pub fn show_loading(text: &str, share: f64) {
+    let document = document();
+    let (Some(label), Some(bar)) =
+        (document.get_element_by_id("loading-words"), document.get_element_by_id("loading-bar"))
+    else {
+        return;
+    };
+    label.set_text_content(Some(text));
+    let _ = bar.set_attribute("value", &share.to_string());
+}
+
+/// The page's address, without query and fragment.
+pub fn page_address() -> String {
+    let address = window().location().href().unwrap_or_default();
+    address.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// Reloads the page at its current address.
+pub fn reload() {
+    // Some frames may not reload. The page then stays open.
+    let _ = window().location().reload();
+}
+
+/// Notifies other scripts of the page, by an event of the window.
+pub fn tell(name: &str) {
+    // Creating an event from a name cannot fail, and the event cannot be cancelled.
+    let _ = Event::new(name).and_then(|event| window().dispatch_event(&event));
+}
+
+/// Whether a page of another site embeds this one. Browsers then store its data separately.
+pub fn is_in_foreign_page() -> bool {
+    // The address of a cross-origin window cannot be read.
+    window().top().ok().flatten().is_some_and(|top| top.location().href().is_err())
+}
+
+/// The query of the address, with its question mark.
+pub fn query() -> String {
+    window().location().search().unwrap_or_default()
+}
+
+/// The fragment of the address, with its hash.
+pub fn fragment() -> String {
+    window().location().hash().unwrap_or_default()
+}
+
+/// Replaces the fragment of the address without adding a history entry. Frames that may not do that
+/// keep their address.
+pub fn set_fragment(change: impl FnOnce(&str) -> String) {
+    if let Ok(history) = window().history() {
+        let changed = change(&fragment());
+        let _ = history.replace_state_with_url(&JsValue::NULL, "", Some(&changed));
+    }
+}
+
+/// Whether no element has the focus.
+pub fn is_nothing_focused() -> bool {
+    document().active_element().is_none_or(|element| element.tag_name() == "BODY")
+}
+
+/// Clicks the element with this id.
+pub fn click(id: &str) {
+    let element = document().get_element_by_id(id);
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        element.click();
+    }
+}
+
+/// Sets or removes an attribute of the root element, for the style sheet.
+pub fn mark_root(name: &str, is_on: bool) {
+    if let Some(root) = document().document_element() {
+        // Only an invalid name could fail, and all names are constants.
+        let _ = root.toggle_attribute_with_force(name, is_on);
+    }
+}
+
+pub fn is_root_marked(name: &str) -> bool {
+    document().document_element().is_some_and(|root| root.has_attribute(name))
+}
+
+/// Moves the focus to the element with this id.
+pub fn focus(id: &str) {
+    let element = document().get_element_by_id(id);
+    if let Some(element) = element.and_then(|element| element.dyn_into::<HtmlElement>().ok()) {
+        // If this fails, the focus stays where it was.
+        let _ = element.focus();
+    }
+}
+
+/// Calls back when the size of an element changes, until the result is dropped.
+pub fn on_resize(element: &NodeRef, callback: impl Fn() + 'static) -> Option<Watcher> {
+    watch_size(&element.cast::<web_sys::Element>()?, callback)
+}
+
+/// Calls back with the height that the page needs in a frame, in CSS pixels: now, and after every
+/// change.
+pub fn on_frame_height(callback: impl Fn(f64) + 'static) {
+    let Some(body) = document().body() else { return };
+    let last = std::cell::Cell::new(0.0);
+    let watcher = watch_size(&body, move || {
+        let page = document().query_selector(".page").ok().flatten();
+        let style = page.and_then(|page| window().get_computed_style(&page).ok().flatten());
+        let height = style.and_then(|style| style.get_property_value("--frame-height").ok());
+        // JavaScript's parser, since Rust's would add 8 kB to the first visit.
+        let height = height.map(|height| js_sys::Number::parse_float(&height));
+        if let Some(height) =
+            height.filter(|height| height.is_finite() && last.replace(*height) != *height)
+        {
+            callback(height);
+        }
+    });
+    // The observer lasts as long as the page.
+    std::mem::forget(watcher);
+}
+
+fn watch_size(element: &web_sys::Element, callback: impl Fn() + 'static) -> Option<Watcher> {
+    let closure = Closure::<dyn Fn()>::new(callback);
+    let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
+    observer.observe(element);
+    Some(Watcher { observer, _closure: closure })
+}
+
+/// Observes the size of an element until it is dropped.
+pub struct Watcher {
+    observer: ResizeObserver,
+    _closure: Closure<dyn Fn()>,
+}
+
+impl Drop for Watcher {
+    fn drop(&mut self) {
+        self.observer.disconnect();
+    }
+}

@@ -1,0 +1,74 @@
+//! The canvas with the messages: paints it in each frame, and finds the messages on it.
+
+use std::cell::RefCell;
+
+use web_sys::HtmlCanvasElement;
+use yew::NodeRef;
+
+use super::messages::MessagePainter;
+use super::sprites::Look;
+use crate::base::MessageId;
+use crate::browser::driver::{Access, Feature};
+use ringscope_page::drawing::geometry::Point;
+use ringscope_page::drawing::seats::Seats;
+use ringscope_page::ring::messages::flights;
+use ringscope_page::session::Stage;
+use ringscope_page::session::selection::Selection;
+
+pub struct RingCanvas {
+    pub element: NodeRef,
+    painter: RefCell<Option<MessagePainter>>,
+}
+
+impl Feature for RingCanvas {
+    fn new(_: Access) -> Self {
+        Self { element: NodeRef::default(), painter: RefCell::new(None) }
+    }
+
+    fn paint(&self, stage: &Stage) {
+        if let Some(painter) = self.painter.borrow_mut().as_mut() {
+            let look = Look {
+                now_us: stage.cursor_us(),
+                seats: Seats::of(stage.world().standings()),
+                highlighted: stage.story().map(|story| story.request),
+                selected: stage.selected().and_then(Selection::message),
+            };
+            painter.paint(&mut flights(stage), &look);
+        }
+    }
+
+    fn resized(&self) {
+        if let Some(painter) = self.painter.borrow_mut().as_mut() {
+            painter.set_theme();
+            painter.resize();
+        }
+    }
+}
+
+impl RingCanvas {
+    /// Starts to paint on the element, once that exists.
+    pub fn connect(&self) {
+        self.painter
+            .replace(self.element.cast::<HtmlCanvasElement>().and_then(MessagePainter::new));
+    }
+
+    /// The message painted at a point of the ring, if any.
+    pub fn message_at(&self, point: Point) -> Option<MessageId> {
+        self.painter.borrow().as_ref()?.message_at(point)
+    }
+
+    /// The point where a message was painted.
+    pub fn message_place(&self, message: MessageId) -> Option<Point> {
+        self.painter.borrow().as_ref()?.place_of(message)
+    }
+
+    /// The message after this one, for keyboard navigation.
+    pub fn message_after(&self, message: Option<MessageId>) -> Option<MessageId> {
+        self.painter.borrow().as_ref()?.message_after(message)
+    }
+
+    /// All messages as SVG shapes, as they were painted.
+    pub fn messages_as_svg(&self) -> String {
+        self.painter.borrow().as_ref().map_or_else(String::new, MessagePainter::to_svg)
+    }
+}

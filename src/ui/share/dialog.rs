@@ -1,0 +1,286 @@
+//! The Share dialog: the history as a link, a script, an iframe or a web component.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::base::Error;
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use crate::browser::ring::picture;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::chosen_value;
+use ringscope_page::address::{Destination, Panel};
+use ringscope_page::session::Cursor;
+use ringscope_page::share::{LinkText, Look, Script, Wishes, element, frame, link};
+use ringscope_page::shell::view::View;
+use ringscope_page::text::counts::{grouped, time_text};
+use ringscope_page::{history, text};
+
+/// The history in the forms that can be copied, made when the simulation last stood still.
+#[derive(PartialEq)]
+struct ShareTexts {
+    /// The history as text for a link, or why there can be no link.
+    run: Result<String, String>,
+    scenario: String,
+    /// The time at the cursor.
+    at: String,
+}
+
+impl ShareTexts {
+    fn of(driver: &Handle) -> Rc<Self> {
+        let run = driver.ask(LinkText);
+        let at = time_text(driver.ask(Cursor).shown_us);
+        Rc::new(Self { run: run.map_err(|error| error.message), scenario: driver.ask(Script), at })
+    }
+
+    fn copy(&self, form: Form, options: &Wishes) -> Option<String> {
+        let page = platform::page_address();
+        let run = self.run.as_ref().ok();
+        match form {
+            Form::Link => Some(link(&page, run?, options)),
+            Form::Frame => Some(frame(&page, run?, options)),
+            Form::Element => Some(element(&page, run?, options)),
+            Form::Scenario => Some(self.scenario.clone()),
+        }
+    }
+}
+
+/// A form in which the history can be copied.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Form {
+    Link,
+    Scenario,
+    Frame,
+    Element,
+}
+
+impl Form {
+    const ALL: [Form; 4] = [Form::Link, Form::Frame, Form::Element, Form::Scenario];
+
+    fn id(self) -> &'static str {
+        match self {
+            Form::Link => "share-link",
+            Form::Scenario => "share-scenario",
+            Form::Frame => "share-frame",
+            Form::Element => "share-element",
+        }
+    }
+
+    fn label_and_hint(self) -> [&'static str; 2] {
+        match self {
+            Form::Link => [
+                text!("Link"),
+                text!("Opens the simulator at the current time, with the full history."),
+            ],
+            Form::Frame => [
+                text!("HTML iframe"),
+                text!("Embeds the simulator in your own web page, with a fixed height."),
+            ],
+            Form::Element => [
+                text!("Web component"),
+                text!(
+                    "Embeds the simulator and adjusts its height to the content. Include the \
+                     script only once per page."
+                ),
+            ],
+            Form::Scenario => [
+                text!("Ringscope script"),
+                text!("All commands as editable text. You can also run it on the command line."),
+            ],
+        }
+    }
+}
+
+/// Outcome of copying.
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum CopyResult {
+    Nothing,
+    Copied(Form),
+    /// The browser denied access to the clipboard: the text is selected instead.
+    Denied(Form),
+}
+
+#[component]
+pub fn SharePanel(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, .. } = props;
+    let texts = use_state(|| None::<Rc<ShareTexts>>);
+    let options = use_state(Wishes::default);
+    let result = use_state(|| CopyResult::Nothing);
+    {
+        // While time passes, the history changes with every frame. It is then recorded only when
+        // the reader copies it.
+        let (driver, texts) = (driver.clone(), texts.clone());
+        use_effect_with(moment(view), move |_| texts.set(Some(ShareTexts::of(&driver))));
+    }
+    use_effect_with(*result, |result| {
+        if let CopyResult::Denied(form) = result {
+            platform::select_text(form.id());
+        }
+    });
+    let Some(current) = (*texts).clone() else { return Html::default() };
+    let copy = |form: Form| {
+        let (driver, texts) = (driver.clone(), texts.clone());
+        let (options, result) = (options.clone(), result.clone());
+        move |_: MouseEvent| {
+            let current = ShareTexts::of(&driver);
+            let text = current.copy(form, &options).unwrap_or_default();
+            texts.set(Some(current));
+            result.set(CopyResult::Nothing);
+            let result = result.clone();
+            wasm_bindgen_futures::spawn_local(async move {
+                result.set(match platform::copied(&text).await {
+                    true => CopyResult::Copied(form),
+                    false => CopyResult::Denied(form),
+                });
+            });
+        }
+    };
+    let snapshots = driver.on_click(|driver| driver.open(Destination::Tab(history::SNAPSHOTS)));
+    html! {
+        <>
+            <p class="hint">
+                { text!("Shares the history of this branch and the current time ({at}).", at = current.at) }
+            </p>
+            if let Err(why) = &current.run {
+                <div class="notice" id="share-problem">
+                    <p>{ text!("Cannot create a link: {why}.", why) }</p>
+                    <button type="button" onclick={snapshots}>{ text!("Open Snapshots") }</button>
+                </div>
+            } else {
+                { choices(&options) }
+            }
+            { for Form::ALL.into_iter().filter_map(|form| {
+                Some(block(form, &current.copy(form, &options)?, *result, copy(form)))
+            }) }
+            { images(driver) }
+        </>
+    }
+}
+
+/// Returns a value that changes when there is something new to share; `None` while that would be in
+/// every frame.
+fn moment(view: &View) -> Option<(String, u64, u64)> {
+    let history_bar = &view.history_bar;
+    (!view.moves || !view.playing)
+        .then(|| (history_bar.name.clone(), view.now.0, history_bar.event.0))
+}
+
+/// One form to copy: its explanation, its length and its text.
+fn block(form: Form, text: &str, result: CopyResult, copy: impl Fn(MouseEvent) + 'static) -> Html {
+    let [name, what] = form.label_and_hint();
+    let id = form.id();
+    let length = text.chars().count();
+    let message = match result {
+        CopyResult::Copied(of) if of == form => text!("Copied."),
+        CopyResult::Denied(of) if of == form => {
+            text!(
+                "The browser blocked access to the clipboard. The text is selected: press Ctrl+C \
+                 (⌘C on a Mac) to copy it."
+            )
+        }
+        _ => "",
+    };
+    let rows = if form == Form::Scenario { "6" } else { "3" };
+    html! {
+        <section class="details copy" key={id}>
+            <div class="row">
+                <h3>{ name }</h3>
+                <small id={format!("{id}-length")}>
+                    { text!("{count} characters", count = grouped(length)) }
+                </small>
+                <button id={format!("{id}-copy")} onclick={copy}
+                    aria-label={text!("Copy: {name}", name)}>{ text!("Copy") }</button>
+            </div>
+            <p class="hint" id={format!("{id}-what")}>{ what }</p>
+            <textarea {id} readonly=true {rows} value={text.to_owned()} spellcheck="false" aria-label={name}
+                aria-describedby={format!("{id}-what")} />
+            <p class="hint" role="status">{ message }</p>
+        </section>
+    }
+}
+
+/// Buttons that save the ring as an image.
+fn images(driver: &Handle) -> Html {
+    let save =
+        |id: &'static str, label: &'static str, save: fn(&Handle, Callback<Option<String>>)| {
+            let driver = driver.clone();
+            let onclick = move |_: MouseEvent| {
+                let handle = driver.clone();
+                save(
+                    &driver,
+                    Callback::from(move |problem: Option<String>| {
+                        if let Some(problem) = problem {
+                            handle.refuse_field(&Error::refused(problem));
+                        }
+                    }),
+                );
+            };
+            html! { <button type="button" {id} {onclick}>{ label }</button> }
+        };
+    html! {
+        <section class="details copy">
+            <div class="row">
+                <h3>{ text!("Image of the ring") }</h3>
+                { save("save-svg", "SVG", picture::save_svg) }
+                { save("save-png", "PNG", picture::save_png) }
+            </div>
+        </section>
+    }
+}
+
+/// Options for the page that opens the copy.
+fn choices(options: &UseStateHandle<Wishes>) -> Html {
+    let change = |change: fn(&mut Wishes, &str)| {
+        let options = options.clone();
+        move |event: Event| {
+            let mut changed = (*options).clone();
+            change(&mut changed, &chosen_value(&event));
+            options.set(changed);
+        }
+    };
+    let option = |value: &'static str, is_chosen: bool, label: &'static str| {
+        html! { <option {value} selected={is_chosen}>{ label }</option> }
+    };
+    let begins = change(|options, value| options.plays = value == "plays");
+    let shows = change(|options, value| {
+        options.panel = Panel::ALL.into_iter().find(|panel| panel.id() == value);
+    });
+    let looks = change(|options, value| {
+        (options.look, options.projector) = match value {
+            "light" => (Look::Light, false),
+            "dark" => (Look::Dark, false),
+            "projector" => (Look::System, true),
+            _ => (Look::System, false),
+        };
+    });
+    let panel = |panel: Panel| match panel {
+        Panel::Trace => option("trace", options.panel == Some(panel), text!("none")),
+        panel => option(panel.id(), options.panel == Some(panel), panel.label()),
+    };
+    html! {
+        <fieldset class="copy-choices">
+            <legend>{ text!("Display options") }</legend>
+            <label>{ text!("Playback") }
+                <select id="share-begins" onchange={begins}>
+                    { option("waits", !options.plays, text!("paused")) }
+                    { option("plays", options.plays, text!("running")) }
+                </select>
+            </label>
+            <label>{ text!("Panels") }
+                <select id="share-panels" onchange={shows}>
+                    { option("", options.panel.is_none(), text!("all")) }
+                    { for Panel::ALL.into_iter().map(panel) }
+                </select>
+            </label>
+            <label>{ text!("Theme") }
+                <select id="share-look" onchange={looks}>
+                    { option("", options.look == Look::System && !options.projector, text!("system default")) }
+                    { option("light", options.look == Look::Light, text!("light")) }
+                    { option("dark", options.look == Look::Dark, text!("dark")) }
+                    { option("projector", options.projector, text!("presentation")) }
+                </select>
+            </label>
+        </fieldset>
+    }
+}

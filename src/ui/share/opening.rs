@@ -1,0 +1,222 @@
+//! The run that the page opens with: the default run, the run that the address names, or the
+//! earlier work of this tab. The default run's first write is already animated while the engine
+//! loads.
+//!
+//! Opening another run may take a few seconds. The page then shows its progress instead of that
+//! animation; see www/entrance.
+
+use super::tab_work;
+use crate::base::{Error, Result};
+use crate::browser::driver::{Driver, Handle};
+use crate::browser::platform::parts::{Later, part};
+use crate::browser::{live, platform};
+use crate::scenario;
+use crate::sim::{ClusterConfig, SampleData, World};
+use ringscope_page::address::run_options::{RunOptions, Scenario};
+use ringscope_page::address::{Address, lesson_of_query, run_of_fragment};
+use ringscope_page::loader::SAMPLE;
+use ringscope_page::session::on_demand::Code;
+use ringscope_page::session::script::commands;
+use ringscope_page::session::{Stage, opening};
+use ringscope_page::share::{Replay, Run, Shown};
+use ringscope_page::text;
+
+/// Longest time that the page works before the browser can paint, in milliseconds.
+const SLICE_MS: f64 = 30.0;
+/// Largest script from an address, in bytes.
+const MAX_SCRIPT_BYTES: usize = 1 << 20;
+
+part!(REQUESTED: fn() -> Later<InitialRun> = || Box::pin(InitialRun::requested()), in run);
+
+/// The run that the page opens with.
+pub struct InitialRun {
+    pub driver: Handle,
+    /// Messages about parts of the address that could not be applied.
+    pub messages: Vec<String>,
+}
+
+impl InitialRun {
+    /// Opens the run that the address names, or this tab's earlier work, or the default page.
+    pub async fn of_address() -> Self {
+        let options = Address::of_query(&platform::query()).run_options;
+        let is_usual = run_of_fragment(&platform::fragment()).is_none()
+            && options.scenario.is_none()
+            && !tab_work::is_kept()
+            && platform::feed().is_none();
+        let mut messages = Vec::new();
+        if !is_usual {
+            match REQUESTED.load().await {
+                Ok(requested) => return requested().await,
+                Err(error) => messages.push(cannot_open(&error)),
+            }
+        }
+        let stage = default_stage(&mut messages);
+        Self::with_playback(stage, messages, &options, false)
+    }
+
+    /// Opens the run that the address asks for. If that fails, reports the error and opens the
+    /// default run.
+    async fn requested() -> Self {
+        let options = Address::of_query(&platform::query()).run_options;
+        let mut messages = Vec::new();
+        match live::arrive().await {
+            Some(Ok(stage)) => {
+                let driver = Handle::new(stage);
+                live::keep_up(&driver);
+                return Self { driver, messages };
+            }
+            Some(Err(error)) => messages.push(text!(
+                "The server's cluster could not be opened: {why}.",
+                why = error.message
+            )),
+            None => {}
+        }
+        let opened = match (run_of_fragment(&platform::fragment()), &options.scenario) {
+            (Some(run), _) => Some(open_run(&run, &mut messages).await),
+            (None, Some(scenario)) => Some(open_scenario(scenario, &mut messages).await),
+            (None, None) => None,
+        };
+        let is_free = opened.is_none() && options.is_any_cluster();
+        if is_free
+            && lesson_of_query(&platform::query()).is_none()
+            && let Some(mut stage) = open_kept(&mut messages).await
+        {
+            let plays = options.autoplay.unwrap_or(true) && stage.history().is_at_end();
+            stage.set_playback(plays);
+            return Self { driver: Handle::new(stage), messages };
+        }
+        let is_from_address = matches!(opened, Some(Ok(_)));
+        let stage = match opened {
+            Some(Ok(stage)) => stage,
+            Some(Err(error)) => {
+                messages.push(cannot_open(&error));
+                default_stage(&mut messages)
+            }
+            None => default_stage(&mut messages),
+        };
+        Self::with_playback(stage, messages, &options, is_from_address)
+    }
+
+    /// Applies the playback options of the address. Without them, a run from the address starts
+    /// paused.
+    fn with_playback(
+        mut stage: Stage,
+        messages: Vec<String>,
+        options: &RunOptions,
+        is_from_address: bool,
+    ) -> Self {
+        match (options.autoplay, is_from_address) {
+            (Some(plays), _) => stage.set_playback(plays),
+            (None, true) => stage.set_playback(false),
+            (None, false) => {}
+        }
+        if let Some(speed) = options.speed {
+            stage.pace.speed = speed;
+        }
+        Self { driver: Handle::new(stage), messages }
+    }
+}
+
+fn cannot_open(error: &Error) -> String {
+    text!(
+        "This link could not be opened, so the default page is shown: {why}.",
+        why = error.message
+    )
+}
+
+/// Creates the default run, with the cluster settings of the address.
+fn default_stage(messages: &mut Vec<String>) -> Stage {
+    let options = Address::of_query(&platform::query()).run_options;
+    let config = options.cluster(opening::cluster()).unwrap_or_else(|mistake| {
+        messages.push(mistake);
+        opening::cluster()
+    });
+    let mut stage = opening::stage_of(config);
+    if let Some((us, playing)) = platform::opening_at() {
+        stage.begin_at(us);
+        stage.playing = playing;
+    }
+    stage
+}
+
+/// Opens this tab's earlier work after a reload.
+async fn open_kept(messages: &mut Vec<String>) -> Option<Stage> {
+    let opened = match tab_work::take()? {
+        Ok(run) => open_run(&run, messages).await.map_err(|error| error.message),
+        Err(why) => Err(why),
+    };
+    opened
+        .map_err(|why| {
+            messages
+                .push(text!("Your previous work in this tab could not be restored: {why}.", why));
+        })
+        .ok()
+}
+
+async fn open_run(text: &str, messages: &mut Vec<String>) -> Result<Stage> {
+    let run = Run::parse(text)?;
+    let sample = match run.has_sample() {
+        true => Some(platform::fetch_text(SAMPLE).await?),
+        false => None,
+    };
+    Driver::fetch_code(&Code::missing(run.commands())).await;
+    let mut replay = Replay::new(run, sample)?;
+    loop {
+        let began_ms = platform::clock_ms();
+        if replay.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS)? {
+            break;
+        }
+        platform::show_loading(text!("Loading the simulation…"), replay.progress());
+        platform::breathe().await;
+    }
+    let Shown { stage, difference } = replay.end();
+    messages.extend(difference);
+    Ok(stage)
+}
+
+/// Runs a script up to the first command that fails.
+async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Result<Stage> {
+    let text = match scenario {
+        Scenario::Text(text) => text.clone(),
+        Scenario::At(address) => platform::fetch_text(address).await?,
+    };
+    if text.len() > MAX_SCRIPT_BYTES {
+        return Err(Error::refused(text!("the script is longer than 1 MB")));
+    }
+    let mut lines = commands(&text);
+    Driver::fetch_code(&Code::missing(lines.iter().map(|(_, line)| *line))).await;
+    let mut config = None;
+    if let Some((_, first)) = lines.first() {
+        config = scenario::parse(first).ok().and_then(|(line, _)| scenario::cluster_config(&line));
+    }
+    let config = match config {
+        Some(config) => {
+            lines.remove(0);
+            config
+        }
+        None => {
+            let options = Address::of_query(&platform::query()).run_options;
+            let empty = ClusterConfig { data: SampleData::None, ..opening::cluster() };
+            options.cluster(empty).map_err(Error::invalid)?
+        }
+    };
+    let mut stage = Stage::new(World::new(config)?);
+    let mut began_ms = platform::clock_ms();
+    for (at, (number, line)) in lines.iter().enumerate() {
+        if let Err(error) = stage.act_and_wait(line) {
+            messages.push(text!(
+                "Script line {number}: {why}. The commands before this line were run.",
+                number,
+                why = error.message
+            ));
+            break;
+        }
+        if platform::clock_ms() - began_ms > SLICE_MS {
+            let share = at as f64 / lines.len() as f64;
+            platform::show_loading(text!("Running the script…"), share);
+            platform::breathe().await;
+            began_ms = platform::clock_ms();
+        }
+    }
+    Ok(stage)
+}

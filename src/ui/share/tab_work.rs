@@ -1,0 +1,57 @@
+//! Saves the work of a tab, so that it survives a reload. The current branch is stored in the
+//! format of a link.
+//!
+//! The work belongs to one address. If an address asks for a run, a cluster or a lesson, that is
+//! opened instead. If the work cannot be saved, the next visit reports it once.
+
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use ringscope_page::share::TabWork;
+use ringscope_page::text;
+
+/// The prefix of the storage keys, before the address. `www/opening/opening.js` looks for it too.
+const KEY_PREFIX: &str = "ringscope/tab";
+/// The prefix of an error message that is stored instead of the work.
+const ERROR_PREFIX: &str = "lost: ";
+
+/// Saves the work when the page is closed.
+pub fn keep(driver: &Handle) {
+    let Some((storage, key)) = storage_entry() else { return };
+    let _ = storage.remove_item(&key);
+    let Some(text) = driver.ask(TabWork) else { return };
+    let failure = |why: &str| format!("{ERROR_PREFIX}{why}");
+    let text = text.unwrap_or_else(|error| failure(&error.message));
+    if storage.set_item(&key, &text).is_err() {
+        let _ =
+            storage.set_item(&key, &failure(text!("the browser's storage for this site is full")));
+    }
+}
+
+/// Whether work or an error message is stored.
+pub fn is_kept() -> bool {
+    storage_entry().is_some_and(|(storage, key)| matches!(storage.get_item(&key), Ok(Some(_))))
+}
+
+/// Returns the stored work, or the reason why it could not be saved. None if nothing is stored.
+pub fn take() -> Option<Result<String, String>> {
+    let (storage, key) = storage_entry()?;
+    let text = storage.get_item(&key).ok()??;
+    match text.strip_prefix(ERROR_PREFIX) {
+        Some(why) => {
+            let _ = storage.remove_item(&key);
+            Some(Err(why.to_owned()))
+        }
+        None => Some(Ok(text)),
+    }
+}
+
+/// Returns the storage and its key. Frames save no work, since several frames with the same address
+/// would share it.
+fn storage_entry() -> Option<(web_sys::Storage, String)> {
+    if platform::parent().is_some() {
+        return None;
+    }
+    let storage = platform::window().session_storage().ok()??;
+    let path = platform::window().location().pathname().ok()?;
+    Some((storage, format!("{KEY_PREFIX}{path}{}", platform::query())))
+}

@@ -1,0 +1,159 @@
+//! The root component of the page: header, ring, timeline, the card with the five tabs, and
+//! playback.
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+
+use super::dialogs::overlay;
+use super::header::header;
+use super::keys::use_keys;
+use super::layout::{Layout, use_layout};
+use super::notices::notices;
+use super::page::Page;
+use super::parts::use_parts;
+use super::places::side;
+use super::playback::playback;
+use crate::base::NodeId;
+use crate::browser::driver::{Feature, Handle, Shell};
+use crate::browser::files::DropZone;
+use crate::browser::host::Host;
+use crate::browser::ring::status::status;
+use crate::browser::ring::suggestions::{next_steps, present_steps};
+use crate::browser::ring::{RingCanvas, RingPicture};
+use crate::browser::views::timeline;
+use crate::browser::widgets::popovers::use_popovers;
+use crate::browser::{platform, share};
+use ringscope_page::address::Panel;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+
+#[derive(Properties, PartialEq)]
+pub struct AppProps {
+    pub driver: Handle,
+    /// Messages about parts of the address that could not be applied.
+    pub messages: Vec<String>,
+}
+
+#[component]
+pub fn App(props: &AppProps) -> Html {
+    let driver = props.driver.clone();
+    let view = use_state(|| driver.view());
+    let layout = use_layout(&driver, &props.messages);
+    use_popovers();
+    use_driver(&driver, &view, &layout);
+    use_parts(&driver, &layout);
+    use_keys(&driver, &layout);
+    let on_node = {
+        let driver = driver.clone();
+        use_callback((), move |node: NodeId, ()| driver.select(Some(Selection::Node(node))))
+    };
+    let page = Page { view: Rc::clone(&view), driver, layout, on_node };
+    let has_timeline = page.layout.shows(Panel::Trace);
+    let class = classes!(
+        "page",
+        (!page.layout.has_side()).then_some("without-side"),
+        (!has_timeline).then_some("without-timeline"),
+        page.layout.has_wide_tab().then_some("has-wide-side"),
+    );
+    html! {
+        <>
+            if !page.is_bare() { { header(&page) } }
+            <main {class}>
+                if page.is_bare() { <h1 class="aloud">{ "Ringscope" }</h1> }
+                { ring_card(&page) }
+                if has_timeline && page.layout.is_wide {
+                    <section class="card time-pane" aria-label={text!("Request timeline")}>
+                        { timeline(&page.panel(false), &page.on_node) }
+                    </section>
+                }
+                { side(&page) }
+                { playback(&page) }
+            </main>
+            { notices(&page) }
+            { overlay(&page) }
+            <DropZone driver={page.driver.clone()} />
+        </>
+    }
+}
+
+/// Starts the driver, and updates the view when something happens.
+#[hook]
+fn use_driver(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout) {
+    // The callbacks outlive this rendering, so they read the layout of the latest one.
+    let latest = use_mut_ref(|| layout.clone());
+    latest.replace(layout.clone());
+    {
+        let (driver, view) = (driver.clone(), view.clone());
+        use_effect_with((), move |()| {
+            let (host, canvas) = (Host::begin(&driver), RingCanvas::of(&driver));
+            canvas.connect();
+            let layout = move || latest.borrow().clone();
+            let other = layout.clone();
+            driver.start(Shell {
+                show: Callback::from(move |new_view| {
+                    host.iter().for_each(Host::follow);
+                    view.set(new_view);
+                }),
+                open: Callback::from(move |destination| layout().open(destination)),
+                close_drawer: Callback::from(move |()| other().drawer.set(None)),
+            });
+            let root = platform::document().document_element();
+            let _ = root.map(|root| root.set_attribute("data-ready", "true"));
+            let handle = driver.clone();
+            let mut listeners = platform::on_appearance_change(move || handle.resized());
+            listeners.push(platform::on_submit_clicked());
+            let handle = driver.clone();
+            listeners.push(EventListener::new(&platform::window(), "pagehide", move |_| {
+                share::KEEP_WORK.get().into_iter().for_each(|keep| keep(&handle));
+            }));
+            let size = platform::on_resize(&canvas.element, move || driver.resized());
+            move || drop((listeners, size))
+        });
+    }
+    // The ring or the timeline may have another scale now, so moving parts are repainted.
+    let driver = driver.clone();
+    use_effect_with(Rc::clone(view), move |_| driver.paint());
+}
+
+/// The ring with its status and the suggested steps. On a narrow page, the timeline can replace the
+/// ring.
+fn ring_card(page: &Page) -> Html {
+    let (layout, props) = (&page.layout, page.panel(false));
+    let may_choose = !layout.is_wide && layout.shows(Panel::Trace);
+    let has_timeline = may_choose && *layout.shows_timeline;
+    html! {
+        <section class="card ring-pane" aria-label={text!("Ring")}>
+            { status(&page.view, if may_choose { view_switch(page) } else { Html::default() }) }
+            <div class="ring-room" hidden={has_timeline}>
+                <RingPicture
+                    scene={Rc::clone(&page.view.scene)}
+                    driver={page.driver.clone()}
+                    on_node={page.on_node.clone()}
+                />
+            </div>
+            if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
+            if *layout.presents { { present_steps(&props) } } else { { next_steps(&props) } }
+        </section>
+    }
+}
+
+/// The switch between ring and timeline.
+fn view_switch(page: &Page) -> Html {
+    let shows_timeline = &page.layout.shows_timeline;
+    let button = |is_timeline: bool, id: &'static str, label: &'static str| {
+        let state = shows_timeline.clone();
+        html! {
+            <button type="button" {id} aria-pressed={(**shows_timeline == is_timeline).to_string()}
+                onclick={move |_| state.set(is_timeline)}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="segments" role="group" aria-label={text!("View")}>
+            { button(false, "show-ring", text!("Ring")) }
+            { button(true, "show-timeline", text!("Timeline")) }
+        </div>
+    }
+}

@@ -1,0 +1,96 @@
+//! The dialogs over the page: sharing, import and export, the legend, and the lesson editor.
+
+use web_sys::HtmlDialogElement;
+use yew::prelude::*;
+
+use super::layout::Overlay;
+use super::page::Page;
+use super::parts;
+use crate::browser::widgets;
+use ringscope_page::address::Panel;
+use ringscope_page::text;
+
+pub fn overlay(page: &Page) -> Html {
+    let Some(overlay) = *page.layout.overlay else { return Html::default() };
+    let close = {
+        let overlay = page.layout.overlay.clone();
+        Callback::from(move |()| overlay.set(None))
+    };
+    let label = match overlay {
+        Overlay::Help => text!("Legend and shortcuts"),
+        Overlay::Lesson => text!("Write a lesson"),
+        Overlay::Share | Overlay::Import | Overlay::Export => text!("Share"),
+    };
+    html! {
+        <Dialog {label} {close}>
+            if matches!(overlay, Overlay::Help | Overlay::Lesson) {
+                <h2>{ label }</h2>
+            } else {
+                { tabs(page, overlay) }
+            }
+            <div class="dialog-body">{ widgets::draw(parts::of_dialog(overlay), &page.panel(false)) }</div>
+        </Dialog>
+    }
+}
+
+/// The tabs of the dialog for sharing, import and export.
+fn tabs(page: &Page, open: Overlay) -> Html {
+    let tab = |overlay: Overlay, panel: Panel, id: &'static str, label: &'static str| {
+        if !page.layout.shows(panel) {
+            return Html::default();
+        }
+        let state = page.layout.overlay.clone();
+        html! {
+            <button type="button" {id} aria-pressed={(overlay == open).to_string()}
+                onclick={move |_| state.set(Some(overlay))}>{ label }</button>
+        }
+    };
+    html! {
+        <div class="segments" role="group" aria-label={text!("Share")}>
+            { tab(Overlay::Share, Panel::Share, "open-share", text!("Link and embed")) }
+            { tab(Overlay::Import, Panel::Files, "open-import", text!("Import")) }
+            { tab(Overlay::Export, Panel::Files, "open-export", text!("Export")) }
+        </div>
+    }
+}
+
+#[derive(Properties, PartialEq)]
+struct DialogProps {
+    label: &'static str,
+    close: Callback<()>,
+    children: Html,
+}
+
+/// A native modal dialog. The browser keeps the focus inside, and restores it afterwards.
+#[component]
+fn Dialog(props: &DialogProps) -> Html {
+    let dialog = use_node_ref();
+    use_effect_with(dialog.clone(), |dialog| {
+        if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
+            // If this fails, the dialog is shown as part of the page.
+            let _ = dialog.show_modal();
+        }
+    });
+    let (close, outside) = (props.close.clone(), props.close.clone());
+    let oncancel = move |event: Event| {
+        event.prevent_default();
+        close.emit(());
+    };
+    let root = dialog.clone();
+    let onclick = move |event: MouseEvent| {
+        // A click on the dialog element itself, not on its contents, is a click on the backdrop.
+        if event.target() == root.get().map(Into::into) {
+            outside.emit(());
+        }
+    };
+    let button = props.close.reform(|_: MouseEvent| ());
+    html! {
+        <dialog ref={dialog} class="dialog" id="dialog" aria-label={props.label} {oncancel} {onclick}>
+            <div class="dialog-frame">
+                <button type="button" class="icon close" id="close-dialog" aria-label={text!("Close")}
+                    onclick={button}>{ "✕" }</button>
+                { props.children.clone() }
+            </div>
+        </dialog>
+    }
+}

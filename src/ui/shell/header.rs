@@ -1,0 +1,97 @@
+//! The header: the cluster's settings in one chip, and actions for the whole page.
+
+use yew::prelude::*;
+
+use super::layout::{Layout, Overlay};
+use super::menu::{present, reset};
+use super::page::Page;
+use super::parts::MENU;
+use crate::browser::platform::parts::Part;
+use crate::browser::{cluster, widgets};
+use ringscope_page::cluster::network_name;
+use ringscope_page::session::{Action, Live};
+use ringscope_page::text;
+
+pub fn header(page: &Page) -> Html {
+    html! {
+        <header class="head">
+            <h1 class="brand"><i aria-hidden="true"></i>{ "Ringscope" }</h1>
+            { cluster_chip(page) }
+            <span class="grow"></span>
+            if let Some(live) = page.view.live {
+                { live_state(page, live) }
+            } else {
+                <button type="button" class="ghost is-roomy" id="reset" onclick={reset(page)}
+                    title={text!("Start again with a new cluster. You can undo this.")}>{ text!("Reset") }</button>
+            }
+            <button type="button" class="ghost is-roomy" id="projector" onclick={present(&page.layout)}
+                title={text!("Large ring and text for a lecture room (p)")}>{ text!("Present") }</button>
+            { page_menu(page) }
+        </header>
+    }
+}
+
+/// Whether the page shows the present of the cluster that serves it, and the way back there.
+fn live_state(page: &Page, live: Live) -> Html {
+    let (label, title) = match live {
+        Live::Here => (text!("Live"), text!("Commands go to the cluster of this server.")),
+        Live::Elsewhere => {
+            (text!("Go live"), text!("Return to the present of the server's cluster"))
+        }
+        Live::Lost => {
+            (text!("Connecting…"), text!("The connection to the server's cluster is lost."))
+        }
+    };
+    let onclick = page.driver.on_click(|driver| driver.perform(Action::GoLive));
+    let class = classes!("ghost", "live", (live == Live::Here).then_some("is-on"));
+    html! { <button type="button" id="live" {class} {title} {onclick}>{ label }</button> }
+}
+
+/// The Share button and the menu "More". In a page without a header, they are beside the playback
+/// controls.
+pub fn page_menu(page: &Page) -> Html {
+    html! {
+        <>
+            if page.layout.can_share() { { share(&page.layout) } }
+            <details class="popover more" id="more" ontoggle={fetch(&MENU, page)}>
+                <summary aria-label={text!("More")} title={text!("More")}>{ "⋯" }</summary>
+                <div class="sheet menu">{ MENU.get().map_or_else(|| widgets::missing(&MENU, &page.driver), |menu| menu(page)) }</div>
+            </details>
+        </>
+    }
+}
+
+/// Returns a handler that fetches the code of a popover when it opens.
+fn fetch<T: Copy>(part: &'static Part<T>, page: &Page) -> Callback<Event> {
+    let driver = page.driver.clone();
+    Callback::from(move |_| widgets::fetch(part, &driver))
+}
+
+fn share(layout: &Layout) -> Html {
+    let first = match layout.shows(ringscope_page::address::Panel::Share) {
+        true => Overlay::Share,
+        false => Overlay::Import,
+    };
+    let layout = layout.clone();
+    let onclick = move |_: MouseEvent| layout.overlay.set(Some(first));
+    html! { <button type="button" class="ghost" id="share" {onclick}>{ text!("Share") }</button> }
+}
+
+/// The chip `5 nodes · N 3 · R 2 · W 2 · LAN`, which opens the cluster's settings.
+fn cluster_chip(page: &Page) -> Html {
+    let (view, config) = (&page.view, &page.view.config);
+    let count = view.scene.seats().count();
+    let nodes = if count == 1 { text!("node") } else { text!("nodes") };
+    html! {
+        <details class="popover chip" id="cluster-chip" ontoggle={fetch(&cluster::MENU, page)}>
+            <summary title={text!("Cluster settings")}>
+                <span><b>{ count }</b>{ " " }{ nodes }</span>
+                <span>{ "N " }<b>{ config.n }</b></span>
+                <span>{ "R " }<b>{ config.r }</b></span>
+                <span>{ "W " }<b>{ config.w }</b></span>
+                <span>{ network_name(view.network) }</span>
+            </summary>
+            <div class="sheet">{ widgets::draw(&cluster::MENU, &page.panel(false)) }</div>
+        </details>
+    }
+}

@@ -1,0 +1,120 @@
+//! Keyboard shortcuts.
+//!
+//! All shortcuts are single keys, so they can be turned off: speech input, or a key pressed by
+//! accident, would trigger them (WCAG 2.2, 2.1.4). Keys pressed in a field belong to the field.
+
+use gloo::events::{EventListener, EventListenerOptions};
+use wasm_bindgen::JsCast;
+use web_sys::KeyboardEvent;
+use yew::prelude::*;
+
+use super::layout::{Layout, Overlay};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::history::mark_here;
+use crate::browser::platform;
+use crate::browser::ring::suggestions::Suggestions;
+use crate::scenario::Line;
+use ringscope_page::later;
+use ringscope_page::ring::suggestions::actions;
+use ringscope_page::session::{Action, Cursor, lines};
+
+/// The attribute of the root element that turns shortcuts off.
+pub const KEYS_OFF: &str = "data-keys-off";
+
+/// The shortcuts and their descriptions.
+pub const LIST: [(&str, &str); 12] = [
+    (later!("Space or k"), later!("Play or pause")),
+    (",", later!("Step back one event")),
+    (".", later!("Step forward one event")),
+    ("u", later!("Undo the last command")),
+    ("[", later!("Go to the start")),
+    ("]", later!("Go to the end")),
+    ("m", later!("Add a bookmark")),
+    (later!("- and +"), later!("Decrease and increase speed")),
+    ("/", later!("Open the command bar")),
+    ("p", later!("Start or exit Present mode")),
+    (later!("w, r, c, s"), later!("In Present mode: write, read, crash, stale read")),
+    ("?", later!("Show this list")),
+];
+
+/// Listens to the keyboard while the page is open.
+#[hook]
+pub fn use_keys(driver: &Handle, layout: &Layout) {
+    // The listeners outlive this rendering, so they read the layout of the latest one.
+    let latest = use_mut_ref(|| layout.clone());
+    latest.replace(layout.clone());
+    let driver = driver.clone();
+    use_effect_with((), move |()| {
+        let options = EventListenerOptions::enable_prevent_default();
+        let keys = EventListener::new_with_options(
+            &platform::document(),
+            "keydown",
+            options,
+            move |event| {
+                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+                let is_off = platform::is_root_marked(KEYS_OFF);
+                if !is_off && !is_elsewhere(event) && run_shortcut(&driver, &latest.borrow(), event)
+                {
+                    event.prevent_default();
+                }
+            },
+        );
+        move || drop(keys)
+    });
+}
+
+/// Whether a key belongs to a field, to the focused element, or to the browser.
+fn is_elsewhere(event: &KeyboardEvent) -> bool {
+    if event.alt_key() || event.ctrl_key() || event.meta_key() || event.default_prevented() {
+        return true;
+    }
+    let target = event.target().and_then(|target| target.dyn_into::<web_sys::Element>().ok());
+    let Some(target) = target else { return false };
+    let is_space = event.key() == " ";
+    match target.tag_name().as_str() {
+        "TEXTAREA" | "SELECT" => true,
+        "INPUT" => target.id() != "scrubber" || is_space,
+        // In a frame without a focused element, the keys scroll the host page.
+        "BODY" => platform::parent().is_some(),
+        // The space bar activates the focused element.
+        _ => is_space,
+    }
+}
+
+/// Runs a shortcut. Returns false if the key has none.
+fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool {
+    let change_speed = |steps: isize| {
+        let pace = driver.ask(Cursor).pace;
+        let speeds = pace.choices();
+        let at = speeds.iter().position(|one| *one == pace.speed).unwrap_or(0) as isize + steps;
+        if let Some(next) = usize::try_from(at).ok().and_then(|at| speeds.get(at)) {
+            driver.perform(Action::SetSpeed(*next));
+        }
+    };
+    // Errors are shown in the command history.
+    match event.key().as_str() {
+        " " | "k" => driver.perform(Action::PlayOrPause),
+        "," => driver.perform(Action::StepBack),
+        "." => driver.perform(Action::Step),
+        "u" => drop(driver.run(&Line::Undo)),
+        "[" => drop(driver.run(&lines::go_to("start"))),
+        "]" => drop(driver.run(&lines::go_to_end())),
+        "m" => mark_here(driver),
+        "-" => change_speed(-1),
+        "+" | "=" => change_speed(1),
+        "/" => layout.open_commands(),
+        "?" => layout.overlay.set(Some(Overlay::Help)),
+        key => return *layout.presents && run_action(driver, key),
+    }
+    true
+}
+
+/// Runs an action of present mode. Returns false if the key has none.
+fn run_action(driver: &Handle, key: &str) -> bool {
+    let all = actions(&driver.view().scene);
+    let action = all.into_iter().find(|action| action.key == key);
+    action.is_some_and(|action| {
+        Suggestions::of(driver).follow(&action);
+        true
+    })
+}

@@ -1,0 +1,285 @@
+//! The layout of the page: available tabs, open parts, and present mode.
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
+use web_sys::{HtmlElement, KeyboardEvent};
+use yew::prelude::*;
+
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::lessons::GUIDE_SEEN;
+use crate::browser::load::wanted::WantedAnomaly;
+use crate::browser::platform;
+use crate::browser::widgets::hooks::use_flag;
+use ringscope_page::address::{
+    Address, Destination, Panel, Place, Tab, lesson_of_query, run_of_fragment, with_tab,
+};
+use ringscope_page::shell::places::{PLACES, opens_of_fragment, place_of};
+use ringscope_page::{data, lessons, load};
+
+/// Pages with room for both ring and timeline: side by side, or one above the other where the page is
+/// higher than wide. `www/style/layout.css` and `www/opening/opening.js` have the same limits.
+const HAS_ROOM_FOR_BOTH: &str =
+    "(min-width: 1360px), (min-width: 761px) and (orientation: portrait)";
+
+/// A dialog over the page.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Overlay {
+    Share,
+    Import,
+    Export,
+    Help,
+    /// The editor of lessons.
+    Lesson,
+}
+
+/// A panel over the open tab. The tab keeps its state below it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Drawer {
+    Inspector,
+    Commands,
+}
+
+/// The open place, and the open tab of each place.
+type Open = (Place, [Tab; PLACES.len()]);
+
+/// The current layout, and the functions that change it.
+#[derive(Clone, PartialEq)]
+pub struct Layout {
+    pub address: Rc<Address>,
+    /// Whether the timeline has a card of its own.
+    pub is_wide: bool,
+    pub presents: UseStateHandle<bool>,
+    pub mistakes: UseStateHandle<Vec<String>>,
+    open: UseStateHandle<Open>,
+    pub drawer: UseStateHandle<Option<Drawer>>,
+    pub overlay: UseStateHandle<Option<Overlay>>,
+    /// On a narrower page, whether the timeline is shown instead of the ring.
+    pub shows_timeline: UseStateHandle<bool>,
+    driver: Handle,
+}
+
+impl Layout {
+    pub fn shows(&self, panel: Panel) -> bool {
+        self.address.panels.contains(&panel)
+    }
+
+    pub fn tabs_of(&self, place: Place) -> Vec<Tab> {
+        place.tabs_among(&self.address.panels)
+    }
+
+    /// The places that have at least one tab.
+    pub fn places(&self) -> Vec<Place> {
+        PLACES.into_iter().filter(|place| !self.tabs_of(*place).is_empty()).collect()
+    }
+
+    /// The open tab. None if the page has no tabs, or is in present mode.
+    pub fn tab(&self) -> Option<Tab> {
+        if *self.presents {
+            return None;
+        }
+        let places = self.places();
+        let place = places.iter().copied().find(|place| *place == self.open.0);
+        place.or(places.first().copied()).and_then(|place| self.tab_of(place))
+    }
+
+    /// The tab that opens with a place: the one that was open there last.
+    fn tab_of(&self, place: Place) -> Option<Tab> {
+        let tabs = self.tabs_of(place);
+        let last = self.open.1[place_of(place.tabs[0])];
+        tabs.iter().copied().find(|tab| *tab == last).or(tabs.first().copied())
+    }
+
+    pub fn open_place(&self, place: Place) {
+        if let Some(tab) = self.tab_of(place) {
+            self.open_tab(tab);
+        }
+    }
+
+    /// Opens a tab, and writes it into the address.
+    pub fn open_tab(&self, tab: Tab) {
+        if self.tabs_of(PLACES[place_of(tab)]).contains(&tab) {
+            self.open.set(opened(*self.open, tab));
+            self.drawer.set(None);
+            platform::set_fragment(|fragment| with_tab(fragment, tab));
+        }
+    }
+
+    /// Opens anything that an address can name.
+    pub fn open(&self, destination: Destination) {
+        match destination {
+            Destination::Tab(tab) => {
+                self.overlay.set(None);
+                self.open_tab(tab);
+            }
+            Destination::Find(anomaly) => {
+                WantedAnomaly::of(&self.driver).set(anomaly);
+                self.open_tab(load::FIND);
+            }
+            Destination::LessonEditor => self.overlay.set(Some(Overlay::Lesson)),
+            Destination::Timeline => self.shows_timeline.set(true),
+            Destination::Inspector => self.inspect(),
+            Destination::Share if self.shows(Panel::Share) => {
+                self.overlay.set(Some(Overlay::Share))
+            }
+            Destination::Share | Destination::Files => self.overlay.set(Some(Overlay::Import)),
+        }
+    }
+
+    /// Opens the inspector.
+    pub fn inspect(&self) {
+        if self.shows(Panel::Inspect) {
+            self.drawer.set(Some(Drawer::Inspector));
+        }
+    }
+
+    /// Opens the command bar.
+    pub fn open_commands(&self) {
+        if self.shows(Panel::Console) {
+            self.drawer.set(Some(Drawer::Commands));
+        }
+    }
+
+    /// The open drawer. Without tabs, the card shows only the inspector.
+    pub fn shown_drawer(&self) -> Option<Drawer> {
+        match self.tab() {
+            Some(_) => *self.drawer,
+            None => self.has_side().then_some(Drawer::Inspector),
+        }
+    }
+
+    /// Whether the open tab takes the place of the timeline.
+    pub fn has_wide_tab(&self) -> bool {
+        self.tab().is_some_and(|tab| tab.is_wide)
+    }
+
+    /// Whether there is a card beside the ring and the timeline.
+    pub fn has_side(&self) -> bool {
+        self.tab().is_some() || (self.shows(Panel::Inspect) && !*self.presents)
+    }
+
+    /// Whether files can be imported and exported, or the simulation shared.
+    pub fn can_share(&self) -> bool {
+        self.shows(Panel::Share) || self.shows(Panel::Files)
+    }
+}
+
+fn opened((_, mut tabs): Open, tab: Tab) -> Open {
+    tabs[place_of(tab)] = tab;
+    (PLACES[place_of(tab)], tabs)
+}
+
+/// Returns the tab that is open at first: the one named by the address. Otherwise it is the lessons
+/// for a new user, and the item form for a returning user or in a frame.
+fn first_tab(address: &Address, destination: Option<&Result<Destination, String>>) -> Tab {
+    let is_returning = platform::text_storage().read(GUIDE_SEEN).is_some();
+    match destination {
+        Some(Ok(Destination::Tab(tab))) => *tab,
+        Some(Ok(Destination::Find(_))) => load::FIND,
+        _ if lesson_of_query(&platform::query()).is_some() => lessons::LESSONS,
+        _ if address.embed || is_returning => data::ITEM,
+        _ => lessons::LESSONS,
+    }
+}
+
+#[hook]
+pub fn use_layout(driver: &Handle, messages: &[String]) -> Layout {
+    let address = use_memo((), |()| Address::of_query(&platform::query()));
+    let is_wide = use_flag(platform::matches_media(HAS_ROOM_FOR_BOTH));
+    let destination = use_memo((), |()| opens_of_fragment(&platform::fragment()));
+    let open = use_state(|| {
+        let first = PLACES.map(|place| place.tabs[0]);
+        opened((lessons::PLACE, first), first_tab(&address, destination.as_ref().as_ref()))
+    });
+    let mistakes = use_state(|| {
+        let in_fragment =
+            destination.iter().filter_map(|destination| destination.as_ref().err().cloned());
+        let messages = messages.iter().cloned();
+        address.mistakes.iter().cloned().chain(in_fragment).chain(messages).collect::<Vec<String>>()
+    });
+    let presents = use_flag(address.projector);
+    let shows_timeline = use_flag(false);
+    let (drawer, overlay) = (use_state(|| None::<Drawer>), use_state(|| None::<Overlay>));
+    let mut layout = Layout {
+        address,
+        is_wide: *is_wide,
+        presents,
+        mistakes,
+        open,
+        drawer,
+        overlay,
+        shows_timeline,
+        driver: driver.clone(),
+    };
+    // A wide tab covers the timeline, which then shares the card of the ring.
+    layout.is_wide &= !layout.has_wide_tab();
+    use_address(&layout, &is_wide);
+    use_present_keys(&layout);
+    layout
+}
+
+/// Reacts to changes of the address and of the window's width.
+#[hook]
+fn use_address(layout: &Layout, is_wide: &UseStateHandle<bool>) {
+    // The listeners outlive this rendering, so they read the layout of the latest one.
+    let latest = use_mut_ref(|| layout.clone());
+    latest.replace(layout.clone());
+    let is_wide = is_wide.clone();
+    use_effect_with((), move |()| {
+        platform::mark_root("data-embed", latest.borrow().address.embed);
+        if let Some(Ok(destination)) = opens_of_fragment(&platform::fragment()) {
+            let layout = latest.borrow().clone();
+            if !matches!(destination, Destination::Tab(_)) {
+                layout.open(destination);
+            }
+        }
+        let run = run_of_fragment(&platform::fragment());
+        let fragment = EventListener::new(&platform::window(), "hashchange", move |_| {
+            let new_run = run_of_fragment(&platform::fragment());
+            if new_run.is_some() && new_run != run {
+                // A shared link was opened in a page that is already open.
+                platform::reload();
+            }
+            let layout = latest.borrow().clone();
+            match opens_of_fragment(&platform::fragment()) {
+                Some(Ok(destination)) => layout.open(destination),
+                Some(Err(mistake)) => layout.mistakes.set(vec![mistake]),
+                None => {}
+            }
+        });
+        let width = platform::on_media_change(HAS_ROOM_FOR_BOTH, move |wide| is_wide.set(wide));
+        move || drop((fragment, width))
+    });
+}
+
+/// `p` starts and ends present mode. Escape ends it.
+#[hook]
+fn use_present_keys(layout: &Layout) {
+    let presents = layout.presents.clone();
+    use_effect_with(*presents, move |is_on| {
+        platform::mark_root("data-projector", *is_on);
+        let is_on = *is_on;
+        let keys = EventListener::new(&platform::window(), "keydown", move |event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+            if event.alt_key() || event.ctrl_key() || event.meta_key() || is_typing(event) {
+                return;
+            }
+            match (event.key().as_str(), is_on) {
+                ("p", _) if !platform::is_root_marked("data-keys-off") => presents.set(!is_on),
+                ("Escape", true) => presents.set(false),
+                _ => {}
+            }
+        });
+        move || drop(keys)
+    });
+}
+
+/// Whether a key belongs to a field or, in a frame, to the host page.
+pub fn is_typing(event: &KeyboardEvent) -> bool {
+    let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
+    target.is_some_and(|element| match element.tag_name().as_str() {
+        "INPUT" | "TEXTAREA" | "SELECT" => true,
+        name => name == "BODY" && platform::parent().is_some(),
+    })
+}

@@ -1,0 +1,117 @@
+//! The header's menu: rare commands, language and appearance.
+
+use yew::prelude::*;
+
+use super::languages::LanguageChoice;
+use super::layout::{Layout, Overlay};
+use super::page::Page;
+use crate::browser::driver::Feature;
+use crate::browser::platform;
+use crate::browser::ring::suggestions::Suggestions;
+use crate::browser::widgets::popovers;
+use ringscope_page::address::Panel;
+use ringscope_page::session::Action;
+use ringscope_page::text;
+
+/// Storage key of the reader's theme, which `www/theme.js` reads too.
+const THEME: &str = "ringscope/theme";
+
+pub fn page_menu(page: &Page) -> Html {
+    let layout = &page.layout;
+    let menu = |id: &'static str, label: &'static str, act: Callback<MouseEvent>| {
+        html! { <button type="button" {id} class="ghost" onclick={act}>{ label }</button> }
+    };
+    let open = |overlay: Overlay| {
+        let layout = layout.clone();
+        Callback::from(move |_: MouseEvent| layout.overlay.set(Some(overlay)))
+    };
+    let commands = {
+        let layout = layout.clone();
+        Callback::from(move |_: MouseEvent| layout.open_commands())
+    };
+    let chip = Callback::from(|_: MouseEvent| popovers::open_by_id("cluster-chip"));
+    let has_commands = layout.shows(Panel::Console) && layout.has_side();
+    html! {
+        <>
+            if !page.is_bare() {
+                <div class="is-narrow-only">
+                    { menu("more-cluster", text!("Cluster settings"), chip) }
+                    { menu("more-reset", text!("Reset"), reset(page)) }
+                    { menu("more-present", text!("Present"), present(layout)) }
+                </div>
+            }
+            if has_commands { { menu("open-commands", text!("Command bar (/)"), commands) } }
+            { menu("open-help", text!("Legend and shortcuts (?)"), open(Overlay::Help)) }
+            { appearance(page) }
+            if !page.is_bare() { { about() } }
+        </>
+    }
+}
+
+fn appearance(page: &Page) -> Html {
+    let theme = platform::text_storage().read(THEME).unwrap_or_default();
+    let choose = Callback::from(|event: Event| {
+        let chosen = event.target_unchecked_into::<web_sys::HtmlSelectElement>().value();
+        platform::keep(THEME, &chosen);
+        platform::tell("theme");
+    });
+    let option = |value: &'static str, label: &'static str| {
+        html! { <option {value} selected={theme == value}>{ label }</option> }
+    };
+    let traffic = {
+        let driver = page.driver.clone();
+        move |event: Event| {
+            driver.perform(Action::ShowGossip(
+                event.target_unchecked_into::<web_sys::HtmlInputElement>().checked(),
+            ));
+        }
+    };
+    let patterns = |event: Event| {
+        let checked = event.target_unchecked_into::<web_sys::HtmlInputElement>().checked();
+        platform::mark_root("data-patterns", checked);
+    };
+    html! {
+        <>
+            <label>{ text!("Language") }<LanguageChoice /></label>
+            <label>{ text!("Theme") }
+                <select id="theme" onchange={choose}>
+                    { option("", text!("system default")) }
+                    { option("light", text!("light")) }
+                    { option("dark", text!("dark")) }
+                </select>
+            </label>
+            <label class="check">
+                <input id="gossip" type="checkbox" checked={page.view.shows_gossip} onchange={traffic} />
+                { text!("Show background traffic") }
+            </label>
+            <label class="check">
+                <input id="patterns" type="checkbox" onchange={patterns}
+                    checked={platform::is_root_marked("data-patterns")} />
+                { text!("Patterns as well as colours") }
+            </label>
+        </>
+    }
+}
+
+fn about() -> Html {
+    html! {
+        <>
+            <p class="links"><a href="lecturers/">{ text!("For lecturers") }</a>
+                <a href="course/">{ text!("Sample lecture") }</a></p>
+            <p class="hint">{ text!("Runs entirely in your browser: no server, no tracking, no cookies. \
+               Airport data: vega-datasets, BSD-3-Clause.") }</p>
+        </>
+    }
+}
+
+pub fn reset(page: &Page) -> Callback<MouseEvent> {
+    page.driver.on_click(|driver| {
+        driver.perform(Action::Reset);
+        Suggestions::of(driver).restart();
+    })
+}
+
+pub fn present(layout: &Layout) -> Callback<MouseEvent> {
+    let presents = layout.presents.clone();
+    Callback::from(move |_| presents.set(true))
+}

@@ -1,0 +1,19 @@
+//! The frame of the page: its start, its layout, and the controls that belong to no feature.
+
+mod app;
+mod dialogs;
+mod header;
+mod help;
+mod keys;
+mod languages;
+mod layout;
+mod menu;
+mod notices;
+mod page;
+mod parts;
+mod places;
+mod playback;
+mod start;
+mod version;
+
+pub use start::mount;

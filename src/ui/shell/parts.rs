@@ -1,0 +1,115 @@
+//! Which code loads when: that of a visible panel at once, most other code when the line is idle, and
+//! the rest when it is first used.
+
+use yew::prelude::*;
+
+use super::layout::{Drawer, Layout, Overlay};
+use super::page::Page;
+use super::{help, menu};
+use crate::browser::driver::{Driver, Feature, Handle};
+use crate::browser::platform::parts::{Part, part};
+use crate::browser::views::{TRACE, Views};
+use crate::browser::widgets::{self, Draw, PlacePanels, TabPanel};
+use crate::browser::{cluster, data, files, history, inspector, lessons, load, platform, share};
+use ringscope_page::address::Tab;
+use ringscope_page::session::on_demand::Code;
+use ringscope_page::shell::places::place_of;
+
+/// The panels of the five places, in the order of `ringscope_page::shell::places::PLACES`.
+static PLACES: [&PlacePanels; 5] =
+    [&lessons::PANELS, &data::PANELS, &cluster::PANELS, &load::PANELS, &history::PANELS];
+
+part!(HELP: Draw = help::help, in share);
+part!(pub MENU: fn(&Page) -> Html = menu::page_menu, in share);
+
+/// Longest time that a visible panel has the line to itself, in milliseconds.
+const PATIENCE_MS: i32 = 2_000;
+
+type Panel = &'static Part<Draw>;
+
+/// Returns the panels of a tab's place.
+pub fn panels_beside(tab: Tab) -> &'static PlacePanels {
+    PLACES[place_of(tab)]
+}
+
+pub fn of_tab(tab: Tab) -> Panel {
+    let found = panels_beside(tab).tabs.iter().find(|it| it.tab == tab);
+    found.expect("each tab has a panel").panel
+}
+
+pub fn of_drawer(drawer: Drawer) -> Panel {
+    match drawer {
+        Drawer::Inspector => &inspector::INSPECTOR,
+        Drawer::Commands => &history::TRANSCRIPT,
+    }
+}
+
+pub fn of_dialog(overlay: Overlay) -> Panel {
+    match overlay {
+        Overlay::Share => &share::DIALOG,
+        Overlay::Import => &files::IMPORT,
+        Overlay::Export => &files::EXPORT,
+        Overlay::Help => &HELP,
+        Overlay::Lesson => &lessons::EDITOR,
+    }
+}
+
+/// Returns the panels that load when the line is idle.
+fn preloaded() -> impl Iterator<Item = Panel> {
+    let tabs = PLACES.iter().flat_map(|place| place.tabs).filter(|it| it.is_preloaded);
+    let first = [&inspector::INSPECTOR, &cluster::MENU, &share::DIALOG, &HELP];
+    first
+        .into_iter()
+        .chain(tabs.map(|it: &TabPanel| it.panel))
+        .chain([&history::TRANSCRIPT, &TRACE])
+}
+
+/// Fetches the code of the visible panels, and then the preloaded code.
+#[hook]
+pub fn use_parts(driver: &Handle, layout: &Layout) {
+    let shown = (
+        layout.tab(),
+        layout.shown_drawer(),
+        *layout.overlay,
+        Views::of(driver).shows_all_events(),
+    );
+    let visible = move || {
+        let (tab, drawer, overlay, has_trace) = shown;
+        let panels = [
+            tab.map(of_tab),
+            drawer.map(of_drawer),
+            overlay.map(of_dialog),
+            has_trace.then_some(&TRACE),
+        ];
+        panels.into_iter().flatten()
+    };
+    let handle = driver.clone();
+    use_effect_with(shown, move |_| visible().for_each(|panel| widgets::fetch(panel, &handle)));
+    let handle = driver.clone();
+    let is_line_idle = visible().all(|panel| panel.get().is_some() || panel.has_failed());
+    use_effect_with(is_line_idle, move |&is_line_idle| match is_line_idle {
+        true => platform::when_idle(move || preload(&handle)),
+        false => platform::after(PATIENCE_MS, move || preload(&handle)),
+    });
+    // The service worker, and scripts that drive the page, wait for this attribute.
+    let are_loaded = MENU.get().is_some() && preloaded().all(|panel| panel.get().is_some());
+    use_effect_with(are_loaded, |&are_loaded| {
+        let state = if are_loaded { "loaded" } else { "loading" };
+        let root = platform::document().document_element();
+        let _ = root.map(|root| root.set_attribute("data-parts", state));
+    });
+}
+
+fn preload(driver: &Handle) {
+    fetch_once(&share::KEEP_WORK, driver);
+    fetch_once(&MENU, driver);
+    wasm_bindgen_futures::spawn_local(Driver::fetch_code(&[Code::Language]));
+    preloaded().for_each(|panel| fetch_once(panel, driver));
+}
+
+/// Fetches a part. After a failure, the user decides when to try again.
+fn fetch_once<T: Copy>(part: &'static Part<T>, driver: &Handle) {
+    if !part.has_failed() {
+        widgets::fetch(part, driver);
+    }
+}

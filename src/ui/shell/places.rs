@@ -1,0 +1,158 @@
+//! The card beside the ring: five places, the tabs of the open place, and its result in a strip
+//! that stays in view. The inspector opens as a drawer over it.
+//!
+//! Hidden tabs stay in the document, so that they keep the text typed into them.
+
+use yew::prelude::*;
+
+use super::layout::Drawer;
+use super::page::Page;
+use super::parts;
+use crate::browser::history::CommandBar;
+use crate::browser::widgets::result_strip::{command_status, strip};
+use crate::browser::{platform, widgets};
+use ringscope_page::address::{Place, Tab};
+use ringscope_page::session::Action;
+use ringscope_page::shell::places::{PLACES, place_of, tabs as all_tabs};
+use ringscope_page::text;
+
+pub fn side(page: &Page) -> Html {
+    let layout = &page.layout;
+    if !layout.has_side() {
+        return Html::default();
+    }
+    let open = layout.tab();
+    if let Some(open) = open {
+        page.driver.open_place(PLACES[place_of(open)]);
+    }
+    let drawer = layout.shown_drawer();
+    let class = classes!("card", "side-pane", drawer.map(|_| "has-drawer"));
+    html! {
+        <aside {class} id="panels" aria-label={text!("Panels")}>
+            if let Some(open) = open {
+                { places(page, open) }
+                <div class="place" inert={drawer.is_some()}>
+                    { tabs(page, open) }
+                    { for all_tabs().map(|tab| body(page, tab, open)) }
+                    // A wide tab shows its result beside the form.
+                    if !open.is_wide { { result(page, open) } }
+                </div>
+            }
+            if let Some(drawer) = drawer { { drawer_pane(page, drawer, open.is_some()) } }
+        </aside>
+    }
+}
+
+fn places(page: &Page, open: Tab) -> Html {
+    let places = page.layout.places();
+    let tab = |place: &Place| {
+        let (layout, place) = (page.layout.clone(), *place);
+        let is_open = PLACES[place_of(open)] == place;
+        html! {
+            <button type="button" key={place.id} id={format!("place-{}", place.id)} role="tab"
+                tabindex={if is_open { "0" } else { "-1" }} aria-selected={is_open.to_string()}
+                onclick={move |_| layout.open_place(place)}>
+                <svg viewBox="0 0 20 20" aria-hidden="true"><path d={place.icon} /></svg>
+                { place.label() }
+            </button>
+        }
+    };
+    let ids = places.iter().map(|place| format!("place-{}", place.id)).collect();
+    html! {
+        <div class="places" role="tablist" aria-label={text!("Places")} onkeydown={switch_tab(ids)}>
+            { for places.iter().map(tab) }
+        </div>
+    }
+}
+
+/// The tabs of the open place, if it has more than one.
+fn tabs(page: &Page, open: Tab) -> Html {
+    let tabs = page.layout.tabs_of(PLACES[place_of(open)]);
+    if tabs.len() < 2 {
+        return Html::default();
+    }
+    let tab = |tab: &Tab| {
+        let (layout, tab) = (page.layout.clone(), *tab);
+        let is_open = open == tab;
+        html! {
+            <button type="button" key={tab.id} id={format!("tab-{}", tab.id)} role="tab"
+                tabindex={if is_open { "0" } else { "-1" }} aria-selected={is_open.to_string()}
+                aria-controls={format!("panel-{}", tab.id)}
+                onclick={move |_| layout.open_tab(tab)}>{ tab.label() }</button>
+        }
+    };
+    let ids = tabs.iter().map(|tab| format!("tab-{}", tab.id)).collect();
+    html! {
+        <div class="segments" role="tablist" aria-label={PLACES[place_of(open)].label()} onkeydown={switch_tab(ids)}>
+            { for tabs.iter().map(tab) }
+        </div>
+    }
+}
+
+/// Handles the keys of a tab list: the arrow keys, Home and End open another tab.
+fn switch_tab(ids: Vec<String>) -> Callback<KeyboardEvent> {
+    Callback::from(move |event: KeyboardEvent| {
+        let focused = platform::document().active_element().map(|element| element.id());
+        let at = ids.iter().position(|id| Some(id) == focused.as_ref()).unwrap_or(0);
+        let to = match event.key().as_str() {
+            "ArrowRight" => (at + 1) % ids.len(),
+            "ArrowLeft" => (at + ids.len() - 1) % ids.len(),
+            "Home" => 0,
+            "End" => ids.len() - 1,
+            _ => return,
+        };
+        event.prevent_default();
+        platform::click(&ids[to]);
+        platform::focus(&ids[to]);
+    })
+}
+
+fn body(page: &Page, tab: Tab, open: Tab) -> Html {
+    let is_hidden = tab != open;
+    let content = widgets::draw(parts::of_tab(tab), &page.panel(is_hidden));
+    html! {
+        <div key={tab.id} id={format!("panel-{}", tab.id)} class="panel" role="tabpanel"
+            aria-label={tab.label()} hidden={is_hidden}>
+            <h2 class="aloud">{ tab.label() }</h2>
+            { content }
+        </div>
+    }
+}
+
+/// The result strip of the open place.
+fn result(page: &Page, open: Tab) -> Html {
+    let props = page.panel(false);
+    match command_status(&props, PLACES[place_of(open)]) {
+        Some(status) => strip(&status, None, Html::default()),
+        None => (parts::panels_beside(open).result)(&props),
+    }
+}
+
+/// The inspector or the command bar, over the open tab.
+fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
+    let back = {
+        let (layout, driver) = (page.layout.clone(), page.driver.clone());
+        move |_: MouseEvent| {
+            driver.perform(Action::Select(None));
+            layout.drawer.set(None);
+        }
+    };
+    let (id, label) = match drawer {
+        Drawer::Inspector => ("inspector", text!("Inspector")),
+        Drawer::Commands => ("commands", text!("Command bar")),
+    };
+    html! {
+        <section class="drawer" {id} aria-label={label}>
+            if has_back {
+                <div class="drawer-head">
+                    <button type="button" class="ghost" id="close-drawer" onclick={back}>
+                        <span aria-hidden="true">{ "← " }</span>{ text!("Back") }
+                    </button>
+                    <h2>{ label }</h2>
+                </div>
+            }
+            if drawer == Drawer::Commands { <CommandBar ..page.panel(false) /> }
+            <div class="panel">{ widgets::draw(parts::of_drawer(drawer), &page.panel(false)) }</div>
+        </section>
+    }
+}

@@ -1,0 +1,219 @@
+//! The playback row: step, play, the history slider, time, speed, and skipping ahead.
+
+use std::cell::RefCell;
+use std::rc::Rc;
+
+use web_sys::{HtmlInputElement, HtmlSelectElement};
+use yew::prelude::*;
+
+use super::header::page_menu;
+use super::page::Page;
+use crate::base::{Duration, VirtualTime, hundredths};
+use crate::browser::driver::{Access, Feature, Handle};
+use crate::browser::widgets::popovers;
+use crate::scenario::Line;
+use crate::travel::MarkKind;
+use ringscope_page::history::bar::{HistoryBar, Tick, TickKind, instant_of, share_of};
+use ringscope_page::session::pace::Speed;
+use ringscope_page::session::{Action, Cursor, Stage, lines};
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+use ringscope_page::text::counts::time_text;
+
+const BACK: &str = "M12.5 5L7 10l5.5 5z";
+const FORWARD: &str = "M7.5 5L13 10l-5.5 5z";
+const PLAY: &str = "M6.5 4l9 6-9 6z";
+const PAUSE: &str = "M6 4.5h3v11H6zM11 4.5h3v11h-3z";
+
+/// Number of positions of the slider.
+const BAR_STEPS: f64 = 4_000.0;
+
+/// The slider and the clock, which move in each frame.
+struct TimeDisplay {
+    driver: Access,
+    clock: NodeRef,
+    slider: NodeRef,
+    /// The contents of the slider, as they were drawn last.
+    bar: RefCell<Rc<HistoryBar>>,
+}
+
+impl Feature for TimeDisplay {
+    fn new(driver: Access) -> Self {
+        Self {
+            driver,
+            clock: NodeRef::default(),
+            slider: NodeRef::default(),
+            bar: RefCell::default(),
+        }
+    }
+
+    fn paint(&self, stage: &Stage) {
+        let time = text::number(time_text(stage.cursor_us()));
+        if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
+            let share = share_of(&self.bar.borrow().knots, stage.cursor_us());
+            slider.set_value_as_number((share * BAR_STEPS).round());
+            // Without this text, a screen reader reads the slider's number.
+            let _ = slider.set_attribute("aria-valuetext", &time);
+        }
+        if let Some(clock) = self.clock.cast::<web_sys::Element>() {
+            clock.set_text_content(Some(&time));
+        }
+    }
+}
+
+impl TimeDisplay {
+    /// Goes to a position of the slider, from 0 to 1.
+    fn scrub(&self, share: f64) {
+        let (now, bar) = (self.driver.ask(Cursor).now.0, self.bar.borrow().clone());
+        let instant = instant_of(&bar.knots, share).round() as u64;
+        // On a short run, one step of the slider may be less than a microsecond. Move by one
+        // microsecond, so that the arrow keys still work.
+        let instant = match (instant == now, share > share_of(&bar.knots, now as f64)) {
+            (false, _) => instant,
+            (true, true) => now + 1,
+            (true, false) => now.saturating_sub(1),
+        };
+        self.driver.perform(Action::Scrub(VirtualTime(instant)));
+    }
+}
+
+pub fn playback(page: &Page) -> Html {
+    let (view, driver) = (&page.view, &page.driver);
+    let display = TimeDisplay::of(driver);
+    display.bar.replace(Rc::clone(&view.history_bar));
+    let is_moving = view.playing && view.moves;
+    let play = match is_moving {
+        true => text!("Pause"),
+        false => text!("Play"),
+    };
+    let play_title = match (is_moving, view.playing && view.history_bar.is_at_end) {
+        (true, _) => text!("Pause (Space)"),
+        (false, true) => text!("Play the latest request again (Space)"),
+        (false, false) => text!("Play (Space)"),
+    };
+    let toggle = driver.on_click(|driver| driver.perform(Action::PlayOrPause));
+    let back = driver.on_click(|driver| driver.perform(Action::StepBack));
+    let step = driver.on_click(|driver| driver.perform(Action::Step));
+    html! {
+        <section class="playback" aria-label={text!("Playback")}>
+            <button type="button" id="back" class="round" aria-label={text!("Back one event")}
+                title={text!("Back one event (,)")} disabled={view.history_bar.event.0 <= 1} onclick={back}>
+                { icon(BACK) }
+            </button>
+            <button type="button" id="play" class="round play" aria-label={play} title={play_title}
+                data-plays={is_moving.to_string()} onclick={toggle}>{ icon(if is_moving { PAUSE } else { PLAY }) }</button>
+            <button type="button" id="step" class="round" aria-label={text!("Forward one event")}
+                title={text!("Forward one event, then pause (.)")} onclick={step}>{ icon(FORWARD) }</button>
+            { slider(view, driver) }
+            <span id="clock" class="clock" ref={display.clock.clone()}></span>
+            { speed("speed", view, driver) }
+            { if view.history_bar.is_at_end { skip(view, driver) } else { to_end(driver) } }
+            if *page.layout.presents { { leave(page) } } else if page.is_bare() { { page_menu(page) } }
+        </section>
+    }
+}
+
+fn icon(path: &'static str) -> Html {
+    html! { <svg viewBox="0 0 20 20" aria-hidden="true"><path d={path} /></svg> }
+}
+
+/// The position of the cursor in the history, with a tick for each command and important event.
+fn slider(view: &View, driver: &Handle) -> Html {
+    let oninput = {
+        let driver = driver.clone();
+        move |event: InputEvent| {
+            let input = event.target_unchecked_into::<HtmlInputElement>();
+            TimeDisplay::of(&driver).scrub(input.value_as_number() / BAR_STEPS);
+        }
+    };
+    let tick = |tick: &Tick| {
+        let class = classes!(
+            "tick",
+            match tick.kind {
+                TickKind::Line => "is-line",
+                TickKind::Mark(MarkKind::Named) => "is-named",
+                TickKind::Mark(MarkKind::Failure) => "is-failure",
+                TickKind::Mark(_) => "is-finding",
+            },
+            (!tick.is_past).then_some("is-ahead"),
+        );
+        let style = format!("left:{}%", hundredths(tick.share * 100.0));
+        html! { <i {class} {style} /> }
+    };
+    html! {
+        <div class="slider">
+            <div class="ticks" aria-hidden="true">{ for view.history_bar.ticks.iter().map(tick) }</div>
+            <input id="scrubber" ref={TimeDisplay::of(driver).slider.clone()} type="range" min="0"
+                max={(BAR_STEPS as u32).to_string()} step="1" {oninput}
+                aria-label={text!("Position in history")} />
+        </div>
+    }
+}
+
+fn speed(id: &'static str, view: &View, driver: &Handle) -> Html {
+    let choose = {
+        let driver = driver.clone();
+        move |event: Event| {
+            let chosen = event.target_unchecked_into::<HtmlSelectElement>().value();
+            if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == chosen) {
+                driver.perform(Action::SetSpeed(speed));
+            }
+        }
+    };
+    let option = |speed: Speed| {
+        let selected = speed == view.pace.speed;
+        html! { <option value={speed.label()} {selected}>{ text::of(speed.label()) }</option> }
+    };
+    html! {
+        <select {id} class="ghost" aria-label={text!("Speed")} title={view.pace.words()} onchange={choose}>
+            { for view.pace.choices().into_iter().map(option) }
+        </select>
+    }
+}
+
+/// The menu that skips a span of time.
+fn skip(view: &View, driver: &Handle) -> Html {
+    let span = |id: &'static str, label: &'static str, seconds: u64| {
+        let driver = driver.clone();
+        let onclick = move |_: MouseEvent| {
+            popovers::close_all();
+            // An error is possible only at the end of virtual time.
+            let span = Some(Duration::from_ms(seconds * 1_000));
+            let _ = driver.run(&Line::Run { span, until: None, after: None });
+        };
+        html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
+    };
+    html! {
+        <details class="popover skip upwards" id="skip">
+            <summary title={text!("Let time pass at once, with gossip, hinted handoff and anti-entropy")}>
+                { text!("Skip ahead") }
+            </summary>
+            <div class="sheet menu">
+                { span("pass-1s", text!("Skip 1 s"), 1) }
+                { span("pass-10s", text!("Skip 10 s"), 10) }
+                { span("pass-60s", text!("Skip 1 minute"), 60) }
+                // On a narrow page, the speed menu is here instead of in the row.
+                <label class="is-narrow-only">{ text!("Speed") }{ speed("speed-there", view, driver) }</label>
+            </div>
+        </details>
+    }
+}
+
+/// The button that returns from the past to the end of the branch.
+fn to_end(driver: &Handle) -> Html {
+    // The command cannot fail, since every branch has an end.
+    let onclick = driver.on_click(|driver| drop(driver.run(&lines::go_to_end())));
+    html! {
+        <button type="button" id="end" class="past" {onclick}
+            title={text!("You are viewing the past. Any change starts a new branch.")}>{ text!("Go to end") }</button>
+    }
+}
+
+fn leave(page: &Page) -> Html {
+    let presents = page.layout.presents.clone();
+    html! {
+        <button type="button" class="ghost" id="leave-projector" onclick={move |_| presents.set(false)}>
+            { text!("Exit (Esc)") }
+        </button>
+    }
+}

@@ -1,0 +1,90 @@
+//! The visible events as a list of text, for keyboard users and screen readers.
+
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+
+use super::go;
+use super::screen::Screen;
+use crate::base::EventSeq;
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::widgets::hooks::use_flag;
+use crate::browser::widgets::roving::rove;
+use ringscope_page::session::selection::selection;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+
+#[derive(Properties, PartialEq)]
+pub struct EventListProps {
+    /// A new view updates the list.
+    pub view: Rc<View>,
+    pub driver: Handle,
+    /// Scrolling this element updates the list as well.
+    pub scroller: NodeRef,
+}
+
+/// A list that is closed at first. The arrow keys move in it, Enter selects an event, and G goes to
+/// its time.
+#[component]
+pub fn EventList(props: &EventListProps) -> Html {
+    let driver = props.driver.clone();
+    let open = use_flag(false);
+    let ontoggle = {
+        let open = open.clone();
+        move |event: Event| {
+            let details = event.target_dyn_into::<web_sys::Element>();
+            open.set(details.is_some_and(|details| details.has_attribute("open")));
+        }
+    };
+    let update = use_force_update();
+    use_effect_with((*open, props.scroller.clone()), move |(open, scroller)| {
+        let scroller = scroller.cast::<web_sys::Element>().filter(|_| *open);
+        let on_scroll_end = move |_: &Event| update.force_update();
+        let listener =
+            scroller.map(|scroller| EventListener::new(&scroller, "scrollend", on_scroll_end));
+        move || drop(listener)
+    });
+    let rows = if *open { Screen::of(&driver).list() } else { Vec::new() };
+    let row = |(at, (seq, words)): (usize, (EventSeq, String))| {
+        let tabindex = if at == 0 { "0" } else { "-1" };
+        let onclick = {
+            let driver = driver.clone();
+            move |_| {
+                driver
+                    .select(Screen::of(&driver).event(seq).and_then(|event| selection(&event.kind)))
+            }
+        };
+        let onfocus = {
+            let driver = driver.clone();
+            move |_: FocusEvent| {
+                Screen::of(&driver).hover(Some(seq));
+                Screen::of(&driver).repaint();
+            }
+        };
+        let onkeydown = {
+            let driver = driver.clone();
+            move |event: KeyboardEvent| {
+                if let ("g" | "G", Some(at)) =
+                    (event.key().as_str(), Screen::of(&driver).event(seq))
+                {
+                    event.prevent_default();
+                    event.stop_propagation();
+                    go(&driver, at.at);
+                }
+            }
+        };
+        html! { <button key={seq.0} {tabindex} {onclick} {onfocus} {onkeydown}>{ words }</button> }
+    };
+    html! {
+        <details class="trace-list" {ontoggle}>
+            <summary>{ text!("Events as text") }</summary>
+            if *open {
+                <p>{ text!("Arrow keys: move. Enter: inspect the event. G: go to its time.") }</p>
+                <div class="trace-rows" role="group" aria-label={text!("Visible events")} onkeydown={rove}>
+                    { for rows.into_iter().enumerate().map(row) }
+                </div>
+            }
+        </details>
+    }
+}

@@ -1,0 +1,80 @@
+//! Buttons that select the node, item or request that they name, and the versions of an item.
+
+use yew::prelude::*;
+
+use super::with_nodes;
+use crate::base::{NodeId, RequestId};
+use crate::browser::driver::Handle;
+use crate::node::Address;
+use crate::storage::{Held, ItemKey, Version};
+use ringscope_page::drawing::palette;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::text;
+
+/// A button that selects something.
+pub fn link(driver: &Handle, to: Selection, content: Html) -> Html {
+    let driver = driver.clone();
+    let onclick = move |_: MouseEvent| driver.select(Some(to.clone()));
+    html! { <button type="button" class="link" {onclick}>{ content }</button> }
+}
+
+/// A node's name with its colour.
+pub fn named(node: NodeId) -> Html {
+    html! { <><i class="swatch" style={palette::style(node)} />{ node.to_string() }</> }
+}
+
+pub fn node_link(driver: &Handle, node: NodeId) -> Html {
+    link(driver, Selection::Node(node), named(node))
+}
+
+pub fn item_link(driver: &Handle, key: &ItemKey) -> Html {
+    link(driver, Selection::Item(key.clone()), html! { <code>{ key.to_string() }</code> })
+}
+
+pub fn request_link(driver: &Handle, request: RequestId, operation: &str) -> Html {
+    let content =
+        html! { <><b>{ request.to_string() }</b>{ " " }<code>{ operation.to_owned() }</code></> };
+    link(driver, Selection::Request(request), content)
+}
+
+/// Names a sender or receiver. Only nodes can be selected, not clients.
+pub fn address_link(driver: &Handle, address: Address) -> Html {
+    match address {
+        Address::Node(node) => node_link(driver, node),
+        Address::Client(client) => html! { client.to_string() },
+    }
+}
+
+/// Shows all versions that a node holds, and the context of siblings.
+pub fn held_html(held: &Held) -> Html {
+    let version = |version: &Version| {
+        let item = version.item.as_ref().map(|item| item.to_json());
+        let dot = version.dot();
+        let title = text!(
+            "Version ID and timestamp: write {counter} coordinated by node {node} since process \
+             start {life}",
+            counter = dot.counter,
+            node = dot.node,
+            life = dot.incarnation.0
+        );
+        html! {
+            <div class="version">
+                <code {title}>{ version.stamp.to_string() }</code>
+                <div class="json" title={item.clone()}>
+                    { item.unwrap_or_else(|| text!("deleted (tombstone)").to_owned()) }
+                </div>
+                if let Some(lock) = version.lock() {
+                    <b class="stale-mark">{ text!("locked by transaction {request}", request = lock.by) }</b>
+                }
+            </div>
+        }
+    };
+    html! {
+        <>
+            { for held.versions().iter().map(version) }
+            if held.keeps_siblings() {
+                <div class="context">{ with_nodes(text!("context {context}"), &[("context", html! { <code>{ held.context().to_string() }</code> })]) }</div>
+            }
+        </>
+    }
+}

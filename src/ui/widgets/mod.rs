@@ -1,0 +1,16 @@
+//! Small components and hooks that several features use.
+
+pub mod code_field;
+pub mod fields;
+pub mod hooks;
+pub mod links;
+mod panel;
+pub mod popovers;
+pub mod result_strip;
+pub mod roving;
+pub mod size;
+mod text_nodes;
+
+pub use panel::{Draw, PanelProps, PlacePanels, TabPanel, draw, fetch, missing};
+pub use result_strip::tone_class;
+pub use text_nodes::with_nodes;

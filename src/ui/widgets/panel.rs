@@ -1,0 +1,92 @@
+//! Panels: pieces of the page that a feature draws, and whose code may load later.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::browser::driver::Handle;
+use crate::browser::platform::parts::Part;
+use ringscope_page::address::Tab;
+use ringscope_page::shell::view::View;
+use ringscope_page::text;
+
+/// The properties of all panels.
+#[derive(Clone, Properties, PartialEq)]
+pub struct PanelProps {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    /// Whether the panel is hidden, and need not compute its contents.
+    #[prop_or_default]
+    pub is_hidden: bool,
+}
+
+pub type Draw = fn(&PanelProps) -> Html;
+
+/// The browser half of a place.
+pub struct PlacePanels {
+    pub tabs: &'static [TabPanel],
+    /// Draws the strip below the tabs, unless a command's result is there.
+    pub result: Draw,
+}
+
+/// The panel of a tab.
+pub struct TabPanel {
+    pub tab: Tab,
+    pub panel: &'static Part<Draw>,
+    /// Whether its code loads before it is opened, when the line is idle.
+    pub is_preloaded: bool,
+}
+
+impl TabPanel {
+    pub const fn new(tab: Tab, panel: &'static Part<Draw>) -> Self {
+        Self { tab, panel, is_preloaded: true }
+    }
+
+    /// For a panel that is large, and that most visitors never open.
+    pub const fn on_demand(self) -> Self {
+        Self { is_preloaded: false, ..self }
+    }
+}
+
+/// Fetches the code of a part, and redraws the page with the result.
+pub fn fetch<T: Copy>(part: &'static Part<T>, driver: &Handle) {
+    if part.get().is_some() {
+        return;
+    }
+    if part.has_failed() {
+        part.forget_failure();
+        driver.redraw();
+    }
+    let driver = driver.clone();
+    wasm_bindgen_futures::spawn_local(async move {
+        // The part keeps a failure, and `draw` shows it.
+        let _ = part.load().await;
+        driver.redraw();
+    });
+}
+
+/// Draws a panel, or a message while its code is missing.
+pub fn draw(part: &'static Part<Draw>, props: &PanelProps) -> Html {
+    match part.get() {
+        Some(draw) => draw(props),
+        None if props.is_hidden => Html::default(),
+        None => missing(part, &props.driver),
+    }
+}
+
+/// Says that a part is loading, or that this has failed.
+pub fn missing<T: Copy>(part: &'static Part<T>, driver: &Handle) -> Html {
+    if !part.has_failed() {
+        return html! { <p class="hint" role="status">{ text!("Loading …") }</p> };
+    }
+    let driver = driver.clone();
+    html! {
+        <div class="problem" role="alert">
+            <p>
+                { text!("This part of the page could not be loaded. Check the connection and try again. \
+                         If that does not help, reload the page.") }
+            </p>
+            <button type="button" onclick={move |_| fetch(part, &driver)}>{ text!("Try again") }</button>
+        </div>
+    }
+}

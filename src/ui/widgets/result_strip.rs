@@ -1,0 +1,52 @@
+//! The result strip of the open place, with the outcome of the last action there. It stays in view
+//! while the tab above it scrolls.
+
+use yew::prelude::*;
+
+use super::PanelProps;
+use ringscope_page::address::Place;
+use ringscope_page::session::transcript::{Entry, Outcome};
+use ringscope_page::story::{Status, Tone};
+use ringscope_page::{data, text};
+
+/// `json` is the item that was read.
+pub fn strip(status: &Status, json: Option<String>, button: Html) -> Html {
+    let role = (status.tone == Tone::Bad).then_some("alert");
+    html! {
+        <div class={classes!("outcome", tone_class(status.tone))} id="result" {role}>
+            <p title={status.detail.clone()}><b>{ &status.title }</b>{ " " }<span>{ &status.detail }</span></p>
+            { button }
+            if let Some(json) = json { <pre id="result-item" tabindex="0">{ json }</pre> }
+        </div>
+    }
+}
+
+/// Returns the outcome of the place's last command, if the command sent no request and is the
+/// latest one.
+pub fn command_status(props: &PanelProps, place: Place) -> Option<Status> {
+    let number = props.driver.begun_in(place)?;
+    let mut commands =
+        props.view.transcript.iter().filter(|it| !matches!(it.outcome, Outcome::Happened(..)));
+    let Entry { outcome, request, line, .. } =
+        commands.next().filter(|entry| entry.number == number)?;
+    match outcome {
+        Outcome::Failed(why) if request.is_none() => {
+            Some(Status::new(Tone::Bad, text!("Failed:"), why.clone()))
+        }
+        Outcome::Done(output) if request.is_none() && place == data::PLACE => {
+            let output = if output.is_empty() { line } else { output };
+            Some(Status::new(Tone::Good, text!("Done:"), output.clone()))
+        }
+        _ => None,
+    }
+}
+
+/// The CSS class with the tone's colour.
+pub fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Plain => "is-plain",
+        Tone::Good => "is-good",
+        Tone::Warn => "is-warning",
+        Tone::Bad => "is-bad",
+    }
+}
