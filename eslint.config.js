@@ -41,7 +41,6 @@ const EXEMPT_TESTS = [
   "tests/e2e/page.mjs",
   "tests/e2e/panels.test.mjs",
   "tests/e2e/parts.test.mjs",
-  "tests/e2e/profile.mjs",
   "tests/e2e/ring.test.mjs",
   "tests/e2e/share.test.mjs",
   "tests/e2e/shots.mjs",

@@ -3,7 +3,7 @@
 //
 // This runs before the first paint, so that the page never shows two languages at once. It contains the texts that
 // are shown until the engine has loaded, and starts to fetch the catalogue with all others. English needs neither.
-// src/ui/text/language.rs lists the same languages.
+// crates/page/src/text/language.rs lists the same languages.
 {
   const WORDS = {
     de: {

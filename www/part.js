@@ -1,74 +1,45 @@
 
-// Fetches a part of the engine. The loader of wasm-split calls this instead of `fetch`, for two reasons: some hosts send
-// wasm files with a wrong MIME type, and several parts share one file, of which an address names the range of bytes:
+// Fetches a piece of the engine. The loader of wasm-split calls this instead of `fetch`: many hosts neither compress wasm
+// nor send its MIME type, and several pieces share one file, of which an address names the range of bytes:
 // "shared.wasm#270-566". xtask/src/page/parts.rs appends this file to that loader.
 async function fetchPart(address) {
-  await rareFunctions();
-  const [file, bytes] = address.split("#");
-  const content = await (bytes ? shared(file) : fetchBytes(file));
-  const part = bytes ? content.slice(...bytes.split("-").map(Number)) : content;
-  return new Response(part, { headers: { "content-type": "application/wasm" } });
+  const [file, range] = address.split("#");
+  const piece = (await partFile(file)).slice(...range.split("-").map(Number));
+  return new Response(piece, { headers: { "content-type": "application/wasm" } });
 }
 
-const sharedFiles = new Map();
+// Delays before the second and the third attempt to fetch a file.
+const RETRY_MS = [400, 1_600];
+const partFiles = new Map();
 
-function shared(file) {
-  if (!sharedFiles.has(file)) {
-    const content = fetchBytes(file);
-    // After a failure, the next call fetches the file again.
-    content.catch(() => sharedFiles.delete(file));
-    sharedFiles.set(file, content);
+function partFile(file) {
+  if (!partFiles.has(file)) {
+    let content = fetchWasm(file);
+    for (const ms of RETRY_MS) {
+      content = content.catch(() => new Promise((resolve) => setTimeout(resolve, ms)).then(() => fetchWasm(file)));
+    }
+    content.catch(() => {
+      // The next call fetches the file again. www/offline.js checks whether a new version has replaced it.
+      partFiles.delete(file);
+      dispatchEvent(new Event("part-failed"));
+    });
+    partFiles.set(file, content);
   }
-  return sharedFiles.get(file);
+  return partFiles.get(file);
 }
 
-async function fetchBytes(file) {
-  const response = await fetch(file);
+async function fetchWasm(file) {
+  // The single-file version decompresses its files itself: www/single.js.
+  const isPacked = typeof DecompressionStream === "function" && !globalThis.document?.documentElement.hasAttribute("data-one-file");
+  const response = await fetch(isPacked ? `${file}.gz` : file);
   if (!response.ok) throw new Error(`${file}: HTTP status ${response.status}`);
-  return response.arrayBuffer();
+  let bytes = new Uint8Array(await response.arrayBuffer());
+  // A compressed file begins with the byte 0x1f. If the host sends `Content-Encoding: gzip`, the browser has decompressed it.
+  if (bytes[0] === 0x1f) {
+    const plain = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
+    bytes = new Uint8Array(await new Response(plain).arrayBuffer());
+  }
+  // Some hosts answer a request for a missing file with a page.
+  if (String.fromCharCode(...bytes.subarray(0, 4)) !== "\0asm") throw new Error(`${file} is not WebAssembly`);
+  return bytes;
 }
-
-// Rare functions, which a first visit does not need (xtask/src/page/rare.rs). They load as soon as the page has started,
-// before any part. On other visits, www/start.js or www/single.js has fetched them already, as `rareBytes`.
-const RARE = "./engine_rare.wasm";
-let loading;
-let isAdded = false;
-let resolveAdded;
-const added = new Promise((resolve) => (resolveAdded = resolve));
-
-function rareFunctions() {
-  const compiled = async () => WebAssembly.compile(globalThis.rareBytes ?? (await fetchBytes(RARE)));
-  loading ??= compiled().then(addRare);
-  loading.catch(() => (loading = undefined));
-  // `loadRare` may add the functions first. Then this need not wait for its own request, which may still fail.
-  return Promise.race([added, loading]);
-}
-
-function addRare(compiled) {
-  if (!isAdded) new WebAssembly.Instance(compiled, { main: initSync() });
-  isAdded = true;
-  resolveAdded();
-}
-
-/**
- * Called by the engine when it needs a rare function that has not loaded yet. Wasm cannot wait for a promise, so this
- * blocks the page until the file has arrived. `place` is the function's index in the engine's table;
- * `target/parts/rare.txt` has its name.
- */
-export function loadRare(place) {
-  if (isAdded) return;
-  performance.mark(`rare function ${place}`);
-  addRare(new WebAssembly.Module(globalThis.rareBytes ?? fetchBlocking(RARE)));
-}
-
-function fetchBlocking(file) {
-  const request = new XMLHttpRequest();
-  request.open("GET", file, false);
-  // A synchronous request cannot return bytes, only text. This charset gives one character for each byte.
-  request.overrideMimeType("text/plain; charset=x-user-defined");
-  request.send();
-  if (request.status !== 200) throw new Error(`${file}: HTTP status ${request.status}`);
-  return Uint8Array.from(request.responseText, (character) => character.charCodeAt(0));
-}
-
-globalThis.addEventListener("engine-started", () => rareFunctions().catch(() => {}));

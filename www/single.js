@@ -21,9 +21,6 @@
   };
 
   try {
-    // Decompressed before the start, because the engine cannot wait for a promise: see `loadRare` in www/part.js.
-    const rare = document.querySelector('[id$="_rare.wasm"]');
-    if (rare) window.rareBytes = await wasm(rare.id).arrayBuffer();
     await START({ module_or_path: wasm("engine") });
   } catch (error) {
     window.cannotLoad(error);

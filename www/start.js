@@ -6,33 +6,13 @@ import start, * as bindings from "./engine.js";
 // For the browser's console and for benchmarks.
 window.wasmBindings = bindings;
 
-// The file of the rare functions, which load later on a first visit: see www/part.js. The build makes this empty if
-// the engine is a single file.
-const RARE = "./engine_rare.wasm";
-
-/**
- * Fetches the rare functions before the engine starts, unless this looks like a first visit. Other visits may need them
- * at once. `loadRare` in www/part.js could then be too slow, or fail offline: its blocking request bypasses the service
- * worker.
- */
-async function fetchRareFunctions() {
-  const hasWorker = self.origin !== "null" && Boolean(navigator.serviceWorker?.controller);
-  if (RARE && (hasWorker || location.search || location.hash)) {
-    // Only fetched, not compiled yet: Firefox compiles one file at a time, so compiling would delay the main file.
-    window.rareBytes = await (await fetch(RARE)).arrayBuffer();
-  }
-}
-
 /** Returns a response with the engine's main file, which updates the progress bar as it arrives. */
 async function fetchEngine() {
   // Firefox has this since version 113.
   const canDecompress = typeof DecompressionStream === "function";
   const response = await fetch(canDecompress ? "./engine.wasm.gz" : "./engine.wasm");
-  const rare = fetchRareFunctions();
   let received = 0;
   const count = new TransformStream({
-    // The engine starts at the end of this stream, which therefore waits for the rare functions.
-    flush: () => rare,
     transform(piece, rest) {
       received += piece.byteLength;
       // Looked up each time: an error message removes the bar, and the opening animation replaces it.

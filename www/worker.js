@@ -3,7 +3,7 @@
 //   page ── { script, module, file, options } ──▶ worker     once
 //   page ── "next" ──▶ worker ── a batch of rows, as bytes ──▶ page    whenever the page has room for more
 //
-// or it runs a long computation (src/ui/background), until that is complete or the page terminates the worker:
+// or it runs a long computation (src/ui/load/background.rs), until that is complete or the page terminates the worker:
 //
 //   page ── { script, module, task } ──▶ worker ── reports, as bytes ──▶ page
 

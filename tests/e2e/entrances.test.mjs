@@ -185,24 +185,23 @@ test("links of earlier versions show their commands, and a damaged link shows a 
   }
 });
 
-test("each entrance requests its own parts before the engine has loaded, and counts their bytes", async () => {
-  const part = (name, packedBytes) => ({ name: `${name}.wasm`, bytes: 3 * packedBytes, packedBytes });
-  const parts = { lesson: [part("scripts", 20), part("lessons", 3)], run: [part("scripts", 20)] };
+test("each entrance requests its own parts before the engine has loaded", async () => {
+  const parts = { lesson: ["scripts.wasm", "lessons.wasm"], run: ["scripts.wasm"] };
   const html = (await built("index.html")).replace(/(?<=id="entrance-data">)[^<]*/, (json) =>
-    JSON.stringify({ ...JSON.parse(json), main: part("main", 100), parts }).replaceAll("<", "\\u003c"),
+    JSON.stringify({ ...JSON.parse(json), parts }).replaceAll("<", "\\u003c"),
   );
   const [lesson, run] = [["scripts.wasm.gz", "lessons.wasm.gz"], ["scripts.wasm.gz"]];
   const live = html.replace("<head>", '<head><meta name="ringscope-live" content="live">');
   const saveWork = () => sessionStorage.setItem(`ringscope/tab${location.pathname}`, "work");
-  for (const [rest, expected, bytes, { prepare, index = html } = {}] of [
-    ["", [], 100],
-    ["?lesson=01-ring", lesson, 123],
-    ["?lesson=01-ring&scenario=crash+B", lesson, 123],
-    ["?scenario=crash+B", run, 120],
-    ["#panel=item&run=AQ", run, 120],
-    ["", run, 120, { prepare: saveWork }],
-    ["", run, 120, { index: live }],
-    ["?scenario=crash+B", ["scripts.wasm"], 360, { prepare: () => delete window.DecompressionStream }],
+  for (const [rest, expected, { prepare, index = html } = {}] of [
+    ["", []],
+    ["?lesson=01-ring", lesson],
+    ["?lesson=01-ring&scenario=crash+B", lesson],
+    ["?scenario=crash+B", run],
+    ["#panel=item&run=AQ", run],
+    ["", run, { prepare: saveWork }],
+    ["", run, { index: live }],
+    ["?scenario=crash+B", ["scripts.wasm"], { prepare: () => delete window.DecompressionStream }],
   ]) {
     const page = await newPage(browser);
     if (prepare) await page.addInitScript(prepare);
@@ -211,7 +210,6 @@ test("each entrance requests its own parts before the engine has loaded, and cou
     const requested = Promise.all(expected.map((name) => page.waitForRequest(address(name))));
     await page.goto(address(rest), { waitUntil: "commit" });
     await requested;
-    assert.equal(await page.locator("html[data-engine-bytes]").getAttribute("data-engine-bytes"), String(bytes), rest);
     const preloaded = await page.locator("link[rel=preload]").evaluateAll((links) => links.map((it) => it.getAttribute("href")));
     assert.deepEqual(preloaded.filter((name) => name.includes(".wasm") && !MAIN_FILE.test(name)), expected, rest);
     await page.context().close();

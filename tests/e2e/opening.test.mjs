@@ -1,5 +1,5 @@
 // The opening: its stored picture must be what the page draws, it must move before the engine has loaded, and
-// the engine must take over without a jump. See src/ui/opening.rs.
+// the engine must take over without a jump. See crates/page/src/session/opening.rs.
 //
 // `cargo xtask opening` takes the pictures again: look at the page before committing them.
 

@@ -73,6 +73,7 @@ export async function show(page, tab) {
 export async function openCommands(page) {
   await closeDialog(page);
   if (!(await page.locator("#command").isVisible())) await page.dispatchEvent("#open-commands", "click");
+  await page.locator("#commands .transcript").waitFor({ state: "attached" });
 }
 
 /** Enters a line in the command bar. */

@@ -1,8 +1,8 @@
-// Panels whose code loads after the page can be used: src/ui/parts.rs.
+// Which code loads when: src/ui/shell/parts.rs and xtask/src/page/groups.rs.
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { command, newest, rests, says, show } from "./page.mjs";
+import { command, newest, openLoaded, rests, says, show } from "./page.mjs";
 import { PARTS, closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
 
 const browsers = {};
@@ -13,7 +13,7 @@ before(async () => {
 after(() => Promise.all(Object.values(browsers).map((browser) => browser.close())));
 afterEach(closePages);
 
-const PART = /_cluster\.wasm$/;
+const PART = /_cluster\.wasm/;
 const panel = (page) => page.locator("#panel-faults");
 const fields = (page) => panel(page).locator("#fault-node");
 
@@ -42,10 +42,10 @@ for (const name of ["chromium", "firefox"]) {
 
   test(`${name}: the inspector shows what was selected before its part has loaded`, async () => {
     const page = await newPage(browsers[name]);
-    // The run is paused and no other part arrives, so nothing else redraws the page.
-    await hold(page, PARTS);
-    const deliver = await hold(page, /_(inspect|late|shared)\.wasm$/);
-    await open(page, "?autoplay=false");
+    // The run is paused, and the part of the open tab does not arrive, so nothing else redraws the page.
+    const deliver = await hold(page, PARTS);
+    await hold(page, /_data\.wasm/);
+    await open(page, "?autoplay=false#panel=query");
     await page.locator('.ring [aria-label^="Node B,"]').click();
     const inspector = page.locator("#inspector");
     await inspector.getByText("Loading …").waitFor();
@@ -57,69 +57,150 @@ for (const name of ["chromium", "firefox"]) {
 
   test(`${name}: a part that cannot be fetched can be tried again`, async () => {
     const page = await newPage(browsers[name]);
-    let isDown = true;
-    await page.route(PART, (route) => (isDown ? route.abort() : route.continue()));
+    await failUntilClick(page, (route) => route.abort());
     await open(page, "#panel=faults");
     const alert = panel(page).getByRole("alert");
     await alert.waitFor();
     assert.match(await alert.textContent(), /could not be loaded/);
-    isDown = false;
     await alert.getByRole("button", { name: "Try again" }).click();
     await fields(page).waitFor();
   });
 
-  test(`${name}: a first visit needs none of the functions that load later`, async () => {
+  test(`${name}: a part whose first request fails is fetched again by itself`, async () => {
     const page = await newPage(browsers[name]);
-    await holdRare(page);
-    await useItems(page);
-    // target/parts/rare.txt names them, and `cargo xtask profile` records anew what a first visit needs.
-    assert.deepEqual(await early(page), []);
-    assert.deepEqual(page.complaints, []);
+    let requests = 0;
+    await page.route(PART, (route) => (requests++ === 0 ? route.fulfill({ status: 503 }) : route.continue()));
+    await open(page, "#panel=faults");
+    await fields(page).waitFor();
+    assert.equal(requests, 2);
   });
 
-  test(`${name}: a function that is needed before its file has loaded is fetched at once`, async () => {
+  test(`${name}: the bare page is usable with its main file alone`, async () => {
     const page = await newPage(browsers[name]);
-    await holdRare(page);
-    await useItems(page);
-    await page.fill("#item", "{");
-    await page.click("#put");
-    await page.locator('#result[role="alert"]').waitFor();
-    assert.equal((await early(page)).length, 1);
+    await hold(page, PARTS);
+    await open(page, "#panel=item");
+    await rests(page);
+    await page.fill("#key", "K");
+    for (const [button, words] of [["put", /^Write succeeded/], ["get", /^Read succeeded/]]) {
+      await page.click(`#${button}`);
+      await says(page, words);
+      await rests(page);
+    }
+    await page.click('[data-step="c"]');
+    await page.locator('.ring [aria-label*="down"]').first().waitFor();
     assert.deepEqual(page.complaints, []);
   });
 }
 
+test("a page instead of a part is a failure, not a broken part", async () => {
+  const page = await newPage(browsers.chromium);
+  await failUntilClick(page, (route) => route.fulfill({ body: "<!doctype html>" }));
+  await open(page, "#panel=faults");
+  await panel(page).getByRole("button", { name: "Try again" }).click();
+  await fields(page).waitFor();
+});
+
+test("a script is usable with the files of its entrance", async () => {
+  const page = await newPage(browsers.chromium);
+  await hold(page, /_(?!bg\.|entrances\.|run\.)\w+\.wasm/);
+  await open(page, `?scenario=${encodeURIComponent("cluster nodes=4\nput Cities rome '{}'\nget Cities rome")}`);
+  await says(page, /^Read succeeded/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("a lesson is usable with the files of its entrance, and no other cluster is shown before", async () => {
+  const page = await newPage(browsers.chromium);
+  await hold(page, /_(?!bg\.|entrances\.|lessons\.)\w+\.wasm/);
+  await open(page, "?lesson=05-stale-read");
+  const shown = await page.evaluate(() => ["#lesson-title", "#cluster-chip summary"].map((it) => document.querySelector(it).textContent));
+  assert.match(shown[0], /Stale reads/);
+  assert.match(shown[1], /R 1.*W 1/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("DynamoDB's API, files and the lab load when they are first used", async () => {
+  const page = await newPage(browsers.chromium);
+  const fetched = [];
+  page.on("request", (request) => fetched.push(...(request.url().match(/(?<=_)(api|files|compare|find|lab|editor)(?=\.wasm)/g) ?? [])));
+  await open(page);
+  await command(page, "get Airports DEN");
+  await page.locator('html[data-parts="loaded"]').waitFor({ state: "attached" });
+  assert.deepEqual(fetched, []);
+  await command(page, "call ListTables");
+  await page.locator("#commands").getByText(/TableNames.*Airports/).waitFor();
+  assert.deepEqual(fetched, ["api"]);
+});
+
+test("typed commands keep their order while the code of one loads", async () => {
+  const page = await newPage(browsers.chromium);
+  const deliver = await hold(page, /_api\.wasm/);
+  await open(page);
+  await command(page, "call ListTables");
+  await command(page, "crash B");
+  deliver();
+  await page.locator("#commands").getByText("crash B").waitFor();
+  assert.match(await page.locator("#commands .transcript").textContent(), /crash B.*call ListTables/s);
+});
+
+test("a command can be typed before the code of the command bar has loaded", async () => {
+  const page = await newPage(browsers.chromium);
+  const deliver = await hold(page, PARTS);
+  await open(page, "?autoplay=false");
+  await page.keyboard.press("/");
+  await page.locator("#command:focus").waitFor();
+  await page.keyboard.type("put Airports k '{}'\n");
+  deliver();
+  await page.locator("#commands .transcript").getByText("put Airports k '{}'").waitFor();
+  assert.equal(await page.locator("html[data-projector]").count(), 0, "the p was no shortcut");
+});
+
+test("a query says that the API is loading, and in the result strip that this has failed", async () => {
+  const page = await newPage(browsers.chromium);
+  const deliver = await hold(page, /_api\.wasm/, (route) => route.abort());
+  await open(page, "#panel=query");
+  await page.click("#tables-run");
+  await page.locator("#panel-query").getByText("Loading …").waitFor();
+  deliver();
+  await page.locator('#result[role="alert"]', { hasText: "could not be loaded" }).waitFor();
+  await page.unroute(/_api\.wasm/);
+  await page.locator("#panel-query").getByRole("button", { name: "Try again" }).click();
+  await page.click("#tables-run");
+  await page.locator("#panel-query table").waitFor();
+});
+
+test("a tab keeps its work when it reloads because its parts are gone", async () => {
+  const page = await newPage(browsers.chromium);
+  await openLoaded(page);
+  await command(page, "crash B");
+  await page.route(/_compare\.wasm/, (route) => route.fulfill({ status: 404 }));
+  await show(page, "compare");
+  await page.locator("#panel-compare").getByRole("alert").waitFor();
+  await page.unroute(/_compare\.wasm/);
+  await page.reload();
+  await page.locator('.ring [aria-label^="Node B,"][aria-label*="down"]').waitFor();
+});
+
+test("a script that calls DynamoDB's API waits for its code", async () => {
+  const page = await newPage(browsers.chromium);
+  const script = `cluster\ntable Cities\ncall PutItem '{"TableName":"Cities","Item":{"id":{"S":"rome"}}}'\nget Cities rome`;
+  await open(page, `?scenario=${encodeURIComponent(script)}`);
+  await says(page, /^Read succeeded/);
+  assert.equal(await page.locator("#address-mistakes").count(), 0);
+});
+
+/** Lets each request for the part fail until the first click. An attempt that was under way must not end the failure. */
+async function failUntilClick(page, fail) {
+  await page.addInitScript(() => addEventListener("click", () => (window.hasClicked = true), true));
+  await page.route(PART, async (route) => ((await page.evaluate(() => window.hasClicked)) ? route.continue() : fail(route)));
+}
+
 /** Holds back files until the returned function is called. */
-async function hold(page, files) {
+async function hold(page, files, answer = (route) => route.continue()) {
   let deliver;
   const delivered = new Promise((resolve) => (deliver = resolve));
   await page.route(files, async (route) => {
     await delivered;
-    await route.continue();
+    await answer(route);
   });
   return deliver;
-}
-
-/** Holds back the file of rare functions, unless the engine waits for it. */
-const holdRare = (page) =>
-  page.route(/_rare\.wasm$/, (route) => (route.request().resourceType() === "xhr" ? route.continue() : undefined));
-
-/** Returns the rare functions that the engine had to wait for. */
-const early = (page) =>
-  page.evaluate(() => {
-    const marks = performance.getEntriesByType("mark").map((mark) => mark.name);
-    return marks.filter((name) => name.startsWith("rare function"));
-  });
-
-async function useItems(page) {
-  await open(page);
-  await rests(page);
-  await show(page, "item");
-  await page.fill("#key", "K");
-  await page.fill("#item", "{}");
-  for (const [button, words] of [["put", /^Write succeeded/], ["get", /^Read succeeded/]]) {
-    await page.click(`#${button}`);
-    await says(page, words);
-    await rests(page);
-  }
 }

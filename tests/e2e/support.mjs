@@ -95,8 +95,8 @@ async function shortSample() {
   return JSON.stringify({ ...sample, rows });
 }
 
-/** The files that load after the page can be used, except the rare functions: src/ui/parts.rs. */
-export const PARTS = /_(?!bg\.|rare\.)\w+\.wasm$/;
+/** The engine's files beside its main one: src/ui/shell/parts.rs. */
+export const PARTS = /_(?!bg\.)\w+\.wasm(\.gz)?$/;
 
 /** Delays each part by two to four seconds, so that they arrive one by one, as on a slow connection. */
 function delayParts(context) {

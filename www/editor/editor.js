@@ -17,7 +17,7 @@ style.rel = "stylesheet";
 style.href = src.replace(/\.js$/, ".css");
 document.head.append(style);
 
-// The page handles Tab and Ctrl+Enter itself: src/ui/panels/code_field.rs. By default, Tab moves the focus instead of
+// The page handles Tab and Ctrl+Enter itself: src/ui/widgets/code_field.rs. By default, Tab moves the focus instead of
 // indenting, so that keyboard users can leave the editor.
 setIgnoreTab(true);
 const keys = Object.fromEntries(Object.entries(defaultKeymap).filter(([key]) => !/tab|^mod\+enter$|\+m$/i.test(key)));

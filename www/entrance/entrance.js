@@ -10,11 +10,8 @@ import { showFrame } from "./frame.js";
 import { lessonStart } from "./lesson.js";
 
 /**
- * @typedef {{ name: string, bytes: number, packedBytes: number }} WasmFile
- *
  * @typedef {object} Build
- * @property {WasmFile} main
- * @property {Record<string, WasmFile[] | undefined>} parts the parts that each kind of entrance needs
+ * @property {Record<string, string[] | undefined>} parts the files that each kind of entrance needs
  * @property {Record<string, string[]>} lessons for each language, the paths of its lessons below `lessons/`
  * @property {string} dictionary the dictionary of links to runs
  */
@@ -39,15 +36,13 @@ function enter() {
 }
 
 /**
- * Requests the parts of the engine that these kinds of entrance need, and tells the progress bar their size.
+ * Requests the parts of the engine that these kinds of entrance need.
  * @param {string[]} kinds
  */
 function preloadParts(kinds) {
-  const parts = new Map(kinds.flatMap((kind) => build.parts[kind] ?? []).map((file) => [file.name, file]));
+  const files = new Set(kinds.flatMap((kind) => build.parts[kind] ?? []));
   const isPacked = typeof DecompressionStream === "function";
-  for (const name of parts.keys()) preload(isPacked ? `${name}.gz` : name);
-  const sizes = [build.main, ...parts.values()].map((file) => (isPacked ? file.packedBytes : file.bytes));
-  document.documentElement.dataset.engineBytes = String(sizes.reduce((sum, size) => sum + size));
+  for (const name of files) preload(isPacked ? `${name}.gz` : name);
 }
 
 /**

@@ -1,5 +1,5 @@
 // Plays the opening animation while the engine loads: the first write of the default cluster, from recorded messages
-// and pictures. Then the engine continues from the same virtual time. See src/ui/opening.rs.
+// and pictures. Then the engine continues from the same virtual time. See crates/page/src/session/opening.rs.
 
 (() => {
   const root = document.documentElement;
@@ -87,7 +87,7 @@
     button.setAttribute("aria-label", playing ? "Pause" : "Play");
   }
 
-  // Whether the tab was reloaded, so that the page will restore its work: see src/ui/tab_work.rs.
+  // Whether the tab was reloaded, so that the page will restore its work: see src/ui/share/tab_work.rs.
   function hasSavedWork() {
     try {
       return parent === window && sessionStorage.getItem(`ringscope/tab${location.pathname}${location.search}`) !== null;

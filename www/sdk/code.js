@@ -1,6 +1,6 @@
 // Runs the code that the reader writes in the tab SDK code, in a worker: provides the AWS SDK, a connection to the
 // page's cluster, and a console. `cargo xtask` bundles this file with the SDK (xtask/src/page/sdk.rs). The page puts
-// the reader's code before it, as the function `written` (src/ui/code/mod.rs).
+// the reader's code before it, as the function `written` (crates/page/src/data/code/mod.rs).
 //
 //   message to the page                              answer
 //   [id, "request", operation, body]                 [id, status, body]

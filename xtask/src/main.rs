@@ -21,7 +21,6 @@ mod opening;
 mod package;
 mod page;
 mod play;
-mod profile;
 mod project;
 mod publish;
 mod server;
@@ -84,8 +83,6 @@ enum Task {
     Text,
     /// Regenerate the messages and pictures in www/opening from the engine and the page
     Opening,
-    /// Record which functions of the engine a first visit runs; the others load later
-    Profile,
     /// Build the page for Trunk, which runs this as its build hook
     Trunk {
         /// Build the page with both `dist` and Trunk, and compare the files
@@ -121,7 +118,6 @@ fn run(project: &Project, task: Task) -> anyhow::Result<()> {
         Task::Tidy => tidy::run(project),
         Task::Text => tidy::write_texts(project),
         Task::Opening => opening::run(project),
-        Task::Profile => profile::run(project),
         Task::Trunk { compare: true } => trunk::compare(project),
         Task::Trunk { compare: false } => trunk::build(project),
         Task::Data => data::run(project),

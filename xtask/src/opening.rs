@@ -1,6 +1,6 @@
 //! `cargo xtask opening`: regenerates the messages and pictures that the page shows until the
 //! engine has loaded. The tests that compare them with the real engine also write them; see
-//! `src/ui/opening.rs`.
+//! `crates/page/src/session/opening.rs`.
 
 use crate::page::Build;
 use crate::project::{Project, run as run_command};

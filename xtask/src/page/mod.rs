@@ -9,10 +9,9 @@
 
 mod assets;
 mod editor;
+mod groups;
 mod imports;
 mod parts;
-pub mod profile;
-mod rare;
 mod sdk;
 
 use crate::compress::{gzip, small_gzip};
@@ -48,9 +47,9 @@ const SMALL: [&str; 3] = ["-Oz", "--low-memory-unused", "--reorder-functions-by-
 
 /// Size of the files for which `wasm-opt` takes longer to start than it is worth: most of those that
 /// parts share.
-const TINY: usize = 4096;
+const TINY: usize = 16 << 10;
 
-/// Names each instance of a generic function after its types, as `profile.txt` needs it.
+/// Names each instance of a generic function after its types, which [`SMALL`] sorts by.
 const NAMES: &str =
     "--config=target.wasm32-unknown-unknown.rustflags=['-Csymbol-mangling-version=v0']";
 
@@ -104,9 +103,9 @@ fn build_with_api(project: &Project, folder: &Path, api: Build) -> Result<()> {
 pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
-            parts::build_engine(project, folder, false)?;
+            let pieces = parts::build_engine(project, folder)?;
             optimise(project, folder, &SMALL)?;
-            parts::join_shared(folder)?;
+            groups::join(folder, &pieces)?;
         }
         Build::Quick => build_module(
             project,
@@ -115,15 +114,6 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
         )?,
     }
     write_around(project, how, folder)
-}
-
-/// Builds the page with an engine that records which of its functions run, and returns its folder.
-pub fn build_recording(project: &Project) -> Result<PathBuf> {
-    let dist = empty_dist(project)?;
-    parts::build_engine(project, &dist, true)?;
-    parts::join_shared(&dist)?;
-    write_around(project, Build::Release, &dist)?;
-    Ok(dist)
 }
 
 /// Writes everything around the engine.

@@ -1,20 +1,18 @@
-//! Builds the page's engine in parts: a main file, and one file for each part that
-//! `src/ui/parts.rs` declares.
+//! Builds the page's engine in pieces: a main file, one piece for each file that a `part!` in `src/ui`
+//! names, and one for each set of parts that share code.
 //!
 //! ```text
 //!   cargo ──▶ wasm-split-cli ──▶ main file ──▶ wasm-bindgen ──▶ engine_bg.wasm, engine.js
-//!                           │                              └──▶ engine_rare.wasm: `rare.rs`
-//!                           ├──▶ parts ───────────────────────▶ engine_panels.wasm, …
+//!                           ├──▶ parts ───────────────────────▶ engine_lessons.wasm, …
+//!                           ├──▶ shared code ─────────────────▶ engine_chunk_1.wasm, …
 //!                           └──▶ loader ──▶ esbuild ──────────▶ in engine.js
 //! ```
 //!
-//! `wasm-split-cli` writes code that several parts share into dozens of small files.
-//! [`join_shared`] joins them into one, `engine_shared.wasm`.
-//!
-//! All files share one memory, and work only with the other files of the same build.
+//! `groups.rs` then joins the pieces into fewer files. All of them share one memory, and work only with
+//! the other files of the same build.
 
-use super::profile::{self, Profile};
-use super::{ENGINE, bind, compile, imports, rare};
+use super::groups::Piece;
+use super::{ENGINE, bind, compile, imports};
 use crate::hosts::{files, read, read_text, write};
 use crate::project::{Project, copy, prepare};
 use anyhow::{Context, Result, ensure};
@@ -24,9 +22,9 @@ use std::path::Path;
 /// Name of the loader that `wasm-split-cli` writes, under which the compiled main file imports it.
 const LOADER: &str = "__wasm_split.js";
 
-/// Writes the engine with its parts into a folder, not yet optimised. If it `records`, its functions
-/// set flags when they run.
-pub fn build_engine(project: &Project, folder: &Path, records: bool) -> Result<()> {
+/// Writes the engine with its parts into a folder, not yet optimised. Returns the pieces beside
+/// the main file.
+pub fn build_engine(project: &Project, folder: &Path) -> Result<Vec<Piece>> {
     // The relocations tell `wasm-split-cli` which functions use which.
     let options = ["--features=parts", "--", "-Clink-args=--emit-relocs"];
     let compiled =
@@ -45,6 +43,7 @@ pub fn build_engine(project: &Project, folder: &Path, records: bool) -> Result<(
 
     fs::create_dir_all(folder).with_context(|| format!("making {folder:?}"))?;
     let mut loader = read_text(&pieces.join(LOADER))?;
+    let mut found = Vec::new();
     for file in files(&pieces)? {
         let file = file.to_string_lossy();
         if !file.ends_with(".wasm") {
@@ -52,11 +51,12 @@ pub fn build_engine(project: &Project, folder: &Path, records: bool) -> Result<(
         }
         let name = name(&file);
         if name != file {
+            found.push(Piece { file: name.clone(), parts: users(&loader, &file)? });
             loader = fetched_by_us(&loader, &file, &name)?;
         }
         copy(&pieces.join(&*file), &folder.join(name))?;
     }
-    write_main(&pieces, folder, records)?;
+    write_main(&pieces, folder)?;
     write(&pieces.join(LOADER), &(loader + &read_text(&project.at("www/part.js"))?))?;
     let mut join = project.command("esbuild");
     join.arg(pieces.join(format!("{ENGINE}.js"))).args(["--bundle", "--format=esm", "--minify"]);
@@ -64,51 +64,29 @@ pub fn build_engine(project: &Project, folder: &Path, records: bool) -> Result<(
     // wasm-bindgen lists the loader once for each function that it imports from there.
     join.arg("--log-override:duplicate-object-key=silent");
     join.arg(format!("--outfile={}", folder.join(format!("{ENGINE}.js")).display()));
-    prepare(&mut join).context("esbuild failed on the engine's JavaScript")
+    prepare(&mut join).context("esbuild failed on the engine's JavaScript")?;
+    Ok(found)
 }
 
-/// Writes the main file without the functions that a first visit does not run, and a file with these.
-fn write_main(pieces: &Path, folder: &Path, records: bool) -> Result<()> {
-    let (main, rare) = (format!("{ENGINE}_bg.wasm"), format!("{ENGINE}_rare.wasm"));
-    let script = pieces.join(format!("{ENGINE}.js"));
-    let (whole, short) = imports::shorten(&read(&pieces.join(&main))?, &read_text(&script)?)?;
-    write(&script, &short)?;
-    let profile = if records { Profile::whole() } else { Profile::recorded()? };
-    let halves = rare::separate(&whole, &profile, &format!("./{LOADER}"))?;
-    write(&pieces.join("rare.txt"), &halves.names)?;
-    let flagged = if records { profile::with_flags(&halves.main)? } else { halves.main };
-    for (name, bytes) in [(main, flagged), (rare, halves.rare)] {
-        let file = folder.join(name);
-        fs::write(&file, bytes).with_context(|| format!("writing {file:?}"))?;
-    }
-    Ok(())
+/// Writes the main file, with short names for what it shares with its JavaScript.
+fn write_main(pieces: &Path, folder: &Path) -> Result<()> {
+    let (main, script) = (format!("{ENGINE}_bg.wasm"), pieces.join(format!("{ENGINE}.js")));
+    let (wasm, text) = imports::shorten(&read(&pieces.join(&main))?, &read_text(&script)?)?;
+    write(&script, &text)?;
+    fs::write(folder.join(&main), wasm).with_context(|| format!("writing {main}"))
 }
 
-/// Joins the files of shared code into one, because a part would otherwise fetch about thirty of
-/// them. The loader then addresses each piece by its range of bytes,
-/// `./engine_shared.wasm#270-566`, which `fetchPart` understands.
-pub fn join_shared(folder: &Path) -> Result<()> {
-    let script = folder.join(format!("{ENGINE}.js"));
-    let mut loader = read_text(&script)?;
-    let mut joined = Vec::new();
-    for file in super::engine_files(folder)? {
-        if !file.starts_with(&format!("{ENGINE}_chunk_")) {
-            continue;
-        }
-        let (path, start) = (folder.join(&file), joined.len());
-        joined.extend(read(&path)?);
-        let name = format!("\"./{file}\"");
-        ensure!(loader.contains(&name), "the loader does not fetch {file}");
-        let place = format!("\"./{ENGINE}_shared.wasm#{start}-{}\"", joined.len());
-        loader = loader.replace(&name, &place);
-        fs::remove_file(&path).with_context(|| format!("removing {path:?}"))?;
+/// Returns the parts that need a file. The loader lists them in a comment above each shared one.
+fn users(loader: &str, file: &str) -> Result<Vec<String>> {
+    let stem = file.trim_end_matches(".wasm");
+    if let Some(part) = stem.strip_prefix("split_") {
+        return Ok(vec![part.to_owned()]);
     }
-    if !joined.is_empty() {
-        let shared = folder.join(format!("{ENGINE}_shared.wasm"));
-        fs::write(&shared, joined).with_context(|| format!("writing {shared:?}"))?;
-        write(&script, &loader)?;
-    }
-    Ok(())
+    let before = loader.split_once(&format!(" */\nconst __{stem} ")).map(|(before, _)| before);
+    let (_, parts) = before
+        .and_then(|before| before.rsplit_once("/* "))
+        .with_context(|| format!("wasm-split-cli's loader does not say which parts need {file}"))?;
+    Ok(parts.split(", ").map(str::to_owned).collect())
 }
 
 /// Returns a file's published name: `split_panels.wasm` becomes `engine_panels.wasm`, and
@@ -137,21 +115,12 @@ mod tests {
     }
 
     #[test]
-    fn code_that_parts_share_is_joined_into_one_file() {
-        let folder = std::env::temp_dir().join(format!("ringscope-shared-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
-        let loader = "a(\"./engine_chunk_1.wasm\"); a(\"./engine_chunk_2.wasm\")";
-        for (name, text) in
-            [("engine.js", loader), ("engine_chunk_1.wasm", "one"), ("engine_chunk_2.wasm", "two!")]
-        {
-            write(&folder.join(name), text).unwrap();
-        }
-        join_shared(&folder).unwrap();
-        let text = read_text(&folder.join("engine.js")).unwrap();
-        assert_eq!(text, "a(\"./engine_shared.wasm#0-3\"); a(\"./engine_shared.wasm#3-7\")");
-        assert_eq!(read_text(&folder.join("engine_shared.wasm")).unwrap(), "onetwo!");
-        assert!(!folder.join("engine_chunk_1.wasm").exists());
-        fs::remove_dir_all(folder).unwrap();
+    fn the_loader_says_which_parts_need_a_file() {
+        let loader = "/* a, b */\nconst __chunk_1 = f();\n/* b, c */\nconst __chunk_12 = f();";
+        assert_eq!(users(loader, "chunk_1.wasm").unwrap(), ["a", "b"]);
+        assert_eq!(users(loader, "chunk_12.wasm").unwrap(), ["b", "c"]);
+        assert_eq!(users(loader, "split_a.wasm").unwrap(), ["a"]);
+        assert!(users(loader, "chunk_2.wasm").is_err());
     }
 
     #[test]
