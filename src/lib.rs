@@ -27,7 +27,7 @@
 //! | `ringscope-page` | | the page without a browser |
 //! | `ringscope` | `cli` | the browser half of the page; the command line and DynamoDB's protocol over HTTP (native only) |
 //!
-//! Nothing below the page knows that a screen exists. Each of those crates has a program in its `examples`.
+//! Nothing below the page knows that a screen exists. Each crate has a program in its `examples`.
 //!
 //! The manual is in the repository's folder `docs`:
 //!
