@@ -216,7 +216,7 @@ pub fn bundled(project: &Project, how: Build, source: &str) -> Result<String> {
     output(&mut esbuild).with_context(|| format!("esbuild failed on {source}"))
 }
 
-/// Does the same without esbuild: replaces each import by the contents of its file, except that of
+/// Bundles without esbuild: replaces each import by the contents of its file, except that of
 /// the engine. An import must be one line, and must not rename anything.
 pub fn joined(file: &Path) -> Result<String> {
     let text = join(file, &mut Vec::new())?;

@@ -8,7 +8,7 @@ use polib::message::MessageView;
 
 #[derive(Debug, PartialEq, Eq)]
 pub struct Catalogue {
-    /// The first paragraph of the file, kept as it is.
+    /// The first paragraph of the file, unchanged.
     pub header: String,
     pub entries: Vec<Entry>,
 }

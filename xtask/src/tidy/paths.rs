@@ -31,7 +31,7 @@ pub struct Contents<'a> {
     pub paths: Vec<Path<'a>>,
 }
 
-/// A path as it is written. Each branch of a nested list is one.
+/// A path in the source, not yet resolved. Each branch of a nested list is one.
 #[derive(Clone, Default)]
 pub struct Path<'a> {
     pub segments: Vec<&'a str>,

@@ -142,7 +142,7 @@ names! {
 }
 
 names! {
-    /// Returns what became of a replica's vote.
+    /// Returns the name of a vote's outcome.
     pub(super) fn vote_name(Vote), VOTES:
     Counted "counted"
     Late "late"

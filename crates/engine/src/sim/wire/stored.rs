@@ -170,7 +170,7 @@ pub(super) fn decode<T: Stored>(bytes: Vec<u8>) -> Option<T> {
 mod tests {
     use super::*;
 
-    /// A structure, and the same one in a later version.
+    /// Two versions of one structure.
     #[derive(Debug, PartialEq)]
     struct Earlier {
         name: Box<str>,
