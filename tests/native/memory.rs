@@ -39,3 +39,19 @@ fn a_run_of_many_events_stays_under_its_cap() {
         assert!(allocation::live() < MAX_BYTES + (20 << 20));
     }
 }
+
+/// Each checkpoint keeps the items that were replaced after it. And a jump replays far more events
+/// than may be kept.
+#[test]
+fn a_workload_that_replaces_large_items_stays_under_the_cap() {
+    let keep = Keep { events: 10_000, checkpoint_bytes: 8 << 20, ..Keep::PAGE };
+    let (mut session, before) = (Session::keeping(keep), allocation::live());
+    let workload = "workload rate=1000 reads=0 items=200 size=5000";
+    for text in ["trace off", "cluster nodes=5", workload, "run 30s", "goto 19s", "goto 9s", "back"]
+    {
+        let (line, client) = parse(text).expect("a line");
+        session.execute(&line, client).expect("it is possible");
+        let bytes = allocation::live().saturating_sub(before);
+        assert!(bytes < 24 << 20, "{bytes} bytes after {text}");
+    }
+}

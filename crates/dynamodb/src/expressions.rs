@@ -20,6 +20,10 @@ impl From<Error> for ApiError {
 /// expression.
 pub(super) fn check_mixture(input: Input<'_>, expressions: &[&str], legacy: &[&str]) -> Result<()> {
     let used = present(input, expressions);
+    let placeholders = ["ExpressionAttributeNames", "ExpressionAttributeValues"];
+    if used.is_empty() && !placeholders.iter().any(|name| input.has(name)) {
+        return Ok(());
+    }
     // The legacy `KeyConditions` may be combined with other expressions.
     let may_be_combined = !input.has("KeyConditionExpression");
     let replaced =

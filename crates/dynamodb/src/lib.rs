@@ -105,7 +105,7 @@ pub struct Call {
 }
 
 /// A parsed operation.
-trait Work {
+trait Work: Send {
     /// Returns the commands to carry out for this client.
     fn commands(&self, client: ClientId) -> Vec<Command>;
     /// Builds the response. `answers` has one answer for each request among the commands, in their

@@ -279,7 +279,7 @@ fn looking_back_from_the_end_stays_under_the_cap() {
         "put T SEA '{}'",
         "workload rate=100 keys=zipf exponent=1 clients=1",
         "backup T as=one wait=false",
-        "run",
+        "run 20s",
     ]);
     let history = session.history_mut().expect("there is a run");
     let full = history.kept().checkpoint_bytes + history.world().copy_weight();

@@ -33,6 +33,9 @@ pub(crate) fn check_units(
     world: &World,
 ) -> Result<()> {
     let (current, requested) = (before.map_or([0, 0], units_of), units_of(after));
+    if requested == [0, 0] {
+        return Ok(());
+    }
     let reserved = world.tables().map(units_of);
     let reserved: Units = reserved
         .fold([0, 0], |sum, units| [0, 1].map(|at: usize| sum[at].saturating_add(units[at])));

@@ -40,7 +40,8 @@
 //! - There are no streams with `timestamps=quorum`.
 //! - An iterator that begins at the latest change misses the deletion of items that had expired
 //!   before.
-//! - Each read scans the whole table, although it returns only what has changed.
+//! - A read fetches little more than it returns ([`World::plan_stream_read`]). But it fetches all
+//!   later changes where replicas differ, and goes through all changes of an archived stream.
 
 mod changes;
 mod destinations;

@@ -23,6 +23,8 @@ use ringscope_engine::storage::{ItemKey, Version};
 /// may be larger.
 const MAX_RECORDS: usize = 1_000;
 const MAX_BYTES: u64 = 1 << 20;
+/// Changes that are fetched beyond the limit, as some may turn out to be failed writes.
+const SPARE: usize = 16;
 
 /// A request for records.
 struct RecordsRequest {
@@ -35,6 +37,7 @@ struct RecordsRequest {
     from: VirtualTime,
     /// The last one.
     until: VirtualTime,
+    freshness: Freshness,
     limit: usize,
 }
 
@@ -57,8 +60,21 @@ pub(in super::super) fn get_records(input: Input<'_>, world: &World) -> Result<B
     };
     let settled = if archived.is_some() { now } else { world.settled() };
     let until = stream.until.map_or(settled, |until| until.min(settled));
+    let (freshness, until) = match archived {
+        Some(_) => (Freshness::Since(HybridTime::of_clock(from.0)), until),
+        None => world.plan_stream_read(&schema.name, from..=until, limit + SPARE),
+    };
     let (schema, archived) = (schema.clone(), archived.map(history));
-    Ok(Box::new(RecordsRequest { schema, stream, archived, iterator, from, until, limit }))
+    Ok(Box::new(RecordsRequest {
+        schema,
+        stream,
+        archived,
+        iterator,
+        from,
+        until,
+        freshness,
+        limit,
+    }))
 }
 
 /// Returns the versions of an archived stream as a table's nodes return them.
@@ -79,10 +95,7 @@ impl Work for RecordsRequest {
         if self.archived.is_some() {
             return Vec::new();
         }
-        // A change is computed from two consecutive versions. So all versions since then are read,
-        // and not only the newest ones.
-        let since = Freshness::Since(HybridTime::of_clock(self.from.0));
-        let page = PageRequest::of_table(self.schema.name.clone(), since);
+        let page = PageRequest::of_table(self.schema.name.clone(), self.freshness);
         let request = ClientRequest::of_page(client, page);
         request.map(|request| Command::Request(Arc::new(request))).into_iter().collect()
     }

@@ -43,7 +43,10 @@ pub(in super::super) fn new_schema(input: Input<'_>, world: &World) -> Result<Ta
             format!("Table already exists: {}", schema.name),
         ));
     }
-    check_count(world.tables().count())?;
+    // Counting takes time, as internal tables have to be left out.
+    if world.tables().size_hint().1.is_none_or(|most| most >= MAX_TABLES) {
+        check_count(world.tables().count())?;
+    }
     check_units(None, &schema, world)?;
     Ok(schema)
 }

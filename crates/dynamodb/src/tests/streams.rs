@@ -7,7 +7,7 @@ use ringscope_engine::base::{
     Duration, Mutation, NodeId, RandomStream, UNIX_EPOCH_S, with_mutation,
 };
 use ringscope_engine::data::Key;
-use ringscope_engine::node::{Interval, Modes, Switch};
+use ringscope_engine::node::{Interval, MessageKind, Modes, Switch};
 use ringscope_engine::ring::{Change, OperatorRequest, Zone};
 use ringscope_engine::sim::Split;
 use ringscope_engine::storage::ItemKey;
@@ -484,4 +484,67 @@ fn each_step_of_a_counter_is_in_the_stream_once() {
 
 fn begin_put(world: &mut World, body: &str) -> Begun {
     begin(world, "PutItem", body).unwrap_or_else(|error| panic!("{error}"))
+}
+
+/// Reads all records in pages of this size, and returns the bytes that replicas have sent for them.
+fn read_in_pages(world: &mut World, limit: usize) -> (Vec<Value>, u64) {
+    let sent = |world: &World| world.traffic().of(MessageKind::Page).bytes;
+    let (before, begin) = (sent(world), iterator(world, r#""TRIM_HORIZON""#));
+    (read(world, begin, limit).0, sent(world) - before)
+}
+
+#[test]
+fn a_read_fetches_little_more_than_it_returns() {
+    for items in [1, 900] {
+        let mut world = world_with(&[&streamed("NEW_AND_OLD_IMAGES")]);
+        for number in 0..900 {
+            put(
+                &mut world,
+                &format!("k{}", number % items),
+                &format!(r#","v":{{"N":"{number}"}}"#),
+            );
+        }
+        let (records, _) = read_in_pages(&mut world, 1_000);
+        let (paged, bytes) = read_in_pages(&mut world, 50);
+        assert_eq!((paged.len(), &paged), (900, &records));
+        // Each node coordinates once, and needs no message for its own part.
+        let at_once = (0..5).map(|_| read_in_pages(&mut world, 1_000).1).max().unwrap();
+        assert!(bytes < 3 * at_once, "{bytes} bytes in pages, {at_once} at once");
+    }
+}
+
+#[test]
+fn the_size_of_pages_does_not_change_the_records() {
+    for seed in 0..8 {
+        let mut world = world_with(&[&streamed("NEW_AND_OLD_IMAGES")]);
+        let ttl = r#"{"TableName":"Plain","TimeToLiveSpecification":{"Enabled":true,"AttributeName":"t"}}"#;
+        // This read comes before the TTL attribute, and the next ones between the writes.
+        assert_eq!(all(&mut world).len(), 0);
+        respond(&mut world, "UpdateTimeToLive", ttl);
+        let (mut random, node) = (RandomStream::new(seed, "writes"), NodeId(seed as u16 % 5));
+        for number in 0..300 {
+            let id = format!("k{}", random.below(12));
+            let expires = UNIX_EPOCH_S + world.date().0 / 1_000_000 + random.below(4);
+            match random.below(6) {
+                0 => delete(&mut world, &id),
+                1 | 2 => put(&mut world, &id, &format!(r#","t":{{"N":"{expires}"}}"#)),
+                3 => put(&mut world, &id, ""),
+                _ => put(&mut world, &id, &format!(r#","v":{{"N":"{number}"}}"#)),
+            }
+            match number {
+                50 => drop(all(&mut world)),
+                100 if seed % 2 == 1 => drop(world.apply(Command::Crash(node))),
+                150 if seed % 2 == 1 => drop(world.apply(Command::Restart(node))),
+                _ => world.run_for(Duration::from_ms(200)),
+            }
+        }
+        world.run_for(Duration::from_ms(60_000));
+        let records = all(&mut World::restore(&world.snapshot()).unwrap());
+        assert!(records.iter().any(|record| record.get("userIdentity").is_some()), "none expired");
+        for limit in [1, 7, 1_000] {
+            let (paged, _) = read_in_pages(&mut world, limit);
+            assert_eq!(names(&paged), names(&records), "seed {seed}, limit {limit}");
+            assert!(paged == records, "seed {seed}, limit {limit}");
+        }
+    }
 }

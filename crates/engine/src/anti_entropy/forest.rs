@@ -1,5 +1,7 @@
 //! All Merkle trees of one node, and the ranges that two nodes share.
 
+use std::sync::Arc;
+
 use super::MerkleTree;
 use super::tree::Difference;
 use crate::base::NodeId;
@@ -11,20 +13,20 @@ use crate::ring::{PreferenceLists, Token};
 pub struct Forest {
     own: NodeId,
     /// Ascending.
-    owned: Vec<u32>,
-    /// In the order of `owned`.
-    trees: Vec<MerkleTree>,
+    owned: Arc<[u32]>,
+    /// In the order of `owned`. Copies of a forest share them until one changes.
+    trees: Arc<Vec<MerkleTree>>,
 }
 
 impl Forest {
     /// Creates empty trees for all ranges whose preference list contains `own`.
     pub fn new(own: NodeId, lists: &PreferenceLists) -> Self {
-        let owned: Vec<u32> = ranges(lists).filter(|range| owns(lists, own, *range)).collect();
+        let owned: Arc<[u32]> = ranges(lists).filter(|range| owns(lists, own, *range)).collect();
         let tree = |range: &u32| {
             let (from, to) = lists.ring().range(*range as usize);
             MerkleTree::new(from, to)
         };
-        let trees = owned.iter().map(tree).collect();
+        let trees = Arc::new(owned.iter().map(tree).collect());
         Self { own, owned, trees }
     }
 
@@ -44,8 +46,30 @@ impl Forest {
         lists: &PreferenceLists,
         other: NodeId,
     ) -> impl Iterator<Item = (u32, &mut MerkleTree)> {
-        let all = self.owned.iter().copied().zip(&mut self.trees);
+        let all = self.owned.iter().copied().zip(Arc::make_mut(&mut self.trees));
         all.filter(move |(range, _)| owns(lists, other, *range))
+    }
+
+    /// The same ranges, each with the root of its tree.
+    pub(crate) fn roots_shared_with(
+        &mut self,
+        lists: &PreferenceLists,
+        other: NodeId,
+    ) -> Vec<(u32, u64)> {
+        let shared = self.owned.iter().enumerate().filter(|(_, range)| owns(lists, other, **range));
+        let mut root = |at: usize| {
+            let known = self.trees[at].known_root();
+            known.unwrap_or_else(|| Arc::make_mut(&mut self.trees)[at].root())
+        };
+        shared.map(|(at, range)| (*range, root(at))).collect()
+    }
+
+    /// Returns about how many bytes a copy takes beside an earlier one.
+    pub(crate) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
+        match earlier.is_some_and(|it| Arc::ptr_eq(&it.trees, &self.trees)) {
+            true => 0,
+            false => self.trees.iter().map(MerkleTree::weight).sum(),
+        }
     }
 
     /// Whether `other` owns any of the same ranges.
@@ -73,7 +97,7 @@ impl Forest {
     /// range.
     pub fn tree(&mut self, range: u32) -> Option<&mut MerkleTree> {
         let place = self.owned.binary_search(&range).ok()?;
-        Some(&mut self.trees[place])
+        Some(&mut Arc::make_mut(&mut self.trees)[place])
     }
 
     /// The leaves that differ from those of another node; `None` if this node does not own the

@@ -90,6 +90,16 @@ impl MerkleTree {
         })
     }
 
+    /// The same, unless it has to be computed first.
+    pub(super) fn known_root(&self) -> Option<u64> {
+        self.hashes.as_ref().map_or(Some(0), |it| (it.stale == 0).then_some(it.root))
+    }
+
+    /// Its memory, in bytes.
+    pub(super) fn weight(&self) -> usize {
+        size_of::<Self>() + self.hashes.as_deref().map_or(0, size_of_val)
+    }
+
     /// The hashes between the root and the leaves, in clockwise order.
     #[doc(hidden)]
     pub fn branches(&mut self) -> [u64; FAN_OUT] {

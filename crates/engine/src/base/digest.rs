@@ -1,5 +1,4 @@
-//! MD5 digests that identify runs. They are chained: a digest can be continued from its value
-//! alone, so a snapshot stores sixteen bytes, not the inner state of a hasher.
+//! MD5 digests that identify runs, states and keys.
 //!
 //! MD5 is used for identity, never against an adversary.
 

@@ -72,7 +72,7 @@ impl Distribution {
             Distribution::Constant { us } => Duration(us),
             Distribution::Exponential { floor_us, mean_us } => {
                 let tail = -libm::log(stream.unit()) * mean_us;
-                Duration(floor_us + libm::round(tail) as u64)
+                Duration(floor_us + (tail + 0.5) as u64)
             }
             Distribution::ParetoOrExponential { share, least_us, alpha, mean_us } => {
                 let (which, draw) = (stream.unit(), stream.unit());

@@ -118,6 +118,15 @@ impl<K: Ord, V> SortedMap<K, V> {
         self.entries.iter().map(|(key, value)| (key, value))
     }
 
+    /// The entries from this key on.
+    pub(crate) fn iter_from<Q: Ord + ?Sized>(&self, key: &Q) -> std::slice::Iter<'_, (K, V)>
+    where
+        K: Borrow<Q>,
+    {
+        let (Ok(first) | Err(first)) = self.find(key);
+        self.entries[first..].iter()
+    }
+
     pub fn iter_mut(&mut self) -> impl Iterator<Item = (&K, &mut V)> {
         self.entries.iter_mut().map(|(key, value)| (&*key, value))
     }

@@ -129,14 +129,20 @@ impl Item {
     }
 }
 
+fn set(sorted: &mut Vec<Attribute>, attribute: Attribute) {
+    match sorted.binary_search_by(|(name, _)| name.cmp(&attribute.0)) {
+        Ok(at) => sorted[at] = attribute,
+        Err(at) => sorted.insert(at, attribute),
+    }
+}
+
 impl<N: Into<Box<str>>> FromIterator<(N, AttributeValue)> for Item {
     /// Collects attributes. If two have the same name, the later one is kept.
     fn from_iter<I: IntoIterator<Item = (N, AttributeValue)>>(attributes: I) -> Self {
-        let mut item = Self::new();
-        for (name, value) in attributes {
-            item.insert(name, value);
-        }
-        item
+        let attributes = attributes.into_iter();
+        let mut sorted: Vec<Attribute> = Vec::with_capacity(attributes.size_hint().0);
+        attributes.for_each(|(name, value)| set(&mut sorted, (name.into(), value)));
+        Self(sorted.into())
     }
 }
 

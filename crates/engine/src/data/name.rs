@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::IndexName;
-use crate::base::{Error, Region, Result};
+use crate::base::{Error, Region, Result, SortedMap};
 
 /// The name of a table: 1 to 255 of the characters a–z, A–Z, 0–9, `_`, `-` and `.`, as in DynamoDB
 /// (Developer Guide, "Supported data types and naming rules in Amazon DynamoDB"), which requires at
@@ -53,8 +53,13 @@ impl TableName {
 
     /// Whether this is the name of the table or of one of its indexes.
     pub fn belongs_to(&self, table: &TableName) -> bool {
-        let name = self.0.split_once('/').map_or(&*self.0, |(name, _)| name);
-        *name == *table.0
+        self.0.strip_prefix(&*table.0).is_some_and(|rest| rest.is_empty() || rest.starts_with('/'))
+    }
+
+    /// Returns the names of this table's indexes in a map.
+    pub(crate) fn indexes_in<V>(&self, map: &SortedMap<TableName, V>) -> Vec<TableName> {
+        let names = map.iter_from(&*[self.as_str(), "/"].concat()).map(|(name, _)| name);
+        names.take_while(|name| name.belongs_to(self)).cloned().collect()
     }
 
     /// The name of this table or index in the replica table of a region, such as `Orders@eu-west-1`

@@ -86,8 +86,9 @@ pub fn decode_key(table: &TableSchema, index: &IndexSchema, entry: &Key) -> Opti
 
 /// Returns the key of the item that an entry belongs to.
 pub fn base_of(table: &TableSchema, entry: &ItemKey) -> Option<ItemKey> {
-    let (_, name) = entry.table().as_index()?;
-    let decoded = decode_key(table, table.index(&name)?, entry.key())?;
+    let (_, name) = entry.table().parts()?;
+    let index = table.indexes.iter().find(|index| index.name.as_str() == name)?;
+    let decoded = decode_key(table, index, entry.key())?;
     Some(ItemKey::new(table.name.clone(), decoded.base))
 }
 

@@ -16,14 +16,18 @@ pub struct Deadlines {
 
 impl Deadlines {
     pub fn set(&mut self, at: VirtualTime, request: RequestId) {
-        if let Err(place) = self.due.binary_search(&(at, request)) {
+        if self.due.back().is_none_or(|last| *last < (at, request)) {
+            self.due.push_back((at, request));
+        } else if let Err(place) = self.due.binary_search(&(at, request)) {
             self.due.insert(place, (at, request));
         }
     }
 
     /// Removes a deadline, unless [`Deadlines::take_due`] has already returned it.
     pub fn clear(&mut self, at: VirtualTime, request: RequestId) {
-        if let Ok(place) = self.due.binary_search(&(at, request)) {
+        if self.due.pop_front_if(|first| *first == (at, request)).is_none()
+            && let Ok(place) = self.due.binary_search(&(at, request))
+        {
             self.due.remove(place);
         }
     }

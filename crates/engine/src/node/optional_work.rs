@@ -6,7 +6,7 @@ use super::background::Sweeps;
 use super::indexes::IndexWork;
 use super::ownership::Balance;
 use super::request::Paid;
-use crate::base::{NodeId, VirtualTime};
+use crate::base::{NodeId, VirtualTime, earliest};
 
 /// The state of background work that only some clusters need.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -32,7 +32,7 @@ impl OptionalWork {
     /// Returns when the next task is due.
     pub fn next(&self) -> Option<VirtualTime> {
         let balance = self.balance.as_ref().map(Balance::next);
-        balance.into_iter().chain(self.upkeep.as_ref().and_then(Upkeep::next)).min()
+        earliest([balance, self.upkeep.as_ref().and_then(Upkeep::next)])
     }
 
     /// Whether this can be genuine: a snapshot may be damaged or forged.
@@ -48,6 +48,6 @@ impl OptionalWork {
 
 impl Upkeep {
     pub fn next(&self) -> Option<VirtualTime> {
-        self.indexes.next().into_iter().chain(self.sweeps.next).min()
+        earliest([self.indexes.next(), self.sweeps.next])
     }
 }

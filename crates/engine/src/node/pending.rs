@@ -24,16 +24,21 @@ impl<T> Default for Pending<T> {
 }
 
 impl<T> Pending<T> {
+    #[inline]
     fn find(&self, request: RequestId) -> Result<usize, usize> {
-        // A request is looked up most often while it begins.
-        match self.entries.back() {
-            Some((newest, _)) if *newest == request => Ok(self.entries.len() - 1),
+        // A request is looked up most often while it begins, and while it ends.
+        match (self.entries.front(), self.entries.back()) {
+            (Some((oldest, _)), _) if *oldest == request => Ok(0),
+            (_, Some((newest, _))) if *newest == request => Ok(self.entries.len() - 1),
             _ => self.entries.binary_search_by_key(&request, |(request, _)| *request),
         }
     }
 
     /// Sets the value for a request, in place of any earlier one.
     pub fn insert(&mut self, request: RequestId, value: T) {
+        if self.entries.back().is_none_or(|(newest, _)| *newest < request) {
+            return self.entries.push_back((request, value));
+        }
         match self.find(request) {
             Ok(place) => self.entries[place].1 = value,
             Err(place) => self.entries.insert(place, (request, value)),

@@ -251,6 +251,14 @@ pub struct NodeSettings {
 pub type Tables = SortedMap<TableName, TableSchema>;
 
 impl NodeSettings {
+    /// Returns all tables, or `only` one, if it exists.
+    pub(super) fn schemas(&self, only: Option<&TableName>) -> Vec<&TableSchema> {
+        match only {
+            Some(name) => self.tables.get(name).into_iter().collect(),
+            None => self.tables.values().collect(),
+        }
+    }
+
     pub fn is_sloppy(&self) -> bool {
         self.modes.quorum == QuorumMode::Sloppy
     }

@@ -140,6 +140,13 @@ impl Node {
         &self.store
     }
 
+    /// Returns about how many bytes a copy takes beside an earlier one, without its store.
+    pub(crate) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
+        self.store.weight_of_trees(earlier.map(|it| &it.store))
+            + self.state.last_votes.len() * 2 * size_of::<(ItemKey, LastVote)>()
+            + self.pending_requests() * 2 * size_of::<Operation>()
+    }
+
     pub fn incarnation(&self) -> Incarnation {
         self.state.stamps.incarnation()
     }

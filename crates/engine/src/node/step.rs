@@ -9,7 +9,7 @@ use std::sync::Arc;
 use super::rounds::Refusal;
 use super::{
     Address, Answer, Body, Effect, Effects, Failure, Message, MessageKind, Node, NodeSettings,
-    Reading, Strays, Sync, Timestamps,
+    Reading, Strays, Sync, Tables, Timestamps,
 };
 use crate::base::{NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
@@ -43,6 +43,9 @@ pub enum Input {
     TopologyChanges(Vec<(ChangeId, OperatorRequest)>),
     /// This table was dropped.
     Forget(TableName),
+    /// All tables, of which only this one is new, changed or gone.
+    #[doc(hidden)]
+    TableChanged(TableName, Arc<Tables>),
 }
 
 impl Node {
@@ -78,6 +81,7 @@ impl Node {
             // The operator has changed the settings, or a table: adapts the intervals, and
             // backfills new indexes.
             Input::Configure(settings) => self.configure(settings, effects),
+            Input::TableChanged(name, tables) => self.table_changed(&name, tables, effects),
             // The operator wants to add or remove nodes, or to move token ranges: as the conductor,
             // proposes the next topology.
             Input::TopologyChanges(operator_requests) => {

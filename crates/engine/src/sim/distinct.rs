@@ -1,6 +1,6 @@
 //! Names for log records, so that a snapshot stores equal records once.
 
-use crate::base::{Digest, Incarnation, NodeId, heap_sort};
+use crate::base::{Incarnation, NodeId, hash_bytes, heap_sort};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::TableName;
 #[cfg(doc)]
@@ -56,8 +56,7 @@ pub(super) fn name(
 }
 
 fn hash(table: &TableName) -> u64 {
-    let Digest(name) = Digest::of(table.as_str().as_bytes());
-    u64::from_le_bytes(name[..8].try_into().expect("eight bytes of sixteen"))
+    hash_bytes(table.as_str().as_bytes())
 }
 
 /// Puts a number into a stamp, for records that have no stamp of their own.

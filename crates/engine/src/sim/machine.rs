@@ -4,11 +4,12 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
+use super::ClusterConfig;
 use crate::base::{Incarnation, NodeId};
 use crate::data::TableName;
 use crate::node::{Node, NodeSettings};
 use crate::ring::PreferenceLists;
-use crate::storage::{CommitLog, Lsn, Record, Store, Version};
+use crate::storage::{CommitLog, Lsn, Record, Store};
 
 /// Why a machine is out of use.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,12 +70,15 @@ impl Machine {
         (incarnation, cut)
     }
 
-    /// Returns about how much memory a copy takes, in bytes, items not counted.
-    pub fn copy_weight(&self) -> usize {
-        const NODE: usize = 16_384;
-        let pending = self.pending() * size_of::<Record>();
-        let past = self.store().changes().len() * size_of::<Version>();
-        NODE + self.store().len() * Store::ENTRY_BYTES + past + pending
+    /// Returns about how many bytes a copy takes beside an earlier one.
+    pub fn weight_beside(&self, earlier: Option<&Self>, config: &ClusterConfig) -> usize {
+        const NODE: usize = 8_192;
+        const FAILURE_DETECTOR: usize = 64;
+        let before = earlier.and_then(|it| it.node.as_ref());
+        NODE + usize::from(config.nodes) * FAILURE_DETECTOR
+            + self.pending() * size_of::<Record>()
+            + self.node.as_ref().map_or(0, |node| node.weight_beside(before))
+            + self.store().weight_beside(earlier.map(Self::store), config.n.into())
     }
 
     /// Returns the node's store; while it is down, the store that it will restart with.

@@ -51,6 +51,7 @@ mod snapshot;
 mod soundness;
 mod streams;
 mod trace;
+mod trace_hash;
 mod traffic;
 mod view;
 mod wire;

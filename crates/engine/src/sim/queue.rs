@@ -1,7 +1,7 @@
 //! The queue of scheduled happenings: earliest first, and simultaneous ones in the order in which
 //! they were scheduled.
 
-use std::cmp::Reverse;
+use std::cmp::{Ordering, Reverse};
 use std::collections::BinaryHeap;
 
 use crate::base::VirtualTime;
@@ -11,10 +11,28 @@ use crate::base::VirtualTime;
 /// The heap contains only small keys; the happenings stay in place in a table of slots.
 #[derive(Clone, Debug)]
 pub struct EventQueue<T> {
-    heap: BinaryHeap<Reverse<(VirtualTime, u64, u32)>>,
+    heap: BinaryHeap<Reverse<Due>>,
     slots: Vec<Option<T>>,
     free: Vec<u32>,
     scheduled: u64,
+}
+
+/// The time of a happening, the number of those that were scheduled before it, and its slot.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+struct Due(VirtualTime, u64, u32);
+
+impl Ord for Due {
+    /// Compares one wide number, which takes no branch.
+    fn cmp(&self, other: &Self) -> Ordering {
+        let wide = |Due(at, number, _): &Due| u128::from(at.0) << 64 | u128::from(*number);
+        wide(self).cmp(&wide(other))
+    }
+}
+
+impl PartialOrd for Due {
+    fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
+        Some(self.cmp(other))
+    }
 }
 
 impl<T> Default for EventQueue<T> {
@@ -33,12 +51,12 @@ impl<T> EventQueue<T> {
             }
         };
         self.slots[slot as usize] = Some(happening);
-        self.heap.push(Reverse((at, self.scheduled, slot)));
+        self.heap.push(Reverse(Due(at, self.scheduled, slot)));
         self.scheduled += 1;
     }
 
     pub fn pop(&mut self) -> Option<(VirtualTime, T)> {
-        let Reverse((at, _, slot)) = self.heap.pop()?;
+        let Reverse(Due(at, _, slot)) = self.heap.pop()?;
         self.free.push(slot);
         let happening = self.slots[slot as usize].take().expect("a slot in the heap is full");
         Some((at, happening))
@@ -50,8 +68,8 @@ impl<T> EventQueue<T> {
     pub fn take_out(&mut self, is_it: impl Fn(&T) -> bool) -> Option<(VirtualTime, T)> {
         let keys = self.heap.iter().map(|Reverse(key)| *key);
         let matches = |slot: u32| self.slots[slot as usize].as_ref().is_some_and(&is_it);
-        let (at, _, slot) = keys.filter(|(_, _, slot)| matches(*slot)).min()?;
-        self.heap.retain(|Reverse((_, _, other))| *other != slot);
+        let Due(at, _, slot) = keys.filter(|Due(_, _, slot)| matches(*slot)).min()?;
+        self.heap.retain(|Reverse(Due(_, _, other))| *other != slot);
         self.free.push(slot);
         let happening = self.slots[slot as usize].take().expect("a slot in the heap is full");
         Some((at, happening))
@@ -60,7 +78,7 @@ impl<T> EventQueue<T> {
     /// Moves the matching happenings that are due at `from` to the time `to`. They keep their order.
     pub fn reschedule(&mut self, from: VirtualTime, to: VirtualTime, is_it: impl Fn(&T) -> bool) {
         let mut keys = std::mem::take(&mut self.heap).into_vec();
-        for Reverse((at, _, slot)) in &mut keys {
+        for Reverse(Due(at, _, slot)) in &mut keys {
             if *at == from && self.slots[*slot as usize].as_ref().is_some_and(&is_it) {
                 *at = to;
             }
@@ -68,20 +86,24 @@ impl<T> EventQueue<T> {
         self.heap = keys.into();
     }
 
+    pub(super) fn len(&self) -> usize {
+        self.heap.len()
+    }
+
     /// Returns when the earliest happening is due.
     pub fn next_at(&self) -> Option<VirtualTime> {
-        self.heap.peek().map(|Reverse((at, _, _))| *at)
+        self.heap.peek().map(|Reverse(Due(at, _, _))| *at)
     }
 
     /// Returns the earliest happening, and when it is due.
     pub fn peek(&self) -> Option<(VirtualTime, &T)> {
-        let Reverse((at, _, slot)) = self.heap.peek()?;
+        let Reverse(Due(at, _, slot)) = self.heap.peek()?;
         self.slots[*slot as usize].as_ref().map(|happening| (*at, happening))
     }
 
     /// Returns everything pending, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = (VirtualTime, &T)> {
-        self.heap.iter().filter_map(|Reverse((at, _, slot))| {
+        self.heap.iter().filter_map(|Reverse(Due(at, _, slot))| {
             self.slots[*slot as usize].as_ref().map(|happening| (*at, happening))
         })
     }
@@ -92,7 +114,7 @@ impl<T> EventQueue<T> {
         // The keys are wrapped in `Reverse`, so the latest one comes first here.
         keys.into_iter()
             .rev()
-            .map(|Reverse((at, _, slot))| {
+            .map(|Reverse(Due(at, _, slot))| {
                 (at, self.slots[slot as usize].as_ref().expect("a slot in the heap is full"))
             })
             .collect()

@@ -9,10 +9,14 @@
 //! Nodes cannot know this. The world knows which requests have no response yet, and how far clocks
 //! are apart, as an operator who monitors them does. The changes themselves come from the nodes.
 
+use std::ops::RangeInclusive;
+
 use super::World;
-use crate::base::{Error, NodeId, Result, VirtualTime};
+use crate::base::{Error, NodeId, Result, VirtualTime, heap_sort};
+use crate::causality::{HybridTime, Stamp};
 use crate::data::{Stream, TableName};
-use crate::node::{Modes, Timestamps};
+use crate::node::{Freshness, Modes, Node, Timestamps};
+use crate::storage::{Held, ItemKey};
 
 impl World {
     /// Returns the time up to which changes are settled: no write that is still to be acknowledged
@@ -26,6 +30,61 @@ impl World {
         };
         let entered = oldest.map_or(self.date(), |began| self.calendar.date_at(began)).0;
         VirtualTime(entered.saturating_sub(slowest.unsigned_abs() + 1))
+    }
+
+    /// Plans a read of about `count` changes of a table, from the start of a span. Returns what to
+    /// ask the replicas, and the time up to which their answer is complete.
+    #[doc(hidden)]
+    pub fn plan_stream_read(
+        &self,
+        table: &TableName,
+        span: RangeInclusive<VirtualTime>,
+        count: usize,
+    ) -> (Freshness, VirtualTime) {
+        let nodes: Vec<&Node> = self.machines.iter().filter_map(|it| it.node.as_ref()).collect();
+        let (from, mut until, mut changes) = (*span.start(), *span.end(), Vec::new());
+        for node in &nodes {
+            // The reader may have some changes of the first microsecond already.
+            changes.extend(node.first_changes(table, VirtualTime(from.0 + 1)..=until, count));
+            heap_sort(&mut changes, Ord::cmp);
+            changes.dedup();
+            changes.truncate(count);
+            until = changes.last().filter(|_| changes.len() == count).map_or(until, |(at, _)| *at);
+        }
+        let (first, last) = (HybridTime::of_clock(from.0), HybridTime::end_of(until.0));
+        match self.may_end_early(&nodes, table, first..=last) {
+            true => (Freshness::Between(first, last), until),
+            false => (Freshness::Since(first), *span.end()),
+        }
+    }
+
+    /// Whether a read loses nothing by ending with this span. Where the replicas of an item differ,
+    /// its later versions may show which of the earlier ones count.
+    fn may_end_early(
+        &self,
+        nodes: &[&Node],
+        table: &TableName,
+        span: RangeInclusive<HybridTime>,
+    ) -> bool {
+        let replicas =
+            |key: &ItemKey| self.lists.at(key.position).iter().filter_map(|it| self.node(*it));
+        let goes_on = |key: &ItemKey| {
+            replicas(key).map(Node::store).any(|store| {
+                let newest = store.get(key).map(Held::newest).or(store.changes().of(key).last());
+                newest.is_some_and(|version| version.stamp.time > *span.end())
+            })
+        };
+        let agree = |key: &ItemKey| {
+            let mut histories = replicas(key).map(|node| -> Vec<Stamp> {
+                node.history_of(key, &span).iter().map(|version| version.stamp).collect()
+            });
+            histories.next().is_none_or(|first| histories.all(|other| other == first))
+        };
+        let keys = nodes.iter().flat_map(|node| node.keys_changed_in(table, &span, &|_| true));
+        let mut keys: Vec<ItemKey> = keys.collect();
+        heap_sort(&mut keys, Ord::cmp);
+        keys.dedup();
+        keys.iter().all(|key| !goes_on(key) || agree(key))
     }
 
     /// Sets the times of a stream that is switched on or off now. A new stream begins after all

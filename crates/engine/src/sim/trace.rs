@@ -1,7 +1,8 @@
 //! The trace: all events of a run, and their digest.
 
+use super::trace_hash::TraceHash;
 use super::{Event, EventKind};
-use crate::base::{Digest, DigestChain, EventSeq, VirtualTime};
+use crate::base::{Digest, EventSeq, VirtualTime};
 
 /// Which events a trace records.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -28,22 +29,21 @@ pub struct Trace {
     /// Number of the first event kept. Earlier ones were removed, or belong to the run before a
     /// snapshot.
     first: EventSeq,
-    chain: DigestChain,
-    buffer: Vec<u8>,
+    hash: TraceHash,
 }
 
 impl Trace {
     pub(super) fn new(mode: TraceMode) -> Self {
-        Self::continued(mode, EventSeq(0), DigestChain::default())
+        Self::continued(mode, EventSeq(0), TraceHash::default())
     }
 
-    pub(super) fn continued(mode: TraceMode, first: EventSeq, chain: DigestChain) -> Self {
-        Self { mode, events: Vec::new(), first, chain, buffer: Vec::new() }
+    pub(super) fn continued(mode: TraceMode, first: EventSeq, hash: TraceHash) -> Self {
+        Self { mode, events: Vec::new(), first, hash }
     }
 
     /// Returns a trace that continues this one, without its events.
     pub(super) fn clone_without_events(&self) -> Self {
-        Self::continued(self.mode, self.end(), self.chain)
+        Self::continued(self.mode, self.end(), self.hash)
     }
 
     /// Whether events other than responses are recorded.
@@ -56,6 +56,7 @@ impl Trace {
         self.mode == TraceMode::Full
     }
 
+    #[inline]
     pub(super) fn record(&mut self, at: VirtualTime, kind: impl FnOnce() -> EventKind) {
         if self.is_on() {
             self.add(at, kind());
@@ -69,15 +70,13 @@ impl Trace {
         }
     }
 
+    #[inline]
     fn add(&mut self, at: VirtualTime, kind: EventKind) {
-        let seq = self.end();
-        self.events.push(Event { seq, at, kind });
-        if self.is_full() {
-            self.buffer.clear();
-            let buffer = std::mem::take(&mut self.buffer);
-            let event = &self.events[self.events.len() - 1];
-            self.buffer = postcard::to_extend(event, buffer).expect("events can be encoded");
-            self.chain.push(&self.buffer);
+        self.events.push(Event { seq: self.end(), at, kind });
+        if self.is_full()
+            && let Some(event) = self.events.last()
+        {
+            self.hash.push(&(at, &event.kind));
         }
     }
 
@@ -95,6 +94,14 @@ impl Trace {
         taken.clear();
         self.first = self.end();
         std::mem::replace(&mut self.events, taken)
+    }
+
+    pub(super) fn drop_before(&mut self, first: EventSeq) {
+        if self.first < first {
+            let count = self.events.len() - self.since(first).len();
+            self.events.drain(..count);
+            self.first.0 += count as u64;
+        }
     }
 
     /// Returns all events kept, oldest first.
@@ -120,10 +127,10 @@ impl Trace {
 
     /// Returns the digest of all events since the run began, kept or not.
     pub fn digest(&self) -> Digest {
-        self.chain.value()
+        self.hash.digest()
     }
 
-    pub(super) fn chain(&self) -> DigestChain {
-        self.chain
+    pub(super) fn hash(&self) -> TraceHash {
+        self.hash
     }
 }

@@ -384,8 +384,10 @@ impl World {
     /// Returns all tables but the ledger of transactions.
     /// Returns the tables of users: not the ledger, and of a global table only the home's.
     pub fn tables(&self) -> impl Iterator<Item = &TableSchema> {
-        let is_own =
-            |name: &TableName| name.as_str() != TableName::LEDGER && name.region().is_none();
+        let is_own = |name: &TableName| {
+            name.as_str() != TableName::LEDGER
+                && (self.replication.is_none() || name.region().is_none())
+        };
         self.tables.values().filter(move |schema| is_own(&schema.name))
     }
 

@@ -61,6 +61,10 @@ impl BallotBook {
         self.of.retain(|key, _| !gone(key));
     }
 
+    pub(super) fn len(&self) -> usize {
+        self.of.len()
+    }
+
     pub(super) fn promise(&mut self, key: &ItemKey, ballot: Stamp) {
         self.of.entry(key.clone()).or_default().promise(ballot);
     }

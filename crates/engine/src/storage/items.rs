@@ -1,8 +1,10 @@
 //! The versions that a store holds, in a map of their own for each table and index, so that the
 //! cost of an operation on one table does not depend on the others.
 
+use std::cmp::Reverse;
+use std::collections::BinaryHeap;
+use std::collections::binary_heap::PeekMut;
 use std::collections::btree_map::Entry;
-use std::iter::Peekable;
 use std::ops::Bound;
 
 use super::ring_map::{Between, Range, RingMap};
@@ -52,10 +54,11 @@ impl Items {
         Some(held)
     }
 
-    /// Removes whole tables and returns their items.
-    pub fn remove_tables(&mut self, are_gone: impl Fn(&TableName) -> bool) -> Vec<(ItemKey, Held)> {
-        let gone: Vec<TableName> = self.0.keys().filter(|table| are_gone(table)).cloned().collect();
-        gone.iter().filter_map(|table| self.0.remove(table)).flat_map(|table| table.held).collect()
+    /// Removes a table or an index, and returns its items.
+    pub fn remove_table(&mut self, table: &TableName, with_indexes: bool) -> Vec<(ItemKey, Held)> {
+        let indexes = if with_indexes { table.indexes_in(&self.0) } else { Vec::new() };
+        let gone = [table].into_iter().chain(&indexes).filter_map(|name| self.0.remove(name));
+        gone.flat_map(|table| table.held.into_items()).collect()
     }
 
     /// Number of a table's items that are not tombstones, and their bytes.
@@ -79,12 +82,24 @@ impl Items {
         between: &Between,
     ) -> Merged<'_> {
         let wanted = self.0.iter().filter(|(name, _)| is_wanted(name));
-        Merged(wanted.map(|(_, table)| table.held.range(between.clone()).peekable()).collect())
+        Merged::of(wanted.map(|(_, table)| table.held.range(between.clone())))
     }
 
     /// Like [`Items::range`], for one table.
     pub fn range_of(&self, table: &TableName, between: Between) -> Option<Range<'_>> {
         self.0.get(table).map(|table| table.held.range(between))
+    }
+
+    /// See [`super::Store::weight_beside`].
+    pub fn weight_beside(&self, earlier: Option<&Self>, replicas: usize) -> usize {
+        /// The memory of an item beyond its size as DynamoDB counts it.
+        const ITEM: usize = 160;
+        let weights = self.0.iter().map(|(name, Table { held, live })| {
+            let earlier = earlier.and_then(|it| it.0.get(name)).map(|it| &it.held);
+            let item = ITEM + (live.bytes / live.items.max(1)) as usize;
+            size_of::<Table>() + held.weight_beside(earlier, item / replicas)
+        });
+        weights.sum()
     }
 
     pub fn len(&self) -> usize {
@@ -105,19 +120,39 @@ impl Live {
 }
 
 /// The items of several tables as one sequence in the order of the ring.
-pub struct Merged<'a>(Vec<Peekable<Range<'a>>>);
+#[derive(Default)]
+pub struct Merged<'a> {
+    /// The next key of each table, and the table's number.
+    keys: BinaryHeap<Reverse<(&'a ItemKey, usize)>>,
+    /// The versions under that key, and the items after it.
+    tables: Vec<(&'a Held, Range<'a>)>,
+}
+
+impl<'a> Merged<'a> {
+    fn of(tables: impl Iterator<Item = Range<'a>>) -> Self {
+        let mut merged = Self::default();
+        for mut rest in tables {
+            if let Some((key, held)) = rest.next() {
+                merged.keys.push(Reverse((key, merged.tables.len())));
+                merged.tables.push((held, rest));
+            }
+        }
+        merged
+    }
+}
 
 impl<'a> Iterator for Merged<'a> {
     type Item = (&'a ItemKey, &'a Held);
 
     fn next(&mut self) -> Option<Self::Item> {
-        let mut first: Option<(usize, &'a ItemKey)> = None;
-        for (at, table) in self.0.iter_mut().enumerate() {
-            let Some((key, _)) = table.peek() else { continue };
-            if first.is_none_or(|(_, least)| *key < least) {
-                first = Some((at, key));
-            }
+        let mut first = self.keys.peek_mut()?;
+        let Reverse((key, number)) = *first;
+        let (held, rest) = &mut self.tables[number];
+        let item = (key, *held);
+        match rest.next() {
+            Some((key, next)) => (*first, *held) = (Reverse((key, number)), next),
+            None => drop(PeekMut::pop(first)),
         }
-        self.0[first?.0].next()
+        Some(item)
     }
 }

@@ -4,7 +4,7 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::sync::{Arc, LazyLock};
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Serialize, Serializer};
 
 use crate::base::{Region, hash_bytes};
 use crate::data::ordered::decode_all;
@@ -15,8 +15,8 @@ use crate::ring::Token;
 /// first, and items with the same partition key by their sort keys.
 ///
 /// Only the name is serialised; the rest is computed from it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-#[serde(from = "(TableName, Key)", into = "(TableName, Key)")]
+#[derive(Clone, Debug, PartialEq, Eq, Deserialize)]
+#[serde(from = "(TableName, Key)")]
 pub struct ItemKey {
     pub position: Token,
     /// The first bytes of the sort key. Thousands of index entries may share a position, and most
@@ -33,7 +33,7 @@ impl ItemKey {
     }
 
     /// The smallest possible name at a position: the lower bound of a range that begins there.
-    pub(super) fn first_at(position: Token) -> Self {
+    pub(crate) fn first_at(position: Token) -> Self {
         static LEAST: LazyLock<Arc<(TableName, Key)>> = LazyLock::new(|| {
             let table = TableName::new("-").expect("the least character of a name");
             Arc::new((table, Key::from_text("\0").expect("a short key")))
@@ -110,6 +110,12 @@ impl PartialOrd for ItemKey {
     #[inline]
     fn partial_cmp(&self, other: &Self) -> Option<Ordering> {
         Some(self.cmp(other))
+    }
+}
+
+impl Serialize for ItemKey {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.id.serialize(serializer)
     }
 }
 

@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use std::collections::btree_map::{self, Entry};
 use std::ops::Bound;
 use std::slice;
+use std::sync::Arc;
 
-use super::{Held, ItemKey};
+use super::{Held, ItemKey, Store};
 use crate::ring::Token;
 
 /// Bounds of a range of names.
@@ -16,6 +17,8 @@ type Tree = BTreeMap<ItemKey, Held>;
 
 /// Items in a tree, on average, at which the number of trees doubles.
 const MOST: usize = 64;
+/// The smallest tree takes the memory of so many items.
+const FEWEST: usize = 8;
 
 /// Items in the order of the ring: an array of small trees, each for an equal part of the ring.
 ///
@@ -25,10 +28,12 @@ const MOST: usize = 64;
 ///
 /// Items at the same position, such as the entries of an index, are in one tree, however many they
 /// are.
+///
+/// Copies of a map share each tree until it changes, which makes checkpoints of a run cheap.
 #[derive(Clone, Debug, Default)]
 pub struct RingMap {
     /// None, or a power of two.
-    trees: Vec<Tree>,
+    trees: Vec<Arc<Tree>>,
     len: usize,
 }
 
@@ -57,14 +62,14 @@ impl RingMap {
             self.grow();
         }
         let place = self.place(key.position);
-        let entry = self.trees[place].entry(key);
+        let entry = Arc::make_mut(&mut self.trees[place]).entry(key);
         self.len += usize::from(matches!(entry, Entry::Vacant(_)));
         entry
     }
 
     pub fn remove(&mut self, key: &ItemKey) -> Option<Held> {
         let place = self.place(key.position);
-        let held = self.trees.get_mut(place)?.remove(key)?;
+        let held = Arc::make_mut(self.trees.get_mut(place)?).remove(key)?;
         self.len -= 1;
         Some(held)
     }
@@ -105,28 +110,44 @@ impl RingMap {
         }
     }
 
+    /// Returns about how many bytes a copy takes beside an earlier one: the trees that differ, and
+    /// `item_bytes` for each item that was replaced. The first item of a tree is the sample for that.
+    pub fn weight_beside(&self, earlier: Option<&Self>, item_bytes: usize) -> usize {
+        let before = earlier.map_or(&[][..], |it| &it.trees);
+        let mut bytes = size_of_val(&*self.trees);
+        for (at, tree) in self.trees.iter().enumerate() {
+            let before = before.get(at);
+            if before.is_some_and(|before| Arc::ptr_eq(before, tree)) {
+                continue;
+            }
+            bytes += tree.len().max(FEWEST) * Store::ENTRY_BYTES;
+            if let Some(before) = before
+                && let Some((key, held)) = before.iter().next()
+                && self.get(key).map(Held::stamp) != Some(held.stamp())
+            {
+                bytes = bytes.saturating_add(before.len().saturating_mul(item_bytes));
+            }
+        }
+        bytes
+    }
+
+    pub fn into_items(self) -> impl Iterator<Item = (ItemKey, Held)> {
+        self.trees.into_iter().flat_map(Arc::unwrap_or_clone)
+    }
+
     /// Splits each tree in the middle of its part of the ring.
     fn grow(&mut self) {
         if self.trees.is_empty() {
-            return self.trees.push(Tree::new());
+            return self.trees.push(Arc::default());
         }
         let count = 2 * self.trees.len();
         let mut trees = Vec::with_capacity(count);
         for mut tree in std::mem::take(&mut self.trees) {
             let middle = (trees.len() as u128 + 1) << (u128::BITS - count.ilog2());
-            let upper = tree.split_off(&ItemKey::first_at(Token(middle)));
-            trees.extend([tree, upper]);
+            let upper = Arc::make_mut(&mut tree).split_off(&ItemKey::first_at(Token(middle)));
+            trees.extend([tree, Arc::new(upper)]);
         }
         self.trees = trees;
-    }
-}
-
-impl IntoIterator for RingMap {
-    type Item = (ItemKey, Held);
-    type IntoIter = std::iter::Flatten<std::vec::IntoIter<Tree>>;
-
-    fn into_iter(self) -> Self::IntoIter {
-        self.trees.into_iter().flatten()
     }
 }
 
@@ -135,7 +156,7 @@ impl IntoIterator for RingMap {
 pub struct Range<'a> {
     first: btree_map::Range<'a, ItemKey, Held>,
     /// The trees between the first and the last one.
-    between: slice::Iter<'a, Tree>,
+    between: slice::Iter<'a, Arc<Tree>>,
     last: btree_map::Range<'a, ItemKey, Held>,
 }
 
@@ -221,6 +242,6 @@ mod tests {
             again.entry(key.clone()).or_insert_with(|| held.clone());
         }
         assert_eq!(again, map);
-        assert!(map.into_iter().eq(tree));
+        assert!(map.into_items().eq(tree));
     }
 }

@@ -36,6 +36,15 @@ impl Store {
     /// Approximate memory for the entry of one item, without the item itself.
     pub const ENTRY_BYTES: usize = 3 * (size_of::<ItemKey>() + size_of::<Held>()) / 2;
 
+    /// Returns about how many bytes a copy takes beside an earlier one. So many `replicas` share
+    /// each item.
+    pub(crate) fn weight_beside(&self, earlier: Option<&Self>, replicas: usize) -> usize {
+        let entries = self.hints.len() + self.ballots.len() + self.changes.names().len();
+        self.items.weight_beside(earlier.map(|it| &it.items), replicas)
+            + (entries + self.indexes.len()) * Self::ENTRY_BYTES
+            + self.changes.len() * size_of::<Version>()
+    }
+
     /// Applies a record of the log.
     pub fn replay(&mut self, record: &Record) {
         match record {
@@ -147,11 +156,13 @@ impl Store {
     /// dropped items.
     pub fn forget(&mut self, table: &TableName) -> Vec<(ItemKey, Held)> {
         let gone = |key: &ItemKey| key.table().belongs_to(table);
-        let all = self.items.remove_tables(|name| name.belongs_to(table));
+        let all = self.items.remove_table(table, true);
         all.iter().for_each(|(_, held)| self.resize(held.size(), Size::default()));
         self.hints.forget(gone);
         self.ballots.forget(gone);
-        self.indexes.retain(|index, _| !index.belongs_to(table));
+        for index in table.indexes_in(&self.indexes) {
+            self.indexes.remove(&index);
+        }
         self.changes.forget_table(table);
         all
     }
@@ -208,7 +219,7 @@ impl Store {
     /// Drops one table or index with its hints and ballots. Returns the dropped items.
     pub fn discard(&mut self, table: &TableName) -> Vec<(ItemKey, Held)> {
         let is_its = |key: &ItemKey| key.table() == table;
-        let all = self.items.remove_tables(|name| name == table);
+        let all = self.items.remove_table(table, false);
         all.iter().for_each(|(_, held)| self.resize(held.size(), Size::default()));
         self.hints.forget(is_its);
         self.ballots.forget(is_its);
@@ -270,7 +281,7 @@ impl Store {
     }
 
     /// Returns a table's items between two names, tombstones included, in order.
-    fn between(
+    pub(crate) fn between(
         &self,
         table: &TableName,
         from: Bound<ItemKey>,

@@ -71,11 +71,22 @@ impl Activity {
     pub const SLOT: Duration = Duration::from_ms(250);
 
     /// Starts the slot that contains this time, and finishes those before.
+    #[inline]
     pub(super) fn move_to(&mut self, now: VirtualTime) {
-        let number = now.0 / SLOT.0;
-        if number <= self.number {
-            return;
+        if now.0 >= (self.number + 1) * SLOT.0 {
+            self.begin_slot(now.0 / SLOT.0);
         }
+    }
+
+    /// Returns about how many bytes a copy takes beside an earlier one.
+    pub(super) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
+        const WITH_REQUESTS: usize = 2_560;
+        let new = earlier.map_or(KEPT, |it| (self.number - it.number).min(KEPT));
+        let slots = self.past.iter().rev().take(new as usize);
+        slots.map(|slot| if slot.asked > 0 { WITH_REQUESTS } else { size_of::<Slot>() }).sum()
+    }
+
+    fn begin_slot(&mut self, number: u64) {
         let silent = (number - self.number - 1).min(KEPT);
         self.past.push_back(Arc::new(std::mem::take(&mut self.open)));
         self.past.extend(std::iter::repeat_n(Arc::default(), silent as usize));

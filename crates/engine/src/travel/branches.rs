@@ -4,7 +4,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use super::marks::Notes;
-use super::stretch::{Checkpoint, Stretch, StretchId};
+use super::stretch::StretchId;
 use super::{Bookmark, History, MarkKind, Moment, QuietPeriod};
 use crate::base::{Error, EventSeq, Result, VirtualTime};
 use crate::sim::{Origin, RunLog, RunStep};
@@ -40,8 +40,6 @@ pub struct Branch {
     pub(super) lines: Vec<usize>,
     pub(super) notes: Notes,
     pub(super) stretches: Vec<StretchId>,
-    /// The state at the end, while the cursor is elsewhere. Dropped first if memory is short.
-    pub(super) at_end: Option<Checkpoint>,
     /// The cursor's position when it left this branch.
     pub(super) cursor: Moment,
 }
@@ -58,7 +56,6 @@ impl Branch {
             lines: Vec::new(),
             notes: Notes::from(at),
             stretches: Vec::new(),
-            at_end: None,
             cursor: at,
         }
     }
@@ -171,14 +168,21 @@ impl History {
         branch.stretches = from.stretches[..place].to_vec();
         // The two branches share the stretch at the cursor only up to the cursor, so the new one
         // gets a copy that ends there.
-        let shared = self.stretches.get(from.stretches[place]);
-        let known = shared.events.as_ref().map(|events| {
-            let all = events.all().iter();
-            all.take_while(|event| event.seq < at.events).cloned().collect::<Vec<_>>().into()
+        let shared = from.stretches[place];
+        let stretch = self.stretches.get(shared);
+        let known = stretch.events().map(|events| {
+            events.all().iter().take_while(|event| event.seq < at.events).cloned().collect()
         });
-        let checkpoint = shared.checkpoint.clone();
-        let stretch = Stretch { start: shared.start, checkpoint, events: known };
-        branch.stretches.push(self.stretches.add(stretch));
+        let copy = self.stretches.add(&mut branch.stretches, stretch.start);
+        self.stretches.set_events(copy, known);
+        if let Some(checkpoint) = self.checkpoints.get(shared).cloned() {
+            self.checkpoints.add(
+                copy,
+                checkpoint,
+                Some(shared),
+                self.checkpoints.is_marked(shared),
+            );
+        }
         self.branches.push(branch);
         self.current = self.branches.len() - 1;
         self.standing_on = id;
@@ -242,9 +246,15 @@ impl History {
                 "branch {name:?} is open: switch to another branch before deleting it"
             )));
         }
-        self.branches.remove(place);
+        let gone = self.branches.remove(place);
         self.current -= usize::from(place < self.current);
-        self.drop_unnamed();
+        self.ends.retain(|end| end.branch != gone.id);
+        for (place, id) in gone.stretches.into_iter().enumerate().rev() {
+            if self.branches.iter().all(|branch| branch.stretches.get(place) != Some(&id)) {
+                self.stretches.set_events(id, None);
+                self.checkpoints.remove(id);
+            }
+        }
         Ok(())
     }
 

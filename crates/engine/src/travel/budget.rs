@@ -42,9 +42,15 @@ impl Budget {
         Self { limit, for_data: None, steps: 0, extra: 0, measured: None }
     }
 
-    /// Counts a step that the world has taken. Returns whether it has measured.
-    pub(super) fn count_step(&mut self, world: &World) -> bool {
-        self.steps += 1;
+    /// Returns how many steps may follow before the next measurement, and within the limit.
+    pub(super) fn unmeasured_steps(&self) -> u64 {
+        let every = u64::from(Self::MEASURE_EVERY);
+        (every - self.steps % every).min(self.left())
+    }
+
+    /// Counts steps that the world has taken. Returns whether it has measured.
+    pub(super) fn count_steps(&mut self, steps: u64, world: &World) -> bool {
+        self.steps += steps;
         let is_due = self.steps.is_multiple_of(Self::MEASURE_EVERY.into());
         if is_due {
             self.measure(world);
@@ -82,7 +88,11 @@ impl Budget {
     }
 
     pub(super) fn is_spent(&self) -> bool {
-        self.spent() >= self.limit + self.for_data.unwrap_or_default()
+        self.left() == 0
+    }
+
+    fn left(&self) -> u64 {
+        (self.limit + self.for_data.unwrap_or_default()).saturating_sub(self.spent())
     }
 
     /// Describes the end of a command that has spent this budget.

@@ -7,7 +7,7 @@ use super::{Branch, History, Moment};
 use crate::base::{EventSeq, Result, VirtualTime, heap_sort};
 use crate::data::Item;
 use crate::node::Answer;
-use crate::sim::{Command, EventKind, RunLog, World};
+use crate::sim::{Command, EventKind, World};
 use crate::storage::{Held, ItemKey};
 
 /// Two branches side by side, each at its end.
@@ -76,10 +76,7 @@ impl History {
     /// Returns the items that the cluster held when the run of the current branch began, each with
     /// what a read of all replicas would have returned.
     pub fn first_contents(&self) -> Vec<(ItemKey, Vec<Arc<Item>>)> {
-        let mut stretches = self.branch().stretches.iter().map(|id| self.stretches.get(*id));
-        let checkpoint = stretches.find_map(|stretch| stretch.checkpoint.as_ref());
-        let world =
-            checkpoint.expect("a run's first checkpoint is never dropped").world(RunLog::new());
+        let world = self.world_before(1);
         contents(&world).into_iter().map(|(key, items)| (key.clone(), items)).collect()
     }
 
@@ -92,14 +89,11 @@ impl History {
         commands: usize,
         happenings: u64,
     ) -> (World, u64, Vec<bool>) {
-        let stretches = branch.stretches.iter().rev().map(|id| self.stretches.get(*id));
-        let early = stretches.filter(|stretch| {
-            stretch.start.commands <= commands && stretch.start.happenings <= happenings
+        let early = branch.stretches.partition_point(|id| {
+            let start = self.stretches.get(*id).start;
+            start.commands <= commands && start.happenings <= happenings
         });
-        let (start, checkpoint) = early
-            .filter_map(|stretch| Some((stretch.start, stretch.checkpoint.as_ref()?)))
-            .next()
-            .expect("a run's first checkpoint is never dropped");
+        let (_, start, checkpoint) = self.last_checkpoint(&branch.stretches[..early]);
         let mut world = checkpoint.world(branch.run.up_to(start.commands));
         let mut from: Option<EventSeq> = None;
         let (mut answers, mut events) = (Vec::new(), 0);

@@ -3,15 +3,12 @@
 use std::sync::Arc;
 
 use super::branches::{Beginning, Branch, BranchId};
+use super::checkpoints::{Checkpoint, Checkpoints, weight};
 use super::follow::Feed;
-use super::stretch::{Checkpoint, Stretch, Stretches};
+use super::stretch::Stretches;
 use super::{Events, Keep, Metrics};
-use crate::base::{EventSeq, NodeId, RequestId, Result, VirtualTime};
+use crate::base::{EventSeq, RequestId, Result, VirtualTime};
 use crate::sim::{Command, RunLog, World};
-use crate::storage::Store;
-
-/// Number of stored versions whose copies take at most as long as one simulation step.
-const COPIED_PER_STEP: u64 = 2;
 
 /// A position in a run.
 ///
@@ -39,6 +36,13 @@ impl Moment {
     }
 }
 
+/// The state at the end of a branch, while the cursor is elsewhere.
+pub(super) struct BranchEnd {
+    pub branch: BranchId,
+    pub checkpoint: Checkpoint,
+    pub bytes: usize,
+}
+
 /// Runs with their branches, and a world at some position in one of them.
 pub struct History {
     /// The world at the cursor.
@@ -55,11 +59,16 @@ pub struct History {
     /// branches.
     pub(super) standing_on: BranchId,
     pub(super) stretches: Stretches,
+    pub(super) checkpoints: Checkpoints,
+    /// Dropped first if memory is short.
+    pub(super) ends: Vec<BranchEnd>,
     pub(super) keep: Keep,
     next_branch: u32,
     /// Whether the last stretch of the current branch is still growing. Its events are in the trace
     /// of the world, which is at the end of the branch.
     pub(super) is_growing: bool,
+    /// The world's work at which the growing stretch ends.
+    grows_until: u64,
     /// The future of a branch that follows another cluster.
     pub(super) feed: Option<Feed>,
     /// Whether the next command is the first one of a line.
@@ -74,18 +83,32 @@ impl History {
     /// # Panics
     /// If the world has no full trace.
     pub fn new(mut world: World, keep: Keep) -> Self {
-        let mut stretches = Stretches::default();
-        let mut metrics = Arc::default();
-        let name = "main".to_owned();
-        let branch = begin(BranchId(0), name, &mut world, &mut metrics, &mut stretches);
+        assert!(world.run().is_empty(), "a history begins where a run begins");
+        let (moment, beginning) = (Moment::of(&world), Beginning::Run(world.origin()));
+        let mut branch = Branch::new(BranchId(0), "main".to_owned(), beginning, moment);
+        let (mut stretches, mut checkpoints) = (Stretches::default(), Checkpoints::default());
+        // Events from before the first command: the start of the nodes. No checkpoint precedes them,
+        // so they cannot be computed again.
+        let events = world.take_events(Vec::new());
+        let mut metrics = Metrics::default();
+        metrics.observe_all(&events);
+        let metrics = Arc::new(metrics);
+        let first = events.first().map_or(moment.events, |event| event.seq);
+        let begun = stretches.add(&mut branch.stretches, Moment { events: first, ..moment });
+        stretches.set_events(begun, Some(events));
+        let rest = stretches.add(&mut branch.stretches, moment);
+        checkpoints.add(rest, Arc::new(Checkpoint::of(&mut world, &metrics)), None, false);
         Self {
             observed: world.trace().end(),
+            grows_until: world.work().saturating_add(keep.stretch),
             world,
             metrics,
             branches: vec![branch],
             current: 0,
             standing_on: BranchId(0),
             stretches,
+            checkpoints,
+            ends: Vec::new(),
             keep,
             next_branch: 1,
             is_growing: true,
@@ -111,14 +134,21 @@ impl History {
         self.leave();
         let (id, name) = self.new_name();
         let mut branch = other.branches.remove(0);
-        for stretch in &mut branch.stretches {
-            *stretch = self.stretches.add(other.stretches.take(*stretch));
+        let mut before = None;
+        for old in std::mem::take(&mut branch.stretches) {
+            let new = self.stretches.add(&mut branch.stretches, other.stretches.get(old).start);
+            self.stretches.replace_events(new, other.stretches.replace_events(old, None));
+            if let Some(checkpoint) = other.checkpoints.get(old).cloned() {
+                let is_marked = other.checkpoints.is_marked(old);
+                self.checkpoints.add(new, checkpoint, before.replace(new), is_marked);
+            }
         }
+        self.ends.extend(other.ends.pop().map(|end| BranchEnd { branch: id, ..end }));
         self.branches.push(Branch { id, name, root: id, ..branch });
         (self.world, self.metrics, self.observed) = (other.world, other.metrics, other.observed);
         self.current = self.branches.len() - 1;
         self.standing_on = id;
-        self.is_growing = other.is_growing;
+        (self.is_growing, self.grows_until) = (other.is_growing, other.grows_until);
         self.bound();
     }
 
@@ -153,8 +183,7 @@ impl History {
         if news.is_empty() {
             return;
         }
-        let metrics = Arc::make_mut(&mut self.metrics);
-        news.iter().for_each(|event| metrics.observe(event));
+        Arc::make_mut(&mut self.metrics).observe_all(news);
         self.observed = self.world.trace().end();
     }
 
@@ -178,7 +207,7 @@ impl History {
     }
 
     /// Whether no steps or commands follow the cursor on its branch, but at most some idle time.
-    fn is_after_all(&self) -> bool {
+    pub(super) fn is_after_all(&self) -> bool {
         let branch = self.branch();
         self.world.run().len() == branch.run.len()
             && self.world.happenings() >= branch.end.happenings
@@ -236,10 +265,34 @@ impl History {
         } else if self.is_after_all() {
             self.world.run_until(self.branches[self.current].end.at);
         } else {
-            repeat(&mut self.world, &self.branches[self.current].run);
-            self.has_moved();
+            self.replay_step();
+            self.observe();
+            self.compute_events_here();
         }
         true
+    }
+
+    /// Carries out at most so many steps up to and including a time, and returns their number. New
+    /// steps are recorded together, which takes less time than one by one.
+    #[doc(hidden)]
+    pub fn steps_until(&mut self, instant: VirtualTime, most: u64) -> u64 {
+        let mut count = 0;
+        while count < most && self.next_at().is_some_and(|at| at <= instant) {
+            if !self.is_at_end() || self.is_live() {
+                self.step();
+                count += 1;
+                continue;
+            }
+            self.grow();
+            while count < most && self.world.step_until(instant) {
+                count += 1;
+                if self.world.work() >= self.grows_until {
+                    break;
+                }
+            }
+            self.has_grown();
+        }
+        count
     }
 
     /// The time of the next step, recorded commands and the end of the branch included.
@@ -255,9 +308,7 @@ impl History {
 
     /// Carries out all steps up to and including a time, and moves virtual time there.
     pub fn run_until(&mut self, instant: VirtualTime) {
-        while self.next_at().is_some_and(|at| at <= instant) {
-            self.step();
-        }
+        self.steps_until(instant, u64::MAX);
         if instant <= self.world.now() || (self.is_live() && !self.has_feed()) {
             return;
         }
@@ -276,89 +327,50 @@ impl History {
     }
 
     /// Prepares for new steps at the end of the branch: starts a stretch if none is growing.
+    #[inline]
     pub(super) fn grow(&mut self) {
-        if self.is_growing {
-            return;
+        if !self.is_growing {
+            self.begin_stretch();
         }
-        self.is_growing = true;
-        self.branch_mut().at_end = None;
-        // The trace holds events of the growing stretch only. Earlier ones are stored with their
-        // stretches.
-        self.world.take_events(Vec::new());
-        let start = self.moment();
-        if self.last_stretch_start() == start {
-            let last = self.branch().last_stretch();
-            self.stretches.get_mut(last).events = None;
-            return;
-        }
-        let checkpoint = self.is_checkpoint_due(start).then(|| {
-            // First, as the old copy and the new one together may take more memory than the world.
-            self.make_room(self.world.copy_weight() + self.metrics.copy_weight());
-            Arc::new(Checkpoint::of(&mut self.world, &self.metrics))
-        });
-        let stretch = self.stretches.add(Stretch { start, checkpoint, events: None });
-        self.branch_mut().stretches.push(stretch);
-        self.bound();
     }
 
-    /// Whether the stretch that starts here gets a checkpoint. The more a world holds, the longer a
-    /// copy takes, and the farther apart copies are: copies at a fixed distance would make the time
-    /// of a run grow with the square of its writes.
-    fn is_checkpoint_due(&self, here: Moment) -> bool {
-        if self.keep.checkpoint_bytes == 0 {
-            return false;
+    fn begin_stretch(&mut self) {
+        self.is_growing = true;
+        self.grows_until = self.world.work().saturating_add(self.keep.stretch);
+        // The trace holds events of the growing stretch only. Earlier ones are stored with their
+        // stretches.
+        let start = self.moment();
+        self.world.drop_events_before(start.events);
+        let branch = &mut self.branches[self.current];
+        self.ends.retain(|end| end.branch != branch.id);
+        if self.stretches.get(branch.last_stretch()).start == start {
+            return self.stretches.set_events(branch.last_stretch(), None);
         }
-        let stretches = self.branch().stretches.iter().rev().map(|id| self.stretches.get(*id));
-        let last =
-            stretches.filter(|stretch| stretch.checkpoint.is_some()).map(|it| it.start).next();
-        let steps = last.map_or(u64::MAX, |last| here.happenings - last.happenings);
-        let is_marked = self.branch().marks().iter().any(|mark| mark.moment == Some(here));
-        let stores =
-            (0..self.world.config().nodes).filter_map(|node| self.world.store(NodeId(node)));
-        let stored = stores.map(Store::len).sum::<usize>() as u64;
-        is_marked || steps >= stored / COPIED_PER_STEP
+        let id = self.stretches.add(&mut branch.stretches, start);
+        self.add_checkpoint_if_due(id);
+        self.bound();
     }
 
     /// Records new steps at the end of the branch.
     pub(super) fn has_grown(&mut self) {
         self.observe();
-        let moment = self.moment();
-        let start = self.last_stretch_start();
         let branch = &mut self.branches[self.current];
-        branch.end = moment;
+        branch.end = Moment::of(&self.world);
         branch.notes.note(self.world.trace().since(branch.notes.seen));
-        let stretch = self.keep.stretch;
-        if moment.happenings - start.happenings >= stretch
-            || moment.events.0 - start.events.0 >= stretch + stretch / 2
-        {
+        if self.world.work() >= self.grows_until {
             self.stop_growing();
         }
     }
 
-    pub(super) fn last_stretch_start(&self) -> Moment {
-        self.stretches.get(self.branch().last_stretch()).start
-    }
-
     /// Ends the growing stretch, and stores its events.
     pub(super) fn stop_growing(&mut self) {
-        if !std::mem::take(&mut self.is_growing) {
-            return;
+        if std::mem::take(&mut self.is_growing) {
+            // The next stretch is likely to have about as many.
+            let room = Vec::with_capacity(self.world.trace().events().len() * 9 / 8);
+            let events = self.world.take_events(room);
+            self.stretches.set_events(self.branch().last_stretch(), Some(events));
+            self.bound();
         }
-        let last = self.branch().last_stretch();
-        let events = self.world.take_events(Vec::new());
-        self.stretches.get_mut(last).events = Some(events.into());
-        self.bound();
-    }
-
-    /// Follows a replayed step.
-    fn has_moved(&mut self) {
-        self.observe();
-        // Replayed events need not stay in the trace: their stretch has them, or they can be
-        // computed again.
-        if self.world.trace().events().len() as u64 >= 2 * self.keep.stretch {
-            self.world.take_events(Vec::new());
-        }
-        self.compute_events_here();
     }
 
     /// Keeps all events from this one on, even beyond the limits of [`Keep`], until the next call.
@@ -367,7 +379,7 @@ impl History {
         self.unread = Some(unread);
         // Those before will hardly be read again.
         for id in self.branches[self.current].stretches.iter().rev() {
-            let Some(events) = &mut self.stretches.get_mut(*id).events else { continue };
+            let Some(events) = self.stretches.events_mut(*id) else { continue };
             if events.is_packed() {
                 break;
             }
@@ -387,11 +399,7 @@ impl History {
     pub fn events_since(&self, from: EventSeq) -> Events<'_> {
         let ids = &self.branch().stretches;
         let at = self.stretch_at_cursor();
-        let known = |at: usize| match self.stretches.get(ids[at]).events.as_ref() {
-            Some(events) => Some(events.all()),
-            None if self.is_growing && at + 1 == ids.len() => Some(self.world.trace().events()),
-            None => None,
-        };
+        let known = |at: usize| self.known_events(at);
         let (mut first, mut end) = (at, at);
         while first > 0
             && self.stretches.get(ids[first]).start.events > from
@@ -423,40 +431,18 @@ impl History {
         }
         if self.is_at_end() {
             self.stop_growing();
-            if self.branch().at_end.is_none() {
+            let branch = self.branch().id;
+            if self.keep.checkpoint_bytes > 0 && self.ends.iter().all(|end| end.branch != branch) {
+                let (.., last) = self.last_checkpoint(&self.branch().stretches);
+                let bytes = weight(&self.world, &self.metrics, Some(last));
                 let checkpoint = Checkpoint::of(&mut self.world, &self.metrics);
-                self.branch_mut().at_end = Some(checkpoint);
+                self.ends.push(BranchEnd { branch, checkpoint, bytes });
                 self.bound();
             }
         }
         let moment = self.moment();
         self.branch_mut().cursor = moment;
     }
-}
-
-/// Returns the first branch of a run that starts with `world`.
-fn begin(
-    id: BranchId,
-    name: String,
-    world: &mut World,
-    metrics: &mut Arc<Metrics>,
-    stretches: &mut Stretches,
-) -> Branch {
-    assert!(world.run().is_empty(), "a history begins where a run begins");
-    let moment = Moment::of(world);
-    // Events from before the first command: the start of the nodes. No checkpoint precedes them, so
-    // they cannot be computed again.
-    let events = world.take_events(Vec::new());
-    events.iter().for_each(|event| Arc::make_mut(metrics).observe(event));
-    let first = events.first().map_or(moment.events, |event| event.seq);
-    let start = Moment { events: first, ..moment };
-    let begun = stretches.add(Stretch { start, checkpoint: None, events: Some(events.into()) });
-    let checkpoint = Some(Arc::new(Checkpoint::of(world, metrics)));
-    let rest = stretches.add(Stretch { start: moment, checkpoint, events: None });
-    let beginning = Beginning::Run(world.origin());
-    let mut branch = Branch::new(id, name, beginning, moment);
-    branch.stretches = vec![begun, rest];
-    branch
 }
 
 /// Replays the next recorded step of a run: a command if its turn has come, else a simulation step.

@@ -28,26 +28,40 @@ struct Counter {
 #[derive(Clone, Debug, Default)]
 pub(super) struct Hottest {
     counters: Vec<Counter>,
+    /// Some bits of the position of each counter's item, which are quick to search.
+    tags: Vec<u16>,
     all: u32,
+    /// No count is below `least`, and those before `next` are above it.
+    least: u32,
+    next: usize,
 }
 
 impl Hottest {
     pub fn count(&mut self, key: &ItemKey) {
         self.all += 1;
-        if let Some(counter) = self.counters.iter_mut().find(|counter| counter.key == *key) {
+        let tag = key.position.0 as u16;
+        if self.tags.contains(&tag)
+            && let Some(counter) = self.counters.iter_mut().find(|counter| counter.key == *key)
+        {
             counter.count += 1;
-            return;
+        } else if self.counters.len() < COUNTED {
+            self.counters.push(Counter { key: key.clone(), count: 1, doubtful: 0 });
+            self.tags.push(tag);
+        } else {
+            let (at, doubtful) = self.lowest();
+            self.counters[at] = Counter { key: key.clone(), count: doubtful + 1, doubtful };
+            self.tags[at] = tag;
         }
-        let doubtful = match self.counters.len() < COUNTED {
-            true => 0,
-            false => {
-                let counts = self.counters.iter().map(|counter| counter.count).enumerate();
-                let (at, least) = counts.min_by_key(|(_, count)| *count).expect("there are some");
-                self.counters.swap_remove(at);
-                least
-            }
-        };
-        self.counters.push(Counter { key: key.clone(), count: doubtful + 1, doubtful });
+    }
+
+    /// Returns a counter with the lowest count, and that count. Counts only grow, so the search goes
+    /// on where it has ended.
+    fn lowest(&mut self) -> (usize, u32) {
+        while self.counters[self.next].count > self.least {
+            self.next = (self.next + 1) % COUNTED;
+            self.least += u32::from(self.next == 0);
+        }
+        (self.next, self.least)
     }
 
     /// Halves all counts `times` times.
@@ -58,6 +72,8 @@ impl Hottest {
             half(&mut counter.doubtful);
         });
         self.counters.retain(|counter| counter.count > 0);
+        self.tags = self.counters.iter().map(|counter| counter.key.position.0 as u16).collect();
+        (self.least, self.next) = (0, 0);
         half(&mut self.all);
     }
 

@@ -95,10 +95,7 @@ impl History {
 
     /// A snapshot of the world at the start of the current branch's run.
     pub fn origin_snapshot(&self) -> Vec<u8> {
-        let first = self.stretches.get(self.branch().stretches[1]);
-        let checkpoint =
-            first.checkpoint.as_ref().expect("a run's first checkpoint is never dropped");
-        checkpoint.world(RunLog::new()).snapshot()
+        self.world_before(1).snapshot()
     }
 
     fn check_event(&self, event: EventSeq) -> Result<()> {
@@ -116,24 +113,22 @@ impl History {
 
     /// Moves the cursor to the last position before an event. The branch must have the event.
     fn go_before(&mut self, event: EventSeq) {
-        self.travel(|moment| moment.events <= event, |_, _| true);
+        let ids = &self.branch().stretches;
+        let begun = ids.partition_point(|id| self.stretches.get(*id).start.events <= event);
+        let near = self.stretches.get(ids[begun - 1]).start.events;
+        self.travel(|moment| moment.events <= event, |world, _| world.trace().end() >= near);
         // One step may cause several events, and it is not known in advance which step causes this
         // one. So a copy of the world goes ahead to find that step, and then the cursor stops right
         // before it.
-        let run = &self.branches[self.current].run;
         let mut scout = self.world.bare_copy();
         scout.recall(self.world.run().clone());
-        let mut before = Moment::of(&scout);
+        let mut steps = 0;
         while scout.trace().end() <= event {
-            before = Moment::of(&scout);
-            repeat(&mut scout, run);
+            scout.drop_events_before(event);
+            repeat(&mut scout, &self.branch().run);
+            steps += 1;
         }
-        let is_there = |world: &World| {
-            (world.happenings(), world.run().len()) == (before.happenings, before.commands)
-        };
-        while !is_there(&self.world) {
-            repeat(&mut self.world, run);
-        }
+        (1..steps).for_each(|_| self.replay_step());
         self.observe();
     }
 
@@ -182,39 +177,25 @@ impl History {
         arrived: impl Fn(&World, &RunLog) -> bool,
     ) {
         self.leave();
-        let branch = &mut self.branches[self.current];
-        let end = branch.end;
-        let is_end = |world: &World| {
-            world.run().len() == branch.run.len() && world.happenings() >= end.happenings
-        };
-        let stretches = branch.stretches.iter().rev().map(|id| self.stretches.get(*id));
-        let checkpoint = stretches
-            .filter(|stretch| early(&stretch.start))
-            .find_map(|stretch| Some((stretch.start, &**stretch.checkpoint.as_ref()?)));
-        let here = Moment::of(&self.world);
-        let is_on_branch = self.standing_on == branch.id;
-        let (start, copy) = match checkpoint {
-            Some((start, copy)) => (start, Some(copy)),
-            None => (here, None),
-        };
-        let at_end = branch.at_end.as_ref().filter(|_| early(&end));
+        let (branch, here) = (self.branch(), self.moment());
+        let (id, end) = (branch.id, branch.end);
+        let begun = branch.stretches.partition_point(|id| early(&self.stretches.get(*id).start));
+        let (_, start, copy) = self.last_checkpoint(&branch.stretches[..begun]);
         // The stored state at the end is the closest start for a target there. Otherwise the cursor
         // moves on from where it is, unless a checkpoint is closer or the target is in its past.
-        let taken = if at_end.is_some() {
-            at_end.map(|at_end| (at_end, branch.run.len()))
-        } else if is_on_branch && early(&here) && here >= start {
-            None
-        } else {
-            Some((copy.expect("a run's first checkpoint is never dropped"), start.commands))
+        let taken = match self.ends.iter().find(|it| it.branch == id && early(&end)) {
+            Some(at_end) => Some((&at_end.checkpoint, branch.run.len())),
+            None if self.standing_on == id && early(&here) && here >= start => None,
+            None => Some((copy, start.commands)),
         };
         if let Some((checkpoint, commands)) = taken {
-            self.world = checkpoint.world(branch.run.up_to(commands));
-            self.metrics = Arc::clone(&checkpoint.metrics);
+            let metrics = Arc::clone(&checkpoint.metrics);
+            (self.world, self.metrics) = (checkpoint.world(branch.run.up_to(commands)), metrics);
             self.observed = self.world.trace().end();
         }
-        self.standing_on = branch.id;
-        while !is_end(&self.world) && !arrived(&self.world, &branch.run) {
-            repeat(&mut self.world, &branch.run);
+        self.standing_on = id;
+        while !self.is_after_all() && !arrived(&self.world, &self.branch().run) {
+            self.replay_step();
         }
         self.observe();
     }
@@ -242,7 +223,7 @@ impl History {
             if budget.is_spent() || !self.step() {
                 return false;
             }
-            budget.count_step(&self.world);
+            budget.count_steps(1, &self.world);
             let now = self.world.trace().end();
             let events = self.events_since(seen);
             let mut new = events.since(seen).take_while(|event| event.seq < now);
@@ -298,12 +279,7 @@ impl History {
     /// Returns one notable event of each step that has any, from the last checkpoint to the cursor.
     fn notable_since_checkpoint(&self) -> Vec<EventSeq> {
         let (branch, here) = (self.branch(), self.moment());
-        let before = branch.stretches[..=self.stretch_at_cursor()].iter().rev();
-        let checkpoint = before
-            .map(|id| self.stretches.get(*id))
-            .find_map(|stretch| Some((stretch.start, stretch.checkpoint.as_ref()?)));
-        let Some((start, checkpoint)) = checkpoint else { return Vec::new() };
-        let mut scout = checkpoint.world(branch.run.up_to(start.commands));
+        let mut scout = self.world_before(self.stretch_at_cursor());
         let (mut notable, mut events) = (Vec::new(), Vec::new());
         while (scout.happenings(), scout.run().len()) != (here.happenings, here.commands) {
             repeat(&mut scout, &branch.run);

@@ -1,15 +1,16 @@
-//! The memory limits of a history: what is dropped, and how it is computed again.
+//! The memory limits of a history: which checkpoints are made, and what is dropped.
 
-use std::borrow::Cow;
 use std::sync::Arc;
 
-use super::history::repeat;
-use super::stretch::{Checkpoint, StretchId};
-use super::{History, Moment};
-use crate::base::EventSeq;
-use crate::sim::{Event, World};
+use super::History;
+use super::checkpoints::{Checkpoint, weight};
+use super::stretch::StretchId;
 
-const STRETCH: u64 = 8_192;
+const STRETCH: u64 = 2_048;
+/// The bytes that may be copied for each simulation step, which adds about a fifth to its time.
+const COPIED_PER_STEP: usize = 512;
+/// Bytes of a copy beyond these count four times: few such copies fit into the limits.
+const SMALL_COPY: usize = 4 << 20;
 
 /// The limits of what a history keeps in memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -20,9 +21,9 @@ pub struct Keep {
     /// Estimated bytes of checkpoints. With 0, a run has only its first one, and returning to its
     /// past replays it from the start.
     pub checkpoint_bytes: usize,
-    /// A stretch ends after this many simulation steps, or one and a half times as many events.
-    /// Replaying that many takes a few milliseconds. The next one begins with a checkpoint, unless
-    /// the world holds so much that a copy would take longer than replaying several of them.
+    /// A stretch ends after the work of this many simulation steps. Replaying it takes a few
+    /// milliseconds. The next one begins with a checkpoint, unless so much has changed that copies
+    /// would slow the run down.
     pub stretch: u64,
 }
 
@@ -41,48 +42,53 @@ impl Keep {
 impl History {
     /// The events and the estimated bytes of checkpoints that are kept now.
     pub fn kept(&self) -> Keep {
-        let ends = self.branches.iter().filter_map(|branch| branch.at_end.as_ref());
-        // Branches share checkpoints: each counts once.
-        let mut counted: Vec<*const Checkpoint> = Vec::new();
-        let mut checkpoint_bytes: usize = ends.map(Checkpoint::bytes).sum();
-        for checkpoint in self.stretches.iter().filter_map(|(_, s)| s.checkpoint.as_ref()) {
-            if !counted.contains(&Arc::as_ptr(checkpoint)) {
-                counted.push(Arc::as_ptr(checkpoint));
-                checkpoint_bytes += checkpoint.bytes();
-            }
+        let ends: usize = self.ends.iter().map(|end| end.bytes).sum();
+        let (events, checkpoint_bytes) =
+            (self.stretches.event_count(), self.checkpoints.bytes() + ends);
+        Keep { events, checkpoint_bytes, ..self.keep }
+    }
+
+    /// Makes a checkpoint for the stretch that begins at the cursor, if one is due. The more has
+    /// changed, the farther apart they are: copies at a fixed distance could make the time of a run
+    /// grow with the square of its writes.
+    pub(super) fn add_checkpoint_if_due(&mut self, id: StretchId) {
+        if self.keep.checkpoint_bytes == 0 {
+            return;
         }
-        Keep {
-            events: self.stretches.iter().map(|(_, stretch)| stretch.event_count()).sum(),
-            checkpoint_bytes,
-            ..self.keep
+        let (before, _, last) = self.last_checkpoint(&self.branch().stretches);
+        let bytes = weight(&self.world, &self.metrics, Some(last));
+        let cost = bytes / COPIED_PER_STEP + bytes.saturating_sub(SMALL_COPY) / COPIED_PER_STEP * 3;
+        // At the limit, most new ones are soon dropped again.
+        let is_full = self.checkpoints.bytes() > self.keep.checkpoint_bytes / 8 * 7;
+        let cost = if is_full { 4 * cost } else { cost };
+        let here = Some(self.moment());
+        let is_marked = self.branch().marks().iter().any(|mark| mark.moment == here);
+        if is_marked || self.world.work() - last.work() >= cost as u64 {
+            let checkpoint = Arc::new(Checkpoint::of(&mut self.world, &self.metrics));
+            self.checkpoints.add(id, checkpoint, Some(before), is_marked);
         }
     }
 
     /// Drops events and checkpoints until the limits hold.
     pub(super) fn bound(&mut self) {
-        let mut kept = self.kept();
-        while kept.events > self.keep.events
+        while self.stretches.event_count() > self.keep.events
             && let Some(id) = self.farthest_events()
         {
-            let stretch = self.stretches.get_mut(id);
-            kept.events -= stretch.event_count();
-            stretch.events = None;
+            self.stretches.set_events(id, None);
         }
-        self.make_room(0);
-    }
-
-    /// Drops checkpoints until one of this size fits into the limit, which is about to be made at
-    /// the end of the current branch.
-    pub(super) fn make_room(&mut self, bytes: usize) {
-        while self.kept().checkpoint_bytes + bytes > self.keep.checkpoint_bytes {
-            let current = self.current;
-            let least_useful = self.least_useful_checkpoint(bytes > 0);
-            let mut left = self.branches.iter_mut().enumerate();
-            let end = left.find(|(at, branch)| *at != current && branch.at_end.is_some());
-            match (end, least_useful) {
-                (Some((_, branch)), _) => branch.at_end = None,
-                (None, Some(id)) => self.stretches.get_mut(id).checkpoint = None,
-                (None, None) => return,
+        let current = self.branch().id;
+        while self.keep.checkpoint_bytes > 0
+            && self.kept().checkpoint_bytes > self.keep.checkpoint_bytes
+        {
+            // The last one stays, for short ways back. A fork has the first one of its run again.
+            let (last, ..) = self.last_checkpoint(&self.branch().stretches);
+            let may_go = |id: StretchId| id != last && self.stretches.get(id).place > 1;
+            if let Some(at) = self.ends.iter().position(|end| end.branch != current) {
+                self.ends.remove(at);
+            } else if let Some(id) = self.checkpoints.least_useful(&may_go) {
+                self.checkpoints.remove(id);
+            } else {
+                return;
             }
         }
     }
@@ -92,141 +98,16 @@ impl History {
     /// with events that the caller still reads ([`History::keep_since`]).
     fn farthest_events(&self) -> Option<StretchId> {
         let here = self.stretch_at_cursor();
-        let mine = &self.branch().stretches;
-        let has = |id: &StretchId| self.stretches.get(*id).event_count() > 0;
-        let was_read = |id: &StretchId| {
-            let last = self.stretches.get(*id).events.as_ref().and_then(|events| events.last());
-            last.is_none_or(|last| self.unread.is_none_or(|unread| last < unread))
+        let distance = |id: StretchId| {
+            let stretch = self.stretches.get(id);
+            if self.branch().stretches.get(stretch.place) != Some(&id) {
+                return Some(usize::MAX);
+            }
+            let was_read = self.unread.is_none() || stretch.events()?.last() < self.unread;
+            Some(stretch.place.abs_diff(here)).filter(|distance| was_read && *distance > 1)
         };
-        let foreign = self
-            .stretches
-            .iter()
-            .map(|(id, _)| id)
-            .find(|id| has(id) && !mine.contains(id) && !self.is_first(*id));
-        let farthest = (1..mine.len())
-            .filter(|at| at.abs_diff(here) > 1 && has(&mine[*at]) && was_read(&mine[*at]));
-        foreign.or_else(|| farthest.max_by_key(|at| at.abs_diff(here)).map(|at| mine[at]))
-    }
-
-    /// Returns the checkpoint whose loss costs the least recomputation: the one whose two
-    /// neighbours are the closest to each other. The first one of a run is never returned, and the
-    /// last one of the current branch only if another one `follows`. One at a bookmark is returned
-    /// only if no others are left, because users go back to bookmarks.
-    fn least_useful_checkpoint(&self, follows: bool) -> Option<StretchId> {
-        let mut least: Option<(bool, u64, StretchId)> = None;
-        for (at, branch) in self.branches.iter().enumerate() {
-            let with = |id: &&StretchId| self.stretches.get(**id).checkpoint.is_some();
-            let ids: Vec<StretchId> = branch.stretches.iter().filter(with).copied().collect();
-            let start = |id: StretchId| self.stretches.get(id).start.happenings;
-            let mut between: Vec<(u64, StretchId)> =
-                ids.windows(3).map(|three| (start(three[2]) - start(three[0]), three[1])).collect();
-            if let [.., before, last] = ids[..]
-                && (follows || at != self.current)
-            {
-                between.push((branch.end.happenings - start(before), last));
-            }
-            for (happenings, id) in between {
-                let start = self.stretches.get(id).start;
-                let is_marked = branch.marks().iter().any(|mark| mark.moment == Some(start));
-                let one = (is_marked, happenings, id);
-                if least.is_none_or(|least| (one.0, one.1) < (least.0, least.1)) {
-                    least = Some(one);
-                }
-            }
-        }
-        least.map(|(.., id)| id)
-    }
-
-    /// Whether a stretch holds the events from before the first command, which cannot be computed
-    /// again.
-    fn is_first(&self, id: StretchId) -> bool {
-        self.branches.iter().any(|branch| branch.stretches[0] == id)
-    }
-
-    /// Drops the stretches that no branch uses.
-    pub(super) fn drop_unnamed(&mut self) {
-        let branches = &self.branches;
-        self.stretches.retain(|id| branches.iter().any(|branch| branch.stretches.contains(&id)));
-    }
-
-    /// Computes the events around the cursor if they are not known: those of its stretch and of
-    /// both neighbours.
-    pub(super) fn compute_events_here(&mut self) {
-        let here = self.stretch_at_cursor();
-        let last = self.branch().stretches.len() - 1;
-        for place in here.saturating_sub(1)..=(here + 1).min(last) {
-            self.compute_events(place);
-        }
-    }
-
-    /// Computes the events of one stretch of the current branch if they are not known.
-    fn compute_events(&mut self, place: usize) {
-        let computed = match self.stretch_events(place) {
-            Cow::Owned(events) => events,
-            Cow::Borrowed(_) => return,
-        };
-        let id = self.branch().stretches[place];
-        self.stretches.get_mut(id).events = Some(computed.into());
-        self.bound();
-    }
-
-    /// Visits all events from the start of the branch to the cursor. Those that were dropped are
-    /// computed again.
-    pub fn visit_events(&self, mut visit: impl FnMut(&Event)) {
-        let end = self.moment().events;
-        for place in 0..=self.stretch_at_cursor() {
-            let events = self.stretch_events(place);
-            events.iter().take_while(|event| event.seq < end).for_each(&mut visit);
-        }
-    }
-
-    /// Returns the events of one stretch of the current branch, and computes them if they are not
-    /// known.
-    pub(super) fn stretch_events(&self, place: usize) -> Cow<'_, [Event]> {
-        let (branch, ids) = (self.branch(), &self.branch().stretches);
-        let stretch = self.stretches.get(ids[place]);
-        if let Some(events) = &stretch.events {
-            return Cow::Borrowed(events.all());
-        }
-        if self.is_growing && place + 1 == ids.len() {
-            return Cow::Borrowed(self.world.trace().events());
-        }
-        let mut world = self.last_checkpoint(place);
-        let end = ids.get(place + 1).map_or(branch.end, |next| self.stretches.get(*next).start);
-        let reach = |world: &mut World, moment: Moment| {
-            while (world.happenings(), world.run().len()) != (moment.happenings, moment.commands) {
-                repeat(world, &branch.run);
-            }
-        };
-        reach(&mut world, stretch.start);
-        world.take_events(Vec::new());
-        reach(&mut world, end);
-        Cow::Owned(world.take_events(Vec::new()))
-    }
-
-    /// Returns the world at the last checkpoint up to a stretch of the current branch.
-    fn last_checkpoint(&self, place: usize) -> World {
-        let branch = self.branch();
-        let mut before = branch.stretches[..=place].iter().rev().map(|id| self.stretches.get(*id));
-        let (from, copy) = before
-            .find_map(|stretch| Some((stretch.start, stretch.checkpoint.as_ref()?)))
-            .expect("a run's first checkpoint is never dropped");
-        copy.world(branch.run.up_to(from.commands))
-    }
-
-    /// Replays a copy of the world up to the step of an event. None unless that is between the start
-    /// of the run and the cursor.
-    #[doc(hidden)]
-    pub fn world_after(&self, event: EventSeq) -> Option<World> {
-        let branch = self.branch();
-        (self.start().events..self.moment().events).contains(&event).then(|| {
-            let has_begun = |id: &StretchId| self.stretches.get(*id).start.events <= event;
-            let mut world = self.last_checkpoint(branch.stretches.partition_point(has_begun) - 1);
-            while world.trace().end() <= event {
-                repeat(&mut world, &branch.run);
-            }
-            world
-        })
+        let all = self.stretches.droppable().iter().filter_map(|id| Some((distance(*id)?, *id)));
+        all.max().map(|(_, id)| id)
     }
 }
 
@@ -236,7 +117,7 @@ mod tests {
     use crate::base::{ClientId, Duration, VirtualTime};
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
     use crate::node::{Action, ClientRequest, Overrides, Write};
-    use crate::sim::{ClusterConfig, Command};
+    use crate::sim::{ClusterConfig, Command, Workload, World};
     use crate::storage::ItemKey;
     use crate::travel::Target;
 
@@ -258,8 +139,7 @@ mod tests {
             history.apply(Command::Request(Arc::new(wanted))).unwrap();
             history.run_while(|world| !world.is_idle());
         }
-        let stretches = history.stretches.iter().map(|(_, stretch)| stretch);
-        stretches.filter_map(|stretch| stretch.checkpoint.as_ref()).map(|it| it.bytes()).sum()
+        history.kept().checkpoint_bytes
     }
 
     #[test]
@@ -319,15 +199,46 @@ mod tests {
         history.run_until(VirtualTime::ZERO + Duration::from_ms(20_000));
         history.mark("here").expect("it is free");
         let marked = history.moment();
-        history.run_until(VirtualTime::ZERO + Duration::from_ms(200_000));
+        history.run_until(VirtualTime::ZERO + Duration::from_ms(2_000_000));
         let ids = &history.branch().stretches;
-        let stretches: Vec<_> = ids.iter().map(|id| history.stretches.get(*id)).collect();
-        let at_mark =
-            stretches.iter().find(|stretch| stretch.start == marked).expect("one begins here");
-        assert!(at_mark.checkpoint.is_some());
+        let at_mark = ids.iter().find(|id| history.stretches.get(**id).start == marked);
+        assert!(history.checkpoints.get(*at_mark.expect("one begins here")).is_some());
         assert!(
-            stretches.iter().any(|stretch| stretch.checkpoint.is_none()),
-            "nothing was dropped"
+            ids[1..].iter().any(|id| history.checkpoints.get(*id).is_none()),
+            "none was dropped"
         );
+    }
+
+    fn after_workload(keep: Keep, items: u32, size: u32) -> History {
+        let mut history = History::new(World::new(ClusterConfig::default()).unwrap(), keep);
+        let (span, table) = (Some(Duration::from_ms(3_000)), TableName::new("T").unwrap());
+        let workload = Workload { span, rate: 1_000, reads: 0, items, size, ..Workload::of(table) };
+        history.apply(Command::StartWorkload(workload)).unwrap();
+        history.run_until(VirtualTime(200_000_000));
+        history
+    }
+
+    #[test]
+    fn a_checkpoint_of_an_idle_cluster_shares_its_data() {
+        let mut history = after_workload(Keep::ALL_EVENTS, 100_000, 100);
+        let mut mark = |name: &str| {
+            history.mark(name).unwrap();
+            history.run_until(history.moment().at + Duration::from_ms(30_000));
+            history.kept().checkpoint_bytes
+        };
+        let (one, two) = (mark("one"), mark("two"));
+        assert!((1..history.world().copy_weight() / 10).contains(&(two - one)), "{one}, {two}");
+    }
+
+    #[test]
+    fn replaced_items_count_for_the_checkpoints_that_keep_them() {
+        let count = |size| {
+            let history =
+                after_workload(Keep { checkpoint_bytes: 4 << 20, ..Keep::PAGE }, 100, size);
+            let ids = history.branch().stretches.iter();
+            ids.filter(|id| history.checkpoints.get(**id).is_some()).count()
+        };
+        let (small, large) = (count(10), count(20_000));
+        assert!(small > 2 * large, "{small} checkpoints with small items, {large} with large ones");
     }
 }

@@ -104,20 +104,26 @@ impl Notes {
 
     /// Examines new events, which must follow the ones before.
     pub fn note(&mut self, events: &[Event]) {
+        let Some(newest) = events.last() else { return };
+        self.seen = EventSeq(newest.seq.0 + 1);
         for event in events {
-            self.seen = EventSeq(event.seq.0 + 1);
-            let kind = kind_of(&event.kind).filter(|kind| self.has_room(*kind, event));
-            if let Some(kind) = kind {
+            if let Some(kind) = kind_of(&event.kind).filter(|kind| self.has_room(*kind, event)) {
                 let words = event.kind.to_string();
                 let (event, at) = (event.seq, event.at);
                 self.marks.push(Bookmark { event, at, kind, words, moment: None });
             }
-            if !event.kind.is_routine() {
-                let (after, before) = (self.last, (event.seq, event.at));
-                if before.1.since(after.1) >= SHORTEST_PAUSE && self.pauses.len() < MOST {
-                    self.pauses.push(QuietPeriod { after, before });
-                }
-                self.last = before;
+        }
+        let mut notable =
+            events.iter().filter(|it| !it.kind.is_routine()).map(|it| (it.seq, it.at));
+        // In a busy cluster, there is no room for a pause between any of them.
+        if newest.at.since(self.last.1) < SHORTEST_PAUSE {
+            self.last = notable.next_back().unwrap_or(self.last);
+            return;
+        }
+        for before in notable {
+            let after = std::mem::replace(&mut self.last, before);
+            if before.1.since(after.1) >= SHORTEST_PAUSE && self.pauses.len() < MOST {
+                self.pauses.push(QuietPeriod { after, before });
             }
         }
     }

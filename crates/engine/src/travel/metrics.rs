@@ -24,7 +24,7 @@ use super::activity::Activity;
 use super::histogram::Histogram;
 use crate::base::{ClientId, Duration, NodeId, RequestId, SortedMap};
 use crate::causality::{Context, Stamp};
-use crate::node::{Address, Answer, Cause, MessageKind, Note, Pending};
+use crate::node::{Address, Answer, Cause, ClientRequest, MessageKind, Note, Pending};
 use crate::sim::{Command, Event, EventKind};
 use crate::storage::ItemKey;
 
@@ -153,26 +153,36 @@ impl Acknowledged {
 }
 
 impl Metrics {
-    /// Returns about how much memory a copy takes once the run goes on, in bytes.
-    pub(super) fn copy_weight(&self) -> usize {
-        let acknowledged = self.acknowledged.0.iter().map(|piece| piece.len()).sum::<usize>();
-        acknowledged * size_of::<(ItemKey, Newest)>()
+    /// Returns about how many bytes a copy takes beside an earlier one.
+    pub(super) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
+        const FIXED: usize = 16_384;
+        /// An entry, and the key that it refers to.
+        const ITEM: usize = size_of::<(ItemKey, Newest)>() + 64;
+        let pieces = self.acknowledged.0.iter().enumerate().filter(|(at, piece)| {
+            earlier.is_none_or(|it| !Arc::ptr_eq(&it.acknowledged.0[*at], piece))
+        });
+        FIXED
+            + pieces.map(|(_, piece)| piece.len() * ITEM).sum::<usize>()
+            + self.activity.weight_beside(earlier.map(|it| &it.activity))
     }
 
     /// Adds an event.
     pub fn observe(&mut self, event: &Event) {
-        self.observed += 1;
+        self.observe_all(std::slice::from_ref(event));
+    }
+
+    pub(super) fn observe_all(&mut self, events: &[Event]) {
+        self.observed += events.len() as u64;
+        events.iter().for_each(|event| self.add(event));
+    }
+
+    fn add(&mut self, event: &Event) {
         self.activity.move_to(event.at);
         match &event.kind {
             EventKind::Asked { request, client_request }
                 if client_request.client != ClientId::REPLICATION =>
             {
-                let key = client_request.key.clone();
-                let is_write = client_request.action.is_write();
-                let acknowledged = self.acknowledged.get(&key).filter(|_| !is_write).cloned();
-                let keeps_siblings = client_request.context.is_some();
-                self.activity.asked(&key);
-                self.open.insert(*request, Open { key, is_write, keeps_siblings, acknowledged });
+                self.asked(*request, client_request);
             }
             EventKind::Answered { request, answer, took, .. } => {
                 if let Some(open) = self.open.remove(*request) {
@@ -228,6 +238,14 @@ impl Metrics {
             node.reads = node.reads.saturating_sub(before.reads);
         }
         since
+    }
+
+    fn asked(&mut self, id: RequestId, request: &ClientRequest) {
+        let (key, is_write) = (request.key.clone(), request.action.is_write());
+        let acknowledged = if is_write { None } else { self.acknowledged.get(&key).cloned() };
+        let keeps_siblings = request.context.is_some();
+        self.activity.asked(&key);
+        self.open.insert(id, Open { key, is_write, keeps_siblings, acknowledged });
     }
 
     fn answered(&mut self, request: RequestId, open: &Open, answer: &Answer, took: Duration) {

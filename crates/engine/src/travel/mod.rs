@@ -2,7 +2,7 @@
 //!
 //! The same commands always give the same events. So only the commands of a run are stored, and
 //! every earlier state is computed again when it is needed. To make this fast, a [`History`] keeps
-//! *checkpoints*: copies of the world without its trace, one every few thousand simulation steps. A
+//! *checkpoints*: copies of the world without its trace, one every few milliseconds of work. A
 //! jump restores the last checkpoint before its target and replays the rest:
 //!
 //! ```text
@@ -14,7 +14,7 @@
 //!                                            └─ put ───── …     a command here starts a new branch
 //! ```
 //!
-//! A *stretch* is the part of a run between two checkpoints. Branches share the stretches before
+//! A *stretch* is a part of a run that may begin with one. Branches share the stretches before
 //! their fork. Memory stays below the limits in [`Keep`], however long the run is, except for the
 //! commands.
 //!
@@ -23,7 +23,8 @@
 //! | `history` | the cursor, and how a run is continued or replayed |
 //! | `journey` | jumps: to a time, to an event, to before a line |
 //! | `branches` | starting, switching, naming and deleting branches |
-//! | `stretch`, `keep` | what is stored of a run, and what is dropped to save memory |
+//! | `stretch`, `checkpoints` | what is stored of a run |
+//! | `keep`, `replay` | what is dropped to save memory, and how it is computed again |
 //! | [`feed`], `follow` | a branch whose future comes from a cluster elsewhere |
 //! | `compare` | the differences between two branches, in data and in responses |
 //! | `marks` | bookmarks, and long periods without notable events |
@@ -39,6 +40,7 @@
 mod activity;
 mod branches;
 mod budget;
+mod checkpoints;
 mod compare;
 mod events;
 pub mod feed;
@@ -51,6 +53,7 @@ mod keep;
 mod log_scale;
 mod marks;
 mod metrics;
+mod replay;
 mod stretch;
 mod timeline;
 mod wait;

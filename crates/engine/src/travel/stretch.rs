@@ -1,46 +1,23 @@
-//! Stretches: the stored parts of a run, each between two checkpoints.
+//! Stretches: the parts of a run, of about equal work, whose events are kept or dropped together.
 
-use std::sync::{Arc, OnceLock};
+use std::sync::OnceLock;
 
-use super::{Metrics, Moment};
-use crate::base::{EventSeq, SortedMap};
-use crate::sim::{Event, RunLog, World};
+use super::Moment;
+use crate::base::{EventSeq, insert_tightly};
+use crate::sim::Event;
 
-/// A copy of the world without its trace, and the metrics up to there.
-pub(super) struct Checkpoint {
-    world: World,
-    pub metrics: Arc<Metrics>,
-}
-
-impl Checkpoint {
-    pub fn of(world: &mut World, metrics: &Arc<Metrics>) -> Self {
-        Self { world: world.bare_copy(), metrics: Arc::clone(metrics) }
-    }
-
-    /// Returns a world that continues from here. `run` has the commands up to here.
-    pub fn world(&self, run: RunLog) -> World {
-        let mut world = self.world.clone();
-        world.recall(run);
-        world
-    }
-
-    pub fn bytes(&self) -> usize {
-        self.world.copy_weight() + self.metrics.copy_weight()
-    }
-}
-
-/// The part of a run from one checkpoint to the next.
+/// A part of a run.
 pub(super) struct Stretch {
     pub start: Moment,
-    /// The state at the start; none if it was dropped to save memory.
-    pub checkpoint: Option<Arc<Checkpoint>>,
-    /// All events; none if they were dropped, or while the stretch is growing.
-    pub events: Option<StoredEvents>,
+    /// Its index in each branch that has it.
+    pub place: usize,
+    events: Option<Box<StoredEvents>>,
 }
 
 impl Stretch {
-    pub fn event_count(&self) -> usize {
-        self.events.as_ref().map_or(0, |events| events.count)
+    /// All events; none if they were dropped, or while the stretch is growing.
+    pub fn events(&self) -> Option<&StoredEvents> {
+        self.events.as_deref()
     }
 }
 
@@ -120,36 +97,59 @@ pub(super) struct StretchId(u32);
 /// The stretches of all branches.
 #[derive(Default)]
 pub(super) struct Stretches {
-    all: SortedMap<StretchId, Stretch>,
-    next: u32,
+    /// By id.
+    all: Vec<Stretch>,
+    /// Those with events that can be computed again: the first one of a run has no checkpoint.
+    droppable: Vec<StretchId>,
+    events: usize,
 }
 
 impl Stretches {
-    pub fn add(&mut self, stretch: Stretch) -> StretchId {
-        let id = StretchId(self.next);
-        self.next += 1;
-        self.all.insert(id, stretch);
+    /// Appends a stretch to those of a branch.
+    pub fn add(&mut self, branch: &mut Vec<StretchId>, start: Moment) -> StretchId {
+        let id = StretchId(self.all.len() as u32);
+        let stretch = Stretch { start, place: branch.len(), events: None };
+        insert_tightly(&mut self.all, id.0 as usize, stretch);
+        branch.push(id);
         id
     }
 
     pub fn get(&self, id: StretchId) -> &Stretch {
-        self.all.get(&id).expect("branches name stretches that exist")
+        &self.all[id.0 as usize]
     }
 
-    pub fn get_mut(&mut self, id: StretchId) -> &mut Stretch {
-        self.all.get_mut(&id).expect("branches name stretches that exist")
+    pub fn events_mut(&mut self, id: StretchId) -> Option<&mut StoredEvents> {
+        self.all[id.0 as usize].events.as_deref_mut()
     }
 
-    pub fn take(&mut self, id: StretchId) -> Stretch {
-        self.all.remove(&id).expect("branches name stretches that exist")
+    pub fn set_events(&mut self, id: StretchId, events: Option<Vec<Event>>) {
+        self.replace_events(id, events.map(|events| Box::new(events.into())));
     }
 
-    pub fn iter(&self) -> impl Iterator<Item = (StretchId, &Stretch)> {
-        self.all.iter().map(|(id, stretch)| (*id, stretch))
+    pub fn replace_events(
+        &mut self,
+        id: StretchId,
+        events: Option<Box<StoredEvents>>,
+    ) -> Option<Box<StoredEvents>> {
+        let stretch = &mut self.all[id.0 as usize];
+        if let Some(before) = &stretch.events {
+            self.events -= before.count;
+            self.droppable.retain(|other| *other != id);
+        }
+        if let Some(events) = &events {
+            self.events += events.count;
+            self.droppable.extend((stretch.place > 0 && events.count > 0).then_some(id));
+        }
+        std::mem::replace(&mut stretch.events, events)
     }
 
-    /// Drops the stretches that no branch uses.
-    pub fn retain(&mut self, is_named: impl Fn(StretchId) -> bool) {
-        self.all.retain(|id, _| is_named(*id));
+    /// The number of all stored events.
+    pub fn event_count(&self) -> usize {
+        self.events
+    }
+
+    /// The stretches whose events may be dropped.
+    pub fn droppable(&self) -> &[StretchId] {
+        &self.droppable
     }
 }

@@ -9,6 +9,8 @@ pub trait Timeline {
     fn world(&self) -> &World;
     fn next_at(&self) -> Option<VirtualTime>;
     fn step(&mut self) -> bool;
+    /// Takes at most so many steps up to and including a time, and returns their number.
+    fn steps_until(&mut self, instant: VirtualTime, most: u64) -> u64;
     fn run_until(&mut self, instant: VirtualTime);
     /// Whether the next step is new: it is neither replayed nor taken from another cluster.
     fn is_open(&self) -> bool;
@@ -27,6 +29,10 @@ impl Timeline for World {
 
     fn step(&mut self) -> bool {
         World::step(self)
+    }
+
+    fn steps_until(&mut self, instant: VirtualTime, most: u64) -> u64 {
+        (0..most).take_while(|_| self.step_until(instant)).count() as u64
     }
 
     fn run_until(&mut self, instant: VirtualTime) {
@@ -53,6 +59,10 @@ impl Timeline for History {
 
     fn step(&mut self) -> bool {
         History::step(self)
+    }
+
+    fn steps_until(&mut self, instant: VirtualTime, most: u64) -> u64 {
+        History::steps_until(self, instant, most)
     }
 
     fn run_until(&mut self, instant: VirtualTime) {

@@ -150,10 +150,11 @@ impl Wait {
             if self.budget.is_spent() {
                 return Waited::Stopped(self.budget.report(timeline.world()));
             }
-            if !timeline.step() {
+            let steps = self.take_steps(timeline);
+            if steps == 0 {
                 break;
             }
-            let may_pause = self.budget.count_step(timeline.world());
+            let may_pause = self.budget.count_steps(steps, timeline.world());
             if timeline.world().now() >= self.next_look
                 && !self.is_reached(timeline)
                 && let Some(report) = self.look(timeline)
@@ -168,6 +169,20 @@ impl Wait {
             timeline.run_until(end);
         }
         Waited::Done
+    }
+
+    /// Takes a step, or several if nothing has to be decided between them. Returns their number.
+    fn take_steps(&self, timeline: &mut dyn Timeline) -> u64 {
+        let before = |at: VirtualTime| VirtualTime(at.0.saturating_sub(1));
+        let end = match self.goal {
+            _ if !timeline.is_open() => None,
+            Goal::Time(end) => Some(end.min(before(self.next_look))),
+            _ => None,
+        };
+        match end.map_or(0, |end| timeline.steps_until(end, self.budget.unmeasured_steps())) {
+            0 => timeline.step().into(),
+            steps => steps,
+        }
     }
 
     fn is_reached(&self, timeline: &dyn Timeline) -> bool {

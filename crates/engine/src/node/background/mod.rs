@@ -21,6 +21,8 @@ mod outbox;
 mod rebuild;
 mod sweep;
 
+use std::sync::Arc;
+
 use serde::{Deserialize, Serialize};
 
 use self::collect::Tombstones;
@@ -32,9 +34,10 @@ use crate::balancer::Policy;
 use crate::base::{
     Duration, Incarnation, Mutation, NodeId, RandomStream, VirtualTime, earliest, mutated,
 };
+use crate::data::TableName;
 use crate::membership::View;
 use crate::node::ownership::nodes_known;
-use crate::node::{Address, Effects, Modes, Node, NodeSettings, indexes};
+use crate::node::{Address, Effects, Modes, Node, NodeSettings, Tables, indexes};
 
 /// The state of the background work that every node has. A crash loses it.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -124,7 +127,7 @@ impl Node {
             self.begin_rebuild(effects);
         }
         self.begin_ownership(effects);
-        self.configure_tables(effects);
+        self.configure_tables(None, effects);
     }
 
     /// Returns when the next task in the background is due.
@@ -140,17 +143,38 @@ impl Node {
         if before.tables != self.settings.tables {
             self.has_indexes = indexes::any(&self.settings.tables);
             self.expires = expires(&self.settings.tables);
-            self.configure_tables(effects);
+            self.configure_tables(None, effects);
         }
+    }
+
+    /// Gives up this node's share of the tables, so that one can be changed without a copy of all.
+    /// [`Input::TableChanged`](super::Input::TableChanged) must follow.
+    pub(crate) fn release_tables(&mut self) {
+        self.settings.tables = Arc::default();
+    }
+
+    pub(super) fn table_changed(
+        &mut self,
+        name: &TableName,
+        tables: Arc<Tables>,
+        effects: &mut Effects,
+    ) {
+        let table = tables.get(name);
+        let may_have_indexes = self.has_indexes || table.is_some_and(|it| !it.indexes.is_empty());
+        let may_expire = self.expires || table.is_some_and(|it| it.expiry.is_some());
+        self.has_indexes = may_have_indexes && indexes::any(&tables);
+        self.expires = may_expire && expires(&tables);
+        self.settings.tables = tables;
+        self.configure_tables(Some(name), effects);
     }
 
     /// Adapts the work that the tables require: for their indexes, their change logs and their
     /// expiry. Called when tables have changed, and when the node begins.
-    pub(super) fn configure_tables(&mut self, effects: &mut Effects) {
+    pub(super) fn configure_tables(&mut self, only: Option<&TableName>, effects: &mut Effects) {
         if self.has_indexes || !self.store.indexes().is_empty() {
-            self.configure_indexes(effects);
+            self.configure_indexes(only, effects);
         }
-        self.keep_changes(effects);
+        self.keep_changes(only, effects);
         let optional_work = &mut self.state.optional_work;
         if self.expires || optional_work.upkeep.is_some() {
             let at = self.expires.then_some(self.time.now + sweep::INTERVAL);

@@ -143,7 +143,7 @@ impl Node {
             effects.list.push(Effect::Rebuilt);
             effects.note(|| Note::Rebuilt);
             // From now on the node can keep a complete change log again.
-            self.keep_changes(effects);
+            self.keep_changes(None, effects);
         }
     }
 }

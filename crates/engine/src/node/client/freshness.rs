@@ -1,5 +1,7 @@
 //! The consistency of a query or scan, or the time in the past that it shows.
 
+use std::ops::RangeInclusive;
+
 use serde::{Deserialize, Serialize};
 
 use crate::causality::HybridTime;
@@ -19,6 +21,10 @@ pub enum Freshness {
     /// from a table whose change log is kept. A delete appears as an item without attributes, which
     /// no real item can be, as it has its key.
     Since(HybridTime),
+    /// The same for the items that changed up to and including a second time. Most of their later
+    /// versions are left out.
+    #[doc(hidden)]
+    Between(HybridTime, HybridTime),
 }
 
 impl Freshness {
@@ -31,12 +37,21 @@ impl Freshness {
     pub fn reaches_back_to(self) -> Option<HybridTime> {
         match self {
             Self::Eventual | Self::Consistent => None,
-            Self::AsOf(at) | Self::Since(at) => Some(at),
+            Self::AsOf(at) | Self::Since(at) | Self::Between(at, _) => Some(at),
         }
     }
 
     /// Whether the result is a list of changes, instead of one version of each item.
     pub fn is_history(self) -> bool {
-        matches!(self, Self::Since(_))
+        self.span().is_some()
+    }
+
+    /// The times of those changes.
+    pub(crate) fn span(self) -> Option<RangeInclusive<HybridTime>> {
+        match self {
+            Self::Since(since) => Some(since..=HybridTime::MAX),
+            Self::Between(since, until) => Some(since..=until),
+            Self::Eventual | Self::Consistent | Self::AsOf(_) => None,
+        }
     }
 }

@@ -275,8 +275,11 @@ impl fmt::Display for PageRequest {
         if let Some(at) = self.as_of() {
             write!(f, " at={}", VirtualTime(at.clock_us()))?;
         }
-        if let Freshness::Since(since) = self.freshness {
+        if let Freshness::Since(since) | Freshness::Between(since, _) = self.freshness {
             write!(f, " since={}", VirtualTime(since.clock_us()))?;
+        }
+        if let Freshness::Between(_, until) = self.freshness {
+            write!(f, " until={}", VirtualTime(until.clock_us()))?;
         }
         match &self.after {
             Some(after) => write!(f, " after={}", after.in_table()),

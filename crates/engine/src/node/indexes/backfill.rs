@@ -13,6 +13,8 @@
 //! When an index is deleted, its entries go, and so do the updates that were queued for it. A node
 //! that was down at that time does the same when it is back.
 
+use std::ops::Bound;
+
 use serde::{Deserialize, Serialize};
 
 use crate::base::{Digest, Duration, NodeId, VirtualTime};
@@ -75,19 +77,24 @@ pub fn definition(index: &IndexSchema, name: &TableName) -> u64 {
 }
 
 impl Node {
-    /// Drops the indexes that were deleted, and backfills new ones.
-    pub(in crate::node) fn configure_indexes(&mut self, effects: &mut Effects) {
+    /// Drops the indexes that were deleted, and backfills new ones: of all tables, or `only` one.
+    pub(in crate::node) fn configure_indexes(
+        &mut self,
+        only: Option<&TableName>,
+        effects: &mut Effects,
+    ) {
         let mut wanted = Vec::new();
-        for table in self.settings.tables.values() {
+        for table in self.settings.schemas(only) {
             for index in table.indexes.iter().filter(|index| index.is_global()) {
                 let name = TableName::of_index(&table.name, &index.name);
                 wanted.push((definition(index, &name), name));
             }
         }
-        let known = self.store.indexes().iter();
+        let known = self.store.indexes();
+        let mut gone =
+            only.map_or_else(|| known.keys().cloned().collect(), |it| it.indexes_in(known));
         // Either deleted, or replaced by another index with the same name.
-        let gone = known.filter(|(name, (definition, _))| !self.wants(name, *definition));
-        let gone: Vec<TableName> = gone.map(|(name, _)| name.clone()).collect();
+        gone.retain(|name| known.get(name).is_some_and(|(defined, _)| !self.wants(name, *defined)));
         for name in &gone {
             let record = Record::Discarded(name.clone());
             self.append(record, None, Cause::Index, OnceDurable::Nothing, effects);
@@ -185,11 +192,12 @@ impl Node {
     fn fill(&mut self, filling: &mut Filling, effects: &mut Effects) -> bool {
         let Some((table, _)) = self.table_of(&filling.index) else { return true };
         let mut updates: Vec<Update> = Vec::new();
-        let from = filling.after.take();
-        // Items of other tables are only skipped, so more of them fit into a batch.
-        for (key, held) in self.store.after(from.as_ref()).take(8 * BATCH) {
+        let from = filling.after.take().map_or(Bound::Unbounded, Bound::Excluded);
+        let mut rest = self.store.between(&table.name, from, Bound::Unbounded);
+        // Tombstones are only skipped, so more of them fit into a batch.
+        for (key, held) in rest.by_ref().take(8 * BATCH) {
             filling.after = Some(key.clone());
-            if *key.table() == table.name && held.live().next().is_some() {
+            if held.live().next().is_some() {
                 filling.items += 1;
                 let all = entries(table, key, held.newest());
                 updates.extend(all.filter(|entry| *entry.key.table() == filling.index));
@@ -198,8 +206,7 @@ impl Node {
                 }
             }
         }
-        let last = filling.after.as_ref().or(from.as_ref());
-        let is_end = self.store.after(last).next().is_none();
+        let is_end = { rest }.next().is_none();
         self.append_updates(updates, effects);
         is_end
     }
@@ -211,10 +218,11 @@ impl Node {
             self.state.background.tombstones.remove(key);
         }
         self.state.background.handoffs.forget(|key| key.table() == table);
+        let base = table.as_index().map(|(base, _)| base);
         let (table, items) = (table.clone(), all.len() as u32);
         effects.note(|| Note::Discarded { table, items });
         // The index may have been added again before this record was durable.
-        self.configure_tables(effects);
+        self.configure_tables(base.as_ref(), effects);
     }
 
     /// Returns since when the oldest update has been waiting for its acknowledgement.

@@ -7,7 +7,7 @@
 //! An owner leaves out its hints, which are other owners' data. A node that is asked as a fallback
 //! includes them, as it does when a single item is read.
 
-use std::ops::{Bound, RangeBounds};
+use std::ops::{Bound, RangeBounds, RangeInclusive};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -54,7 +54,8 @@ impl PageAsk {
     fn is_enough(&self, telling: &PartBuilder) -> bool {
         telling.items >= self.limit
             || telling.bytes >= u64::from(self.bytes)
-            || telling.uncounted >= MOST_UNCOUNTED
+            // In a history, tombstones are results too.
+            || telling.uncounted >= MOST_UNCOUNTED && !self.page.freshness.is_history()
     }
 
     /// Whether there is room for another item. If not, the last item is marked as the end of the
@@ -131,7 +132,10 @@ impl Node {
             Span::Collection { partition, sort } => {
                 self.tell_collection(ask, partition, sort, &mut telling);
             }
-            Span::Segment { .. } => self.tell_ranges(ask, &mut telling),
+            Span::Segment { .. } => match ask.page.freshness.span() {
+                Some(span) => self.tell_history(ask, &span, &mut telling),
+                None => self.tell_ranges(ask, &mut telling),
+            },
             Span::Nearest(search) => telling.part = self.nearest_part(ask, search),
         }
         // Each item that is returned adds to the load of its token range.
@@ -188,12 +192,9 @@ impl Node {
 
     fn tell_ranges(&self, ask: &PageAsk, telling: &mut PartBuilder) {
         for (first, last) in ask.ranges.iter().copied() {
-            // The past of a table, and its changes, come from the change log.
+            // The past of a table comes from the change log.
             let has_room = match ask.page.freshness {
                 Freshness::AsOf(at) => self.tell_past(ask, (before(first), last), at, telling),
-                Freshness::Since(since) => {
-                    self.tell_history(ask, (before(first), last), since, telling)
-                }
                 _ => self.visit_range(ask, (first, last), &mut |key, held| {
                     self.tell_one(ask, key, held, telling)
                 }),
@@ -245,25 +246,29 @@ impl Node {
         })
     }
 
-    /// Adds everything that happened since a time. False if there was no room for all of it.
+    /// Adds everything that happened in a span, until there is no room.
     fn tell_history(
         &self,
         ask: &PageAsk,
-        (from, to): (Token, Token),
-        since: HybridTime,
+        span: &RangeInclusive<HybridTime>,
         telling: &mut PartBuilder,
-    ) -> bool {
-        let is_new = |key: &&ItemKey| ask.after.as_ref().is_none_or(|after| *key > after);
-        let mut names = self.store.names_of(&ask.page.source, from, to).filter(is_new);
-        names.all(|key| {
-            let history = self.history_of(key, since);
+    ) {
+        let is_asked = |key: &ItemKey| {
+            let range = ask.ranges.partition_point(|(_, last)| *last < key.position);
+            ask.ranges.get(range).is_some_and(|(first, _)| *first <= key.position)
+                && ask.after.as_ref().is_none_or(|after| key > after)
+        };
+        for key in &self.keys_changed_in(&ask.page.source, span, &is_asked) {
+            let history = self.history_of(key, span);
             // The next part begins after the last item of this one. So the versions of one item
             // must all be in the same part, even if it gets too large.
-            let has_room = history.is_empty() || ask.has_room(telling);
-            let history = history.into_iter().filter(|_| has_room);
-            history.for_each(|version| self.tell(ask, key, &version.clone().into(), telling));
-            has_room
-        })
+            if !history.is_empty() && !ask.has_room(telling) {
+                return;
+            }
+            for version in history {
+                self.tell(ask, key, &version.clone().into(), telling);
+            }
+        }
     }
 
     /// Adds one item. False if there was no room for it.

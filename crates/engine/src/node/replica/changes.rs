@@ -19,13 +19,13 @@ use std::borrow::Cow;
 use super::ReplicaStore;
 use super::log::OnceDurable;
 use crate::backup::window;
-use crate::base::{Mutation, NodeId, VirtualTime, heap_sort, mutated};
+use crate::base::{Mutation, NodeId, VirtualTime, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::coordinator::{MergedItem, PageResponse};
 use crate::data::{Item, TableName};
-use crate::expiry::{expires_at, is_expired, just_above};
+use crate::expiry::{is_expired, just_above};
 use crate::node::{Cause, ClientRequest, Effects, Node, NodeSettings, PageAsk};
-use crate::storage::{ChangeLog, Held, ItemKey, Origin, Record, Version};
+use crate::storage::{ChangeLog, Held, ItemKey, Record, Version};
 
 /// The change log that comes with a part of a stream: replaced versions, and the time from which on
 /// each table's are complete.
@@ -82,10 +82,14 @@ impl Node {
 
     /// Begins and ends change logs, as the tables require it. Called when tables have changed, when
     /// the node begins, and when it is rebuilt.
-    pub(in crate::node) fn keep_changes(&mut self, effects: &mut Effects) {
+    pub(in crate::node) fn keep_changes(
+        &mut self,
+        only: Option<&TableName>,
+        effects: &mut Effects,
+    ) {
         let is_whole = self.state.background.rebuild.is_none();
         let mut records = Vec::new();
-        for schema in self.settings.tables.values() {
+        for schema in self.settings.schemas(only) {
             let Some(recording) = schema.recording else { continue };
             let known = self.kept_since(&schema.name);
             let was_lost = known == Some(ChangeLog::NEVER);
@@ -108,8 +112,9 @@ impl Node {
         let is_wanted = |table: &TableName| {
             self.settings.tables.get(table).is_some_and(|schema| schema.recording.is_some())
         };
-        for (table, _) in self.store.changes().tables().filter(|(table, _)| !is_wanted(table)) {
-            if self.kept_since(table).is_some() {
+        let all = || self.store.changes().tables().map(|(table, _)| table).collect();
+        for table in only.map_or_else(all, |table| vec![table]) {
+            if !is_wanted(table) && self.kept_since(table).is_some() {
                 records.push(Record::Keeps { table: table.clone(), since: None });
             }
         }
@@ -152,42 +157,6 @@ impl Node {
             past.find(|version| self.has_outlived(key, version, tombstone.stamp, at))
         });
         Some(swept.map_or(held, |version| Cow::Owned(version.clone().into())))
-    }
-
-    /// Returns what happened to an item from a time on, oldest first. This includes the version
-    /// that the first change replaced and, if that was a sweep's tombstone, the version that the
-    /// sweep had deleted. Empty if nothing has happened.
-    pub(in crate::node) fn history_of(&self, key: &ItemKey, since: HybridTime) -> Vec<&Version> {
-        let (past, held) = (self.store.changes().of(key), self.store.get(key).map(Held::newest));
-        let expiry = self.expiry_of(key);
-        let is_old = |version: &Version| version.stamp.time < since;
-        // Most items have not changed since then, and need no sorting.
-        if expiry.is_none() && past.last().into_iter().chain(held).all(is_old) {
-            return Vec::new();
-        }
-        let mut all: Vec<&Version> = past.iter().chain(held).collect();
-        heap_sort(&mut all, |one, other| one.stamp.cmp(&other.stamp));
-        let first = all.partition_point(|version| is_old(version));
-        let is_any = first < all.len();
-        // The tombstone of a sweep is stamped like the expired version. So it may look older than
-        // `since`, although the sweep came later.
-        let has_expired = |version: &&Version| {
-            let (Some(expiry), Some(item)) = (expiry, &version.item) else { return false };
-            let at = expires_at(expiry, item).map(|at| HybridTime::of_clock(at.0));
-            at.is_some_and(|at| at >= since) && is_expired(expiry, item, self.time.date)
-        };
-        // Two versions from before: the one that was replaced and, if that is a sweep's tombstone,
-        // the expired one.
-        //
-        // A change may have been made from an older version than the one before it. That one is
-        // needed, too, with the version that it may have swept.
-        let places = all[first..].iter().filter_map(|version| match version.origin()? {
-            Origin::Version(stamp) => Some(all.partition_point(|version| version.stamp < stamp)),
-            Origin::Nothing => None,
-        });
-        let oldest = places.min().map_or(first, |place| place.saturating_sub(1));
-        let reported = all.split_off(oldest.min(first.saturating_sub(2)));
-        if is_any || reported.iter().any(has_expired) { reported } else { Vec::new() }
     }
 
     /// Whether a sweep has stamped this tombstone, to delete a version that had not expired yet at

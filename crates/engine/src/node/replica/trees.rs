@@ -6,6 +6,7 @@
 use std::collections::BTreeMap;
 use std::ops::Deref;
 
+use super::by_time::ByTime;
 use crate::anti_entropy::{Difference, Forest, entry_hash};
 use crate::base::{Mutation, NodeId, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
@@ -19,6 +20,7 @@ pub(in crate::node) struct ReplicaStore {
     store: Store,
     /// One tree for each token range that the node owns.
     forest: Forest,
+    by_time: ByTime,
 }
 
 impl Deref for ReplicaStore {
@@ -65,7 +67,7 @@ pub(crate) fn build_trees(own: NodeId, lists: &PreferenceLists, store: &Store) -
 impl ReplicaStore {
     pub fn new(own: NodeId, lists: &PreferenceLists, store: Store) -> Self {
         let forest = build_trees(own, lists, &store);
-        Self { store, forest }
+        Self { store, forest, by_time: ByTime::default() }
     }
 
     /// Computes the trees anew, because a new topology has other token ranges.
@@ -84,6 +86,11 @@ impl ReplicaStore {
             && all.all(|range| leaves(&mut kept, range) == leaves(&mut anew, range))
     }
 
+    /// Returns about how many bytes the trees of a copy take beside an earlier one.
+    pub fn weight_of_trees(&self, earlier: Option<&Self>) -> usize {
+        self.forest.weight_beside(earlier.map(|it| &it.forest))
+    }
+
     /// Ends the node: what is on the disk needs no trees.
     pub fn into_store(self) -> Store {
         self.store
@@ -97,6 +104,7 @@ impl ReplicaStore {
         key: &ItemKey,
         version: Version,
     ) -> (Applied, bool) {
+        self.by_time.add(key, &version);
         let mut is_tombstone = false;
         let forest = &mut self.forest;
         let outcome = self.store.apply(key, version, |before, after| {
@@ -145,6 +153,7 @@ impl ReplicaStore {
 
     /// Drops a table with its indexes.
     pub fn forget(&mut self, lists: &PreferenceLists, table: &TableName) {
+        self.by_time.forget(table);
         for (key, held) in self.store.forget(table) {
             update_trees(&mut self.forest, lists, &key, Some(&held), None);
         }
@@ -153,7 +162,17 @@ impl ReplicaStore {
     /// Applies a log record without the trees. Only a node that ends may do this with records about
     /// its own items.
     pub fn replay(&mut self, record: &Record) {
+        match record {
+            Record::Past { key, version } => self.by_time.add(key, version),
+            Record::Keeps { table, .. } => self.by_time.forget(table),
+            Record::Trimmed(_) => self.by_time = ByTime::default(),
+            _ => {}
+        }
         self.store.replay(record);
+    }
+
+    pub(super) fn by_time(&self) -> &ByTime {
+        &self.by_time
     }
 
     /// See [`Store::keep_hint`].
@@ -232,9 +251,7 @@ impl ReplicaStore {
 
     /// Returns the roots of the trees over the token ranges that `peer` owns as well.
     pub fn roots(&mut self, lists: &PreferenceLists, peer: NodeId) -> Vec<u64> {
-        let mut roots = Vec::with_capacity(self.forest.owned().len());
-        roots.extend(self.forest.trees_shared_with(lists, peer).map(|(_, tree)| tree.root()));
-        roots
+        self.forest.roots_shared_with(lists, peer).iter().map(|(_, root)| *root).collect()
     }
 
     /// Compares a peer's roots with this node's, and returns the leaves of the trees that differ.
@@ -246,8 +263,12 @@ impl ReplicaStore {
     ) -> Vec<(u32, Vec<u64>)> {
         let mut trees = Vec::new();
         // Both nodes list the ranges in the same order, as they have the same topology.
-        for ((range, tree), root) in self.forest.trees_shared_with(lists, peer).zip(roots) {
-            if tree.root() != *root {
+        for ((range, own), root) in
+            self.forest.roots_shared_with(lists, peer).into_iter().zip(roots)
+        {
+            if own != *root
+                && let Some(tree) = self.forest.tree(range)
+            {
                 trees.push((range, tree.leaves().to_vec()));
             }
         }

@@ -121,14 +121,18 @@ impl Node {
         let VotingStage::Writing { tally, version } = &mut operation.stage else { return };
         let stamp = version.stamp;
         let Some((_, vote, reached)) = tally.voted(replica) else { return };
-        self.note_vote(request, replica, vote, Some(stamp), effects);
+        let (have, needed, is_settled) =
+            (tally.quorum().have(), tally.quorum().needed(), tally.is_settled());
+        effects.note(|| Note::Voted { request, replica, vote, stamp: Some(stamp), have, needed });
         // W replicas have the version on disk. The acknowledgements after this one still matter: an
         // owner that sends none gets a hint.
         if reached {
-            self.note_reached(request, Vec::new(), effects);
+            effects.note(|| Note::Reached { request, have, needed, stale: Vec::new() });
             self.answer(request, Answer::Written { stamp }, effects);
         }
-        self.forget_if_settled(request, effects);
+        if is_settled {
+            self.forget_if_settled(request, effects);
+        }
     }
 
     pub(in crate::node) fn note_reached(

@@ -10,7 +10,7 @@ use serde::{Deserialize, Serialize};
 use super::data::{Data, rows_of};
 use super::pool::empty_stamp;
 use crate::backup::{Archive, Job};
-use crate::base::{DigestChain, EventSeq, Incarnation, MessageId, NodeId, RequestId, VirtualTime};
+use crate::base::{EventSeq, Incarnation, MessageId, NodeId, RequestId, VirtualTime};
 use crate::global::Replication;
 use crate::node::{Address, Node, NodeSettings, SavedNode, Tables};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists};
@@ -20,6 +20,7 @@ use crate::sim::date::Calendar;
 use crate::sim::faults::Faults;
 use crate::sim::machine::{Machine, Retired};
 use crate::sim::queue::EventQueue;
+use crate::sim::trace_hash::TraceHash;
 use crate::sim::traffic::Traffic;
 use crate::sim::wire::bytes::ascended;
 use crate::sim::world::ScheduledStep;
@@ -29,7 +30,7 @@ use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
 /// (`tests/native/determinism.rs` checks that): an engine with another tag reads only the data.
-pub const EXACT_TAG: u32 = 8;
+pub const EXACT_TAG: u32 = 9;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or
 /// this many times the size of the body if that is more.
@@ -50,7 +51,7 @@ pub(in crate::sim) struct Exact {
     pub next_request: RequestId,
     pub next_message: MessageId,
     pub next_event: EventSeq,
-    pub trace_chain: DigestChain,
+    pub trace_hash: TraceHash,
     /// All distinct log records that have no version.
     pub records: Vec<Record>,
     pub machines: Vec<ExactMachine>,
@@ -115,7 +116,7 @@ pub(in crate::sim) struct Parts {
     pub next_request: RequestId,
     pub next_message: MessageId,
     pub next_event: EventSeq,
-    pub trace_chain: DigestChain,
+    pub trace_hash: TraceHash,
     pub machines: Vec<Machine>,
     pub operator_requests: Vec<(ChangeId, OperatorRequest)>,
     pub home: NetworkPreset,
@@ -184,7 +185,7 @@ impl Exact {
             next_request: self.next_request,
             next_message: self.next_message,
             next_event: self.next_event,
-            trace_chain: self.trace_chain,
+            trace_hash: self.trace_hash,
             machines,
             operator_requests: self.operator_requests,
             home: self.home,

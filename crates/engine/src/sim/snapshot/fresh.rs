@@ -88,7 +88,7 @@ pub(super) fn parts(data: Data) -> Option<Parts> {
         next_request: next_request(&held)?,
         next_message: Default::default(),
         next_event: Default::default(),
-        trace_chain: Default::default(),
+        trace_hash: Default::default(),
         machines,
         operator_requests: Vec::new(),
         home: config.network,

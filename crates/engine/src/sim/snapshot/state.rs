@@ -116,7 +116,7 @@ impl World {
             next_request: self.next_request,
             next_message: self.next_message,
             next_event: self.trace.end(),
-            trace_chain: self.trace.chain(),
+            trace_hash: self.trace.hash(),
             records: records.into_iter().cloned().collect(),
             machines,
             operator_requests: self.operator_requests.clone(),

@@ -186,16 +186,34 @@ impl Running {
 
 /// Returns the name of an item, such as `k0001`, with as many digits as the last item needs.
 fn item_name(number: u32, items: u32) -> String {
-    let digits = items.max(1_000).ilog10() as usize + 1;
-    format!("k{number:0digits$}")
+    let mut name = String::with_capacity(8);
+    name.push('k');
+    push_digits(&mut name, number.into(), items.max(1_000).ilog10() + 1);
+    name
+}
+
+/// Appends a number with at least so many digits. `format!` would be 3% of a put.
+fn push_digits(text: &mut String, mut number: u64, least: u32) {
+    let (mut digits, mut count) = ([0; 20], 0);
+    while number > 0 {
+        (digits[count], number, count) = ((number % 10) as u8, number / 10, count + 1);
+    }
+    let digits = digits[..count.max(least as usize)].iter().rev();
+    digits.for_each(|digit| text.push(char::from(b'0' | digit & 15)));
 }
 
 /// Returns an item whose value contains the number of the write, padded to the given size.
 fn item([key_name, name]: [&str; 2], write: u64, size: u32) -> Item {
+    const DOTS: &str = "................................................................";
     let size = size as usize;
-    let mut value = format!("write {write} ");
+    let mut value = String::with_capacity(size);
+    value.push_str("write ");
+    push_digits(&mut value, write, 1);
+    value.push(' ');
     value.truncate(size);
-    value.extend(std::iter::repeat_n('.', size - value.len()));
+    while value.len() < size {
+        value.push_str(&DOTS[..DOTS.len().min(size - value.len())]);
+    }
     let name = AttributeValue::string(name);
     // The key comes last, so that it wins in a table whose partition key is called `value`.
     [("value", AttributeValue::string(value)), (key_name, name)].into_iter().collect()

@@ -250,8 +250,7 @@ impl World {
             _ => return,
         };
         let changed = TableSchema { recording, ..schema.clone() };
-        Arc::make_mut(&mut self.tables).insert(table.clone(), changed);
-        self.configure_nodes();
+        self.set_table(changed);
     }
 
     /// Whether a backup of a table is being made.
@@ -343,13 +342,11 @@ impl World {
         let Some(schema) = job.target().cloned() else { return };
         let (table, items) = (schema.name.clone(), rows.len() as u32);
         self.answer_job(request, page(&table, rows));
-        let name = table.clone();
         self.record(|| EventKind::Archived {
             request,
-            news: ArchiveProgress::Filling { table: name, items },
+            news: ArchiveProgress::Filling { table, items },
         });
-        Arc::make_mut(&mut self.tables).insert(table, schema);
-        self.configure_nodes();
+        self.set_table(schema);
     }
 
     /// Handles the end of a restore's writes.

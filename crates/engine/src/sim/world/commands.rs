@@ -50,14 +50,12 @@ impl World {
                 unreachable!("requests were handled above")
             }
             Command::DefineTable(schema) => {
-                Arc::make_mut(&mut self.tables).insert(schema.name.clone(), schema);
-                self.configure_nodes();
+                self.set_table(schema);
             }
             Command::Alter(table, change) => {
                 let changed = self.altered(&table, &change).expect("it was checked");
                 self.note_backfill(&table, &change);
-                Arc::make_mut(&mut self.tables).insert(table, changed);
-                self.configure_nodes();
+                self.set_table(changed);
             }
             Command::DropTable(name) => {
                 self.drop_replica_tables(&name);
@@ -199,8 +197,12 @@ impl World {
             (Freshness::AsOf(at), Some(schema)) => {
                 self.check_instant(schema, VirtualTime(at.clock_us()))
             }
-            (Freshness::Since(_), Some(schema)) if schema.recording.is_some() => Ok(()),
-            (Freshness::Since(_), Some(schema)) => {
+            (Freshness::Since(_) | Freshness::Between(..), Some(schema))
+                if schema.recording.is_some() =>
+            {
+                Ok(())
+            }
+            (Freshness::Since(_) | Freshness::Between(..), Some(schema)) => {
                 Err(Error::refused(format!("table {} keeps no old versions", schema.name)))
             }
             (_, None) => Err(Error::not_found(format!("there is no table {}", page.source))),

@@ -37,9 +37,10 @@ use super::{
 };
 use crate::backup::Archive;
 use crate::base::{
-    Digest, Duration, MessageId, NodeId, RequestId, Result, VirtualTime, WorkloadId, earliest,
+    Digest, Duration, EventSeq, MessageId, NodeId, RequestId, Result, VirtualTime, WorkloadId,
+    earliest,
 };
-use crate::data::TableName;
+use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
 use crate::node::{Effects, Tables};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists, Topology};
@@ -180,7 +181,7 @@ impl World {
     /// Changes the trace mode. A new run begins here, because the events before it may not have
     /// been recorded.
     pub fn trace_from_here(&mut self, mode: TraceMode) {
-        self.trace = Trace::continued(mode, self.trace.end(), self.trace.chain());
+        self.trace = Trace::continued(mode, self.trace.end(), self.trace.hash());
         self.origin = Origin::Unrecorded;
         self.initial = self.config;
         self.run = Arc::default();
@@ -223,7 +224,7 @@ impl World {
             replication: saved.replication,
             next_request: saved.next_request,
             next_message: saved.next_message,
-            trace: Trace::continued(mode, saved.next_event, saved.trace_chain),
+            trace: Trace::continued(mode, saved.next_event, saved.trace_hash),
             run: Arc::default(),
             happenings: 0,
             acknowledged: None,
@@ -258,6 +259,13 @@ impl World {
         let Some(next) = self.next_at() else { return false };
         self.step_at(next);
         true
+    }
+
+    /// Performs the next step if it is due up to this time. Returns whether it was.
+    #[inline]
+    pub(crate) fn step_until(&mut self, instant: VirtualTime) -> bool {
+        let next = self.next_at().filter(|at| *at <= instant);
+        next.map(|next| self.step_at(next)).is_some()
     }
 
     /// Performs the next step, which is due at this time.
@@ -297,9 +305,7 @@ impl World {
 
     /// Performs all steps up to and including this time, and moves virtual time there.
     pub fn run_until(&mut self, instant: VirtualTime) {
-        while let Some(next) = self.next_at().filter(|at| *at <= instant) {
-            self.step_at(next);
-        }
+        while self.step_until(instant) {}
         self.now = self.now.max(instant);
     }
 
@@ -371,13 +377,34 @@ impl World {
         self.run = Arc::new(run);
     }
 
+    pub(crate) fn drop_events_before(&mut self, first: EventSeq) {
+        self.trace.drop_before(first);
+    }
+
+    /// Returns a measure of the time that the run has taken so far, in steps of a plain put. A step
+    /// counts more if it has many events, or examines many items.
+    pub(crate) fn work(&self) -> u64 {
+        (self.happenings + self.trace.end().0) / 3 + self.examined() / 2
+    }
+
     /// Returns about how much memory a copy of this world takes, in bytes. Items are not counted:
     /// copies share them.
     pub fn copy_weight(&self) -> usize {
+        self.weight_beside(None)
+    }
+
+    /// Returns the same without what it shares with an earlier copy, and with the items that were
+    /// replaced since then.
+    pub(crate) fn weight_beside(&self, earlier: Option<&World>) -> usize {
         const FIXED: usize = 4_096;
         let happening = size_of::<ScheduledStep>() + 64;
-        let machines = self.machines.iter().map(Machine::copy_weight);
-        FIXED + machines.sum::<usize>() + self.queue.iter().count() * happening
+        let machines = self.machines.iter().enumerate().map(|(at, machine)| {
+            machine.weight_beside(earlier.and_then(|it| it.machines.get(at)), &self.config)
+        });
+        let shares_tables = earlier.is_some_and(|it| Arc::ptr_eq(&it.tables, &self.tables));
+        let tables =
+            if shares_tables { 0 } else { self.tables.len() * 2 * size_of::<TableSchema>() };
+        FIXED + machines.sum::<usize>() + tables + self.queue.len() * happening
     }
 }
 

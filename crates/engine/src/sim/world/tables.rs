@@ -1,18 +1,42 @@
-//! Dropping tables, and adding indexes to them.
+//! Defining and dropping tables, and adding indexes to them.
 
 use std::sync::Arc;
 
 use super::super::{Alteration, Command, EventKind, Flight, Loss};
 use super::{ScheduledStep, World};
 use crate::base::{ClientId, NodeId, RequestId};
-use crate::data::{IndexName, TableName};
-use crate::node::{Answer, Failure, Input};
+use crate::data::{IndexName, TableName, TableSchema};
+use crate::node::{Answer, Failure, Input, Node};
 
 impl World {
+    /// Adds or replaces a table, on all nodes.
+    pub(super) fn set_table(&mut self, schema: TableSchema) {
+        let name = schema.name.clone();
+        if self.tables.get(&name) != Some(&schema) {
+            self.change_table(&name, Some(schema));
+        }
+        // The replica tables of other regions follow it.
+        if self.global_table(&name).is_some() {
+            self.configure_nodes();
+        }
+    }
+
+    fn change_table(&mut self, name: &TableName, schema: Option<TableSchema>) {
+        self.machines.iter_mut().filter_map(|it| it.node.as_mut()).for_each(Node::release_tables);
+        let tables = Arc::make_mut(&mut self.tables);
+        match schema {
+            Some(schema) => tables.insert(name.clone(), schema),
+            None => tables.remove(name),
+        };
+        for number in 0..self.config.nodes {
+            let changed = Input::TableChanged(name.clone(), Arc::clone(&self.tables));
+            self.step_node(NodeId(number), changed);
+        }
+    }
+
     /// Drops a table: everything that is stored of it, even by nodes that are down, and everything
     /// in progress about it. Requests about it fail at once.
     pub(super) fn drop_table(&mut self, table: &TableName) {
-        Arc::make_mut(&mut self.tables).remove(table);
         self.backfilled.retain(|index| !index.belongs_to(table));
         let workloads = self.workloads().into_iter().filter(|it| it.workload.table == *table);
         for id in workloads.map(|running| running.id).collect::<Vec<_>>() {
@@ -25,7 +49,7 @@ impl World {
         for number in 0..self.config.nodes {
             self.step_node(NodeId(number), Input::Forget(table.clone()));
         }
-        self.configure_nodes();
+        self.change_table(table, None);
         let waiting = self.clients.iter().flat_map(|client| {
             let waiting = client.waiting().filter(|(_, it)| it.key.table().belongs_to(table));
             waiting.map(|(request, _)| (client.id, request))

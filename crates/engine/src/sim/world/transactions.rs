@@ -62,8 +62,7 @@ impl World {
             let schema = ledger::schema();
             let defined = Command::DefineTable(schema.clone());
             self.record(|| EventKind::Commanded(Box::new(defined)));
-            Arc::make_mut(&mut self.tables).insert(schema.name.clone(), schema);
-            self.configure_nodes();
+            self.set_table(schema);
         }
         self.transactions.push(Job::new(request, transaction));
         self.go_on_with_transaction(request);
