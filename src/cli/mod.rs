@@ -103,7 +103,8 @@ fn run(file: &Path, check: bool, leaving: &files::Leaving) -> ExitCode {
         Some(typed) => (typed, check.then_some(text)),
         None => (text, None),
     };
-    let mut session = Session::printing();
+    // The process ends after this, and freeing a long run piece by piece takes a tenth of its time.
+    let mut session = std::mem::ManuallyDrop::new(Session::printing());
     match session.print_script(&script) {
         Ok(printout) => {
             printout.pieces().for_each(|piece| out!("{piece}"));

@@ -1,11 +1,11 @@
-//! The thread that runs the cluster. Requests that are waiting together enter at the same virtual
+//! Runs the cluster. Requests that are waiting together enter at the same virtual
 //! time.
 
 use std::collections::VecDeque;
 use std::path::PathBuf;
-use std::sync::Arc;
 use std::sync::atomic::AtomicBool;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
+use std::sync::{Arc, Mutex};
 use std::time::Duration as RealDuration;
 
 use tokio::sync::oneshot::{self, Receiver as Reply, Sender};
@@ -177,50 +177,81 @@ impl Engine {
     ///
     /// # Errors
     /// If the state cannot be saved.
-    pub fn run(mut self, asks: &Receiver<Ask>) -> Result<()> {
-        self.watch_tables();
+    pub fn run(engine: &Mutex<Self>, asks: &Receiver<Ask>) -> Result<()> {
+        let lock = || engine.lock().expect("no request has crashed the engine");
+        lock().watch_tables();
         loop {
-            let first = asks.recv_timeout(self.time_to_wait());
+            let time_to_wait = lock().time_to_wait();
+            let first = asks.recv_timeout(time_to_wait);
             let is_over = matches!(first, Err(RecvTimeoutError::Disconnected));
-            self.pass_time(first.is_ok());
-            for ask in first.into_iter().chain(asks.try_iter().take(MAX_BATCH)) {
-                match ask {
-                    Ask::Request { operation, body, region, title, reply } => {
-                        if let Some(title) = title {
-                            let (count, now) = (self.count(), self.world().now());
-                            self.followers.title(count, now, &title);
-                        }
-                        self.begin(&operation, &body, region, reply);
-                        self.watch_tables();
-                    }
-                    Ask::Follow { reply } => {
-                        let count = self.count();
-                        if let Some(world) = &mut self.world {
-                            let _ = reply.send(self.followers.add(world, count));
-                        }
-                    }
-                    Ask::Lines { text, reply } => self.take_turn(Script::new(&text, reply)),
-                }
-            }
-            if is_over || self.pace.time == Time::Fast {
-                self.settle_briefly();
-            }
-            self.go_on_with_s3_jobs();
-            self.go_on_with_deliveries();
+            let mut engine = lock();
+            engine.take(first.into_iter().chain(asks.try_iter().take(MAX_BATCH)));
             if is_over {
-                self.deliver_all();
-                let count = self.count();
-                let kept = self.state.as_mut().zip(self.world.as_mut());
-                return kept.map_or(Ok(()), |(state, world)| state.replace(world, count));
+                return engine.end();
             }
-            self.go_on_with_scripts();
-            self.keep_small();
-            let count = self.count();
-            if let Some(world) = &mut self.world {
-                self.followers.send_if_due(world, count);
-                self.followers.keep_tape_short(world, count);
+            engine.go_on();
+        }
+    }
+
+    /// Whether a turn has little to do besides its requests: no waiting, no files, no workload.
+    pub(super) fn answers_at_once(&self) -> bool {
+        self.pace.time == Time::Fast
+            && self.state.is_none()
+            && self.s3_jobs.is_none()
+            && !self.kinesis.is_active()
+            && self.scripts.is_empty()
+            && !self.world().has_workload()
+    }
+
+    /// Begins a turn: lets these messages enter.
+    pub(super) fn take(&mut self, asks: impl IntoIterator<Item = Ask>) {
+        let mut asks = asks.into_iter().peekable();
+        self.pass_time(asks.peek().is_some());
+        for ask in asks {
+            match ask {
+                Ask::Request { operation, body, region, title, reply } => {
+                    if let Some(title) = title {
+                        let (count, now) = (self.count(), self.world().now());
+                        self.followers.title(count, now, &title);
+                    }
+                    self.begin(&operation, &body, region, reply);
+                    self.watch_tables();
+                }
+                Ask::Follow { reply } => {
+                    let count = self.count();
+                    if let Some(world) = &mut self.world {
+                        let _ = reply.send(self.followers.add(world, count));
+                    }
+                }
+                Ask::Lines { text, reply } => self.take_turn(Script::new(&text, reply)),
             }
         }
+    }
+
+    /// Ends a turn: continues all that is in progress.
+    pub(super) fn go_on(&mut self) {
+        if self.pace.time == Time::Fast {
+            self.settle_briefly();
+        }
+        self.go_on_with_s3_jobs();
+        self.go_on_with_deliveries();
+        self.go_on_with_scripts();
+        self.keep_small();
+        let count = self.count();
+        if let Some(world) = &mut self.world {
+            self.followers.send_if_due(world, count);
+            self.followers.keep_tape_short(world, count);
+        }
+    }
+
+    fn end(&mut self) -> Result<()> {
+        self.settle_briefly();
+        self.go_on_with_s3_jobs();
+        self.go_on_with_deliveries();
+        self.deliver_all();
+        let count = self.count();
+        let kept = self.state.as_mut().zip(self.world.as_mut());
+        kept.map_or(Ok(()), |(state, world)| state.replace(world, count))
     }
 
     /// Follows the settings of tables that the server itself acts on.

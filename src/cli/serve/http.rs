@@ -255,8 +255,14 @@ fn mistake(name: &str, message: &str) -> (StatusCode, String) {
 impl Server {
     fn next_id(&self) -> HeaderValue {
         let mut ids = self.ids.lock().unwrap_or_else(PoisonError::into_inner);
-        let letter = |_| ID_LETTERS[ids.below(ID_LETTERS.len() as u64) as usize];
-        let id: [u8; 52] = std::array::from_fn(letter);
+        let (mut id, base) = ([0; 52], ID_LETTERS.len() as u64);
+        // One draw has enough bits for eleven letters.
+        for letters in id.chunks_mut(11) {
+            let mut draw = ids.next_u64();
+            for letter in letters {
+                (*letter, draw) = (ID_LETTERS[(draw % base) as usize], draw / base);
+            }
+        }
         HeaderValue::from_bytes(&id).expect("letters and digits make a header")
     }
 
@@ -331,10 +337,8 @@ impl Server {
         let known = region.as_deref().and_then(Region::named).unwrap_or_default();
         let ask =
             Ask::Request { operation: operation.to_owned(), body, region: known, title, reply };
-        let response = match cluster.asks.send(ask) {
-            Ok(()) => replied.await.ok(),
-            Err(_) => None,
-        };
+        cluster.mailbox.send(ask);
+        let response = replied.await.ok();
         let region = region.as_deref().unwrap_or(REGION);
         let response =
             response.map(|it| it.map(|it| it.in_region(region)).map_err(|it| it.in_region(region)));
@@ -383,11 +387,10 @@ impl Server {
     /// Streams what happens in the cluster until the client is gone.
     async fn follow(&self, cluster: &Cluster) -> Response {
         let (reply, replied) = oneshot::channel();
-        let feed = match cluster.asks.send(Ask::Follow { reply }) {
-            Ok(()) => replied.await.ok(),
-            Err(_) => None,
+        cluster.mailbox.send(Ask::Follow { reply });
+        let Ok(feed) = replied.await else {
+            return StatusCode::SERVICE_UNAVAILABLE.into_response();
         };
-        let Some(feed) = feed else { return StatusCode::SERVICE_UNAVAILABLE.into_response() };
         let (to, stream) = mpsc::channel(1);
         tokio::spawn(feed.pass_on(to, self.ends.clone()));
         let headers = [(CONTENT_TYPE, "application/octet-stream"), (CACHE_CONTROL, "no-store")];
@@ -414,12 +417,10 @@ impl Server {
             drop(ends.wait_for(|ends| *ends).await);
             tokio::time::sleep(PATIENCE_FOR_LINES).await;
         };
-        let result = match cluster.asks.send(Ask::Lines { text, reply }) {
-            Ok(()) => tokio::select! {
-                result = replied => result.ok(),
-                () = has_ended => return (StatusCode::SERVICE_UNAVAILABLE, CUT_SHORT).into_response(),
-            },
-            Err(_) => None,
+        cluster.mailbox.send(Ask::Lines { text, reply });
+        let result = tokio::select! {
+            result = replied => result.ok(),
+            () = has_ended => return (StatusCode::SERVICE_UNAVAILABLE, CUT_SHORT).into_response(),
         };
         match result {
             Some(Ok(shown)) => shown.into_response(),

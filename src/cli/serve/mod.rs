@@ -8,7 +8,7 @@
 //!   http ── signature · lines       one thread, many connections: bytes, headers, checksums
 //!        │ Ask                ▲ Output, or an error
 //!        ▼                    │
-//!   engine ── pace · state    one thread, which owns the world
+//!   engine ── pace · state    a second thread, for all that may take long
 //! ```
 //!
 //! | module | what it does |
@@ -18,7 +18,8 @@
 //! | `regions` | starts a cluster for all regions, or one for each |
 //! | `request_log` | writes the lines of `--log` |
 //! | `signature` | checks whether requests are signed |
-//! | `engine` | the thread that runs the cluster; waiting requests enter it together |
+//! | `mailbox` | passes requests to the engine, on the same thread if they are quick |
+//! | `engine` | runs the cluster; waiting requests enter it together |
 //! | `followers`, `page` | the page that shows this cluster, and the feed that it follows |
 //! | `insights` | counts the most accessed and the most throttled keys |
 //! | `kinesis` | appends the changes of tables with Kinesis destinations to files |
@@ -46,6 +47,7 @@ mod kinesis;
 mod lifecycle;
 mod lines;
 pub mod listen;
+mod mailbox;
 mod pace;
 mod packing;
 pub mod page;

@@ -11,14 +11,14 @@
 use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 use std::sync::atomic::AtomicBool;
-use std::sync::mpsc::{Sender, channel};
+use std::sync::mpsc::channel;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::thread::{self, JoinHandle};
 
 use clap::ValueEnum;
 
-use super::engine::Ask;
 use super::kinesis::Kinesis;
+use super::mailbox::{Mailbox, SharedEngine};
 use super::pace::Pace;
 use super::s3::S3Jobs;
 use super::{Engine, Serve, State};
@@ -63,7 +63,7 @@ impl Opened {
 /// A running cluster.
 #[derive(Clone)]
 pub struct Cluster {
-    pub asks: Sender<Ask>,
+    pub mailbox: Arc<Mailbox>,
     /// Whether pages follow it.
     pub has_followers: Arc<AtomicBool>,
 }
@@ -81,6 +81,8 @@ impl Threads {
         open: impl FnOnce() -> Result<Opened> + Send + 'static,
     ) -> Result<Cluster> {
         let (asks, asked) = channel();
+        let shared = SharedEngine::default();
+        let mailbox = Arc::new(Mailbox::new(asks, Arc::clone(&shared)));
         let has_followers = Arc::default();
         let followers = Arc::clone(&has_followers);
         let (time, lifecycle) = (serve.time, serve.lifecycle);
@@ -90,13 +92,13 @@ impl Threads {
             let engine = Engine::new(world, state, pace);
             let engine = engine.with_lifecycle(lifecycle).with_followers(followers);
             let engine = engine.with_s3_jobs(s3_jobs).with_kinesis(kinesis);
-            engine.with_recordings(recordings).run(&asked)
+            Engine::run(shared.get_or_init(|| engine.with_recordings(recordings).into()), &asked)
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(run);
         let thread =
             thread.map_err(|error| Error::refused(format!("cannot start a thread: {error}")))?;
         self.0.lock().unwrap_or_else(PoisonError::into_inner).push(thread);
-        Ok(Cluster { asks, has_followers })
+        Ok(Cluster { mailbox, has_followers })
     }
 
     /// Waits until every cluster has saved its state.

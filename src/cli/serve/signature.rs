@@ -61,9 +61,16 @@ fn lacks(text: &str, between: char, wanted: &str) -> bool {
 
 fn in_header(header: &str, headers: &HeaderMap) -> String {
     // The parameters are separated by commas, spaces, or both.
-    let parts = header.trim().split_once(' ').map_or("", |(_, parts)| parts).replace(' ', ",");
+    let parts = header.trim().as_bytes().split(|byte| matches!(byte, b' ' | b',')).skip(1);
+    let mut missing = IN_HEADER.map(Some);
+    for part in parts.map(<[u8]>::trim_ascii) {
+        for wanted in &mut missing {
+            wanted
+                .take_if(|name| matches!(part.strip_prefix(name.as_bytes()), Some([b'=', _, ..])));
+        }
+    }
     let mut message = String::new();
-    for wanted in IN_HEADER.iter().filter(|wanted| lacks(&parts, ',', wanted)) {
+    for wanted in missing.into_iter().flatten() {
         message += &format!("Authorization header requires '{wanted}' parameter. ");
     }
     if !headers.contains_key("x-amz-date") && !headers.contains_key("date") {

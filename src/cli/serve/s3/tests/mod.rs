@@ -66,7 +66,7 @@ impl Server {
             let state = folder.join("state");
             let s3_jobs = S3Jobs::new(&folder, Some(&state), lifecycle.span(), world.date())?;
             let engine = Engine::new(world, None, pace).with_lifecycle(lifecycle);
-            engine.with_s3_jobs(Some(s3_jobs)).run(&asked)
+            Engine::run(&engine.with_s3_jobs(Some(s3_jobs)).into(), &asked)
         });
         let responses = responses.into_iter().map(|it| it.blocking_recv().expect("answered"));
         let responses = responses.collect();
