@@ -14,7 +14,7 @@ const OBJECT = 8;
 // The deepest nesting that the engine accepts: MAX_REQUEST_DEPTH in crates/dynamodb/src/input.rs.
 const MAX_LEVELS = 256;
 // For ASCII texts below this length, a loop is faster than TextEncoder.
-const SHORT = 64;
+const SHORT = 160;
 
 const encoder = new TextEncoder();
 

@@ -18,9 +18,9 @@ const SLICE_MS: f64 = 6.0;
 /// frame: the browser needs about 3 ms to draw it. Frames that update the components need more, and
 /// leave the engine [`SLICE_MS`].
 const SLICE_OF_BULK_MS: f64 = 8.0;
-/// Time for the engine in one frame at the highest speed, in milliseconds. The page still responds
-/// to input.
-const SLICE_AT_MAX_MS: f64 = 40.0;
+/// Time for the engine in one frame at the highest speed, in milliseconds. With its events and its
+/// drawing, the frame stays below the 50 ms after which input feels late.
+const SLICE_AT_MAX_MS: f64 = 20.0;
 /// Largest real time that one frame advances playback by, in milliseconds. Bounds the jump after
 /// the tab was in the background.
 const LONGEST_FRAME_MS: f64 = 60.0;
@@ -87,7 +87,9 @@ impl Driver {
         let frames = &self.frames;
         frames.requested.take();
         let elapsed_ms = now_ms - frames.last_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-        let happened = self.pass_time(elapsed_ms.clamp(0.0, LONGEST_FRAME_MS));
+        // Decided first, because such a frame leaves the engine less time.
+        let may_update = self.silent_ms() >= self.update_interval_ms();
+        let happened = self.pass_time(elapsed_ms.clamp(0.0, LONGEST_FRAME_MS), may_update);
         self.proceed();
         let is_at_rest = !self.stage.borrow().is_animating();
         if is_at_rest {
@@ -95,7 +97,7 @@ impl Driver {
         }
         let has_news = frames.has_news.get() || happened;
         frames.has_news.set(has_news);
-        let is_due = has_news && self.silent_ms() >= self.update_interval_ms();
+        let is_due = has_news && (may_update || self.update_interval_ms() == 0.0);
         if is_at_rest || is_due || self.silent_ms() >= UPDATE_ROUTINE_MS {
             self.update_components();
         } else {
@@ -104,8 +106,8 @@ impl Driver {
         self.request_frame();
     }
 
-    fn pass_time(&self, elapsed_ms: f64) -> bool {
-        let will_update = self.silent_ms() + SLICE_OF_BULK_MS >= self.update_interval_ms();
+    fn pass_time(&self, elapsed_ms: f64, may_update: bool) -> bool {
+        let will_update = may_update && self.frames.has_news.get();
         let mut stage = self.stage.borrow_mut();
         let is_bulk_writing = stage.is_bulk_writing();
         let reduced = platform::wants_less_motion();
@@ -121,7 +123,7 @@ impl Driver {
             return stage.hop(&mut || platform::clock_ms() - began_ms < SLICE_MS);
         }
         let slice_ms = match stage.pace.speed {
-            Speed::Max => SLICE_AT_MAX_MS,
+            Speed::Max if !will_update => SLICE_AT_MAX_MS,
             _ if is_bulk_writing && !will_update => SLICE_OF_BULK_MS,
             _ => SLICE_MS,
         };

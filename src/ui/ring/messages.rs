@@ -23,6 +23,9 @@ const FAINT_ALPHA: f64 = 0.5;
 /// Labels are shown up to this number of labelled messages, and this number of messages in total.
 const WORDY: usize = 24;
 const CROWDED: usize = 150;
+/// Above this number of messages, those outside the focus are specks. Their tails would hide the
+/// ring, and take the browser longer than a frame.
+const SWARM: usize = 600;
 /// Largest distance between a click and a message, in CSS pixels.
 const REACH_PX: f64 = 13.0;
 
@@ -295,6 +298,9 @@ impl MessagePainter {
         let is_strong = group[0].is_strong;
         let colour = &self.colours[usize::from(group[0].colour)];
         let size = Sprite::size(is_strong, self.sprites.len(), self.pixel());
+        if !is_strong && self.sprites.len() > SWARM {
+            return self.paint_specks(group, (size, colour));
+        }
         let context = &self.context;
         context.set_global_alpha(if is_strong { 0.3 } else { FAINT_ALPHA * 0.5 });
         context.set_stroke_style_str(colour);
@@ -331,7 +337,16 @@ impl MessagePainter {
         self.paint_crosses(group, size);
     }
 
-    /// Draws the dots. There can be thousands, so each is a line of length zero with round ends,
+    fn paint_specks(&self, group: &[Sprite], (size, colour): (f64, &str)) {
+        self.context.set_global_alpha(FAINT_ALPHA);
+        self.context.set_fill_style_str(colour);
+        for Sprite { at, .. } in group.iter().filter(|sprite| sprite.shape != Shape::Cross) {
+            self.context.fill_rect(at.x - size * 0.6, at.y - size * 0.6, size * 1.2, size * 1.2);
+        }
+        self.paint_crosses(group, size);
+    }
+
+    /// Draws the dots. There can be hundreds, so each is a line of length zero with round ends,
     /// and all share one path.
     fn paint_dots(&self, group: &[Sprite], (size, colour): (f64, &str)) {
         if !group.iter().any(|sprite| sprite.shape == Shape::Dot) {

@@ -49,7 +49,12 @@ impl Point {
     }
 
     pub fn distance_to(self, other: Point) -> f64 {
-        (other.x - self.x).hypot(other.y - self.y)
+        other.minus(self).length()
+    }
+
+    /// Not by `hypot`, which is no instruction of WebAssembly.
+    fn length(self) -> f64 {
+        (self.x * self.x + self.y * self.y).sqrt()
     }
 
     pub fn minus(self, other: Point) -> Self {
@@ -63,7 +68,7 @@ impl Point {
 
     /// The unit vector in this direction.
     pub fn unit(self) -> Self {
-        let length = self.x.hypot(self.y).max(f64::EPSILON);
+        let length = self.length().max(f64::EPSILON);
         Self::new(self.x / length, self.y / length)
     }
 }

@@ -46,7 +46,11 @@ impl Seats {
     pub fn seat(self, node: NodeId) -> Option<usize> {
         let number = node.index();
         let has_seat = number < self.nodes && !self.is_gone(number);
-        has_seat.then(|| (0..number).filter(|before| !self.is_gone(*before)).count())
+        has_seat.then(|| {
+            let in_its_word = self.gone[number / 64] & ((1 << (number % 64)) - 1);
+            let words = self.gone[..number / 64].iter().chain([&in_its_word]);
+            number - words.map(|word| word.count_ones() as usize).sum::<usize>()
+        })
     }
 
     /// The nodes with seats, in order.

@@ -2,12 +2,14 @@
 //! cards and the view Item draw it.
 
 mod log;
+mod sieve;
 mod values;
 
 use std::rc::Rc;
 
 pub(crate) use log::keep_last;
 pub use log::{Change, ChangeKind, ItemLog};
+pub(crate) use sieve::Sieve;
 pub use values::{Value, Values};
 
 use crate::story::{Story, Tone};

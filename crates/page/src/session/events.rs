@@ -13,26 +13,34 @@ use ringscope_engine::global::Progress;
 use ringscope_engine::node::{Answer, Note};
 use ringscope_engine::sim::{ArchiveProgress, Command, Event, EventKind};
 
+/// All events of a fast frame would need megabytes in one piece, for which the memory of WebAssembly
+/// has to grow again and again.
+const COPIED_AT_ONCE: usize = 256;
+
 impl Stage {
     /// Processes new events. Returns true if one of them is not routine.
     pub(super) fn catch_up_with_events(&mut self) -> bool {
         let followed = self.history.take_followed();
         self.enter_followed(followed);
         let end = self.history.moment().events;
-        let events = self.history.events();
-        let new_events = events.since(self.next_event).take_while(|event| event.seq < end);
-        let events: Vec<Event> = new_events.cloned().collect();
-        self.next_event = end;
+        let (mut next, mut has_news) = (std::mem::replace(&mut self.next_event, end), false);
         let branch = self.history.branch().id;
         let loads_here = self.loading.branch == branch;
         let index = self.logged_until.iter().position(|(id, _)| *id == branch);
         let logged_end = index.map_or(EventSeq(0), |at| self.logged_until[at].1);
-        for event in &events {
-            if let Some(loader) = self.loading.loader.as_mut().filter(|_| loads_here) {
-                loader.observe(event);
+        loop {
+            let new = self.history.events_since(next).since(next).take_while(|it| it.seq < end);
+            let events: Vec<Event> = new.take(COPIED_AT_ONCE).cloned().collect();
+            let Some(last) = events.last() else { break };
+            next = EventSeq(last.seq.0 + 1);
+            for event in &events {
+                if let Some(loader) = self.loading.loader.as_mut().filter(|_| loads_here) {
+                    loader.observe(event);
+                }
+                self.note_news(event);
+                self.process_event(event, event.seq >= logged_end);
+                has_news |= !event.kind.is_routine();
             }
-            self.note_news(event);
-            self.process_event(event, event.seq >= logged_end);
         }
         match index {
             Some(at) => self.logged_until[at].1 = logged_end.max(end),
@@ -41,7 +49,7 @@ impl Stage {
         self.requests.forget_oldest();
         let now = self.world().now();
         self.altered_messages.forget(now);
-        !events.iter().all(|event| event.kind.is_routine())
+        has_news
     }
 
     /// Starts the story of a request that the user sent. Requests of the loader have none.

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::Stage;
-use crate::item::{ItemLog, ItemState, copies};
+use crate::item::{ItemLog, ItemState, Sieve, copies};
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{ItemKey, Version};
@@ -18,6 +18,7 @@ const REMEMBERED: usize = 200;
 pub(super) struct Items {
     /// The log, its branch, and the first event that it lacks.
     log: RefCell<Option<(Rc<ItemLog>, BranchId, EventSeq)>>,
+    sieve: RefCell<Option<(BranchId, Sieve)>>,
     /// For a cluster and an item, its versions before the user's first write. No event has the content
     /// of sample data or of a snapshot.
     first_versions: Vec<(u64, ItemKey, Vec<Version>)>,
@@ -51,12 +52,10 @@ impl Stage {
             let seen = self.first_versions(key).into_iter().flatten().chain(copies(replicas));
             (Rc::new(ItemLog::new(key.clone(), seen.cloned().collect())), branch, EventSeq(0))
         });
-        let events = self.history.events_since(next);
-        for event in events.since(next).take_while(|event| event.seq < end) {
-            if log.concerns(event) {
-                Rc::make_mut(&mut log).add_event(event);
-            }
-        }
+        let known = self.items.sieve.take().filter(|(of, _)| *of == branch);
+        let mut sieve = known.map(|(_, sieve)| sieve).unwrap_or_default();
+        sieve.pass(&self.history.events(), next..end, &mut log);
+        self.items.sieve.replace(Some((branch, sieve)));
         for version in copies(replicas) {
             if log.lacks(version.stamp) {
                 Rc::make_mut(&mut log).learn(version);

@@ -68,7 +68,7 @@ impl Stage {
             && !world.has_workload()
             && (!world.is_changing() || self.change_waits())
             && (world.is_idle()
-                || (world.next_motion_at().is_none() && !waits() && !world.scheduled().is_empty()))
+                || (!waits() && world.next_motion_at().is_none() && !world.scheduled().is_empty()))
     }
 
     /// Advances virtual time for one frame of `elapsed_ms`. Returns true if something happened.
@@ -116,7 +116,13 @@ impl Stage {
             return;
         }
         if self.pace.speed == Speed::Max || self.restores_much() {
-            let mut steps = || (0..64).all(|_| !self.is_at_rest() && self.history.step());
+            let mut steps = || {
+                // Such a workload does not let the cluster come to rest.
+                match self.world().has_workload() && self.world().workloads_end().is_none() {
+                    true => self.history.steps_until(VirtualTime(u64::MAX), 64) > 0,
+                    false => (0..64).all(|_| !self.is_at_rest() && self.history.step()),
+                }
+            };
             while time_left() && steps() {}
             self.cursor_us = self.world().now().0 as f64;
             return;
