@@ -2,11 +2,11 @@
 
 use std::sync::Arc;
 
-use ringscope::base::ClientId;
-use ringscope::data::{Item, Key, TableName};
-use ringscope::node::{Action, ClientRequest, Overrides, Write};
-use ringscope::sim::{ClusterConfig, Command, Routing, TraceMode, World};
-use ringscope::storage::ItemKey;
+use ringscope_engine::base::ClientId;
+use ringscope_engine::data::{Item, Key, TableName};
+use ringscope_engine::node::{Action, ClientRequest, Overrides, Write};
+use ringscope_engine::sim::{ClusterConfig, Command, Routing, TraceMode, World};
+use ringscope_engine::storage::ItemKey;
 
 /// Bytes of an item as DynamoDB counts them, key included.
 const ITEM_BYTES: usize = 100;

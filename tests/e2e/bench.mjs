@@ -3,6 +3,7 @@
 
 import { createServer } from "node:http";
 import { gzipSync } from "node:zlib";
+import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
 import {
   PLACES,
   command,
@@ -10,7 +11,6 @@ import {
   loadAirports,
   newest,
   openDialog,
-  openCommands,
   openLoaded,
   rests,
   says,
@@ -41,6 +41,7 @@ const ENTRANCES = {
 // The measurement of each row, by the row's name.
 const ROWS = {
   ...Object.fromEntries(Object.keys(ENTRANCES).flatMap(rowsOfEntrance)),
+  ...ROWS_AT_FULL_SPEED,
 
   // Quorum puts in the engine alone, compiled as for the page: see benches/browser.rs. The address is that of
   // a page with nothing else.
@@ -88,33 +89,6 @@ const ROWS = {
     const value = sum(await sizes());
     await browser.close();
     return { value, unit: "kB" };
-  },
-
-  // The engine's memory after ten minutes of virtual time with a write and a read in each second, and then
-  // half a minute of real time at sixteen times the watchable speed. The spread is the memory after five
-  // minutes and at the end. It grows with the history of the run, up to the limits of `Keep::PAGE`.
-  "page.memory_mb": async () => {
-    const browser = await launch();
-    const page = await newPage(browser);
-    await page.addInitScript(() => {
-      addEventListener("engine-started", ({ detail }) => {
-        window.engineMemory = detail.wasm.memory;
-      });
-    });
-    await openLoaded(page);
-    await openCommands(page);
-    const megabytes = () => page.evaluate(() => window.engineMemory.buffer.byteLength / 2 ** 20);
-    await page.evaluate(traffic, { seconds: 300, first: 0 });
-    const half = await megabytes();
-    await page.evaluate(traffic, { seconds: 300, first: 300 });
-    const end = Date.now() + 30_000;
-    for (let number = 600; Date.now() < end; number += 1) {
-      await page.evaluate(traffic, { seconds: 0, first: number });
-      await rests(page);
-    }
-    const value = await megabytes();
-    await browser.close();
-    return { value, unit: "MB", spread: [half, value] };
   },
 
   // PutItem through the JavaScript API, one after the other: items of 100 bytes with distinct keys into five
@@ -591,24 +565,6 @@ function moves() {
   if (!air) return false;
   window.seenBefore ??= air;
   return air !== window.seenBefore && performance.now();
-}
-
-// In the page: a write and a read, then a second of virtual time, repeatedly.
-async function traffic({ seconds, first }) {
-  const line = document.getElementById("command");
-  const write = Object.getOwnPropertyDescriptor(HTMLInputElement.prototype, "value").set;
-  const give = async (text) => {
-    write.call(line, text);
-    line.dispatchEvent(new InputEvent("input", { bubbles: true }));
-    await new Promise(requestAnimationFrame);
-    line.form.requestSubmit();
-    await new Promise(requestAnimationFrame);
-  };
-  for (let number = first; number < first + Math.max(seconds, 1); number += 1) {
-    await give(`put Airports K${number % 500} '{"visit": ${number}}'`);
-    await give(`get Airports K${(number * 7) % 500}`);
-    if (seconds > 0) await give("run 1s");
-  }
 }
 
 // Serves the page again, as a host that compresses.

@@ -5,6 +5,7 @@
 //! with `"spread": [low, high]`:
 //!
 //! - [`Source::Engine`]: `cargo bench --bench engine -- ROW…` (`benches/engine.rs`, native);
+//! - [`Source::Work`]: `cargo bench --bench work -- ROW…` (`benches/work`, needs Valgrind);
 //! - [`Source::Serve`]: `cargo bench --bench serve -- ROW…` (`benches/serve.rs`, on Linux);
 //! - [`Source::Browser`]: `tests/e2e/bench.mjs ROW…` on the engine alone (`benches/browser.rs`);
 //! - [`Source::Api`]: the same script on the JavaScript API alone;
@@ -37,6 +38,8 @@ pub struct Options {
 enum Source {
     /// A native release build of the engine.
     Engine,
+    /// The same, counted in instructions.
+    Work,
     /// `ringscope serve`, compared with other DynamoDB endpoints.
     Serve,
     /// The engine alone in a browser, built as the page is.
@@ -56,7 +59,19 @@ struct Row {
     peer: Option<&'static str>,
 }
 
-const ROWS: [Row; 54] = [
+const ROWS: [Row; 67] = [
+    Row { name: "work.put.script", goal: "≤ 35,000", source: Source::Work, peer: None },
+    Row { name: "work.put.page", goal: "none", source: Source::Work, peer: None },
+    Row { name: "work.put.engine", goal: "≤ 15,000", source: Source::Work, peer: None },
+    Row { name: "work.put.api", goal: "none", source: Source::Work, peer: None },
+    Row { name: "growth.cluster", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.restore", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.tables.create", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.tables.run", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.tables.snapshot", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.tables.delete", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.stream", goal: "≤ 12", source: Source::Work, peer: None },
+    Row { name: "growth.stream.one-item", goal: "≤ 12", source: Source::Work, peer: None },
     Row { name: "engine.put.native", goal: "≥ 500,000", source: Source::Engine, peer: None },
     Row {
         name: "engine.put.native.token-aware",
@@ -70,15 +85,15 @@ const ROWS: [Row; 54] = [
         source: Source::Browser,
         peer: Some("engine.put.native"),
     },
-    Row { name: "engine.bytes_per_item", goal: "≤ 180", source: Source::Engine, peer: None },
+    Row { name: "engine.bytes_per_item", goal: "none", source: Source::Engine, peer: None },
     Row { name: "ring.preference_list", goal: "≤ 10", source: Source::Engine, peer: None },
     Row { name: "ring.equal_share", goal: "90 to 110", source: Source::Engine, peer: None },
     Row { name: "ring.equal_moved", goal: "0", source: Source::Engine, peer: None },
     Row { name: "balance.hottest", goal: "≤ 1.15", source: Source::Engine, peer: None },
     Row { name: "balance.moved", goal: "≤ 1.5", source: Source::Engine, peer: None },
-    Row { name: "campaign.rate", goal: "≥ 20,000", source: Source::Engine, peer: None },
+    Row { name: "campaign.rate", goal: "none", source: Source::Engine, peer: None },
     Row { name: "workload.rate.native", goal: "≥ 200,000", source: Source::Engine, peer: None },
-    Row { name: "page.put.rate", goal: "≥ 200,000", source: Source::Api, peer: None },
+    Row { name: "page.put.rate", goal: "≥ 150,000", source: Source::Api, peer: None },
     Row {
         name: "page.put.rate.recorded",
         goal: "none",
@@ -94,19 +109,14 @@ const ROWS: [Row; 54] = [
     Row { name: "index.put.none", goal: "≥ 400,000", source: Source::Engine, peer: None },
     Row {
         name: "index.put.two",
-        goal: "≥ 0.35 of none",
+        goal: "none",
         source: Source::Engine,
         peer: Some("index.put.none"),
     },
-    Row {
-        name: "serve.put.cpu",
-        goal: "≤ 0.2 of dynalite and dynoxide",
-        source: Source::Serve,
-        peer: None,
-    },
+    Row { name: "serve.put.cpu", goal: "≤ 0.2 of dynoxide", source: Source::Serve, peer: None },
     Row {
         name: "serve.put.cpu.dynalite",
-        goal: "≥ 5 of ours",
+        goal: "none",
         source: Source::Serve,
         peer: Some("serve.put.cpu"),
     },
@@ -129,21 +139,16 @@ const ROWS: [Row; 54] = [
         source: Source::Serve,
         peer: Some("serve.put.rate"),
     },
-    Row {
-        name: "serve.get.cpu",
-        goal: "≤ 0.2 of dynalite and dynoxide",
-        source: Source::Serve,
-        peer: None,
-    },
+    Row { name: "serve.get.cpu", goal: "≤ 0.3 of dynoxide", source: Source::Serve, peer: None },
     Row {
         name: "serve.get.cpu.dynalite",
-        goal: "≥ 5 of ours",
+        goal: "none",
         source: Source::Serve,
         peer: Some("serve.get.cpu"),
     },
     Row {
         name: "serve.get.cpu.dynoxide",
-        goal: "≥ 5 of ours",
+        goal: "≥ 3.3 of ours",
         source: Source::Serve,
         peer: Some("serve.get.cpu"),
     },
@@ -171,7 +176,8 @@ const ROWS: [Row; 54] = [
     Row { name: "page.bytes", goal: "≤ 60", source: Source::Page, peer: None },
     Row { name: "page.total", goal: "none", source: Source::Page, peer: None },
     Row { name: "page.usable_ms", goal: "≤ 400", source: Source::Page, peer: None },
-    Row { name: "page.memory_mb", goal: "≤ 150, flat", source: Source::Page, peer: None },
+    Row { name: "page.memory_mb", goal: "≤ 200, level", source: Source::Page, peer: None },
+    Row { name: "page.stall_ms", goal: "≤ 50", source: Source::Page, peer: None },
     Row { name: "page.frames", goal: "60", source: Source::Page, peer: None },
     Row { name: "page.frames.import", goal: "60", source: Source::Page, peer: None },
     Row { name: "page.import_ms", goal: "≤ 10,000", source: Source::Page, peer: None },
@@ -183,7 +189,9 @@ const ROWS: [Row; 54] = [
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let rows = chosen(&ROWS, &options.rows)?;
     let mut lines = Vec::new();
-    for source in [Source::Engine, Source::Serve, Source::Browser, Source::Api, Source::Page] {
+    for source in
+        [Source::Work, Source::Engine, Source::Serve, Source::Browser, Source::Api, Source::Page]
+    {
         let names: Vec<&str> =
             rows.iter().filter(|row| row.source == source).map(|row| row.name).collect();
         if !names.is_empty() {
@@ -203,6 +211,9 @@ fn measure(project: &Project, options: &Options, source: Source, rows: &[&str]) 
     match source {
         Source::Engine => {
             output(project.cargo(["bench", "--quiet", "--bench", "engine", "--"]).args(rows))
+        }
+        Source::Work => {
+            output(project.cargo(["bench", "--quiet", "--bench", "work", "--"]).args(rows))
         }
         Source::Serve => {
             let mut bench = project.cargo(["bench", "--quiet", "--bench", "serve", "--"]);

@@ -1,0 +1,192 @@
+//! The work that is counted.
+
+use ringscope_dynamodb::{Awaiting, Call, WorldAccess, awaits_any, exchange};
+use ringscope_engine::base::{ClientId, Duration, RequestId, Result};
+use ringscope_engine::node::Answer;
+use ringscope_engine::sim::{ClusterConfig, Command, EventKind, Routing, TraceMode, World};
+use ringscope_engine::travel::Keep;
+use ringscope_scenario::{Session, parse};
+use serde_json::{Value, json};
+
+use super::counted;
+
+#[path = "../workload/mod.rs"]
+mod workload;
+
+const ITEMS_PER_TABLE: usize = 10;
+
+fn workload_script(puts: usize) -> String {
+    let workload = format!("workload 5s rate={} reads=0 items={puts}", puts / 5);
+    format!("cluster nodes=5 seed=7\ntrace off\n{workload}\nrun 6s\n---\n")
+}
+
+/// Does what `ringscope run` does, which does not free its session.
+fn print(script: &str) {
+    let mut session = Session::printing();
+    counted(&mut || drop(session.print_script(script).expect("the script runs")));
+}
+
+pub fn script_of_puts(puts: usize) {
+    print(&workload_script(puts));
+}
+
+pub fn script_of(line: &str, lines: usize) {
+    print(&format!("cluster nodes=5\nsnapshot start\n{}---\n", format!("{line}\n").repeat(lines)));
+}
+
+pub fn puts_with_checkpoints(puts: usize) {
+    let script = workload_script(puts);
+    counted(&mut || drop(Session::keeping(Keep::PAGE).run_script(&script).expect("it runs")));
+}
+
+pub fn puts_without_trace(puts: usize) {
+    let (mut world, mut requests) =
+        (workload::world(Routing::RoundRobin), workload::requests(puts));
+    counted(&mut || workload::put_all(&mut world, std::mem::take(&mut requests)));
+}
+
+pub fn puts_through_api(puts: usize) {
+    let mut endpoint = Endpoint::new();
+    endpoint.call("CreateTable", &table(0));
+    endpoint.count("PutItem", (0..puts).map(|number| put(0, number, number)));
+}
+
+pub fn create_tables(tables: usize) {
+    let mut endpoint = Endpoint::new();
+    let inputs = (0..tables).map(|number| with_index(with_stream(table(number))));
+    endpoint.count("CreateTable", inputs);
+}
+
+pub fn lines_with_tables(lines: &[&str], tables: usize) {
+    let (Endpoint(mut world), mut session) =
+        (Endpoint::filled(tables), Session::keeping(Keep::PAGE));
+    world.trace_from_here(TraceMode::Full);
+    session.begin(world);
+    counted(&mut || {
+        for line in lines {
+            let (line, client) = parse(line).expect("it is a line");
+            session.execute(&line, client).expect("it is possible");
+        }
+    });
+}
+
+pub fn delete_tables(tables: usize) {
+    let mut endpoint = Endpoint::filled(tables);
+    endpoint.count("DeleteTable", (0..tables).map(named));
+}
+
+/// Reads the stream of a table with so many items to its end.
+pub fn read_stream(records: usize, items: usize) {
+    let mut endpoint = Endpoint::new();
+    let created = endpoint.call("CreateTable", &with_stream(table(0)));
+    (0..records).for_each(|number| drop(endpoint.call("PutItem", &put(0, number % items, number))));
+    let arn = &created["TableDescription"]["LatestStreamArn"];
+    let stream = endpoint.call("DescribeStream", &json!({"StreamArn": arn}));
+    let shard = &stream["StreamDescription"]["Shards"][0]["ShardId"];
+    let start = json!({"StreamArn": arn, "ShardId": shard, "ShardIteratorType": "TRIM_HORIZON"});
+    let mut iterator = endpoint.call("GetShardIterator", &start)["ShardIterator"].take();
+    let mut left = records;
+    while left > 0 {
+        let (body, mut response) = (json!({"ShardIterator": iterator}).to_string(), String::new());
+        counted(&mut || response = endpoint.send("GetRecords", &body));
+        let mut page: Value = serde_json::from_str(&response).expect("it is JSON");
+        left -=
+            page["Records"].as_array().map(Vec::len).filter(|it| *it > 0).expect("more records");
+        iterator = page["NextShardIterator"].take();
+    }
+}
+
+fn named(number: usize) -> Value {
+    json!({"TableName": format!("Table{number}")})
+}
+
+fn table(number: usize) -> Value {
+    json!({
+        "TableName": format!("Table{number}"),
+        "BillingMode": "PAY_PER_REQUEST",
+        "AttributeDefinitions": [{"AttributeName": "id", "AttributeType": "S"}],
+        "KeySchema": [{"AttributeName": "id", "KeyType": "HASH"}],
+    })
+}
+
+fn with_stream(mut table: Value) -> Value {
+    table["StreamSpecification"] = json!({"StreamEnabled": true, "StreamViewType": "NEW_IMAGE"});
+    table
+}
+
+fn with_index(mut table: Value) -> Value {
+    let defined = |name| json!({"AttributeName": name, "AttributeType": "S"});
+    table["AttributeDefinitions"] = json!([defined("id"), defined("text")]);
+    table["GlobalSecondaryIndexes"] = json!([{
+        "IndexName": "by-text",
+        "KeySchema": [{"AttributeName": "text", "KeyType": "HASH"}],
+        "Projection": {"ProjectionType": "ALL"},
+    }]);
+    table
+}
+
+fn put(table: usize, key: usize, value: usize) -> Value {
+    let item = json!({"id": {"S": format!("{key:08}")}, "text": {"S": format!("{value:086}")}});
+    json!({"TableName": format!("Table{table}"), "Item": item})
+}
+
+/// A cluster as `ringscope serve` has it, without HTTP.
+struct Endpoint(World);
+
+impl Endpoint {
+    fn new() -> Self {
+        Self(World::with_trace(ClusterConfig::default(), TraceMode::Answers).expect("it works"))
+    }
+
+    fn filled(tables: usize) -> Self {
+        let mut endpoint = Self::new();
+        for number in 0..tables {
+            endpoint.call("CreateTable", &with_index(with_stream(table(number))));
+        }
+        for number in 0..tables * ITEMS_PER_TABLE {
+            endpoint.call("PutItem", &put(number % tables, number, number));
+        }
+        endpoint
+    }
+
+    /// Counts the work for some requests, without that of their client.
+    fn count(&mut self, operation: &str, inputs: impl Iterator<Item = Value>) {
+        let bodies: Vec<String> = inputs.map(|input| input.to_string()).collect();
+        counted(&mut || bodies.iter().for_each(|body| drop(self.send(operation, body))));
+    }
+
+    fn call(&mut self, operation: &str, input: &Value) -> Value {
+        serde_json::from_str(&self.send(operation, &input.to_string())).expect("it is JSON")
+    }
+
+    /// Sends a request, after the time that a client needs between two.
+    fn send(&mut self, operation: &str, body: &str) -> String {
+        self.0.run_for(Duration(200));
+        let request = |world: &World| Call::parse(operation, body, world);
+        exchange(self, ClientId(0), [request]).remove(0).expect("the request succeeds").to_json()
+    }
+}
+
+impl WorldAccess for Endpoint {
+    fn world(&self) -> &World {
+        &self.0
+    }
+
+    fn apply(&mut self, command: Command) -> Result<Option<RequestId>> {
+        self.0.apply(command)
+    }
+}
+
+impl Awaiting for Endpoint {
+    fn await_answers(&mut self, requests: &[RequestId], take: &mut dyn FnMut(usize, &Answer)) {
+        let mut done = 0;
+        while awaits_any(&self.0, requests, &mut done) && self.0.step() {}
+        for event in self.0.take_events(Vec::new()) {
+            if let EventKind::Answered { request, answer, .. } = &event.kind
+                && let Ok(at) = requests.binary_search(request)
+            {
+                take(at, answer);
+            }
+        }
+    }
+}
