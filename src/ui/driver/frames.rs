@@ -15,12 +15,11 @@ use ringscope_page::session::pace::Speed;
 /// Time for the engine in one frame, in milliseconds.
 const SLICE_MS: f64 = 6.0;
 /// Time for the engine in one frame while much data is written, in milliseconds. Most of the
-/// frame: the browser needs about 3 ms to draw it. Frames that update the components need more, and
-/// leave the engine [`SLICE_MS`].
+/// frame: the browser needs about 3 ms to draw it. The frame after an update of the components
+/// needs more, and leaves the engine [`SLICE_MS`].
 const SLICE_OF_BULK_MS: f64 = 8.0;
-/// Time for the engine in one frame at the highest speed, in milliseconds. With its events and its
-/// drawing, the frame stays below the 50 ms after which input feels late.
-const SLICE_AT_MAX_MS: f64 = 20.0;
+/// Time for the engine in one frame at the highest speed, in milliseconds. Input waits that long.
+const SLICE_AT_MAX_MS: f64 = 14.0;
 /// Largest real time that one frame advances playback by, in milliseconds. Bounds the jump after
 /// the tab was in the background.
 const LONGEST_FRAME_MS: f64 = 60.0;
@@ -42,6 +41,8 @@ pub(super) struct Frames {
     is_hidden: Cell<bool>,
     /// When the components were last updated, in milliseconds.
     updated_ms: Cell<f64>,
+    /// Whether that was after the last frame, so that the browser has yet to lay them out.
+    is_updated: Cell<bool>,
     /// Whether something happened since the components were last updated.
     pub has_news: Cell<bool>,
     /// Time since the last step shown under reduced motion, in milliseconds.
@@ -52,6 +53,7 @@ impl Frames {
     pub fn note_update(&self) {
         self.updated_ms.set(platform::clock_ms());
         self.has_news.set(false);
+        self.is_updated.set(true);
     }
 }
 
@@ -87,9 +89,7 @@ impl Driver {
         let frames = &self.frames;
         frames.requested.take();
         let elapsed_ms = now_ms - frames.last_ms.replace(Some(now_ms)).unwrap_or(now_ms);
-        // Decided first, because such a frame leaves the engine less time.
-        let may_update = self.silent_ms() >= self.update_interval_ms();
-        let happened = self.pass_time(elapsed_ms.clamp(0.0, LONGEST_FRAME_MS), may_update);
+        let happened = self.pass_time(elapsed_ms.clamp(0.0, LONGEST_FRAME_MS));
         self.proceed();
         let is_at_rest = !self.stage.borrow().is_animating();
         if is_at_rest {
@@ -97,17 +97,29 @@ impl Driver {
         }
         let has_news = frames.has_news.get() || happened;
         frames.has_news.set(has_news);
-        let is_due = has_news && (may_update || self.update_interval_ms() == 0.0);
-        if is_at_rest || is_due || self.silent_ms() >= UPDATE_ROUTINE_MS {
+        let interval_ms = self.update_interval_ms();
+        let is_due = self.silent_ms() >= if has_news { interval_ms } else { UPDATE_ROUTINE_MS };
+        if is_at_rest || is_due && interval_ms == 0.0 {
             self.update_components();
         } else {
             self.paint();
+            if is_due {
+                self.update_after_frame();
+            }
         }
         self.request_frame();
     }
 
-    fn pass_time(&self, elapsed_ms: f64, may_update: bool) -> bool {
-        let will_update = may_update && self.frames.has_news.get();
+    /// Updates the components in a task of its own. Together with the engine's work and the
+    /// browser's, that would hold up input noticeably.
+    fn update_after_frame(self: &Rc<Self>) {
+        self.frames.note_update();
+        let driver = Rc::clone(self);
+        platform::after(0, move || driver.show_view());
+    }
+
+    fn pass_time(&self, elapsed_ms: f64) -> bool {
+        let is_updated = self.frames.is_updated.take();
         let mut stage = self.stage.borrow_mut();
         let is_bulk_writing = stage.is_bulk_writing();
         let reduced = platform::wants_less_motion();
@@ -123,8 +135,8 @@ impl Driver {
             return stage.hop(&mut || platform::clock_ms() - began_ms < SLICE_MS);
         }
         let slice_ms = match stage.pace.speed {
-            Speed::Max if !will_update => SLICE_AT_MAX_MS,
-            _ if is_bulk_writing && !will_update => SLICE_OF_BULK_MS,
+            Speed::Max if !is_updated => SLICE_AT_MAX_MS,
+            _ if is_bulk_writing && !is_updated => SLICE_OF_BULK_MS,
             _ => SLICE_MS,
         };
         let began_ms = platform::clock_ms();

@@ -150,6 +150,11 @@ impl Driver {
     }
 
     fn update_components(&self) {
+        self.show_view();
+        self.paint();
+    }
+
+    fn show_view(&self) {
         failure::mirror(&self.stage.borrow());
         self.features().iter().for_each(|feature| feature.before_view());
         // No client waits for the remaining responses: the command history shows them.
@@ -158,7 +163,6 @@ impl Driver {
         if let Some(shell) = self.shell() {
             shell.show.emit(self.view());
         }
-        self.paint();
     }
 
     fn proceed(&self) {

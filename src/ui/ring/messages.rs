@@ -9,7 +9,7 @@ use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use super::pills::{Pill, pills};
 use super::shapes::Shape;
-use super::sprites::{Look, Sprite};
+use super::sprites::{Look, Paths, Sprite};
 use crate::base::{MessageId, heap_sort, tenths};
 use crate::browser::platform;
 use ringscope_page::drawing::geometry::{FlightPath, Point, SCENE};
@@ -46,6 +46,7 @@ pub struct MessagePainter {
     /// Whether messages are drawn at a few fixed stations instead of moving, for reduced motion.
     is_still: bool,
     sprites: Vec<Sprite>,
+    paths: Paths,
     cargo: Vec<(MessageId, Cargo)>,
     /// Whether the canvas is empty, so that it need not be cleared again.
     is_blank: bool,
@@ -69,6 +70,7 @@ impl MessagePainter {
             accent: String::new(),
             is_still: false,
             sprites: Vec::new(),
+            paths: Paths::default(),
             cargo: Vec::new(),
             is_blank: false,
         };
@@ -116,8 +118,8 @@ impl MessagePainter {
     /// Paints all messages for the current time.
     pub fn paint(&mut self, messages: &mut dyn Iterator<Item = Motion>, look: &Look) {
         self.sprites.clear();
-        let is_still = self.is_still;
-        self.sprites.extend(messages.filter_map(|motion| Sprite::of(&motion, look, is_still)));
+        let sprite = |motion| Sprite::of(&motion, look, &mut self.paths, self.is_still);
+        self.sprites.extend(messages.filter_map(sprite));
         if self.sprites.is_empty() && self.is_blank {
             return;
         }

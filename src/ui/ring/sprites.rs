@@ -37,6 +37,21 @@ pub struct Look {
     pub selected: Option<MessageId>,
 }
 
+/// The paths between nodes, each computed when it is first needed.
+#[derive(Default)]
+pub(super) struct Paths(Vec<Option<FlightPath>>);
+
+impl Paths {
+    fn between(&mut self, from: Stop, to: Stop, count: usize) -> FlightPath {
+        let compute = || FlightPath::between(from, to, count);
+        let (Stop::Node(from), Stop::Node(to)) = (from, to) else { return compute() };
+        if self.0.len() != count * count {
+            self.0 = vec![None; count * count];
+        }
+        *self.0[from * count + to].get_or_insert_with(compute)
+    }
+}
+
 /// A message as painted.
 #[derive(Clone, Copy)]
 pub(super) struct Sprite {
@@ -61,7 +76,7 @@ pub(super) struct Sprite {
 impl Sprite {
     /// Returns none if the sender or the receiver has left the ring. With `is_still`, for reduced
     /// motion, the message stands at one of three points on its path.
-    pub fn of(motion: &Motion, look: &Look, is_still: bool) -> Option<Self> {
+    pub fn of(motion: &Motion, look: &Look, paths: &mut Paths, is_still: bool) -> Option<Self> {
         let flight = &motion.flight;
         let (mut t, is_lost) = motion.at(look.now_us);
         if is_still && !is_lost {
@@ -72,7 +87,7 @@ impl Sprite {
             Address::Node(node) => look.seats.seat(node).map(Stop::Node),
         };
         let ends = (stop(flight.from)?, stop(flight.to)?);
-        let path = FlightPath::between(ends.0, ends.1, look.seats.count());
+        let path = paths.between(ends.0, ends.1, look.seats.count());
         Some(Self {
             message: flight.message,
             path,

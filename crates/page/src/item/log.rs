@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::story::Story;
-use ringscope_engine::base::{EventSeq, NodeId, RequestId, VirtualTime, heap_sort};
+use ringscope_engine::base::{EventSeq, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
 use ringscope_engine::node::{Action, Answer, Cause, Note};
@@ -102,10 +102,7 @@ impl ItemLog {
     }
 
     fn request_of(&self, event: &Event) -> Option<usize> {
-        self.place_of(event.kind.request()?)
-    }
-
-    pub(super) fn place_of(&self, request: RequestId) -> Option<usize> {
+        let request = event.kind.request()?;
         self.requests.binary_search_by_key(&request, |story| story.request).ok()
     }
 

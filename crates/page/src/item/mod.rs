@@ -1,15 +1,15 @@
 //! One item over time: its versions, the requests about it, and what each replica holds. The ring's
 //! cards and the view Item draw it.
 
+mod index;
 mod log;
-mod sieve;
 mod values;
 
 use std::rc::Rc;
 
+pub(crate) use index::EventIndex;
 pub(crate) use log::keep_last;
 pub use log::{Change, ChangeKind, ItemLog};
-pub(crate) use sieve::Sieve;
 pub use values::{Value, Values};
 
 use crate::story::{Story, Tone};

@@ -5,7 +5,7 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use super::Stage;
-use crate::item::{ItemLog, ItemState, Sieve, copies};
+use crate::item::{EventIndex, ItemLog, ItemState, copies, keep_last};
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{ItemKey, Version};
@@ -13,12 +13,15 @@ use ringscope_engine::travel::BranchId;
 
 /// Number of items whose first versions are remembered.
 const REMEMBERED: usize = 200;
+/// Number of items whose events stay indexed. The focus changes with the cursor.
+const INDEXED: usize = 8;
 
 #[derive(Default)]
 pub(super) struct Items {
     /// The log, its branch, and the first event that it lacks.
     log: RefCell<Option<(Rc<ItemLog>, BranchId, EventSeq)>>,
-    sieve: RefCell<Option<(BranchId, Sieve)>>,
+    /// The last one is that of the log.
+    indexes: RefCell<Vec<(BranchId, ItemKey, EventIndex)>>,
     /// For a cluster and an item, its versions before the user's first write. No event has the content
     /// of sample data or of a snapshot.
     first_versions: Vec<(u64, ItemKey, Vec<Version>)>,
@@ -48,14 +51,18 @@ impl Stage {
         let continues = |(log, of, next): &(Rc<ItemLog>, BranchId, EventSeq)| {
             log.key == *key && *of == branch && *next <= end
         };
+        let (events, mut indexes) = (self.history.events(), self.items.indexes.borrow_mut());
+        let known = indexes.iter().position(|(of, other, _)| (*of, other) == (branch, key));
+        let mut index = known.map(|at| indexes.remove(at).2).unwrap_or_default();
         let (mut log, _, next) = self.items.log.take().filter(continues).unwrap_or_else(|| {
             let seen = self.first_versions(key).into_iter().flatten().chain(copies(replicas));
-            (Rc::new(ItemLog::new(key.clone(), seen.cloned().collect())), branch, EventSeq(0))
+            let log = ItemLog::new(key.clone(), seen.cloned().collect());
+            index.begin(&events, &log);
+            (Rc::new(log), branch, EventSeq(0))
         });
-        let known = self.items.sieve.take().filter(|(of, _)| *of == branch);
-        let mut sieve = known.map(|(_, sieve)| sieve).unwrap_or_default();
-        sieve.pass(&self.history.events(), next..end, &mut log);
-        self.items.sieve.replace(Some((branch, sieve)));
+        index.extend(&events, next..end, &mut log);
+        indexes.push((branch, key.clone(), index));
+        keep_last(&mut indexes, INDEXED);
         for version in copies(replicas) {
             if log.lacks(version.stamp) {
                 Rc::make_mut(&mut log).learn(version);
@@ -63,5 +70,32 @@ impl Stage {
         }
         self.items.log.replace(Some((Rc::clone(&log), branch, end)));
         ItemState::of(self.world(), log, replicas)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use ringscope_engine::sim::{ClusterConfig, World};
+
+    #[test]
+    fn after_a_jump_the_index_gives_the_same_log_as_all_events() {
+        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let script = "put T a;put T b;crash A B;put T a;restart A B;run 20s;wipe C;restart C;\
+            delete T a;run 2m;put T a;get T a";
+        script.split(';').for_each(|line| stage.act_and_wait(line).expect("it is possible"));
+        let key = stage.focused_item().expect("it was read").clone();
+        let log = |stage: &Stage| {
+            stage.items.log.take();
+            stage.item_state(&key, &stage.world().replicas(&key)).log
+        };
+        assert_eq!(log(&stage).requests.len(), 5);
+        let end = stage.history.moment().events.0;
+        for jump in 1..60 {
+            stage.go_before(EventSeq(jump * 389 % if jump % 2 == 0 { end } else { 100 }));
+            let (indexed, indexes) = (log(&stage), stage.items.indexes.take());
+            assert_eq!(indexed, log(&stage), "jump {jump}");
+            stage.items.indexes.replace(indexes);
+        }
     }
 }
