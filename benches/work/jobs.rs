@@ -15,7 +15,7 @@ mod workload;
 
 const ITEMS_PER_TABLE: usize = 10;
 
-fn workload_script(puts: usize) -> String {
+pub fn workload_script(puts: usize) -> String {
     let workload = format!("workload 5s rate={} reads=0 items={puts}", puts / 5);
     format!("cluster nodes=5 seed=7\ntrace off\n{workload}\nrun 6s\n---\n")
 }
@@ -24,10 +24,6 @@ fn workload_script(puts: usize) -> String {
 fn print(script: &str) {
     let mut session = Session::printing();
     counted(&mut || drop(session.print_script(script).expect("the script runs")));
-}
-
-pub fn script_of_puts(puts: usize) {
-    print(&workload_script(puts));
 }
 
 pub fn script_of(line: &str, lines: usize) {
@@ -75,7 +71,7 @@ pub fn delete_tables(tables: usize) {
     endpoint.count("DeleteTable", (0..tables).map(named));
 }
 
-/// Reads the stream of a table with so many items to its end.
+/// Writes `records` changes to `items` items, and reads their stream to its end.
 pub fn read_stream(records: usize, items: usize) {
     let mut endpoint = Endpoint::new();
     let created = endpoint.call("CreateTable", &with_stream(table(0)));

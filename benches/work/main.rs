@@ -12,8 +12,7 @@ use std::process::Command;
 type Job = fn(usize);
 
 /// Each row with its size. Rows of growth compare that with a tenth of it.
-const ROWS: [(&str, usize, Job); 12] = [
-    ("work.put.script", 50_000, jobs::script_of_puts),
+const ROWS: [(&str, usize, Job); 11] = [
     ("work.put.page", 50_000, jobs::puts_with_checkpoints),
     ("work.put.engine", 50_000, jobs::puts_without_trace),
     ("work.put.api", 20_000, jobs::puts_through_api),
@@ -30,29 +29,42 @@ const ROWS: [(&str, usize, Job); 12] = [
 fn main() {
     let names: Vec<String> = std::env::args().skip(1).filter(|it| it != "--bench").collect();
     let size_of_job = std::env::var("RINGSCOPE_JOB_SIZE").ok().and_then(|size| size.parse().ok());
-    for (row, size, job) in ROWS {
-        if names.is_empty() || names.iter().any(|name| name == row) {
-            size_of_job.map_or_else(|| report(row, size), job);
-        }
+    let is_wanted = |row: &str| names.is_empty() || names.iter().any(|name| name == row);
+    if is_wanted("work.put.script") {
+        report("work.put.script", 50_000, in_program);
+    }
+    for (row, size, job) in ROWS.into_iter().filter(|(row, ..)| is_wanted(row)) {
+        size_of_job.map_or_else(|| report(row, size, in_job), job);
     }
 }
 
-fn report(row: &str, size: usize) {
-    let all = instructions(row, size);
+fn report(row: &str, size: usize, count: fn(&str, usize) -> f64) {
+    let all = count(row, size);
     let (value, unit) = match row.starts_with("growth.") {
-        true => (all / instructions(row, size / 10), "times"),
+        true => (all / count(row, size / 10), "times"),
         false => (all / size as f64, "instructions"),
     };
     println!("{}", serde_json::json!({"row": row, "value": value, "unit": unit}));
 }
 
-fn instructions(row: &str, size: usize) -> f64 {
+/// Counts all of `ringscope run`. A job would take a tenth more, as Cargo compiles benchmarks with
+/// unwinding.
+fn in_program(row: &str, puts: usize) -> f64 {
+    let script = format!("{}/{row}.txt", env!("CARGO_TARGET_TMPDIR"));
+    std::fs::write(&script, jobs::workload_script(puts)).expect("the folder is ours");
+    instructions(row, puts, [env!("CARGO_BIN_EXE_ringscope"), "run", &script])
+}
+
+fn in_job(row: &str, size: usize) -> f64 {
+    let own = std::env::current_exe().expect("this program has a path");
+    instructions(row, size, ["--toggle-collect=work::counted", &own.to_string_lossy(), row])
+}
+
+fn instructions(row: &str, size: usize, arguments: [&str; 3]) -> f64 {
     let profile = format!("{}/{row}.{size}.callgrind", env!("CARGO_TARGET_TMPDIR"));
     let run = Command::new("valgrind")
-        .args(["--tool=callgrind", "--toggle-collect=work::counted"])
-        .arg(format!("--callgrind-out-file={profile}"))
-        .arg(std::env::current_exe().expect("this program has a path"))
-        .arg(row)
+        .args(["--tool=callgrind", &format!("--callgrind-out-file={profile}")])
+        .args(arguments)
         .env("RINGSCOPE_JOB_SIZE", size.to_string())
         // Callgrind would count the processor's instruction for long copies once for each byte.
         .env("GLIBC_TUNABLES", "glibc.cpu.x86_rep_movsb_threshold=0x7fffffff")
