@@ -13,9 +13,10 @@ use std::sync::atomic::Ordering;
 use std::sync::{Arc, Mutex, PoisonError};
 use std::time::Duration;
 
-use axum::Router;
+use axum::ServiceExt;
 use axum::body::{Body, Bytes};
 use axum::extract::{Request, State};
+use axum::handler::Handler;
 use axum::http::header::{
     ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
     ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, ACCESS_CONTROL_REQUEST_HEADERS,
@@ -112,7 +113,7 @@ pub fn serve(
     let ids = Mutex::new(RandomStream::new(settings.seed, "ids of requests"));
     let (end, ends) = watch::channel(false);
     let server = Server { clusters, ids, settings, ends: ends.clone() };
-    let app = Router::new().fallback(answer).with_state(Arc::new(server));
+    let app = ServiceExt::<Request>::into_make_service(answer.with_state(Arc::new(server)));
     let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
     runtime.map_err(refused)?.block_on(async move {
         let mut served = tokio::task::JoinSet::new();

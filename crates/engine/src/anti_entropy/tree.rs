@@ -17,6 +17,7 @@ pub const LEAVES: usize = FAN_OUT * FAN_OUT;
 pub struct MerkleTree {
     from: Token,
     to: Token,
+    scale: Scale,
     hashes: Option<Box<Hashes>>,
 }
 
@@ -46,6 +47,7 @@ impl Difference {
 
 /// The division of a range into leaves. It uses only the leading bits of an offset into the range,
 /// at most 32 of them, so that no division is wider than a machine word.
+#[derive(Clone, Copy, Debug)]
 struct Scale {
     /// The number of trailing bits of an offset that are ignored.
     shift: u32,
@@ -66,7 +68,9 @@ impl Scale {
 
 impl MerkleTree {
     pub fn new(from: Token, to: Token) -> Self {
-        Self { from, to, hashes: None }
+        let last = from.distance_to(to).wrapping_sub(1);
+        let shift = (128 - last.leading_zeros()).saturating_sub(32);
+        Self { from, to, scale: Scale { shift, steps: (last >> shift) as u64 + 1 }, hashes: None }
     }
 
     /// Adds an entry to the tree, or removes it if it is there.
@@ -137,7 +141,7 @@ impl MerkleTree {
             self.from,
             self.to
         );
-        self.scale().leaf_at(offset)
+        self.scale.leaf_at(offset)
     }
 
     /// The positions that a leaf covers, as a token range (from, to]. `None` if the leaf covers
@@ -147,7 +151,7 @@ impl MerkleTree {
     /// If `leaf` is too high.
     pub fn leaf_range(&self, leaf: u8) -> Option<(Token, Token)> {
         assert!(usize::from(leaf) < LEAVES, "a tree has {LEAVES} leaves, none is number {leaf}");
-        let scale = self.scale();
+        let scale = self.scale;
         let begin = scale.begin(leaf);
         let at = |offset| Token(self.from.0.wrapping_add(offset));
         if usize::from(leaf) + 1 == LEAVES {
@@ -160,12 +164,6 @@ impl MerkleTree {
     /// The distance of a position from the first one of the range.
     fn offset(&self, position: Token) -> u128 {
         self.from.distance_to(position).wrapping_sub(1)
-    }
-
-    fn scale(&self) -> Scale {
-        let last = self.offset(self.to);
-        let shift = (128 - last.leading_zeros()).saturating_sub(32);
-        Scale { shift, steps: (last >> shift) as u64 + 1 }
     }
 }
 

@@ -199,14 +199,14 @@ mod tests {
         history.run_until(VirtualTime::ZERO + Duration::from_ms(20_000));
         history.mark("here").expect("it is free");
         let marked = history.moment();
+        history.run_until(VirtualTime::ZERO + Duration::from_ms(60_000));
+        let mut made = history.branch().stretches.clone();
+        made.retain(|id| history.checkpoints.get(*id).is_some());
         history.run_until(VirtualTime::ZERO + Duration::from_ms(2_000_000));
         let ids = &history.branch().stretches;
         let at_mark = ids.iter().find(|id| history.stretches.get(**id).start == marked);
         assert!(history.checkpoints.get(*at_mark.expect("one begins here")).is_some());
-        assert!(
-            ids[1..].iter().any(|id| history.checkpoints.get(*id).is_none()),
-            "none was dropped"
-        );
+        assert!(made.iter().any(|id| history.checkpoints.get(*id).is_none()), "none was dropped");
     }
 
     fn after_workload(keep: Keep, items: u32, size: u32) -> History {

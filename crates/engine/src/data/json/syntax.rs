@@ -132,16 +132,17 @@ impl<'a> Reader<'a> {
     /// Reads the string that begins here.
     fn string(&mut self) -> Result<Box<str>> {
         let rest = &self.text[self.at..];
-        let mut end = 0;
+        let (mut end, mut has_escapes) = (1, false);
         loop {
-            end += 1 + rest[end + 1..].find('"').expect("a valid string ends");
-            let backslashes = rest[..end].bytes().rev().take_while(|byte| *byte == b'\\').count();
-            if backslashes.is_multiple_of(2) {
+            let plain = rest.as_bytes()[end..].iter().position(|byte| matches!(byte, b'"' | b'\\'));
+            end += plain.expect("a valid string ends");
+            if rest.as_bytes()[end] == b'"' {
                 break;
             }
+            (end, has_escapes) = (end + 2, true);
         }
         self.at += end + 1;
-        match rest[..end].contains('\\') {
+        match has_escapes {
             true => parse(self.text, &rest[..=end]),
             false => Ok(rest[1..end].into()),
         }

@@ -40,7 +40,7 @@ impl Node {
     }
 
     /// Returns the times and items of the first changes of a table in a span. A write that leaves its
-    /// item as it was is no change.
+    /// item the same does not count.
     pub(crate) fn first_changes(
         &self,
         table: &TableName,

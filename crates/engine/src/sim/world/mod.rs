@@ -393,7 +393,7 @@ impl World {
         self.weight_beside(None)
     }
 
-    /// Returns the same without what it shares with an earlier copy, and with the items that were
+    /// Returns the same without the memory shared with an earlier copy, and with the items that were
     /// replaced since then.
     pub(crate) fn weight_beside(&self, earlier: Option<&World>) -> usize {
         const FIXED: usize = 4_096;
