@@ -3,14 +3,13 @@
 use std::ops::Range;
 use std::path::PathBuf;
 use std::process::ExitCode;
-use std::sync::Mutex;
-use std::sync::atomic::{AtomicU64, Ordering};
-use std::thread;
 
 use clap::Args;
 
 use super::campaign::seeds;
-use crate::lab::{Anomaly, Finding, Reduction, Search};
+use crate::base::Duration;
+use crate::lab::{Advice, Anomaly, Finding, MoveKind, Rules, Runs, Search, Systematic};
+use crate::node::MESSAGE_LIFETIME;
 use crate::scenario::Session;
 use crate::sim::ClusterConfig;
 
@@ -28,15 +27,27 @@ pub struct Find {
     /// Seeds to try, such as 0..10000 (the end is not included)
     #[arg(long, value_parser = seeds, default_value = "0..10000")]
     seeds: Range<u64>,
-    /// Search only runs without crashes, lost disks, wrong clocks and partitions
-    #[arg(long)]
+    /// Search only runs in which the adversary makes no move
+    #[arg(long, conflicts_with_all = ["moves", "max_moves", "max_wipes", "delay"])]
     no_faults: bool,
+    /// Allow only these moves: delay, drop, crash, partition, pause, clock, wipe
+    #[arg(long, value_name = "MOVE,…", value_delimiter = ',')]
+    moves: Option<Vec<MoveKind>>,
+    /// The largest number of moves in a run
+    #[arg(long, value_name = "COUNT", default_value_t = Rules::default().moves)]
+    max_moves: u8,
+    /// The largest number of wiped disks in a run
+    #[arg(long, value_name = "COUNT", default_value_t = Rules::default().wipes)]
+    max_wipes: u8,
+    /// The length of each delay [default: 50ms, more on slow networks]
+    #[arg(long, value_name = "TIME", value_parser = delay)]
+    delay: Option<Duration>,
     /// Write the scenario into this file. The page opens it
     #[arg(long, value_name = "FILE")]
     out: Option<PathBuf>,
 }
 
-/// Searches on all cores. Exit status 1 means that nothing was found.
+/// Exit status 1 means that nothing was found.
 pub fn run(options: &Find) -> ExitCode {
     let config = match config(&options.cluster) {
         Ok(config) => config,
@@ -46,12 +57,22 @@ pub fn run(options: &Find) -> ExitCode {
         }
     };
     let Find { anomaly, seeds, no_faults, .. } = options;
-    let search = Search { anomaly: *anomaly, config, seeds: seeds.clone(), has_faults: !no_faults };
-    let Some(finding) = find(&search) else {
-        outln!("{}", not_found(&search));
+    let has_faults = !no_faults && options.max_moves > 0;
+    let search = Search { anomaly: *anomaly, config, seeds: seeds.clone(), has_faults };
+    let rules = search.within(Rules {
+        kinds: options.moves.clone().unwrap_or_else(|| MoveKind::ALL.into()),
+        moves: options.max_moves,
+        wipes: options.max_wipes,
+        delay: options.delay,
+    });
+    let mut runs = Runs::new(search.clone(), rules.clone());
+    let Some(mut found) = runs.by_ref().flatten().next() else {
+        outln!("{}", not_found(&search, &rules, runs.systematic()));
         return ExitCode::FAILURE;
     };
-    let remedy = anomaly.remedy();
+    while found.step() {}
+    let finding = found.finding();
+    let remedy = remedy(*anomaly, &finding);
     match &options.out {
         None => {
             let about = format!("{}{remedy}", finding.explanation());
@@ -70,17 +91,58 @@ pub fn run(options: &Find) -> ExitCode {
     ExitCode::SUCCESS
 }
 
-/// Reports how many runs were searched, and the settings with which the anomaly is possible.
-fn not_found(search: &Search) -> String {
+fn remedy(anomaly: Anomaly, finding: &Finding) -> String {
+    match &finding.advice {
+        Some(Advice { settings, runs }) => {
+            format!("To prevent it, set {settings}. With that, it did not happen in {runs} runs.")
+        }
+        None if anomaly == Anomaly::LostUpdate => anomaly.remedy().to_owned(),
+        None => "No setting was found that prevents it with these nodes and moves.".to_owned(),
+    }
+}
+
+/// Reports what was tried, what the theory says, and the settings with which the anomaly is possible.
+fn not_found(search: &Search, rules: &Rules, systematic: Systematic) -> String {
     let Search { anomaly, config, .. } = search;
     let kinds = [(search.without_faults(), "without"), (search.with_faults(), "with")];
     let runs = kinds.iter().filter(|(count, _)| *count > 0);
     let runs: Vec<String> =
         runs.map(|(count, kind)| format!("{count} runs {kind} faults")).collect();
-    let text = format!("Not found: {anomaly}, in {} of\n{config}", runs.join(" and "));
-    match anomaly.allowing(config) {
-        Some(other) => format!("{text}\nIt can happen with {other}"),
-        None => text,
+    let mut lines = vec![format!("Not found: {anomaly}, in {} of\n{config}", runs.join(" and "))];
+    if search.has_faults {
+        let limit = |kind: &MoveKind| match kind {
+            MoveKind::Delay => format!("delay (by {})", rules.delay_in(config)),
+            MoveKind::Wipe => format!("wipe (at most {})", rules.most(*kind)),
+            kind => kind.name().to_owned(),
+        };
+        let kinds: Vec<String> = rules.kinds.iter().map(limit).collect();
+        lines.push(format!("Each had up to {}: {}.", moves(rules.moves), kinds.join(", ")));
+    }
+    if let Systematic { runs, moves: count @ 1.. } = systematic {
+        let moves = moves(count);
+        lines.push(format!("Another {runs} runs tried up to {moves} systematically."));
+    }
+    lines.push(String::from(match anomaly.is_ruled_out(config, rules) {
+        true => {
+            "These settings guarantee that it does not happen with such faults: see docs/model.md."
+        }
+        false => "These settings give no guarantee: other runs may show it.",
+    }));
+    lines.extend(anomaly.allowing(config).map(|other| format!("It can happen with {other}")));
+    lines.join("\n")
+}
+
+fn moves(count: u8) -> String {
+    format!("{count} {}", if count == 1 { "move" } else { "moves" })
+}
+
+fn delay(text: &str) -> Result<Duration, String> {
+    let delay: Duration = text.parse().map_err(|error: crate::base::Error| error.message)?;
+    match delay.0 > 0 && delay < MESSAGE_LIFETIME {
+        true => Ok(delay),
+        false => {
+            Err(format!("give a time above 0 and below {MESSAGE_LIFETIME}, when messages expire"))
+        }
     }
 }
 
@@ -89,31 +151,4 @@ fn config(words: &[String]) -> crate::base::Result<ClusterConfig> {
     let mut session = Session::printing();
     session.run_script(&format!("cluster {}\n---\n", words.join(" ")))?;
     Ok(*session.world().expect("a cluster line creates a cluster").config())
-}
-
-/// Returns the first run that shows the anomaly, reduced. So the result does not depend on the
-/// machine.
-fn find(search: &Search) -> Option<Finding> {
-    let next = AtomicU64::new(0);
-    let first: Mutex<Option<(u64, Reduction)>> = Mutex::default();
-    let work = || {
-        loop {
-            let number = next.fetch_add(1, Ordering::Relaxed);
-            let last = first.lock().expect("no run panics").as_ref().map(|(number, _)| *number);
-            if number >= last.unwrap_or(search.runs()) {
-                return;
-            }
-            if let Some(found) = search.run(number) {
-                let mut first = first.lock().expect("no run panics");
-                if first.as_ref().is_none_or(|(earlier, _)| number < *earlier) {
-                    *first = Some((number, found));
-                }
-            }
-        }
-    };
-    let cores = thread::available_parallelism().map_or(1, |cores| cores.get());
-    thread::scope(|scope| (0..cores).for_each(|_| drop(scope.spawn(work))));
-    let (_, mut found) = first.into_inner().expect("no run panics")?;
-    while found.step() {}
-    Some(found.finding())
 }

@@ -46,6 +46,7 @@ test("a search without a result lists the runs searched, and the settings with w
   await page.click("#find-run");
   await page.locator("#find-tried").waitFor();
   assert.match(await text(page, "find-tried"), /10,000 runs without faults and 10,000 runs with faults/);
+  assert.match(await text(page, "find-theory"), /^Theory agrees/);
   assert.equal(await text(page, "find-other"), "Search with R = 1, W = 1");
   await page.click("#find-other");
   await page.locator("#find-incident").waitFor();
@@ -55,9 +56,20 @@ test("a search without a result lists the runs searched, and the settings with w
   assert.deepEqual(page.complaints, []);
 });
 
-test("the page stays smooth during a search, which can be cancelled", async () => {
+test("with overlapping quorums, late messages make a client read an older version, and the advice is checked", async () => {
   const page = await newPage(browser);
   await openLoaded(page, "#panel=find-older-read");
+  await page.click("#find-run");
+  await page.locator("#find-incident").waitFor({ timeout: 120_000 });
+  assert.equal(await text(page, "find-incident"), "The client first read “note 2”, and then the older “note 1”.");
+  assert.match(await text(page, "find-moves"), /^Delayed: write from \w to \w/);
+  assert.match(await text(page, "find-checked"), /^With repair=blocking, it did not happen in \d,\d+ runs/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("the page stays smooth during a search, which can be cancelled", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page, "#panel=find-stale-read");
   await page.click("#find-run");
   await page.getByText(/^Runs searched: \d,?\d+ of 20,000$/).waitFor();
   await command(page, "get Airports DEN");

@@ -98,6 +98,22 @@ fn a_search_without_a_result_reports_what_was_tried() {
     let tried = "Not found: a stale read, in 10 runs without faults and 10 runs with faults of\ncluster nodes=3";
     assert!(output.starts_with(tried), "{output}");
     assert!(output.ends_with("It can happen with r=1 w=1\n"), "{output}");
+    assert!(output.contains("These settings guarantee"), "{output}");
+    let (_, output, _) = run(&[
+        "find",
+        "older-read",
+        "--moves",
+        "Pause,clock",
+        "--max-moves",
+        "1",
+        "--seeds",
+        "0..50",
+    ]);
+    assert!(output.contains("up to 1 move: pause, clock.\nAnother "), "{output}");
+    assert!(output.contains("These settings give no guarantee"), "{output}");
+    for wrong in [["--moves", "flood"], ["--delay", "0ms"], ["--delay", "1m"]] {
+        assert_eq!(run(&["find", "stale-read", wrong[0], wrong[1]]).0, 2, "{wrong:?}");
+    }
     let (code, _, complaint) = run(&["find", "stale-read", "r=9"]);
     assert_eq!(code, 2);
     assert!(complaint.contains("lower R"), "{complaint}");

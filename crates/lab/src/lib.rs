@@ -28,6 +28,7 @@
 //! promises of the cluster's configuration. For the same reason the configuration does not change
 //! while faults are active.
 
+mod adversary;
 mod bank;
 mod check;
 pub mod compare;
@@ -49,6 +50,13 @@ mod violation;
 
 #[doc(hidden)]
 pub use crate::compat::*;
+
+// For the page and the command line. These change with them.
+#[doc(hidden)]
+pub use {
+    adversary::{Move, MoveKind, Rules},
+    find::{Advice, Runs, Systematic},
+};
 
 #[cfg(test)]
 mod forgotten;

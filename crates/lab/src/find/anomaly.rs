@@ -1,4 +1,4 @@
-//! The anomalies: their names, how long their runs take, and the settings that they depend on.
+//! The anomalies, and their names.
 
 use std::fmt;
 use std::str::FromStr;
@@ -6,8 +6,6 @@ use std::str::FromStr;
 use serde::{Deserialize, Serialize};
 
 use ringscope_engine::base::Duration;
-use ringscope_engine::node::QuorumMode;
-use ringscope_engine::sim::ClusterConfig;
 
 /// Something that surprises users of a replicated database.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -24,17 +22,12 @@ pub enum Anomaly {
     Divergence,
 }
 
-/// Other settings of a cluster, with which a search should have the opposite result.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Alternative {
-    pub config: ClusterConfig,
-    /// The settings that differ, by their names in a scenario.
-    pub changes: Vec<(String, String)>,
-}
-
 impl Anomaly {
     pub const ALL: [Self; 5] =
         [Self::StaleRead, Self::OlderRead, Self::LostWrite, Self::LostUpdate, Self::Divergence];
+
+    /// The time after the last fault is healed, in which replicas should come to agree.
+    pub(super) const REST: Duration = Duration::from_ms(60_000);
 
     /// The name on the command line and in addresses.
     pub fn name(self) -> &'static str {
@@ -70,82 +63,13 @@ impl Anomaly {
             Self::LostUpdate => {
                 "To prevent it, write on the condition that the version is the one that was read."
             }
-            Self::Divergence => "To prevent it, switch on anti-entropy, handoff or read repair.",
+            Self::Divergence => "To prevent it, switch on anti-entropy.",
         }
     }
 
     /// Whether it can only be seen when the cluster is at rest. Only faults cause such an anomaly.
     pub fn shows_at_rest(self) -> bool {
         matches!(self, Self::LostWrite | Self::Divergence)
-    }
-
-    /// The time after the last fault is healed, in which replicas should come to agree.
-    pub(super) fn rest(self) -> Duration {
-        Duration::from_ms(if self == Self::Divergence { 60_000 } else { 10_000 })
-    }
-
-    /// Returns settings that prevent it. None if these settings do already, or if none can.
-    pub fn preventing(self, config: &ClusterConfig) -> Option<Alternative> {
-        let majority = &(config.n / 2 + 1).to_string();
-        let overlaps = config.r + config.w > config.n && config.modes.quorum == QuorumMode::Strict;
-        let overlap = [("quorum", "strict"), ("r", majority), ("w", majority)];
-        let overlap = if overlaps { &[][..] } else { &overlap };
-        let more: &[_] = match self {
-            Self::StaleRead => &[],
-            Self::OlderRead => &[("repair", "blocking"), ("timestamps", "quorum")],
-            Self::LostWrite => &[("timestamps", "quorum")],
-            Self::LostUpdate => return None,
-            Self::Divergence => return Alternative::of(config, &[("anti_entropy", "10s")]),
-        };
-        Alternative::of(config, &[overlap, more].concat())
-    }
-
-    /// Returns settings that allow it. None if these settings do already.
-    pub fn allowing(self, config: &ClusterConfig) -> Option<Alternative> {
-        let n = if config.n == 1 { "3" } else { &config.n.to_string() };
-        let changes: &[_] = match self {
-            Self::StaleRead | Self::OlderRead => &[("n", n), ("r", "1"), ("w", "1")],
-            Self::LostWrite => &[("timestamps", "wall")],
-            Self::LostUpdate => return None,
-            Self::Divergence => &[
-                ("n", n),
-                ("quorum", "strict"),
-                ("handoff", "off"),
-                ("repair", "off"),
-                ("anti_entropy", "off"),
-            ],
-        };
-        Alternative::of(config, changes)
-    }
-}
-
-impl Alternative {
-    /// Returns the configuration with these settings. None if they are the same, or cannot work.
-    fn of(config: &ClusterConfig, settings: &[(&str, &str)]) -> Option<Self> {
-        let (mut new, mut changes) = (*config, Vec::new());
-        for (name, value) in settings {
-            let before = new;
-            match *name {
-                "n" => new.n = value.parse().ok()?,
-                "r" => new.r = value.parse().ok()?,
-                "w" => new.w = value.parse().ok()?,
-                mode => drop(new.modes.set(mode, value).ok()?),
-            }
-            if new != before {
-                changes.push(((*name).to_owned(), (*value).to_owned()));
-            }
-        }
-        let is_possible = !changes.is_empty() && new.check().is_ok();
-        is_possible.then_some(Self { config: new, changes })
-    }
-}
-
-impl fmt::Display for Alternative {
-    /// Writes the settings that differ as a scenario has them.
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        let words: Vec<String> =
-            self.changes.iter().map(|(name, value)| format!("{name}={value}")).collect();
-        f.write_str(&words.join(" "))
     }
 }
 

@@ -50,18 +50,20 @@ pub struct RequestInIncident {
     pub text: Option<String>,
     pub began: VirtualTime,
     pub ended: VirtualTime,
+    /// Whether it is a write that was not acknowledged when the anomaly was complete.
+    #[doc(hidden)]
+    pub is_open: bool,
 }
 
-/// The requests that show an anomaly, and the time at which it is complete.
+/// The requests that show an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Evidence {
-    pub at: VirtualTime,
     pub incident: Incident,
     /// In the order in which they began.
     pub requests: Vec<RequestInIncident>,
 }
 
-/// A successful request.
+/// A request that has its response.
 #[derive(Clone, Debug)]
 struct Done {
     request: RequestId,
@@ -69,7 +71,7 @@ struct Done {
     is_write: bool,
     began: (EventSeq, VirtualTime),
     ended: (EventSeq, VirtualTime),
-    /// The version that it wrote or returned; none if it found nothing.
+    /// The version that it wrote or returned; none if it failed or found nothing.
     stamp: Option<Stamp>,
     text: Option<String>,
 }
@@ -77,17 +79,18 @@ struct Done {
 impl Evidence {
     /// Looks for an anomaly in a run whose requests are about one item.
     pub fn of(anomaly: Anomaly, world: &World, key: &ItemKey) -> Option<Self> {
-        let done = &successful(world)[..];
+        let [done, failed] = &answered(world);
         let (at, incident, requests) = match anomaly {
             Anomaly::StaleRead => stale_read(done)?,
-            Anomaly::OlderRead => older_read(done, key)?,
-            Anomaly::LostWrite => lost_write(done, world, key)?,
+            Anomaly::OlderRead => older_read(done, failed, key)?,
+            Anomaly::LostWrite => lost_write(done, failed, world, key)?,
             Anomaly::LostUpdate => lost_update(done)?,
-            Anomaly::Divergence => divergence(done, world, key)?,
+            Anomaly::Divergence => divergence(done, failed, world, key)?,
         };
-        let mut requests: Vec<RequestInIncident> = requests.into_iter().map(Done::shown).collect();
+        let mut requests: Vec<RequestInIncident> =
+            requests.into_iter().map(|it| it.shown(at)).collect();
         requests.sort_by_key(|request| request.request);
-        Some(Self { at, incident, requests })
+        Some(Self { incident, requests })
     }
 }
 
@@ -95,10 +98,11 @@ impl Evidence {
 type Found<'a> = Option<(VirtualTime, Incident, Vec<&'a Done>)>;
 
 impl Done {
-    fn shown(&self) -> RequestInIncident {
+    fn shown(&self, at: VirtualTime) -> RequestInIncident {
         let Self { request, client, is_write, .. } = *self;
-        let (text, began, ended) = (self.text.clone(), self.began.1, self.ended.1);
-        RequestInIncident { request, client, is_write, text, began, ended }
+        let (text, began, ended) = (self.text.clone(), self.began.1, self.ended.1.min(at));
+        let is_open = is_write && (self.stamp.is_none() || self.ended.1 > at);
+        RequestInIncident { request, client, is_write, text, began, ended, is_open }
     }
 
     fn is_before(&self, other: &Done) -> bool {
@@ -106,10 +110,10 @@ impl Done {
     }
 }
 
-/// Returns the successful requests of a run, in the order of their responses.
-fn successful(world: &World) -> Vec<Done> {
+/// Returns the successful and the failed requests of a run, in the order of their responses.
+fn answered(world: &World) -> [Vec<Done>; 2] {
     let mut open = BTreeMap::new();
-    let mut done = Vec::new();
+    let (mut done, mut failed) = (Vec::new(), Vec::new());
     for event in world.trace().events() {
         match &event.kind {
             EventKind::Asked { request, client_request } => {
@@ -118,12 +122,14 @@ fn successful(world: &World) -> Vec<Done> {
             EventKind::Answered { request, client, is_write, answer, .. } => {
                 let (seq, at, client_request) =
                     open.remove(request).expect("a request begins before its response");
-                let (stamp, item) = match answer {
-                    Answer::Written { stamp } => (Some(*stamp), client_request.action.item()),
-                    Answer::Read { stamp, item } => (*stamp, item.as_ref()),
-                    _ => continue,
+                let (list, stamp, item) = match answer {
+                    Answer::Written { stamp } => {
+                        (&mut done, Some(*stamp), client_request.action.item())
+                    }
+                    Answer::Read { stamp, item } => (&mut done, *stamp, item.as_ref()),
+                    _ => (&mut failed, None, client_request.action.item()),
                 };
-                done.push(Done {
+                list.push(Done {
                     request: *request,
                     client: *client,
                     is_write: *is_write,
@@ -136,10 +142,10 @@ fn successful(world: &World) -> Vec<Done> {
             _ => {}
         }
     }
-    done
+    [done, failed]
 }
 
-fn text_of(item: &Item) -> Option<String> {
+pub fn text_of(item: &Item) -> Option<String> {
     match item.get("text") {
         Some(AttributeValue::S(text)) => Some(text.to_string()),
         _ => None,
@@ -157,7 +163,7 @@ fn stale_read(done: &[Done]) -> Found<'_> {
     })
 }
 
-fn older_read<'a>(done: &'a [Done], key: &ItemKey) -> Found<'a> {
+fn older_read<'a>(done: &'a [Done], failed: &'a [Done], key: &ItemKey) -> Found<'a> {
     let reads = done.iter().filter(|it| !it.is_write);
     let steps = reads.filter_map(|read| {
         Some(SessionStep {
@@ -174,18 +180,16 @@ fn older_read<'a>(done: &'a [Done], key: &ItemKey) -> Found<'a> {
     let find = |request: RequestId| done.iter().find(|it| it.request == request);
     let (before, read) = (find(fault.before)?, find(fault.read)?);
     let incident = Incident::OlderRead { read: read.request, before: before.request };
-    let write = done.iter().find(|it| it.is_write && it.stamp == before.stamp);
+    let write = done.iter().chain(failed).find(|it| it.is_write && it.text == before.text);
     Some((read.ended.1, incident, write.into_iter().chain([before, read]).collect()))
 }
 
 /// Finds a write that no other write overlaps or follows, and that the item does not show in the
 /// end.
-fn lost_write<'a>(done: &'a [Done], world: &World, key: &ItemKey) -> Found<'a> {
+fn lost_write<'a>(done: &'a [Done], failed: &'a [Done], world: &World, key: &ItemKey) -> Found<'a> {
     let last = done.iter().filter(|it| it.is_write).max_by_key(|write| write.began)?;
     // A failed write may have been stored, and may still replace others.
-    let has_failed = world.trace().events().iter().any(|event| {
-        matches!(event.kind, EventKind::Answered { is_write: true, answer: Answer::Failed(_), .. })
-    });
+    let has_failed = failed.iter().any(|it| it.is_write);
     let overlaps = |other: &Done| other.request != last.request && !other.is_before(last);
     if has_failed || done.iter().any(|other| other.is_write && overlaps(other)) {
         return None;
@@ -218,13 +222,14 @@ fn lost_update(done: &[Done]) -> Found<'_> {
     })
 }
 
-fn divergence<'a>(done: &'a [Done], world: &World, key: &ItemKey) -> Found<'a> {
+fn divergence<'a>(done: &'a [Done], failed: &'a [Done], world: &World, key: &ItemKey) -> Found<'a> {
     let replicas = world.replicas(key);
     let owners = || replicas.iter().filter(|it| it.place.is_some());
     let stamps = || owners().map(|it| it.held.as_ref().map(Held::stamp));
     let newest = stamps().max()?;
     let behind = owners().find(|it| it.held.as_ref().map(Held::stamp) != newest)?;
     let write = done.iter().find(|it| it.is_write && it.stamp == newest);
+    let write = write.or_else(|| failed.iter().rfind(|it| it.is_write));
     let incident = Incident::Divergence { node: behind.node };
     Some((world.now(), incident, write.into_iter().collect()))
 }

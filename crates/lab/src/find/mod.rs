@@ -2,22 +2,23 @@
 //! configuration.
 //!
 //! ```text
-//!   number ──▶ Trial: requests and faults ──run──▶ events ──▶ Evidence ──▶ Finding
-//!                ▲                                               │
-//!                └── Reduction: fewer steps, while it happens ◀──┘
+//!   Search ──▶ Trial: the requests ──adversary──▶ events ──▶ Evidence ──Reduction──▶ Finding
 //! ```
 //!
 //! [`Invariant`](crate::Invariant) lists what a configuration promises, and a campaign searches for
 //! violations of that. An [`Anomaly`] is allowed by some configurations: it shows what they cost.
 //!
-//! The caller decides how many runs are simulated at a time: the command line uses all cores, and
-//! the page a worker, or the time between two frames.
+//! The caller decides how many runs are simulated at a time: the page uses a worker, or the time
+//! between two frames.
 //!
 //! Must not depend on: threads, files, real time, the page.
 
 mod anomaly;
 mod evidence;
 mod reduction;
+mod runs;
+mod script;
+mod theory;
 mod trial;
 
 use std::fmt;
@@ -25,17 +26,22 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use ringscope_engine::sim::{ClusterConfig, SampleData, TraceMode};
+use crate::adversary::{Move, Rules, at_random};
+use ringscope_engine::base::Duration;
+use ringscope_engine::sim::ClusterConfig;
 use ringscope_linearizability::{Row, diagram};
-use ringscope_scenario::session_log;
 
-pub use anomaly::{Alternative, Anomaly};
+pub use anomaly::Anomaly;
 pub use evidence::{Incident, RequestInIncident};
 pub use reduction::Reduction;
-pub use trial::{CLIENTS, FAULTS, REQUESTS};
+pub use runs::{Runs, Systematic};
+pub use theory::Alternative;
+pub use trial::{CLIENTS, REQUESTS};
 
-use evidence::Evidence;
 use trial::Trial;
+
+/// Maximum number of the adversary's moves in a run with faults.
+pub const FAULTS: u64 = Rules::MOVES as u64;
 
 /// The runs that are searched for an anomaly.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -43,7 +49,7 @@ pub struct Search {
     pub anomaly: Anomaly,
     pub config: ClusterConfig,
     pub seeds: Range<u64>,
-    /// Whether nodes also crash, lose their disks and clocks, and the network splits.
+    /// Whether messages are also delayed and dropped, nodes fail, and the network is partitioned.
     pub has_faults: bool,
 }
 
@@ -55,12 +61,23 @@ pub struct Finding {
     pub requests: Vec<RequestInIncident>,
     /// The run as a scenario. It ends when the anomaly is complete.
     pub scenario: String,
+    #[doc(hidden)]
+    pub moves: Vec<Move>,
+    #[doc(hidden)]
+    pub advice: Option<Advice>,
+}
+
+/// Settings that prevent an anomaly, and the number of runs with them that did not show it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Advice {
+    pub settings: Alternative,
+    pub runs: u64,
 }
 
 impl Search {
-    /// The number of runs: first those without faults, since they are easier to understand.
+    /// The number of random runs: first those without faults, since they are easier to understand.
     pub fn runs(&self) -> u64 {
-        self.without_faults() + self.with_faults()
+        self.without_faults().saturating_add(self.with_faults())
     }
 
     /// The number of runs without faults.
@@ -77,27 +94,40 @@ impl Search {
 
     /// Simulates a run, by its number from 0. Returns it if it shows the anomaly.
     pub fn run(&self, number: u64) -> Option<Reduction> {
-        let (before, has_faults) = match number.checked_sub(self.without_faults()) {
-            None => (number, false),
-            Some(number) => (number, true),
+        self.run_by(&self.within(Rules::default()), number)
+    }
+
+    fn run_by(&self, rules: &Rules, number: u64) -> Option<Reduction> {
+        let (before, moves) = match number.checked_sub(self.without_faults()) {
+            None => (number, &Rules::NO_MOVES),
+            Some(number) => (number, rules),
         };
         let seed = self.seeds.start + before;
-        let config = ClusterConfig { seed, data: SampleData::None, ..self.config };
-        Reduction::begin(self.anomaly, Trial::draw(config, has_faults))
+        let trial = Trial::draw(self.anomaly, self.config_of(seed));
+        let run = at_random(&trial, moves, seed)?;
+        Some(Reduction::begin(trial, run, rules))
+    }
+
+    /// Returns the number of a run, if those without and with faults take turns.
+    fn alternating(&self, turn: u64) -> u64 {
+        match self.without_faults() == self.with_faults() {
+            true => turn / 2 + turn % 2 * self.without_faults(),
+            false => turn,
+        }
+    }
+
+    fn config_of(&self, seed: u64) -> ClusterConfig {
+        ClusterConfig { seed, ..self.config }
+    }
+
+    /// Returns the rules, or none but the network's own latencies for a search without faults.
+    #[doc(hidden)]
+    pub fn within(&self, rules: Rules) -> Rules {
+        if self.has_faults { rules } else { Rules::NO_MOVES }
     }
 }
 
 impl Finding {
-    fn of(anomaly: Anomaly, trial: &Trial) -> Self {
-        let whole = trial.run(anomaly, None, TraceMode::Full).world;
-        let evidence =
-            Evidence::of(anomaly, &whole, &trial.key()).expect("the reduced run shows the anomaly");
-        // An anomaly that only shows at the end needs the whole run.
-        let world = trial.run(anomaly, Some(evidence.at), TraceMode::Full).world;
-        let Evidence { incident, requests, .. } = evidence;
-        Self { incident, requests, scenario: session_log(&world) }
-    }
-
     /// Draws the requests in time, and explains in a sentence what happened.
     pub fn explanation(&self) -> String {
         let row = |it: &RequestInIncident| {
@@ -110,7 +140,7 @@ impl Finding {
                     format!("{verb} {text}"),
                 ],
                 began: it.began.0,
-                ended: Some(it.ended.0),
+                ended: (!it.is_open).then_some(it.ended.0),
             }
         };
         let rows: Vec<Row> = self.requests.iter().map(row).collect();
@@ -121,6 +151,10 @@ impl Finding {
 impl fmt::Display for Incident {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
+            Self::StaleRead { read, write, after: Duration(0) } => write!(
+                f,
+                "Read {read} missed write {write}, which had just been acknowledged when the read began."
+            ),
             Self::StaleRead { read, write, after } => write!(
                 f,
                 "Read {read} missed write {write}, which had been acknowledged {} before the read \

@@ -1,103 +1,89 @@
-//! Reduces a run to the few steps that an anomaly needs, by delta debugging (Zeller and Hildebrandt
-//! 2002).
-//!
-//! Whatever is left out changes the latencies of the rest. So each shorter run is tried with several
-//! seeds: the shorter it is, the more of them.
+//! The work between a run that shows an anomaly and the finding: shortening it, looking for runs
+//! that become shorter still, and checking the advice.
 
 use std::ops::Range;
 
-use super::evidence::Evidence;
-use super::trial::{Step, Trial};
-use super::{Anomaly, Finding};
-use ringscope_engine::sim::{ClusterConfig, TraceMode};
+use super::script::script;
+use super::trial::Trial;
+use super::{Advice, Alternative, Finding, Runs, Search};
+use crate::adversary::{Rules, Run, Shortening, at_random};
+use ringscope_engine::sim::ClusterConfig;
 
-/// Number of steps that are simulated to find out whether a shorter run is enough.
-const EFFORT: u64 = 4_000;
+/// Removing moves never leads to an attack of another kind. So up to this many other runs are
+/// shortened too, which are searched among these seeds.
+const RIVALS: u32 = 8;
+const RIVAL_SEEDS: Range<u64> = 0..6_000;
+/// The seeds of the search that checks the advice.
+const CHECK_SEEDS: Range<u64> = 0..1_000;
 
 /// A run with an anomaly, while it is being reduced.
 pub struct Reduction {
-    anomaly: Anomaly,
-    trial: Trial,
-    /// The steps that may not be needed: first requests, then faults.
-    optional: Vec<usize>,
-    /// How many of them are left out at once.
-    size: usize,
-    /// The end of those that were not left out yet, among the optional steps.
-    end: usize,
-    /// Whether a step was left out since all were last tried.
-    is_shorter: bool,
-    /// A shorter run, and the seeds to try it with.
-    attempt: Option<(Trial, Range<u64>)>,
+    rules: Rules,
+    best: Shortening<Trial>,
+    rival: Option<Shortening<Trial>>,
+    rivals: u32,
+    seeds: Range<u64>,
+    /// The settings that should prevent the anomaly, and the search with them.
+    check: Option<(Alternative, Runs)>,
 }
 
 impl Reduction {
-    /// Carries out a run. Returns none if it does not show the anomaly.
-    pub fn begin(anomaly: Anomaly, trial: Trial) -> Option<Self> {
-        let optional = optional_steps(anomaly, &trial)?;
-        let (size, end) = (optional.len(), optional.len());
-        Some(Self { anomaly, trial, optional, size, end, is_shorter: false, attempt: None })
+    pub(super) fn begin(trial: Trial, run: Run, rules: &Rules) -> Self {
+        let check = trial.anomaly.preventing_under(&trial.config, rules).map(|other| {
+            let (anomaly, config, has_faults) = (trial.anomaly, other.config, rules.moves > 0);
+            let search = Search { anomaly, config, seeds: CHECK_SEEDS, has_faults };
+            (other, Runs::new(search, rules.clone()))
+        });
+        let best = Shortening::new(trial, run, rules.clone());
+        Self { rules: rules.clone(), best, rival: None, rivals: 0, seeds: RIVAL_SEEDS, check }
     }
 
     /// Simulates the next run. Returns false if there is nothing left to try.
     pub fn step(&mut self) -> bool {
-        match self.attempt.take() {
-            Some((shorter, mut seeds)) => {
-                let Some(seed) = seeds.next() else { return true };
-                let config = ClusterConfig { seed, ..shorter.config };
-                let trial = Trial { config, steps: shorter.steps };
-                match optional_steps(self.anomaly, &trial) {
-                    Some(optional) => {
-                        (self.trial, self.optional) = (trial, optional);
-                        self.end = self.end.min(self.optional.len());
-                        self.is_shorter = true;
-                    }
-                    None => self.attempt = Some((trial, seeds)),
-                }
-                true
-            }
-            None => self.next_attempt(),
-        }
+        self.best.step() || self.try_rival() || self.check_advice()
     }
 
-    /// Leaves out the next steps. Returns false if none is left that has not been tried alone.
-    fn next_attempt(&mut self) -> bool {
-        if self.end == 0 {
-            // A step may only have been needed by one that is gone by now.
-            if self.optional.is_empty() || self.size == 1 && !self.is_shorter {
-                return false;
-            }
-            self.size = self.size.min(self.optional.len()).div_ceil(2);
-            (self.end, self.is_shorter) = (self.optional.len(), false);
+    fn try_rival(&mut self) -> bool {
+        if self.rival.as_mut().is_some_and(Shortening::step) {
+            return true;
         }
-        let begin = self.end.saturating_sub(self.size);
-        let left_out = &self.optional[begin..self.end];
-        let mut steps = self.trial.steps.clone();
-        let mut number = 0..;
-        steps.retain(|_| !left_out.contains(&number.next().expect("it is endless")));
-        self.end = begin;
-        let effort = if self.anomaly.shows_at_rest() { EFFORT / 10 } else { EFFORT };
-        let (seed, count) = (self.trial.config.seed, effort / (steps.len() as u64 + 5));
-        let trial = Trial { config: self.trial.config, steps };
-        self.attempt = Some((trial, seed..seed.saturating_add(count)));
+        if let Some(rival) = self.rival.take().filter(|it| it.length() < self.best.length()) {
+            self.best = rival;
+        }
+        let Trial { anomaly, config, .. } = self.best.target;
+        let is_short = self.best.run.attack.is_empty() && self.best.target.is_shortest();
+        let Some(seed) = self.seeds.next().filter(|_| !is_short && self.rivals < RIVALS) else {
+            return false;
+        };
+        let trial = Trial::draw(anomaly, ClusterConfig { seed, ..config });
+        if trial.is_shortest()
+            && let Some(run) = at_random(&trial, &self.rules, seed)
+        {
+            self.rival = Some(Shortening::new(trial, run, self.rules.clone()));
+            self.rivals += 1;
+        }
+        true
+    }
+
+    fn check_advice(&mut self) -> bool {
+        let Some(run) = self.check.as_mut().and_then(|(_, runs)| runs.next()) else { return false };
+        if run.is_some() {
+            self.check = None;
+        }
         true
     }
 
     /// The reduced run.
     pub fn finding(&self) -> Finding {
-        Finding::of(self.anomaly, &self.trial)
+        let Shortening { target: trial, run, .. } = &self.best;
+        let evidence = trial.evidence(run).expect("the reduced run shows the anomaly");
+        let advice = self.check.as_ref();
+        Finding {
+            scenario: script(trial, run, &evidence),
+            incident: evidence.incident,
+            requests: evidence.requests,
+            moves: run.attack.iter().map(|(_, made)| *made).collect(),
+            advice: advice.map(|(it, runs)| Advice { settings: it.clone(), runs: runs.tried() }),
+        }
     }
-}
-
-/// Returns the steps that are not known to be part of the anomaly, or none if it does not happen.
-fn optional_steps(anomaly: Anomaly, trial: &Trial) -> Option<Vec<usize>> {
-    let run = trial.run(anomaly, None, TraceMode::Watched);
-    let evidence = Evidence::of(anomaly, &run.world, &trial.key())?;
-    let is_shown = |step: usize| {
-        let request = run.requests.iter().find(|(_, number)| *number == step);
-        request
-            .is_some_and(|(request, _)| evidence.requests.iter().any(|it| it.request == *request))
-    };
-    let mut optional: Vec<usize> = (0..trial.steps.len()).filter(|at| !is_shown(*at)).collect();
-    optional.sort_by_key(|at| matches!(trial.steps[*at].1, Step::Fault(_)));
-    Some(optional)
 }

@@ -260,6 +260,7 @@ fn option(anomaly: Anomaly, choice: &UseStateHandle<Anomaly>) -> Html {
 fn search_state(progress: &Progress, finder: &Finder) -> Html {
     let all = progress.search.runs();
     let (done, words) = match &progress.report {
+        Ok(Report::Searched(0)) => (0, text!("Trying runs with few faults …").to_owned()),
         Ok(Report::Searched(done)) => {
             let [runs, all] = [*done, all].map(|count| grouped(count as usize));
             (*done, text!("Runs searched: {runs} of {all}", runs, all))

@@ -4,7 +4,9 @@
 use yew::prelude::*;
 
 use super::{Finder, Progress, back, words};
-use crate::lab::{Alternative, CLIENTS, FAULTS, Finding, REQUESTS, RequestInIncident, Search};
+use crate::lab::{
+    Alternative, CLIENTS, FAULTS, Finding, REQUESTS, RequestInIncident, Rules, Search,
+};
 use ringscope_page::load::find::Report;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
@@ -48,6 +50,12 @@ fn found(finding: &Finding, progress: &Progress, finder: &Finder) -> Html {
         <>
             <p id="find-incident">{ words::incident(finding) }</p>
             { requests(finding, finder) }
+            if finding.moves.is_empty() {
+                <p>{ text!("It took no fault.") }</p>
+            } else {
+                <h4>{ text!("Faults in this run") }</h4>
+                <ol id="find-moves">{ for finding.moves.iter().map(|it| html! { <li>{ words::fault(*it) }</li> }) }</ol>
+            }
             if finder.shows_found_run() {
                 <p class="hint">
                     { text!("The ring shows the end of this run. Go back with the slider to see how it came \
@@ -58,7 +66,13 @@ fn found(finding: &Finding, progress: &Progress, finder: &Finder) -> Html {
             }
             <h4>{ text!("How to prevent it") }</h4>
             <p>{ words::remedy(anomaly, &search.config, finding) }</p>
-            { for anomaly.preventing(&search.config).map(|other| try_with(other, search, finder)) }
+            if let Some(advice) = &finding.advice {
+                <p id="find-checked">
+                    { text!("With {settings}, it did not happen in {runs} runs.",
+                        settings = words::changes(&advice.settings), runs = grouped(advice.runs as usize)) }
+                </p>
+                { try_with(advice.settings.clone(), search, finder) }
+            }
         </>
     }
 }
@@ -77,6 +91,9 @@ fn requests(finding: &Finding, finder: &Finder) -> Html {
         let (from, to) = (percent(it.began.0), percent(it.ended.0));
         let text = it.text.clone().unwrap_or_else(|| text!("no item").to_owned());
         let words = match it.is_write {
+            true if it.is_open => {
+                text!("{client} writes “{text}” (not acknowledged)", client = it.client, text)
+            }
             true => text!("{client} writes “{text}”", client = it.client, text),
             false => text!("{client} reads “{text}”", client = it.client, text),
         };
@@ -109,10 +126,18 @@ fn not_found(search: &Search, finder: &Finder) -> Html {
     html! {
         <>
             <p id="find-tried">{ runs }</p>
+            <p id="find-theory">
+                if search.anomaly.is_ruled_out(&search.config, &Rules::default()) {
+                    { text!("Theory agrees: these settings rule it out, if at most one disk is lost.") }
+                } else {
+                    { text!("These settings give no guarantee: other runs may show it.") }
+                }
+            </p>
             <p class="hint">
-                { text!("Each run had {requests} reads and writes of one item by up to {clients} clients. \
-                   With faults, up to {faults} times a node crashed, lost its disk, paused, had a wrong clock \
-                   or was cut off from the others.", requests = REQUESTS, clients = CLIENTS, faults = FAULTS) }
+                { text!("Each run had up to {requests} reads and writes of one item by up to {clients} clients, \
+                   and up to {faults} faults: delayed and dropped messages, crashes, pauses, network partitions, \
+                   wrong clocks and one lost disk. Before these random runs, single faults were tried systematically.",
+                   requests = REQUESTS, clients = CLIENTS, faults = FAULTS) }
             </p>
             if let Some(other) = search.anomaly.allowing(&search.config) {
                 <h4>{ text!("When it can happen") }</h4>

@@ -1,11 +1,12 @@
 //! The texts of the Find tab.
 
-use crate::lab::{Alternative, Anomaly, Finding, Incident, RequestInIncident};
+use crate::lab::{Alternative, Anomaly, Finding, Incident, Move, MoveKind, RequestInIncident};
 use crate::node::QuorumMode;
 use crate::sim::ClusterConfig;
 use ringscope_page::cluster::network_name;
 use ringscope_page::text;
 use ringscope_page::text::counts;
+use ringscope_page::text::protocol::message_name;
 
 /// The field's name for an anomaly.
 pub fn name(anomaly: Anomaly) -> &'static str {
@@ -65,6 +66,11 @@ pub fn incident(finding: &Finding) -> String {
     };
     let (read, written) = (content(|it| !it.is_write), content(|it| it.is_write));
     match finding.incident {
+        Incident::StaleRead { after, .. } if after.0 == 0 => text!(
+            "The read returned {read}, although {written} had been acknowledged just before the read began.",
+            read,
+            written
+        ),
         Incident::StaleRead { after, .. } => text!(
             "The read returned {read}, although {written} had been acknowledged {span} before the \
              read began.",
@@ -96,11 +102,34 @@ pub fn incident(finding: &Finding) -> String {
     }
 }
 
+/// Describes a move of the adversary.
+pub fn fault(made: Move) -> String {
+    match made {
+        Move::Delay(hop) | Move::Drop(hop) => {
+            let (name, from, to) = (message_name(hop.kind), hop.from, hop.to);
+            let message = text!("{name} from {from} to {to}", name, from, to);
+            match made.kind() {
+                MoveKind::Delay => text!("Delayed: {message}", message),
+                _ => text!("Dropped: {message}", message),
+            }
+        }
+        Move::Crash(node) => text!("{node} crashes", node),
+        Move::Restart(node) => text!("{node} restarts", node),
+        Move::Isolate(node) => text!("A network partition isolates {node}", node),
+        Move::Heal => text!("The network heals").to_owned(),
+        Move::Pause(node) => text!("{node} pauses", node),
+        Move::Resume(node) => text!("{node} resumes", node),
+        Move::ClockAhead(node) => text!("The clock of {node} is ahead", node),
+        Move::ClockBehind(node) => text!("The clock of {node} is behind", node),
+        Move::Wipe(node) => text!("{node} loses its disk", node),
+    }
+}
+
 /// Says why the settings allow it, and what prevents it.
 pub fn remedy(anomaly: Anomaly, config: &ClusterConfig, finding: &Finding) -> String {
     let is_sloppy = config.modes.quorum == QuorumMode::Sloppy;
     let overlaps = config.r + config.w > config.n;
-    let has = |fault: &str| finding.scenario.lines().any(|line| line.starts_with(fault));
+    let has = |kind| finding.moves.iter().any(|made| made.kind() == kind);
     let remedy = match anomaly {
         Anomaly::StaleRead | Anomaly::OlderRead if is_sloppy => text!(
             "With a sloppy quorum, other nodes can acknowledge a write instead of its replicas, and \
@@ -117,7 +146,11 @@ pub fn remedy(anomaly: Anomaly, config: &ClusterConfig, finding: &Finding) -> St
             "The first read returned a write that was not yet on enough replicas. Blocking read \
              repair prevents it."
         ),
-        Anomaly::LostWrite if has("clock ") => text!(
+        Anomaly::LostWrite if !has(MoveKind::Clock) && !has(MoveKind::Wipe) => text!(
+            "The write took its timestamp from replicas that had missed an earlier write, which then \
+             won. A strict quorum with R + W > N prevents it."
+        ),
+        Anomaly::LostWrite if has(MoveKind::Clock) => text!(
             "A node’s clock was wrong, so an earlier write had the higher timestamp and won. \
              Timestamps from a quorum do not depend on clocks."
         ),
@@ -130,8 +163,8 @@ pub fn remedy(anomaly: Anomaly, config: &ClusterConfig, finding: &Finding) -> St
              was read (optimistic locking)."
         ),
         Anomaly::Divergence => text!(
-            "Nothing updates a replica that missed a write. Anti-entropy does, and so do hinted \
-             handoff and read repair."
+            "Hints can be lost, and read repair needs a read. Only anti-entropy finds every replica \
+             that missed a write."
         ),
     };
     remedy.to_owned()

@@ -7,14 +7,14 @@ pub use opening::show;
 use serde::{Deserialize, Serialize};
 
 use super::work::Work;
-use ringscope_lab::{Finding, Reduction, Search};
+use ringscope_lab::{Finding, Reduction, Rules, Runs, Search};
 
 /// The state of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Report {
-    /// The number of runs that were simulated. None has shown the anomaly yet.
+    /// The number of random runs that were simulated. None has shown the anomaly yet.
     Searched(u64),
-    /// A run was found, and is being shortened.
+    /// A run was found, and is being shortened, or its advice checked.
     Shortening,
     Found(Finding),
     NotFound,
@@ -22,25 +22,23 @@ pub enum Report {
 
 /// A search in progress.
 pub struct Searching {
-    search: Search,
-    /// The number of the next run.
-    next: u64,
+    runs: Runs,
     found: Option<Reduction>,
     is_over: bool,
 }
 
 impl Searching {
     pub fn new(search: Search) -> Self {
-        Self { search, next: 0, found: None, is_over: false }
+        Self { runs: Runs::new(search, Rules::default()), found: None, is_over: false }
     }
 
     fn report(&mut self, time_left: &mut dyn FnMut() -> bool) -> Report {
-        while self.found.is_none() && self.next < self.search.runs() {
+        while self.found.is_none() {
             if !time_left() {
-                return Report::Searched(self.next);
+                return Report::Searched(self.runs.tried() - self.runs.systematic().runs);
             }
-            self.found = self.search.run(self.next);
-            self.next += 1;
+            let Some(run) = self.runs.next() else { break };
+            self.found = run;
         }
         let Some(found) = &mut self.found else {
             self.is_over = true;
@@ -95,7 +93,7 @@ mod tests {
     fn the_result_does_not_depend_on_the_slices() {
         let config = ClusterConfig { r: 1, w: 1, ..ClusterConfig::default() };
         let (small, large) = (reports(config, 5_000, 2), reports(config, 5_000, u32::MAX));
-        assert_eq!(small[0], Report::Searched(1));
+        assert_eq!(small[1], Report::Searched(1));
         assert!(small.contains(&Report::Shortening), "{} reports", small.len());
         assert!(matches!(&large[..], [Report::Found(_)]), "{large:?}");
         assert_eq!(small.last(), large.last());
@@ -104,7 +102,7 @@ mod tests {
     #[test]
     fn a_search_without_a_result_ends() {
         let all = reports(ClusterConfig::default(), 60, 20);
-        assert_eq!(all[..2], [Report::Searched(19), Report::Searched(38)]);
+        assert_eq!(all[..2], [Report::Searched(18), Report::Searched(37)]);
         assert_eq!(all.last(), Some(&Report::NotFound));
         assert!(begin(b"\xff").is_none());
     }

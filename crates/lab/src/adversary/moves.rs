@@ -1,0 +1,135 @@
+//! The moves, and the points of a run at which they are possible.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Label, MoveKind};
+use ringscope_engine::base::{Duration, MessageId, NodeId};
+use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::sim::{Command, Skew, Split, World};
+
+/// The error of a wrong clock, in microseconds.
+const SKEW_US: i64 = 5_000_000;
+
+/// A message, apart from its content.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub struct Hop {
+    pub kind: MessageKind,
+    pub from: Address,
+    pub to: Address,
+}
+
+/// A fault that the adversary causes or ends. Moves at the same point are made in this order.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
+pub enum Move {
+    Delay(Hop),
+    Drop(Hop),
+    Heal,
+    Crash(NodeId),
+    /// Partitions the network between this node and all others.
+    Isolate(NodeId),
+    Pause(NodeId),
+    ClockAhead(NodeId),
+    ClockBehind(NodeId),
+    Wipe(NodeId),
+    Restart(NodeId),
+    Resume(NodeId),
+}
+
+/// A point of a run. It has no time and no message number, so that it is found again in a run with
+/// other moves, fewer requests or other latencies.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Point {
+    /// A client is about to send this request.
+    Before(Label),
+    /// A message was just sent, for the `repeat`th time after the first.
+    Sent { request: Option<Label>, hop: Hop, repeat: usize },
+}
+
+/// The moves of a run, in their order.
+pub type Attack = Vec<(Point, Move)>;
+
+impl Move {
+    pub fn kind(self) -> MoveKind {
+        match self {
+            Self::Delay(_) => MoveKind::Delay,
+            Self::Drop(_) => MoveKind::Drop,
+            Self::Crash(_) | Self::Restart(_) => MoveKind::Crash,
+            Self::Isolate(_) | Self::Heal => MoveKind::Partition,
+            Self::Pause(_) | Self::Resume(_) => MoveKind::Pause,
+            Self::ClockAhead(_) | Self::ClockBehind(_) => MoveKind::Clock,
+            Self::Wipe(_) => MoveKind::Wipe,
+        }
+    }
+
+    /// Whether it ends a fault.
+    pub(super) fn is_recovery(self) -> bool {
+        matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal)
+    }
+
+    /// `message` is the last one that was sent.
+    pub(super) fn command(self, message: MessageId, delay: Duration) -> Command {
+        let clock = |node, us| Command::SetClock { node, skew: Some(Skew(us)), drift_ppm: None };
+        match self {
+            Self::Delay(_) => Command::Delay { message, by: delay },
+            Self::Drop(_) => Command::Drop(message),
+            Self::Heal => Command::Heal,
+            Self::Crash(node) => Command::Crash(node),
+            Self::Isolate(node) => {
+                Command::Split(Split { nodes: vec![node], from: Vec::new(), oneway: false })
+            }
+            Self::Pause(node) => Command::Pause(node),
+            Self::ClockAhead(node) => clock(node, SKEW_US),
+            Self::ClockBehind(node) => clock(node, -SKEW_US),
+            Self::Wipe(node) => Command::Wipe(node),
+            Self::Restart(node) => Command::Restart(node),
+            Self::Resume(node) => Command::Resume(node),
+        }
+    }
+}
+
+impl Point {
+    /// Returns the moves that are worth trying here. `nodes` store the data of the run.
+    ///
+    /// Within a request, a pause or a partition would only repeat what delays and drops do.
+    pub(super) fn moves(self, world: &World, nodes: &[NodeId]) -> Vec<Move> {
+        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Wipe};
+        let mut moves = recoveries(world);
+        match self {
+            Self::Before(_) => {
+                for fault in [Crash, Isolate, Pause, ClockAhead, ClockBehind, Wipe] {
+                    moves.extend(nodes.iter().copied().map(fault));
+                }
+            }
+            Self::Sent { hop, .. } => {
+                moves.extend([Move::Delay(hop), Move::Drop(hop)]);
+                match (hop.from, hop.to) {
+                    (Address::Node(sender), _) => moves.extend([Crash(sender), Wipe(sender)]),
+                    // A node without the data may still give a write its timestamp.
+                    (_, Address::Node(entry)) if !nodes.contains(&entry) => {
+                        moves.extend([ClockAhead(entry), ClockBehind(entry)]);
+                    }
+                    _ => {}
+                }
+            }
+        }
+        moves
+    }
+}
+
+/// Returns the moves after which all nodes run, and reach each other.
+pub(super) fn recoveries(world: &World) -> Vec<Move> {
+    let of_node = |node| match world.is_up(node) {
+        true => world.faults().is_paused(node).then_some(Move::Resume(node)),
+        false => Some(Move::Restart(node)),
+    };
+    let heal = (!world.faults().network_is_sound()).then_some(Move::Heal);
+    heal.into_iter().chain((0..world.config().nodes).map(NodeId).filter_map(of_node)).collect()
+}
+
+impl fmt::Display for Hop {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} from {} to {}", self.kind, self.from, self.to)
+    }
+}
