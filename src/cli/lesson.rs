@@ -1,14 +1,18 @@
-//! `ringscope lesson`: checks lessons, and runs their solutions.
+//! `ringscope lesson`: checks lessons and challenges, and runs their solutions.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use super::reading::{advice, read_text};
+use crate::lab::challenge::{Challenge, review};
 use crate::lesson::{Lesson, rehearse};
+
+/// The number of runs against each fix of a challenge.
+const RUNS: u64 = 20_000;
 
 #[derive(clap::Args)]
 pub struct Options {
-    /// Text files with lessons.
+    /// Text files with lessons or challenges.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Also print the output of the solutions.
@@ -34,6 +38,9 @@ fn check(file: &Path, trace: bool) -> bool {
             return false;
         }
     };
+    if Challenge::is_in(&text) {
+        return check_challenge(file, &text);
+    }
     let lesson = match Lesson::parse(&text) {
         Ok(lesson) => lesson,
         Err(mistakes) => {
@@ -58,4 +65,22 @@ fn check(file: &Path, trace: bool) -> bool {
             false
         }
     }
+}
+
+fn check_challenge(file: &Path, text: &str) -> bool {
+    let name = file.display();
+    let challenge = match Challenge::parse(text) {
+        Ok(challenge) => challenge,
+        Err(mistakes) => {
+            mistakes.iter().for_each(|mistake| eprintln!("{name}, {mistake}"));
+            return false;
+        }
+    };
+    outln!("{name}: {}", challenge.title);
+    let claims =
+        review(&challenge.into(), RUNS).unwrap_or_else(|error| vec![(false, error.message)]);
+    for (is_true, claim) in &claims {
+        outln!("{} {claim}", if *is_true { "ok   " } else { "WRONG" });
+    }
+    claims.iter().all(|(is_true, _)| *is_true)
 }

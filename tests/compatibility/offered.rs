@@ -57,6 +57,9 @@ fn offered() -> BTreeSet<String> {
     let index = std::fs::read_to_string(kept("../../lessons/index.txt")).expect("it is there");
     let lessons = index.lines().filter_map(|line| Some(line.split_once(".md")?.0));
     let lessons = lessons.map(|name| format!("address ?lesson={name}"));
+    let list = read("../../lessons/challenges/list.txt");
+    let challenges = list.lines().filter_map(|line| Some(line.split_once(".md")?.0));
+    let challenges = challenges.map(|name| format!("address ?challenge={name}"));
     // Logs contain the number of a region.
     let regions = Region::all().map(|region| format!("region {} {region}", u8::from(region)));
     let lists = [of_the_program(), of_the_language(), of_the_package()].concat();
@@ -66,6 +69,7 @@ fn offered() -> BTreeSet<String> {
         .chain(tabs)
         .chain(searches)
         .chain(lessons)
+        .chain(challenges)
         .chain(regions)
         .collect()
 }

@@ -118,3 +118,16 @@ fn a_search_without_a_result_reports_what_was_tried() {
     assert_eq!(code, 2);
     assert!(complaint.contains("lower R"), "{complaint}");
 }
+
+#[test]
+fn a_challenge_without_a_solution_gets_one_from_its_check() {
+    let text = include_str!("../../lessons/challenges/yesterdays-news.md");
+    let (code, output, _) =
+        run(&["lesson", &file("challenge", &text.replace("2 delay write A C", ""))]);
+    assert_eq!(code, 1);
+    assert!(
+        output.contains("WRONG the solution does not win, but this does: 2 delay write A C"),
+        "{output}"
+    );
+    assert!(output.contains("ok    Write to all replicas (W = 3): requests fail"), "{output}");
+}

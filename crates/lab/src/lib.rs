@@ -30,6 +30,8 @@
 
 mod adversary;
 mod bank;
+#[doc(hidden)] // For the page and the command line.
+pub mod challenge;
 mod check;
 pub mod compare;
 mod compat;
@@ -54,7 +56,7 @@ pub use crate::compat::*;
 // For the page and the command line. These change with them.
 #[doc(hidden)]
 pub use {
-    adversary::{Move, MoveKind, Rules},
+    adversary::{Attack, Hop, Move, MoveKind, Point, Rules},
     find::{Advice, Runs, Systematic},
 };
 

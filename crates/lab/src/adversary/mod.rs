@@ -22,7 +22,7 @@ mod run;
 mod shortening;
 
 pub use exhaustive::Exhaustive;
-pub use moves::Move;
+pub use moves::{Attack, Hop, Move, Point};
 pub use random::at_random;
 pub use rules::{MoveKind, Rules};
 pub use run::{Label, Next, Run, Target};

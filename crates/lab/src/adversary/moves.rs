@@ -18,6 +18,8 @@ pub struct Hop {
     pub kind: MessageKind,
     pub from: Address,
     pub to: Address,
+    /// The number of like messages before it at the same point.
+    pub twin: u8,
 }
 
 /// A fault that the adversary causes or ends. Moves at the same point are made in this order.
@@ -39,12 +41,16 @@ pub enum Move {
 
 /// A point of a run. It has no time and no message number, so that it is found again in a run with
 /// other moves, fewer requests or other latencies.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub enum Point {
     /// A client is about to send this request.
     Before(Label),
     /// A message was just sent, for the `repeat`th time after the first.
     Sent { request: Option<Label>, hop: Hop, repeat: usize },
+    /// The cluster is about to recover and rest.
+    Rest,
+    /// In a game, time stands still before new messages arrive. Turns count from 1.
+    Turn(u16),
 }
 
 /// The moves of a run, in their order.
@@ -63,12 +69,28 @@ impl Move {
         }
     }
 
+    pub fn hop(self) -> Option<Hop> {
+        match self {
+            Self::Delay(hop) | Self::Drop(hop) => Some(hop),
+            _ => None,
+        }
+    }
+
+    pub fn node(self) -> Option<NodeId> {
+        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Restart, Resume, Wipe};
+        match self {
+            Crash(node) | Isolate(node) | Pause(node) | ClockAhead(node) | ClockBehind(node)
+            | Wipe(node) | Restart(node) | Resume(node) => Some(node),
+            Self::Delay(_) | Self::Drop(_) | Self::Heal => None,
+        }
+    }
+
     /// Whether it ends a fault.
     pub(super) fn is_recovery(self) -> bool {
         matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal)
     }
 
-    /// `message` is the last one that was sent.
+    /// `message` is the number of its message, if it has one.
     pub(super) fn command(self, message: MessageId, delay: Duration) -> Command {
         let clock = |node, us| Command::SetClock { node, skew: Some(Skew(us)), drift_ppm: None };
         match self {
@@ -90,20 +112,19 @@ impl Move {
 }
 
 impl Point {
-    /// Returns the moves that are worth trying here. `nodes` store the data of the run.
+    /// Returns the moves on nodes that are worth trying here. `nodes` store the data of the run.
     ///
     /// Within a request, a pause or a partition would only repeat what delays and drops do.
     pub(super) fn moves(self, world: &World, nodes: &[NodeId]) -> Vec<Move> {
         use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Wipe};
         let mut moves = recoveries(world);
         match self {
-            Self::Before(_) => {
+            Self::Before(_) | Self::Rest | Self::Turn(_) => {
                 for fault in [Crash, Isolate, Pause, ClockAhead, ClockBehind, Wipe] {
                     moves.extend(nodes.iter().copied().map(fault));
                 }
             }
             Self::Sent { hop, .. } => {
-                moves.extend([Move::Delay(hop), Move::Drop(hop)]);
                 match (hop.from, hop.to) {
                     (Address::Node(sender), _) => moves.extend([Crash(sender), Wipe(sender)]),
                     // A node without the data may still give a write its timestamp.

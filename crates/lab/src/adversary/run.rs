@@ -2,7 +2,8 @@
 
 use super::Rules;
 use super::moves::{Attack, Hop, Move, Point, recoveries};
-use ringscope_engine::base::{Duration, MessageId, NodeId, RequestId, VirtualTime};
+use ringscope_engine::base::{Duration, MessageId, NodeId, RequestId, VirtualTime, heap_sort};
+use ringscope_engine::node::MessageKind;
 use ringscope_engine::sim::{Command, Flight, World};
 
 /// The name of a request in the clients' program. It stays when other requests are removed.
@@ -10,6 +11,11 @@ pub type Label = u16;
 
 /// A cluster, the program of its clients, and a promise to break.
 pub trait Target: Clone {
+    /// Whether the adversary moves in turns, as a player does, and not at each request and message.
+    const IN_TURNS: bool = false;
+    /// The number of [variants](Target::variant) that are worth trying.
+    const VARIANTS: usize = 1;
+
     /// Returns the cluster before the first request.
     fn start(&self) -> World;
 
@@ -22,16 +28,22 @@ pub trait Target: Clone {
     fn is_broken(&self, run: &mut Run) -> bool;
 
     /// Returns targets with simpler programs.
-    fn simpler(&self) -> Vec<Self>;
+    fn simpler(&self) -> Vec<Self> {
+        Vec::new()
+    }
 
     /// Returns the same target with other latencies; for 0, with the same.
-    fn variant(&self, number: u64) -> Self;
+    fn variant(&self, _number: u64) -> Self {
+        self.clone()
+    }
 }
 
 /// The next action of the clients.
 pub enum Next {
     Send(Label, Command),
     Wait,
+    /// The same, but a client acts at this time.
+    WaitUntil(VirtualTime),
     /// All nodes run and reach each other again, and time passes undisturbed until then.
     Rest(VirtualTime),
     End,
@@ -62,7 +74,10 @@ pub struct Run {
     pub attack: Attack,
     pub log: Vec<Entry>,
     pub has_rested: bool,
-    nodes: Vec<NodeId>,
+    /// The messages that can be moved at the current point.
+    pub movable: Vec<(Hop, MessageId)>,
+    turn: u16,
+    pub(super) nodes: Vec<NodeId>,
     delay: Duration,
     /// The messages so far, and the number of the last.
     sent: Vec<(Option<Label>, Hop)>,
@@ -70,41 +85,74 @@ pub struct Run {
 }
 
 impl Run {
-    pub(super) fn new(target: &impl Target, rules: &Rules) -> Self {
+    pub(crate) fn new(target: &impl Target, rules: &Rules) -> Self {
         let world = target.start();
         let (nodes, delay) = (target.nodes(&world), rules.delay_in(world.config()));
-        let (requests, attack, log, sent) = Default::default();
-        Self { world, requests, attack, log, has_rested: false, nodes, delay, sent, message: None }
+        let (requests, attack, log, sent, movable, turn) = Default::default();
+        Self {
+            world,
+            requests,
+            attack,
+            log,
+            has_rested: false,
+            movable,
+            turn,
+            nodes,
+            delay,
+            sent,
+            message: None,
+        }
     }
 
     /// Runs the clients to their end, and calls the adversary at each point. Returns the run if the
     /// promise is broken.
-    pub(super) fn play(
+    pub(crate) fn play(
         mut self,
         target: &impl Target,
         adversary: &mut dyn FnMut(&mut Self, Point),
     ) -> Option<Self> {
-        loop {
-            match target.next(&self) {
-                Next::Send(label, command) => {
-                    adversary(&mut self, Point::Before(label));
-                    self.send(label, command);
+        while self.advance(target, adversary) {}
+        target.is_broken(&mut self).then_some(self)
+    }
+
+    /// Sends a request, takes a turn, or simulates a step. Returns false once the clients have ended.
+    pub(crate) fn advance<T: Target>(
+        &mut self,
+        target: &T,
+        adversary: &mut dyn FnMut(&mut Self, Point),
+    ) -> bool {
+        match target.next(self) {
+            Next::Send(label, command) => {
+                if !T::IN_TURNS {
+                    self.movable.clear();
+                    adversary(self, Point::Before(label));
                 }
-                Next::Rest(until) => {
-                    self.recover();
-                    while self.world.now() < until && self.world.step() {}
-                    self.has_rested = true;
-                }
-                Next::Wait if self.world.step() => {}
-                Next::Wait | Next::End => return target.is_broken(&mut self).then_some(self),
+                self.send(label, command);
             }
-            while let Some(point) = self.next_message() {
-                adversary(&mut self, point);
+            Next::Rest(until) => {
+                self.movable.clear();
+                adversary(self, Point::Rest);
+                self.recover();
+                while self.world.now() < until && self.world.step() {}
+                self.has_rested = true;
             }
-            for request in self.requests.iter_mut().filter(|it| it.ended.is_none()) {
-                request.ended = (!self.world.awaits(request.id)).then(|| self.world.happenings());
+            Next::WaitUntil(at) if self.world.next_at().is_none_or(|next| at < next) => {
+                self.world.run_until(at);
             }
+            Next::End => return false,
+            _ if T::IN_TURNS && self.begin_turn() => adversary(self, Point::Turn(self.turn)),
+            _ if self.world.step() => {}
+            _ => return false,
         }
+        while !T::IN_TURNS
+            && let Some(point) = self.next_message()
+        {
+            adversary(self, point);
+        }
+        for request in self.requests.iter_mut().filter(|it| it.ended.is_none()) {
+            request.ended = (!self.world.awaits(request.id)).then(|| self.world.happenings());
+        }
+        true
     }
 
     fn send(&mut self, label: Label, command: Command) {
@@ -115,51 +163,107 @@ impl Run {
         self.log.push(Entry { step: began, command, made: None });
     }
 
-    /// Returns the point of the oldest message that the adversary has not seen.
-    fn next_message(&mut self) -> Option<Point> {
-        let is_new = |it: &Flight| Some(it.message) > self.message && !it.kind.is_background();
+    /// The messages that the adversary has not seen. Background work that repeats itself is left alone.
+    fn unseen(&self) -> impl Iterator<Item = Flight> {
+        let matters = |kind: MessageKind| !kind.is_background() || kind == MessageKind::Index;
+        self.world.flights().filter(move |it| Some(it.message) > self.message && matters(it.kind))
+    }
+
+    /// Makes the oldest unseen message movable. Returns it with its request.
+    fn see_message(&mut self) -> Option<(Option<RequestId>, Hop)> {
         let Flight { message, request, kind, from, to, .. } =
-            self.world.flights().filter(is_new).min_by_key(|it| it.message)?;
+            self.unseen().min_by_key(|it| it.message)?;
+        let twins =
+            self.movable.iter().filter(|(it, _)| (it.kind, it.from, it.to) == (kind, from, to));
+        let hop = Hop { kind, from, to, twin: twins.count() as u8 };
+        self.movable.push((hop, message));
+        self.message = Some(message);
+        Some((request, hop))
+    }
+
+    fn next_message(&mut self) -> Option<Point> {
+        self.movable.clear();
+        let (request, hop) = self.see_message()?;
         let request = self.requests.iter().find(|it| Some(it.id) == request).map(|it| it.label);
-        let hop = Hop { kind, from, to };
         let repeat = self.sent.iter().filter(|it| **it == (request, hop)).count();
         self.sent.push((request, hop));
-        self.message = Some(message);
         Some(Point::Sent { request, hop, repeat })
     }
 
+    /// Begins a turn if an unseen message would arrive next. Time stops half way, where it can be seen.
+    fn begin_turn(&mut self) -> bool {
+        let next = self.world.next_at();
+        let Some(first) = self.unseen().find(|it| Some(it.arrives_at) == next) else {
+            return false;
+        };
+        let half_way = VirtualTime(first.sent_at.0.midpoint(first.arrives_at.0));
+        if self.world.now() < half_way {
+            self.world.run_until(half_way);
+        }
+        self.movable.clear();
+        while self.see_message().is_some() {}
+        self.turn += 1;
+        true
+    }
+
     /// Returns the moves that the rules still allow at the current point.
-    pub(super) fn options(&self, point: Point, rules: &Rules) -> Vec<Move> {
+    pub(crate) fn options(&self, point: Point, rules: &Rules) -> Vec<Move> {
         if self.attack.len() >= rules.moves.into() {
             return Vec::new();
         }
         let count = |kind| self.attack.iter().filter(|(_, it)| it.kind() == kind).count();
-        let mut moves = point.moves(&self.world, &self.nodes);
+        let on_messages =
+            self.movable.iter().flat_map(|(hop, _)| [Move::Delay(*hop), Move::Drop(*hop)]);
+        let mut moves: Vec<Move> =
+            on_messages.chain(point.moves(&self.world, &self.nodes)).collect();
         moves.retain(|it| it.is_recovery() || count(it.kind()) < rules.most(it.kind()).into());
+        heap_sort(&mut moves, Ord::cmp);
         moves
     }
 
     /// Makes a move at the current point, unless the engine refuses it.
-    pub(super) fn make(&mut self, point: Point, made: Move) {
+    pub(crate) fn make(&mut self, point: Point, made: Move) {
         if self.apply(made) {
             self.attack.push((point, made));
         }
     }
 
     /// Makes those moves of an attack that belong to the current point.
-    pub(super) fn follow(&mut self, point: Point, attack: &Attack) {
+    pub(crate) fn follow(&mut self, point: Point, attack: &Attack) {
         attack.iter().filter(|(at, _)| *at == point).for_each(|(_, made)| self.make(point, *made));
     }
 
+    /// Ends all faults, and lets time pass until the replicas agree, at most for this span.
+    pub fn settle(&mut self, span: Duration) {
+        self.recover();
+        let (end, world) = (self.world.now() + span, &mut self.world);
+        while world.now() < end
+            && !(world.is_idle() && world.hints().next().is_none() && world.replicas_agree())
+        {
+            world.run_for(Duration::from_ms(500));
+        }
+    }
+
     /// Ends all crashes, pauses and partitions. These count as no moves.
-    pub fn recover(&mut self) {
+    fn recover(&mut self) {
         for recovery in recoveries(&self.world) {
             self.apply(recovery);
         }
     }
 
+    /// Returns the number of a message that can be moved.
+    pub fn message(&self, hop: Hop) -> Option<MessageId> {
+        self.movable.iter().find(|(it, _)| *it == hop).map(|(_, message)| *message)
+    }
+
+    /// Returns the command for a move. None if its message is not there.
+    pub(crate) fn command(&self, made: Move) -> Option<Command> {
+        let message = made.hop().map_or(Some(MessageId::default()), |hop| self.message(hop))?;
+        Some(made.command(message, self.delay))
+    }
+
     fn apply(&mut self, made: Move) -> bool {
-        let command = made.command(self.message.unwrap_or_default(), self.delay);
+        let Some(command) = self.command(made) else { return false };
         let is_possible = self.world.apply(command.clone()).is_ok();
         if is_possible {
             self.log.push(Entry { step: self.world.happenings(), command, made: Some(made) });

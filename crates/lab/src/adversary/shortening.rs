@@ -5,9 +5,6 @@
 use super::moves::{Attack, Move};
 use super::{MoveKind, Rules, Run, Target};
 
-/// Number of latencies with which each candidate is tried.
-const VARIANTS: usize = 100;
-
 pub struct Shortening<T> {
     pub target: T,
     pub run: Run,
@@ -28,7 +25,7 @@ impl<T: Target> Shortening<T> {
     /// Simulates the next run. Returns false if there is nothing left to try.
     pub fn step(&mut self) -> bool {
         let count = self.candidates.len();
-        if self.tried == count * VARIANTS {
+        if self.tried == count * T::VARIANTS {
             return false;
         }
         let (target, attack) = &self.candidates[self.tried % count];

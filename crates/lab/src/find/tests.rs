@@ -60,6 +60,7 @@ fn a_finding_is_short_replays_as_a_script_and_has_checked_advice() {
     for (anomaly, settings, moves, advice) in [
         (Anomaly::StaleRead, "r=1 w=1", 0, Some("r=2 w=2")),
         (Anomaly::StaleRead, "quorum=sloppy", 4, Some("quorum=strict")),
+        (Anomaly::StaleRead, "r=3 w=1", 3, Some("w=2")),
         (Anomaly::OlderRead, "r=2 w=2", 3, Some("repair=blocking")),
         (Anomaly::LostWrite, "quorum=sloppy", 1, Some("quorum=strict timestamps=quorum")),
         (Anomaly::LostWrite, "w=1 timestamps=arrival", 2, Some("w=2")),

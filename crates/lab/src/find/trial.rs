@@ -5,7 +5,7 @@ use std::sync::{Arc, LazyLock};
 use super::Anomaly;
 use super::evidence::Evidence;
 use crate::adversary::{Label, Next, Run, Target};
-use ringscope_engine::base::{ClientId, Duration, NodeId, RandomStream, VirtualTime};
+use ringscope_engine::base::{ClientId, NodeId, RandomStream, VirtualTime};
 use ringscope_engine::data::{
     AttributeValue, Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
 };
@@ -20,7 +20,7 @@ pub const CLIENTS: u64 = 3;
 /// Maximum number of simulation steps between two requests that overlap.
 const GAP: u64 = 6;
 /// A time by which background work has had its effect, such as the rebuilding of a wiped node.
-const LATE: VirtualTime = VirtualTime(40_000_000);
+const LATE: VirtualTime = VirtualTime(5_000_000);
 
 pub static TABLE: LazyLock<TableName> =
     LazyLock::new(|| TableName::new("Notes").expect("letters make a name"));
@@ -85,13 +85,17 @@ impl Trial {
             1..8 => 1 + stream.below(3),
             _ => 0,
         };
+        // Repeated reads reach other coordinators, and hear from other replicas.
+        if let Some(last) = trial.steps.last().copied().filter(|it| !it.is_write && more < 3) {
+            trial.steps.extend((0..more * 2).map(|_| last));
+        }
         for _ in 0..more {
             let (client, is_write) = (ClientId(stream.below(CLIENTS) as u16), stream.below(3) == 0);
             let gap = Some(stream.below(2 * GAP)).filter(|gap| *gap < GAP);
             let at = stream.below(trial.steps.len() as u64 + 1) as usize;
             trial.steps.insert(at, Step { label: 0, client, is_write, gap });
         }
-        trial.ends_late = !anomaly.shows_at_rest() && stream.below(12) == 0;
+        trial.ends_late = !anomaly.shows_at_rest() && stream.below(6) == 0;
         trial.labelled()
     }
 
@@ -139,6 +143,8 @@ impl Trial {
 }
 
 impl Target for Trial {
+    const VARIANTS: usize = 100;
+
     fn start(&self) -> World {
         let mut world =
             World::with_trace(self.config, TraceMode::Watched).expect("a valid configuration");
@@ -178,11 +184,7 @@ impl Target for Trial {
 
     fn is_broken(&self, run: &mut Run) -> bool {
         if self.anomaly.shows_at_rest() {
-            run.recover();
-            let end = run.world.now() + Anomaly::REST;
-            while run.world.now() < end && !is_settled(&run.world) {
-                run.world.run_for(Duration::from_ms(500));
-            }
+            run.settle(Anomaly::REST);
         }
         self.evidence(run).is_some()
     }
@@ -209,9 +211,4 @@ impl Target for Trial {
         let seed = self.config.seed.wrapping_add(number);
         Self { config: ClusterConfig { seed, ..self.config }, ..self.clone() }
     }
-}
-
-/// Whether more time would change no replica.
-fn is_settled(world: &World) -> bool {
-    world.is_idle() && world.hints().next().is_none() && world.replicas_agree()
 }

@@ -111,7 +111,7 @@ mod tests {
 
     #[test]
     fn the_index_matches_the_lessons() {
-        let mut languages = names_in(&folder(), Path::is_dir);
+        let mut languages = names_in(&folder(), |it| it.is_dir() && !it.ends_with("challenges"));
         languages.push(String::new());
         for language in languages {
             let path = folder().join(&language).join("index.txt");

@@ -63,7 +63,7 @@ impl fmt::Display for Mistake {
 }
 
 /// A line of the file with its number.
-type Numbered<'a> = (usize, &'a str);
+pub type Numbered<'a> = (usize, &'a str);
 
 impl Lesson {
     /// Parses a lesson.
@@ -72,30 +72,40 @@ impl Lesson {
     /// All mistakes, if there are any.
     pub fn parse(text: &str) -> std::result::Result<Self, Vec<Mistake>> {
         let mut reading = Reading::default();
-        let text = text.trim_start_matches('\u{FEFF}');
-        let mut lines = (1..).zip(text.lines());
-        while let Some((number, line)) = lines.next() {
-            match line.trim_start().strip_prefix("```") {
-                Some(kind) => {
-                    let mut body = Vec::new();
-                    let mut closed = false;
-                    for (number, line) in lines.by_ref() {
-                        closed = line.trim() == "```";
-                        if closed {
-                            break;
-                        }
-                        body.push((number, line));
-                    }
-                    if !closed {
-                        reading.refuse(number, "this block is not closed: end it with ```");
-                    }
-                    reading.block((number, kind.trim()), &body);
+        let mut unclosed = Vec::new();
+        for (line, body) in pieces(text, &mut unclosed) {
+            match body {
+                Some(body) => {
+                    reading.mistakes.extend(unclosed.pop_if(|it| it.line == line.0));
+                    reading.block(line, &body);
                 }
-                None => reading.prose((number, line)),
+                None => reading.prose(line),
             }
         }
         reading.finish()
     }
+}
+
+/// Divides a text into lines of prose, and the kinds of blocks with their lines.
+pub fn pieces<'a>(
+    text: &'a str,
+    mistakes: &mut Vec<Mistake>,
+) -> Vec<(Numbered<'a>, Option<Vec<Numbered<'a>>>)> {
+    let mut lines = (1..).zip(text.trim_start_matches('\u{FEFF}').lines()).peekable();
+    let mut pieces = Vec::new();
+    while let Some((number, line)) = lines.next() {
+        let Some(kind) = line.trim_start().strip_prefix("```") else {
+            pieces.push(((number, line), None));
+            continue;
+        };
+        let body = std::iter::from_fn(|| lines.next_if(|(_, line)| line.trim() != "```")).collect();
+        pieces.push(((number, kind.trim()), Some(body)));
+        if lines.next().is_none() {
+            let what = "this block is not closed: end it with ```".to_owned();
+            mistakes.push(Mistake { line: number, what });
+        }
+    }
+    pieces
 }
 
 #[derive(Default)]

@@ -86,5 +86,9 @@ pub use rehearsal::{Rehearsal, rehearse};
 pub use view::StepView;
 pub use watch::{Standing, Watch};
 
+// For challenges, whose files have the same form.
+#[doc(hidden)]
+pub use format::{Numbered, pieces};
+
 #[doc(hidden)]
 pub use crate::compat::lesson::*;

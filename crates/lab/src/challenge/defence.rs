@@ -1,0 +1,65 @@
+//! The test of a fix: first the known attacks, then systematic ones, then random ones.
+
+use std::ops::Range;
+
+use serde::{Deserialize, Serialize};
+
+use super::{Arena, Game};
+use crate::adversary::{Attack, Exhaustive, Run, Shortening, at_random};
+
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Verdict {
+    Survived,
+    /// The shortest attack that was found.
+    Broken(Attack),
+    /// Requests fail under faults that the fix has to tolerate.
+    Unavailable,
+}
+
+pub struct Defence {
+    arena: Arena,
+    known: Vec<Attack>,
+    exhaustive: Exhaustive<Arena>,
+    seeds: Range<u64>,
+    /// The number of runs so far.
+    pub runs: u64,
+}
+
+impl Defence {
+    /// Prepares this many runs, of which at most half are systematic.
+    pub fn new(arena: Arena, runs: u64) -> Self {
+        let challenge = &arena.challenge;
+        let own =
+            arena.fix.map(|at| challenge.fixes[at].attack.clone()).filter(|it| !it.is_empty());
+        let known = own.into_iter().chain([challenge.solution.clone()]).collect();
+        let exhaustive = Exhaustive::new(arena.clone(), challenge.rules.clone(), runs as usize / 2);
+        Self { arena, known, exhaustive, seeds: 0..runs, runs: 0 }
+    }
+
+    /// Simulates the next run. Returns the verdict once there is one.
+    pub fn step(&mut self) -> Option<Verdict> {
+        let (arena, rules) = (&self.arena, &self.arena.challenge.rules);
+        if self.runs == 0 && !Game::is_available(arena) {
+            return Some(Verdict::Unavailable);
+        }
+        let Some(seed) = self.seeds.next() else { return Some(Verdict::Survived) };
+        self.runs += 1;
+        let run = match self.known.pop() {
+            Some(known) => {
+                Run::new(arena, rules).play(arena, &mut |run, at| run.follow(at, &known))
+            }
+            None => self.exhaustive.next().unwrap_or_else(|| at_random(arena, rules, seed)),
+        }?;
+        let mut shortening = Shortening::new(arena.clone(), run, rules.clone());
+        while shortening.step() {}
+        Some(Verdict::Broken(shortening.run.attack))
+    }
+
+    pub(super) fn verdict(&mut self) -> Verdict {
+        loop {
+            if let Some(verdict) = self.step() {
+                return verdict;
+            }
+        }
+    }
+}

@@ -1,0 +1,85 @@
+//! Moves as text, in files and links: `2 delay write A C, 3 crash B`. The number is the turn.
+
+use crate::adversary::{Attack, Hop, Move, Point};
+use ringscope_engine::base::{ClientId, Error, NodeId, Result, heap_sort};
+use ringscope_engine::node::{Address, MessageKind};
+
+type OnNode = fn(NodeId) -> Move;
+
+const ON_NODES: [(&str, OnNode); 8] = [
+    ("crash", Move::Crash),
+    ("restart", Move::Restart),
+    ("isolate", Move::Isolate),
+    ("pause", Move::Pause),
+    ("resume", Move::Resume),
+    ("ahead", Move::ClockAhead),
+    ("behind", Move::ClockBehind),
+    ("wipe", Move::Wipe),
+];
+
+/// Writes moves. `clients` has the names of the clients, whose numbers begin at 1.
+pub fn notation(attack: &Attack, clients: &[String]) -> String {
+    let name = |address| match address {
+        Address::Client(ClientId(number)) => clients[usize::from(number) - 1].clone(),
+        Address::Node(node) => node.to_string(),
+    };
+    let text = |made: Move| match (made.hop(), made.node()) {
+        (Some(Hop { kind, from, to, twin }), _) => {
+            let twin = if twin > 0 { format!(" {}", twin + 1) } else { String::new() };
+            format!("{} {} {} {}{twin}", made.kind().name(), word(kind), name(from), name(to))
+        }
+        (_, Some(node)) => {
+            let verb = ON_NODES.iter().find(|(_, on)| on(node) == made).expect("all are listed").0;
+            format!("{verb} {node}")
+        }
+        _ => "heal".to_owned(),
+    };
+    let moves = attack.iter().filter_map(|(point, made)| match point {
+        Point::Turn(turn) => Some(format!("{turn} {}", text(*made))),
+        _ => None,
+    });
+    moves.collect::<Vec<_>>().join(", ")
+}
+
+/// Reads moves.
+///
+/// # Errors
+/// If a part of the text is no move.
+pub fn attack_of(text: &str, clients: &[String]) -> Result<Attack> {
+    let read = |text: &str| {
+        move_of(&text.split_whitespace().collect::<Vec<_>>(), clients).ok_or_else(|| {
+            Error::invalid(format!(
+                "{:?} is not a move: write the turn first, as in 2 delay write A C, or 3 crash B",
+                text.trim()
+            ))
+        })
+    };
+    let moves = text.split(',').filter(|it| !it.trim().is_empty());
+    let mut attack = moves.map(read).collect::<Result<Attack>>()?;
+    heap_sort(&mut attack, Ord::cmp);
+    Ok(attack)
+}
+
+fn move_of(words: &[&str], clients: &[String]) -> Option<(Point, Move)> {
+    let [turn, verb, rest @ ..] = words else { return None };
+    let address = |name: &str| match clients.iter().position(|it| it.eq_ignore_ascii_case(name)) {
+        Some(at) => Some(Address::Client(ClientId(at as u16 + 1))),
+        None => name.parse().ok().map(Address::Node),
+    };
+    let made = match (verb.to_ascii_lowercase().as_str(), rest) {
+        ("heal", []) => Move::Heal,
+        (verb, [node]) => ON_NODES.iter().find(|it| it.0 == verb)?.1(node.parse().ok()?),
+        (verb @ ("delay" | "drop"), [kind, from, to, twin @ ..]) if twin.len() <= 1 => {
+            let kind = MessageKind::all().find(|it| word(*it).eq_ignore_ascii_case(kind))?;
+            let twin = twin.first().map_or(Some(1_u8), |it| it.parse().ok())?.checked_sub(1)?;
+            let hop = Hop { kind, from: address(from)?, to: address(to)?, twin };
+            if verb == "delay" { Move::Delay(hop) } else { Move::Drop(hop) }
+        }
+        _ => return None,
+    };
+    Some((Point::Turn(turn.parse().ok()?), made))
+}
+
+fn word(kind: MessageKind) -> String {
+    kind.to_string().replace(' ', "-")
+}
