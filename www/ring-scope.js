@@ -10,7 +10,7 @@
  *
  * Attributes, all optional. Changing one reloads the cluster:
  *
- *   scenario lesson seed nodes n r w show hide view theme motion lang autoplay speed projector
+ *   scenario lesson challenge seed nodes n r w show hide view theme motion lang autoplay speed projector
  *              the same as the page's query parameters
  *   run        a shared run: the part of its link after `#run=`
  *   panel      the open panel
@@ -46,7 +46,7 @@
   // A bundle has no such script element. There, api/element-page.js names the page.
   const PAGE = globalThis[Symbol.for("ringscope.page")] ?? new URL("./", script.src);
   const IN_QUERY = [
-    "scenario", "lesson", "seed", "nodes", "n", "r", "w",
+    "scenario", "lesson", "challenge", "seed", "nodes", "n", "r", "w",
     "show", "hide", "view", "theme", "motion", "lang", "autoplay", "speed", "projector",
   ];
   const IN_FRAGMENT = ["run", "panel"];

@@ -19,6 +19,7 @@
 //! | [`driver`] | animation frames, and the way from components to the stage |
 //! | [`platform`] | the browser's APIs, and code that loads later |
 
+pub mod challenges;
 pub mod cluster;
 pub mod data;
 pub mod driver;

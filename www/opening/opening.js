@@ -8,7 +8,7 @@
   const app = document.getElementById("app");
   const parameters = new URLSearchParams(location.search);
   // Only the default run is recorded. For any other one, the page shows that it is loading.
-  const isOtherCluster = ["nodes", "n", "r", "w", "seed", "scenario", "lesson"].some((name) => parameters.has(name));
+  const isOtherCluster = ["nodes", "n", "r", "w", "seed", "scenario", "lesson", "challenge"].some((name) => parameters.has(name));
   const followsServer = document.querySelector("meta[name=ringscope-live]");
   if (isOtherCluster || followsServer || /[#&]run=/.test(location.hash) || hasSavedWork()) {
     document.getElementById("loading-words").textContent = "Loading the simulation…";

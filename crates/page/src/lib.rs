@@ -15,6 +15,7 @@
 //! | [`views`] | the pictures beside the ring: one for each mechanism, and the trace of all events |
 //! | [`inspector`] | facts about the selected node, item, message or request |
 //! | [`lessons`] | the place Learn: lessons, and the reader's progress |
+//! | [`challenges`] | also in Learn: the turns of a challenge, and the stars |
 //! | [`data`] | the place Data: requests to tables, SDK code, backups |
 //! | [`cluster`] | the place Cluster: faults, hints, suspicions, changes of ownership |
 //! | [`load`] | the place Load: activity, comparisons, the search for an anomaly |
@@ -39,6 +40,7 @@
 //! This crate serves `src/ui` alone, and changes with it. Must not depend on: the browser.
 
 pub mod address;
+pub mod challenges;
 pub mod cluster;
 mod compat;
 pub mod data;

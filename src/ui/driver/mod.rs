@@ -145,7 +145,7 @@ impl Driver {
 
     /// Updates the components after a change outside of an animation frame.
     fn changed(self: &Rc<Self>) {
-        self.update_components();
+        self.show_view();
         self.request_frame();
     }
 
@@ -154,6 +154,7 @@ impl Driver {
         self.paint();
     }
 
+    /// The root component paints once it has drawn the view.
     fn show_view(&self) {
         failure::mirror(&self.stage.borrow());
         self.features().iter().for_each(|feature| feature.before_view());

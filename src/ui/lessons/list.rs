@@ -9,8 +9,8 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::fields::typed;
 use crate::browser::widgets::hooks::use_text;
-use ringscope_page::address::with_lesson;
-use ringscope_page::lessons::Listed;
+use ringscope_page::address::{Destination, with_lesson};
+use ringscope_page::lessons::{CHALLENGES, Listed};
 use ringscope_page::text;
 
 pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
@@ -36,8 +36,16 @@ pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
             html! { <div class="lesson-list">{ for topics }</div> }
         }
     };
+    let play = driver.on_click(|driver| {
+        driver.open(Destination::Tab(CHALLENGES));
+        platform::focus("place-learn");
+    });
     html! {
         <div class="lesson">
+            <button type="button" id="open-challenges" onclick={play}>
+                <b>{ text!("Challenges") }{ " →" }</b>
+                <span>{ text!("You are the network: break a database, then fix it.") }</span>
+            </button>
             <h3 id="lesson-list-title" tabindex="-1">{ text!("Lessons") }</h3>
             <p class="hint">
                 { text!("Predict the result, then test it. Each lesson starts a new cluster. Your \

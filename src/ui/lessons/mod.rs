@@ -20,23 +20,17 @@ mod step_view;
 
 use yew::prelude::*;
 
+pub use prose::markdown;
 pub use state::Lessons;
 
 use super::driver::{Feature, Handle};
 use super::platform::parts::{Later, part};
-use super::widgets::{Draw, PlacePanels, TabPanel};
-use ringscope_page::lessons;
+use super::widgets::Draw;
 
 /// The storage key that says that the user has finished or skipped the guide.
 pub const GUIDE_SEEN: &str = "ringscope/guide";
 
-pub static PANELS: PlacePanels = PlacePanels {
-    tabs: &[TabPanel::new(lessons::LESSONS, &LESSONS)],
-    // A lesson has its own strip.
-    result: |_| Html::default(),
-};
-
-part!(LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
+part!(pub LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
 part!(pub EDITOR: Draw = |props| html! { <editor::LessonEditor ..props.clone() /> }, in editor);
 part!(
     OPEN: fn(&Handle) -> Later<()> = |driver| Box::pin(Lessons::of(driver).open_from_address()),

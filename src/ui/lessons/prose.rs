@@ -6,7 +6,7 @@ use super::goal::link;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
 use crate::lab::Anomaly;
-use ringscope_page::lessons::prose::{Passage, RingPlace, Span};
+use ringscope_page::lessons::prose::{self, Passage, RingPlace, Span};
 use ringscope_page::lessons::{LessonProgress, Shown};
 use ringscope_page::text;
 
@@ -53,6 +53,11 @@ fn marked(spans: &[Span], marks: &Marks<'_>) -> Html {
 /// Shows prose without links to the cluster.
 pub fn passages(passages: &[Passage]) -> Html {
     marked_passages(passages, &PLAIN)
+}
+
+/// The same for a text that was not parsed yet.
+pub fn markdown(text: &str) -> Html {
+    text.trim().split("\n\n").map(|it| passages(&prose::passages(it, &[]))).collect()
 }
 
 /// Shows prose of the open lesson. Events that have happened are links to their time, references to

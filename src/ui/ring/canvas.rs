@@ -37,6 +37,7 @@ impl Feature for RingCanvas {
 
     fn before_view(&self) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
+            painter.is_game = self.driver.stage().board().is_some();
             painter.carry(cargo(&self.driver.stage()));
         }
     }

@@ -97,8 +97,19 @@ fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) -
     first
 }
 
+/// Returns the classes and the style of a menu beside a point of the ring.
+pub(super) fn beside(place: Point) -> (Classes, String) {
+    let style = format!("left:{}%;top:{}%", tenths(place.x / 10.0), tenths(place.y / 10.0));
+    let class = classes!(
+        "message-menu",
+        (place.x > 500.0).then_some("to-the-left"),
+        (place.y > 500.0).then_some("upwards"),
+    );
+    (class, style)
+}
+
 /// Closes the menu on Escape. Stops all key events, so that they do not reach the ring.
-fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
+pub(super) fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
     let on_close = on_close.clone();
     Callback::from(move |event: KeyboardEvent| {
         event.stop_propagation();
@@ -134,12 +145,7 @@ pub(super) fn MessageMenu(props: &MenuProps) -> Html {
     };
     let delay = by.trim().parse().map(|by| Line::Delay { message: *message, by });
     let flight = driver.ask(FlightOf(*message));
-    let style = format!("left:{}%;top:{}%", tenths(place.x / 10.0), tenths(place.y / 10.0));
-    let class = classes!(
-        "message-menu",
-        (place.x > 500.0).then_some("to-the-left"),
-        (place.y > 500.0).then_some("upwards"),
-    );
+    let (class, style) = beside(*place);
     html! {
         <div {class} {style} role="dialog" aria-label={text!("Message {message}", message)}
             onkeydown={escape(on_close)}>

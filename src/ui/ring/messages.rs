@@ -45,6 +45,8 @@ pub struct MessagePainter {
     accent: String,
     /// Whether messages are drawn at a few fixed stations instead of moving, for reduced motion.
     is_still: bool,
+    /// In a game, all messages are drawn like those in focus.
+    pub(super) is_game: bool,
     sprites: Vec<Sprite>,
     paths: Paths,
     cargo: Vec<(MessageId, Cargo)>,
@@ -69,6 +71,7 @@ impl MessagePainter {
             bad: String::new(),
             accent: String::new(),
             is_still: false,
+            is_game: false,
             sprites: Vec::new(),
             paths: Paths::default(),
             cargo: Vec::new(),
@@ -120,6 +123,9 @@ impl MessagePainter {
         self.sprites.clear();
         let sprite = |motion| Sprite::of(&motion, look, &mut self.paths, self.is_still);
         self.sprites.extend(messages.filter_map(sprite));
+        if self.is_game {
+            self.sprites.iter_mut().for_each(|sprite| sprite.is_strong = true);
+        }
         if self.sprites.is_empty() && self.is_blank {
             return;
         }

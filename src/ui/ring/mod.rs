@@ -10,6 +10,7 @@
 //!   ground   token ranges: redrawn with the topology
 //! ```
 
+pub mod board;
 mod canvas;
 mod entries;
 mod ground;
@@ -67,7 +68,7 @@ use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::touch::{Highlight, Span};
 use ringscope_page::session::selection::Selection;
-use ringscope_page::session::{Action, Cursor};
+use ringscope_page::session::{Action, Cursor, IsGame};
 use ringscope_page::text;
 use ringscope_page::text::counts;
 use touch::Toucher;
@@ -152,6 +153,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
             } else {
                 <p class="ring-told" role="status">{ lit.words.clone() }</p>
             }
+            { board::menu(scene, layout, driver).unwrap_or_default() }
             if let Some(Opened { message, place, .. }) = *opened {
                 <MessageMenu {message} {place} driver={driver.clone()}
                              on_close={move |()| on_message.emit(None)} />
@@ -218,6 +220,10 @@ fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option
     let on_message = {
         let (opened, driver) = (opened.clone(), driver.clone());
         use_callback(*opened, move |message: Option<MessageId>, before| {
+            if driver.ask(IsGame) {
+                opened.set(None);
+                return driver.perform(Action::Select(message.map(Selection::Message)));
+            }
             let place = message.and_then(|message| RingCanvas::of(&driver).message_place(message));
             let was_playing =
                 before.map_or_else(|| driver.ask(Cursor).is_playing, |it| it.was_playing);

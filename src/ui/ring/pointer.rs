@@ -17,6 +17,7 @@ use crate::base::MessageId;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::ring::RingCanvas;
 use ringscope_page::drawing::geometry::{Point, SCENE};
+use ringscope_page::session::IsGame;
 
 /// Largest movement of the pointer, in CSS pixels, that still counts as a click.
 const STEADY_PX: f64 = 8.0;
@@ -100,8 +101,9 @@ fn message_listeners(
     let (root, handle, on_message) = (square.clone(), driver.clone(), on_message.clone());
     let clicked = listen(square, "click", move |event| {
         let Some(pointer) = event.dyn_ref::<MouseEvent>() else { return };
+        let has_own_menu = handle.ask(IsGame) && is_on(event, ".node");
         // The browser sends a click after a drag as well.
-        if dragged.take() || is_on(event, ".message-menu") {
+        if dragged.take() || has_own_menu || is_on(event, ".message-menu") {
             return;
         }
         let message = RingCanvas::of(&handle).message_at(scene_point(&root, pointer));

@@ -7,6 +7,7 @@
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use ringscope_page::address::{lesson_of_query, with_lesson};
+use ringscope_page::session::IsGame;
 use ringscope_page::share::TabWork;
 use ringscope_page::text;
 
@@ -24,7 +25,10 @@ pub fn keep_at_close(driver: &Handle) {
 
 /// Saves the current branch.
 pub fn keep(driver: &Handle) {
-    let Some((storage, key)) = storage_entry() else { return };
+    // The work was saved before a game took its place.
+    let Some((storage, key)) = storage_entry().filter(|_| !driver.ask(IsGame)) else {
+        return;
+    };
     let _ = storage.remove_item(&key);
     let Some(text) = driver.ask(TabWork) else { return };
     let failure = |why: &str| format!("{ERROR_PREFIX}{why}");

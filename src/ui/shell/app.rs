@@ -21,11 +21,12 @@ use crate::browser::files::DropZone;
 use crate::browser::host::Host;
 use crate::browser::ring::status::status;
 use crate::browser::ring::suggestions::{next_steps, present_steps};
-use crate::browser::ring::{RingCanvas, RingPicture};
+use crate::browser::ring::{RingCanvas, RingPicture, board};
 use crate::browser::views::timeline;
 use crate::browser::widgets::popovers::use_popovers;
 use crate::browser::{platform, share};
 use ringscope_page::address::Panel;
+use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
@@ -49,7 +50,11 @@ pub fn App(props: &AppProps) -> Html {
     use_keys(&driver, &layout);
     let on_node = {
         let driver = driver.clone();
-        use_callback((), move |node: NodeId, ()| driver.select(Some(Selection::Node(node))))
+        // In a game, a node has a menu in place of the inspector.
+        use_callback(view.scene.board.is_some(), move |node: NodeId, is_game| match is_game {
+            true => driver.perform(Action::Select(Some(Selection::Node(node)))),
+            false => driver.select(Some(Selection::Node(node))),
+        })
     };
     let page = Page { view: Rc::clone(&view), driver, layout, on_node };
     let has_timeline = page.layout.shows(Panel::Trace);
@@ -116,7 +121,7 @@ fn use_driver(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout)
     }
     // The ring or the timeline may have another scale now, so moving parts are repainted.
     let driver = driver.clone();
-    use_effect_with(Rc::clone(view), move |_| driver.paint());
+    use_effect(move || driver.paint());
 }
 
 /// The ring with its status and the suggested steps. On a narrow page, the timeline can replace the
@@ -137,7 +142,13 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                 />
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
-            if *layout.presents { { present_steps(&props) } } else { { next_steps(&props) } }
+            if let Some(board) = &page.view.scene.board {
+                { board::controls(board, &page.driver) }
+            } else if *layout.presents {
+                { present_steps(&props) }
+            } else {
+                { next_steps(&props) }
+            }
         </section>
     }
 }

@@ -16,7 +16,7 @@ use crate::browser::ring::suggestions::Suggestions;
 use crate::scenario::Line;
 use ringscope_page::later;
 use ringscope_page::ring::suggestions::actions;
-use ringscope_page::session::{Action, Cursor, lines};
+use ringscope_page::session::{Action, Cursor, IsGame, lines};
 
 /// The attribute of the root element that turns shortcuts off.
 pub const KEYS_OFF: &str = "data-keys-off";
@@ -96,6 +96,11 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
         " " | "k" => driver.perform(Action::PlayOrPause),
         "," => driver.perform(Action::StepBack),
         "." => driver.perform(Action::Step),
+        "u" if driver.ask(IsGame) => driver.perform(Action::Choose("undo".to_owned())),
+        "Escape" if driver.ask(IsGame) && layout.overlay.is_none() => {
+            driver.perform(Action::Select(None));
+            return false;
+        }
         "u" => drop(driver.run(&Line::Undo)),
         "[" => drop(driver.run(&lines::go_to("start"))),
         "]" => drop(driver.run(&lines::go_to_end())),

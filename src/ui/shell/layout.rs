@@ -13,7 +13,8 @@ use crate::browser::load::wanted::WantedAnomaly;
 use crate::browser::platform;
 use crate::browser::widgets::hooks::use_flag;
 use ringscope_page::address::{
-    Address, Destination, Panel, Place, Tab, lesson_of_query, run_of_fragment, with_tab,
+    Address, Destination, Panel, Place, Tab, challenge_of_query, lesson_of_query, run_of_fragment,
+    with_tab,
 };
 use ringscope_page::shell::places::{PLACES, opens_of_fragment, place_of};
 use ringscope_page::views::Kind;
@@ -185,6 +186,7 @@ fn first_tab(address: &Address, destination: Option<&Result<Destination, String>
         Some(Ok(Destination::Tab(tab))) => *tab,
         Some(Ok(Destination::Find(_))) => load::FIND,
         _ if lesson_of_query(&platform::query()).is_some() => lessons::LESSONS,
+        _ if challenge_of_query(&platform::query()).is_some() => lessons::CHALLENGES,
         _ if address.embed || is_returning => data::ITEM,
         _ => lessons::LESSONS,
     }

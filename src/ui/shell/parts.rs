@@ -10,15 +10,28 @@ use crate::browser::driver::{Driver, Feature, Handle};
 use crate::browser::platform::parts::{Part, part};
 use crate::browser::views::{self, Views};
 use crate::browser::widgets::{self, Draw, PlacePanels, TabPanel};
-use crate::browser::{cluster, data, files, history, inspector, lessons, load, platform, share};
+use crate::browser::{
+    challenges, cluster, data, files, history, inspector, lessons, load, platform, share,
+};
 use ringscope_page::address::Tab;
+use ringscope_page::lessons::{CHALLENGES, LESSONS};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::shell::places::place_of;
 use ringscope_page::shell::view::View;
 
 /// The panels of the five places, in the order of `ringscope_page::shell::places::PLACES`.
 static PLACES: [&PlacePanels; 5] =
-    [&lessons::PANELS, &data::PANELS, &cluster::PANELS, &load::PANELS, &history::PANELS];
+    [&LEARN, &data::PANELS, &cluster::PANELS, &load::PANELS, &history::PANELS];
+
+/// The only place with the tabs of two features.
+static LEARN: PlacePanels = PlacePanels {
+    tabs: &[
+        TabPanel::new(LESSONS, &lessons::LESSONS),
+        TabPanel::new(CHALLENGES, &challenges::PANEL).on_demand(),
+    ],
+    // A lesson has its own strip.
+    result: |_| Html::default(),
+};
 
 part!(HELP: Draw = help::help, in share);
 part!(pub MENU: fn(&Page) -> Html = menu::page_menu, in share);

@@ -13,6 +13,7 @@ use crate::browser::widgets::result_strip::{command_status, strip};
 use crate::browser::widgets::reveal::reveal_opened;
 use crate::browser::{platform, widgets};
 use ringscope_page::address::{Place, Tab};
+use ringscope_page::lessons::CHALLENGES;
 use ringscope_page::session::Action;
 use ringscope_page::shell::places::{PLACES, place_of, tabs as all_tabs};
 use ringscope_page::text;
@@ -66,10 +67,10 @@ fn places(page: &Page, open: Tab) -> Html {
     }
 }
 
-/// The tabs of the open place, if it has more than one.
+/// The tabs of the open place, if it has more than one. Those of Learn have links instead.
 fn tabs(page: &Page, open: Tab) -> Html {
     let tabs = page.layout.tabs_of(PLACES[place_of(open)]);
-    if tabs.len() < 2 {
+    if tabs.len() < 2 || tabs.contains(&CHALLENGES) {
         return Html::default();
     }
     let tab = |tab: &Tab| {

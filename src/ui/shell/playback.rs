@@ -47,6 +47,10 @@ impl Feature for TimeDisplay {
         }
     }
 
+    fn before_view(&self) {
+        self.paint(&self.driver.stage());
+    }
+
     fn paint(&self, stage: &Stage) {
         let time = text::number(time_text(stage.cursor_us()));
         if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
@@ -107,7 +111,9 @@ pub fn playback(page: &Page) -> Html {
             { slider(view, driver) }
             <span id="clock" class="clock" ref={display.clock.clone()}></span>
             { speed("speed", view, driver) }
-            { if view.history_bar.is_at_end { skip(view, driver) } else { to_end(driver) } }
+            if view.scene.board.is_none() {
+                { if view.history_bar.is_at_end { skip(view, driver) } else { to_end(driver) } }
+            }
             if *page.layout.presents { { leave(page) } } else if page.is_bare() { { page_menu(page) } }
         </section>
     }

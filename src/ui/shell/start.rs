@@ -7,8 +7,8 @@ use super::app::{App, AppProps};
 use super::languages::{self, speak};
 use crate::browser::driver::failure;
 use crate::browser::share::InitialRun;
-use crate::browser::{lessons, platform};
-use ringscope_page::address::lesson_of_query;
+use crate::browser::{challenges, lessons, platform};
+use ringscope_page::address::{challenge_of_query, lesson_of_query};
 use ringscope_page::text;
 use ringscope_page::text::language::Language;
 
@@ -23,6 +23,8 @@ pub fn mount() {
         let InitialRun { driver, messages } = InitialRun::of_address().await;
         if lesson_of_query(&platform::query()).or_else(platform::entry_note).is_some() {
             lessons::enter(&driver).await;
+        } else if challenge_of_query(&platform::query()).is_some() {
+            challenges::enter(&driver).await;
         }
         root.set_inner_html("");
         yew::Renderer::<LocalizedApp>::with_root_and_props(root, AppProps { driver, messages })

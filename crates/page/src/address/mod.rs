@@ -9,6 +9,7 @@
 //!   #compare=…             the text of a comparison: see `comparison`
 //!   ?view=merkle           the view beside the ring: see `views`
 //!   ?lesson=05-stale-read  opens a lesson, by its name or address
+//!   ?challenge=one-copy    the same for a challenge; &moves= plays a solution
 //! ```
 //!
 //! An invalid value is reported to the user and ignored. Unknown parameters, such as `utm_source`,
@@ -165,7 +166,7 @@ impl Address {
                 }
             }
         }
-        if lesson_of_query(query).is_some() {
+        if lesson_of_query(query).is_some() || challenge_of_query(query).is_some() {
             // A lesson in the address needs the panel for lessons, even if `show` or `hide` removes
             // it.
             let shown = std::mem::replace(&mut panels, Panel::ALL.to_vec());
@@ -180,14 +181,37 @@ pub fn lesson_of_query(query: &str) -> Option<String> {
     pairs(query).find(|(name, _)| *name == "lesson").map(|(_, value)| value)
 }
 
-/// Returns the query with another lesson, or with none. Its other parameters stay.
+/// The challenge in a query, by name or address, and the moves to play.
+pub fn challenge_of_query(query: &str) -> Option<(String, Option<String>)> {
+    let value = |wanted| pairs(query).find(|(name, _)| *name == wanted).map(|(_, value)| value);
+    Some((
+        value("challenge")?,
+        value("moves").map(|moves| moves.replace('.', " ").replace('_', ",")),
+    ))
+}
+
+/// Returns the query with another lesson, or with none, and without a challenge. Its other parameters
+/// stay.
 pub fn with_lesson(query: &str, lesson: Option<&str>) -> String {
-    let is_other = |parameter: &&str| !matches!(parameter.split('=').next(), Some("" | "lesson"));
-    let lesson = lesson.map(|lesson| format!("lesson={}", encoded(lesson)));
-    let others = query.trim_start_matches('?').split('&').filter(is_other);
-    others.chain(lesson.as_deref()).fold(String::new(), |query, parameter| {
+    with_learning(query, &[("lesson", lesson)])
+}
+
+/// The same for a challenge. Its moves are written so that they need no escapes.
+pub fn with_challenge(query: &str, challenge: Option<&str>, moves: Option<&str>) -> String {
+    let moves = moves.map(|moves| moves.replace(", ", "_").replace(' ', "."));
+    with_learning(query, &[("challenge", challenge), ("moves", moves.as_deref())])
+}
+
+fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
+    let is_other =
+        |it: &&str| !matches!(it.split('=').next(), Some("" | "lesson" | "challenge" | "moves"));
+    let own = parameters
+        .iter()
+        .filter_map(|(name, value)| Some(format!("{name}={}", encoded((*value)?))));
+    let others = query.trim_start_matches('?').split('&').filter(is_other).map(str::to_owned);
+    others.chain(own).fold(String::new(), |query, parameter| {
         let separator = if query.is_empty() { "?" } else { "&" };
-        query + separator + parameter
+        query + separator + &parameter
     })
 }
 

@@ -41,10 +41,12 @@ use crate::address::{Panel, Place, Tab};
 use crate::later;
 
 pub const LESSONS: Tab = Tab::new("lessons", later!("Lessons"), &[Panel::Lessons]);
+/// The two tabs lead to each other by links: a lesson needs the room of a row of tabs.
+pub const CHALLENGES: Tab = Tab::new("challenges", later!("Challenges"), &[Panel::Lessons]);
 
 pub const PLACE: Place = Place {
     id: "learn",
     label: later!("Learn"),
     icon: "M2.5 7L10 3.5 17.5 7 10 10.5zM5.5 8.8V13c2 2 7 2 9 0V8.8",
-    tabs: &[LESSONS],
+    tabs: &[LESSONS, CHALLENGES],
 };

@@ -11,8 +11,8 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::find;
 use super::work::Work;
+use super::{defence, find};
 use ringscope_lab::Search;
 
 /// A computation in the background.
@@ -20,11 +20,16 @@ use ringscope_lab::Search;
 pub enum Task {
     /// Its reports are [`find::Report`]s.
     Find(Search),
+    /// The text of a challenge, and one of its fixes. Its reports are [`defence::Report`]s.
+    Defend { challenge: String, fix: usize },
 }
 
 /// Begins a [`Task`], encoded with [`postcard`]. None if it is from another version of the page.
 pub fn begin(task: &[u8]) -> Option<Box<dyn Work>> {
     match postcard::from_bytes(task).ok()? {
         Task::Find(search) => Some(Box::new(find::Searching::new(search))),
+        Task::Defend { challenge, fix } => {
+            Some(Box::new(defence::Defending::new(&challenge, fix)?))
+        }
     }
 }

@@ -4,6 +4,7 @@
 pub mod activity;
 pub mod background;
 pub mod comparison;
+pub mod defence;
 pub mod find;
 pub mod work;
 

@@ -27,6 +27,15 @@ pub struct Headline {
 
 impl Headline {
     pub fn of(stage: &Stage, scene: &Scene) -> Self {
+        if let Some(mut status) = scene.board.as_ref().map(|board| board.status.clone()) {
+            if !stage.playing && !stage.history().is_at_end() {
+                status = plain(
+                    text!("Viewing an earlier time"),
+                    text!("Play returns to the current turn. Undo takes back a move."),
+                );
+            }
+            return Self { words: format!("{}. {}", status.title, status.detail), status };
+        }
         let story = scene.story.as_deref();
         let mut status = match (stage.act_shown(), story) {
             (Some((act, number, count)), _) => {

@@ -139,7 +139,7 @@ impl Room {
             let name = match *client {
                 it if is_load(it) => text!("workload").to_owned(),
                 it if it.0 == 0 => text!("client").to_owned(),
-                it => it.to_string(),
+                it => scene.client_name(it),
             };
             let rows = vec![Row::new(Kind::Client, Tone::Plain, name)];
             let (centre, size) = (client_point(index, clients.len()), self.size(&rows, 0));
@@ -149,7 +149,8 @@ impl Room {
     }
 
     fn place_notes(&mut self, scene: &Scene, form: Form) {
-        let Some(item) = &scene.item else { return };
+        // A game lists what its clients do, and needs the room for its messages.
+        let (Some(item), None) = (&scene.item, &scene.board) else { return };
         // Among several clients, a distant note would seem to be another one's.
         let reach = if scene.clients.all().len() > 1 { NEAR } else { 4.0 * NEAR };
         for (index, client) in scene.clients.all().iter().enumerate() {

@@ -20,6 +20,7 @@ pub fn flights(stage: &Stage) -> impl Iterator<Item = Motion> {
     under_way.chain(lost).filter(move |motion| {
         !is_still
             && (stage.shows_gossip
+                || (motion.flight.kind == MessageKind::Index && stage.board().is_some())
                 || (!is_quiet(motion.flight.kind) && (!loads || is_own(motion.flight.request))))
     })
 }

@@ -10,8 +10,8 @@ use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
-use crate::session::Stage;
 use crate::session::selection::Selection;
+use crate::session::{Board, Stage};
 use crate::story::Story;
 use crate::text;
 use ringscope_engine::balancer::Policy;
@@ -116,6 +116,8 @@ pub struct Scene {
     /// The items of each node, without index entries, by node number.
     pub item_counts: Vec<usize>,
     pub clients: Clients,
+    /// The game that is played on the ring.
+    pub board: Option<Rc<Board>>,
 }
 
 impl PartialEq for Scene {
@@ -136,11 +138,17 @@ impl PartialEq for Scene {
             && self.hot == other.hot
             && self.item_counts == other.item_counts
             && self.clients == other.clients
+            && self.board == other.board
             && self.lists == other.lists
     }
 }
 
 impl Scene {
+    pub fn client_name(&self, client: ClientId) -> String {
+        let name = self.board.as_ref().and_then(|board| board.name(client));
+        name.cloned().unwrap_or_else(|| client.to_string())
+    }
+
     /// Returns the scene to draw until the next event.
     pub fn of(stage: &Stage) -> Self {
         let focus = stage.focused_item().map(|key| Focus::of(stage.world(), key));
@@ -151,6 +159,7 @@ impl Scene {
         Self {
             stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
             clients: clients(stage, requests),
+            board: stage.board().cloned(),
             items: Items::of(stage.world()),
             hot: hot(stage),
             item_counts: nodes.iter().map(|it| count_on(stage.world(), it.node)).collect(),
@@ -217,6 +226,9 @@ impl Scene {
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest
 /// requests about the item in focus.
 fn clients(stage: &Stage, requests: &[Story]) -> Clients {
+    if let Some(board) = stage.board() {
+        return Clients::of((1..=board.clients.len() as u16).map(ClientId));
+    }
     let of = |story: &Story| story.client_request.client;
     let workload = stage.world().has_workload().then_some(ClientId::of_workload(WorkloadId(0), 0));
     let earlier = requests.iter().rev().map(of).filter(|it| !it.is_service() && !is_load(*it));

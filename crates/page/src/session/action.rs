@@ -44,11 +44,21 @@ pub enum Action {
     /// Returns to the cluster that was replaced last.
     BringBack,
     StopLoading,
+    /// Passes the id of one of the board's choices to its game.
+    Choose(String),
 }
 
 impl Stage {
     pub fn perform(&mut self, action: Action) {
+        let is_turn = self.board().is_some() && self.history.is_at_end();
         match action {
+            Action::Choose(id) => self.table.chosen = Some(id),
+            Action::Reset if self.board().is_some() => {
+                self.table.chosen = Some("restart".to_owned())
+            }
+            Action::Step if is_turn => self.table.chosen = Some("next".to_owned()),
+            Action::Step if self.board().is_some() => self.step_on_board(),
+            Action::PlayOrPause if is_turn => self.table.chosen = Some("run".to_owned()),
             Action::PlayOrPause if self.playing && !self.is_animating() => self.play_again(),
             Action::PlayOrPause => self.set_playing(!self.playing),
             Action::SetPlaying(playing) => self.set_playing(playing),

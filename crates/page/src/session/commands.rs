@@ -88,6 +88,9 @@ impl Stage {
 
     pub(crate) fn carry_out(&mut self, line: &Line, client: ClientId) -> Result<Done> {
         let follow_up = |act| Ok((act, String::new(), None));
+        if let Line::Run { .. } | Line::Step(_) | Line::Forward(_) | Line::Call { .. } = line {
+            self.check_board()?;
+        }
         if let Line::Run { .. } | Line::Step(_) | Line::Call { .. } = line
             && self.history.is_live()
         {
@@ -159,6 +162,7 @@ impl Stage {
     }
 
     pub(super) fn apply(&mut self, command: Command) -> Result<Option<RequestId>> {
+        self.check_board()?;
         let key = match &command {
             Command::Request(request) | Command::RequestVia(_, request) => {
                 request.item().map(|_| self.world().key_for(request))

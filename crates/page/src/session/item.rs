@@ -48,10 +48,12 @@ impl Stage {
     /// Returns an item as it is at the cursor. `replicas` are its copies.
     pub(crate) fn item_state(&self, key: &ItemKey, replicas: &[Replica]) -> ItemState {
         let (branch, end) = (self.history.branch().id, self.history.moment().events);
-        let continues = |(log, of, next): &(Rc<ItemLog>, BranchId, EventSeq)| {
-            log.key == *key && *of == branch && *next <= end
-        };
         let (events, mut indexes) = (self.history.events(), self.items.indexes.borrow_mut());
+        // After a jump over events that are not kept, a request would stay open for ever.
+        let first = events.first().unwrap_or_default();
+        let continues = |(log, of, next): &(Rc<ItemLog>, BranchId, EventSeq)| {
+            log.key == *key && *of == branch && (first..=end).contains(next)
+        };
         let known = indexes.iter().position(|(of, other, _)| (*of, other) == (branch, key));
         let mut index = known.map(|at| indexes.remove(at).2).unwrap_or_default();
         let (mut log, _, next) = self.items.log.take().filter(continues).unwrap_or_else(|| {

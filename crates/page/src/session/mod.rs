@@ -10,6 +10,7 @@
 //! | `requests` | the user's latest requests, the focus and the selection |
 //! | `item` | the log of the item in focus |
 //! | `journal` | what each view remembers of the events |
+//! | `board` | the run and the choices of a game |
 //! | `demo` | commands that are played in captioned steps |
 //! | [`transcript`] | the command history |
 //! | `calls` | requests of DynamoDB's API that wait for the cluster |
@@ -21,6 +22,7 @@
 //! Must not depend on: any feature. Features read the stage through a [`Query`].
 
 mod action;
+mod board;
 mod calls;
 mod commands;
 mod demo;
@@ -51,6 +53,7 @@ mod waiting;
 use std::rc::Rc;
 
 pub use action::Action;
+pub use board::{Board, Choice, IsGame};
 pub use calls::Response;
 pub use commands::{Done, FollowUp};
 pub use demo::Act;
@@ -102,6 +105,7 @@ pub struct Stage {
     items: item::Items,
     journals: journal::Journals,
     demo: Option<demo::Demo>,
+    table: board::Table,
     pub transcript: Transcript,
     loading: loading::Loading,
     /// For each branch, the event up to which the command history has been written.
@@ -143,6 +147,7 @@ impl Stage {
             items: item::Items::default(),
             journals: journal::Journals::default(),
             demo: None,
+            table: board::Table::default(),
             transcript: Transcript::default(),
             loading: loading::Loading::default(),
             comparison: None,

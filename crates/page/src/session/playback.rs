@@ -37,9 +37,9 @@ impl Stage {
         self.playing && (self.is_scripted() || !self.is_at_rest() || self.loads())
     }
 
-    /// Whether a line of a lesson or a demonstration is being played.
+    /// Whether a line of a lesson, a demonstration or a game is being played.
     fn is_scripted(&self) -> bool {
-        self.line.is_some() || self.demo.is_some()
+        self.line.is_some() || self.demo.is_some() || self.board().is_some()
     }
 
     /// Whether time passes as fast as possible, because much data is written: sample data, or a
@@ -77,6 +77,9 @@ impl Stage {
     pub fn frame(&mut self, elapsed_ms: f64, time_left: &mut dyn FnMut() -> bool) -> bool {
         if !self.playing {
             return false;
+        }
+        if self.board().is_some() {
+            return self.glide(elapsed_ms);
         }
         let waits = self.requests.has_open();
         // A request that waits for a paused node does not complete by itself: it must not hold up
@@ -192,6 +195,9 @@ impl Stage {
     pub fn hop(&mut self, time_left: &mut dyn FnMut() -> bool) -> bool {
         if !self.playing {
             return false;
+        }
+        if self.board().is_some() {
+            return self.glide(f64::INFINITY);
         }
         // A hop comes sooner at a higher speed.
         let has_ended = self.advance_demo(HOP_MS / self.pace.speed.factor());

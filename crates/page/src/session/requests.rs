@@ -5,6 +5,7 @@ use crate::story::Story;
 use ringscope_engine::base::{EventSeq, RequestId};
 use ringscope_engine::sim::Event;
 use ringscope_engine::storage::ItemKey;
+use ringscope_engine::travel::BranchId;
 
 /// Largest number of requests whose [`Story`] is kept.
 pub(super) const STORIES_KEPT: usize = 50;
@@ -13,6 +14,9 @@ pub(super) const STORIES_KEPT: usize = 50;
 pub(super) struct Requests {
     /// Ordered by request id.
     pub stories: Vec<Story>,
+    /// Complete ones after the cursor, and their branch. Building one again would read all events
+    /// since its start.
+    later: Option<(BranchId, Vec<Story>)>,
     /// The request in focus.
     pub focused: Option<RequestId>,
     /// The item in focus on the ring.
@@ -108,6 +112,22 @@ impl Requests {
             self.key = story.client_request.item().cloned();
         }
         self.focused = focused.map(|story| story.request);
+    }
+
+    /// Keeps the stories that are complete before an event, in any order.
+    pub fn keep_complete(&mut self, branch: BranchId, now: EventSeq) {
+        let later = self.later.take().filter(|(of, _)| *of == branch);
+        let mut all = later.map(|(_, stories)| stories).unwrap_or_default();
+        for story in self.stories.drain(..).filter(Story::is_over) {
+            match all.iter_mut().find(|it| it.first == story.first) {
+                Some(known) if known.last < story.last => *known = story,
+                Some(_) => {}
+                None => all.push(story),
+            }
+        }
+        self.stories.extend(all.extract_if(.., |story| story.last < now));
+        all.truncate(STORIES_KEPT);
+        self.later = Some((branch, all));
     }
 
     pub fn forget_oldest(&mut self) {

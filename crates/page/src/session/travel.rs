@@ -213,7 +213,7 @@ impl Stage {
         self.cursor_us = self.world().now().0 as f64;
         self.pace.set_network(self.world().network());
         self.forget_changes();
-        self.requests.stories.retain(|story| story.is_over() && story.last < now);
+        self.requests.keep_complete(self.history.branch().id, now);
         self.rebuild_requests(now);
         self.requests.focus_anew();
         self.find_news(now);

@@ -88,6 +88,6 @@ mod tests {
     fn a_fragment_opens_a_tab_or_lists_the_names() {
         assert_eq!(opens_of_fragment("#panel=console"), Some(Ok(Destination::Tab(data::ITEM))));
         let error = opens_of_fragment("#panel=nope").expect("it has a name").unwrap_err();
-        assert!(error.contains("panel=nope: choose among lessons, item"), "{error}");
+        assert!(error.contains("panel=nope: choose among lessons, challenges"), "{error}");
     }
 }

@@ -7,6 +7,7 @@ use super::{Finder, Progress, back, words};
 use crate::lab::{
     Alternative, CLIENTS, FAULTS, Finding, REQUESTS, RequestInIncident, Rules, Search,
 };
+use ringscope_page::challenges::words::fault;
 use ringscope_page::load::find::Report;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
@@ -54,7 +55,7 @@ fn found(finding: &Finding, progress: &Progress, finder: &Finder) -> Html {
                 <p>{ text!("It took no fault.") }</p>
             } else {
                 <h4>{ text!("Faults in this run") }</h4>
-                <ol id="find-moves">{ for finding.moves.iter().map(|it| html! { <li>{ words::fault(*it) }</li> }) }</ol>
+                <ol id="find-moves">{ for finding.moves.iter().map(|it| html! { <li>{ fault(*it, &[]) }</li> }) }</ol>
             }
             if finder.shows_found_run() {
                 <p class="hint">

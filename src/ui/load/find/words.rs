@@ -1,12 +1,11 @@
 //! The texts of the Find tab.
 
-use crate::lab::{Alternative, Anomaly, Finding, Incident, Move, MoveKind, RequestInIncident};
+use crate::lab::{Alternative, Anomaly, Finding, Incident, MoveKind, RequestInIncident};
 use crate::node::QuorumMode;
 use crate::sim::ClusterConfig;
 use ringscope_page::cluster::network_name;
 use ringscope_page::text;
 use ringscope_page::text::counts;
-use ringscope_page::text::protocol::message_name;
 
 /// The field's name for an anomaly.
 pub fn name(anomaly: Anomaly) -> &'static str {
@@ -99,29 +98,6 @@ pub fn incident(finding: &Finding) -> String {
             "All nodes have been up and connected for a minute, but {node} still has an old version.",
             node
         ),
-    }
-}
-
-/// Describes a move of the adversary.
-pub fn fault(made: Move) -> String {
-    match made {
-        Move::Delay(hop) | Move::Drop(hop) => {
-            let (name, from, to) = (message_name(hop.kind), hop.from, hop.to);
-            let message = text!("{name} from {from} to {to}", name, from, to);
-            match made.kind() {
-                MoveKind::Delay => text!("Delayed: {message}", message),
-                _ => text!("Dropped: {message}", message),
-            }
-        }
-        Move::Crash(node) => text!("{node} crashes", node),
-        Move::Restart(node) => text!("{node} restarts", node),
-        Move::Isolate(node) => text!("A network partition isolates {node}", node),
-        Move::Heal => text!("The network heals").to_owned(),
-        Move::Pause(node) => text!("{node} pauses", node),
-        Move::Resume(node) => text!("{node} resumes", node),
-        Move::ClockAhead(node) => text!("The clock of {node} is ahead", node),
-        Move::ClockBehind(node) => text!("The clock of {node} is behind", node),
-        Move::Wipe(node) => text!("{node} loses its disk", node),
     }
 }
 

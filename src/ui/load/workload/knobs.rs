@@ -91,6 +91,8 @@ const VISIBLE_PER_SECOND: f64 = 4.0;
 
 #[derive(Properties, PartialEq)]
 pub(super) struct KnobsProps {
+    /// The label of the current speed.
+    pub speed: &'static str,
     pub driver: Handle,
     /// The running workload that started last.
     pub newest: Option<WorkloadId>,
@@ -173,7 +175,7 @@ pub(super) fn Knobs(props: &KnobsProps) -> Html {
                     <button id="start-workload" type="submit" class="primary">{ text!("Start workload") }</button>
                 </div>
             </details>
-            if let Some(speed) = *new_speed {
+            if let Some(speed) = new_speed.filter(|speed| *speed == props.speed) {
                 <p class="hint" role="status">
                     { text!("Speed set to {speed} to make requests visible. You can change it \
                        below the ring.", speed = text::of(speed)) }

@@ -23,7 +23,7 @@ pub fn WorkloadPanel(props: &PanelProps) -> Html {
     let newest = view.workloads.last().map(|running| running.id);
     html! {
         <>
-            <Knobs driver={driver.clone()} {newest} has_results={live::has_started(view)} />
+            <Knobs speed={props.view.pace.speed.label()} driver={driver.clone()} {newest} has_results={live::has_started(view)} />
             { running_workloads(&view.workloads, driver) }
             if !is_hidden { { live::tiles(view) } }
             if !is_hidden { <Live view={view.clone()} driver={driver.clone()} /> }

@@ -134,8 +134,9 @@ fn diagram(story: &Story, size: [u32; 2], props: &TimelineProps) -> Html {
     html! {
         <svg class="timeline-picture" viewBox={format!("0 0 {width} {height}")} role="group"
             aria-label={text!("Messages of request {request}. {words}", request = story.request, words)}>
-            { for axis(&frame) }
-            { for frame.lanes.iter().map(|lane| line(lane, &frame)) }
+            // Each list is one child. Otherwise another length would replace all elements before it.
+            { Html::from_iter(axis(&frame)) }
+            { Html::from_iter(frame.lanes.iter().map(|lane| line(lane, &frame))) }
             { quorum }
             <g class="timeline-arrows">
                 { for story.arrows.iter().map(|message| arrow(message, &frame)) }
@@ -144,12 +145,12 @@ fn diagram(story: &Story, size: [u32; 2], props: &TimelineProps) -> Html {
                 <path d={format!("M{} 0H{}", tenths(frame.side() - 6.0), tenths(frame.width))} />
                 <path class="timeline-handle" d={format!("M{} 0l-9 -6v12z", tenths(frame.side() - 2.0))} />
             </g>
-            { for stored }
-            { for votes }
-            { for story.arrows.iter().filter_map(|it| Some(arrow_label(it, story.label(it)?, &frame, &mut placer))) }
+            { Html::from_iter(stored) }
+            { Html::from_iter(votes) }
+            { Html::from_iter(story.arrows.iter().filter_map(|it| Some(arrow_label(it, story.label(it)?, &frame, &mut placer)))) }
             { quorum_label }
             { answer }
-            { for frame.lanes.iter().map(|lane| head(lane, &frame, on_node)) }
+            { Html::from_iter(frame.lanes.iter().map(|lane| head(lane, &frame, on_node))) }
         </svg>
     }
 }

@@ -227,7 +227,7 @@ impl Sheet<'_> {
         words.extend(self.item.written_by(story).filter(|_| !story.is_delete()).map(|it| it.short));
         let mut title = words.join(" ");
         if request.client.0 != 0 {
-            title = format!("{}: {title}", request.client);
+            title = format!("{}: {title}", self.scene.client_name(request.client));
         } else if let Some(quorum) = story.quorum() {
             title += &format!(", {}", quorum.replace('\u{a0}', ""));
         }

@@ -1,0 +1,164 @@
+//! The stage as the board of a game. It shows a run that is computed elsewhere, takes no commands, and
+//! offers the game's choices on the ring.
+
+use std::rc::Rc;
+
+use super::selection::Selection;
+use super::{Query, Stage};
+use crate::story::Status;
+use crate::text;
+use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
+use ringscope_engine::sim::World;
+use ringscope_engine::travel::{BranchId, Target};
+
+/// Real time in which a message crosses the ring, in milliseconds.
+const FLIGHT_MS: f64 = 450.0;
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub struct Board {
+    /// The names of the clients, whose numbers begin at 1.
+    pub clients: Vec<String>,
+    pub status: Status,
+    pub choices: Vec<Choice>,
+    /// The titles of the new messages, and of the nodes that have choices.
+    pub titles: Vec<(Selection, String)>,
+}
+
+/// A button: in the menu of a message or a node, or else below the ring.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Choice {
+    pub subject: Option<Selection>,
+    /// Its name for the game.
+    pub id: String,
+    pub label: String,
+    pub is_enabled: bool,
+}
+
+#[derive(Default)]
+pub(super) struct Table {
+    board: Option<(BranchId, Rc<Board>)>,
+    /// The id of a choice that the game has not taken yet.
+    pub chosen: Option<String>,
+}
+
+impl Board {
+    pub fn name(&self, client: ClientId) -> Option<&String> {
+        self.clients.get(usize::from(client.0).checked_sub(1)?)
+    }
+}
+
+/// Whether the stage shows a game.
+pub struct IsGame;
+
+impl Query for IsGame {
+    type View = bool;
+
+    fn view(self, stage: &Stage) -> bool {
+        stage.board().is_some()
+    }
+}
+
+impl Stage {
+    /// The board, while the stage shows the branch of a game.
+    pub fn board(&self) -> Option<&Rc<Board>> {
+        let (branch, board) = self.table.board.as_ref()?;
+        (*branch == self.history.branch().id && !self.loads()).then_some(board)
+    }
+
+    pub fn take_choice(&mut self) -> Option<String> {
+        self.table.chosen.take()
+    }
+
+    /// Shows a run. If it continues the one on the board, the new part is played.
+    ///
+    /// # Errors
+    /// If the run cannot be repeated from its configuration.
+    pub fn show_on_board(&mut self, run: &World, board: Board) -> Result<()> {
+        let (shown, before) = (self.history.branch(), self.world().now());
+        let continues = self.board().is_some()
+            && self.world().initial_config() == run.initial_config()
+            && shown.end.at <= run.now()
+            && shown.run().since(0).eq(run.run().since(0).take(shown.run().len()))
+            && run.run().since(shown.run().len()).all(|step| shown.end.at <= step.at);
+        if continues {
+            self.history.go(&Target::End)?;
+        } else {
+            self.replace(World::new(*run.initial_config())?);
+            self.clear_board();
+            // If the name is taken, the branch keeps the one that it has.
+            let _ = self.rename_branch("challenge");
+        }
+        for step in run.run().since(self.world().run().len()) {
+            self.record_until(step.happenings, step.at);
+            // The last item of the setup stays in focus, also during a query.
+            let of_setup = step.command.request().filter(|it| it.client == ClientId(0));
+            of_setup.into_iter().for_each(|request| self.focus(request.key.clone()));
+            self.history.begin_line();
+            self.history.apply(step.command)?;
+        }
+        self.record_until(run.happenings(), run.now());
+        if continues && before < run.now() {
+            self.history.go(&Target::At(before))?;
+        }
+        self.select(None);
+        self.arrive();
+        self.set_playing(!self.history.is_at_end());
+        self.announcement = format!("{}. {}", board.status.title, board.status.detail);
+        self.table.board = Some((self.history.branch().id, Rc::new(board)));
+        Ok(())
+    }
+
+    fn record_until(&mut self, steps: u64, at: VirtualTime) {
+        self.history.run_while(|world| world.happenings() < steps);
+        if self.world().now() < at {
+            self.history.run_until(at);
+        }
+    }
+
+    /// Ends the game, and deletes its branch unless that is shown.
+    pub fn clear_board(&mut self) {
+        let id = self.table.board.take().map(|(branch, _)| branch);
+        let branch = self.history.branches().iter().find(|branch| Some(branch.id) == id);
+        if let Some(name) = branch.map(|branch| branch.name.clone()) {
+            let _ = self.history.discard(&name);
+        }
+    }
+
+    /// Plays the board's run for one frame, at most to its end. Time without messages is skipped.
+    pub(super) fn glide(&mut self, elapsed_ms: f64) -> bool {
+        let flight_us = self.world().network().typical_us() as f64;
+        let end = self.history.branch().end.at;
+        let mut cursor_us =
+            self.cursor_us + flight_us * elapsed_ms * self.pace.speed.factor() / FLIGHT_MS;
+        // Only the flights that begin and end a long wait are played.
+        if self.world().next_motion_at().is_none_or(|at| at.0 as f64 > cursor_us + flight_us) {
+            let next = self.history.branch().run().since(self.world().run().len()).next();
+            let next =
+                next.map_or(end, |step| step.at).min(self.world().next_motion_at().unwrap_or(end));
+            cursor_us = cursor_us.max(next.0 as f64 - flight_us);
+        }
+        self.cursor_us = cursor_us.min(end.0 as f64);
+        let until = Some(VirtualTime(self.cursor_us as u64));
+        while !self.history.is_at_end() && self.history.next_at() <= until && self.history.step() {}
+        self.playing = !self.history.is_at_end();
+        self.catch_up_with_events()
+    }
+
+    /// Goes forward by one simulation step in the past of the board's run.
+    pub(super) fn step_on_board(&mut self) {
+        self.set_playing(false);
+        self.history.step();
+        self.cursor_us = self.world().now().0 as f64;
+        self.catch_up_with_events();
+    }
+
+    /// Refuses to change the run of a game.
+    pub(super) fn check_board(&self) -> Result<()> {
+        match self.board() {
+            Some(_) => {
+                Err(Error::refused(text!("a challenge allows only its own moves: leave it first")))
+            }
+            None => Ok(()),
+        }
+    }
+}

@@ -1,0 +1,124 @@
+// Learn → Challenges: each is won and fixed by clicks, and one also by keyboard and on a phone.
+
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { after, afterEach, before } from "node:test";
+import { openLoaded } from "./page.mjs";
+import { closePages, launch, newPage, open, test } from "./support.mjs";
+
+let browser;
+before(async () => {
+  browser = await launch();
+});
+after(() => browser?.close());
+afterEach(closePages);
+
+const file = (name) => readFileSync(new URL(`../../lessons/challenges/${name}`, import.meta.url), "utf8");
+const NAMES = file("list.txt").match(/^[\w-]+(?=\.md)/gm);
+
+const choice = (page, id) => page.locator(`[data-choice="${id}"]`).first();
+const status = (page, text) => page.locator("#status b", { hasText: text }).waitFor();
+const stars = (page, count) => page.locator(`.challenge .stars[aria-label^="${count} "]`).waitFor();
+const click = (button) => button.click();
+
+/** Makes the moves of a challenge's solution, and delivers the messages of each turn. */
+async function win(page, name, use = click) {
+  const moves = /```solution\n(.*)/.exec(file(`${name}.md`))[1].split(", ");
+  let turn = 1;
+  for (const move of moves) {
+    for (; turn < Number.parseInt(move, 10); turn += 1) await use(choice(page, "next"));
+    await use(choice(page, move));
+  }
+  await use(choice(page, "run"));
+  await status(page, `Broken in ${moves.length} move`);
+  await stars(page, 2);
+}
+
+async function fix(page, name, use = click) {
+  const holds = file(`${name}.md`).match(/^(holds|fails)(?=:)/gm).indexOf("holds");
+  await use(page.locator(".challenge-fix").nth(holds));
+  await page.getByText("Survived 2,000 runs, and theory agrees").waitFor();
+  await stars(page, 3);
+}
+
+for (const name of NAMES) {
+  test(`${name} is won in par, and fixed`, async () => {
+    const page = await newPage(browser);
+    await open(page, `?challenge=${name}&speed=4`);
+    await win(page, name);
+    await fix(page, name);
+    assert.deepEqual(page.complaints, []);
+  });
+}
+
+test("the first group is played by keyboard at 390 px, and its stars are kept and exported", async () => {
+  const page = await newPage(browser, { viewport: { width: 390, height: 844 } });
+  const press = (button) => button.press("Enter");
+  await open(page, `?challenge=${NAMES[0]}&speed=4`);
+  for (const name of NAMES.slice(0, 4)) {
+    await win(page, name, press);
+    await fix(page, name, press);
+    assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
+    await press(page.locator("#next-challenge"));
+    await stars(page, 0);
+  }
+  await page.reload();
+  await page.click("#all-challenges");
+  await page.getByText(`12 of ${3 * NAMES.length} stars`).waitFor();
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#export-stars")]);
+  assert.match(readFileSync(await download.path(), "utf8"), /^challenge,broken,par,fixed\nyesterdays-news,1,1,1\n/);
+});
+
+test("a node has its moves in a menu on the ring, and Back returns to the player's own cluster", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page, "?nodes=7");
+  await page.click("#open-challenges");
+  await page.click("#play-two-is-enough");
+  await status(page, "Turn 1");
+  const canvas = await page.locator(".ring-messages").elementHandle();
+  await page.locator('.ring [aria-label^="Node C"]').click();
+  await page.locator(".message-menu").waitFor();
+  assert.ok(await canvas.evaluate((element) => element.isConnected), "the messages stay visible");
+  await page.click('.message-menu [data-choice="1 crash C"]');
+  await page.locator('.ring [aria-label^="Node C"][aria-label*=", down"]').waitFor();
+  await choice(page, "run").click();
+  await status(page, "Goal not reached");
+  await page.goBack();
+  await page.locator("#cluster-chip > summary", { hasText: "7 nodes" }).waitFor();
+  await page.locator("#all-stars").waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
+test("the attack on a tempting fix can be watched, and so can a shared solution, which wins no star", async () => {
+  const page = await newPage(browser);
+  await open(page, "?challenge=yesterdays-news&speed=4");
+  await win(page, "yesterdays-news");
+  await page.getByRole("button", { name: "(R = 2)" }).click();
+  await page.click("#watch-attack");
+  await status(page, "The fix does not hold");
+  await stars(page, 2);
+  const { search } = new URL(await page.inputValue("#solution-link"));
+  assert.equal(search, "?challenge=yesterdays-news&moves=2.delay.write.A.C");
+
+  const reader = await newPage(browser);
+  await open(reader, `${search}&lang=de`);
+  await status(reader, "Geknackt in 1 Zug");
+  assert.equal(await reader.textContent("#challenge-title"), "Nachricht von gestern");
+  await stars(reader, 0);
+  assert.deepEqual([...page.complaints, ...reader.complaints], []);
+});
+
+test("a lecturer's file opens with its text as text, or its mistake is named", async () => {
+  const page = await newPage(browser);
+  await open(page, "?challenge=unknown");
+  await page.getByText("There is no challenge “unknown”.").waitFor();
+  const choose = (right, other) => {
+    const buffer = Buffer.from(file("one-copy.md").replace(right, other));
+    return page.setInputFiles("#choose-challenge", { name: "own.md", mimeType: "text/markdown", buffer });
+  };
+  await choose("limit: 5", "limit: many");
+  await page.getByText(/^line \d+: give a number/).waitFor();
+  await choose("her thesis", "<b>her thesis</b>");
+  await page.getByText("<b>her thesis</b>").waitFor();
+  await win(page, "one-copy");
+});
