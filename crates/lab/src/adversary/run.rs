@@ -40,7 +40,7 @@ pub trait Target: Clone {
 
 /// The next action of the clients.
 pub enum Next {
-    Send(Label, Command),
+    Send(Label, Box<Command>),
     Wait,
     /// The same, but a client acts at this time.
     WaitUntil(VirtualTime),
@@ -127,7 +127,7 @@ impl Run {
                     self.movable.clear();
                     adversary(self, Point::Before(label));
                 }
-                self.send(label, command);
+                self.send(label, *command);
             }
             Next::Rest(until) => {
                 self.movable.clear();

@@ -122,7 +122,7 @@ impl Target for Arena {
             Some((_, at)) => {
                 let text = self.program().command(at, &|term| self.program().value(run, term));
                 let request = self.request(at, text).ok().filter(|it| run.world.check(it).is_ok());
-                request.map_or(Next::End, |request| Next::Send(at as Label, request))
+                request.map_or(Next::End, |request| Next::Send(at as Label, request.into()))
             }
             None if positions.iter().any(|(_, since)| since.is_none()) => Next::Wait,
             None => Next::End,

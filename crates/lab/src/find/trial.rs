@@ -179,7 +179,7 @@ impl Target for Trial {
             true => self.put(2 + sent.iter().filter(|it| it.is_write).count()),
             false => Action::Get,
         };
-        Next::Send(step.label, self.request(step.client, action, None))
+        Next::Send(step.label, self.request(step.client, action, None).into())
     }
 
     fn is_broken(&self, run: &mut Run) -> bool {
