@@ -60,6 +60,8 @@ impl Suggestions {
         let write = suggestions(&self.driver.view().scene).swap_remove(0);
         if write.lines.iter().try_for_each(|line| self.driver.run(line)).is_ok() {
             self.driver.perform(Action::CatchMessage);
+            // The menu opens where the message was painted.
+            self.driver.paint();
             platform::tell(super::CAUGHT);
         }
     }
