@@ -180,7 +180,9 @@ export interface ClusterConfig {
   /** How often a node compares its Merkle trees with those of other replicas, or `"off"`. */
   anti_entropy?: string;
   /** Whether tombstones are removed once all replicas have them. Default: `"on"`. */
-  collection?: "on" | "off";
+  collection?: "on" | "off" | "grace";
+  /** The age at which `collection: "grace"` removes a tombstone, such as `"10s"`. */
+  grace?: string;
   /** Whether requests beyond a table's provisioned throughput are refused. Default: `"on"`. */
   throttling?: "on" | "off";
   /** The load balancer: off, or what it balances between the nodes. Default: `"off"`. */

@@ -132,6 +132,7 @@ fn cluster_line(values: &Values, [network, placement, data]: [&str; 3]) -> Resul
         collection: None,
         balancer: None,
         throttling: None,
+        grace: None,
         data: (with_data != SampleData::None).then_some(with_data),
     })
 }

@@ -62,7 +62,9 @@ const BALANCER: Mode = (
 const COLLECTION: Mode = (
     later!("Tombstone collection"),
     "collection",
-    later!("Removes a tombstone once all replicas have it"),
+    later!(
+        "On: removes a tombstone once all replicas have it. Grace: after a fixed time, even if a replica has missed it."
+    ),
 );
 
 /// Shows the settings of replication. A choice takes effect at once.
@@ -78,6 +80,7 @@ pub fn modes(modes: &Modes, balancing: Option<&Balancing>, driver: &Handle) -> H
         }
         all
     };
+    let collection = modes.grace.0.map_or(modes.collection.to_string(), |_| "grace".to_owned());
     let rows = [
         (QUORUM, modes.quorum.to_string(), names(QuorumMode::ALL)),
         (HANDOFF, modes.handoff.to_string(), names(Switch::ALL)),
@@ -89,7 +92,7 @@ pub fn modes(modes: &Modes, balancing: Option<&Balancing>, driver: &Handle) -> H
             modes.anti_entropy.to_string(),
             spans(&modes.anti_entropy, ["off", "1s", "10s", "60s"]),
         ),
-        (COLLECTION, modes.collection.to_string(), names(Switch::ALL)),
+        (COLLECTION, collection, names(&["on", "grace", "off"])),
         (BALANCER, modes.balancer.to_string(), names(Policy::ALL)),
     ];
     let row = |((label, name, title), now, choices): (Mode, String, Vec<String>)| {

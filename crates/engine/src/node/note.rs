@@ -59,6 +59,8 @@ pub enum Note {
     Rebuilt,
     /// A tombstone was collected: every owner had it, and no node has anything older.
     Collected { key: ItemKey, stamp: Stamp },
+    /// It drops a tombstone whose grace period is over.
+    GraceEnded { key: ItemKey, stamp: Stamp },
     /// The item's token range is changing owners. The write needs a quorum among the owners with
     /// `leaves`, and another one among those with `joins` instead.
     InBothLists { request: RequestId, leaves: NodeId, joins: NodeId },

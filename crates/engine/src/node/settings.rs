@@ -189,14 +189,17 @@ modes! {
     balancer: Policy = Policy::default(),
     /// Whether a table with provisioned throughput refuses requests beyond that.
     throttling: Switch = Switch::On,
+    /// The age at which a tombstone is collected, whether or not every owner has it.
+    grace: Interval = Interval::OFF,
 }
 
 impl fmt::Display for Modes {
     /// Writes the modes that differ from the default as the scenario language does, each after a
-    /// space; with `{:#}` all of them, but throttling only if it is off.
+    /// space; with `{:#}` all of them, but throttling and grace only if they differ.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         let all = f.alternate();
-        self.each(|name, value, differs| match differs || all && name != "throttling" {
+        let is_rare = |name: &str| matches!(name, "throttling" | "grace");
+        self.each(|name, value, differs| match differs || all && !is_rare(name) {
             true => write!(f, " {name}={value}"),
             false => Ok(()),
         })
@@ -211,11 +214,19 @@ impl Modes {
     /// Rejects modes that cannot work together, and says what to change.
     ///
     /// # Errors
-    /// If a sloppy quorum has no hinted handoff, or an interval is out of bounds.
+    /// If a mode lacks another one that it needs, or an interval is out of bounds.
     pub fn check(&self) -> Result<()> {
         if self.quorum == QuorumMode::Sloppy && !self.handoff.is_on() {
             return Err(Error::invalid(
                 "a sloppy quorum needs hinted handoff: set handoff=on as well, or quorum=strict",
+            ));
+        }
+        if self.grace.0.is_some() && !self.collection.is_on() {
+            return Err(Error::invalid("a grace period needs collection=grace"));
+        }
+        if self.grace.0.is_some() && self.timestamps == Timestamps::Quorum {
+            return Err(Error::invalid(
+                "with timestamps=quorum a tombstone has no age: set collection=on, or other timestamps",
             ));
         }
         for (name, interval) in [("gossip", self.gossip), ("anti_entropy", self.anti_entropy)] {

@@ -330,6 +330,9 @@ fn write_background(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fm
         Note::Collected { key, stamp } => {
             write!(f, "{node} removes the tombstone {stamp} of {key}: all replicas have it")
         }
+        Note::GraceEnded { key, stamp } => {
+            write!(f, "{node} removes the tombstone {stamp} of {key}: its grace period is over")
+        }
         of_topology => write_topology(f, node, of_topology),
     }
 }

@@ -51,6 +51,7 @@ pub(super) fn write(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fm
         | Note::Rebuilding { .. }
         | Note::Rebuilt
         | Note::Collected { .. }
+        | Note::GraceEnded { .. }
         | Note::InBothLists { .. }
         | Note::Reruns { .. }
         | Note::Agreed { .. }

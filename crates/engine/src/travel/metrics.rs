@@ -289,7 +289,9 @@ impl Metrics {
                 self.work(node).writes += 1;
                 self.activity.served(node);
             }
-            Note::Collected { key, stamp } => self.acknowledged.collect(key, *stamp),
+            Note::Collected { key, stamp } | Note::GraceEnded { key, stamp } => {
+                self.acknowledged.collect(key, *stamp)
+            }
             _ => {}
         }
     }

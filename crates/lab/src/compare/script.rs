@@ -188,7 +188,8 @@ fn names(found: &[(ClusterConfig, Vec<String>)]) -> Vec<String> {
 fn settings(config: &ClusterConfig) -> Vec<(String, String)> {
     // A cluster is written without the settings that have their defaults.
     let modes = Modes::default();
-    let defaults = format!("placement=random coordinator=replica data=none throttling=on{modes:#}");
+    let defaults =
+        format!("placement=random coordinator=replica data=none throttling=on grace=off{modes:#}");
     let mut settings: Vec<(String, String)> = Vec::new();
     let written = config.to_string();
     for word in written.split(' ').chain(defaults.split(' ')) {

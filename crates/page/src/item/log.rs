@@ -87,7 +87,10 @@ impl ItemLog {
                 true
             }
             EventKind::Noted {
-                note: Note::Sweeps { key, .. } | Note::Collected { key, .. },
+                note:
+                    Note::Sweeps { key, .. }
+                    | Note::Collected { key, .. }
+                    | Note::GraceEnded { key, .. },
                 ..
             } => *key == self.key,
             // An index entry has the stamp of its item.
@@ -158,7 +161,7 @@ impl ItemLog {
                 self.swept = Some(stamp);
                 None
             }
-            Note::Collected { .. } => Some(ChangeKind::Collected),
+            Note::Collected { .. } | Note::GraceEnded { .. } => Some(ChangeKind::Collected),
             _ => None,
         }
     }

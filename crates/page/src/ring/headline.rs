@@ -214,6 +214,12 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             text!("The tombstone of {key} is gone", key = key()?),
             text!("Every replica had it, so it is no longer needed."),
         ),
+        Note::GraceEnded { .. } => plain(
+            text!("The tombstone of {key} is gone", key = key()?),
+            text!(
+                "Its grace period is over. A replica that missed the delete can bring the item back."
+            ),
+        ),
         Note::Applied { cause: Cause::Handoff, .. } => {
             good(text!("Hinted handoff repaired {node}", node))
         }

@@ -178,7 +178,8 @@ fn is_logged(kind: &EventKind) -> bool {
             | Note::Rebuilding { .. }
             | Note::Rebuilt
             | Note::Waits { .. }
-            | Note::Collected { .. } => true,
+            | Note::Collected { .. }
+            | Note::GraceEnded { .. } => true,
             _ => false,
         },
         EventKind::Skipped { .. }

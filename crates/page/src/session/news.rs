@@ -83,9 +83,9 @@ impl Stage {
         use TopologyChange::{Cancelled, Done, Refused};
         match note {
             Note::Agreed { turn: Done(_) | Cancelled(_) | Refused { .. }, .. } => true,
-            Note::Sweeps { key, .. } | Note::Collected { key, .. } => {
-                self.focused_item() == Some(key)
-            }
+            Note::Sweeps { key, .. }
+            | Note::Collected { key, .. }
+            | Note::GraceEnded { key, .. } => self.focused_item() == Some(key),
             Note::Applied { stamp, outcome: Applied::Stored, cause, .. } => {
                 matches!(cause, Cause::Handoff | Cause::AntiEntropy) && self.repairs(node, *stamp)
             }

@@ -1,7 +1,7 @@
 //! The lines that configure the cluster: `cluster`, `set` and `suspend`.
 
 use ringscope_engine::base::{Duration, Error, Result, VirtualTime};
-use ringscope_engine::node::ModeChanges;
+use ringscope_engine::node::{Interval, ModeChanges};
 use ringscope_engine::sim::{ClusterConfig, Command, World};
 use ringscope_syntax::{Line, modes_in};
 
@@ -55,7 +55,9 @@ pub(super) fn settings(world: &World, line: &Line) -> Result<Vec<Command>> {
     commands.extend(network.map(Command::SetNetwork));
     commands.extend(routing.map(Command::SetRouting));
     commands.extend(coordinator.map(Command::SetCoordinator));
-    let modes = modes_in(line);
+    let mut modes = modes_in(line);
+    // `collection=on` and `off` end a grace period.
+    modes.grace = modes.grace.or(modes.collection.map(|_| Interval::OFF));
     // Even if these are the present ones.
     if modes != ModeChanges::default() {
         commands.push(Command::SetModes(config.modes.with(modes)));

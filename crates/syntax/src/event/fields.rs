@@ -148,6 +148,7 @@ impl List {
             }
             Note::HandedOver { key, .. }
             | Note::Collected { key, .. }
+            | Note::GraceEnded { key, .. }
             | Note::Sweeps { key, .. } => self.add("key", key),
             Note::HotKey(hot) => self.add("key", &hot.key),
             _ => self,

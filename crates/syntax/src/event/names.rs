@@ -83,7 +83,7 @@ names! {
     Exchanged "treesCompared"
     Rebuilding "rebuildStarted"
     Rebuilt "rebuilt"
-    Collected "tombstoneRemoved"
+    Collected | GraceEnded "tombstoneRemoved"
     InBothLists "doubleQuorum"
     Reruns "repeated"
     Agreed "epochAgreed"

@@ -63,6 +63,8 @@ pub enum Line {
         balancer: Option<Policy>,
         #[arg(key)]
         throttling: Option<Switch>,
+        #[arg(key)]
+        grace: Option<Interval>,
         /// Sample data that the cluster holds from the start, such as `airports`.
         #[arg(key)]
         data: Option<SampleData>,
@@ -426,6 +428,8 @@ pub enum Line {
         balancer: Option<Policy>,
         #[arg(key)]
         throttling: Option<Switch>,
+        #[arg(key)]
+        grace: Option<Interval>,
     },
     /// Lets virtual time pass: until the cluster is idle, for a span, until a time, or until the
     /// trace has this many events.
@@ -606,6 +610,7 @@ pub fn modes_in(line: &Line) -> ModeChanges {
             collection,
             balancer,
             throttling,
+            grace,
             ..
         }
         | Line::Set {
@@ -618,6 +623,7 @@ pub fn modes_in(line: &Line) -> ModeChanges {
             collection,
             balancer,
             throttling,
+            grace,
             ..
         } => ModeChanges {
             quorum,
@@ -629,6 +635,7 @@ pub fn modes_in(line: &Line) -> ModeChanges {
             collection,
             balancer,
             throttling,
+            grace,
         },
         _ => ModeChanges::default(),
     }

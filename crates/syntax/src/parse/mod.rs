@@ -6,9 +6,16 @@ mod pasted;
 pub use mistakes::unreadable_script;
 pub use pasted::{marked, typed, without_marks};
 
+use std::borrow::Cow;
+
+use goldenscript::Argument;
+
 use crate::line::Line;
 use mistakes::{explain, unreadable};
 use ringscope_engine::base::{ClientId, Error, Region, Result};
+
+/// Short enough to be watched. Cassandra waits for ten days.
+const DEFAULT_GRACE: &str = "60s";
 
 /// Parses one line, and returns it with the client that it names.
 ///
@@ -48,7 +55,20 @@ pub fn script_line(
 /// # Errors
 /// If there is no such command, or an argument is wrong.
 fn understand(command: &goldenscript::Command) -> Result<Line> {
-    Line::try_from(command).map_err(|error| explain(&command.name, &error.to_string()))
+    let command = with_grace_period(command);
+    Line::try_from(&*command).map_err(|error| explain(&command.name, &error.to_string()))
+}
+
+/// Spells `collection=grace` out: collection is on, and has a grace period.
+fn with_grace_period(command: &goldenscript::Command) -> Cow<'_, goldenscript::Command> {
+    let is_short = |it: &Argument| matches!(it, Argument::KeyValue(name, value) if name == "collection" && value == "grace");
+    let Some(at) = command.args.iter().position(is_short) else { return Cow::Borrowed(command) };
+    let mut command = command.clone();
+    command.args[at] = Argument::KeyValue("collection".into(), "on".into());
+    if !command.args.iter().any(|it| matches!(it, Argument::KeyValue(name, _) if name == "grace")) {
+        command.args.push(Argument::KeyValue("grace".into(), DEFAULT_GRACE.into()));
+    }
+    Cow::Owned(command)
 }
 
 /// Returns the client that a line's prefix names, or the first client if there is no prefix.

@@ -20,6 +20,9 @@
 //! highest time of any tombstone that it has dropped: the *floor*. Stamps that are chosen by what
 //! is stored must be above it.
 //!
+//! With a *grace period*, as in Cassandra, no node is asked: a tombstone goes when it is old enough. An
+//! owner that has missed the delete for so long brings the item back.
+//!
 //! Index entries are collected in the same way if no node has the item version that they were made
 //! from ([`crate::node::indexes`]).
 
@@ -145,7 +148,8 @@ impl Node {
         let is_under_way = self.state.background.tombstones.collection.is_some();
         // While token ranges change hands, a pending owner may still lack a tombstone.
         let is_changing = !self.lists.topology().is_settled();
-        let is_off = !self.settings.modes.collection.is_on();
+        let is_off =
+            !self.settings.modes.collection.is_on() || self.settings.modes.grace.0.is_some();
         if is_off && !self.has_indexes || is_under_way || is_changing {
             return;
         }
@@ -173,6 +177,30 @@ impl Node {
             next: self.time.now,
         });
         self.go_on_collecting(effects);
+    }
+
+    /// Drops the tombstones whose grace period is over. The other nodes are told to do the same, or else
+    /// anti-entropy would bring each one back.
+    pub(super) fn collect_overdue(&mut self, effects: &mut Effects) {
+        let Some(grace) = self.settings.modes.grace.0 else { return };
+        let now_us = self.time.clock.clock_us();
+        let overdue = |key: &ItemKey| {
+            let stamp = self.store.tombstone(key).filter(|_| !key.is_entry())?.stamp;
+            (now_us.saturating_sub(stamp.time.clock_us()) >= grace.0).then(|| (key.clone(), stamp))
+        };
+        let all = self.state.background.tombstones.of.keys();
+        let tombstones: Vec<_> = all.filter_map(overdue).take(BATCH).collect();
+        if !tombstones.is_empty() {
+            self.collect_everywhere(&tombstones, effects);
+        }
+    }
+
+    fn collect_everywhere(&mut self, tombstones: &[(ItemKey, Stamp)], effects: &mut Effects) {
+        for peer in self.lists.members_and_leaving().iter().filter(|node| **node != self.id) {
+            let sync = Sync::Collect { tombstones: tombstones.to_vec() };
+            effects.send_background(*peer, Body::Sync(sync));
+        }
+        self.collect(tombstones, effects);
     }
 
     /// Returns some tombstones in the token ranges whose first owner this node is. With
@@ -207,22 +235,15 @@ impl Node {
             return;
         }
         collection.round += 1;
-        let nodes = self.lists.members_and_leaving().to_vec().into_iter();
-        let others = nodes.filter(|node| *node != self.id);
         // No node has objected in two rounds: the tombstones can go.
         if collection.round & !ENTRIES == 3 || is_early {
-            let tombstones = collection.tombstones;
-            for peer in others {
-                let sync = Sync::Collect { tombstones: tombstones.clone() };
-                effects.send_background(peer, Body::Sync(sync));
-            }
-            self.collect(&tombstones, effects);
-            return;
+            return self.collect_everywhere(&collection.tombstones, effects);
         }
         // Each round has a number of its own. A late answer to an earlier round does not say what
         // is true now.
         collection.number = self.state.background.exchanges.next_number();
-        collection.waiting = others.collect();
+        let nodes = self.lists.members_and_leaving().iter().copied();
+        collection.waiting = nodes.filter(|node| *node != self.id).collect();
         collection.next = self.time.now + self.settings.quiet_span();
         for peer in &collection.waiting {
             let (exchange, tombstones) = (collection.number, collection.tombstones.clone());
@@ -267,7 +288,7 @@ impl Node {
         effects.send_background(peer, Body::Sync(Sync::Keep { exchange, keep }));
     }
 
-    /// Drops the tombstones that all nodes have agreed on, once the record of that is durable.
+    /// Drops tombstones, once the record of that is durable.
     pub(in crate::node) fn collect(
         &mut self,
         tombstones: &[(ItemKey, Stamp)],
@@ -290,7 +311,9 @@ impl Node {
     ) {
         if let Some(held) = self.store.collect(&self.lists, &key, stamp) {
             self.state.background.tombstones.remove(&key);
+            let has_grace = self.settings.modes.grace.0.is_some() && !key.is_entry();
             effects.note(|| match held.tombstone() {
+                Some(_) if has_grace => Note::GraceEnded { key, stamp },
                 Some(_) => Note::Collected { key, stamp },
                 None => Note::Disowned { entry: key, stamp },
             });

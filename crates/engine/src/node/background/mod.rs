@@ -221,6 +221,7 @@ impl Node {
             self.state.background.next_exchange = interval.map(|interval| now + interval);
             self.exchange_with_next(effects);
             // These tasks share the interval of anti-entropy.
+            self.collect_overdue(effects);
             self.begin_collection(effects);
             self.check_indexes(effects);
             self.trim_changes(effects);

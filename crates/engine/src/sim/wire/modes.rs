@@ -6,10 +6,14 @@ use super::bytes::{Reader, Writer};
 use super::stored::Stored;
 use crate::node::Modes;
 
-/// Returns every mode as `name=value`, with spaces between them.
+/// Returns every mode as `name=value`, with spaces between them. A grace period is left out unless
+/// there is one, so that versions without that mode open the file.
 pub(in crate::sim) fn named(modes: &Modes) -> String {
     let mut text = String::new();
-    let _ = modes.each(|name, value, _| write!(text, "{name}={value} "));
+    let _ = modes.each(|name, value, differs| match name {
+        "grace" if !differs => Ok(()),
+        _ => write!(text, "{name}={value} "),
+    });
     text.pop();
     text
 }

@@ -154,6 +154,7 @@ impl Topic {
             Note::Repairs { .. } | Note::Confirmed { .. } => Topic::Repair,
             Note::Exchanged { .. }
             | Note::Collected { .. }
+            | Note::GraceEnded { .. }
             | Note::FoundMissing { .. }
             | Note::Disowned { .. }
             | Note::Sweeps { .. } => Topic::AntiEntropy,
