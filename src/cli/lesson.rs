@@ -4,7 +4,7 @@ use std::path::{Path, PathBuf};
 use std::process::ExitCode;
 
 use super::reading::{advice, read_text};
-use crate::lab::challenge::{Challenge, review};
+use crate::lab::challenge::{File, review};
 use crate::lesson::{Lesson, rehearse};
 
 /// The number of runs against each fix of a challenge.
@@ -38,7 +38,7 @@ fn check(file: &Path, trace: bool) -> bool {
             return false;
         }
     };
-    if Challenge::is_in(&text) {
+    if File::is_in(&text) {
         return check_challenge(file, &text);
     }
     let lesson = match Lesson::parse(&text) {
@@ -69,18 +69,18 @@ fn check(file: &Path, trace: bool) -> bool {
 
 fn check_challenge(file: &Path, text: &str) -> bool {
     let name = file.display();
-    let challenge = match Challenge::parse(text) {
+    let challenge = match File::parse(text) {
         Ok(challenge) => challenge,
         Err(mistakes) => {
             mistakes.iter().for_each(|mistake| eprintln!("{name}, {mistake}"));
             return false;
         }
     };
-    outln!("{name}: {}", challenge.title);
-    let claims =
-        review(&challenge.into(), RUNS).unwrap_or_else(|error| vec![(false, error.message)]);
-    for (is_true, claim) in &claims {
-        outln!("{} {claim}", if *is_true { "ok   " } else { "WRONG" });
+    outln!("{name}: {}", challenge.texts().title);
+    let mut is_right = true;
+    for (is_true, claim) in review(challenge, RUNS) {
+        outln!("{} {claim}", if is_true { "ok   " } else { "WRONG" });
+        is_right &= is_true;
     }
-    claims.iter().all(|(is_true, _)| *is_true)
+    is_right
 }

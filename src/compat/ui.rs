@@ -3,7 +3,7 @@
 #[cfg(target_arch = "wasm32")]
 pub use crate::browser::files::{Rows, open_rows};
 #[cfg(target_arch = "wasm32")]
-pub use crate::browser::load::background::open_task;
+pub use crate::browser::platform::background::open_task;
 #[cfg(target_arch = "wasm32")]
 pub use crate::browser::shell::mount;
 #[cfg(target_arch = "wasm32")]
@@ -20,7 +20,7 @@ pub mod address {
 
 pub mod background {
     #[cfg(target_arch = "wasm32")]
-    pub use crate::browser::load::background::{Background, open_task};
+    pub use crate::browser::platform::background::{Background, open_task};
     pub use ringscope_page::load::background::{Task, begin};
     pub use ringscope_page::load::work::Work;
 

@@ -36,6 +36,7 @@ const ENTRANCES = {
   scenario: { rest: () => `?scenario=${encodeURIComponent(SCRIPT)}`, shows: showsScript, nodes: 7, use: crashReplica },
   run: { rest: linkToRun, shows: showsScript, nodes: 7, use: crashReplica },
   lesson: { rest: () => "?lesson=01-ring", shows: showsLesson, nodes: 4, use: runLessonCommand },
+  challenge: { rest: () => "?challenge=find-the-replicas", shows: showsChallenge, nodes: 6, use: nameReplica },
 };
 
 // The measurement of each row, by the row's name.
@@ -309,6 +310,16 @@ async function runLessonCommand(page) {
   await clickSoon(page, "#step-next");
   await clickSoon(page, ".tries li > button");
   return appears(page, ".tries li:is(.is-going, .is-done)");
+}
+
+async function nameReplica(page) {
+  await clickSoon(page, '[data-choice="C"]');
+  return appears(page, ".walk-owner");
+}
+
+// In the page: returns the time if a challenge has its text.
+function showsChallenge() {
+  return document.querySelector("#challenge-task") !== null && performance.now();
 }
 
 // In the page: returns the size of all responses that had ended at a time, as they were sent.

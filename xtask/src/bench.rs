@@ -59,7 +59,7 @@ struct Row {
     peer: Option<&'static str>,
 }
 
-const ROWS: [Row; 67] = [
+const ROWS: [Row; 69] = [
     Row { name: "work.put.script", goal: "≤ 35,000", source: Source::Work, peer: None },
     Row { name: "work.put.page", goal: "none", source: Source::Work, peer: None },
     Row { name: "work.put.engine", goal: "≤ 15,000", source: Source::Work, peer: None },
@@ -173,6 +173,13 @@ const ROWS: [Row; 67] = [
     Row { name: "entrance.lesson.bytes", goal: "≤ 1,200", source: Source::Page, peer: None },
     Row { name: "entrance.lesson.usable_ms", goal: "≤ 7,000", source: Source::Page, peer: None },
     Row { name: "entrance.lesson.first_ms", goal: "≤ 1,500", source: Source::Page, peer: None },
+    Row { name: "entrance.challenge.bytes", goal: "none", source: Source::Page, peer: None },
+    Row {
+        name: "entrance.challenge.usable_ms",
+        goal: "≤ 10,000",
+        source: Source::Page,
+        peer: None,
+    },
     Row { name: "page.bytes", goal: "≤ 60", source: Source::Page, peer: None },
     Row { name: "page.total", goal: "none", source: Source::Page, peer: None },
     Row { name: "page.usable_ms", goal: "≤ 400", source: Source::Page, peer: None },

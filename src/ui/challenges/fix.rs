@@ -1,113 +1,95 @@
-//! The second half of a challenge: the fixes with the adversary's verdict, the debriefing, and the ways on.
+//! The second half of a game: the fixes, and the adversary's verdict.
 
 use yew::prelude::*;
 
 use super::on;
-use super::state::{Open, State};
+use super::settings::OwnSettings;
+use super::state::Open;
 use crate::browser::driver::Handle;
-use crate::browser::lessons::markdown;
-use crate::browser::platform;
 use crate::lab::Attack;
-use crate::lab::challenge::{Verdict, notation};
-use ringscope_page::address::{with_challenge, with_lesson};
-use ringscope_page::challenges::words;
-use ringscope_page::lessons::Origin;
+use crate::lab::challenge::{Challenge, Remedy, Verdict};
+use ringscope_page::challenges::{Play, Playing, words};
 use ringscope_page::load::defence::{RUNS, Report};
 use ringscope_page::text;
-use ringscope_page::text::counts::grouped;
+use ringscope_page::text::counts::{grouped, span};
 
-pub fn fix(open: &Open, state: &State, driver: &Handle) -> Html {
-    let challenge = open.play.challenge();
-    let faults: Vec<String> = challenge
-        .tolerated
-        .iter()
-        .map(|(_, it)| words::fault(*it, &challenge.program.clients))
-        .collect();
+pub fn fix(play: &Play, open: &Open, driver: &Handle) -> Html {
+    let challenge = play.challenge();
+    let faults = faults(challenge, &challenge.tolerated).join(", ");
     let fixes = challenge.fixes.iter().enumerate().map(|(at, fix)| {
-        let report = open.defence.as_ref().filter(|(tried, _)| *tried == at);
-        let mark = open.tried.iter().find(|it| it.0 == at).map_or("", |it| if it.1 { "★ " } else { "✗ " });
+        let remedy = Remedy::Listed(at);
+        let defence = open.defence.as_ref().filter(|(tried, _)| *tried == remedy);
+        let mark = open.tried.iter().find(|it| it.0 == remedy).map_or("", |it| if it.1 { "★ " } else { "✗ " });
         html! {
             <>
-                <button type="button" class="challenge-fix" aria-pressed={report.is_some().to_string()}
-                    onclick={on(driver, move |it| it.defend(at))}>{ mark }{ fix.label.clone() }</button>
-                if let Some((_, report)) = report { { verdict(open, at, report, driver) } }
+                <button type="button" class="challenge-fix" aria-pressed={defence.is_some().to_string()}
+                    onclick={on(driver, move |it| it.defend(remedy.clone()))}>{ mark }{ fix.label.clone() }</button>
+                if let Some(defence) = defence { { verdict(challenge, defence, driver) } }
             </>
         }
     });
     html! {
-        <>
-            <section id="challenge-fix" tabindex="-1" class={open.play.game.is_won.map(|_| "is-current")}>
-                <h4>{ text!("2 · Fix it") }</h4>
-                <p>{ text!("Choose a fix. An adversary with your moves attacks it in {runs} runs.", runs = grouped(RUNS as usize)) }</p>
-                if !faults.is_empty() { <p>{ text!("Requests must also succeed in this case: {faults}.", faults = faults.join(", ")) }</p> }
-                { for fixes }
-            </section>
-            // Not earlier: it may name the fix.
-            if !open.tried.is_empty() { { markdown(&challenge.debriefing) } }
-            { ways_on(open, state, driver) }
-        </>
+        <section id="challenge-fix" tabindex="-1" class={play.game.is_won.map(|_| "is-current")}>
+            <h4>{ text!("2 · Fix it") }</h4>
+            <p>{ text!("Choose a fix. An adversary with your moves attacks it in {runs} runs.", runs = grouped(RUNS as usize)) }</p>
+            if !faults.is_empty() { <p>{ text!("Requests must also succeed in this case: {faults}.", faults) }</p> }
+            if let Some(most) = challenge.within { <p>{ text!("A request may take up to {span}.", span = span(most)) }</p> }
+            { Html::from_iter(fixes) }
+            <OwnSettings config={*play.arena.config()} driver={driver.clone()} />
+            if let Some(defence @ (Remedy::Settings(_), _)) = &open.defence { { verdict(challenge, defence, driver) } }
+        </section>
     }
 }
 
-fn verdict(open: &Open, at: usize, (runs, verdict): &Report, driver: &Handle) -> Html {
+fn faults(challenge: &Challenge, attack: &Attack) -> Vec<String> {
+    attack.iter().map(|(_, made)| words::fault(*made, &challenge.program.clients)).collect()
+}
+
+fn verdict(
+    challenge: &Challenge,
+    (remedy, (runs, verdict)): &(Remedy, Report),
+    driver: &Handle,
+) -> Html {
     let Some(verdict) = verdict else {
         return html! { <progress value={runs.to_string()} max={RUNS.to_string()} aria-label={text!("Search")} /> };
     };
-    let (challenge, runs) = (open.play.challenge(), grouped(*runs as usize));
-    let fix = &challenge.fixes[at];
-    let (title, attack): (String, Option<&Attack>) = match verdict {
-        Verdict::Survived if fix.holds => {
-            (text!("Survived {runs} runs, and theory agrees", runs), None)
-        }
-        Verdict::Survived => (text!("Survived {runs} runs, but only by luck", runs), None),
-        Verdict::Broken(attack) => (words::broken_in(attack.len()), Some(attack)),
-        Verdict::Unavailable => (text!("Requests fail").to_owned(), Some(&challenge.tolerated)),
+    let (listed, runs) = (challenge.listed(remedy), grouped(*runs as usize));
+    let (theory, has_survived) = (listed.map(|fix| fix.holds), *verdict == Verdict::Survived);
+    let title = match (verdict, theory) {
+        (Verdict::Survived, Some(true)) => text!("Survived {runs} runs, and theory agrees", runs),
+        (Verdict::Survived, Some(false)) => text!("Survived {runs} runs, but only by luck", runs),
+        (Verdict::Survived, None) => text!("Survived {runs} runs", runs),
+        (Verdict::Broken(attack), _) => words::broken_in(attack.len()),
+        (Verdict::Unavailable, _) => text!("Requests fail").to_owned(),
+        (Verdict::Slow(took), _) => text!("Too slow: a request takes {span}", span = span(*took)),
     };
-    let moves = attack
-        .into_iter()
-        .flatten()
-        .map(|(_, made)| words::fault(*made, &challenge.program.clients));
-    let watch = attack.cloned().filter(|_| *verdict != Verdict::Unavailable).map(|attack| {
-        on(driver, move |it| it.change(|open| open.play.watch(attack.clone(), Some(at))))
-    });
-    let class = if fix.holds && attack.is_none() { "is-good" } else { "is-bad" };
+    let why = match listed {
+        Some(fix) => (has_survived || !fix.holds).then_some(&*fix.why),
+        None => has_survived
+            .then(|| text!("That is no proof. The listed fixes say what theory guarantees.")),
+    };
+    let moves = match verdict {
+        Verdict::Broken(attack) => faults(challenge, attack),
+        Verdict::Unavailable => faults(challenge, &challenge.tolerated),
+        _ => Vec::new(),
+    };
+    let class = if has_survived && theory != Some(false) { "is-good" } else { "is-bad" };
     html! {
         <div id="challenge-verdict" tabindex="-1" {class}>
             <b>{ title }</b>
-            if attack.is_none() || !fix.holds { <p>{ fix.why.clone() }</p> }
-            if attack.is_some() { <ol>{ for moves.map(|it| html! { <li>{ it }</li> }) }</ol> }
-            if let Some(onclick) = watch {
-                <button type="button" id="watch-attack" {onclick}>{ text!("Watch that run") }</button>
-            }
+            if let Some(why) = why { <p>{ why.to_owned() }</p> }
+            if !moves.is_empty() { <ol>{ for moves.iter().map(|it| html! { <li>{ it }</li> }) }</ol> }
+            if let Verdict::Broken(attack) = verdict { { watch(attack.clone(), remedy.clone(), driver) } }
         </div>
     }
 }
 
-fn ways_on(open: &Open, state: &State, driver: &Handle) -> Html {
-    let (challenge, name) = (open.play.challenge(), open.origin.name());
-    let next =
-        state.listed.iter().map(|it| it.name().to_owned()).skip_while(|it| it != name).nth(1);
-    let link =
-        open.play.best.as_ref().filter(|_| !matches!(open.origin, Origin::File(_))).map(|best| {
-            let moves = notation(best, &challenge.program.clients);
-            platform::page_address() + &with_challenge("", Some(name), Some(&moves))
+fn watch(attack: Attack, remedy: Remedy, driver: &Handle) -> Html {
+    let onclick = on(driver, move |challenges| {
+        challenges.change(|open| match &mut open.playing {
+            Playing::Game(play) => play.watch(attack.clone(), Some(&remedy)),
+            Playing::Puzzle(_) => Ok(()),
         });
-    html! {
-        <>
-            <div class="buttons">
-                if next.is_some() {
-                    <button type="button" id="next-challenge" class={state.record(name).is_fixed.then_some("primary")}
-                        onclick={on(driver, move |it| it.choose(next.clone()))}>{ text!("Next challenge") }</button>
-                }
-                if let Some(lesson) = &challenge.lesson {
-                    <a href={with_lesson(&platform::query(), Some(lesson))}>{ text!("Open the lesson") }</a>
-                }
-            </div>
-            if let Some(link) = link {
-                <label>{ text!("Link to your solution") }
-                    <input id="solution-link" readonly=true value={link} onclick={|_| platform::select_text("solution-link")} />
-                </label>
-            }
-        </>
-    }
+    });
+    html! { <button type="button" id="watch-attack" {onclick}>{ text!("Watch that run") }</button> }
 }

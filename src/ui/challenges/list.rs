@@ -49,7 +49,7 @@ pub fn list(state: &State, driver: &Handle) -> Html {
             <h3 id="challenge-title" tabindex="-1">{ text!("Challenges") }</h3>
             { problem(state) }
             <p class="hint">
-                { text!("Win a star for reaching the goal, one for par (the fewest moves), and one for a fix that holds.") }
+                { text!("Win a star for reaching the goal, one for par (the best known result), and one for a fix or a second task.") }
             </p>
             <div class="lesson-list">{ for state.listed.chunk_by(|one, next| one.topic == next.topic).map(topic) }</div>
             <div class="buttons">
@@ -79,7 +79,7 @@ fn card(number: usize, listed: &Listed, state: &State, driver: &Handle) -> Html 
 pub fn stars(record: Record) -> Html {
     let label = text!("{won} of {all} stars", won = record.count(), all = 3);
     html! {
-        <span class="stars" role="img" aria-label={label} title={text!("Goal, par, fix")}>
+        <span class="stars" role="img" aria-label={label} title={text!("Goal, par, and fix or second task")}>
             { record.stars().map(|is_won| if is_won { "★" } else { "☆" }).concat() }
         </span>
     }

@@ -1,18 +1,26 @@
 //! The challenges of the place Learn: their list, and the open one.
 
+mod diagram;
 mod fix;
+mod game;
 mod list;
 mod open;
+mod puzzle;
+mod settings;
+mod shared;
 mod state;
 
 use yew::prelude::*;
 
 use super::driver::{Feature, Handle};
+use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::{Draw, PanelProps};
+use ringscope_page::address::Destination;
 use state::Challenges;
 
 part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in challenges);
+part!(pub DIAGRAM: Draw = |props| html! { <diagram::Diagram ..props.clone() /> }, in challenges);
 part!(
     ENTER: fn(&Handle) -> Later<()> = |driver| Box::pin(Challenges::of(driver).follow_address()),
     in challenges
@@ -37,8 +45,21 @@ fn Panel(props: &PanelProps) -> Html {
             wasm_bindgen_futures::spawn_local(shown.follow_address());
         }
     });
-    use_effect(move || focused.move_focus());
-    let state = challenges.state.borrow();
+    use_effect(move || {
+        focused.take_file();
+        focused.move_focus();
+    });
+    let (state, driver) = (challenges.state.borrow(), props.driver.clone());
+    // Where ring and view share a card. A table's history cannot be read from the ring.
+    let needs_view = state.open.as_ref().map(|it| it.playing.view() == "history");
+    use_effect_with(needs_view, move |needs_view| {
+        if let Some(shown) =
+            needs_view.map(|it| if it { Destination::Timeline } else { Destination::Ring })
+        {
+            // After a link, the driver starts later than this effect.
+            platform::after(0, move || driver.open(shown));
+        }
+    });
     match &state.open {
         _ if props.is_hidden => Html::default(),
         Some(open) => open::challenge(open, &state, props),

@@ -11,14 +11,15 @@ use yew::Callback;
 
 use crate::base::{Error, Result};
 use crate::browser::driver::{Access, Feature};
-use crate::browser::load::background::Background;
+use crate::browser::lessons::Lessons;
+use crate::browser::platform::background::Background;
 use crate::browser::views::Views;
 use crate::browser::{platform, share};
 use crate::files::text_of;
-use crate::lab::challenge::{Arena, Challenge, Verdict, attack_of};
+use crate::lab::challenge::{self, Arena, Remedy, Texts, Verdict};
 use crate::travel::BranchId;
 use ringscope_page::address::{Destination, challenge_of_query, with_challenge};
-use ringscope_page::challenges::{Play, Record};
+use ringscope_page::challenges::{Playing, Record, Source};
 use ringscope_page::lessons::{CHALLENGES, Listed, Origin, index, origin};
 use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Report;
@@ -50,14 +51,15 @@ pub struct State {
 
 pub struct Open {
     pub origin: Origin,
-    text: String,
-    pub play: Play,
-    /// The number of tips that are shown.
-    pub tips: usize,
+    pub text: String,
+    pub texts: Texts,
+    pub playing: Playing,
+    /// The number of tips that are shown, for each task.
+    pub tips: [usize; 2],
     /// The fix that was tried last, and how it fares.
-    pub defence: Option<(usize, Report)>,
+    pub defence: Option<(Remedy, Report)>,
     /// The fixes that have a verdict, and whether each has held.
-    pub tried: Vec<(usize, bool)>,
+    pub tried: Vec<(Remedy, bool)>,
     background: Option<Background>,
 }
 
@@ -76,19 +78,27 @@ impl Feature for Challenges {
     /// Takes the player's choice, or the next turn once the last one has been played.
     fn before_view(&self) {
         let mut state = self.state.borrow_mut();
-        let Some(Open { play, .. }) = &mut state.open else { return };
+        let Some(Open { playing, .. }) = &mut state.open else { return };
         let choice = self.driver.stage_mut().take_choice();
         let is_shown =
             self.driver.stage().board().is_some() && self.driver.stage().history().is_at_end();
-        let best = play.best.clone();
-        choice.iter().for_each(|choice| play.choose(choice));
-        if play.is_running && is_shown {
-            play.next_turn();
-        } else if choice.is_none() {
-            return;
+        let (record, view) = (playing.record(), Kind::named(playing.view()));
+        choice.iter().for_each(|choice| playing.choose(choice));
+        match playing {
+            Playing::Game(play) if play.is_running && is_shown => play.next_turn(),
+            _ if choice.is_none() => return,
+            _ => {}
         }
-        if let Some(record) = play.record().filter(|_| play.best != best) {
-            state.add(record);
+        let (new_record, new_view) = (playing.record(), Kind::named(playing.view()));
+        if new_view != view {
+            let views = Views::of(&self.driver);
+            spawn_local(async move { views.choose(new_view) });
+        }
+        if matches!(choice.as_deref(), Some("first" | "second")) {
+            self.focus.set(Some("challenge-task"));
+        }
+        if new_record != record {
+            state.add(new_record);
             self.focus.set(Some("challenge-fix"));
         }
         self.show(&mut state);
@@ -111,17 +121,14 @@ impl State {
 
 impl Challenges {
     fn show(&self, state: &mut State) {
-        let Some(Open { play, .. }) = &state.open else { return };
+        let Some(Open { playing, .. }) = &state.open else { return };
         if self.driver.stage().board().is_none() {
             state.own = Some(self.driver.stage().history().branch().id);
             share::RUNS.get().into_iter().for_each(|work| (work.keep)(&self.driver));
         }
-        let mut stage = self.driver.stage_mut();
-        if let Err(error) = stage.show_on_board(play.game.world(), play.board()) {
+        if let Err(error) = playing.show(&mut self.driver.stage_mut()) {
             state.problem = Some(error.message);
         }
-        // A frame has to follow, also after a turn that took no time.
-        stage.playing |= play.is_running;
     }
 
     /// Changes the open challenge, and shows it.
@@ -145,6 +152,8 @@ impl Challenges {
         if self.followed.replace(now.clone()) == now {
             return;
         }
+        // It is in the same file as this code.
+        let _ = super::DIAGRAM.load().await;
         let folder = if text::language() == "de" { "/de" } else { "" };
         match platform::fetch_text(&format!("{FOLDER}{folder}/list.txt")).await {
             Ok(list) => self.state.borrow_mut().listed = index::read(&list),
@@ -197,6 +206,18 @@ impl Challenges {
         opened.await.unwrap_or_else(|error| self.leave(Some(error)));
     }
 
+    /// Opens a file that was dropped onto the page, or written in the editor. It waits for the list.
+    pub fn take_file(self: &Rc<Self>) {
+        if !self.state.borrow().listed.is_empty()
+            && let Some((origin, text)) = Lessons::of(&self.driver).take_challenge()
+        {
+            let this = Rc::clone(self);
+            spawn_local(async move {
+                this.begin(origin, text, None).unwrap_or_else(|error| this.leave(Some(error)))
+            });
+        }
+    }
+
     pub async fn open_file(self: Rc<Self>, file: File) {
         // One byte more than the limit is enough to refuse it.
         let start = file.slice(0, origin::LONGEST as u64 + 1);
@@ -207,28 +228,29 @@ impl Challenges {
     }
 
     fn begin(&self, origin: Origin, text: String, moves: Option<String>) -> Result<()> {
-        if text.len() > origin::LONGEST || !Challenge::is_in(&text) {
+        if text.len() > origin::LONGEST || !challenge::File::is_in(&text) {
             return Err(Error::invalid(text!(
-                "This is not a challenge. A challenge is a text file of up to 200 KB with a block “clients”."
+                "This is not a challenge. A challenge is a text file of up to 200 KB with a block “clients” or “task”."
             )));
         }
-        let play = Play::new(Challenge::parse(&text).map_err(|mistakes| {
+        let file = challenge::File::parse(&text).map_err(|mistakes| {
             Error::invalid(mistakes.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))
-        })?)?;
+        })?;
+        let (texts, mut playing) = (file.texts().clone(), Playing::new(file)?);
+        let watched = moves.map_or(Ok(()), |moves| playing.watch(&moves));
+        let view = Kind::named(playing.view());
         self.state.borrow_mut().open = Some(Open {
             origin,
             text,
-            play,
-            tips: 0,
+            texts,
+            playing,
+            tips: [0; 2],
             defence: None,
             tried: Vec::new(),
             background: None,
         });
-        self.change(|Open { play, .. }| match moves {
-            Some(moves) => play.watch(attack_of(&moves, &play.challenge().program.clients)?, None),
-            None => Ok(()),
-        });
-        Views::of(&self.driver).choose(Some(Kind::Item));
+        self.change(|_| watched);
+        Views::of(&self.driver).choose(view);
         self.driver.open(Destination::Tab(CHALLENGES));
         Ok(())
     }
@@ -251,32 +273,40 @@ impl Challenges {
     }
 
     /// Lets the adversary attack a fix.
-    pub fn defend(self: &Rc<Self>, fix: usize) {
+    pub fn defend(self: &Rc<Self>, remedy: Remedy) {
         let this = Rc::clone(self);
         let on_report = Callback::from(move |bytes: Result<Vec<u8>>| {
             let read = |bytes: Vec<u8>| {
                 postcard::from_bytes(&bytes).map_err(|it| Error::invalid(it.to_string()))
             };
-            this.report(fix, bytes.and_then(read));
+            this.report(bytes.and_then(read));
         });
         self.change(|open| {
+            let Playing::Game(play) = &mut open.playing else { return Ok(()) };
+            if play.source == Source::Adversary {
+                // Its verdict is about another fix.
+                play.choose("restart");
+            }
             // A mistake in the fix is named here, not in the worker.
-            Arena::new(Rc::clone(open.play.challenge()), Some(fix))?;
-            let task = Task::Defend { challenge: open.text.clone(), fix };
+            Arena::new(Rc::clone(play.challenge()), Some(&remedy))?;
+            let task = Task::Defend { challenge: open.text.clone(), remedy: remedy.clone() };
             (open.defence, open.background) =
-                (Some((fix, (0, None))), Some(Background::start(&task, on_report)));
+                (Some((remedy, (0, None))), Some(Background::start(&task, on_report)));
             Ok(())
         });
     }
 
-    fn report(&self, fix: usize, report: Result<Report>) {
+    fn report(&self, report: Result<Report>) {
         let mut state = self.state.borrow_mut();
         state.problem = report.as_ref().err().map(|error| error.message.clone());
         let Some(open) = &mut state.open else { return };
-        open.defence = report.ok().map(|report| (fix, report));
-        if let Some((_, (_, Some(verdict)))) = &open.defence {
-            let is_fixed = *verdict == Verdict::Survived && open.play.challenge().fixes[fix].holds;
-            open.tried.push((fix, is_fixed));
+        open.defence = open.defence.take().map(|(remedy, _)| remedy).zip(report.ok());
+        if let (Some((remedy, (_, Some(verdict)))), Playing::Game(play)) =
+            (&open.defence, &open.playing)
+        {
+            let is_fixed = *verdict == Verdict::Survived
+                && play.challenge().listed(remedy).is_none_or(|fix| fix.holds);
+            open.tried.push((remedy.clone(), is_fixed));
             state.add(Record { is_fixed, ..Record::default() });
             self.focus.set(Some("challenge-verdict"));
         }

@@ -71,7 +71,7 @@ pub fn DropZone(props: &DropZoneProps) -> Html {
                     { file_type(text!("{endings}: table items, imported after you choose a table"),
                         ".json · .jsonl · .csv · .tsv · .gz · .zst") }
                     { file_type(text!("{endings}: script, runs immediately"), ".scenario · .txt") }
-                    { file_type(text!("{endings}: lesson, opens immediately"), ".md") }
+                    { file_type(text!("{endings}: lesson or challenge, opens immediately"), ".md") }
                 </ul>
             </div>
         </div>

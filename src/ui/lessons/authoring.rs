@@ -5,6 +5,7 @@ use std::rc::Rc;
 use super::state::Lessons;
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
+use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
 use ringscope_page::address::Destination;
@@ -48,8 +49,28 @@ impl Lessons {
         self.state.borrow_mut().unsaved_draft = (!is_stored).then(|| text.to_owned());
     }
 
+    /// Opens the editor with a text.
+    pub fn edit(&self, text: &str) {
+        self.state.borrow_mut().wants_to_edit = Some(text.into());
+        self.driver.open(Destination::LessonEditor);
+    }
+
+    /// Opens the tab of challenges, which takes the file once its code has loaded.
+    pub(super) fn pass_on_challenge(&self, name: &str, text: &str) {
+        self.state.borrow_mut().challenge = Some((Origin::File(name.to_owned()), text.to_owned()));
+        self.driver.open(Destination::Tab(lessons::CHALLENGES));
+        self.driver.redraw();
+    }
+
+    pub fn take_challenge(&self) -> Option<(Origin, String)> {
+        self.state.borrow_mut().challenge.take()
+    }
+
     /// Opens a draft as its readers will see it.
     pub fn try_lesson(self: &Rc<Self>, text: &str) {
+        if File::is_in(text) {
+            return self.pass_on_challenge(DRAFT, text);
+        }
         let (this, text) = (Rc::clone(self), text.to_owned());
         wasm_bindgen_futures::spawn_local(async move {
             this.begin_lesson(Origin::File(DRAFT.to_owned()), &text).await;

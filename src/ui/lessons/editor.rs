@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::claims::Claims;
 use super::preview::preview;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
@@ -84,7 +85,11 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
                 { buttons(&text, &draft, &props.driver) }
             </div>
             <div class="lesson-result">
-                { status(&draft, check.as_ref().as_ref()) }
+                if draft.challenge.is_some() {
+                    <Claims text={(*text).clone()} />
+                } else {
+                    { status(&draft, check.as_ref().as_ref()) }
+                }
                 if let Some(lesson) = &draft.lesson {
                     { result(&text, lesson, check.as_ref().as_ref(), &shows_events) }
                 }
@@ -113,7 +118,7 @@ fn unsaved(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) ->
 fn save(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Callback<MouseEvent> {
     let (draft, text) = (Rc::clone(draft), text.clone());
     Callback::from(move |_| {
-        let title = draft.lesson.as_ref().map_or("lesson", |lesson| lesson.title.as_str());
+        let title = draft.title().unwrap_or("lesson");
         // A browser that refuses to save a file reports that itself.
         let _ = platform::save_file(&file_name(title), text.as_bytes());
     })
@@ -129,7 +134,7 @@ fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) ->
     let new = |_: MouseEvent| platform::replace_text(EDITOR, EXAMPLE);
     html! {
         <div class="buttons">
-            <button type="button" id="try-draft" class="primary" disabled={draft.lesson.is_none()} onclick={open}>
+            <button type="button" id="try-draft" class="primary" disabled={draft.title().is_none()} onclick={open}>
                 { text!("Open as a reader") }
             </button>
             <button type="button" id="save-draft" onclick={save}>{ text!("Save as a file") }</button>

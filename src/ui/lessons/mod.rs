@@ -2,6 +2,7 @@
 
 mod authoring;
 mod buttons;
+mod claims;
 mod editor;
 mod endpoint;
 mod focus;

@@ -13,6 +13,7 @@ use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::{host, platform, share};
 use crate::files::text_of;
 use crate::lab::Anomaly;
+use crate::lab::challenge;
 use crate::lesson::{Block, Lesson};
 use crate::travel::BranchId;
 use ringscope_page::address::Destination;
@@ -39,6 +40,7 @@ pub struct Lessons {
 impl Feature for Lessons {
     fn new(driver: Access) -> Self {
         let state = LessonsState {
+            challenge: None,
             listed: None,
             open: None,
             trouble: None,
@@ -97,6 +99,8 @@ pub struct LessonsState {
     pub news: Option<GoalNews>,
     /// The text that the editor opens with.
     pub(super) wants_to_edit: Option<Rc<str>>,
+    /// A file that was opened as a lesson, and is a challenge.
+    pub(super) challenge: Option<(Origin, String)>,
     /// The reader's own cluster, which lessons have replaced: its branch.
     pub(super) own: Option<BranchId>,
     /// The numbers of the clusters of lessons.
@@ -299,6 +303,7 @@ impl Lessons {
         };
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
         match bytes.and_then(|bytes| text_of(&bytes).ok()) {
+            Some(text) if challenge::File::is_in(&text) => self.pass_on_challenge(&name, &text),
             Some(text) => self.begin_lesson(Origin::File(name), &text).await,
             None => self.show_error(LessonError {
                 name,

@@ -1,6 +1,5 @@
 //! The place Load.
 
-pub mod background;
 mod charts;
 mod compare;
 mod find;

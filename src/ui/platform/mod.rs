@@ -1,5 +1,6 @@
 //! Direct calls to browser APIs.
 
+pub mod background;
 mod blobs;
 mod editor;
 mod navigation;

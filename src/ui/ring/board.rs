@@ -13,22 +13,24 @@ use ringscope_page::text;
 
 /// The buttons for the choices about one thing; without one, those that control the game.
 pub fn buttons(board: &Board, subject: Option<&Selection>, driver: &Handle) -> Html {
-    let button = |choice: &Choice| {
-        let (driver, Choice { id, is_enabled, .. }) = (driver.clone(), choice.clone());
-        let class = (id == "next" && is_enabled).then_some("primary");
-        let onclick = move |_| {
-            if is_enabled {
-                driver.perform(Action::Choose(id.clone()));
-            }
-        };
-        // Not `disabled`, which would take the focus away when the game ends.
-        html! {
-            <button type="button" {class} data-choice={choice.id.clone()} aria-disabled={(!is_enabled).then_some("true")} {onclick}>
-                { choice.label.clone() }
-            </button>
+    let choices = board.choices.iter().filter(|it| it.subject.as_ref() == subject);
+    choices.map(|choice| button(choice, None, driver)).collect()
+}
+
+/// `is_pressed`: its state, if it has one.
+pub fn button(choice: &Choice, is_pressed: Option<bool>, driver: &Handle) -> Html {
+    let (driver, Choice { id, is_enabled, .. }) = (driver.clone(), choice.clone());
+    let class = (matches!(&*id, "next" | "check" | "second") && is_enabled).then_some("primary");
+    let onclick = move |_| {
+        if is_enabled {
+            driver.perform(Action::Choose(id.clone()));
         }
     };
-    board.choices.iter().filter(|it| it.subject.as_ref() == subject).map(button).collect()
+    // Not `disabled`, which would take the focus away when the game ends.
+    html! {
+        <button type="button" {class} data-choice={choice.id.clone()} aria-disabled={(!is_enabled).then_some("true")}
+            aria-pressed={is_pressed.map(|it| it.to_string())} {onclick}>{ choice.label.clone() }</button>
+    }
 }
 
 pub fn controls(board: &Board, driver: &Handle) -> Html {
@@ -47,6 +49,8 @@ pub(super) fn menu(scene: &Scene, layout: Layout, driver: &Handle) -> Option<Htm
         other => RingCanvas::of(driver).message_place(other.message()?)?,
     });
     let title = board.titles.iter().find(|(it, _)| it == selected).map(|(_, title)| title.clone());
+    let title =
+        title.filter(|_| board.choices.iter().any(|it| it.subject.as_ref() == Some(selected)));
     let title = title.unwrap_or_else(|| text!("No move is possible here now.").to_owned());
     let close = {
         let driver = driver.clone();

@@ -43,7 +43,8 @@ impl Keys {
             Key::NextItem => toucher.select(ItemNear::After(toucher.position())),
             Key::ItemBefore => toucher.select(ItemNear::Before(toucher.position())),
             Key::Open => {
-                if let Some(node) = scene.seats().node(current) {
+                // A screen reader can put the focus on any node.
+                if let Some(node) = focused_node(event).or(scene.seats().node(current)) {
                     self.on_node.emit(node);
                 }
             }
@@ -120,4 +121,13 @@ fn blur(event: &KeyboardEvent) {
     if let Some(element) = target {
         let _ = element.blur();
     }
+}
+
+fn focused_node(event: &KeyboardEvent) -> Option<NodeId> {
+    event
+        .target_dyn_into::<web_sys::Element>()?
+        .get_attribute("data-node")?
+        .parse()
+        .ok()
+        .map(NodeId)
 }

@@ -125,6 +125,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
     let class = classes!(
         "ring",
         layout.compact.then_some("ring-compact"),
+        (scene.has_secret() || toucher.token_control().is_some()).then_some("keeps-focus"),
         tool.is_armed.then_some("is-armed")
     );
     let labels = Labels::of(scene, layout);
@@ -134,7 +135,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
              onpointerup={toucher.on(Toucher::release)} onpointerleave={toucher.on(Toucher::leave)}
              onpointercancel={toucher.on(Toucher::leave)}>
             <Ground cluster={scene.cluster} lists={Arc::clone(&scene.lists)} nodes={scene.nodes.len()}
-                    has_handles={scene.elastic.is_none()} />
+                    has_handles={scene.has_handles()} />
             <svg class="ring-layer ring-scene" viewBox={VIEW_BOX} role="group" aria-label={summary(scene)}
                  aria-description={text::of(KEYS)} onkeydown={move |event| keys.press(&event)}>
                 <g>{ under_nodes(scene, layout) }</g>

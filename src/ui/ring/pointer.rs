@@ -127,7 +127,7 @@ fn drag_listeners(
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let place = scene_point(&root, pointer);
         was_dragged.set(false);
-        let draws = is_armed || pointer.pointer_type() != "touch";
+        let draws = (is_armed || pointer.pointer_type() != "touch") && !handle.ask(IsGame);
         let is_free = is_armed || RingCanvas::of(&handle).message_at(place).is_none();
         if draws && is_free && pointer.button() == 0 && !is_on(event, NO_GROUND) {
             press.set(Some((place, false)));

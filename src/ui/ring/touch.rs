@@ -16,7 +16,7 @@ use ringscope_page::ring::items::ItemNear;
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::shift::{Shift, boundaries};
 use ringscope_page::ring::touch::{Highlight, Span, Touch, token_at};
-use ringscope_page::session::Action;
+use ringscope_page::session::{Action, Shows};
 
 /// What the pointer or the keyboard touches, and what is needed to change that.
 #[derive(Clone)]
@@ -45,7 +45,19 @@ impl Toucher {
     /// The thing under the pointer. Tokens stay where they are while the ring is changing.
     fn under(&self, event: &PointerEvent) -> Option<Touch> {
         let point = scene_point(&self.square.cast::<Element>()?, event);
-        Touch::at(point, self.scene.lists.ring(), self.layout, self.scene.elastic.is_none())
+        match self.token_control() {
+            _ if self.scene.has_secret() => None,
+            Some(_) => Touch::place(point),
+            None => {
+                Touch::at(point, self.scene.lists.ring(), self.layout, self.scene.has_handles())
+            }
+        }
+    }
+
+    /// The control of a puzzle that a click on the ring sets.
+    pub fn token_control(&self) -> Option<&str> {
+        let Shows::Token(name) = &self.scene.board.as_ref()?.shows else { return None };
+        Some(name)
     }
 
     pub fn press(&self, event: &PointerEvent) {
@@ -79,7 +91,10 @@ impl Toucher {
     }
 
     pub fn release(&self, event: &PointerEvent) {
-        if !self.drop_token()
+        if let (Some(name), Some(Touch::Place(degrees))) = (self.token_control(), self.under(event))
+        {
+            self.driver.perform(Action::Choose(format!("{name} {degrees}")));
+        } else if !self.drop_token()
             && is_on(event, ".item-density")
             && let Some(square) = self.square.cast::<Element>()
         {
@@ -101,7 +116,7 @@ impl Toucher {
     pub fn take_token(&self) {
         let (ring, from) = (self.scene.lists.ring(), self.position());
         let token = boundaries(ring).min_by_key(|token| from.distance_to(*token));
-        let token = token.filter(|_| self.scene.elastic.is_none());
+        let token = token.filter(|_| self.scene.has_handles());
         self.touch.set(token.map(|token| Touch::Drag(Shift::towards(ring, token, token))));
     }
 

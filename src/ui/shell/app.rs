@@ -24,10 +24,10 @@ use crate::browser::ring::suggestions::{next_steps, present_steps};
 use crate::browser::ring::{RingCanvas, RingPicture, board};
 use crate::browser::views::timeline;
 use crate::browser::widgets::popovers::use_popovers;
-use crate::browser::{platform, share};
+use crate::browser::{challenges, platform, share, widgets};
 use ringscope_page::address::Panel;
-use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
+use ringscope_page::session::{Action, Shows};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 
@@ -57,7 +57,7 @@ pub fn App(props: &AppProps) -> Html {
         })
     };
     let page = Page { view: Rc::clone(&view), driver, layout, on_node };
-    let has_timeline = page.layout.shows(Panel::Trace);
+    let has_timeline = page.layout.shows(Panel::Trace) && !view.scene.has_secret();
     let class = classes!(
         "page",
         (!page.layout.has_side()).then_some("without-side"),
@@ -128,12 +128,13 @@ fn use_driver(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout)
 /// ring.
 fn ring_card(page: &Page, room: NodeRef) -> Html {
     let (layout, props) = (&page.layout, page.panel(false));
-    let may_choose = !layout.is_wide && layout.shows(Panel::Trace);
+    let may_choose = !layout.is_wide && layout.shows(Panel::Trace) && !page.view.scene.has_secret();
+    let has_diagram = page.view.scene.board.as_ref().is_some_and(|it| it.shows == Shows::Diagram);
     let has_timeline = may_choose && *layout.shows_timeline;
     html! {
         <section class="card ring-pane" aria-label={text!("Ring")}>
             { status(&page.view, if may_choose { view_switch(page) } else { Html::default() }) }
-            <div ref={room.clone()} class="ring-room" hidden={has_timeline}>
+            <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram}>
                 <RingPicture
                     scene={Rc::clone(&page.view.scene)}
                     driver={page.driver.clone()}
@@ -142,6 +143,7 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                 />
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
+            if has_diagram { { widgets::draw(&challenges::DIAGRAM, &props) } }
             if let Some(board) = &page.view.scene.board {
                 { board::controls(board, &page.driver) }
             } else if *layout.presents {

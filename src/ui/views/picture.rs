@@ -89,7 +89,7 @@ fn Figure(props: &FigureProps) -> Html {
                 }
             </div>
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
-            if kind != Kind::Item {
+            if kind != Kind::Item && props.panel.view.scene.board.is_none() {
                 <div class="figure-offers" aria-busy={is_busy.to_string()}>
                     { for picture.offers.iter().map(|it| offer(it, kind, driver, &is_busy, &problem)) }
                 </div>

@@ -3,16 +3,17 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::condition::stored_value;
+use super::condition::{NOTHING, stored_value};
 use super::program::{Position, response};
-use super::{Challenge, Condition, Program};
+use super::setup::{Setup, about, config};
+use super::{Challenge, Condition, Program, Remedy};
 use crate::adversary::{Label, Next, Run, Target};
 use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap};
-use ringscope_engine::sim::{Command, TraceMode, World};
-use ringscope_engine::travel::{History, Keep};
-use ringscope_scenario::{Line, cluster_commands, cluster_config, parse};
+use ringscope_engine::node::{Action, Change, ClientRequest, Guard, Part, Transaction};
+use ringscope_engine::sim::{ClusterConfig, Command, TraceMode, World};
+use ringscope_engine::travel::History;
+use ringscope_scenario::{Line, cluster_commands, parse};
 
-const MOST_NODES: u16 = 12;
 /// A run ends after this many requests, whatever its program says.
 const MOST_REQUESTS: usize = 60;
 /// The same for simulation steps, and the limit on those of the setup.
@@ -24,7 +25,8 @@ const REST: Duration = Duration::from_ms(60_000);
 #[derive(Clone)]
 pub struct Arena {
     pub challenge: Rc<Challenge>,
-    pub fix: Option<usize>,
+    /// The listed fix that it has.
+    fix: Option<usize>,
     /// The cluster after the setup.
     history: Rc<History>,
     /// Whether runs record all that a replay needs.
@@ -36,12 +38,19 @@ pub struct Arena {
 impl Arena {
     /// # Errors
     /// If the setup or a step has a command that is impossible, or has no place in a challenge.
-    pub fn new(challenge: Rc<Challenge>, fix: Option<usize>) -> Result<Self> {
-        let history =
-            Rc::new(set_up(&challenge.setup, fix.map_or("", |at| &challenge.fixes[at].settings))?);
+    pub fn new(challenge: Rc<Challenge>, remedy: Option<&Remedy>) -> Result<Self> {
+        let (fix, settings) = match remedy {
+            Some(Remedy::Listed(at)) => (Some(*at), challenge.fixes[*at].settings.as_str()),
+            Some(Remedy::Settings(settings)) => (None, settings.as_str()),
+            None => (None, ""),
+        };
+        let history = Rc::new(set_up(&challenge.setup, settings)?);
         let arena = Self { challenge, fix, history, is_recorded: false, requests: Rc::default() };
         for (at, step) in arena.program().steps.iter().enumerate() {
-            let text = arena.program().command(at, &|_| Some("0".to_owned()));
+            let sample = |term: &str| {
+                Some(if term.ends_with(".context") { NOTHING } else { "0" }.to_owned())
+            };
+            let text = arena.program().command(at, &sample);
             arena.request(at, text).map_err(|error| about(&step.command, &error))?;
         }
         Ok(arena)
@@ -52,6 +61,10 @@ impl Arena {
         fixed.unwrap_or(&self.challenge.program)
     }
 
+    pub fn config(&self) -> &ClusterConfig {
+        self.history.world().config()
+    }
+
     pub(super) fn recorded(self) -> Self {
         Self { is_recorded: true, ..self }
     }
@@ -60,12 +73,12 @@ impl Arena {
         self.program().position(run, client, self.history.world().now())
     }
 
-    /// Whether a goal holds. Those about replicas can only when the run is over.
-    pub(super) fn holds(&self, goal: &Condition, run: &Run, is_over: bool) -> bool {
-        goal.holds(&|term| match term.contains('/') {
+    /// Returns the value of a goal's term. Those about replicas have one when the run is over.
+    pub(super) fn value(&self, term: &str, run: &Run, is_over: bool) -> Option<String> {
+        match term.contains('/') {
             true => stored_value(&run.world, term).filter(|_| is_over),
             false => self.program().value(run, term),
-        })
+        }
     }
 
     fn request(&self, step: usize, text: String) -> Result<Command> {
@@ -77,13 +90,24 @@ impl Arena {
             return Err(Error::invalid(format!("a step can have {LONGEST_COMMAND} bytes")));
         }
         let client = ClientId(self.program().steps[step].client as u16 + 1);
-        match &cluster_commands(&self.history, &parse(&key.1)?.0, client)?[..] {
-            [command] if command.request().is_some() => {
-                self.requests.borrow_mut().insert(key, command.clone());
-                Ok(command.clone())
-            }
-            _ => Err(Error::invalid("a step must be one request to a table of the setup")),
+        if let Ok((Line::Query { filter: Some(_), .. } | Line::Scan { filter: Some(_), .. }, _)) =
+            parse(&key.1)
+        {
+            return Err(Error::invalid("a step takes no filter=: give the next step an if:"));
         }
+        let request = |line| match &cluster_commands(&self.history, &parse(line)?.0, client)?[..] {
+            [command] if command.request().is_some() => Ok(command.clone()),
+            _ => Err(Error::invalid("a step must be one request to a table of the setup")),
+        };
+        let command = match &key.1.split('\n').map(request).collect::<Result<Vec<_>>>()?[..] {
+            [one] => one.clone(),
+            writes => transaction(writes).ok_or_else(|| {
+                Error::invalid("and: joins writes, with conditions on their attributes")
+            })?,
+        };
+        self.history.world().check(&command)?;
+        self.requests.borrow_mut().insert(key, command.clone());
+        Ok(command)
     }
 }
 
@@ -134,47 +158,45 @@ impl Target for Arena {
         if goals.clone().flat_map(Condition::subjects).any(|it| it.contains('/')) {
             run.settle(REST);
         }
-        goals.all(|goal| self.holds(goal, run, true))
+        goals.all(|goal| goal.holds(&|term| self.value(term, run, true)))
     }
 }
 
 /// Runs the setup. `settings` replace those of its `cluster` command.
 fn set_up(setup: &[String], settings: &str) -> Result<History> {
-    let (first, others) = setup.split_first().expect("a challenge has a setup");
-    let name = |word: &str| word.split('=').next().map(str::to_owned);
-    let stays = |word: &&str| settings.split_whitespace().all(|it| name(it) != name(word));
-    let first: Vec<&str> = first.split_whitespace().filter(stays).chain([settings]).collect();
-    let config =
-        cluster_config(&parse(first.join(" ").trim())?.0).filter(|it| it.nodes <= MOST_NODES);
-    let world = World::new(config.ok_or_else(|| {
-        Error::invalid(format!("the setup must begin with a cluster of up to {MOST_NODES} nodes"))
-    })?)?;
-    if world.background_in(REST) > MOST_STEPS {
+    let mut cluster = Setup::new(config(&setup[0], settings)?, MOST_STEPS / 2)?;
+    if cluster.history.world().background_in(REST) > MOST_STEPS {
         return Err(Error::invalid("gossip and anti-entropy are too frequent for a challenge"));
     }
-    let mut history = History::new(world, Keep::ALL_EVENTS);
-    for text in others {
-        prepare(&mut history, text).map_err(|error| about(text, &error))?;
+    for text in &setup[1..] {
+        let result = match parse(text)?.0 {
+            Line::Table { .. } | Line::Index { .. } | Line::Expire { .. } | Line::Put { .. } => {
+                cluster.run(text)
+            }
+            _ => {
+                Err(Error::invalid("after cluster, a setup can have table, index, expire and put"))
+            }
+        };
+        result.map_err(|error| about(text, &error))?;
     }
-    Ok(history)
+    Ok(cluster.history)
 }
 
-fn prepare(history: &mut History, text: &str) -> Result<()> {
-    let (line, _) = parse(text)?;
-    if !matches!(line, Line::Table { .. } | Line::Index { .. } | Line::Put { .. }) {
-        return Err(Error::invalid("after cluster, a setup can have table, index and put"));
-    }
-    for command in cluster_commands(history, &line, ClientId(0))? {
-        history.apply(command)?;
-    }
-    let is_busy = |world: &World| !world.is_idle() || world.flights().next().is_some();
-    history.run_while(|world| is_busy(world) && world.happenings() < MOST_STEPS / 2);
-    match is_busy(history.world()) {
-        true => Err(Error::invalid("the setup is too long")),
-        false => Ok(()),
-    }
-}
-
-fn about(command: &str, error: &Error) -> Error {
-    Error::invalid(format!("{command}: {}", error.message))
+/// Joins writes into one transaction.
+fn transaction(writes: &[Command]) -> Option<Command> {
+    let part = |command: &Command| {
+        let request = command.request()?;
+        let Action::Write(write, guard) = request.action.clone() else { return None };
+        let condition = match guard {
+            Some(Guard::Attributes(condition)) => Some(condition),
+            Some(Guard::Version(_)) => return None,
+            _ => None,
+        };
+        Some(Part { key: request.key.clone(), change: Change { condition, write } })
+    };
+    let parts = writes.iter().map(part).collect::<Option<_>>()?;
+    let action = Action::Transact(Transaction { parts, token: None }.into());
+    Some(Command::Request(
+        ClientRequest { action, ..ClientRequest::clone(writes[0].request()?) }.into(),
+    ))
 }

@@ -4,10 +4,16 @@ use std::sync::Arc;
 
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{AttributeValue, Item};
-use ringscope_engine::node::Answer;
+use ringscope_engine::node::{Answer, Transacted};
 use ringscope_engine::sim::World;
 use ringscope_scenario::item_key;
 use ringscope_scenario::lesson::Pattern;
+
+/// The value of an attribute that is missing, and of an empty list.
+pub const NOTHING: &str = "nothing";
+
+/// Returns the value of a simple term, if it has one.
+pub type Values<'a> = &'a dyn Fn(&str) -> Option<String>;
 
 /// Tests that must all hold. Without any, it holds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -17,8 +23,39 @@ pub struct Condition(Vec<Test>);
 struct Test {
     /// A step or an item, with or without an attribute.
     term: String,
-    pattern: Pattern,
-    is_negated: bool,
+    wanted: Wanted,
+}
+
+#[derive(Clone, Debug, PartialEq, Eq)]
+enum Wanted {
+    Like(Pattern),
+    Unlike(Pattern),
+    AtMost(i64),
+    AtLeast(i64),
+}
+
+impl Wanted {
+    fn parse(text: &str) -> Result<Self> {
+        let number = |it: &str| {
+            it.parse().map_err(|_| Error::invalid(format!("{it:?} is not a whole number")))
+        };
+        match ["not ", "at most ", "at least "].map(|start| text.strip_prefix(start).map(str::trim))
+        {
+            [Some(pattern), ..] => Pattern::parse(pattern).map(Self::Unlike),
+            [_, Some(most), _] => number(most).map(Self::AtMost),
+            [.., Some(least)] => number(least).map(Self::AtLeast),
+            _ => Pattern::parse(text).map(Self::Like),
+        }
+    }
+
+    fn accepts(&self, value: &str) -> bool {
+        match self {
+            Self::Like(pattern) => pattern.matches(value, &Vec::new()).is_some(),
+            Self::Unlike(pattern) => pattern.matches(value, &Vec::new()).is_none(),
+            Self::AtMost(most) => value.parse().is_ok_and(|it: i64| it <= *most),
+            Self::AtLeast(least) => value.parse().is_ok_and(|it: i64| it >= *least),
+        }
+    }
 }
 
 /// How a request has ended.
@@ -36,24 +73,28 @@ impl Condition {
             let (term, rest) = text.split_once(" is ").ok_or_else(|| {
                 Error::invalid(format!("{text:?} is not a condition, such as: save is ok"))
             })?;
-            let negated = rest.trim().strip_prefix("not ");
-            let pattern = Pattern::parse(negated.unwrap_or(rest).trim())?;
-            Ok(Test { term: term.trim().to_owned(), pattern, is_negated: negated.is_some() })
+            Ok(Test { term: term.trim().to_owned(), wanted: Wanted::parse(rest.trim())? })
         };
         text.split(" and ").map(test).collect::<Result<_>>().map(Self)
     }
 
     /// Returns the names of the steps and items that it is about.
     pub(super) fn subjects(&self) -> impl Iterator<Item = &str> {
-        self.0.iter().map(|test| parts(&test.term).0)
+        self.0.iter().map(|test| subject(&test.term))
     }
 
     /// A test fails while its term has no value.
-    pub(super) fn holds(&self, value: &dyn Fn(&str) -> Option<String>) -> bool {
-        self.0.iter().all(|test| {
-            let matches = |value: String| test.pattern.matches(&value, &Vec::new()).is_some();
-            value(&test.term).is_some_and(|value| matches(value) != test.is_negated)
-        })
+    pub(super) fn holds(&self, values: Values) -> bool {
+        self.0
+            .iter()
+            .all(|test| evaluate(&test.term, values).is_some_and(|it| test.wanted.accepts(&it)))
+    }
+
+    /// Returns the words of a goal, with the value of its first term in the place of `{}`, and whether
+    /// it holds.
+    pub(super) fn judge(&self, words: &str, values: Values) -> (String, bool) {
+        let value = self.0.first().and_then(|test| evaluate(&test.term, values));
+        (words.replace("{}", value.as_deref().unwrap_or("–")), self.holds(values))
     }
 }
 
@@ -62,12 +103,43 @@ impl Outcome {
         match answer {
             Answer::Failed(_) => Self::Failed,
             Answer::ConditionFailed { .. } | Answer::Rejected { .. } => Self::Refused,
+            Answer::Transacted(it) if matches!(**it, Transacted::Cancelled(_)) => Self::Refused,
             _ => Self::Ok,
         }
     }
 }
 
-/// Divides a term into its subject and its attribute.
+/// Returns the value of a term, which can be a sum, `a + b`, or a list less some members, `a without b`.
+pub fn evaluate(term: &str, values: Values) -> Option<String> {
+    if let Some((all, others)) = term.split_once(" without ") {
+        let others = if others.contains('.') { values(others)? } else { others.to_owned() };
+        let stays = |member: &&str| others.split(", ").all(|it| it != *member);
+        return Some(list(values(all)?.split(", ").filter(stays)));
+    }
+    if !term.contains(" + ") {
+        return values(term);
+    }
+    let add = |sum: i64, term| sum.checked_add(values(term)?.parse().ok()?);
+    Some(term.split(" + ").try_fold(0, add)?.to_string())
+}
+
+/// Writes a list, with each member once.
+fn list<'a>(members: impl Iterator<Item = &'a str>) -> String {
+    let mut list = Vec::new();
+    for member in members.filter(|it| *it != NOTHING) {
+        if !list.contains(&member) {
+            list.push(member);
+        }
+    }
+    if list.is_empty() { NOTHING.to_owned() } else { list.join(", ") }
+}
+
+/// Returns the step or the item with which a term begins.
+pub fn subject(term: &str) -> &str {
+    parts(term.split(' ').next().unwrap_or(term)).0
+}
+
+/// Divides a simple term into its subject and its attribute.
 pub fn parts(term: &str) -> (&str, Option<&str>) {
     term.rsplit_once('.').map_or((term, None), |(subject, name)| (subject, Some(name)))
 }
@@ -85,6 +157,9 @@ pub fn items_in(answer: &Answer) -> Option<Vec<&Arc<Item>>> {
 /// Returns an attribute of what a client read, or else how its request has ended.
 pub fn value_in(answer: &Answer, attribute: Option<&str>) -> Option<String> {
     Some(match (attribute, Outcome::of(answer)) {
+        (Some("context"), _) if let Answer::Siblings { context, .. } = answer => {
+            context.to_string()
+        }
         (Some(name), _) => values(items_in(answer)?, name),
         (None, Outcome::Ok) => "ok".to_owned(),
         (None, Outcome::Refused) => "refused".to_owned(),
@@ -105,12 +180,13 @@ pub fn stored_value(world: &World, term: &str) -> Option<String> {
     })
 }
 
-fn values(items: Vec<&Arc<Item>>, name: &str) -> String {
+/// Merges an attribute of siblings, or of the items of a page, by union.
+pub fn values(items: Vec<&Arc<Item>>, name: &str) -> String {
     let values: Vec<String> = items.iter().filter_map(|item| text_of(item.get(name)?)).collect();
-    if values.is_empty() { "nothing".to_owned() } else { values.join(", ") }
+    list(values.iter().flat_map(|it| it.split(", ")))
 }
 
-pub fn text_of(value: &AttributeValue) -> Option<String> {
+fn text_of(value: &AttributeValue) -> Option<String> {
     match value {
         AttributeValue::S(text) => Some(text.to_string()),
         AttributeValue::N(number) => Some(number.to_string()),

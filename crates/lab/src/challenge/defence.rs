@@ -4,8 +4,11 @@ use std::ops::Range;
 
 use serde::{Deserialize, Serialize};
 
-use super::{Arena, Game};
+use super::program::response;
+use super::{Arena, Outcome};
 use crate::adversary::{Attack, Exhaustive, Run, Shortening, at_random};
+use ringscope_engine::base::Duration;
+use ringscope_engine::sim::EventKind;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Verdict {
@@ -14,6 +17,8 @@ pub enum Verdict {
     Broken(Attack),
     /// Requests fail under faults that the fix has to tolerate.
     Unavailable,
+    /// A request takes this long, which is more than the challenge allows.
+    Slow(Duration),
 }
 
 pub struct Defence {
@@ -29,9 +34,8 @@ impl Defence {
     /// Prepares this many runs, of which at most half are systematic.
     pub fn new(arena: Arena, runs: u64) -> Self {
         let challenge = &arena.challenge;
-        let own =
-            arena.fix.map(|at| challenge.fixes[at].attack.clone()).filter(|it| !it.is_empty());
-        let known = own.into_iter().chain([challenge.solution.clone()]).collect();
+        let stored = challenge.fixes.iter().map(|fix| &fix.attack).filter(|it| !it.is_empty());
+        let known = stored.chain([&challenge.solution]).cloned().collect();
         let exhaustive = Exhaustive::new(arena.clone(), challenge.rules.clone(), runs as usize / 2);
         Self { arena, known, exhaustive, seeds: 0..runs, runs: 0 }
     }
@@ -39,8 +43,10 @@ impl Defence {
     /// Simulates the next run. Returns the verdict once there is one.
     pub fn step(&mut self) -> Option<Verdict> {
         let (arena, rules) = (&self.arena, &self.arena.challenge.rules);
-        if self.runs == 0 && !Game::is_available(arena) {
-            return Some(Verdict::Unavailable);
+        if self.runs == 0
+            && let Some(verdict) = service(arena)
+        {
+            return Some(verdict);
         }
         let Some(seed) = self.seeds.next() else { return Some(Verdict::Survived) };
         self.runs += 1;
@@ -62,4 +68,21 @@ impl Defence {
             }
         }
     }
+}
+
+/// Plays the tolerated faults, which need not be among the player's moves. Returns a verdict unless all
+/// requests succeed in time.
+fn service(arena: &Arena) -> Option<Verdict> {
+    let mut run = Run::new(arena, &arena.challenge.rules);
+    while run.advance(arena, &mut |run, point| run.follow(point, &arena.challenge.tolerated)) {}
+    let mut responses = (0..arena.program().steps.len()).filter_map(|at| response(&run, at));
+    if responses.any(|(_, answer)| Outcome::of(answer) == Outcome::Failed) {
+        return Some(Verdict::Unavailable);
+    }
+    let latencies = run.world.trace().events().iter().filter_map(|event| match event.kind {
+        EventKind::Answered { took, .. } => Some(took),
+        _ => None,
+    });
+    let slowest = latencies.max()?;
+    (slowest > arena.challenge.within?).then_some(Verdict::Slow(slowest))
 }

@@ -1,10 +1,10 @@
-//! Parses challenges, and reports their mistakes line by line.
+//! The blocks of a challenge with an adversary.
 
+use super::file::{Format, ReadLine, Texts, field, goal, missing, push};
 use super::program::{Retry, Step};
 use super::{Challenge, Condition, Fix, Program, attack_of};
 use crate::adversary::MoveKind;
 use ringscope_engine::base::{Duration, Error, NodeId, Result};
-use ringscope_scenario::lesson::{Mistake, Numbered, pieces};
 use ringscope_scenario::parse;
 
 const MOST_CLIENTS: usize = 3;
@@ -12,56 +12,21 @@ const MOST_STEPS: usize = 20;
 const MOST_MOVES: u8 = 12;
 const LONGEST_WAIT: Duration = Duration::from_ms(60_000);
 
-impl Challenge {
-    /// Whether a text is meant as a challenge, and not as a lesson.
-    pub fn is_in(text: &str) -> bool {
-        text.lines().any(|line| line.trim().eq_ignore_ascii_case("```clients"))
+impl Format for Challenge {
+    fn texts(&mut self) -> &mut Texts {
+        &mut self.texts
     }
 
-    /// # Errors
-    /// All mistakes, if there are any.
-    pub fn parse(text: &str) -> std::result::Result<Self, Vec<Mistake>> {
-        let (mut challenge, mut mistakes) = (Self::default(), Vec::new());
-        challenge.rules.kinds.clear();
-        for (line, body) in pieces(text, &mut mistakes) {
-            match body {
-                Some(body) => challenge.read_block(line, &body, &mut mistakes),
-                None => challenge.read_prose(line.1.trim_end()),
-            }
-        }
-        if mistakes.is_empty() {
-            mistakes.extend(challenge.gaps().into_iter().map(|what| Mistake { line: 1, what }));
-        }
-        if mistakes.is_empty() { Ok(challenge) } else { Err(mistakes) }
-    }
-
-    fn read_prose(&mut self, line: &str) {
-        match (line.strip_prefix("# "), field(line)) {
-            (Some(title), _) => title.trim().clone_into(&mut self.title),
-            (_, (name, lesson)) if name == "lesson" => self.lesson = Some(lesson.to_owned()),
-            _ if self.setup.is_empty() => self.story.extend([line, "\n"]),
-            _ => self.debriefing.extend([line, "\n"]),
-        }
-    }
-
-    fn read_block(
-        &mut self,
-        (number, kind): Numbered,
-        body: &[Numbered],
-        mistakes: &mut Vec<Mistake>,
-    ) {
-        let read: fn(&mut Self, &str) -> Result<()> = match kind.to_ascii_lowercase().as_str() {
-            "setup" => |it, line| parse(line).map(|_| it.setup.push(line.to_owned())),
+    fn block(&mut self, kind: &str) -> Result<ReadLine<Self>> {
+        Ok(match kind {
+            "setup" => |it, line| parse(line).and_then(|_| push(&mut it.setup, line)),
             "clients" => |it, line| match it.fixes.last_mut() {
                 Some(fix) => fix.program.get_or_insert_default().read(line),
                 None => it.program.read(line),
             },
             "rules" => Self::read_rule,
-            "goal" => Self::read_goal,
-            "tips" => |it, line| {
-                it.tips.push(line.to_owned());
-                Ok(())
-            },
+            "goal" => |it, line| goal(line).map(|goal| it.goals.push(goal)),
+            "tips" => |it, line| push(&mut it.tips, line),
             "solution" => {
                 |it, line| attack_of(line, &it.program.clients).map(|more| it.solution.extend(more))
             }
@@ -71,20 +36,34 @@ impl Challenge {
             }
             other => {
                 let kinds = "setup, clients, rules, goal, tips, solution or fix";
-                let what = format!("unknown block {other:?}: choose {kinds}");
-                return mistakes.push(Mistake { line: number, what });
+                return Err(Error::invalid(format!("unknown block {other:?}: choose {kinds}")));
             }
-        };
-        for (line, text) in body.iter().map(|(line, text)| (*line, text.trim())) {
-            if !text.is_empty()
-                && !text.starts_with('#')
-                && let Err(error) = read(self, text)
-            {
-                mistakes.push(Mistake { line, what: error.message });
-            }
-        }
+        })
     }
 
+    fn gaps(&self) -> Vec<String> {
+        let mut gaps = missing(&[
+            (self.setup.is_empty(), "a block ```setup"),
+            (self.program.steps.is_empty(), "a block ```clients before the fixes"),
+            (self.goals.is_empty(), "a block ```goal"),
+            (!self.fixes.iter().any(|fix| fix.holds), "a block ```fix with holds:"),
+            (self.fixes.iter().any(|fix| fix.why.is_empty()), "holds: or fails: in each fix"),
+        ]);
+        for program in self.fixes.iter().flat_map(|fix| &fix.program).chain([&self.program]) {
+            let silent = program.steps.iter().filter(|step| step.command.is_empty());
+            gaps.extend(silent.map(|step| format!("the step {:?} has no request", step.words)));
+            let named = self.goals.iter().flat_map(|(_, goal)| goal.subjects());
+            let unknown = named.filter(|it| !it.contains('/') && program.named(it).is_none());
+            gaps.extend(unknown.map(|it| format!("the goal needs a step {it:?} in each program")));
+            if program.clients != self.program.clients {
+                gaps.push("all programs need the same clients, in the same order".to_owned());
+            }
+        }
+        gaps
+    }
+}
+
+impl Challenge {
     fn read_rule(&mut self, line: &str) -> Result<()> {
         let (name, value) = field(line);
         match name.as_str() {
@@ -95,17 +74,13 @@ impl Challenge {
             }
             "limit" => self.rules.moves = count(value)?,
             "tolerate" => self.tolerated = attack_of(value, &self.program.clients)?,
-            _ => return Err(Error::invalid("a rule begins with moves:, limit: or tolerate:")),
+            "within" => self.within = Some(value.parse()?),
+            _ => {
+                return Err(Error::invalid(
+                    "a rule begins with moves:, limit:, tolerate: or within:",
+                ));
+            }
         }
-        Ok(())
-    }
-
-    fn read_goal(&mut self, line: &str) -> Result<()> {
-        let (words, condition) =
-            line.split_once("=>").or(line.split_once('⇒')).ok_or_else(|| {
-                Error::invalid("the arrow => is missing, as in: Ann is told “saved” => save is ok")
-            })?;
-        self.goals.push((words.trim().to_owned(), Condition::parse(condition)?));
         Ok(())
     }
 
@@ -128,33 +103,6 @@ impl Challenge {
         }
         Ok(())
     }
-
-    /// Returns what the file as a whole lacks.
-    fn gaps(&self) -> Vec<String> {
-        let needs = [
-            (self.title.is_empty(), "a title, such as: # The missing eggs"),
-            (self.setup.is_empty(), "a block ```setup"),
-            (self.program.steps.is_empty(), "a block ```clients before the fixes"),
-            (self.rules.kinds.is_empty(), "a block ```rules with moves:"),
-            (self.goals.is_empty(), "a block ```goal"),
-            (!self.fixes.iter().any(|fix| fix.holds), "a block ```fix with holds:"),
-            (self.fixes.iter().any(|fix| fix.why.is_empty()), "holds: or fails: in each fix"),
-        ];
-        let needs = needs.iter().filter(|(is_missing, _)| *is_missing);
-        let mut gaps: Vec<String> =
-            needs.map(|(_, it)| format!("the challenge needs {it}")).collect();
-        for program in self.fixes.iter().flat_map(|fix| &fix.program).chain([&self.program]) {
-            let silent = program.steps.iter().filter(|step| step.command.is_empty());
-            gaps.extend(silent.map(|step| format!("the step {:?} has no request", step.words)));
-            let named = self.goals.iter().flat_map(|(_, goal)| goal.subjects());
-            let unknown = named.filter(|it| !it.contains('/') && program.named(it).is_none());
-            gaps.extend(unknown.map(|it| format!("the goal needs a step {it:?} in each program")));
-            if program.clients != self.program.clients {
-                gaps.push("all programs need the same clients, in the same order".to_owned());
-            }
-        }
-        gaps
-    }
 }
 
 impl Program {
@@ -175,6 +123,7 @@ impl Program {
                 return Err(Error::invalid(format!("a step can wait for up to {LONGEST_WAIT}")));
             }
             "wait" => self.last()?.wait = value.parse()?,
+            "and" => self.last()?.command.extend(["\n", value]),
             "if" => self.last()?.only_if = self.condition(value)?,
             "retry" => self.last()?.retry = Some(self.retry(value)?),
             _ if is_word(&name) => self.add_step(&line[..name.len()], value)?,
@@ -228,12 +177,6 @@ impl Program {
             _ => Err(Error::invalid("write it as in retry: 3 from cart if save is refused")),
         }
     }
-}
-
-/// Divides `name: value`, with the name in lower case. Without a colon, the name is empty.
-fn field(line: &str) -> (String, &str) {
-    let (name, value) = line.split_once(':').unwrap_or(("", line));
-    (name.to_ascii_lowercase(), value.trim())
 }
 
 fn count(text: &str) -> Result<u8> {

@@ -1,7 +1,7 @@
 //! A run up to one of the player's turns. It is computed from the start after each move, so that undo
 //! and links need nothing but the moves.
 
-use super::condition::{items_in, text_of};
+use super::condition::{NOTHING, items_in, values};
 use super::program::{attempts, response};
 use super::{Arena, Outcome};
 use crate::adversary::{Attack, Hop, Move, Point, Run, Target};
@@ -23,8 +23,8 @@ pub enum StepState {
     Ahead,
     Waiting,
     Skipped,
-    /// The values that it has read.
-    Read(Vec<String>),
+    /// The attributes that it has read, with their values.
+    Read(Vec<(String, String)>),
     Ended(Outcome),
 }
 
@@ -84,9 +84,9 @@ impl Game {
     }
 
     /// Returns the words of each goal, and whether it holds.
-    pub fn goals(&self) -> impl Iterator<Item = (&str, bool)> {
-        let holds = |goal| self.arena.holds(goal, &self.run, self.is_won.is_some());
-        self.arena.challenge.goals.iter().map(move |(words, goal)| (&**words, holds(goal)))
+    pub fn goals(&self) -> impl Iterator<Item = (String, bool)> {
+        let values = |term: &str| self.arena.value(term, &self.run, self.is_won.is_some());
+        self.arena.challenge.goals.iter().map(move |(words, goal)| goal.judge(words, &values))
     }
 
     /// Returns the state of a step, and the number of its attempts.
@@ -98,11 +98,14 @@ impl Game {
         };
         let state = match response(&self.run, at).map(|(_, answer)| (items_in(answer), answer)) {
             Some((Some(items), _)) => {
-                let others = items.iter().flat_map(|it| it.iter()).filter(|it| !is_key(it.0));
-                let mut values: Vec<String> =
-                    others.filter_map(|(_, value)| text_of(value)).collect();
-                values.dedup();
-                StepState::Read(values)
+                let mut read: Vec<(String, String)> = Vec::new();
+                for (name, _) in items.iter().flat_map(|it| it.iter()).filter(|it| !is_key(it.0)) {
+                    let value = values(items.clone(), name);
+                    if value != NOTHING && read.iter().all(|it| it.1 != value) {
+                        read.push((name.to_owned(), value));
+                    }
+                }
+                StepState::Read(read)
             }
             Some((None, answer)) => StepState::Ended(Outcome::of(answer)),
             None if attempts > 0 => StepState::Waiting,
@@ -110,14 +113,5 @@ impl Game {
             None => StepState::Ahead,
         };
         (state, attempts)
-    }
-
-    /// Plays the tolerated faults, which need not be among the player's moves. Returns whether all
-    /// requests succeed.
-    pub(super) fn is_available(arena: &Arena) -> bool {
-        let mut run = Run::new(arena, &arena.challenge.rules);
-        while run.advance(arena, &mut |run, point| run.follow(point, &arena.challenge.tolerated)) {}
-        let mut responses = (0..arena.program().steps.len()).filter_map(|at| response(&run, at));
-        responses.all(|(_, answer)| Outcome::of(answer) != Outcome::Failed)
     }
 }

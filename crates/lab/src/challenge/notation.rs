@@ -17,12 +17,16 @@ const ON_NODES: [(&str, OnNode); 8] = [
     ("wipe", Move::Wipe),
 ];
 
-/// Writes moves. `clients` has the names of the clients, whose numbers begin at 1.
+/// `clients` has the names of the clients, whose numbers begin at 1.
+pub fn name_of(address: Address, clients: &[String]) -> String {
+    let named =
+        (1..).zip(clients).find(|(number, _)| address == Address::Client(ClientId(*number)));
+    named.map_or_else(|| address.to_string(), |(_, name)| name.clone())
+}
+
+/// Writes moves.
 pub fn notation(attack: &Attack, clients: &[String]) -> String {
-    let name = |address| match address {
-        Address::Client(ClientId(number)) => clients[usize::from(number) - 1].clone(),
-        Address::Node(node) => node.to_string(),
-    };
+    let name = |address| name_of(address, clients);
     let text = |made: Move| match (made.hop(), made.node()) {
         (Some(Hop { kind, from, to, twin }), _) => {
             let twin = if twin > 0 { format!(" {}", twin + 1) } else { String::new() };
@@ -64,6 +68,7 @@ fn move_of(words: &[&str], clients: &[String]) -> Option<(Point, Move)> {
     let [turn, verb, rest @ ..] = words else { return None };
     let address = |name: &str| match clients.iter().position(|it| it.eq_ignore_ascii_case(name)) {
         Some(at) => Some(Address::Client(ClientId(at as u16 + 1))),
+        None if name == "transactions" => Some(Address::Client(ClientId::TRANSACTIONS)),
         None => name.parse().ok().map(Address::Node),
     };
     let made = match (verb.to_ascii_lowercase().as_str(), rest) {

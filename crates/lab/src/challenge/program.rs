@@ -2,7 +2,7 @@
 //!
 //! A program keeps no state: where a client stands follows from the requests of the run.
 
-use super::condition::{Condition, parts, value_in};
+use super::condition::{Condition, evaluate, parts, subject, value_in};
 use crate::adversary::Run;
 use ringscope_engine::base::{Duration, VirtualTime};
 use ringscope_engine::node::Answer;
@@ -21,6 +21,7 @@ pub struct Step {
     pub words: String,
     pub name: String,
     /// A request of the scenario language, in which `{step.attribute}` stands for what was read.
+    /// Several lines are one transaction.
     pub command: String,
     /// A step of another client that must be over.
     pub after: Option<usize>,
@@ -78,8 +79,8 @@ impl Program {
         let mut pieces = self.steps[step].command.split('{');
         let first = pieces.next().unwrap_or_default().to_owned();
         pieces.fold(first, |text, piece| {
-            match piece.split_once('}').filter(|(term, _)| self.named(parts(term).0).is_some()) {
-                Some((term, rest)) => text + &value(term).unwrap_or_default() + rest,
+            match piece.split_once('}').filter(|(term, _)| self.named(subject(term)).is_some()) {
+                Some((term, rest)) => text + &evaluate(term, value).unwrap_or_default() + rest,
                 None => text + "{" + piece,
             }
         })

@@ -1,13 +1,13 @@
-//! The open challenge: the player's moves and turn, or a run that is watched.
+//! A challenge with an adversary: the player's moves and turn, or a run that is watched.
 
 use std::rc::Rc;
 
 use super::{Record, words};
 use crate::session::selection::Selection;
-use crate::session::{Board, Choice};
+use crate::session::{Board, Choice, Shows};
 use crate::text;
 use ringscope_engine::base::{NodeId, Result, heap_sort};
-use ringscope_lab::challenge::{Arena, Challenge, Game, notation};
+use ringscope_lab::challenge::{Arena, Challenge, Game, Remedy, notation};
 use ringscope_lab::{Attack, Hop, Move, Point};
 
 /// The origin of the moves on the board.
@@ -20,7 +20,7 @@ pub enum Source {
 
 pub struct Play {
     /// The cluster without a fix.
-    arena: Arena,
+    pub arena: Arena,
     pub game: Game,
     pub source: Source,
     /// All moves, also those of later turns.
@@ -34,8 +34,8 @@ pub struct Play {
 impl Play {
     /// # Errors
     /// If a command of the challenge is impossible.
-    pub fn new(challenge: Challenge) -> Result<Self> {
-        let (arena, attack) = (Arena::new(Rc::new(challenge), None)?, Attack::new());
+    pub fn new(challenge: Rc<Challenge>) -> Result<Self> {
+        let (arena, attack) = (Arena::new(challenge, None)?, Attack::new());
         let game = Game::at(&arena, &attack, 1);
         Ok(Self { arena, game, source: Source::Player, attack, is_running: false, best: None })
     }
@@ -48,7 +48,7 @@ impl Play {
     ///
     /// # Errors
     /// If a command of the fix is impossible.
-    pub fn watch(&mut self, attack: Attack, fix: Option<usize>) -> Result<()> {
+    pub fn watch(&mut self, attack: Attack, fix: Option<&Remedy>) -> Result<()> {
         self.game = Game::at(&Arena::new(Rc::clone(self.challenge()), fix)?, &attack, 1);
         self.source = if fix.is_some() { Source::Adversary } else { Source::Link };
         (self.attack, self.is_running) = (attack, true);
@@ -122,12 +122,8 @@ impl Play {
             ("undo", undo, has_begun),
             ("restart", restart, has_begun),
         ];
-        let mut choices = Vec::from(controls.map(|(id, label, is_enabled)| Choice {
-            subject: None,
-            id: id.to_owned(),
-            label: label.to_owned(),
-            is_enabled,
-        }));
+        let mut choices =
+            Vec::from(controls.map(|(id, label, is_enabled)| Choice::new(id, label, is_enabled)));
         let delay = self.challenge().rules.delay_in(game.world().config());
         let title =
             |(hop, id): &(Hop, _)| (Selection::Message(*id), words::in_flight(game, *hop, delay));
@@ -148,6 +144,13 @@ impl Play {
         titles.extend(
             nodes.filter(|(node, _)| choices.iter().any(|it| it.subject.as_ref() == Some(node))),
         );
-        Board { status: words::status(self, &choices), clients, choices, titles }
+        Board {
+            shows: Shows::Turns,
+            moves: self.attack.len(),
+            status: words::status(self, &choices),
+            clients,
+            choices,
+            titles,
+        }
     }
 }

@@ -4,7 +4,8 @@ use crate::storage::TextStorage;
 
 const PREFIX: &str = "ringscope/challenge/";
 
-/// Each field is a star. They are stored as the names of those that were won.
+/// Each field is a star. They are stored as the names of those that were won. In a puzzle, the first two
+/// are for the first task, and the third is for the second one.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Record {
     pub is_broken: bool,

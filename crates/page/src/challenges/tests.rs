@@ -1,8 +1,9 @@
 use super::*;
 use crate::lessons::index;
+use crate::ring::scene::Scene;
+use crate::session::selection::Selection;
 use crate::session::{Action, Stage};
 use ringscope_engine::sim::{ClusterConfig, World};
-use ringscope_lab::challenge::{Challenge, notation};
 
 fn text(path: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/challenges");
@@ -10,7 +11,8 @@ fn text(path: &str) -> String {
 }
 
 fn open(path: &str) -> (Play, Stage) {
-    let play = Play::new(Challenge::parse(&text(path)).unwrap()).unwrap();
+    let Ok(File::Game(challenge)) = File::parse(&text(path)) else { panic!("{path} is no game") };
+    let play = Play::new(challenge).unwrap();
     let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
     stage.show_on_board(play.game.world(), play.board()).unwrap();
     (play, stage)
@@ -28,7 +30,9 @@ fn choose(play: &mut Play, stage: &mut Stage, id: &str) {
 
 #[test]
 fn each_solution_can_be_chosen_undone_and_chosen_again() {
-    for listed in index::read(&text("list.txt")) {
+    for listed in
+        index::read(&text("list.txt")).iter().filter(|it| text(&it.path).contains("```clients"))
+    {
         let (mut play, mut stage) = open(&listed.path);
         let solution = notation(&play.challenge().solution, &play.challenge().program.clients);
         while play.game.is_won.is_none() {
@@ -63,4 +67,54 @@ fn the_board_takes_no_commands_and_its_time_stands_still() {
     stage.perform(Action::SetPlaying(true));
     stage.frame(1_000.0, &mut || true);
     assert_eq!(stage.world().now(), play.game.world().now());
+}
+
+fn show(path: &str, choices: &str) -> (Playing, Stage) {
+    let mut playing = Playing::new(File::parse(&text(path)).unwrap()).unwrap();
+    let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+    for id in choices.split_terminator(", ") {
+        playing.choose(id);
+        playing.show(&mut stage).unwrap();
+    }
+    (playing, stage)
+}
+
+#[test]
+fn each_puzzle_gives_three_stars_and_its_link_gives_none() {
+    for listed in index::read(&text("list.txt")) {
+        let Ok(File::Puzzle(puzzle)) = File::parse(&text(&listed.path)) else { continue };
+        let [first, second] = [0, 1].map(|at| &puzzle.tasks[at].solution);
+        let (playing, stage) = show(&listed.path, &format!("{first}undo, second, {second}"));
+        assert_eq!(playing.record().count(), 3, "{}", listed.title);
+
+        let (mut reader, _) = show(&listed.path, "");
+        reader.watch(&playing.solution().unwrap()).unwrap();
+        reader.choose("run");
+        assert_eq!(reader.record().count(), 0);
+        let Playing::Puzzle(reader) = reader else { panic!() };
+        assert!(reader.attempt.is_solved());
+        assert_eq!(
+            stage.world().trace().digest(),
+            reader.attempt.world().trace().digest(),
+            "{}",
+            listed.title
+        );
+    }
+}
+
+#[test]
+fn the_ring_shows_only_the_replicas_that_were_found() {
+    let (playing, mut stage) = show("find-the-replicas.md", "B, C");
+    let focus = Scene::of(&stage).focus.unwrap();
+    assert_eq!((focus.walk.len(), focus.replicas.len(), playing.record().count()), (1, 1, 0));
+    stage.perform(Action::Select(Some(Selection::Node("D".parse().unwrap()))));
+    assert_eq!(stage.take_choice().as_deref(), Some("D"));
+    assert_eq!(show("find-the-replicas.md", "B, C, D, A").0.record().count(), 1, "not par");
+}
+
+#[test]
+fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
+    let (_, stage) = show("hand-it-over.md", "remove C");
+    let board = stage.board().unwrap();
+    assert!(board.moves == 0 && board.status.detail.contains("add a node first"), "{board:?}");
 }

@@ -7,18 +7,12 @@ use crate::text;
 use crate::text::counts::span;
 use crate::text::protocol::message_name;
 use ringscope_engine::base::Duration;
-use ringscope_engine::node::Address;
-use ringscope_lab::challenge::{Game, Outcome, StepState};
+use ringscope_lab::challenge::{Game, Outcome, StepState, name_of};
 use ringscope_lab::{Hop, Move, Point};
 
 /// `clients` has the names of the clients from number 1 on, if they have any.
 pub fn message(hop: Hop, clients: &[String]) -> String {
-    let [from, to] = [hop.from, hop.to].map(|address| match address {
-        Address::Client(client) if !clients.is_empty() => {
-            clients[usize::from(client.0) - 1].clone()
-        }
-        other => other.to_string(),
-    });
+    let [from, to] = [hop.from, hop.to].map(|address| name_of(address, clients));
     text!("{name} from {from} to {to}", name = message_name(hop.kind), from, to)
 }
 
@@ -73,13 +67,17 @@ pub fn fault(made: Move, clients: &[String]) -> String {
 }
 
 /// The result of a client's step.
-pub fn step(state: &StepState, attempts: usize) -> String {
+pub fn step(command: &str, state: &StepState, attempts: usize) -> String {
     let result = match state {
         StepState::Ahead => "",
         StepState::Waiting => text!("waiting …"),
         StepState::Skipped => text!("skipped"),
         StepState::Read(values) if values.is_empty() => text!("no item"),
-        StepState::Read(values) => &values.join(", "),
+        StepState::Read(values) if values.len() == 1 => &values[0].1,
+        StepState::Read(values) => {
+            &values.iter().map(|(name, it)| format!("{name}: {it}")).collect::<Vec<_>>().join("; ")
+        }
+        StepState::Ended(Outcome::Ok) if command.starts_with("delete") => text!("deleted"),
         StepState::Ended(Outcome::Ok) => text!("saved"),
         StepState::Ended(Outcome::Refused) => text!("refused"),
         StepState::Ended(Outcome::Failed) => text!("failed"),

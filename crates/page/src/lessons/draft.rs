@@ -2,6 +2,7 @@
 
 use crate::text;
 use ringscope_engine::base::heap_sort;
+use ringscope_lab::challenge::File;
 use ringscope_scenario::lesson::{Lesson, Mistake, Standing, rehearse};
 
 /// The text of a new lesson: the example in `docs/lessons.md`.
@@ -15,18 +16,27 @@ const MAX_LISTED: usize = 400;
 pub struct Draft {
     /// None while it has mistakes.
     pub lesson: Option<Lesson>,
+    /// The title, if the text is a challenge without mistakes.
+    pub challenge: Option<String>,
     pub mistakes: Vec<Mistake>,
 }
 
 impl Draft {
     pub fn read(text: &str) -> Self {
-        match Lesson::parse(text) {
-            Ok(lesson) => Self { lesson: Some(lesson), mistakes: Vec::new() },
-            Err(mut mistakes) => {
-                heap_sort(&mut mistakes, |a, b| a.line.cmp(&b.line));
-                Self { lesson: None, mistakes }
-            }
-        }
+        let read = match File::is_in(text) {
+            true => File::parse(text)
+                .map(|it| Self { challenge: Some(it.texts().title.clone()), ..Self::default() }),
+            false => Lesson::parse(text).map(|it| Self { lesson: Some(it), ..Self::default() }),
+        };
+        read.unwrap_or_else(|mut mistakes| {
+            heap_sort(&mut mistakes, |a, b| a.line.cmp(&b.line));
+            Self { mistakes, ..Self::default() }
+        })
+    }
+
+    /// None while it has mistakes.
+    pub fn title(&self) -> Option<&str> {
+        self.challenge.as_deref().or(self.lesson.as_ref().map(|it| &*it.title))
     }
 }
 

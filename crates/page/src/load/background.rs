@@ -14,22 +14,26 @@ use serde::{Deserialize, Serialize};
 use super::work::Work;
 use super::{defence, find};
 use ringscope_lab::Search;
+use ringscope_lab::challenge::Remedy;
 
 /// A computation in the background.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Task {
     /// Its reports are [`find::Report`]s.
     Find(Search),
-    /// The text of a challenge, and one of its fixes. Its reports are [`defence::Report`]s.
-    Defend { challenge: String, fix: usize },
+    /// The text of a challenge, and a fix. Its reports are [`defence::Report`]s.
+    Defend { challenge: String, remedy: Remedy },
+    /// The text of a challenge. Its reports are [`defence::Reviewed`]s.
+    Review(String),
 }
 
 /// Begins a [`Task`], encoded with [`postcard`]. None if it is from another version of the page.
 pub fn begin(task: &[u8]) -> Option<Box<dyn Work>> {
     match postcard::from_bytes(task).ok()? {
         Task::Find(search) => Some(Box::new(find::Searching::new(search))),
-        Task::Defend { challenge, fix } => {
-            Some(Box::new(defence::Defending::new(&challenge, fix)?))
+        Task::Review(challenge) => Some(Box::new(defence::Reviewing::new(&challenge)?)),
+        Task::Defend { challenge, remedy } => {
+            Some(Box::new(defence::Defending::new(&challenge, &remedy)?))
         }
     }
 }

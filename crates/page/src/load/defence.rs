@@ -1,9 +1,7 @@
-//! The adversary's attempts against the fix of a challenge, as a task in the background.
-
-use std::rc::Rc;
+//! The tasks of challenges in the background: the adversary's attempts against a fix, and the review of a file.
 
 use super::work::Work;
-use ringscope_lab::challenge::{Arena, Challenge, Defence, Verdict};
+use ringscope_lab::challenge::{Arena, Claim, Defence, File, Remedy, Review, Verdict, review};
 
 /// The runs that a fix has to survive. A number, not a time, so that all devices give one verdict.
 pub const RUNS: u64 = 2_000;
@@ -14,8 +12,9 @@ pub type Report = (u64, Option<Verdict>);
 pub(super) struct Defending(Defence, Option<Verdict>);
 
 impl Defending {
-    pub fn new(challenge: &str, fix: usize) -> Option<Self> {
-        let arena = Arena::new(Rc::new(Challenge::parse(challenge).ok()?), Some(fix)).ok()?;
+    pub fn new(challenge: &str, remedy: &Remedy) -> Option<Self> {
+        let File::Game(challenge) = File::parse(challenge).ok()? else { return None };
+        let arena = Arena::new(challenge, Some(remedy)).ok()?;
         Some(Self(Defence::new(arena, RUNS), None))
     }
 }
@@ -31,5 +30,31 @@ impl Work for Defending {
 
     fn is_over(&self) -> bool {
         self.1.is_some()
+    }
+}
+
+/// The claims of a file that are checked so far, and whether these are all.
+pub type Reviewed = (Vec<Claim>, bool);
+
+pub(super) struct Reviewing(Review, Reviewed);
+
+impl Reviewing {
+    pub fn new(challenge: &str) -> Option<Self> {
+        Some(Self(review(File::parse(challenge).ok()?, RUNS), Reviewed::default()))
+    }
+}
+
+impl Work for Reviewing {
+    fn go_on(&mut self, _: &mut dyn FnMut() -> bool) -> Vec<u8> {
+        let Self(review, (claims, is_over)) = self;
+        match review.next() {
+            Some(claim) => claims.push(claim),
+            None => *is_over = true,
+        }
+        postcard::to_allocvec(&self.1).expect("memory suffices")
+    }
+
+    fn is_over(&self) -> bool {
+        self.1.1
     }
 }

@@ -235,14 +235,17 @@ impl Room {
     /// Places the letter of its node on each arc that has room for it.
     fn place_letters(&mut self, scene: &Scene) -> Vec<(NodeId, Point)> {
         let (ring, font) = (scene.lists.ring(), self.layout.font);
-        if ring.vnodes().len() > LETTERED_VNODES || self.layout.compact {
+        // A puzzle must not depend on colours.
+        let is_needed = scene.has_secret();
+        if ring.vnodes().len() > LETTERED_VNODES || self.layout.compact && !is_needed {
             return Vec::new();
         }
         let walk = scene.focus.as_ref().map_or(&[][..], |focus| &focus.walk);
         let letter = |(at, vnode): (usize, &Vnode)| {
             let width = text_width(&vnode.node.to_string(), font);
             let centre = at_turn(vnode.token.turn() - ring.width(at) / 2.0, BAND_MIDDLE);
-            let has_room = ring.width(at) * TAU * BAND_MIDDLE > 2.0 * font.max(width)
+            let has_room = ring.width(at) * TAU * BAND_MIDDLE
+                > if is_needed { width } else { 2.0 * font.max(width) }
                 && width < 1.3 * font
                 && walk.iter().all(|step| step.vnode != *vnode);
             (has_room && self.placer.take(centre.x, centre.y, width, font * LINE))

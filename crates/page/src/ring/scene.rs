@@ -11,13 +11,13 @@ use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
 use crate::session::selection::Selection;
-use crate::session::{Board, Stage};
+use crate::session::{Board, Shows, Stage};
 use crate::story::Story;
 use crate::text;
 use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
-use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep};
+use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep, Verdict};
 use ringscope_engine::sim::{NodeStatus, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey};
 
@@ -53,6 +53,14 @@ impl Focus {
         let (walk, replicas) = (world.walk(key), world.replicas(key));
         let entries = entries(world, key, &replicas);
         Self { key: key.clone(), walk, replicas, entries }
+    }
+
+    /// Ends the search after this many replicas.
+    fn keep_replicas(&mut self, count: usize) {
+        let is_kept =
+            |it: &SearchStep| matches!(it.verdict, Verdict::Owner { place } if place < count);
+        self.walk.truncate(self.walk.iter().rposition(is_kept).map_or(0, |last| last + 1));
+        self.replicas.truncate(count);
     }
 }
 
@@ -144,6 +152,10 @@ impl PartialEq for Scene {
 }
 
 impl Scene {
+    pub fn has_secret(&self) -> bool {
+        self.board.as_ref().is_some_and(|board| board.has_secret())
+    }
+
     pub fn client_name(&self, client: ClientId) -> String {
         let name = self.board.as_ref().and_then(|board| board.name(client));
         name.cloned().unwrap_or_else(|| client.to_string())
@@ -151,7 +163,12 @@ impl Scene {
 
     /// Returns the scene to draw until the next event.
     pub fn of(stage: &Stage) -> Self {
-        let focus = stage.focused_item().map(|key| Focus::of(stage.world(), key));
+        let mut focus = stage.focused_item().map(|key| Focus::of(stage.world(), key));
+        if let (Some(focus), Some(Shows::Replicas(count))) =
+            (&mut focus, stage.board().map(|it| &it.shows))
+        {
+            focus.keep_replicas(*count);
+        }
         let item = focus.as_ref().map(|it| Rc::new(stage.item_state(&it.key, &it.replicas)));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
         let is_stale = |request: &RequestId| stage.history().metrics().is_stale(*request);
@@ -181,6 +198,11 @@ impl Scene {
     /// Positions of the nodes around the ring.
     pub fn seats(&self) -> Seats {
         Seats::of(self.nodes.iter().map(|status| status.standing))
+    }
+
+    /// Whether tokens can be dragged.
+    pub fn has_handles(&self) -> bool {
+        self.elastic.is_none() && self.board.is_none()
     }
 
     /// Whether ownership has changed, or is changing.
@@ -226,7 +248,7 @@ impl Scene {
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest
 /// requests about the item in focus.
 fn clients(stage: &Stage, requests: &[Story]) -> Clients {
-    if let Some(board) = stage.board() {
+    if let Some(board) = stage.board().filter(|it| it.shows == Shows::Turns) {
         return Clients::of((1..=board.clients.len() as u16).map(ClientId));
     }
     let of = |story: &Story| story.client_request.client;

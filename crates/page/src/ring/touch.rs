@@ -50,9 +50,17 @@ pub enum Touch {
     /// A token between the ranges of two nodes.
     Token(Token),
     Drag(Shift),
+    /// The place for the token of a puzzle, in degrees.
+    Place(u16),
 }
 
 impl Touch {
+    /// Returns the place for a token at a point on the band, or within a finger's width of it.
+    pub fn place(point: Point) -> Option<Self> {
+        let is_near = (BAND_INNER - 40.0..BAND_OUTER + 60.0).contains(&point.distance_to(CENTRE));
+        is_near.then(|| Self::Place(((turn_of(point) + 1.0) * 360.0).round() as u16 % 360))
+    }
+
     /// Returns the thing at a point. `has_handles`: whether tokens can be dragged.
     pub fn at(point: Point, ring: &Ring, layout: Layout, has_handles: bool) -> Option<Self> {
         if !(BAND_INNER - 4.0..BAND_OUTER + 4.0).contains(&point.distance_to(CENTRE)) {
@@ -98,6 +106,14 @@ impl Query for Touch {
                 Highlight {
                     handle: Some((token.turn(), owner(token))),
                     words,
+                    ..Highlight::default()
+                }
+            }
+            Self::Place(degrees) => {
+                let newest = ring.members().last().copied();
+                Highlight {
+                    handle: newest.map(|node| (f64::from(degrees) / 360.0, node)),
+                    words: text!("Click to place the token here").to_owned(),
                     ..Highlight::default()
                 }
             }

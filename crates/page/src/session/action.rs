@@ -51,7 +51,12 @@ pub enum Action {
 impl Stage {
     pub fn perform(&mut self, action: Action) {
         let is_turn = self.board().is_some() && self.history.is_at_end();
+        let has_secret = self.board().is_some_and(|board| board.has_secret());
         match action {
+            Action::Select(Some(Selection::Node(node))) if has_secret => {
+                self.table.chosen = Some(node.to_string())
+            }
+            Action::Select(_) | Action::Focus(_) if has_secret => {}
             Action::Choose(id) => self.table.chosen = Some(id),
             Action::Reset if self.board().is_some() => {
                 self.table.chosen = Some("restart".to_owned())

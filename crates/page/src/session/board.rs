@@ -9,19 +9,40 @@ use crate::story::Status;
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
 use ringscope_engine::sim::World;
+use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::{BranchId, Target};
 
 /// Real time in which a message crosses the ring, in milliseconds.
 const FLIGHT_MS: f64 = 450.0;
+/// The longest time in which the run of a puzzle is played.
+const REPLAY_MS: f64 = 8_000.0;
 
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Board {
+    pub shows: Shows,
+    /// The number of moves so far. Each makes a new board, also one that only a diagram shows.
+    pub moves: usize,
     /// The names of the clients, whose numbers begin at 1.
     pub clients: Vec<String>,
     pub status: Status,
     pub choices: Vec<Choice>,
     /// The titles of the new messages, and of the nodes that have choices.
     pub titles: Vec<(Selection, String)>,
+}
+
+#[derive(Clone, Debug, Default, PartialEq)]
+pub enum Shows {
+    /// A run, which is played from one turn to the next.
+    #[default]
+    Turns,
+    /// The end of a run.
+    Result,
+    /// The same, and a click on the ring sets the control with this name.
+    Token(String),
+    /// The ring, with only so many replicas of the item in focus. A click on a node chooses it.
+    Replicas(usize),
+    /// The game's own diagram, in the place of the ring.
+    Diagram,
 }
 
 /// A button: in the menu of a message or a node, or else below the ring.
@@ -41,7 +62,18 @@ pub(super) struct Table {
     pub chosen: Option<String>,
 }
 
+impl Choice {
+    pub fn new(id: &str, label: &str, is_enabled: bool) -> Self {
+        Self { subject: None, id: id.to_owned(), label: label.to_owned(), is_enabled }
+    }
+}
+
 impl Board {
+    /// Whether a view would give the answer away.
+    pub fn has_secret(&self) -> bool {
+        matches!(self.shows, Shows::Replicas(_) | Shows::Diagram)
+    }
+
     pub fn name(&self, client: ClientId) -> Option<&String> {
         self.clients.get(usize::from(client.0).checked_sub(1)?)
     }
@@ -88,16 +120,18 @@ impl Stage {
             // If the name is taken, the branch keeps the one that it has.
             let _ = self.rename_branch("challenge");
         }
+        let is_played = board.shows == Shows::Turns;
         for step in run.run().since(self.world().run().len()) {
             self.record_until(step.happenings, step.at);
             // The last item of the setup stays in focus, also during a query.
-            let of_setup = step.command.request().filter(|it| it.client == ClientId(0));
+            let of_setup =
+                step.command.request().filter(|it| is_played && it.client == ClientId(0));
             of_setup.into_iter().for_each(|request| self.focus(request.key.clone()));
             self.history.begin_line();
             self.history.apply(step.command)?;
         }
         self.record_until(run.happenings(), run.now());
-        if continues && before < run.now() {
+        if is_played && continues && before < run.now() {
             self.history.go(&Target::At(before))?;
         }
         self.select(None);
@@ -106,6 +140,12 @@ impl Stage {
         self.announcement = format!("{}. {}", board.status.title, board.status.detail);
         self.table.board = Some((self.history.branch().id, Rc::new(board)));
         Ok(())
+    }
+
+    /// Puts the item of a puzzle into focus, or none.
+    pub(crate) fn focus_on_board(&mut self, key: Option<ItemKey>) {
+        (self.requests.key, self.requests.is_key_chosen) = (key, true);
+        self.requests.focus_anew();
     }
 
     fn record_until(&mut self, steps: u64, at: VirtualTime) {
@@ -136,6 +176,9 @@ impl Stage {
             let next =
                 next.map_or(end, |step| step.at).min(self.world().next_motion_at().unwrap_or(end));
             cursor_us = cursor_us.max(next.0 as f64 - flight_us);
+        }
+        if self.board().is_some_and(|it| it.shows != Shows::Turns) {
+            cursor_us = cursor_us.max(self.cursor_us + end.0 as f64 * elapsed_ms / REPLAY_MS);
         }
         self.cursor_us = cursor_us.min(end.0 as f64);
         let until = Some(VirtualTime(self.cursor_us as u64));

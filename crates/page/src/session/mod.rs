@@ -53,7 +53,7 @@ mod waiting;
 use std::rc::Rc;
 
 pub use action::Action;
-pub use board::{Board, Choice, IsGame};
+pub use board::{Board, Choice, IsGame, Shows};
 pub use calls::Response;
 pub use commands::{Done, FollowUp};
 pub use demo::Act;

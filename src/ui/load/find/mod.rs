@@ -9,11 +9,11 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::background::Background;
 use super::wanted::WantedAnomaly;
 use crate::base::Result;
 use crate::browser::driver::{Access, Feature, Handle};
 use crate::browser::platform;
+use crate::browser::platform::background::Background;
 use crate::browser::widgets::PanelProps;
 use crate::lab::{Alternative, Anomaly, Finding, Search};
 use crate::sim::ClusterConfig;

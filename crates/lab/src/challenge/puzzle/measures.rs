@@ -1,0 +1,88 @@
+//! The terms of a puzzle's goals: figures of a cluster and of its run.
+
+use crate::challenge::condition::{parts, stored_value};
+use ringscope_engine::base::NodeId;
+use ringscope_engine::node::Answer;
+use ringscope_engine::sim::{EventKind, World};
+use ringscope_engine::storage::ItemKey;
+use ringscope_engine::travel::History;
+use ringscope_scenario::item_key;
+
+pub fn value(history: &History, term: &str) -> Option<String> {
+    let world = history.world();
+    if let Some(item) = term.strip_prefix("replicas of ") {
+        let (table, key) = item.split_once('/')?;
+        let nodes = world.preference_lists().at(item_key(world, table, key).ok()?.position);
+        return Some(nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "));
+    }
+    match (term.split_once('/'), parts(term)) {
+        (Some((table, _)), _) => {
+            stored_value(world, term).filter(|_| world.tables().any(|it| it.name.as_str() == table))
+        }
+        (_, (node, Some("items"))) => Some(items_on(world, node.parse().ok()?).to_string()),
+        (_, (node, Some("state"))) => Some(state(world, node.parse().ok()?).to_owned()),
+        _ => figure(history, term).map(|it| it.to_string()),
+    }
+}
+
+fn figure(history: &History, name: &str) -> Option<u64> {
+    let (world, metrics) = (history.world(), history.metrics());
+    let lists = world.preference_lists();
+    match name {
+        "share" => lists.shares().first.iter().map(|it| (it * 100.0).round() as u64).max(),
+        "tokens" => Some(lists.ring().vnodes().len() as u64),
+        "fullest" => lists.members().iter().map(|node| items_on(world, *node)).max(),
+        "copies" => world.stored().map(|(_, key, _)| copies(world, key)).min(),
+        "failed" => Some(metrics.reads.failed + metrics.writes.failed),
+        "stale" => Some(metrics.stale),
+        "latency" => mean_latency_us(history),
+        "load" => highest_load(history),
+        _ => None,
+    }
+}
+
+fn items_on(world: &World, node: NodeId) -> u64 {
+    let items = world.stored().filter(|(on, key, _)| *on == node && !key.is_entry());
+    items.filter(|(.., held)| held.live().next().is_some()).count() as u64
+}
+
+fn state(world: &World, node: NodeId) -> &'static str {
+    match world.preference_lists().members().contains(&node) {
+        true if world.is_up(node) => "up",
+        true => "down",
+        false => "gone",
+    }
+}
+
+/// Counts the running replicas that store an item.
+fn copies(world: &World, key: &ItemKey) -> u64 {
+    let running = world.preference_lists().at(key.position).iter().filter(|it| world.is_up(**it));
+    running.filter_map(|node| world.store(*node)?.get(key)).count() as u64
+}
+
+fn mean_latency_us(history: &History) -> Option<u64> {
+    let (mut sum, mut count) = (0, 0);
+    for event in history.events().iter() {
+        if let EventKind::Answered { took, answer, .. } = &event.kind
+            && !matches!(answer, Answer::Failed(_))
+        {
+            (sum, count) = (sum + took.0, count + 1);
+        }
+    }
+    sum.checked_div(count)
+}
+
+/// The recent reads and writes of the busiest node, in percent of the mean.
+fn highest_load(history: &History) -> Option<u64> {
+    // As many as the view Load averages.
+    const POINTS: usize = 8;
+    let points = history.metrics().activity().minute(history.world().now());
+    let served = |node: &NodeId| {
+        let counts =
+            points.iter().rev().take(POINTS).filter_map(|it| it.0.served.get(node.index()));
+        u64::from(counts.sum::<u32>())
+    };
+    let served: Vec<u64> =
+        history.world().preference_lists().members().iter().map(served).collect();
+    (100 * served.len() as u64 * served.iter().max()?).checked_div(served.iter().sum())
+}
