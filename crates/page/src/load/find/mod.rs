@@ -11,6 +11,7 @@ use ringscope_lab::{Finding, Reduction, Rules, Runs, Search};
 
 /// The state of a search.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[allow(clippy::large_enum_variant, reason = "there is one at a time")]
 pub enum Report {
     /// The number of random runs that were simulated. None has shown the anomaly yet.
     Searched(u64),
