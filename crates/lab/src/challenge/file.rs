@@ -1,4 +1,4 @@
-//! What the files of all challenges have in common: texts, blocks of lines, and goals.
+//! The common parts of all challenge files: texts, blocks of lines, and goals.
 
 use std::rc::Rc;
 

@@ -49,7 +49,7 @@ impl Hashes {
         [left, right][part % 2]
     }
 
-    /// Returns the hash of a part on both nodes, as it was when the comparison began.
+    /// Returns the hash of a part on both nodes, before any item is sent.
     pub fn hashes(&self, part: usize) -> [Digest; 2] {
         if let [(_, hashes)] = self.items(part) {
             return *hashes;
