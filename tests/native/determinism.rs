@@ -16,7 +16,7 @@ fn runs_have_their_digests() {
 
 /// The engine's behaviour under each exact tag: a digest of the digests of all runs. Rows are only
 /// ever added.
-const BEHAVIOURS: [(u32, &str); 8] = [
+const BEHAVIOURS: [(u32, &str); 9] = [
     (5, "795b8da6"),
     (6, "3e013c55"),
     (7, "0522af42"),
@@ -25,6 +25,7 @@ const BEHAVIOURS: [(u32, &str); 8] = [
     (10, "28559e8a"),
     (11, "75f47bfe"),
     (12, "3f6de574"),
+    (13, "3f6de574"),
 ];
 
 /// An engine that behaves differently must not continue the snapshots of this one bit for bit.

@@ -4,7 +4,10 @@ use ringscope_engine::base::{Error, Result};
 
 /// Every command's name, and how it is written.
 const USAGE: &[(&str, &str)] = &[
-    ("cluster", "cluster nodes=5 vnodes=16 n=3 r=2 w=2 seed=1 network=lan"),
+    (
+        "cluster",
+        "cluster nodes=5 vnodes=16 n=3 r=2 w=2 seed=1 network=lan, or cluster replication=leader",
+    ),
     ("table", "table Airports iata"),
     (
         "index",
@@ -61,7 +64,10 @@ const USAGE: &[(&str, &str)] = &[
     ("balancer", "balancer"),
     ("at", "at 2s 'crash B'"),
     ("in", "in 50ms 'crash B'"),
-    ("set", "set r=1 w=3 quorum=sloppy repair=blocking timestamps=hlc"),
+    (
+        "set",
+        "set r=1 w=3 quorum=sloppy repair=blocking timestamps=hlc, or set lease=2s ask_peers=off",
+    ),
     (
         "workload",
         "workload 10s rate=200 reads=90 items=1000 keys=zipf exponent=0.99, workload stop",
@@ -125,7 +131,9 @@ pub fn help(name: Option<&str>) -> Result<String> {
 /// Returns the error for an unknown command, with a suggestion if the name of another one is
 /// similar.
 pub(crate) fn unknown(name: &str) -> Error {
-    let distance = |known: &str| strsim::osa_distance(known, &name.to_lowercase());
+    // A longer word is similar to no command, and comparing all of it would take long.
+    let start = name.chars().take(32).collect::<String>().to_lowercase();
+    let distance = |known: &str| strsim::osa_distance(known, &start);
     let near = USAGE.iter().map(|(known, _)| (distance(known), *known)).min();
     let advice = match near {
         Some((distance, known)) if distance <= 1 + known.len() / 4 => {

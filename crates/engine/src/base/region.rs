@@ -112,7 +112,7 @@ impl FromStr for Region {
 
     fn from_str(text: &str) -> Result<Self> {
         Self::named(text).ok_or_else(|| {
-            Error::invalid(format!("unknown region {text:?}: use one of AWS, such as eu-west-1"))
+            Error::invalid(format!("unknown region {text:?}: use an AWS region, such as eu-west-1"))
         })
     }
 }

@@ -185,11 +185,14 @@ impl Route {
     }
 
     /// Chooses the next partitions. Many pages are full after one, so a scan asks 1, then 4, then 16.
+    /// A search and the read of a stream ask all at once.
     fn plan(&mut self, cx: &Context<'_>) {
         let key = &self.request.key;
         let (mut position, end) =
             self.page.as_ref().map_or((key.position, key.position), |page| page.rest());
-        for _ in 0..=self.parts_begun.saturating_mul(3) {
+        let needs_all = self.page.as_ref().is_some_and(|page| page.needs_all());
+        let more = if needs_all { u32::MAX } else { self.parts_begun.saturating_mul(3) };
+        for _ in 0..=more {
             let Some(partition) = cx.directory.at(key.table(), position) else { return };
             let last = partition.range.last.max(position).min(end);
             self.parts_begun = self.parts_begun.wrapping_add(1);

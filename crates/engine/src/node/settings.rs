@@ -379,7 +379,7 @@ impl Modes {
 /// Returns the error for a setting or a command that only the quorum protocol has.
 pub fn not_with_leaders(what: &str) -> Error {
     Error::invalid(format!(
-        "{what} is not available with replication=leader: there a leader orders the writes of each \
+        "{what} is not available with replication=leader: a leader orders the writes of each \
          partition, and a majority commits them"
     ))
 }

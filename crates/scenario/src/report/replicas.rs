@@ -9,8 +9,11 @@ use ringscope_engine::storage::{Held, ItemKey};
 /// Reports what every owner stores for an item, one per line.
 pub fn replicas(world: &World, key: &ItemKey) -> String {
     let mut text = String::new();
+    let has_leaders = world.config().modes.has_leaders();
     for replica in world.replicas(key) {
         let place = match replica.place {
+            Some(0) if has_leaders => "leader".to_owned(),
+            Some(_) if has_leaders => "follower".to_owned(),
             Some(place) => format!("replica {}", place + 1),
             None => "not a replica".to_owned(),
         };

@@ -229,9 +229,10 @@ impl Session {
     }
 
     fn restore(&mut self, name: &str) -> Result<String> {
-        let kept = self.snapshots.get(&name.to_owned()).ok_or_else(|| {
-            Error::not_found(format!("there is no snapshot {name:?} in this scenario"))
-        })?;
+        let kept = self
+            .snapshots
+            .get(&name.to_owned())
+            .ok_or_else(|| Error::not_found(format!("there is no snapshot {name:?}")))?;
         self.begin(World::restore(&kept.bytes)?);
         Ok(String::new())
     }

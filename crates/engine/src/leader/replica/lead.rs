@@ -170,8 +170,10 @@ impl Replica {
         if now.since(contact) > cx.heartbeats(ISOLATED) {
             return self.step_down(cx);
         }
-        // Until its removal is committed, a replica needs heartbeats, or it would depose every leader.
-        for seat in cx.directory.get(self.id).iter().flat_map(|partition| &partition.voters) {
+        // A replica that joins or leaves may be a voter by its own log. Without heartbeats, it would depose
+        // every leader.
+        let partition = cx.directory.get(self.id);
+        for seat in partition.iter().flat_map(|it| it.voters.iter().chain(&it.joining)) {
             if leader.progress(*seat).is_none() {
                 leader.replicas.push(Progress::new(*seat, false, now));
             }

@@ -203,14 +203,15 @@ impl Paging {
         }
     }
 
-    /// Whether the items so far are a page of their own. Only in the order of keys is a part of the result
-    /// also its beginning, after which a next page can go on.
+    /// Whether the items so far are a page of their own.
     pub fn may_end_early(&self) -> bool {
+        !self.done.items.is_empty() && self.is_in_key_order()
+    }
+
+    /// Only in the order of keys is a part of the result also its beginning, after which a next page can go on.
+    pub fn is_in_key_order(&self) -> bool {
         let page = self.page();
-        !self.done.items.is_empty()
-            && page.order().is_none()
-            && page.search().is_none()
-            && !page.freshness.is_history()
+        page.order().is_none() && page.search().is_none() && !page.freshness.is_history()
     }
 
     /// Whether all ranges were asked for.

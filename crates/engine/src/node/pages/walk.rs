@@ -25,6 +25,11 @@ impl PageWalk {
         (next, self.0.page().arc().map_or(next, |(_, last)| last))
     }
 
+    /// Whether it fails at its timeout, instead of ending early.
+    pub fn needs_all(&self) -> bool {
+        !self.0.is_in_key_order()
+    }
+
     pub fn ask(&self, first: Token, last: Token) -> PageAsk {
         let (page, after, (limit, bytes)) =
             (Arc::clone(self.0.page()), self.0.after.clone(), self.0.room());

@@ -181,7 +181,7 @@ impl World {
             }
             _ if !self.handed_over_by(order).is_empty() => return Ok(()),
             Some(to) => format!("{from} leads no partition in which {to} is a follower"),
-            None => format!("{from} leads no partition with a follower"),
+            None => format!("{from} leads no partition that it could hand over"),
         }))
     }
 
