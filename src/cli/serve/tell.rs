@@ -86,6 +86,12 @@ impl Tell {
                 "{region:?} cannot be a region, such as eu-central-1"
             )));
         }
+        let joined = self.lines.join(" ");
+        let is_fragment =
+            |word: &String| parse(word).is_err() && !Path::new(word).is_file() && word != "-";
+        if self.lines.iter().any(is_fragment) && parse(&joined).is_ok() {
+            eprintln!("ringscope: put each command in quotes, such as: ringscope tell 'crash B'");
+        }
         let text = match &self.lines[..] {
             [] if std::io::stdin().is_terminal() => String::new(),
             [] => commands_in("-")?,

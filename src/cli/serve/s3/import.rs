@@ -11,6 +11,7 @@ use tokio::sync::oneshot::error::TryRecvError;
 use super::super::engine::Response;
 use super::buckets::{Buckets, Object};
 use crate::api::{ApiError, Compression, Counts, ImportTask, SourceFormat, Trouble};
+use crate::base::{Duration, VirtualTime};
 use crate::files::{Format, Header, ReadOptions, Reader, typed_attributes};
 
 /// Bytes of an object that are read at a time.
@@ -19,6 +20,8 @@ const PIECE: usize = 64 << 10;
 const PRINTED: u64 = 20;
 /// How often in a row writes can fail without a single success.
 pub(super) const MAX_FAILURES: u32 = 30;
+/// The wait before writes are repeated that were throttled, or met a transaction.
+pub(super) const PAUSE: Duration = Duration::from_ms(100);
 
 pub struct Import {
     pub task: ImportTask,
@@ -30,6 +33,7 @@ pub struct Import {
     items: VecDeque<SourceItem>,
     under_way: Vec<(SourceItem, Receiver<Response>)>,
     failures: u32,
+    paused_until: VirtualTime,
 }
 
 /// An object that is being read.
@@ -86,12 +90,13 @@ impl Import {
             items: VecDeque::new(),
             under_way: Vec::new(),
             failures: 0,
+            paused_until: VirtualTime(0),
         })
     }
 
-    /// Whether no response is awaited.
-    pub fn is_ready(&self) -> bool {
-        self.under_way.is_empty()
+    /// Whether it waits neither for a response nor for throughput.
+    pub fn is_ready(&self, now: VirtualTime) -> bool {
+        self.under_way.is_empty() && now >= self.paused_until
     }
 
     /// Whether everything was read and written.
@@ -104,12 +109,17 @@ impl Import {
     ///
     /// # Errors
     /// If the cluster has not taken any write for too long.
-    pub fn collect(&mut self) -> Result<(), Trouble> {
+    pub fn collect(&mut self, now: VirtualTime) -> Result<(), Trouble> {
         let (mut waiting, mut last) = (Vec::new(), None);
         let before = self.counts.imported;
         for (item, mut response) in std::mem::take(&mut self.under_way) {
             match response.try_recv() {
                 Ok(Ok(_)) => self.counts.imported += 1,
+                // The table has no limit yet, but its partitions can have one.
+                Ok(Err(error)) if error.name.is_throttling() => {
+                    self.paused_until = now + PAUSE;
+                    self.items.push_back(item);
+                }
                 Ok(Err(error)) if is_temporary(&error) => {
                     self.items.push_back(item);
                     last = Some(error.message);
@@ -207,7 +217,7 @@ impl Import {
 
 /// Whether a write can succeed later.
 pub(super) fn is_temporary(error: &ApiError) -> bool {
-    error.name.status() >= 500 || error.name.is_throttling()
+    error.name.status() >= 500
 }
 
 /// Opens an object, if it has the compression that the request names.

@@ -86,7 +86,7 @@ impl S3Jobs {
     /// Whether there is work that waits for no response.
     pub fn is_ready(&self, now: VirtualTime) -> bool {
         self.exports.iter().any(Export::is_ready)
-            || self.imports.iter().any(Import::is_ready)
+            || self.imports.iter().any(|import| import.is_ready(now))
             || self.bulk.iter().any(|bulk| bulk.is_ready(now))
     }
 
@@ -203,8 +203,9 @@ impl Engine {
 
     /// Writes the next items of an import. Returns whether it is complete.
     fn go_on_with_import(&mut self, import: &mut Import) -> std::result::Result<bool, Trouble> {
-        import.collect()?;
-        if import.is_ready() {
+        let now = self.world().date();
+        import.collect(now)?;
+        if import.is_ready(now) {
             for _ in 0..SLICE {
                 let Some(item) = import.next() else { break };
                 let call = Call::parse("PutItem", &item.request, self.world());

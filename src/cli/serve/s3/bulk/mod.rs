@@ -17,16 +17,13 @@ use tokio::sync::oneshot::error::TryRecvError;
 use super::super::engine::{Engine, Response};
 use super::SLICE;
 use super::buckets::Buckets;
-use super::import::{MAX_FAILURES, is_temporary, open};
+use super::import::{MAX_FAILURES, PAUSE, is_temporary, open};
 use crate::api::{
     ApiError, BulkProgress, BulkRecord, BulkTask, ErrorName, ItemLocation, Trouble, WorldAccess,
 };
 use crate::base::{Duration, VirtualTime};
 use lines::Lines;
 use output::{Report, Source, write_manifest};
-
-/// The wait before writes are repeated that were throttled, or met a transaction.
-const PAUSE: Duration = Duration::from_ms(100);
 
 pub struct Bulk {
     pub task: BulkTask,

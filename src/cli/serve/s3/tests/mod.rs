@@ -208,6 +208,19 @@ fn a_table_goes_into_a_bucket_and_back() {
 }
 
 #[test]
+fn an_import_waits_for_a_partition_that_throttles() {
+    let folder = folder("throttled");
+    let rows: String = (0..12).map(|at| format!("s{at}\n")).collect();
+    fs::write(folder.join("music/songs.csv"), format!("song\n{rows}")).expect("it can be written");
+    let server = Server::start(&folder, Lifecycle::Instant);
+    server.tell("cluster replication=leader partitions=1 partition_writes=5 throttling=on");
+    let import = server.import("Songs", &json!({"InputFormat": "CSV"}));
+    assert_eq!((&import["ImportStatus"], counts(&import)), (&json!("COMPLETED"), [12, 12, 0]));
+    server.end();
+    fs::remove_dir_all(folder).expect("it is there");
+}
+
+#[test]
 fn a_large_csv_file_is_imported_between_requests() {
     let folder = folder("large");
     let rows: String = (0..5_000).map(|at| format!("s{at};{};\"x; {at}\"\n", at % 7)).collect();
