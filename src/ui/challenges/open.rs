@@ -22,7 +22,10 @@ pub fn challenge(open: &Open, state: &State, props: &PanelProps) -> Html {
     // The debriefing may give the answer away.
     let (body, is_debriefed) = match &open.playing {
         Playing::Game(play) => (game(play, open, was_won, props), !open.tried.is_empty()),
-        Playing::Puzzle(it) => (puzzle(it, open, was_won, props), it.attempt.is_solved()),
+        Playing::Puzzle(it) => {
+            let is_last = it.at + 1 == it.puzzle.tasks.len();
+            (puzzle(it, open, was_won, props), is_last && it.attempt.is_solved())
+        }
     };
     let is_task = open.origin.is_task();
     let (lessons, text) = (Lessons::of(driver), open.text.clone());

@@ -30,11 +30,16 @@ pub fn on(homework: &Rc<Homework>, act: impl Fn(&Rc<Homework>) + 'static) -> Cal
 }
 
 pub fn back(driver: &Handle) -> Html {
-    let onclick = driver.on_click(|driver| {
-        driver.open(Destination::Tab(LESSONS));
+    back_to(LESSONS, text!("Lessons"), driver)
+}
+
+pub fn back_to(tab: Tab, label: &'static str, driver: &Handle) -> Html {
+    let driver = driver.clone();
+    let onclick = move |_| {
+        driver.open(Destination::Tab(tab));
         platform::focus("place-learn");
-    });
-    html! { <div class="lesson-place"><button type="button" class="link back" {onclick}>{ "← " }{ text!("Lessons") }</button></div> }
+    };
+    html! { <div class="lesson-place"><button type="button" class="link back" {onclick}>{ "← " }{ label }</button></div> }
 }
 
 pub fn problem(homework: &Homework) -> Html {

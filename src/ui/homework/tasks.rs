@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::fields::{back, files, on, problem, use_homework};
+use super::fields::{back, back_to, files, on, problem, use_homework};
 use super::is_awaited;
 use super::state::Homework;
 use super::student::{Student, points};
@@ -13,7 +13,7 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::typed;
 use crate::browser::widgets::hooks::use_text;
 use ringscope_page::homework::{Mark, Marks};
-use ringscope_page::lessons::HOMEWORK;
+use ringscope_page::lessons::{ASSIGN, HOMEWORK};
 use ringscope_page::text;
 
 #[component]
@@ -25,7 +25,11 @@ pub fn Tasks(props: &PanelProps) -> Html {
     let state = homework.state.borrow();
     html! {
         <div class="lesson homework">
-            if state.student.is_none() && !is_awaited() { { back(&props.driver) } }
+            if state.assignment.as_ref().is_some_and(|it| it.tasks == state.draft.tasks) {
+                { back_to(ASSIGN, text!("Edit the assignment"), &props.driver) }
+            } else if state.student.is_none() && !is_awaited() {
+                { back(&props.driver) }
+            }
             <h3 id="homework-title" tabindex="-1">{ state.assignment.as_ref().map_or(text!("Homework"), |it| &it.title) }</h3>
             { problem(&homework) }
             if let Some(student) = &state.student {

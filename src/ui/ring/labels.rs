@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::base::{NodeId, hundredths, tenths};
+use crate::base::{hundredths, tenths};
 use crate::browser::widgets::tone_class;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::palette;
@@ -20,8 +20,8 @@ pub(super) fn leaders(labels: &Labels) -> Html {
 
 /// The labels. Screen readers get their facts from the nodes.
 pub(super) fn labels(labels: &Labels, font: f64) -> Html {
-    let letter = |(node, at): &(NodeId, Point)| {
-        html! { <text class="arc-letter" x={tenths(at.x)} y={tenths(at.y)} dy=".35em">{ node.to_string() }</text> }
+    let letter = |(text, at): &(String, Point)| {
+        html! { <text class="arc-letter" x={tenths(at.x)} y={tenths(at.y)} dy=".35em">{ text.clone() }</text> }
     };
     html! {
         <g class="labels" style={font_size(font)} aria-hidden="true">

@@ -79,10 +79,11 @@ pub fn next_steps(props: &PanelProps) -> Html {
     let is_any_down = props.view.scene.focus.iter().flat_map(|it| &it.replicas).any(|it| !it.up);
     let has_fault = is_any_down || !props.view.scene.trouble.splits.is_empty();
     let next = all.iter().position(|it| Some(&it.key) == key).unwrap_or(usize::from(has_fault));
+    let next = (!props.view.is_demonstrating).then_some(next);
     let buttons = all
         .into_iter()
         .enumerate()
-        .map(|(at, suggestion)| button(props, suggestion, at == next, false));
+        .map(|(at, suggestion)| button(props, suggestion, Some(at) == next, false));
     html! {
         <div class="steps" role="group" aria-label={text!("Next steps")}>{ for buttons }</div>
     }

@@ -12,9 +12,9 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::chosen_value;
 use ringscope_page::address::{Destination, Panel};
 use ringscope_page::session::Cursor;
-use ringscope_page::share::{LinkText, Look, Script, Wishes, element, frame, link};
+use ringscope_page::share::{LinkText, Look, Script, Wishes, element, frame, link, task_link};
 use ringscope_page::shell::view::View;
-use ringscope_page::text::counts::{grouped, time_text};
+use ringscope_page::text::counts::time_text;
 use ringscope_page::{history, text};
 
 /// The history in the forms that can be copied, made when the simulation last stood still.
@@ -38,6 +38,7 @@ impl ShareTexts {
         let page = platform::page_address();
         let run = self.run.as_ref().ok();
         match form {
+            Form::Task => task_link(&page, &platform::query(), options),
             Form::Link => Some(link(&page, run?, options)),
             Form::Frame => Some(frame(&page, run?, options)),
             Form::Element => Some(element(&page, run?, options)),
@@ -49,6 +50,8 @@ impl ShareTexts {
 /// A form in which the history can be copied.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Form {
+    /// A link to the open lesson or challenge, instead of the history.
+    Task,
     Link,
     Scenario,
     Frame,
@@ -56,10 +59,11 @@ enum Form {
 }
 
 impl Form {
-    const ALL: [Form; 4] = [Form::Link, Form::Frame, Form::Element, Form::Scenario];
+    const ALL: [Form; 5] = [Form::Task, Form::Link, Form::Frame, Form::Element, Form::Scenario];
 
     fn id(self) -> &'static str {
         match self {
+            Form::Task => "share-task",
             Form::Link => "share-link",
             Form::Scenario => "share-scenario",
             Form::Frame => "share-frame",
@@ -69,6 +73,10 @@ impl Form {
 
     fn label_and_hint(self) -> [&'static str; 2] {
         match self {
+            Form::Task => [
+                text!("Link to this lesson or challenge"),
+                text!("Opens its text and tasks. For an iframe, add &embed=true."),
+            ],
             Form::Link => [
                 text!("Link"),
                 text!("Opens the simulator at the current time, with the full history."),
@@ -166,11 +174,11 @@ fn moment(view: &View) -> Option<(String, u64, u64)> {
         .then(|| (history_bar.name.clone(), view.now.0, history_bar.event.0))
 }
 
-/// One form to copy: its explanation, its length and its text.
+/// One form to copy: its explanation and its text.
 fn block(form: Form, text: &str, result: CopyResult, copy: impl Fn(MouseEvent) + 'static) -> Html {
     let [name, what] = form.label_and_hint();
     let id = form.id();
-    let length = text.chars().count();
+
     let message = match result {
         CopyResult::Copied(of) if of == form => text!("Copied."),
         CopyResult::Denied(of) if of == form => {
@@ -186,9 +194,6 @@ fn block(form: Form, text: &str, result: CopyResult, copy: impl Fn(MouseEvent) +
         <section class="details copy" key={id}>
             <div class="row">
                 <h3>{ name }</h3>
-                <small id={format!("{id}-length")}>
-                    { text!("{count} characters", count = grouped(length)) }
-                </small>
                 <button id={format!("{id}-copy")} onclick={copy}
                     aria-label={text!("Copy: {name}", name)}>{ text!("Copy") }</button>
             </div>

@@ -97,9 +97,11 @@ fn appearance(page: &Page) -> Html {
 fn about() -> Html {
     html! {
         <>
-            <p class="links"><a href="essay/">{ text!("How a database survives") }</a>
-                <a href="lecturers/">{ text!("For lecturers") }</a>
-                <a href="course/">{ text!("Sample lecture") }</a></p>
+            if !platform::is_one_file() {
+                <p class="links"><a href="essay/">{ text!("How a database survives") }</a>
+                    <a href="lecturers/">{ text!("For lecturers") }</a>
+                    <a href="course/">{ text!("Sample lecture") }</a></p>
+            }
             <p class="hint">{ text!("Runs entirely in your browser: no server, no tracking, no cookies. \
                Airport data: vega-datasets, BSD-3-Clause.") }</p>
         </>

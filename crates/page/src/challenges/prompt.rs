@@ -52,8 +52,13 @@ fn design(attempt: &Attempt) -> Status {
     if let Some((words, _)) = missed {
         return Status::new(Tone::Plain, text!("Not solved yet"), text!("Goal: {words}", words));
     }
+    let actions = &attempt.task.actions;
     let detail = match &attempt.task.controls[..] {
-        [] => text!("Click a node, or a button below the ring."),
+        [] if actions.iter().all(|it| it.is_on_node()) => text!("Click a node."),
+        [] if actions.iter().any(|it| it.is_on_node()) => {
+            text!("Click a node, or a button below the ring.")
+        }
+        [] => text!("Click a button below the ring."),
         controls if controls.iter().any(|it| it.is_ring) => {
             text!("Click the ring where the token should go.")
         }

@@ -6,9 +6,9 @@
 //! ```
 //!
 //! The file decides the topics and the order. A test fails if the rest is out of date:
-//! `UPDATE_GOLDENFILES=1 cargo test --lib lessons::index` writes it, with new lessons last. Other languages have a
-//! folder with lessons of the same names. Their index lists the English lesson where there is no
-//! translation.
+//! `UPDATE_GOLDENFILES=1 cargo test -p ringscope-page lessons::index` writes it, with new lessons last.
+//! Other languages have a folder with lessons of the same names. Their index lists the English lesson
+//! where there is no translation.
 
 /// A lesson that comes with the page.
 #[derive(Clone, Debug, PartialEq, Eq)]

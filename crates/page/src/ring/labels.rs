@@ -65,8 +65,8 @@ pub const ROW_GAP: f64 = 2.0;
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct Labels {
     pub labels: Vec<Label>,
-    /// The letters on the arcs.
-    pub letters: Vec<(NodeId, Point)>,
+    /// The letters on the arcs, and the names of partitions beside them.
+    pub letters: Vec<(String, Point)>,
 }
 
 impl Labels {
@@ -91,15 +91,13 @@ impl Labels {
             room.place_at(node, vec![row], 8.0 * NEAR);
         }
         if let Some((partition, leader)) = scene.focus.as_ref().and_then(|it| it.partition) {
-            let row = Row::new(
-                Kind::Note,
-                Tone::Plain,
-                text!("{node} leads {partition}", node = leader, partition),
-            );
-            room.place_at(leader, vec![row], 4.0 * NEAR);
+            let mut row = Row::new(Kind::Note, Tone::Plain, text!("{node} leads", node = leader));
+            row.texts[0] = text!("{node} leads {partition}", node = leader, partition);
+            room.place_at(leader, vec![row], 8.0 * NEAR);
         }
         room.place_details(scene);
-        let letters = room.place_letters(scene);
+        let mut letters = room.place_letters(scene);
+        letters.extend(room.place_partitions(scene));
         Self { labels: room.labels, letters }
     }
 }
@@ -241,7 +239,7 @@ impl Room {
     }
 
     /// Places the letter of its node on each arc that has room for it.
-    fn place_letters(&mut self, scene: &Scene) -> Vec<(NodeId, Point)> {
+    fn place_letters(&mut self, scene: &Scene) -> Vec<(String, Point)> {
         let (ring, font) = (scene.lists.ring(), self.layout.font);
         // A puzzle must not depend on colours.
         let is_needed = scene.has_secret();
@@ -251,11 +249,7 @@ impl Room {
         {
             return Vec::new();
         }
-        let walk = scene
-            .focus
-            .as_ref()
-            .filter(|_| !scene.has_leaders)
-            .map_or(&[][..], |focus| &focus.walk);
+        let walk = scene.focus.as_ref().map_or(&[][..], |focus| &focus.walk);
         let letter = |(at, vnode): (usize, &Vnode)| {
             let width = text_width(&vnode.node.to_string(), font);
             let centre = at_turn(vnode.token.turn() - ring.width(at) / 2.0, BAND_MIDDLE);
@@ -264,9 +258,31 @@ impl Room {
                 && width < 1.3 * font
                 && walk.iter().all(|step| step.vnode != *vnode);
             (has_room && self.placer.take(centre.x, centre.y, width, font * LINE))
-                .then_some((vnode.node, centre))
+                .then(|| (vnode.node.to_string(), centre))
         };
         ring.vnodes().iter().enumerate().filter_map(letter).collect()
+    }
+
+    /// Places the name of each partition inside its arc, where there is room.
+    fn place_partitions(&mut self, scene: &Scene) -> Vec<(String, Point)> {
+        let (ring, font) = (scene.lists.ring(), self.layout.font);
+        let arcs = ring.vnodes().iter().zip(&scene.partitions).filter(|_| scene.has_ranges());
+        let names = arcs.enumerate().filter_map(|(at, (vnode, partition))| {
+            let name = partition.to_string();
+            let (width, arc) = (text_width(&name, font), ring.width(at));
+            let radius = width.max(font * LINE) * 0.7;
+            let places = [0.5, 0.3, 0.7]
+                .map(|part| at_turn(vnode.token.turn() - arc * part, BAND_INNER - radius));
+            let centre =
+                places.into_iter().filter(|_| arc * TAU * BAND_INNER > width).find(|it| {
+                    self.discs
+                        .iter()
+                        .all(|disc| disc.distance_to(*it) > self.layout.disc() + radius)
+                        && self.placer.take(it.x, it.y, width, font * LINE)
+                })?;
+            Some((name, centre))
+        });
+        names.collect()
     }
 
     fn disc(&self, node: NodeId) -> Anchor {

@@ -112,6 +112,8 @@ pub struct Scene {
     /// With leaders, the ranges are the partitions of one table.
     pub lists: Arc<PreferenceLists>,
     pub has_leaders: bool,
+    /// The partition of each range. Empty without leaders.
+    pub partitions: Vec<PartitionId>,
     pub nodes: Vec<NodeStatus>,
     pub trouble: Faults,
     /// The node that stores the hints, the replica that they are for, and their number.
@@ -162,6 +164,7 @@ impl PartialEq for Scene {
             && self.clients == other.clients
             && self.board == other.board
             && self.lists == other.lists
+            && self.partitions == other.partitions
     }
 }
 
@@ -197,6 +200,7 @@ impl Scene {
             item,
             cluster: stage.cluster(),
             lists: stage.ranges(),
+            partitions: stage.partitions(),
             has_leaders: stage.world().config().modes.has_leaders(),
             nodes,
             trouble: Faults::of(stage.world()),

@@ -9,8 +9,6 @@ use ringscope_engine::data::{AttributeValue, Item, Key, Number, TableName};
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
 
-/// The attribute that the suggested writes count up.
-const COUNTED: &str = "runways";
 /// Time after an item's expiry within which it is deleted.
 const SWEPT_WITHIN: Duration = Duration::from_ms(2_000);
 
@@ -75,21 +73,23 @@ impl<'a> Target<'a> {
         lines::get(&table, &key, r)
     }
 
-    /// Puts the item as it is, with one more runway.
+    /// Puts the item as it is, with its counter raised by one. An airport counts its runways.
     fn put(&self, w: Option<u8>) -> Line {
         self.put_more(1, w)
     }
 
-    fn put_more(&self, runways: i64, w: Option<u8>) -> Line {
+    fn put_more(&self, more: i64, w: Option<u8>) -> Line {
         let state = self.scene.item.as_ref().filter(|item| item.log.key == self.key);
         let mut item = state.and_then(|it| it.content().cloned()).unwrap_or_else(|| {
             let json = r#"{"name":"Seattle Tacoma Intl","city":"Seattle","state":"WA"}"#;
             Item::from_json(json).ok().filter(|_| self.key == seattle()).unwrap_or_default()
         });
         state.iter().flat_map(|it| &it.values.keys).for_each(|key| drop(item.remove(key)));
-        let count = item.get(COUNTED).and_then(|value| value.to_json().parse::<i32>().ok());
-        let next = count.map_or(2, i64::from) + runways;
-        item.insert(COUNTED, AttributeValue::N(Number::from(next)));
+        let is_airport = self.key.table() == seattle().table();
+        let (counter, first) = if is_airport { ("runways", 2) } else { ("edits", 0) };
+        let count = item.get(counter).and_then(|value| value.to_json().parse::<i32>().ok());
+        let next = count.map_or(first, i64::from) + more;
+        item.insert(counter, AttributeValue::N(Number::from(next)));
         let (table, key) = lines::names(&self.key);
         lines::put(&table, &key, &item.to_json(), w)
     }
@@ -118,6 +118,12 @@ fn seattle() -> ItemKey {
 /// Returns the suggestions for the item in focus.
 pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     let target = Target::of(scene);
+    let has_partition =
+        scene.focus.as_ref().is_some_and(|it| it.key == target.key && it.partition.is_some());
+    if scene.has_leaders && !has_partition && scene.trouble.splits.is_empty() {
+        // The ring shows the leaders of another table, or of none.
+        return vec![write(scene)];
+    }
     let fault = match target.down().first() {
         _ if !scene.trouble.splits.is_empty() => {
             Suggestion::of(text!("Heal the network"), "h", Line::Heal)
@@ -181,7 +187,7 @@ fn crash_leader(target: &Target) -> Suggestion {
     let wait = Line::Run { span: Some(Duration::from_ms(1_300)), until: None, after: None };
     let acts = [
         act(
-            text!("Write an item"),
+            text!("A write before the crash"),
             text!("Each write renews the lease of the leader."),
             vec![target.put(None)],
         ),
@@ -191,7 +197,7 @@ fn crash_leader(target: &Target) -> Suggestion {
             vec![lines::crash(&[node]), wait],
         ),
         act(
-            text!("Write again"),
+            text!("A write after the crash"),
             text!("The new leader holds the write until the old lease has ended."),
             vec![target.put_more(2, None)],
         ),

@@ -362,3 +362,26 @@ fn a_phone_shows_a_stale_read_and_each_tombstone() {
     assert_eq!(rows("delete Airports SEA").filter(|it| it.kind == Kind::Tombstone).count(), 3);
     assert!(rows(STALE_READ).any(|it| it.kind == Kind::Note && it.tone == Tone::Warn));
 }
+
+#[test]
+fn a_suggested_write_counts_runways_only_in_an_airport() {
+    let stage = played("cluster replication=leader\ntable Seats seat\nput Seats 12A '{}'");
+    let write = suggestions(&Scene::of(&stage))[1].lines[0].to_string();
+    assert_eq!(write, r#"put Seats 12A '{"edits":1}'"#);
+}
+
+#[test]
+fn no_crash_is_suggested_before_the_item_has_a_leader() {
+    let stage = played("cluster replication=leader");
+    assert!(suggestions(&Scene::of(&stage)).iter().all(|it| it.key != "c"));
+}
+
+#[test]
+fn a_stale_read_does_not_break_the_write_that_is_under_way() {
+    let mut stage = opening::stage();
+    let [.., stale] = tour(&Scene::of(&stage));
+    stage.begin_demo(stale.unwrap().acts);
+    watch(&mut stage, |_| {});
+    let metrics = stage.history().metrics();
+    assert_eq!((metrics.stale, metrics.writes.failed), (1, 0));
+}

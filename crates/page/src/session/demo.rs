@@ -32,8 +32,23 @@ pub(super) struct Demo {
 
 impl Stage {
     pub fn begin_demo(&mut self, acts: Vec<Act>) {
+        if acts.iter().flat_map(|act| &act.lines).any(|line| matches!(line, Line::Put { .. })) {
+            self.finish_write();
+        }
         self.demo = Some(Demo { acts, begun: 0, due: Vec::new(), reading_ms: 0.0 });
         self.set_playing(true);
+    }
+
+    /// Ends the write in focus at once, so that it does not mix with those of a demonstration.
+    fn finish_write(&mut self) {
+        while self.live().is_none()
+            && self.story().is_some_and(|story| story.is_write() && !story.is_over())
+            && self.world().next_motion_at().is_some()
+            && self.history.step()
+        {
+            self.cursor_us = self.world().now().0 as f64;
+            self.catch_up_with_events();
+        }
     }
 
     pub fn end_demo(&mut self) {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use ringscope_engine::partition::Partition;
+use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::ring::PreferenceLists;
 
 use super::Stage;
@@ -17,6 +17,12 @@ impl Stage {
         let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);
         let any = || directory.of_table(&world.tables().next()?.name).next();
         self.focused_item().and_then(|key| directory.of_item(key)).or_else(hottest).or_else(any)
+    }
+
+    /// Returns the partitions that the ring shows, in its order.
+    pub(crate) fn partitions(&self) -> Vec<PartitionId> {
+        let all = self.partition().map(|it| self.world().directory().of_table(&it.table));
+        all.into_iter().flatten().map(|it| it.id).collect()
     }
 
     /// Returns the ranges that the ring shows: token ranges, or the partitions of one table.

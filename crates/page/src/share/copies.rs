@@ -51,6 +51,19 @@ pub fn link(page: &str, run: &str, options: &Wishes) -> String {
     address(page, run, &options.parameters())
 }
 
+/// Returns the address of the lesson or challenge that a query opens, if it opens one.
+pub fn task_link(page: &str, query: &str, options: &Wishes) -> Option<String> {
+    let is_task = |pair: &&str| pair.starts_with("lesson=") || pair.starts_with("challenge=");
+    let task = query.split(['?', '&']).find(is_task)?;
+    // Its panel has to stay.
+    let parameters = Wishes { panel: None, ..options.clone() }.parameters();
+    Some(
+        parameters
+            .iter()
+            .fold(format!("{page}?{task}"), |link, (name, value)| format!("{link}&{name}={value}")),
+    )
+}
+
 fn address(page: &str, run: &str, parameters: &[(&str, &str)]) -> String {
     let mut text = page.to_owned();
     for (at, (name, value)) in parameters.iter().enumerate() {
@@ -66,7 +79,7 @@ pub fn frame(page: &str, run: &str, options: &Wishes) -> String {
     parameters.push(("embed", "true"));
     let address = escaped(&address(page, run, &parameters));
     format!(
-        "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"640\" loading=\"lazy\" \
+        "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"800\" loading=\"lazy\" \
          allow=\"clipboard-write\"></iframe>"
     )
 }
@@ -92,6 +105,14 @@ mod tests {
     use super::*;
 
     const PAGE: &str = "https://example.org/a%22b/index.html";
+
+    #[test]
+    fn the_link_to_a_challenge_has_no_solution() {
+        let dark = Wishes { look: Look::Dark, panel: Some(Panel::Trace), ..Wishes::default() };
+        let link = task_link(PAGE, "?lang=de&challenge=a&moves=b", &dark);
+        assert_eq!(link, Some(format!("{PAGE}?challenge=a&theme=dark")));
+        assert_eq!(task_link(PAGE, "?seed=1", &dark), None);
+    }
 
     #[test]
     fn links_frames_and_elements_contain_the_options() {

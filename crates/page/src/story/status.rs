@@ -166,7 +166,7 @@ impl Story {
         }
         if !late.is_empty() {
             detail.push(' ');
-            detail += &text!("{names} answered later.", names = counts::list(&late));
+            detail += &text!("Later: {names}.", names = counts::list(&late));
         }
         for sentence in self.repairs_and_hints() {
             detail.push(' ');

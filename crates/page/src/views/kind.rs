@@ -139,6 +139,7 @@ impl Query for Fitting<'_> {
             None => match stage.news().and_then(|news| of_news(&news.kind, scene)) {
                 Some(kind) => kind,
                 None if scene.focus.is_some() => Kind::Item,
+                None if scene.has_leaders => Kind::Log,
                 None => Kind::Movement,
             },
         }

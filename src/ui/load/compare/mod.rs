@@ -108,8 +108,8 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
                     { text!("Runs the same workload, seed and faults on each configuration. Your \
                        cluster does not change.") }
                 </p>
-                { form::form(&draft, &shows_all, &runs, action) }
                 <side_by_side::Opener draft={draft.clone()} driver={driver.clone()} />
+                { form::form(&draft, &shows_all, &runs, action) }
                 { problem("compare-problem", error) }
             </form>
             if let State::Done(finished) = &*state {

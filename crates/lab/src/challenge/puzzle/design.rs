@@ -66,7 +66,7 @@ impl Control {
 }
 
 impl Action {
-    fn is_on_node(&self) -> bool {
+    pub fn is_on_node(&self) -> bool {
         self.commands.iter().any(|it| it.contains("{node}"))
     }
 

@@ -53,10 +53,6 @@ pub fn draw(world: &World, key: &ItemKey, size: [f64; 2]) -> Picture {
         (world.config(), replicas.iter().filter(|it| it.place.is_some() && it.up).count());
     sheet.finish(
         text!("{key}: {up} of {count} replicas are up", key = key.in_table(), up, count = config.n),
-        text!(
-            "A write needs any {w} of them, and a read any {r}. There is no election.",
-            w = config.w,
-            r = config.r
-        ),
+        text!("A write needs any {w} of them, and a read any {r}.", w = config.w, r = config.r),
     )
 }
