@@ -10,12 +10,16 @@
 mod commands;
 #[path = "compatibility/0.2.0/files.rs"]
 mod files_0_2_0;
+#[path = "compatibility/0.3.0/files.rs"]
+mod files_0_3_0;
 #[path = "compatibility/59907c1c/files.rs"]
 mod files_59907c1c;
 #[path = "compatibility/homework-1/grades.rs"]
 mod homework_1;
 #[path = "compatibility/0.2.0/items.rs"]
 mod items_0_2_0;
+#[path = "compatibility/0.3.0/items.rs"]
+mod items_0_3_0;
 #[path = "compatibility/59907c1c/items.rs"]
 mod items_59907c1c;
 #[path = "compatibility/lesson.rs"]
