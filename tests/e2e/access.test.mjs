@@ -62,14 +62,14 @@ async function findingsInBoth(page) {
   return found;
 }
 
-test("axe finds no problems in any panel", async () => {
+test.long("axe finds no problems in any panel", async () => {
   const page = await loaded();
   await inEveryPanel(page, async (panel) => {
     assert.deepEqual(await findingsInBoth(page), [], panel);
   });
 });
 
-test("axe finds no problems in homework and in the essay", async () => {
+test.long("axe finds no problems in homework and in the essay", async () => {
   const page = await loaded();
   const check = async (selector) => {
     await page.waitForSelector(selector);
@@ -84,6 +84,8 @@ test("axe finds no problems in homework and in the essay", async () => {
   await page.setInputFiles("#add-task-files", "tests/compatibility/homework-1/quorum.md");
   await check("#try-assignment");
   await page.click("#try-assignment");
+  await page.getByRole("button", { name: "Edit the assignment" }).click();
+  await page.click("#try-assignment");
   await page.fill("#student", "Ada");
   await page.click("#begin-homework");
   await check("#task-1");
@@ -94,7 +96,7 @@ test("axe finds no problems in homework and in the essay", async () => {
 });
 
 for (const state of ["start", "failed", "stale", "split", "siblings", "snapshots", "full", "backups", "workload", "mistake", "tables", "lesson", "writing"]) {
-  test(`axe finds no problems when the page is ${state}`, async () => {
+  test.long(`axe finds no problems when the page is ${state}`, async () => {
     const page = await newPage(browser);
     await STATES[state](page);
     assert.deepEqual(await findingsInBoth(page), []);
@@ -155,9 +157,11 @@ function cutOff() {
 test("the focus is always visible, and never trapped", async () => {
   const page = await loaded();
   await inEveryPanel(page, async (panel) => {
+    // A click beside a dialog would close it, and return the focus to its button.
+    const isDialog = await page.locator("#dialog").isVisible();
     // Starts at the top of the page, where a click hits nothing.
     await page.evaluate(() => scrollTo(0, 0));
-    await page.mouse.click(1, 1);
+    await (isDialog ? page.focus("#close-dialog") : page.mouse.click(1, 1));
     const stops = [];
     for (;;) {
       await page.keyboard.press("Tab");
@@ -168,7 +172,7 @@ test("the focus is always visible, and never trapped", async () => {
       stops.push(stop.name);
       assert.ok(stops.length < 200, `${panel}: no way out of ${stops.slice(-3).join(" ")}`);
     }
-    assert.ok(stops.length > 10, `${panel}: only ${stops.length} stops`);
+    assert.ok(stops.length > (isDialog ? 0 : 10), `${panel}: only ${stops.length} stops`);
   });
 });
 
@@ -194,7 +198,7 @@ function focused() {
   return { isShown, isInside, name: it.outerHTML.slice(0, 100) };
 }
 
-test("with reduced motion messages move in steps", async () => {
+test.long("with reduced motion messages move in steps", async () => {
   const pictures = async (reducedMotion) => {
     const page = await newPage(browser, { reducedMotion });
     await open(page);
@@ -222,7 +226,7 @@ async function countPictures(milliseconds) {
   return seen.size;
 }
 
-test("in forced colours no information depends on backgrounds or on the page's own colours", async () => {
+test.long("in forced colours no information depends on backgrounds or on the page's own colours", async () => {
   const page = await loaded({ forcedColors: "active" });
   await inEveryPanel(page, async (panel) => {
     assert.deepEqual(await findings(page), [], panel);

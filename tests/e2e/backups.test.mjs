@@ -52,7 +52,7 @@ async function story(page) {
   await page.selectOption("#backups-table", "Music");
 }
 
-test("a table's past can be previewed without changes, and a faulty deployment undone", async () => {
+test.long("a table's past can be previewed without changes, and a faulty deployment undone", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);
@@ -132,7 +132,7 @@ test("a backup outlives its table, and a deleted backup can be restored with Und
   assert.deepEqual(page.complaints, []);
 });
 
-test("a restore continues while a node is down, and explains why it waits without a read quorum", async () => {
+test.long("a restore continues while a node is down, and explains why it waits without a read quorum", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
   await story(page);

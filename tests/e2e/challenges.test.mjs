@@ -85,7 +85,7 @@ for (const name of NAMES) {
   });
 }
 
-test("two groups are played by keyboard at 390 px, and their stars are kept and exported", async () => {
+test.long("two groups are played by keyboard at 390 px, and their stars are kept and exported", async () => {
   const page = await newPage(browser, { viewport: { width: 390, height: 844 } });
   const press = (button) => button.press("Enter");
   await open(page, `?challenge=${NAMES[0]}&speed=4`);

@@ -246,3 +246,21 @@ test("the JavaScript API has every member, and restores its snapshots", async ()
   assert.deepEqual(seen.added, [1, 200, 1]);
   assert.deepEqual(page.complaints, []);
 });
+
+test("the JavaScript API takes the settings of version 0.3.0", async () => {
+  const page = await newPage(browser);
+  await page.goto(address("lecturers/"));
+  const leases = { lease: "1s", margin: 2, ask_peers: "off", heartbeat: "100ms", log_entries: 8 };
+  const partitions = { partitions: 2, partition_writes: 500, partition_kb: 100, split_after: "2s" };
+  for (const settings of [
+    { routing: "healthy", timestamps: "arrival", collection: "grace", grace: "10s" },
+    { replication: "leader", ...leases, ...partitions },
+  ]) {
+    const replicas = await page.evaluate(async ([module, settings]) => {
+      const cluster = await (await import(module)).Cluster.new(settings);
+      await cluster.command(`put Seats 1A '{"name":"Ann"}'`);
+      return cluster.command("replicas Seats 1A");
+    }, [address("api/ringscope.js"), settings]);
+    assert.match(replicas, settings.replication ? /leader, up: .*Ann/ : /replica \d, up: .*Ann/);
+  }
+});

@@ -138,7 +138,7 @@ test("a cluster out of view requests no animation frames, and continues when it 
   await frame.waitForFunction((requested) => window.requested > requested + 3, requested);
 });
 
-test("the sample lecture has four independent clusters", async (context) => {
+test.long("the sample lecture has four independent clusters", async (context) => {
   const whole = await launch("CHROMIUM");
   context.after(() => whole.close());
   const page = await newPage(whole);

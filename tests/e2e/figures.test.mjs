@@ -45,7 +45,7 @@ async function useFirstExample(within) {
 
 test("the manual's figure follows its controls", () => useFirstExample(browser));
 
-test("so it does in Firefox", async () => {
+test.long("so it does in Firefox", async () => {
   const firefox = await launchFirefox();
   await useFirstExample(firefox).finally(() => firefox.close());
 });

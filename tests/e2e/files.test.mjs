@@ -59,7 +59,7 @@ async function drop(page, name, content) {
 
 const ITEMS = 3376;
 
-test("a table is exported compressed, and imported again under another name", async () => {
+test.long("a table is exported compressed, and imported again under another name", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);
@@ -228,7 +228,7 @@ test("a long script shows its progress, and can be cancelled", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("a session is exported as API calls that other clusters accept", async () => {
+test.long("a session is exported as API calls that other clusters accept", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);
@@ -280,7 +280,7 @@ function largeFile(name, megabytes) {
 }
 
 for (const [name, where] of [["with a worker", "worker"], ["where workers are denied", "page"]]) {
-  test(`a large file is read ${name}`, async (t) => {
+  test.long(`a large file is read ${name}`, async (t) => {
     const page = await newPage(browser);
     if (where === "page") {
       await page.addInitScript(() => {
@@ -343,7 +343,7 @@ for (const colorScheme of ["light", "dark"]) {
   });
 }
 
-test("Firefox reads and writes files too", async () => {
+test.long("Firefox reads and writes files too", async () => {
   const fox = await launchFirefox();
   try {
     const page = await newPage(fox);

@@ -40,7 +40,7 @@ test("the search finds a stale read with the settings of the user's cluster, and
   assert.deepEqual(page.complaints, []);
 });
 
-test("a search without a result lists the runs searched, and the settings with which the anomaly is possible", async () => {
+test.long("a search without a result lists the runs searched, and the settings with which the anomaly is possible", async () => {
   const page = await newPage(browser);
   await openLoaded(page, "#panel=find-stale-read");
   await page.click("#find-run");
@@ -56,7 +56,7 @@ test("a search without a result lists the runs searched, and the settings with w
   assert.deepEqual(page.complaints, []);
 });
 
-test("with overlapping quorums, late messages make a client read an older version, and the advice is checked", async () => {
+test.long("with overlapping quorums, late messages make a client read an older version, and the advice is checked", async () => {
   const page = await newPage(browser);
   await openLoaded(page, "#panel=find-older-read");
   await page.click("#find-run");

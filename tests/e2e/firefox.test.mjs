@@ -12,7 +12,7 @@ before(async () => {
 after(() => firefox?.close());
 afterEach(closePages);
 
-test("in Firefox: write, crash, restart, snapshot, reload, restore", async () => {
+test.long("in Firefox: write, crash, restart, snapshot, reload, restore", async () => {
   const page = await newPage(firefox);
   await open(page);
   await says(page, /^Write coordinated by [A-E]: acknowledged by \d of 2/);

@@ -213,7 +213,7 @@ test("embedded in another site, the page explains that its snapshots are stored 
   }
 });
 
-test("after one visit the page works offline, and a new version waits until the user accepts it", async () => {
+test.long("after one visit the page works offline, and a new version waits until the user accepts it", async () => {
   const site = await host();
   const page = await newPage(browser, { home: site.address, serviceWorkers: "allow" });
   await page.goto(site.address);

@@ -34,7 +34,7 @@ const keys = (page) => page.locator("#item-rows button > b").allTextContents();
 const marked = (page, key) => row(page, key).and(page.locator("[aria-current]")).waitFor();
 const counts = (page, words) => page.locator("#item-count", { hasText: new RegExp(`^${words}$`) }).waitFor();
 
-test("3,376 items are searched and paged without a change of the run", async () => {
+test.long("3,376 items are searched and paged without a change of the run", async () => {
   const page = await opened({ sample: "whole" });
   await loadAirports(page);
   const untouched = await digests(page);

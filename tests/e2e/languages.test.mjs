@@ -87,7 +87,7 @@ function unmarked() {
   return texts.map((text) => bare(text).replace(names, "").trim()).filter((text) => /[a-z]{2}/i.test(text));
 }
 
-test("in a right-to-left language nothing scrolls sideways, and drawings are not mirrored", async () => {
+test.long("in a right-to-left language nothing scrolls sideways, and drawings are not mirrored", async () => {
   for (const viewport of [WIDE, NARROW]) {
     const page = await newPage(browser, { viewport });
     await open(page, "?lang=ar-XB");

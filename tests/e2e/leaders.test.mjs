@@ -24,6 +24,7 @@ test("the cluster chip creates a cluster with leaders, whose log shows a write",
   await rests(page);
   await page.selectOption("#choose-view", "log");
   await page.locator("#view-log", { hasText: "Ann" }).waitFor();
+  assert.equal(await page.locator(".ring .arc-letter", { hasText: /^P\d+$/ }).count(), 4);
   assert.deepEqual(page.complaints, []);
 });
 

@@ -289,7 +289,7 @@ async function walk(page, name) {
 }
 
 for (const viewport of [{ width: 1280, height: 720 }, NARROW]) {
-  test(`at ${viewport.width} × ${viewport.height}, each question, next button, goal and its success are in view`, async () => {
+  test.long(`at ${viewport.width} × ${viewport.height}, each question, next button, goal and its success are in view`, async () => {
     const page = await newPage(browser, { viewport });
     await open(page);
     const cut = [];

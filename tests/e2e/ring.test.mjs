@@ -48,7 +48,7 @@ async function clickMessage(page, kind) {
   assert.fail(`there is no message on the ring that says ${kind}`);
 }
 
-test("a message can be dropped by a click, and an error is shown beside it", async () => {
+test.long("a message can be dropped by a click, and an error is shown beside it", async () => {
   const page = await standing();
   await clickMessage(page, /write [A-E] → [A-E]Store this version/);
   const menu = page.locator(".message-menu");

@@ -163,3 +163,8 @@ test("the dialog's tabs stay in place while its contents change", async () => {
   }
   assert.deepEqual(tops, [tops[0], tops[0], tops[0]]);
 });
+
+test("a lesson is shared as a link that opens it", async () => {
+  const page = await follow(address("?lesson=05-stale-read"));
+  assert.equal(await shared(page, "task"), address("?lesson=05-stale-read"));
+});

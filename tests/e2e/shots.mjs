@@ -19,6 +19,7 @@ import {
   says,
   show,
 } from "./page.mjs";
+import { film } from "./film.mjs";
 import { MECHANISMS, openView } from "./views.mjs";
 import { NARROW, WIDE, launch, newPage, open } from "./support.mjs";
 
@@ -403,6 +404,12 @@ const VARIANTS = {
 };
 
 async function main([folder, ...named]) {
+  if (named.join() === "film") {
+    const browser = await launch();
+    await film(browser, path.join(folder, "stale-read.png"));
+    await browser.close();
+    return 0;
+  }
   const unknown = named.filter((state) => !(state in STATES));
   if (!folder || unknown.length > 0) {
     console.error(`unknown: ${unknown.join(", ")}; the states are ${Object.keys(STATES).join(", ")}`);

@@ -199,7 +199,7 @@ test("one click restores a run that was replaced", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("scheduled snapshots: only the newest are kept, others stay, and the run is not affected", async () => {
+test.long("scheduled snapshots: only the newest are kept, others stay, and the run is not affected", async () => {
   const page = await loaded();
   await command(page, "set gossip=1s");
   await rests(page);
@@ -244,7 +244,7 @@ async function newestTime(page) {
   return /at ([\d.]+\s[mµ]?s)/.exec(facts)[1].replace(/\s/, "");
 }
 
-test("when the storage is full, the page names the snapshots to delete, and deletes none by itself", async () => {
+test.long("when the storage is full, the page names the snapshots to delete, and deletes none by itself", async () => {
   const page = await loaded({ sample: "whole" });
   await loadAirports(page);
   for (const name of ["oldest", "middle", "latest"]) await take(page, name);

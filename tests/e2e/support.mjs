@@ -21,6 +21,10 @@ export const PATIENCE = 120_000;
 /** A test that fails if its page hangs. A script inside such a page never returns, and Node would wait forever. */
 export const test = (name, run) => nodeTest(name, { timeout: 5 * PATIENCE }, run);
 
+/** A test that takes too long for each push. It runs with RINGSCOPE_LONG. */
+test.long = (name, run) =>
+  process.env.RINGSCOPE_LONG ? test(`${name} [long]`, run) : nodeTest(name, { skip: "in the step e2e-long" });
+
 // Headless, as root, in a container, without background traffic of the browser.
 const FLAGS = [
   "--no-sandbox",

@@ -160,7 +160,7 @@ test("a table with two indexes: put, query them while a node is down, update on 
   assert.deepEqual(page.complaints, []);
 });
 
-test("the airports are indexed, and five queries are answered while a node is down", async () => {
+test.long("the airports are indexed, and five queries are answered while a node is down", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);

@@ -53,7 +53,7 @@ async function misplacedAtEverySize(page) {
 }
 
 for (const nodes of [3, 5, 12, 100]) {
-  test(`no two labels overlap with ${nodes} nodes and 1, 40 and 3,376 items`, async () => {
+  test.long(`no two labels overlap with ${nodes} nodes and 1, 40 and 3,376 items`, async () => {
     const page = await loaded({ sample: "whole" });
     await chooseSpeed(page, "max");
     await page.click("#choose-item");

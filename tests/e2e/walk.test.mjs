@@ -136,7 +136,7 @@ test("pause, step, and play again", async () => {
   await says(page, /^Write succeeded/);
 });
 
-test("with reduced motion messages do not move, and the result is the same", async () => {
+test.long("with reduced motion messages do not move, and the result is the same", async () => {
   const still = await firstWrite("reduce");
   const moving = await firstWrite("no-preference");
   // Reduced motion draws one picture for each of about a dozen events. A frame shows at most 60 ms of playback, so even a

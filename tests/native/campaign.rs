@@ -104,6 +104,7 @@ fn a_fixed_campaign_restores_tables_and_reads_their_past() {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn a_fixed_campaign_makes_and_loses_no_money() {
     let bounds = Bounds { transfers: 100, ..Bounds::default() };
     let rare = campaign(SEEDS_WITH_TRANSFERS, &bounds).rare();

@@ -188,6 +188,7 @@ fn no_goal_depends_on_the_wording_of_an_event() {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn the_pattern_that_is_offered_for_an_event_matches_it() {
     for (name, lesson) in lessons() {
         let solution = || lesson.solution.iter().map(String::as_str);

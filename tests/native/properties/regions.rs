@@ -212,7 +212,7 @@ fn a_failed_delete_that_leaves_no_version_is_replicated() {
 }
 
 #[test]
-#[ignore = "takes minutes"]
+#[ignore = "in the step native-long"]
 fn all_of_it_holds_for_many_seeds() {
     for seed in 100..1_100 {
         regions_converge(seed);

@@ -122,6 +122,7 @@ fn compression_bombs_take_little_memory() {
 /// Changes the body at many places to the worst values for a number, a length or a tag. The
 /// checksum is valid.
 #[test]
+#[ignore = "in the step native-long"]
 fn changes_with_a_valid_checksum_do_no_harm() {
     let huge: &[u8] = &[0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 0xFF, 1];
     let large: &[u8] = &[0xFF, 0xFF, 0x3F];

@@ -20,6 +20,7 @@ use crate::project::{Project, copy, output, prepare, prepare_without};
 use anyhow::{Context, Result, anyhow};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
+use std::process::Command;
 use std::sync::Mutex;
 use std::{fs, iter, thread};
 use walrus::{ModuleConfig, passes};
@@ -166,10 +167,18 @@ pub fn build_api_alone(project: &Project) -> Result<PathBuf> {
 
 /// Builds the JavaScript API: the files of `www/api`, and the engine that they import.
 fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
-    let profile = if how == Build::Release { "--profile=release" } else { "--profile=page" };
-    build_module(project, [profile, "--package=ringscope-js", "--bin=ringscope-js"], folder)?;
     if how == Build::Release {
+        build_module(
+            project,
+            ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
+            folder,
+        )?;
         optimise(project, folder, &["-O3"])?;
+    } else {
+        // With the page's package and features, cargo reuses the page's dependencies.
+        let mut cargo = project.cargo(["build", "--profile=page", "--bin=ringscope-js"]);
+        cargo.args(["--package=ringscope-js", "--package=ringscope", "--features=ringscope/parts"]);
+        bind(project, &run_cargo(&mut cargo, &[])?, folder, &[])?;
     }
     copy(&project.at("www/api"), folder)
 }
@@ -184,8 +193,11 @@ fn build_module(project: &Project, what: [&str; 3], folder: &Path) -> Result<()>
 /// Compiles one target for wasm32 and returns the path of its file. `options` are passed to `cargo
 /// rustc`.
 fn compile(project: &Project, what: [&str; 3], options: &[&str]) -> Result<PathBuf> {
-    let mut cargo = project.cargo(["rustc"]);
-    cargo.args(what).args(["--target=wasm32-unknown-unknown", "--message-format=json", NAMES]);
+    run_cargo(project.cargo(["rustc"]).args(what), options)
+}
+
+fn run_cargo(cargo: &mut Command, options: &[&str]) -> Result<PathBuf> {
+    cargo.args(["--target=wasm32-unknown-unknown", "--message-format=json", NAMES]);
     let messages = output(cargo.args(options))
         .context("the engine did not build for wasm32; the compiler's message is above")?;
     let built = built_wasm(&messages).context("cargo did not report the path of the engine")?;

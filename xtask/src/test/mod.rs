@@ -4,8 +4,8 @@
 //! | run | steps | for |
 //! |---|---|---|
 //! | `--quick` | formatting, lints, unit and golden tests, the page in one browser | each edit |
-//! | without an option | all that a change can break | each push |
-//! | `--long` | soaks, campaigns over many seeds, installations, the JavaScript API as published | each release |
+//! | without an option | every check, except the slowest tests | each push |
+//! | `--long` | those tests, soaks, campaigns over many seeds, installations, the JavaScript API as published | each release |
 //!
 //! Two steps run at the same time, one from each [`steps::Lane`]: half of the work, such as linking
 //! with LTO, uses only one core, or waits for a browser. After a failed step, the others still run,

@@ -76,7 +76,7 @@ pub const STEPS: &[Step] = &[
     step("clippy", "lints, natively and for wasm32", Lane::Native, EACH_EDIT, clippy),
     step("lint", "lints of JavaScript and Python", Lane::Native, EACH_EDIT, lint::run),
     step("unit", "unit tests and golden scenarios", Lane::Native, &[Run::Quick], unit),
-    step("native", "all native tests", Lane::Native, &[Run::Normal], native),
+    step("native", "native tests", Lane::Native, &[Run::Normal], native),
     step("clients", "AWS's SDKs against `ringscope serve`", Lane::Native, &[Run::Normal], clients),
     step("release", "the release build of the program", Lane::Native, &[Run::Normal], release),
     step("doc", "documentation and its links", Lane::Native, &[Run::Normal], doc),
@@ -88,6 +88,7 @@ pub const STEPS: &[Step] = &[
         ..step("e2e", "the built page in several browsers", Lane::Browser, &[Run::Normal], e2e)
     },
     step("wasm", "tests inside headless Chromium", Lane::Browser, &[Run::Normal], wasm),
+    step("native-long", "the slowest native tests", Lane::Native, &[Run::Long], native_long),
     step(
         "campaigns",
         "simulations with faults, over many seeds",
@@ -112,6 +113,7 @@ pub const STEPS: &[Step] = &[
         needs: Some("trunk"),
         ..step("api", "the published JavaScript API", Lane::Browser, &[Run::Long], api)
     },
+    step("e2e-long", "the slowest tests of the page", Lane::Browser, &[Run::Long], e2e_long),
     step("slow", "the page while its parts arrive late", Lane::Browser, &[Run::Long], slow),
     step("package", "the packages of a release", Lane::Browser, &[Run::Long], packages::build),
     from_package("site", "the page from the release archive", packages::site),
@@ -147,11 +149,22 @@ fn unit(project: &Project, _: &Browsers) -> Result<()> {
     let unit =
         ["test", "--workspace", "--exclude=ringscope-lab", "--lib", "--bins", "--no-fail-fast"];
     run_command(&mut project.cargo(unit))?;
-    run_command(&mut project.cargo(["test", "--package=ringscope", "--test=native", "scenarios::"]))
+    run_command(&mut project.cargo(["test", "--workspace", "--test=native", "scenarios::"]))
 }
 
 fn native(project: &Project, _: &Browsers) -> Result<()> {
     run_command(&mut project.cargo(["test", "--workspace", "--no-fail-fast"]))
+}
+
+fn native_long(project: &Project, _: &Browsers) -> Result<()> {
+    run_command(&mut project.cargo([
+        "test",
+        "--workspace",
+        "--tests",
+        "--no-fail-fast",
+        "--",
+        "--ignored",
+    ]))
 }
 
 /// Runs `tests/browser.rs`. The other files in `tests` are native.
@@ -176,7 +189,8 @@ fn program(project: &Project, profile: &str) -> Result<PathBuf> {
 }
 
 fn built(project: &Project) -> Result<PathBuf> {
-    run_command(&mut project.cargo(["build", "--package=ringscope"]))?;
+    // With a test among the targets, the features are those of `cargo test`, whose build is reused.
+    run_command(&mut project.cargo(["build", "--workspace", "--bin=ringscope", "--test=browser"]))?;
     program(project, "debug")
 }
 
@@ -241,11 +255,18 @@ fn e2e(project: &Project, browsers: &Browsers) -> Result<()> {
     run_command(&mut e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?)
 }
 
+fn e2e_long(project: &Project, browsers: &Browsers) -> Result<()> {
+    build_page(project, browsers)?;
+    let mut node = e2e_command(project, browsers, &[])?;
+    node.env("RINGSCOPE_LONG", "1").arg(r"--test-name-pattern=\[long\]$");
+    run_command(node.args(test_files(project, "tests/e2e")?))
+}
+
 /// Finds what works only if the parts of the page load at once: in the page, and in its tests.
 fn slow(project: &Project, browsers: &Browsers) -> Result<()> {
     build_page(project, browsers)?;
     let mut node = e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?;
-    run_command(node.env("RINGSCOPE_SLOW", "1"))
+    run_command(node.env("RINGSCOPE_SLOW", "1").env("RINGSCOPE_LONG", "1"))
 }
 
 fn smoke(project: &Project, browsers: &Browsers) -> Result<()> {
@@ -282,7 +303,7 @@ fn campaigns(project: &Project, _: &Browsers) -> Result<()> {
         command.args(["campaign", "--seeds", "10000..30000", "--out"]).arg(&out);
         run_command(command.args(options.split_whitespace()))?;
     }
-    run_command(&mut project.cargo(["test", "--test", "native", "--", "--ignored", "regions"]))
+    Ok(())
 }
 
 /// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.

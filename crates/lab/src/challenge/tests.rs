@@ -47,6 +47,7 @@ fn complaint(text: &str) -> Option<String> {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn pars_are_proved_and_fixes_hold_or_fail_as_they_say() {
     for challenge in games("list.txt") {
         let claims: Vec<Claim> = review(File::Game(Rc::clone(&challenge)), 10_000).collect();

@@ -39,6 +39,7 @@ const THEORY: [(&str, [u8; 5]); 11] = [
 ];
 
 #[test]
+#[ignore = "in the step native-long"]
 fn an_anomaly_is_found_exactly_where_the_theory_allows_it() {
     for (settings, row) in THEORY {
         for (anomaly, is_possible) in Anomaly::ALL.into_iter().zip(row.map(|it| it == 1)) {
@@ -56,6 +57,7 @@ fn an_anomaly_is_found_exactly_where_the_theory_allows_it() {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn a_finding_is_short_replays_as_a_script_and_has_checked_advice() {
     for (anomaly, settings, moves, advice) in [
         (Anomaly::StaleRead, "r=1 w=1", 0, Some("r=2 w=2")),
@@ -133,6 +135,7 @@ fn alternatives_name_what_they_change() {
 
 /// The settings alone say what cannot happen: no plan is made for the mistake.
 #[test]
+#[ignore = "in the step native-long"]
 fn mistakes_in_the_engine_are_found() {
     let usual = ClusterConfig::default();
     let mut linearizable = usual;

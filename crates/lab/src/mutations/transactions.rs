@@ -15,6 +15,7 @@ fn a_lock_that_is_ignored_is_caught() {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn reading_items_only_once_is_caught() {
     catch(Mutation::ReadOnce, &[Invariant::TransactionIsolated], &WITH_TRANSACTIONS, |_| {});
 }

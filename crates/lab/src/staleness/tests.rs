@@ -50,6 +50,7 @@ fn the_model_has_the_visibility_that_the_paper_reports() {
 }
 
 #[test]
+#[ignore = "in the step native-long"]
 fn the_cluster_agrees_with_the_model_within_one_percentage_point() {
     for network in [LnkdSsd, LnkdDisk, Ymmr] {
         for (r, w) in QUORUMS {
