@@ -154,7 +154,7 @@ function cutOff() {
   return scrollWidth > edge ? [`${scrollWidth} > ${edge}`, ...found] : found;
 }
 
-test("the focus is always visible, and never trapped", async () => {
+test.long("the focus is always visible, and never trapped", async () => {
   const page = await loaded();
   await inEveryPanel(page, async (panel) => {
     // A click beside a dialog would close it, and return the focus to its button.

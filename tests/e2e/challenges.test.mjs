@@ -76,8 +76,8 @@ async function play(page, name, use = click) {
   await fix(page, name, use);
 }
 
-for (const name of NAMES) {
-  test(`${name} is played to three stars`, async () => {
+for (const [at, name] of NAMES.entries()) {
+  (at % 7 === 0 ? test : test.long)(`${name} is played to three stars`, async () => {
     const page = await newPage(browser);
     await open(page, `?challenge=${name}&speed=4`);
     await play(page, name);
