@@ -133,10 +133,16 @@ impl Values {
 
 fn brief(value: &AttributeValue) -> String {
     match value {
-        AttributeValue::S(text) if !text.trim().is_empty() => shortened(text, LONGEST),
+        AttributeValue::S(text) if !text.trim().is_empty() => shortened(unpadded(text), LONGEST),
         _ if value.size() > LARGEST => format!("({})", value.type_descriptor()),
         _ => shortened(&value.to_json(), LONGEST),
     }
+}
+
+/// Removes the dots with which a workload pads its values, as in `write 7 ........`.
+fn unpadded(text: &str) -> &str {
+    let bare = text.trim_end_matches('.').strip_suffix(' ');
+    bare.filter(|bare| bare.starts_with("write ")).unwrap_or(text)
 }
 
 #[cfg(test)]
@@ -175,5 +181,11 @@ mod tests {
             ["a Seattle Ta…", "a \"\""]
         );
         assert_eq!(shown(&["{}"]), ["{}"]);
+    }
+
+    #[test]
+    fn only_the_padding_of_a_workload_is_left_out() {
+        let [padded, own] = [r#"{"a":"write 7 .........."}"#, r#"{"a":"wait ..."}"#];
+        assert_eq!(shown(&[padded, own]), ["a write 7", "a wait ..."]);
     }
 }

@@ -16,7 +16,7 @@ use crate::text;
 use crate::text::counts;
 
 /// The room for an entry, and the margin of a replica's card.
-const CELL: f64 = 74.0;
+const CELL: f64 = 80.0;
 const MARGIN: f64 = 8.0;
 
 pub fn draw(stage: &Stage, frame: &Frame) -> Picture {

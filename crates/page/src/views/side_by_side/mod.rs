@@ -94,7 +94,7 @@ impl SideBySide {
             return Picture::default();
         };
         match world.directory().of_item(key) {
-            Some(partition) => log::of_partition(world, partition, None, size),
+            Some(partition) => log::of_partition(world, partition, Some(key), size),
             None => replicas::draw(world, key, size),
         }
     }
@@ -129,6 +129,12 @@ mod tests {
         assert!(left.title.ends_with("2 of 3 replicas are up"), "{}", left.title);
         assert_eq!(right.sentence, "It may not serve until the old lease has ended.");
         assert!(right.texts().any(|it| it == "waiting"));
+        let newest = |picture: &Picture, start: &str| {
+            let numbers = picture.texts().filter_map(|it| it.strip_prefix(start));
+            numbers.map(|it| it.parse::<u32>().unwrap()).max().unwrap()
+        };
+        assert!(newest(&left, "write ") > newest(&right, "write ") + 100);
+        assert!(newest(&left, "stale: write ").abs_diff(newest(&right, "write ")) <= 1);
         assert!(both.sides[0].film.requests.iter().all(|it| it.fate == Fate::Succeeded));
         assert!(both.sides[1].results.writes.failed > 0);
     }

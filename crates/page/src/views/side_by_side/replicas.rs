@@ -2,10 +2,11 @@
 
 use std::f64::consts::TAU;
 
-use ringscope_engine::sim::World;
-use ringscope_engine::storage::ItemKey;
+use ringscope_engine::sim::{Replica, World};
+use ringscope_engine::storage::{ItemKey, Version};
 
 use crate::drawing::geometry::Point;
+use crate::item::Values;
 use crate::text;
 use crate::views::picture::{Ink, Picture, Shape, Sheet};
 
@@ -37,17 +38,16 @@ pub fn draw(world: &World, key: &ItemKey, size: [f64; 2]) -> Picture {
         ink: Ink::Accent,
         is_filled: true,
     });
+    let contents: Vec<_> = replicas.iter().filter_map(|it| stored(it)?.item.as_deref()).collect();
+    let values = Values::of(world.table(key.table()), &contents);
     let disc = (1.6 * radius / members.len() as f64).min(18.0);
     for (seat, node) in members.iter().enumerate() {
         let place = at(seat as f64 / members.len() as f64, 0.58 * radius);
         sheet.node(place, disc, *node, world.is_up(*node));
-        let (words, ink) = match replicas.iter().find(|replica| replica.node == *node) {
-            None => continue,
-            Some(replica) if !replica.hints.is_empty() => (text!("hint"), Ink::Plain),
-            Some(replica) if replica.stale => (text!("stale"), Ink::Warn),
-            Some(_) => (text!("up to date"), Ink::Good),
-        };
-        sheet.pill(Point::new(place.x, place.y + disc + 13.0), words, ink, radius);
+        if let Some(replica) = replicas.iter().find(|replica| replica.node == *node) {
+            let (words, ink) = label(replica, &values);
+            sheet.pill(Point::new(place.x, place.y + disc + 13.0), &words, ink, radius);
+        }
     }
     let (config, up) =
         (world.config(), replicas.iter().filter(|it| it.place.is_some() && it.up).count());
@@ -55,4 +55,24 @@ pub fn draw(world: &World, key: &ItemKey, size: [f64; 2]) -> Picture {
         text!("{key}: {up} of {count} replicas are up", key = key.in_table(), up, count = config.n),
         text!("A write needs any {w} of them, and a read any {r}.", w = config.w, r = config.r),
     )
+}
+
+/// Returns the newest version that a node stores, as a replica or else as a hint.
+fn stored(replica: &Replica) -> Option<&Version> {
+    let hint = replica.hints.first().map(|(_, held)| held);
+    replica.held.as_ref().or(hint).map(|held| held.newest())
+}
+
+fn label(replica: &Replica, values: &Values) -> (String, Ink) {
+    let value = match stored(replica) {
+        Some(version) => values.of_item(version.item.as_deref()).short,
+        None => text!("none").to_owned(),
+    };
+    if replica.held.is_none() && !replica.hints.is_empty() {
+        (format!("{}: {value}", text!("hint")), Ink::Plain)
+    } else if replica.stale {
+        (format!("{}: {value}", text!("stale")), Ink::Warn)
+    } else {
+        (value, Ink::Good)
+    }
 }
