@@ -7,6 +7,7 @@ import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
 import { NARROW, WIDE, address, closePages, launch, newPage, ready, test } from "./support.mjs";
+import { openPaused } from "./moments.mjs";
 import { command, says } from "./page.mjs";
 
 const FOLDER = new URL("../../www/opening/", import.meta.url);
@@ -32,12 +33,7 @@ async function recorded(layout, viewport) {
   const { instants } = JSON.parse(messages.replace(/<[^>]*>/g, ""));
   const page = await newPage(browser, { viewport });
   await withoutOpening(page);
-  await page.addInitScript(holdFrames);
-  await page.goto(address());
-  // Not by `ready`, which checks at each animation frame: they are held back here.
-  await page.locator("[data-ready=true]").waitFor({ state: "attached" });
-  await page.click("#play");
-  await page.evaluate(() => window.letFramesPass());
+  await openPaused(page);
   const pictures = [];
   let now = 0;
   for (const at of instants) {
@@ -66,17 +62,6 @@ async function withoutOpening(page) {
     const body = (await answer.text()).replaceAll("opening-messages", "no-messages");
     await route.fulfill({ response: answer, body });
   });
-}
-
-// In the page, before anything else: holds back all animation frames until `letFramesPass` is called.
-function holdFrames() {
-  const request = window.requestAnimationFrame.bind(window);
-  const held = [];
-  window.requestAnimationFrame = (callback) => held.push(callback);
-  window.letFramesPass = () => {
-    window.requestAnimationFrame = request;
-    held.forEach(request);
-  };
 }
 
 // In the page: returns its header and its ring, without what needs the engine, and the other panes as empty

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
+import { openPaused } from "./moments.mjs";
 import { command, inspect, openLoaded, owners, put, rests, says, show } from "./page.mjs";
 import { NARROW, address, closePages, launch, newPage, open, ready, test } from "./support.mjs";
 
@@ -177,15 +178,14 @@ test("the inspector links a node to an item, its replicas, its request and its m
 
 test("a message in flight can be opened in the inspector", async () => {
   const page = await newPage(browser);
-  await open(page);
+  await openPaused(page);
+  await command(page, "step 2");
   await says(page, /^Write coordinated by/);
-  await page.click("#play");
   await show(page, "item");
   await page.click("#inspect-result");
   await inspector(page).getByText(/^Messages \(\d+\)/).click();
   await page.locator("#request-messages tr", { hasText: "in progress" }).locator(".link").first().click();
-  // The write itself or, if the pause came later, a replica's vote.
-  assert.match(await inspector(page).textContent(), /Content(.*Denver Intl|Written to disk)/);
+  assert.match(await inspector(page).textContent(), /Content.*Denver Intl/);
   assert.ok(await inspector(page).getByRole("button", { name: "Drop" }).isVisible());
 });
 

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
 import { closePages, launch, newPage, test } from "./support.mjs";
+import { pauseWhen } from "./moments.mjs";
 import { command, newest, openDialog, openLoaded, put, says, show } from "./page.mjs";
 
 let browser;
@@ -18,9 +19,7 @@ async function standing(options) {
   const page = await newPage(browser, options);
   await openLoaded(page);
   await page.selectOption("#speed", "¼×");
-  await put(page, { item: '{"city": "Denver"}' });
-  await says(page, /acknowledged by 1 of 2/);
-  await page.click("#play");
+  await pauseWhen(page, /acknowledged by 1 of 2/, () => put(page, { item: '{"city": "Denver"}' }));
   await page.locator(".ring").scrollIntoViewIfNeeded();
   return page;
 }

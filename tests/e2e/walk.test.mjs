@@ -3,6 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { NARROW, closePages, launch, newPage, open, test } from "./support.mjs";
+import { openAtStart, openPaused, pauseWhen } from "./moments.mjs";
 import {
   chooseSpeed,
   command,
@@ -30,9 +31,8 @@ afterEach(closePages);
 
 test("an animated quorum write starts as soon as the page has loaded", async () => {
   const page = await newPage(browser);
-  await open(page);
+  await openAtStart(page, () => chooseSpeed(page, "¼×"));
   // Something is drawn on the canvas while the write is under way.
-  await chooseSpeed(page, "¼×");
   await page.waitForFunction(() => {
     const canvas = document.querySelector("canvas");
     const pixels = canvas.getContext("2d").getImageData(0, 0, canvas.width, canvas.height).data;
@@ -92,8 +92,7 @@ test("every airport can be looked up", async () => {
 
 test("a coordinator that crashes in the middle leaves nothing running", async () => {
   const page = await newPage(browser);
-  await open(page);
-  await page.click("#play");
+  await openPaused(page);
   await command(page, "step 2");
   await says(page, /^Write coordinated by E/);
   await command(page, "crash E");
@@ -122,9 +121,7 @@ test("pause, step, and play again", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
   await chooseSpeed(page, "¼×");
-  await put(page);
-  await says(page, /acknowledged by 0 of 2/);
-  await page.click("#play");
+  await pauseWhen(page, /acknowledged by 0 of 2/, () => put(page));
   const clock = () => page.locator("#clock").textContent();
   const before = await clock();
   await page.waitForTimeout(200);
