@@ -4,8 +4,17 @@
 // "shared.wasm#270-566". xtask/src/page/parts.rs appends this file to that loader.
 async function fetchPart(address) {
   const [file, range] = address.split("#");
-  const piece = (await partFile(file)).slice(...range.split("-").map(Number));
-  return new Response(piece, { headers: { "content-type": "application/wasm" } });
+  return (await partFile(file)).slice(...range.split("-").map(Number));
+}
+
+// If a page is left while WebKit compiles for it in the background, the result can arrive in the next page, in place of
+// another module (bugs.webkit.org, 309590 and 314671). So WebKit, which is also in all browsers on iOS, compiles at once.
+const IS_WEBKIT = /AppleWebKit(?!.*Chrome\/)/.test(globalThis.navigator?.userAgent);
+
+// The loader calls this instead of `WebAssembly.instantiateStreaming`, with the result of `fetchPart`.
+async function instantiatePart(fetched, imports) {
+  const bytes = await fetched;
+  return IS_WEBKIT ? new WebAssembly.Instance(new WebAssembly.Module(bytes), imports) : WebAssembly.instantiate(bytes, imports);
 }
 
 // Delays before the second and the third attempt to fetch a file.

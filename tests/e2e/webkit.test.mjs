@@ -17,7 +17,7 @@ async function open(rest = "") {
   await webkit.goto(address(rest));
   await webkit.waitFor(() => {
     const { ready, failed } = document.documentElement.dataset;
-    if (failed) throw new Error(document.getElementById("loading-words").textContent);
+    if (failed) throw new Error(document.body.innerText);
     return ready === "true";
   });
   await webkit.evaluate(() => {
@@ -40,6 +40,24 @@ test("in WebKit the page loads with its parts, writes, and reads with a crashed 
   await webkit.waitFor(() => document.documentElement.dataset.parts === "loaded");
   assert.equal(await webkit.evaluate(() => document.querySelectorAll(".ring [aria-label*=', down']").length), 1);
   assert.equal(await webkit.evaluate(() => document.querySelector(".too-old")), null);
+  assert.deepEqual(await complaints(), []);
+});
+
+test("in WebKit no part compiles in the background, from where it could reach the next page", async () => {
+  await open();
+  await webkit.evaluate(() => {
+    WebAssembly.instantiate = WebAssembly.instantiateStreaming = () => Promise.reject(new Error("in the background"));
+    window.compiled = 0;
+    WebAssembly.Module = new Proxy(WebAssembly.Module, {
+      construct(Module, given) {
+        window.compiled += 1;
+        return new Module(...given);
+      },
+    });
+    location.hash = "#panel=compare";
+  });
+  await textOf("#both-protocols");
+  assert.ok((await webkit.evaluate(() => window.compiled)) > 0);
   assert.deepEqual(await complaints(), []);
 });
 

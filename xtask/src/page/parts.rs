@@ -42,7 +42,7 @@ pub fn build_engine(project: &Project, folder: &Path) -> Result<Vec<Piece>> {
     fs::remove_file(&main).with_context(|| format!("removing {main:?}"))?;
 
     fs::create_dir_all(folder).with_context(|| format!("making {folder:?}"))?;
-    let mut loader = read_text(&pieces.join(LOADER))?;
+    let mut loader = instantiated_by_us(&read_text(&pieces.join(LOADER))?)?;
     let mut found = Vec::new();
     for file in files(&pieces)? {
         let file = file.to_string_lossy();
@@ -102,6 +102,13 @@ fn fetched_by_us(loader: &str, file: &str, name: &str) -> Result<String> {
     let request = format!("fetch(new URL(\"./{file}\", import.meta.url))");
     ensure!(loader.contains(&request), "wasm-split-cli's loader does not fetch {file} as expected");
     Ok(loader.replace(&request, &format!("fetchPart(\"./{name}\")")))
+}
+
+/// Returns the loader with its pieces started by `instantiatePart` of `www/part.js`.
+fn instantiated_by_us(loader: &str) -> Result<String> {
+    let call = "WebAssembly.instantiateStreaming(";
+    ensure!(loader.contains(call), "wasm-split-cli's loader does not start its pieces as expected");
+    Ok(loader.replace(call, "instantiatePart("))
 }
 
 #[cfg(test)]
