@@ -37,23 +37,30 @@ impl LessonProgress {
     }
 
     /// Checks whether the reader's latest command is a turn of the current step. If so, queues the
-    /// turn's other commands and returns true.
+    /// commands of the turn that the reader has not given, and returns true.
     pub fn notice_turn(&mut self, stage: &mut Stage) -> bool {
         let from = std::mem::replace(&mut self.next_entry, stage.transcript.next_number());
         if self.is_solution || !self.is_here(stage) {
             return false;
         }
         let new = stage.transcript.entries().take_while(|entry| entry.number >= from);
-        let found = new
+        let given: Vec<&str> = new
             .filter(|entry| matches!(entry.outcome, Outcome::Pending | Outcome::Done(_)))
-            .find_map(|entry| self.turn_for(&entry.line));
-        let Some((group, lines)) = found.map(|(group, turn)| (group, turn.lines.clone())) else {
+            .map(|entry| entry.line.as_str())
+            .collect();
+        let Some((group, turn)) = given.iter().find_map(|command| self.turn_for(command)) else {
             return false;
         };
-        self.queue(group, lines.start + 1..lines.end, stage);
-        self.set((group, lines.start), LineState::Done(String::new()));
-        // Time stands still, as after the lesson's own commands.
-        stage.set_playback(false);
+        let (first, end) = (turn.lines.start, turn.lines.end);
+        let is_given = |line: &usize| given.contains(&self.groups[group][*line].text.as_str());
+        let rest = (first + 1..end).find(|line| !is_given(line)).unwrap_or(end);
+        // A button of a view can give all commands of a turn. Then its last one is still playing.
+        if rest < end || stage.is_line_over() {
+            self.queue(group, rest..end, stage);
+            // Time stands still, as after the lesson's own commands.
+            stage.set_playback(false);
+        }
+        (first..rest).for_each(|line| self.set((group, line), LineState::Done(String::new())));
         true
     }
 

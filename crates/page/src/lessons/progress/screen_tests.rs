@@ -129,6 +129,20 @@ fn lessons_can_name_every_view() {
 }
 
 #[test]
+fn a_turn_does_not_repeat_what_the_button_of_a_view_has_run() {
+    let mut stage = opening::stage();
+    let mut lesson = begin_lesson("leader-failover", &mut stage);
+    lesson.finish_all(&mut stage);
+    lesson.go_to_step(2, &mut stage);
+    let log = |stage: &Stage| picture_of(Kind::named("log").unwrap(), stage, VIEW_PX).unwrap();
+    log(&stage).offers[0].take(&mut stage).unwrap();
+    assert!(lesson.notice_turn(&mut stage));
+    lesson.finish_all(&mut stage);
+    assert!(log(&stage).texts().any(|it| it.starts_with("old lease: ")));
+    assert!(lesson.next_button().is_none());
+}
+
+#[test]
 fn only_the_readers_own_command_in_the_current_step_takes_a_turn() {
     let mut stage = opening::stage();
     let mut lesson = begin_lesson("05-stale-read", &mut stage);
