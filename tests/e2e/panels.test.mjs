@@ -233,6 +233,10 @@ test("popovers close by Escape and by a click outside, and each panel opens at i
   await page.focus("#language");
   await page.keyboard.press("Escape");
   assert.ok(await page.evaluate(() => document.activeElement.matches("#more > summary")), "the focus is not lost");
+  await page.click("#more > summary");
+  await page.click("#open-commands");
+  await page.locator("#command:focus").waitFor();
+  assert.equal(await list.getAttribute("open"), null, "a command closes the menu");
 
   await show(page, "lessons");
   await page.waitForSelector(".lesson-list");

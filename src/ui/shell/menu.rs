@@ -20,7 +20,11 @@ const THEME: &str = "ringscope/theme";
 pub fn page_menu(page: &Page) -> Html {
     let layout = &page.layout;
     let menu = |id: &'static str, label: &'static str, act: Callback<MouseEvent>| {
-        html! { <button type="button" {id} class="ghost" onclick={act}>{ label }</button> }
+        let onclick = move |event: MouseEvent| {
+            popovers::escape_all();
+            act.emit(event);
+        };
+        html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
     };
     let open = |overlay: Overlay| {
         let layout = layout.clone();

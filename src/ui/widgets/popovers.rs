@@ -22,7 +22,7 @@ pub fn use_popovers() {
         });
         let key = EventListener::new(&document, "keydown", |event| {
             if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
-                open_popovers().iter().for_each(escape);
+                escape_all();
             }
         });
         move || drop((click, key))
@@ -40,6 +40,11 @@ pub fn open_by_id(id: &str) {
 
 pub fn close_all() {
     open_popovers().iter().for_each(close);
+}
+
+/// Closes all popovers, as Escape does.
+pub fn escape_all() {
+    open_popovers().iter().for_each(escape);
 }
 
 fn open_popovers() -> Vec<Element> {
