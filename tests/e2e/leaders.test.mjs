@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { chooseSpeed, command, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, newPage, ready, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -29,7 +29,7 @@ test("the cluster chip creates a cluster with leaders, whose log shows a write",
 });
 
 test("after the same crash, writes go on without a leader, and wait for the lease with one", async () => {
-  const page = await newPage(browser);
+  const page = await newPage(browser, { permissions: ["clipboard-read", "clipboard-write"] });
   await openLoaded(page);
   await show(page, "compare");
   await page.click("#both-protocols");
@@ -39,4 +39,15 @@ test("after the same crash, writes go on without a leader, and wait for the leas
   await page.locator(".side-by-side input").press("End");
   await dynamodb.getByText(/leads P\d/).first().waitFor();
   assert.deepEqual(page.complaints, []);
+
+  await page.click("#side-by-side-link");
+  await page.getByText("Copied.").waitFor();
+  const other = await newPage(browser);
+  await other.goto(await page.evaluate(() => navigator.clipboard.readText()));
+  await ready(other);
+  await other.locator(".side-by-side[open]").getByText(/old lease: /).first().waitFor();
+  await other.keyboard.press("Escape");
+  await other.locator("#compare-results").waitFor();
+  assert.equal(await other.locator(".side-by-side[open]").count(), 0);
+  assert.deepEqual(other.complaints, []);
 });

@@ -12,7 +12,9 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::chosen_value;
 use ringscope_page::address::{Destination, Panel};
 use ringscope_page::session::Cursor;
-use ringscope_page::share::{LinkText, Look, Script, Wishes, element, frame, link, task_link};
+use ringscope_page::share::{
+    LinkText, Look, Script, Wishes, element, frame, link, task_frame, task_link,
+};
 use ringscope_page::shell::view::View;
 use ringscope_page::text::counts::time_text;
 use ringscope_page::{history, text};
@@ -39,6 +41,7 @@ impl ShareTexts {
         let run = self.run.as_ref().ok();
         match form {
             Form::Task => task_link(&page, &platform::query(), options),
+            Form::TaskFrame => task_frame(&page, &platform::query(), options),
             Form::Link => Some(link(&page, run?, options)),
             Form::Frame => Some(frame(&page, run?, options)),
             Form::Element => Some(element(&page, run?, options)),
@@ -52,6 +55,7 @@ impl ShareTexts {
 enum Form {
     /// A link to the open lesson or challenge, instead of the history.
     Task,
+    TaskFrame,
     Link,
     Scenario,
     Frame,
@@ -59,11 +63,13 @@ enum Form {
 }
 
 impl Form {
-    const ALL: [Form; 5] = [Form::Task, Form::Link, Form::Frame, Form::Element, Form::Scenario];
+    const ALL: [Form; 6] =
+        [Form::Task, Form::TaskFrame, Form::Link, Form::Frame, Form::Element, Form::Scenario];
 
     fn id(self) -> &'static str {
         match self {
             Form::Task => "share-task",
+            Form::TaskFrame => "share-task-frame",
             Form::Link => "share-link",
             Form::Scenario => "share-scenario",
             Form::Frame => "share-frame",
@@ -73,9 +79,12 @@ impl Form {
 
     fn label_and_hint(self) -> [&'static str; 2] {
         match self {
-            Form::Task => [
-                text!("Link to this lesson or challenge"),
-                text!("Opens its text and tasks. For an iframe, add &embed=true."),
+            Form::Task => {
+                [text!("Link to this lesson or challenge"), text!("Opens its text and tasks.")]
+            }
+            Form::TaskFrame => [
+                text!("HTML iframe with this lesson or challenge"),
+                text!("Embeds its text and tasks in your own web page."),
             ],
             Form::Link => [
                 text!("Link"),

@@ -124,9 +124,9 @@ impl Remark {
             }
             Remark::NeverStale => "No read is stale.".to_owned(),
             Remark::StaleAtOnce { which, share } => format!(
-                "No read is stale, but of those right after a write, {}% would be with {}.",
-                percent(share),
-                name(which)
+                "No read is stale here. With {}, {}% of the reads right after a write would be stale.",
+                name(which),
+                percent(share)
             ),
             Remark::Failed { which, share, without } => {
                 let none = without.map(|without| format!(", none with {}", name(without)));

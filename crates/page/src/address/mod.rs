@@ -6,7 +6,7 @@
 //!   ?theme=dark            or light                   ?embed=true      no header, no footer
 //!   ?projector=true        present mode: large, high contrast, no panels
 //!   #run=…                 a run as a link: see `share`; other parameters of the run: see `run_options`
-//!   #compare=…             the text of a comparison: see `comparison`
+//!   #compare=…             the text of a comparison: see `comparison`; &sides=1,2 shows two of its runs
 //!   ?view=merkle           the view beside the ring: see `views`
 //!   ?lesson=05-stale-read  opens a lesson, by its name or address
 //!   ?challenge=one-copy    the same for a challenge; &moves= plays a solution
@@ -250,6 +250,21 @@ pub fn comparison_of_fragment(fragment: &str) -> Option<String> {
     pairs(fragment).find(|(name, _)| *name == "compare").map(|(_, value)| value)
 }
 
+/// The two configurations of a comparison that a fragment shows side by side, counted from 0.
+pub fn sides_of_fragment(fragment: &str) -> Option<[usize; 2]> {
+    let (_, sides) = pairs(fragment).find(|(name, _)| *name == "sides")?;
+    let (left, right) = sides.split_once(',')?;
+    let place = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
+    Some([place(left)?, place(right)?])
+}
+
+/// Returns the fragment that opens a comparison, with two of its configurations side by side if they
+/// are given.
+pub fn fragment_of_comparison(text: &str, sides: Option<[usize; 2]>) -> String {
+    let sides = sides.map(|[left, right]| format!("&sides={},{}", left + 1, right + 1));
+    format!("#panel=compare&compare={}{}", encoded(text), sides.unwrap_or_default())
+}
+
 /// Returns the fragment with another open tab. Its other parts stay.
 pub fn with_tab(fragment: &str, tab: Tab) -> String {
     with_opened(fragment, tab.id)
@@ -395,5 +410,16 @@ mod tests {
     fn encoding_is_undone_and_invalid_encoding_is_kept() {
         assert_eq!(decoded("a+b%2Cc%C3%A9"), "a b,cé");
         assert_eq!(decoded("100%&%2".trim_end()), "100%&%2");
+    }
+
+    #[test]
+    fn a_fragment_brings_back_a_comparison_and_its_sides() {
+        let text = "workload 1s # a & b\nr=1\nr=2\n";
+        for sides in [None, Some([2, 0])] {
+            let fragment = fragment_of_comparison(text, sides);
+            assert_eq!(comparison_of_fragment(&fragment).as_deref(), Some(text));
+            assert_eq!(sides_of_fragment(&fragment), sides);
+        }
+        assert_eq!(["#sides=0,1", "#sides=1", "#sides=a,b"].map(sides_of_fragment), [None; 3]);
     }
 }

@@ -224,7 +224,7 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             News::Elected { wait, .. } if wait.0 > 0 => Status::new(
                 Tone::Warn,
                 text!("{node} is elected leader of {partition}", node, partition),
-                text!("It may not serve until the old lease has ended."),
+                text!("It cannot serve until the old lease has ended."),
             ),
             News::Elected { .. } | News::Serves { .. } => {
                 good(text!("{node} leads {partition}", node, partition))

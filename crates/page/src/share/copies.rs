@@ -77,7 +77,16 @@ fn address(page: &str, run: &str, parameters: &[(&str, &str)]) -> String {
 pub fn frame(page: &str, run: &str, options: &Wishes) -> String {
     let mut parameters = options.parameters();
     parameters.push(("embed", "true"));
-    let address = escaped(&address(page, run, &parameters));
+    iframe(&address(page, run, &parameters))
+}
+
+/// Returns the markup of a frame with the lesson or challenge that a query opens, if it opens one.
+pub fn task_frame(page: &str, query: &str, options: &Wishes) -> Option<String> {
+    task_link(page, query, options).map(|link| iframe(&(link + "&embed=true")))
+}
+
+fn iframe(address: &str) -> String {
+    let address = escaped(address);
     format!(
         "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"800\" loading=\"lazy\" \
          allow=\"clipboard-write\"></iframe>"
@@ -112,6 +121,8 @@ mod tests {
         let link = task_link(PAGE, "?lang=de&challenge=a&moves=b", &dark);
         assert_eq!(link, Some(format!("{PAGE}?challenge=a&theme=dark")));
         assert_eq!(task_link(PAGE, "?seed=1", &dark), None);
+        let frame = task_frame(PAGE, "?challenge=a&moves=b", &dark).unwrap();
+        assert!(frame.contains("?challenge=a&amp;theme=dark&amp;embed=true\""), "{frame}");
     }
 
     #[test]

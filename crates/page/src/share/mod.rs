@@ -39,7 +39,7 @@ mod record;
 mod replay;
 mod results;
 
-pub use copies::{Look, Wishes, element, frame, link, task_link};
+pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
 pub use queries::{LinkText, Script, TabWork};
 pub use record::{record, record_exactly};
 pub use replay::{Replay, Shown, replay_on};

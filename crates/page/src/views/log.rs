@@ -97,7 +97,7 @@ pub fn of_partition(
         hidden,
         cells,
     };
-    let height = sheet.share(replicas.len(), 20.0, [77.0, 112.0]);
+    let height = sheet.share(replicas.len(), 20.0, [68.0, 112.0]);
     replicas.iter().for_each(|replica| lanes.draw(&mut sheet, replica, height));
     sheet.paragraph(text!("Entry · term. Dashed: not known to be committed."), Ink::Plain);
     let (title, sentence) = summary(world, partition, &replicas);
@@ -117,7 +117,9 @@ struct Lanes<'a> {
 impl Lanes<'_> {
     fn draw(&self, sheet: &mut Sheet, replica: &ReplicaStatus, height: f64) {
         let (y, width) = (sheet.row(height), sheet.width);
-        let (head, row, last) = (y - 21.0, y + 15.0, replica.log.last().index);
+        // In a low card, the role and the entries move closer together.
+        let reach = (height / 2.0).min(38.0);
+        let (head, row, last) = (y - reach + 17.0, y + reach - 22.0, replica.log.last().index);
         sheet.add(Shape::Card {
             area: band(0.5, width - 0.5, y, height - 6.0),
             ink: Ink::Plain,
@@ -284,7 +286,7 @@ fn summary(world: &World, it: &Partition, replicas: &[ReplicaStatus]) -> (String
     match leaders().find(|other| other.node != node) {
         _ if leader.old_lease.0 > 0 => (
             text!("{node} is elected leader of {partition}", node, partition),
-            text!("It may not serve until the old lease has ended.").into(),
+            text!("It cannot serve until the old lease has ended.").into(),
         ),
         Some(old) if old.lease.0 == 0 && world.config().modes.lease.is_on() => (
             text!("{node} leads {partition}", node, partition),

@@ -5,9 +5,11 @@
 //!   running        runs them in slices, while the page's own cluster keeps running
 //!   results        the findings, a column of figures for each configuration, and charts
 //!   side_by_side   a dialog that plays two of the runs
+//!   link           copies a link to the results or to that dialog
 //! ```
 
 mod form;
+mod link;
 mod results;
 mod running;
 mod side_by_side;
@@ -23,7 +25,7 @@ use crate::browser::widgets::fields::problem;
 use crate::browser::widgets::hooks::use_flag;
 use crate::browser::widgets::reveal::reveal;
 use crate::sim::ClusterConfig;
-use ringscope_page::address::comparison_of_fragment;
+use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
@@ -34,6 +36,7 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, is_hidden } = props;
     let draft = use_state(|| Draft::beside(cluster_of(view)));
     let runs = use_runs();
+    let sides = use_state_eq(|| None);
     let shows_all = use_flag(false);
     let proposed = use_mut_ref(|| (*draft).clone());
     {
@@ -50,12 +53,15 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
     }
     {
         // A link brings its comparison, also into a page that is already open.
-        let (draft, runs) = (draft.clone(), runs.clone());
+        let (draft, runs, sides) = (draft.clone(), runs.clone(), sides.setter());
         use_effect_with((), move |()| {
             let open = move || {
-                let Some(text) = comparison_of_fragment(&platform::fragment()) else { return };
+                let fragment = platform::fragment();
+                let Some(text) = comparison_of_fragment(&fragment) else { return };
                 match Draft::of_text(&text) {
                     Ok(linked) => {
+                        let exist = |pair: &[usize; 2]| pair[0].max(pair[1]) < linked.columns.len();
+                        sides.set(sides_of_fragment(&fragment).filter(exist));
                         runs.begin(&linked);
                         draft.set(linked);
                     }
@@ -108,7 +114,7 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
                     { text!("Runs the same workload, seed and faults on each configuration. Your \
                        cluster does not change.") }
                 </p>
-                <side_by_side::Opener draft={draft.clone()} driver={driver.clone()} />
+                <side_by_side::Opener draft={draft.clone()} {sides} driver={driver.clone()} />
                 { form::form(&draft, &shows_all, &runs, action) }
                 { problem("compare-problem", error) }
             </form>

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
+use super::link::CopyLink;
 use super::running::Finished;
 use crate::base::{Duration, Error, tenths};
 use crate::browser::driver::{Feature, Handle};
@@ -12,6 +13,7 @@ use crate::browser::files::script::Scripts;
 use crate::browser::platform;
 use crate::lab::compare::{Compared, csv, percent, remarks};
 use crate::travel::Outcomes;
+use ringscope_page::address::fragment_of_comparison;
 use ringscope_page::load::comparison::chart::{self, Chart};
 use ringscope_page::load::comparison::sentence;
 use ringscope_page::session::Action;
@@ -32,27 +34,10 @@ pub struct ResultsProps {
 pub fn Results(props: &ResultsProps) -> Html {
     let ResultsProps { finished, driver, is_current } = props;
     let compared = &finished.compared;
-    let copied = use_state(|| None::<bool>);
     use_effect_with(Rc::clone(finished), |_| scroll_to_results());
     let sentences: Vec<String> =
         remarks(compared).iter().map(|remark| sentence(remark, compared)).collect();
     let charts = charts(compared);
-    let link = {
-        let (finished, copied) = (Rc::clone(finished), copied.clone());
-        move |_: MouseEvent| {
-            let text = String::from(js_sys::encode_uri_component(&finished.draft.text()));
-            let address = platform::page_address();
-            let link = format!("{address}#panel=compare&compare={text}");
-            let copied = copied.clone();
-            wasm_bindgen_futures::spawn_local(async move {
-                let is_copied = platform::copied(&link).await;
-                copied.set(Some(is_copied));
-                if !is_copied {
-                    platform::set_fragment(|_| format!("#panel=compare&compare={text}"));
-                }
-            });
-        }
-    };
     let save = |id: &'static str,
                 label: &'static str,
                 content: Box<dyn Fn() -> String>,
@@ -91,14 +76,9 @@ pub fn Results(props: &ResultsProps) -> Html {
             </div>
             { figures(finished, driver) }
             <div class="row">
-                <button type="button" id="compare-link" onclick={link}>{ text!("Copy link") }</button>
                 { save("compare-csv", "CSV", as_csv, "comparison.csv") }
                 { save("compare-svg", "SVG", as_svg, "comparison.svg") }
-                <span class="hint" role="status">{ match *copied {
-                    None => "",
-                    Some(true) => text!("Copied."),
-                    Some(false) => text!("The browser blocked access to the clipboard. The link is in the address bar."),
-                } }</span>
+                <CopyLink id="compare-link" fragment={fragment_of_comparison(&finished.draft.text(), None)} />
             </div>
         </section>
     }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use ringscope_engine::base::{Result, VirtualTime};
 use ringscope_lab::compare::Trial;
+use ringscope_page::address::fragment_of_comparison;
 use ringscope_page::load::comparison::Draft;
 use ringscope_page::text;
 use ringscope_page::text::counts;
@@ -12,6 +13,7 @@ use ringscope_page::views::side_by_side::{Side, SideBySide};
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::link::CopyLink;
 use super::running::run_slice;
 use crate::browser::driver::Handle;
 use crate::browser::platform;
@@ -26,20 +28,28 @@ const FRAME_MS: i32 = 100;
 #[derive(Properties, PartialEq)]
 pub struct OpenerProps {
     pub draft: UseStateHandle<Draft>,
+    /// The configurations that are shown, while the dialog is open.
+    pub sides: UseStateHandle<Option<[usize; 2]>>,
     pub driver: Handle,
 }
 
 #[component]
-pub fn Opener(OpenerProps { draft, driver }: &OpenerProps) -> Html {
-    let (dialog, is_open, pair) = (use_node_ref(), use_flag(false), use_state_eq(|| [0, 1]));
+pub fn Opener(OpenerProps { draft, sides, driver }: &OpenerProps) -> Html {
+    let dialog = use_node_ref();
+    use_effect_with((dialog.clone(), sides.is_some()), |(dialog, is_open)| {
+        let Some(dialog) = dialog.cast::<HtmlDialogElement>() else { return };
+        if *is_open {
+            // An error means that it is open already.
+            let _ = dialog.show_modal();
+        } else {
+            dialog.close();
+        }
+    });
     let open = |preset: Option<Draft>| {
-        let (dialog, is_open, pair, draft) =
-            (dialog.clone(), is_open.clone(), pair.clone(), draft.clone());
+        let (sides, draft) = (sides.setter(), draft.setter());
         Callback::from(move |_: MouseEvent| {
             preset.iter().for_each(|it| draft.set(it.clone()));
-            pair.set([0, 1]);
-            is_open.set(true);
-            let _ = dialog.cast::<HtmlDialogElement>().map(|it| it.show_modal());
+            sides.set(Some([0, 1]));
         })
     };
     let close = {
@@ -47,8 +57,8 @@ pub fn Opener(OpenerProps { draft, driver }: &OpenerProps) -> Html {
         move |_: MouseEvent| dialog.cast().iter().for_each(HtmlDialogElement::close)
     };
     let onclose = {
-        let is_open = is_open.clone();
-        move |_: Event| is_open.set(false)
+        let sides = sides.setter();
+        move |_: Event| sides.set(None)
     };
     html! {
         <div class="row">
@@ -60,24 +70,32 @@ pub fn Opener(OpenerProps { draft, driver }: &OpenerProps) -> Html {
                     onkeydown={|event: KeyboardEvent| event.stop_propagation()}>
                 <header>
                     <h2>{ text!("Side by side: the same requests, the same faults") }</h2>
-                    if draft.columns.len() > 2 { { for [0, 1].map(|side| choice(side, draft.columns.len(), &pair)) } }
+                    if let Some(pair) = **sides {
+                        if draft.columns.len() > 2 { { for [0, 1].map(|side| choice(side, draft.columns.len(), pair, sides.setter())) } }
+                        <CopyLink id="side-by-side-link" fragment={fragment_of_comparison(&draft.text(), Some(pair))} />
+                    }
                     <button type="button" class="icon" aria-label={text!("Close")} onclick={close}>{ "✕" }</button>
                 </header>
-                if *is_open { <Runs draft={(**draft).clone()} pair={*pair} driver={driver.clone()} /> }
+                if let Some(pair) = **sides { <Runs draft={(**draft).clone()} {pair} driver={driver.clone()} /> }
             </dialog>
         </div>
     }
 }
 
 /// Chooses the configuration of one side.
-fn choice(side: usize, count: usize, pair: &UseStateHandle<[usize; 2]>) -> Html {
+fn choice(
+    side: usize,
+    count: usize,
+    pair: [usize; 2],
+    sides: UseStateSetter<Option<[usize; 2]>>,
+) -> Html {
     let names =
         (0..count).map(|at| (at.to_string(), text!("Configuration {number}", number = at + 1)));
-    let (chosen, pair) = (pair[side].to_string(), pair.clone());
+    let chosen = pair[side].to_string();
     let onchange = move |event: Event| {
-        let mut changed = *pair;
+        let mut changed = pair;
         changed[side] = chosen_value(&event).parse().unwrap_or(side);
-        pair.set(changed);
+        sides.set(Some(changed));
     };
     html! { <select {onchange} aria-label={[text!("Left side"), text!("Right side")][side]}>{ options(&chosen, names) }</select> }
 }
@@ -177,7 +195,7 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
                     { still(&cluster, size[0], driver) }
                 </div>
                 { still(&both.strip(number, at, size[0]), size[0], driver) }
-                <dl>{ for side.figures().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
+                <dl data-caption={text!("Whole run:")}>{ for side.figures().map(|(name, value)| html! { <div><dt>{ name }</dt><dd>{ value }</dd></div> }) }</dl>
             </section>
         }
     };

@@ -97,7 +97,7 @@ pub fn latencies(
 /// Height of the area with the lines.
 const PLOT: f64 = 150.0;
 /// The width for the values beside the axis.
-const BESIDE: f64 = 34.0;
+const BESIDE: f64 = 44.0;
 /// The shortest and the longest time on the axis, as powers of ten of a microsecond. Reads at once
 /// have a place of their own before them.
 const POWERS: [f64; 2] = [2.0, 6.0];

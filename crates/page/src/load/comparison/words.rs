@@ -79,7 +79,8 @@ pub fn sentence(remark: &Remark, compared: &[Compared]) -> String {
         }
         Remark::NeverStale => text!("No read is stale.").to_owned(),
         Remark::StaleAtOnce { which, share } => text!(
-            "No read is stale, but of those right after a write, {share}% would be with {which}.",
+            "No read is stale here. With {which}, {share}% of the reads right after a write \
+             would be stale.",
             share = percent(share),
             which = name(which)
         ),
