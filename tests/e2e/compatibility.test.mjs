@@ -264,3 +264,10 @@ test("the JavaScript API takes the settings of version 0.3.0", async () => {
     assert.match(replicas, settings.replication ? /leader, up: .*Ann/ : /replica \d, up: .*Ann/);
   }
 });
+
+test("a link of version 0.3.0 opens two configurations side by side", async () => {
+  const page = await newPage(browser);
+  await open(page, (await kept("0.3.0/sides.txt", "utf8")).trim());
+  await page.locator("dialog[open]", { hasText: /Dynamo \(2007\).*DynamoDB \(2022\)/s }).waitFor();
+  assert.deepEqual(page.complaints, []);
+});
