@@ -11,46 +11,23 @@ mod assets;
 mod editor;
 mod groups;
 mod imports;
+mod optimise;
 mod parts;
 mod sdk;
 
 use crate::compress::{gzip, small_gzip};
-use crate::hosts::{self, read};
-use crate::project::{Project, copy, output, prepare, prepare_without};
+use crate::hosts;
+use crate::project::{Project, copy, output, prepare};
 use anyhow::{Context, Result, anyhow};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::Command;
-use std::sync::Mutex;
-use std::{fs, iter, thread};
-use walrus::{ModuleConfig, passes};
+use std::{fs, thread};
 
 /// Base name of the files that wasm-bindgen writes.
 const ENGINE: &str = "engine";
 
-/// Exactly the features that Rust's wasm32-unknown-unknown uses. With all features enabled,
-/// `wasm-opt` writes imports that browsers reject.
-const FEATURES: [&str; 8] = [
-    "--enable-bulk-memory",
-    "--enable-bulk-memory-opt",
-    "--enable-nontrapping-float-to-int",
-    "--enable-reference-types",
-    "--enable-multivalue",
-    "--enable-mutable-globals",
-    "--enable-sign-ext",
-    "--enable-call-indirect-overlong",
-];
-
-/// These options save 37 kB of gzip in the page. The lowest memory is the far end of the stack,
-/// where no address is ever used, so `wasm-opt` may fold offsets into instructions. Functions that
-/// are sorted by name stand beside similar ones, which compresses better.
-const SMALL: [&str; 3] = ["-Oz", "--low-memory-unused", "--reorder-functions-by-name"];
-
-/// Size of the files for which `wasm-opt` takes longer to start than it is worth: most of those that
-/// parts share.
-const TINY: usize = 16 << 10;
-
-/// Names each instance of a generic function after its types, which [`SMALL`] sorts by.
+/// Names each instance of a generic function after its types, which [`optimise::SMALL`] sorts by.
 const NAMES: &str =
     "--config=target.wasm32-unknown-unknown.rustflags=['-Csymbol-mangling-version=v0']";
 
@@ -105,7 +82,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
-            optimise(project, folder, &SMALL)?;
+            optimise::engine(project, folder, optimise::SMALL)?;
             groups::join(folder, &pieces)?;
         }
         Build::Quick => build_module(
@@ -173,7 +150,7 @@ fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
             ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
             folder,
         )?;
-        optimise(project, folder, &["-O3"])?;
+        optimise::engine(project, folder, optimise::FAST)?;
     } else {
         // With the page's package and features, cargo reuses the page's dependencies.
         let mut cargo = project.cargo(["build", "--profile=page", "--bin=ringscope-js"]);
@@ -226,44 +203,6 @@ fn built_wasm(messages: &str) -> Option<String> {
     let files = messages.filter_map(|message| message["filenames"].as_array().cloned()).flatten();
     let mut names = files.filter_map(|name| name.as_str().map(str::to_owned));
     names.find(|name| name.ends_with(".wasm"))
-}
-
-/// Runs `wasm-opt` on all of the engine's wasm files, as many at the same time as there are
-/// processors. The largest are first, because the last one to end keeps only one of them busy.
-fn optimise(project: &Project, folder: &Path, how: &[&str]) -> Result<()> {
-    let files = engine_files(folder)?;
-    let optimise = |file: &str| {
-        let wasm = folder.join(file);
-        let bytes = read(&wasm)?;
-        if bytes.len() < TINY {
-            return fs::write(&wasm, stripped(&bytes)?)
-                .with_context(|| format!("writing {wasm:?}"));
-        }
-        let mut optimise = project.command("wasm-opt");
-        optimise.args(how).args(FEATURES).arg("-o").arg(&wasm).arg(&wasm);
-        // It warns about the names of labels in each part, even with `--quiet`, and drops them.
-        prepare_without("unknown name subsection", &mut optimise)
-            .with_context(|| format!("wasm-opt failed on {file}"))
-    };
-    let mut files: Vec<_> = files.iter().filter(|file| file.ends_with(".wasm")).collect();
-    files.sort_by_key(|file| fs::metadata(folder.join(file)).map_or(0, |it| it.len()));
-    let left = Mutex::new(files);
-    let next = || left.lock().ok()?.pop();
-    let some = || iter::from_fn(next).try_for_each(|file| optimise(file));
-    thread::scope(|scope| {
-        let processors = thread::available_parallelism().map_or(1, usize::from);
-        let runs: Vec<_> = (0..processors).map(|_| scope.spawn(some)).collect();
-        runs.into_iter().try_for_each(|run| run.join().map_err(|_| anyhow!("wasm-opt panicked"))?)
-    })
-}
-
-/// Returns a wasm file without names and unused items.
-fn stripped(wasm: &[u8]) -> Result<Vec<u8>> {
-    let mut how = ModuleConfig::new();
-    let mut module =
-        how.generate_name_section(false).generate_producers_section(false).parse(wasm)?;
-    passes::gc::run(&mut module);
-    Ok(module.emit_wasm())
 }
 
 /// Returns the names of the engine's files in a folder: `engine.js`, `engine_bg.wasm`, and its
