@@ -47,7 +47,11 @@ test("after the same crash, writes go on without a leader, and wait for the leas
   await ready(other);
   await other.locator(".side-by-side[open]").getByText(/old lease: /).first().waitFor();
   await other.keyboard.press("Escape");
+  await other.locator(".side-by-side[open]").waitFor({ state: "detached" });
+  assert.equal(await other.locator("#compare-progress, #compare-results").count(), 0, "nothing runs behind the dialog");
+
+  await other.evaluate(() => (location.hash = location.hash.replace("sides=1,2", "sides=1,3")));
   await other.locator("#compare-results").waitFor();
-  assert.equal(await other.locator(".side-by-side[open]").count(), 0);
+  assert.match(await other.textContent("#compare-problem"), /sides=1,3: choose two numbers from 1 to 2/);
   assert.deepEqual(other.complaints, []);
 });

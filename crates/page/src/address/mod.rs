@@ -251,11 +251,21 @@ pub fn comparison_of_fragment(fragment: &str) -> Option<String> {
 }
 
 /// The two configurations of a comparison that a fragment shows side by side, counted from 0.
-pub fn sides_of_fragment(fragment: &str) -> Option<[usize; 2]> {
-    let (_, sides) = pairs(fragment).find(|(name, _)| *name == "sides")?;
-    let (left, right) = sides.split_once(',')?;
-    let place = |number: &str| number.parse::<usize>().ok()?.checked_sub(1);
-    Some([place(left)?, place(right)?])
+///
+/// # Errors
+///
+/// A message for the reader, if the fragment does not name two of the `count` configurations.
+pub fn sides_of_fragment(fragment: &str, count: usize) -> Result<Option<[usize; 2]>, String> {
+    let Some((name, value)) = pairs(fragment).find(|(name, _)| *name == "sides") else {
+        return Ok(None);
+    };
+    let place = |number: &str| {
+        number.trim().parse::<usize>().ok()?.checked_sub(1).filter(|place| *place < count)
+    };
+    let sides = value.split_once(',').and_then(|(left, right)| Some([place(left)?, place(right)?]));
+    sides.map(Some).ok_or_else(|| {
+        ignored(name, &value, &text!("choose two numbers from 1 to {count}, such as 1,2", count))
+    })
 }
 
 /// Returns the fragment that opens a comparison, with two of its configurations side by side if they
@@ -418,8 +428,12 @@ mod tests {
         for sides in [None, Some([2, 0])] {
             let fragment = fragment_of_comparison(text, sides);
             assert_eq!(comparison_of_fragment(&fragment).as_deref(), Some(text));
-            assert_eq!(sides_of_fragment(&fragment), sides);
+            assert_eq!(sides_of_fragment(&fragment, 3), Ok(sides));
         }
-        assert_eq!(["#sides=0,1", "#sides=1", "#sides=a,b"].map(sides_of_fragment), [None; 3]);
+        for wrong in ["0,1", "1,4", "1", "1,2,3", "a,b", ""] {
+            let advice = "choose two numbers from 1 to 3, such as 1,2";
+            let message = format!("Ignored URL parameter sides={wrong}: {advice}.");
+            assert_eq!(sides_of_fragment(&format!("#sides={wrong}"), 3), Err(message));
+        }
     }
 }

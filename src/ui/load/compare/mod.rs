@@ -29,7 +29,7 @@ use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
-use running::{State, use_runs};
+use running::{Runs, State, use_runs};
 
 #[component]
 pub fn ComparePanel(props: &PanelProps) -> Html {
@@ -51,32 +51,12 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
             }
         });
     }
-    {
-        // A link brings its comparison, also into a page that is already open.
-        let (draft, runs, sides) = (draft.clone(), runs.clone(), sides.setter());
-        use_effect_with((), move |()| {
-            let open = move || {
-                let fragment = platform::fragment();
-                let Some(text) = comparison_of_fragment(&fragment) else { return };
-                match Draft::of_text(&text) {
-                    Ok(linked) => {
-                        let exist = |pair: &[usize; 2]| pair[0].max(pair[1]) < linked.columns.len();
-                        sides.set(sides_of_fragment(&fragment).filter(exist));
-                        runs.begin(&linked);
-                        draft.set(linked);
-                    }
-                    Err(error) => runs.refuse(error.message),
-                }
-            };
-            open();
-            let listener = EventListener::new(&platform::window(), "hashchange", move |_| open());
-            move || drop(listener)
-        });
-    }
+    let link_mistake = use_link(&draft, &sides, &runs);
     let submit = {
-        let (draft, runs) = (draft.clone(), runs.clone());
+        let (draft, runs, link_mistake) = (draft.clone(), runs.clone(), link_mistake.setter());
         move |event: SubmitEvent| {
             event.prevent_default();
+            link_mistake.set(None);
             runs.begin(&draft);
         }
     };
@@ -91,7 +71,7 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
     }
     let error = match &*state {
         State::Failed(why) => Some(why),
-        _ => None,
+        _ => link_mistake.as_ref(),
     };
     let action = match *state {
         State::Running(share) => html! {
@@ -126,7 +106,43 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
     }
 }
 
-/// The page's cluster as it is now, with the network in force.
+/// Opens the comparison of a link, also in a page that is already open. Returns a message about the
+/// link's `sides`, if they are invalid.
+#[hook]
+fn use_link(
+    draft: &UseStateHandle<Draft>,
+    sides: &UseStateHandle<Option<[usize; 2]>>,
+    runs: &Runs,
+) -> UseStateHandle<Option<String>> {
+    let mistake = use_state_eq(|| None);
+    let (draft, sides, runs, report) =
+        (draft.setter(), sides.setter(), runs.clone(), mistake.setter());
+    use_effect_with((), move |()| {
+        let open = move || {
+            let fragment = platform::fragment();
+            let Some(text) = comparison_of_fragment(&fragment) else { return };
+            let linked = match Draft::of_text(&text) {
+                Ok(linked) => linked,
+                Err(error) => return runs.refuse(error.message),
+            };
+            let asked = sides_of_fragment(&fragment, linked.columns.len());
+            let pair = asked.clone().unwrap_or_default();
+            // The dialog simulates its two runs itself, and covers the results.
+            if pair.is_none() {
+                runs.begin(&linked);
+            }
+            sides.set(pair);
+            report.set(asked.err());
+            draft.set(linked);
+        };
+        open();
+        let listener = EventListener::new(&platform::window(), "hashchange", move |_| open());
+        move || drop(listener)
+    });
+    mistake
+}
+
+/// The settings of the page's cluster, with the network preset that is chosen now.
 fn cluster_of(view: &View) -> ClusterConfig {
     ClusterConfig { network: view.network, ..view.config }
 }
