@@ -15,6 +15,7 @@ use ringscope_page::session::Cursor;
 use ringscope_page::share::{
     LinkText, Look, Script, Wishes, element, frame, link, task_frame, task_link,
 };
+use ringscope_page::shell::places::{label_of, panels_in_order};
 use ringscope_page::shell::view::View;
 use ringscope_page::text::counts::time_text;
 use ringscope_page::{history, text};
@@ -253,8 +254,8 @@ fn choices(options: &UseStateHandle<Wishes>) -> Html {
             options.set(changed);
         }
     };
-    let option = |value: &'static str, is_chosen: bool, label: &'static str| {
-        html! { <option {value} selected={is_chosen}>{ label }</option> }
+    let option = |value: &'static str, is_chosen: bool, label: &str| {
+        html! { <option {value} selected={is_chosen}>{ label.to_owned() }</option> }
     };
     let begins = change(|options, value| options.plays = value == "plays");
     let shows = change(|options, value| {
@@ -268,10 +269,7 @@ fn choices(options: &UseStateHandle<Wishes>) -> Html {
             _ => (Look::System, false),
         };
     });
-    let panel = |panel: Panel| match panel {
-        Panel::Trace => option("trace", options.panel == Some(panel), text!("none")),
-        panel => option(panel.id(), options.panel == Some(panel), panel.label()),
-    };
+    let panel = |panel: Panel| option(panel.id(), options.panel == Some(panel), &label_of(panel));
     html! {
         <fieldset class="copy-choices">
             <legend>{ text!("Display options") }</legend>
@@ -284,7 +282,7 @@ fn choices(options: &UseStateHandle<Wishes>) -> Html {
             <label>{ text!("Panels") }
                 <select id="share-panels" onchange={shows}>
                     { option("", options.panel.is_none(), text!("all")) }
-                    { for Panel::ALL.into_iter().map(panel) }
+                    { for panels_in_order().map(panel) }
                 </select>
             </label>
             <label>{ text!("Theme") }

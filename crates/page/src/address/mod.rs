@@ -87,7 +87,7 @@ impl Panel {
         }
     }
 
-    /// The name shown on the page.
+    /// The name in words.
     pub fn label(self) -> &'static str {
         match self {
             Panel::Trace => text!("Trace"),

@@ -45,6 +45,34 @@ pub fn destination_of(panel: Panel) -> Destination {
     })
 }
 
+/// Returns the panels in the order of their tabs, after the timeline and before the dialogs.
+pub fn panels_in_order() -> [Panel; Panel::ALL.len()] {
+    let mut panels = Panel::ALL;
+    panels.sort_by_key(|panel| match destination_of(*panel) {
+        Destination::Timeline => None,
+        Destination::Tab(tab) => tabs().position(|it| it == tab),
+        _ => Some(usize::MAX),
+    });
+    panels
+}
+
+/// Returns what a page with only this panel has beside the ring, in the words of its tabs.
+pub fn label_of(panel: Panel) -> String {
+    match destination_of(panel) {
+        Destination::Tab(tab) => {
+            let place = PLACES[place_of(tab)];
+            let tabs: Vec<_> = place.tabs_among(&[panel]).into_iter().map(Tab::label).collect();
+            if tabs.len() == place.tabs.len() {
+                place.label().to_owned()
+            } else {
+                format!("{} → {}", place.label(), tabs.join(", "))
+            }
+        }
+        Destination::Timeline => text!("none").to_owned(),
+        _ => panel.label().to_owned(),
+    }
+}
+
 /// Returns what a fragment opens, or an error if its name is unknown. None if the fragment names
 /// nothing.
 pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> {
@@ -75,6 +103,14 @@ mod tests {
         assert_eq!(cluster::PLACE.tabs_among(&panels), [cluster::FAULTS]);
         assert_eq!(data::PLACE.tabs_among(&panels), [data::ITEM]);
         assert!(lessons::PLACE.tabs_among(&panels).is_empty());
+    }
+
+    #[test]
+    fn a_panel_is_labelled_by_its_tabs() {
+        let labels = panels_in_order().map(label_of);
+        assert_eq!(labels[..3], ["none", "Learn", "Data → Items"]);
+        assert_eq!(label_of(Panel::Cluster), "Cluster → Nodes, Settings");
+        assert_eq!(labels[12..], ["Inspector", "Files", "Share"]);
     }
 
     #[test]
