@@ -15,6 +15,10 @@
 //! an update found no item, that is the delete before it, or the beginning. A plain write notes no
 //! origin: it replaces the version with the next lower stamp, unless a later one has withdrawn that.
 //!
+//! A *repetition* has the content of its origin: a read proposes one. Below a plain write it may
+//! never have been chosen. So it gives way to a plain write that it passes over, which may have been
+//! acknowledged.
+//!
 //! Must not depend on: which owners have a version, which versions are chosen.
 
 use std::collections::BTreeSet;
@@ -68,28 +72,59 @@ impl From<&Ancestor> for Version {
 /// Drops the versions that are not part of their item's history. `versions`: by item, and those of
 /// an item oldest first.
 pub fn retain_history<T>(versions: &mut Vec<T>, parts: impl Fn(&T) -> (&ItemKey, &Version)) {
-    let mut is_part = vec![true; versions.len()];
-    // The item whose history is followed, and the origin of the last version found.
-    let mut next: Option<(&ItemKey, Origin)> = None;
+    let mut is_part = vec![false; versions.len()];
     // The versions that those found so far have withdrawn.
     let mut withdrawn: BTreeSet<Stamp> = BTreeSet::new();
-    for (one, is_part) in versions.iter().zip(&mut is_part).rev() {
+    // The item whose history is followed, and the origin of the last version found.
+    let (mut item, mut next) = (None, None);
+    // The places of the versions found since a plain write, as long as all of them are repetitions.
+    let mut repetitions: Option<Vec<usize>> = None;
+    for (place, one) in versions.iter().enumerate().rev() {
         let (key, version) = parts(one);
-        *is_part = match next.filter(|(of, _)| *of == key) {
-            Some((_, Origin::Version(stamp))) => version.stamp <= stamp,
-            Some((_, Origin::Nothing)) => version.is_tombstone(),
-            None => true,
-        };
+        if item.replace(key) != Some(key) {
+            (next, repetitions) = (None, None);
+        }
         // A version that was made from a withdrawn one cannot have been chosen, either.
-        *is_part &= !withdrawn.contains(&version.stamp)
-            && !matches!(version.origin(), Some(Origin::Version(it)) if withdrawn.contains(&it));
-        if *is_part {
-            next = version.origin().map(|origin| (key, origin));
-            withdrawn.extend(version.withdrawn());
+        if withdrawn.contains(&version.stamp)
+            || matches!(version.origin(), Some(Origin::Version(it)) if withdrawn.contains(&it))
+        {
+            continue;
+        }
+        let is_passed_over = match next {
+            Some(Origin::Version(stamp)) => version.stamp > stamp,
+            Some(Origin::Nothing) => !version.is_tombstone(),
+            None => false,
+        };
+        let is_plain = version.origin().is_none();
+        if is_passed_over {
+            let Some(places) = repetitions.as_ref().filter(|_| is_plain) else { continue };
+            places.iter().for_each(|place| is_part[*place] = false);
+        }
+        is_part[place] = true;
+        next = version.origin();
+        withdrawn.extend(version.withdrawn());
+        let older = versions[..place].iter().rev().map(&parts);
+        let older = older.map_while(|(of, it)| (of == key).then_some(it));
+        // The tombstone of a sweep has the time of the version that it deletes, and depends on it.
+        let newer = versions.get(place + 1).map(|it| parts(it).1);
+        let is_swept =
+            newer.is_some_and(|it| it.is_tombstone() && it.stamp.time == version.stamp.time);
+        match &mut repetitions {
+            _ if is_plain => repetitions = Some(Vec::new()),
+            Some(places) if !is_swept && is_repetition(version, older) => places.push(place),
+            _ => repetitions = None,
         }
     }
     let mut is_part = is_part.into_iter();
     versions.retain(|_| is_part.next().unwrap_or_default());
+}
+
+/// Whether a version has the content of its origin. `older`: those of its item, newest first.
+fn is_repetition<'a>(version: &Version, mut older: impl Iterator<Item = &'a Version>) -> bool {
+    let Some(Origin::Version(stamp)) = version.origin() else { return false };
+    older.find(|it| it.stamp <= stamp).is_some_and(|it| {
+        it.stamp == stamp && it.item == version.item && it.transaction() == version.transaction()
+    })
 }
 
 #[cfg(test)]
@@ -159,6 +194,27 @@ mod tests {
         retain_history(&mut versions, |(key, version)| (key, version));
         let left: Vec<u64> = versions.iter().map(|(_, it)| it.stamp.time.clock_us()).collect();
         assert_eq!(left, [1, 4, 5]);
+    }
+
+    #[test]
+    fn a_repetition_below_a_plain_write_hides_no_other_plain_write() {
+        let history = |above: &[Version]| {
+            let (a, below) = (key("a"), [version(1, None), version(2, None)]);
+            let mut versions: Vec<_> = below.iter().chain(above).map(|it| (&a, it)).collect();
+            retain_history(&mut versions, |(key, version)| (key, version));
+            versions.iter().map(|(_, it)| it.stamp.time.clock_us()).collect::<Vec<_>>()
+        };
+        assert_eq!(history(&[version(3, Some(1)), version(5, None)]), [1, 2, 5]);
+        assert_eq!(
+            history(&[version(3, Some(1)), version(4, Some(3)), version(5, None)]),
+            [1, 2, 5]
+        );
+        assert_eq!(history(&[version(3, Some(2)), version(5, None)]), [1, 2, 3, 5]);
+        assert_eq!(history(&[version(3, Some(1))]), [1, 3], "no plain write is above it");
+        let delete = Version { item: None, ..version(3, Some(1)) };
+        assert_eq!(history(&[delete, version(5, None)]), [1, 3, 5], "a change keeps its old image");
+        let sweep = Stamp { dot: stamp(4).dot, ..stamp(3) };
+        assert_eq!(history(&[version(3, Some(1)), Version::new(sweep, None)]), [1, 3, 3]);
     }
 
     #[test]
