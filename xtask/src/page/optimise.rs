@@ -1,7 +1,7 @@
 //! Runs `wasm-opt` on the engine's files.
 //!
-//! That takes minutes, so the results of the last build are kept in `target/optimised`. After a
-//! change that leaves the engine as it was, `wasm-opt` does not run again.
+//! That takes minutes, so the results of the last build are kept in `target/optimised`. The next
+//! build optimises only the files that have changed.
 
 use super::engine_files;
 use crate::hosts::{self, digest, read};

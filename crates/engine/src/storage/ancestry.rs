@@ -1,4 +1,4 @@
-//! What versions were made from, in tables that record their changes.
+//! The predecessors of versions, in tables that record their changes.
 //!
 //! An update makes a version from the one that its round of consensus finds. The two are a change:
 //! what a stream shows as old and new image. So the new version names the one that it was made
@@ -31,7 +31,7 @@ use super::{ItemKey, TransactionMark, Version};
 use crate::causality::Stamp;
 use crate::data::Item;
 
-/// What a round of consensus has found, and made a version from.
+/// The predecessor of a version that a round of consensus has made.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Origin {
     /// There was no such item. Its tombstone may have been collected.
