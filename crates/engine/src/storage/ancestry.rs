@@ -73,58 +73,75 @@ impl From<&Ancestor> for Version {
 /// an item oldest first.
 pub fn retain_history<T>(versions: &mut Vec<T>, parts: impl Fn(&T) -> (&ItemKey, &Version)) {
     let mut is_part = vec![false; versions.len()];
-    // The versions that those found so far have withdrawn.
-    let mut withdrawn: BTreeSet<Stamp> = BTreeSet::new();
-    // The item whose history is followed, and the origin of the last version found.
-    let (mut item, mut next) = (None, None);
-    // The places of the versions found since a plain write, as long as all of them are repetitions.
-    let mut repetitions: Option<Vec<usize>> = None;
-    for (place, one) in versions.iter().enumerate().rev() {
-        let (key, version) = parts(one);
-        if item.replace(key) != Some(key) {
-            (next, repetitions) = (None, None);
+    let mut first = 0;
+    for of_item in versions.chunk_by(|a, b| parts(a).0 == parts(b).0) {
+        let of_item: Vec<&Version> = of_item.iter().map(|it| parts(it).1).collect();
+        for place in history(&of_item) {
+            is_part[first + place] = true;
         }
-        // A version that was made from a withdrawn one cannot have been chosen, either.
-        if withdrawn.contains(&version.stamp)
-            || matches!(version.origin(), Some(Origin::Version(it)) if withdrawn.contains(&it))
-        {
-            continue;
-        }
-        let is_passed_over = match next {
-            Some(Origin::Version(stamp)) => version.stamp > stamp,
-            Some(Origin::Nothing) => !version.is_tombstone(),
-            None => false,
-        };
-        let is_plain = version.origin().is_none();
-        if is_passed_over {
-            let Some(places) = repetitions.as_ref().filter(|_| is_plain) else { continue };
-            places.iter().for_each(|place| is_part[*place] = false);
-        }
-        is_part[place] = true;
-        next = version.origin();
-        withdrawn.extend(version.withdrawn());
-        let older = versions[..place].iter().rev().map(&parts);
-        let older = older.map_while(|(of, it)| (of == key).then_some(it));
-        // The tombstone of a sweep has the time of the version that it deletes, and depends on it.
-        let newer = versions.get(place + 1).map(|it| parts(it).1);
-        let is_swept =
-            newer.is_some_and(|it| it.is_tombstone() && it.stamp.time == version.stamp.time);
-        match &mut repetitions {
-            _ if is_plain => repetitions = Some(Vec::new()),
-            Some(places) if !is_swept && is_repetition(version, older) => places.push(place),
-            _ => repetitions = None,
-        }
+        first += of_item.len();
     }
     let mut is_part = is_part.into_iter();
     versions.retain(|_| is_part.next().unwrap_or_default());
 }
 
-/// Whether a version has the content of its origin. `older`: those of its item, newest first.
-fn is_repetition<'a>(version: &Version, mut older: impl Iterator<Item = &'a Version>) -> bool {
+/// Returns the places of the versions that form the history, newest first. `versions`: those of one
+/// item, oldest first.
+fn history(versions: &[&Version]) -> Vec<usize> {
+    let mut places: Vec<usize> = Vec::new();
+    let mut withdrawn: BTreeSet<Stamp> = BTreeSet::new();
+    // The length of the history down to its last plain write, while only repetitions follow that.
+    let mut certain: Option<usize> = None;
+    for (place, version) in versions.iter().enumerate().rev() {
+        if is_withdrawn(version, &withdrawn) {
+            continue;
+        }
+        let is_plain = version.origin().is_none();
+        if places.last().is_some_and(|newer| passes_over(versions[*newer], version)) {
+            let Some(length) = certain.filter(|_| is_plain) else { continue };
+            places.truncate(length);
+        }
+        places.push(place);
+        withdrawn.extend(version.withdrawn());
+        certain = match is_plain {
+            true => Some(places.len()),
+            false => {
+                certain.filter(|_| is_repetition(versions, place) && !is_swept(versions, place))
+            }
+        };
+    }
+    places
+}
+
+/// Whether a version was withdrawn, or made from one that was. Neither can have been chosen.
+fn is_withdrawn(version: &Version, withdrawn: &BTreeSet<Stamp>) -> bool {
+    withdrawn.contains(&version.stamp)
+        || matches!(version.origin(), Some(Origin::Version(it)) if withdrawn.contains(&it))
+}
+
+/// Whether `newer` was made from something that came before `older`.
+fn passes_over(newer: &Version, older: &Version) -> bool {
+    match newer.origin() {
+        Some(Origin::Version(stamp)) => older.stamp > stamp,
+        Some(Origin::Nothing) => !older.is_tombstone(),
+        None => false,
+    }
+}
+
+/// Whether the version at this place has the content of its origin.
+fn is_repetition(versions: &[&Version], place: usize) -> bool {
+    let version = versions[place];
     let Some(Origin::Version(stamp)) = version.origin() else { return false };
-    older.find(|it| it.stamp <= stamp).is_some_and(|it| {
+    versions[..place].iter().rfind(|it| it.stamp <= stamp).is_some_and(|it| {
         it.stamp == stamp && it.item == version.item && it.transaction() == version.transaction()
     })
+}
+
+/// Whether a sweep has deleted the version at this place. Its tombstone has the time of that
+/// version, and depends on it.
+fn is_swept(versions: &[&Version], place: usize) -> bool {
+    let time = versions[place].stamp.time;
+    versions.get(place + 1).is_some_and(|newer| newer.is_tombstone() && newer.stamp.time == time)
 }
 
 #[cfg(test)]
