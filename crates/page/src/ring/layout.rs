@@ -62,7 +62,11 @@ impl Layout {
 
     /// The font size of a node's name inside its disc. None if it would be too small to read.
     pub fn letter(self, node: NodeId) -> Option<f64> {
-        let largest = self.disc() * 1.9 / (node.to_string().len() as f64 + 0.6);
+        let largest = match node.to_string().len() {
+            // A small ring has no room for a name beside the disc, so one letter may fill it.
+            1 if self.is_detailed() => self.disc() * 1.7,
+            letters => self.disc() * 1.9 / (letters as f64 + 0.6),
+        };
         let size = (self.disc() * 0.8).max(self.font);
         (largest >= self.font).then_some(size.min(largest))
     }

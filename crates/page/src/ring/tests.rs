@@ -333,6 +333,15 @@ fn every_replica_has_its_card_at_every_size() {
 }
 
 #[test]
+fn each_node_has_its_letter_on_the_small_ring_above_a_question() {
+    let seats = Scene::of(&played("cluster nodes=7")).seats();
+    for px in [120, 140, 160, 240] {
+        let layout = Layout::of(seats, px, 340);
+        assert!(seats.nodes().all(|node| layout.letter(node) >= Some(layout.font)), "{px} px");
+    }
+}
+
+#[test]
 fn siblings_have_cards_on_a_small_ring() {
     let mut stage = played(&format!("{AIRPORTS}\ntable Carts id resolve=siblings"));
     for key in ["alice", "bob", "carol", "dave"] {
