@@ -1,11 +1,13 @@
-//! Files, programs, lines and requests from the commits e3afa22 and 59907c1c and from each release,
-//! which every later version must open, run and answer. Later ones are in a folder with their name.
+//! Files, programs, lines and requests from the commits e3afa22, 59907c1c and 77c48607 and from each
+//! release, which every later version must open, run and answer. Later ones are in a folder with their name.
 //!
 //! `docs/compatibility.md` lists the promises. Do not change a file in `tests/compatibility` to
 //! make a test pass: a later format gets files of its own beside the old ones.
 
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "compatibility/cluster.rs"]
+mod cluster;
 #[path = "compatibility/commands.rs"]
 mod commands;
 #[path = "compatibility/0.2.0/files.rs"]
@@ -14,6 +16,8 @@ mod files_0_2_0;
 mod files_0_3_0;
 #[path = "compatibility/59907c1c/files.rs"]
 mod files_59907c1c;
+#[path = "compatibility/77c48607/files.rs"]
+mod files_77c48607;
 #[path = "compatibility/homework-1/grades.rs"]
 mod homework_1;
 #[path = "compatibility/0.2.0/items.rs"]
@@ -32,6 +36,8 @@ mod links;
 mod links_4;
 #[path = "compatibility/offered.rs"]
 mod offered;
+#[path = "compatibility/77c48607/page.rs"]
+mod page_77c48607;
 #[path = "compatibility/59907c1c/page_items.rs"]
 mod page_items_59907c1c;
 #[path = "compatibility/paths.rs"]

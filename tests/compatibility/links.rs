@@ -13,7 +13,7 @@ use super::read;
 /// The page's sample data, to which links with a `.load` step refer by name.
 const SAMPLE: &str = include_str!("../../www/data/airports.json");
 
-fn open(fragment: &str) -> Shown {
+pub fn open(fragment: &str) -> Shown {
     let text = fragment.strip_prefix("run=").expect("a run");
     let run = Run::parse(text).unwrap_or_else(|error| panic!("{fragment}: {error}"));
     let sample = run.has_sample().then(|| SAMPLE.to_owned());
@@ -23,7 +23,7 @@ fn open(fragment: &str) -> Shown {
 }
 
 /// Returns the items of each table, or their number if there are many.
-fn tables(world: &World) -> Value {
+pub fn tables(world: &World) -> Value {
     let items = |name| {
         let items = newest_items(world, name);
         match items.len() {
@@ -44,7 +44,7 @@ fn json(text: &str) -> Value {
 }
 
 /// Returns the first word of a line. A later version may write the rest differently.
-fn verb(line: &str) -> &str {
+pub fn verb(line: &str) -> &str {
     line.split(' ').next().unwrap_or_default()
 }
 

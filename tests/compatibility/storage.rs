@@ -11,11 +11,11 @@ use ringscope::ui::snapshots::{SnapshotStore, TextStorage, TextStore};
 use super::{kept, read};
 
 /// The `localStorage` of a browser in which the page was open.
-struct Browser(BTreeMap<String, String>);
+pub struct Browser(BTreeMap<String, String>);
 
 impl Browser {
-    fn open() -> Self {
-        Self(serde_json::from_str(&read("storage.json")).expect("texts by their keys"))
+    pub fn open(name: &str) -> Self {
+        Self(serde_json::from_str(&read(name)).expect("texts by their keys"))
     }
 }
 
@@ -70,7 +70,7 @@ fn a_snapshot_of_the_javascript_api_has_every_item() {
 
 #[test]
 fn what_the_page_keeps_in_a_browser_is_found_again() {
-    let store = TextStore::new(Browser::open());
+    let store = TextStore::new(Browser::open("storage.json"));
     let listed = store.list();
     assert!(listed.strangers.is_empty(), "{:?}", listed.strangers);
     let names: Vec<_> =
@@ -82,6 +82,6 @@ fn what_the_page_keeps_in_a_browser_is_found_again() {
         assert_eq!(store.get(&entry.id).expect("its bytes"), snapshot, "{}", entry.name);
         assert_eq!(entry.about.quorum, [3, 2, 2]);
     }
-    let lesson = Kept::read(&Browser::open(), "05-stale-read");
+    let lesson = Kept::read(&Browser::open("storage.json"), "05-stale-read");
     assert_eq!((lesson.goals, lesson.answers), (vec![true], vec![Some(1), None]));
 }

@@ -81,17 +81,23 @@ impl Connection {
     }
 
     pub fn send(&mut self, operation: &str, input: &Value) -> (u16, Value) {
-        self.send_in("us-east-1", operation, input)
+        self.send_as("any", "us-east-1", operation, input)
     }
 
-    /// Sends a request as SDKs do.
-    pub fn send_in(&mut self, region: &str, operation: &str, input: &Value) -> (u16, Value) {
+    /// Sends a request as SDKs do, with an access key.
+    pub fn send_as(
+        &mut self,
+        key: &str,
+        region: &str,
+        operation: &str,
+        input: &Value,
+    ) -> (u16, Value) {
         let is_of_streams =
             ["DescribeStream", "GetShardIterator", "GetRecords"].contains(&operation);
         let service = if is_of_streams { "DynamoDBStreams" } else { "DynamoDB" };
         let headers = format!(
             "Content-Type: application/x-amz-json-1.0\r\nX-Amz-Target: {service}_20120810.{operation}\r\n\
-             X-Amz-Date: 20261222T000000Z\r\nAuthorization: AWS4-HMAC-SHA256 Credential=any/20261222/\
+             X-Amz-Date: 20261222T000000Z\r\nAuthorization: AWS4-HMAC-SHA256 Credential={key}/20261222/\
              {region}/dynamodb/aws4_request, SignedHeaders=host, Signature=any\r\n"
         );
         let (status, body) = self.post("/", &headers, &input.to_string());

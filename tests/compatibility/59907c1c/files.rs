@@ -4,89 +4,21 @@
 //! recovery and a backup; `Manuals` has a vector index; `Seats` is a global table. The JSON files have
 //! the responses of that commit. Its remaining items expire in the year 2100.
 
-use ringscope::scenario::{Session, parse, quoted};
-use ringscope::sim::{ClusterConfig, World};
-use ringscope::ui::stage::{Recording, Stage};
 use serde_json::{Value, json};
 
+use super::cluster::{Cluster, HOME, sorted};
 use super::serve::Server;
 use super::{kept, own, read};
 
-const HOME: &str = "us-east-1";
-
-/// A cluster that was opened from a file.
-enum Cluster {
-    Served(Server),
-    Recorded(Box<Session>),
-}
-
-impl Cluster {
-    fn run(&mut self, line: &str) -> String {
-        match self {
-            Self::Served(server) => {
-                let (status, shown) = server.tell(line);
-                assert_eq!(status, 200, "{line}: {shown}");
-                shown
-            }
-            Self::Recorded(session) => parse(line)
-                .and_then(|(read, client)| session.execute(&read, client))
-                .unwrap_or_else(|error| panic!("{line}: {error}")),
-        }
-    }
-
-    fn send_in(&mut self, region: &str, operation: &str, input: &Value) -> Value {
-        if let Self::Served(server) = self {
-            let (status, output) = server.connect().send_in(region, operation, input);
-            assert_eq!(status, 200, "{operation}: {output}");
-            return output;
-        }
-        let shown = self.run(&format!("{region}: call {operation} {}", quoted(&input.to_string())));
-        let response = shown.lines().last().unwrap_or_default();
-        serde_json::from_str(response).unwrap_or_else(|_| panic!("{operation}: {shown}"))
-    }
-
-    fn send(&mut self, operation: &str, input: &Value) -> Value {
-        self.send_in(HOME, operation, input)
-    }
-
-    fn scan(&mut self, region: &str, table: &str) -> Vec<String> {
-        let scan = json!({"TableName": table, "ConsistentRead": true});
-        sorted(&self.send_in(region, "Scan", &scan)["Items"])
-    }
-
-    fn query(&mut self, index: &str, key: &str, value: &str) -> Vec<String> {
-        let query = json!({
-            "TableName": "Orders",
-            "IndexName": index,
-            "KeyConditionExpression": "#k = :v",
-            "ExpressionAttributeNames": {"#k": key},
-            "ExpressionAttributeValues": {":v": {"S": value}},
-        });
-        sorted(&self.send("Query", &query)["Items"])
-    }
-}
-
-/// Returns items as texts, in an order that does not depend on that of the items, attributes or sets.
-fn sorted(items: &Value) -> Vec<String> {
-    fn sort_sets(value: &mut Value) {
-        match value {
-            Value::Object(members) => members.iter_mut().for_each(|(name, value)| match value {
-                Value::Array(set) if ["SS", "NS", "BS"].contains(&&**name) => {
-                    set.sort_by_key(Value::to_string);
-                }
-                value => sort_sets(value),
-            }),
-            Value::Array(values) => values.iter_mut().for_each(sort_sets),
-            _ => {}
-        }
-    }
-    let mut items = items.clone();
-    sort_sets(&mut items);
-    items.sort_all_objects();
-    let items = items.as_array().unwrap_or_else(|| panic!("no list: {items}"));
-    let mut texts: Vec<String> = items.iter().map(Value::to_string).collect();
-    texts.sort();
-    texts
+fn query(cluster: &mut Cluster, index: &str, key: &str, value: &str) -> Vec<String> {
+    let query = json!({
+        "TableName": "Orders",
+        "IndexName": index,
+        "KeyConditionExpression": "#k = :v",
+        "ExpressionAttributeNames": {"#k": key},
+        "ExpressionAttributeValues": {":v": {"S": value}},
+    });
+    sorted(&cluster.send("Query", &query)["Items"])
 }
 
 /// Whether this is the item that expired after the backup, at another second in each file.
@@ -104,8 +36,11 @@ fn assert_whole(cluster: &mut Cluster) {
         assert_eq!(cluster.scan(HOME, table), sorted(&items[table]), "{table}");
     }
     assert_eq!(cluster.scan("eu-west-1", "Seats"), sorted(&more["replica"]));
-    assert_eq!(cluster.query("by-status", "status", "shipped"), sorted(&items["Orders/by-status"]));
-    assert_eq!(cluster.query("by-total", "customer", "k01"), sorted(&more["local index"]));
+    assert_eq!(
+        query(cluster, "by-status", "status", "shipped"),
+        sorted(&items["Orders/by-status"])
+    );
+    assert_eq!(query(cluster, "by-total", "customer", "k01"), sorted(&more["local index"]));
 
     let vector = json!([{"N": "1"}, {"N": "2"}, {"N": "3"}]);
     let search =
@@ -143,9 +78,10 @@ fn assert_backup_is_restored(cluster: &mut Cluster) {
 fn assert_state_file_opens(name: &str) {
     let file = own(&format!("59907c1c-{name}"));
     std::fs::copy(kept(&format!("59907c1c/{name}")), &file).expect("the folder can be written");
-    assert_whole(&mut Cluster::Served(Server::with_state(&file)));
+    assert_whole(&mut Cluster::Served(&Server::with_state(&file), "any"));
     // The server was killed, and the file is now as this version writes it.
-    let mut cluster = Cluster::Served(Server::with_state(&file));
+    let server = Server::with_state(&file);
+    let mut cluster = Cluster::Served(&server, "any");
     assert_whole(&mut cluster);
     assert_backup_is_restored(&mut cluster);
 }
@@ -178,28 +114,11 @@ fn the_state_file_of_a_process_that_was_killed_opens_whole() {
 
 #[test]
 fn the_recording_opens_whole() {
-    let bytes = std::fs::read(kept("59907c1c/run.ringscope")).expect("it is there");
-    let mut recording = Recording::read(&bytes).expect("it is whole");
-    while !recording.go_on(&mut || true) {}
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
-    // It has a notice if this version's run differs in its details.
-    let _ = stage.show_recording(recording);
-    let mut session = Session::default();
-    session.begin(World::restore(&stage.world().snapshot()).expect("this version wrote it"));
-    let mut cluster = Cluster::Recorded(Box::new(session));
+    let mut cluster = Cluster::recorded("59907c1c/run.ringscope");
     assert_whole(&mut cluster);
 
     // A recording keeps its date. In a state file, the records of a stream are trimmed after a day.
-    let table = cluster.send("DescribeTable", &json!({"TableName": "Orders"}));
-    let arn = &table["Table"]["LatestStreamArn"];
-    let stream = cluster.send("DescribeStream", &json!({"StreamArn": arn}));
-    let mut records = Vec::new();
-    for shard in stream["StreamDescription"]["Shards"].as_array().expect("a list") {
-        let start = json!({"StreamArn": arn, "ShardId": shard["ShardId"], "ShardIteratorType": "TRIM_HORIZON"});
-        let iterator = cluster.send("GetShardIterator", &start);
-        let page = cluster.send("GetRecords", &iterator);
-        records.extend_from_slice(page["Records"].as_array().expect("a list"));
-    }
+    let records = cluster.records("Orders");
     let removed = records.iter().filter(|record| record["eventName"] == "REMOVE");
     let expired = removed.clone().filter(|record| record.get("userIdentity").is_some());
     assert_eq!((records.len(), removed.count(), expired.count()), (54, 3, 1));
