@@ -4,7 +4,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, digests, disclose, loadAirports, newest, openCommands, openLoaded, refused, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -94,7 +94,7 @@ test.long("a table's past can be previewed without changes, and a faulty deploym
   assert.deepEqual(page.complaints, []);
 });
 
-test("a backup outlives its table, and a deleted backup can be restored with Undo", async () => {
+test.main("a backup outlives its table, and a deleted backup can be restored with Undo", async () => {
   const page = await newPage(browser, { viewport: NARROW });
   await openLoaded(page);
   await story(page);
@@ -133,7 +133,7 @@ test("a backup outlives its table, and a deleted backup can be restored with Und
 });
 
 test.long("a restore continues while a node is down, and explains why it waits without a read quorum", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await story(page);
   await page.click("#pitr-before");
@@ -163,7 +163,7 @@ test.long("a restore continues while a node is down, and explains why it waits w
 });
 
 test("point-in-time recovery is unavailable for a table that keeps siblings, and can be switched off", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "table Carts id resolve=siblings");
   await showBackups(page);

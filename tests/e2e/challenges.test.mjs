@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before } from "node:test";
 import { openLoaded } from "./page.mjs";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
+import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -76,9 +76,13 @@ async function play(page, name, use = click) {
   await fix(page, name, use);
 }
 
+// A puzzle, and a game with a fix.
+const MAIN = ["find-the-replicas", "yesterdays-news"];
+
 for (const [at, name] of NAMES.entries()) {
-  (at % 7 === 0 ? test : test.long)(`${name} is played to three stars`, async () => {
-    const page = await newPage(browser);
+  const sized = at % 7 === 0 ? test : test.long;
+  (MAIN.includes(name) ? test.main : sized)(`${name} is played to three stars`, async () => {
+    const page = await sharedPage(browser);
     await open(page, `?challenge=${name}&speed=4`);
     await play(page, name);
     assert.deepEqual(page.complaints, []);
@@ -151,7 +155,7 @@ test("the attack on a fix can be watched, own settings are judged, and a shared 
 });
 
 test("a lecturer's file opens with its text as text, or its mistake is named", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?challenge=unknown");
   await page.getByText("There is no challenge “unknown”.").waitFor();
   const choose = (right, other) => {
@@ -166,7 +170,7 @@ test("a lecturer's file opens with its text as text, or its mistake is named", a
 });
 
 test("a dropped file opens, and the editor checks what it claims", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page, "");
   const text = file("yesterdays-news.md").replace("set: r=2 w=2", "set: w=2");
   const dataTransfer = await page.evaluateHandle((text) => {

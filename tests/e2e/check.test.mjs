@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, sharedPage, test } from "./support.mjs";
 import { openLoaded, says, show } from "./page.mjs";
 
 let browser;
@@ -35,7 +35,7 @@ link A C latency=20ms
 client3: get Airports SEA`;
 
 test("a run with one write is linearizable", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "events");
   await page.click("#check-run");
@@ -43,8 +43,8 @@ test("a run with one write is linearizable", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("a stale read is reported, and a click opens it", async () => {
-  const page = await newPage(browser);
+test.main("a stale read is reported, and a click opens it", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page, `?scenario=${encodeURIComponent(STALE)}`);
   await show(page, "events");
   await page.click("#check-run");

@@ -24,7 +24,7 @@ async function run(page, code) {
   await page.click("#code-run");
 }
 
-test("two writers race for a seat while a node crashes, and one of them has it", async () => {
+test.main("two writers race for a seat while a node crashes, and one of them has it", async () => {
   const page = await newPage(browser);
   const fetched = [];
   page.on("request", (request) => fetched.push(request.url()));

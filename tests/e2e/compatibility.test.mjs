@@ -90,7 +90,7 @@ async function course() {
 const mistakes = async (frame) =>
   (await frame.locator("body").innerText()).match(/\b(show|hide|theme|motion|lang|projector|speed|autoplay|panel|seed)=\w+/g) ?? [];
 
-test("<ring-scope> reads its attributes and sends its messages, and the page reads its URL parameters", async () => {
+test.main("<ring-scope> reads its attributes and sends its messages, and the page reads its URL parameters", async () => {
   const { page, receives, show, line } = await course();
   const cluster = { nodes: "7", n: "3", r: "1", w: "3", seed: "42" };
   const look = { show: "console,faults", hide: "trace", theme: "dark", motion: "reduce", lang: "de", projector: "true" };
@@ -116,7 +116,7 @@ test("<ring-scope> reads its attributes and sends its messages, and the page rea
   assert.match(await line("explode B"), /^Error: .*explode/);
 });
 
-test("a URL can set a scenario (as text or as a file), a seed, and a lecturer's own lesson", async () => {
+test.main("a URL can set a scenario (as text or as a file), a seed, and a lecturer's own lesson", async () => {
   const { receives, show, line, up } = await course();
   for (const scenario of [`${site}lecture.txt`, "cluster nodes=4 seed=9\nput T k '{\"n\":1}'\ncrash B"]) {
     await show({ scenario, speed: "max" });
@@ -145,7 +145,7 @@ test("a URL can set a scenario (as text or as a file), a seed, and a lecturer's 
   assert.deepEqual({ goal, goals, reached }, { goal: 1, goals: 1, reached: true });
 });
 
-test("links open the run that was shared", async () => {
+test.main("links open the run that was shared", async () => {
   const { show, line, up } = await course();
   const links = JSON.parse(await kept("links.json", "utf8"));
   for (const name of ["stale", "sample-data"]) {
@@ -157,7 +157,7 @@ test("links open the run that was shared", async () => {
   assert.match(await line("replicas Airports DEN"), /"visits":2/);
 });
 
-test("the AWS SDK sends requests to a cluster in the page through its handler", async () => {
+test.main("the AWS SDK sends requests to a cluster in the page through its handler", async () => {
   const { page, show } = await course();
   await show({ speed: "max" });
   const [city, error] = await page.evaluate(async () => {
@@ -174,7 +174,7 @@ test("the AWS SDK sends requests to a cluster in the page through its handler", 
   assert.deepEqual([city, error], ["Denver", "ResourceNotFoundException"]);
 });
 
-test("snapshots stored by an earlier version are listed and restored", async () => {
+test.main("snapshots stored by an earlier version are listed and restored", async () => {
   const page = await newPage(browser);
   const storage = JSON.parse(await kept("storage.json", "utf8"));
   await page.addInitScript((storage) => {
@@ -188,7 +188,7 @@ test("snapshots stored by an earlier version are listed and restored", async () 
   assert.deepEqual(page.complaints, []);
 });
 
-test("the JavaScript API has every member, and restores its snapshots", async () => {
+test.main("the JavaScript API has every member, and restores its snapshots", async () => {
   const page = await newPage(browser);
   const url = address("blank.html");
   await page.route(url, (route) => route.fulfill({ contentType: "text/html", body: "<title>blank</title>" }));
@@ -247,7 +247,7 @@ test("the JavaScript API has every member, and restores its snapshots", async ()
   assert.deepEqual(page.complaints, []);
 });
 
-test("the JavaScript API takes the settings of version 0.3.0", async () => {
+test.main("the JavaScript API takes the settings of version 0.3.0", async () => {
   const page = await newPage(browser);
   await page.goto(address("lecturers/"));
   const leases = { lease: "1s", margin: 2, ask_peers: "off", heartbeat: "100ms", log_entries: 8 };
@@ -265,9 +265,31 @@ test("the JavaScript API takes the settings of version 0.3.0", async () => {
   }
 });
 
-test("a link of version 0.3.0 opens two configurations side by side", async () => {
+test.main("a link of version 0.3.0 opens two configurations side by side", async () => {
   const page = await newPage(browser);
   await open(page, (await kept("0.3.0/sides.txt", "utf8")).trim());
   await page.locator("dialog[open]", { hasText: /Dynamo \(2007\).*DynamoDB \(2022\)/s }).waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
+test.main("links of commit 77c48607 show a solution, and two configurations side by side", async () => {
+  const [, , solution, sides] = JSON.parse(await kept("77c48607/page/links.json", "utf8"));
+  const page = await newPage(browser);
+  await open(page, solution.address);
+  await page.locator("#status", { hasText: solution.status }).waitFor();
+  await open(page, sides.address);
+  await page.locator("dialog[open]", { hasText: /r=1 w=1.*DynamoDB \(2022\)/s }).waitFor();
+  assert.deepEqual(await page.locator("dialog[open] option:checked").allTextContents(), ["Configuration 1", "Configuration 3"]);
+  assert.deepEqual(page.complaints, []);
+});
+
+test.main("homework that commit 77c48607 has stored keeps its points", async () => {
+  const page = await newPage(browser);
+  await page.route("**/assignment.json", async (route) => route.fulfill({ body: await kept("77c48607/homework/assignment.json") }));
+  const storage = JSON.parse(await kept("77c48607/homework/storage.json", "utf8"));
+  await open(page);
+  await page.evaluate((storage) => Object.assign(localStorage, storage), storage);
+  await open(page, "?assignment=assignment.json");
+  await page.locator("#homework-score", { hasText: "6 of 6 points" }).waitFor();
   assert.deepEqual(page.complaints, []);
 });

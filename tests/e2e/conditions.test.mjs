@@ -21,7 +21,7 @@ async function putIf(page, condition, fields, client = "0") {
   await put(page, fields);
 }
 
-test("conditional writes: only if the item is absent, and only if it is the version that was read last", async () => {
+test.main("conditional writes: only if the item is absent, and only if it is the version that was read last", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
   await putIf(page, "absent", { key: "XYZ", item: '{"city": "Nowhere"}' });

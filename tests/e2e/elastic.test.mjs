@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, countFrames, newest, node, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -22,8 +22,8 @@ async function outcome(page, pattern) {
   return page.locator(".elastic-outcome").textContent();
 }
 
-test("a node joins in stages and gets its share of the data, and another one leaves", async () => {
-  const page = await newPage(browser);
+test.main("a node joins in stages and gets its share of the data, and another one leaves", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "nodes");
   await page.click("#add-node");
@@ -66,7 +66,7 @@ test("a node joins in stages and gets its share of the data, and another one lea
 });
 
 test("a disabled action explains why beside its button", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "nodes");
   await page.getByText("Remove, replace and resize").click();

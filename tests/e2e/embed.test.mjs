@@ -54,7 +54,7 @@ const complaints = (page) => page.complaints.filter((complaint) => !complaint.en
 const command = (page, line) =>
   page.evaluate((line) => scope.command(line).catch(({ message }) => ({ refused: message })), line);
 
-test("only the host page can control the embedded cluster and receive its messages", async () => {
+test.main("only the host page can control the embedded cluster and receive its messages", async () => {
   const { page, frame } = await openLecture();
   assert.match(frame.url(), /\?embed=true&theme=dark$/);
   assert.equal((await command(page, "crash B")).outcome, "done");

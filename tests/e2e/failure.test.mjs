@@ -1,15 +1,16 @@
-// Failure and repair, as a user causes and watches them: crashes and suspicion, hints, network partitions,
-// stale replicas, siblings, pauses, lost disks, wrong clocks.
+// The forms and tables of failure and repair. What the page says about each fault is tested without a browser:
+// crates/page/src/cluster/tests.rs.
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 import {
   breakNode,
   command,
   inspect,
   countFrames,
   happened,
+  newest,
   node,
   openLoaded,
   owners,
@@ -29,12 +30,12 @@ after(() => browser?.close());
 afterEach(closePages);
 
 async function loaded(options) {
-  const page = await newPage(browser, options);
+  const page = await (options ? newPage(browser, options) : sharedPage(browser));
   await openLoaded(page);
   return page;
 }
 
-test("a crashed node is suspected once time passes, and trusted again when it is back", async () => {
+test.main("a crashed node is suspected once time passes, and trusted again when it is back", async () => {
   const page = await loaded();
   await breakNode(page, "crash", "C");
   assert.match(await node(page, "C"), /down/);
@@ -57,6 +58,8 @@ test("a write with a sloppy quorum leaves hints, which are delivered when their 
   const [, second, third] = await owners(page, "DEN");
   await show(page, "settings");
   await page.selectOption("#set-quorum", "sloppy");
+  await page.selectOption("#set-repair", "blocking");
+  assert.match(await newest(page), /repair=blocking/);
   await breakNode(page, "crash", second);
   await breakNode(page, "crash", third);
   await put(page, { item: '{"sloppy": true}', votes: "3" });
@@ -74,18 +77,7 @@ test("a write with a sloppy quorum leaves hints, which are delivered when their 
   assert.deepEqual(page.complaints, []);
 });
 
-test("in strict mode a hint is stored, but does not count as a vote", async () => {
-  const page = await loaded();
-  const [, second] = await owners(page, "DEN");
-  await breakNode(page, "crash", second);
-  await put(page, { item: '{"strict": true}', votes: "3" });
-  await says(page, /^Request failed after .*stores a hint for [A-E]\. Hints do not count/);
-  await put(page, { item: '{"strict": true}' });
-  await says(page, /^Write succeeded \(.*\)\. 2 of 2/);
-  assert.deepEqual(page.complaints, []);
-});
-
-test("a partition set in the form prevents a write quorum, and can be healed", async () => {
+test.main("a partition set in the form prevents a write quorum, and can be healed", async () => {
   const page = await loaded();
   const [, , third] = await owners(page, "DEN");
   await show(page, "faults");
@@ -177,24 +169,6 @@ test("a read detects a stale replica, and repairs it after the response", async 
   assert.deepEqual(page.complaints, []);
 });
 
-test("with blocking read repair the response waits for the repair", async () => {
-  const page = await loaded();
-  const [, second, third] = await owners(page, "DEN");
-  await command(page, "set handoff=off anti_entropy=off");
-  await show(page, "settings");
-  await page.selectOption("#set-repair", "blocking");
-  await breakNode(page, "crash", second);
-  await breakNode(page, "crash", third);
-  await put(page, { item: '{"fresh": true}', votes: "1" });
-  await says(page, /^Write succeeded/);
-  await rests(page);
-  await breakNode(page, "restart", second);
-  await breakNode(page, "restart", third);
-  await command(page, "get Airports DEN r=3");
-  await says(page, /^Read succeeded.* returned stale versions\. Read repair updated .* before the response, so that 2 replicas have this version/);
-  assert.deepEqual(page.complaints, []);
-});
-
 test("the shopping cart: two clients' writes are siblings until one has seen both", async () => {
   const page = await loaded();
   await command(page, "table Carts id resolve=siblings");
@@ -230,58 +204,31 @@ test("the shopping cart: two clients' writes are siblings until one has seen bot
   assert.deepEqual(page.complaints, []);
 });
 
-test("a paused node does not respond, and then processes the messages that waited", async () => {
+test("the form pauses a node, wipes its disk, sets its clock, and schedules a crash", async () => {
   const page = await loaded();
-  const [, second] = await owners(page, "DEN");
-  await breakNode(page, "pause", second);
-  assert.match(await node(page, second), /paused/);
-  await put(page, { item: '{"paused": true}', votes: "3" });
-  await says(page, /^Request failed after .*timed out with 2 of 3/);
-  await rests(page);
-  await breakNode(page, "resume", second);
-  assert.match(await node(page, second), /^Node [A-E], up,/);
-  await rests(page);
-  await put(page, { item: '{"paused": false}', votes: "3" });
-  await says(page, /^Write succeeded \(.*\)\. 3 of 3/);
-  assert.deepEqual(page.complaints, []);
-});
+  for (const [verb, state] of [
+    ["pause", /paused/],
+    ["resume", /^Node E, up,/],
+    ["wipe", /down, disk lost, 0 items/],
+    ["restart", /rebuilding after disk loss/],
+  ]) {
+    await breakNode(page, verb, "E");
+    assert.match(await node(page, "E"), state);
+  }
 
-test("a node with a wiped disk is rebuilt before it votes", async () => {
-  const page = await loaded();
-  await breakNode(page, "wipe", "B");
-  assert.match(await node(page, "B"), /down, disk lost, 0 items/);
-  await breakNode(page, "restart", "B");
-  assert.match(await node(page, "B"), /rebuilding after disk loss/);
-  await pass(page, "10s");
-  await pass(page, "10s");
-  await happened(page, /B has lost its disk: rebuilds/);
-  await happened(page, /B is rebuilt and votes again/);
-  assert.match(await node(page, "B"), /up, [1-9],?\d* items/);
-  assert.deepEqual(page.complaints, []);
-});
-
-test("a node's clock can be set wrong and corrected, and the page shows it", async () => {
-  const page = await loaded();
-  await show(page, "faults");
   await page.selectOption("#fault-node", "D");
   await page.fill("#fault-skew", "-5s");
   await page.click("#fault-clock");
   assert.match(await node(page, "D"), /clock: 5s behind/);
-  assert.match(await page.locator(".ring .chip").first().textContent(), /5\ss/);
-  await page.locator("#in-force .end").click();
+  assert.equal(await page.locator(".ring .chip", { hasText: /5\ss/ }).count(), 1);
+  await page.locator("#in-force li", { hasText: "clock" }).locator(".end").click();
   assert.doesNotMatch(await node(page, "D"), /clock/);
   await page.fill("#fault-skew", "soon");
   await page.click("#fault-clock");
   await problem(page, /not a duration/);
-  assert.deepEqual(page.complaints, []);
-});
 
-test("a fault can be scheduled, and is announced when it begins", async () => {
-  const page = await loaded();
-  await show(page, "faults");
   await page.selectOption("#fault-after", "5s");
-  await page.selectOption("#fault-node", "B");
-  await page.click("#fault-crash");
+  await breakNode(page, "crash", "B");
   await rests(page);
   assert.match(await page.locator("#scheduled").textContent(), /crash B/);
   assert.match(await node(page, "B"), /up/);
@@ -291,7 +238,7 @@ test("a fault can be scheduled, and is announced when it begins", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("after all these tests no animation frame is requested while only background work happens", async () => {
+test("no animation frame is requested while only background work happens", async () => {
   const page = await newPage(browser);
   const requested = await countFrames(page);
   await openLoaded(page);

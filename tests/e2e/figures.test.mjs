@@ -43,7 +43,7 @@ async function useFirstExample(within) {
   assert.deepEqual([page.frames().length, page.complaints], [1, []]);
 }
 
-test("the manual's figure follows its controls", () => useFirstExample(browser));
+test.main("the manual's figure follows its controls", () => useFirstExample(browser));
 
 test.long("so it does in Firefox", async () => {
   const firefox = await launchFirefox();

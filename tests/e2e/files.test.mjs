@@ -9,7 +9,7 @@ import { after, afterEach, before } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import axe from "axe-core";
 import { command, digests, loadAirports, newest, openDialog, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
+import { closePages, launch, launchFirefox, newPage, open, sharedPage, test } from "./support.mjs";
 
 let browser;
 let folder;
@@ -90,8 +90,8 @@ test.long("a table is exported compressed, and imported again under another name
   assert.deepEqual(page.complaints, []);
 });
 
-test("losses in a CSV export are listed before the file is saved", async () => {
-  const page = await newPage(browser);
+test.main("losses in a CSV export are listed before the file is saved", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await openDialog(page, "export");
   await page.selectOption("#save-format", "csv");
@@ -104,7 +104,7 @@ test("losses in a CSV export are listed before the file is saved", async () => {
 });
 
 test("rejected rows are listed with their lines, and the others are imported", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const csv = "id,n,name\na,1,x\nb,two,y\nc\nd,4,\"say \"\"hi\"\"\"\n";
   await choose(page, "Things.csv", csv);
@@ -137,7 +137,7 @@ test("rejected rows are listed with their lines, and the others are imported", a
 });
 
 test("a file's format is recognised, and can be corrected", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const bytes = Buffer.from("Prices\n\nid;caf\u00e9;price\na;x;1,5\na;y;2,25\n", "latin1");
   await choose(page, "prices.csv.txt", bytes);
@@ -162,7 +162,7 @@ test("a file's format is recognised, and can be corrected", async () => {
 });
 
 test("the data files of an export become one table", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await openDialog(page, "import");
   const file = (name, text) => ({ name, mimeType: "", buffer: Buffer.from(text) });
@@ -179,8 +179,8 @@ test("the data files of an export become one table", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("files are dropped: a table, a scenario, a snapshot", async () => {
-  const page = await newPage(browser);
+test.main("files are dropped: a table, a scenario, a snapshot", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await drop(page, "Dropped.jsonl", '{"id":"a","n":1}\n{"id":"b","n":2}\n');
   await page.waitForSelector("#import-form");
@@ -217,7 +217,7 @@ function fakeSdk(at) {
 }
 
 test("a long script shows its progress, and can be cancelled", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   await openDialog(page, "import");
   const lines = Array.from({ length: 20_000 }, (_, at) => `put Numbers n${at} '{"at":${at}}'`).join("\n");
@@ -309,7 +309,7 @@ for (const [name, where] of [["with a worker", "worker"], ["where workers are de
 }
 
 test("a cancelled import keeps the items so far, and reports their number", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const { path } = largeFile("Half.json.gz", 12);
   await openDialog(page, "import");

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, openLoaded, says, show } from "./page.mjs";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
+import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -15,8 +15,8 @@ afterEach(closePages);
 const text = async (page, id) => (await page.locator(`#${id}`).textContent()).replaceAll("\u00a0", " ");
 const settings = (page) => page.locator("#cluster-chip > summary").textContent();
 
-test("the search finds a stale read with the settings of the user's cluster, and the user can return to it", async () => {
-  const page = await newPage(browser);
+test.main("the search finds a stale read with the settings of the user's cluster, and the user can return to it", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page, "?nodes=6&r=1&w=1");
   await command(page, `put Airports SEA '{"mine":true}'`);
   await show(page, "find");
@@ -41,7 +41,7 @@ test("the search finds a stale read with the settings of the user's cluster, and
 });
 
 test.long("a search without a result lists the runs searched, and the settings with which the anomaly is possible", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page, "#panel=find-stale-read");
   await page.click("#find-run");
   await page.locator("#find-tried").waitFor();
@@ -57,7 +57,7 @@ test.long("a search without a result lists the runs searched, and the settings w
 });
 
 test.long("with overlapping quorums, late messages make a client read an older version, and the advice is checked", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page, "#panel=find-older-read");
   await page.click("#find-run");
   await page.locator("#find-incident").waitFor({ timeout: 120_000 });
@@ -68,7 +68,7 @@ test.long("with overlapping quorums, late messages make a client read an older v
 });
 
 test("the page stays smooth during a search, which can be cancelled", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page, "#panel=find-stale-read");
   await page.click("#find-run");
   await page.getByText(/^Runs searched: \d,?\d+ of 20,000$/).waitFor();
@@ -98,7 +98,7 @@ test("without workers, the page searches between its frames", async () => {
 });
 
 test("a lesson about a failure ends with a search with the settings of the user's cluster", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?lesson=10-clock-skew");
   await page.locator("#lesson-title").waitFor();
   assert.match(await settings(page), /^3 nodes/);

@@ -95,7 +95,7 @@ async function winChallenge(page) {
   await page.click("#all-challenges");
 }
 
-test("a lecturer writes a lesson with a table and a formula, and assigns it with a challenge", async () => {
+test.main("a lecturer writes a lesson with a table and a formula, and assigns it with a challenge", async () => {
   const page = await visit("ringscope/");
   await page.click("#write-lesson");
   await page.waitForSelector("#dialog .prism-code-editor");
@@ -122,7 +122,7 @@ test("the command line makes the same files", async () => {
   assert.match(ringscope("assign", "no-eggs", ...options).stderr, /no-eggs: there is no such/);
 });
 
-test("Ada drops the assignment onto the page, and solves all of it", async () => {
+test.main("Ada drops the assignment onto the page, and solves all of it", async () => {
   const page = await visit("ringscope/");
   await drop(page, ["week.json"]);
   await begin(page, "Ada");

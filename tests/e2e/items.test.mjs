@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { chooseSpeed, command, digests, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -13,7 +13,7 @@ after(() => browser?.close());
 afterEach(closePages);
 
 async function opened(options) {
-  const page = await newPage(browser, options);
+  const page = await (options ? newPage(browser, options) : sharedPage(browser));
   await openLoaded(page);
   await chooseSpeed(page, "max");
   await show(page, "item");
@@ -61,7 +61,7 @@ test.long("3,376 items are searched and paged without a change of the run", asyn
   assert.deepEqual(page.complaints, []);
 });
 
-test("a replica that missed a write is marked until it is repaired, and again in the past", async () => {
+test.main("a replica that missed a write is marked until it is repaired, and again in the past", async () => {
   const page = await opened();
   const [, , third] = await owners(page, "DEN");
   await run(page, `crash ${third}`, `put Airports DEN '{"city": "<b>Mile High</b>"}'`, "mark differs");

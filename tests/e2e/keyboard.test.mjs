@@ -43,7 +43,7 @@ async function panel(page, name) {
   await reach(page, `#tab-${name}`, "ArrowRight");
 }
 
-test("put, crash, get, restart and snapshot by keyboard alone", async () => {
+test.main("put, crash, get, restart and snapshot by keyboard alone", async () => {
   const page = await newPage(browser);
   await open(page);
   await says(page, /^Write succeeded/);

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { PLACES, command, openCommands, show } from "./page.mjs";
-import { NARROW, WIDE, address, closePages, launch, newPage, open, ready, test } from "./support.mjs";
+import { NARROW, WIDE, address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -15,8 +15,8 @@ afterEach(closePages);
 const language = (page) => page.evaluate(() => document.documentElement.lang);
 const tabs = (page) => page.locator(".places [role=tab]").allTextContents();
 
-test("choosing a language keeps the run, and the next visit uses the same language", async () => {
-  const page = await newPage(browser);
+test.main("choosing a language keeps the run, and the next visit uses the same language", async () => {
+  const page = await sharedPage(browser);
   await open(page);
   await command(page, "mark 'before the change'");
   await page.click("#more > summary");
@@ -48,7 +48,7 @@ test("by default the page uses the browser's language, even before the engine ha
 });
 
 test("every text of the page is in the catalogues", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?lang=ar-XB");
   await command(page, "crash B");
   await command(page, "put Airports SEA '{\"runways\":3}'");

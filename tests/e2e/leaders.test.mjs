@@ -12,7 +12,7 @@ before(async () => {
 after(() => browser.close());
 afterEach(closePages);
 
-test("the cluster chip creates a cluster with leaders, whose log shows a write", async () => {
+test.main("the cluster chip creates a cluster with leaders, whose log shows a write", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
   await chooseSpeed(page, "max");

@@ -5,7 +5,7 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
 import { chooseSpeed, doStep, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, open, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -49,8 +49,8 @@ put Sets a '{}'
 \`\`\`
 `;
 
-test("a student predicts, tries, reaches the goals, and opens the event that reached one", async () => {
-  const page = await newPage(browser);
+test.main("a student predicts, tries, reaches the goals, and opens the event that reached one", async () => {
+  const page = await sharedPage(browser);
   await open(page);
   await show(page, "lessons");
   await page.locator(".lesson-list button").nth(4).click();
@@ -116,7 +116,7 @@ test("a student predicts, tries, reaches the goals, and opens the event that rea
 });
 
 test("watching a solution does not count as reaching the goals", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?lesson=04-overlap");
   await page.click("#lesson-options summary");
   await page.click("#show-solution");
@@ -174,7 +174,7 @@ test("errors in a lesson name the file and line, and a failed download says what
 });
 
 test("the lesson editor reports errors at once", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   await show(page, "lessons");
   await page.click("#write-lesson");
@@ -219,7 +219,7 @@ test("the lesson editor reports errors at once", async () => {
 });
 
 test("references in a lesson highlight a replica on the ring", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?lesson=03-replication");
   await until(page, "#question-1");
   await page.locator("#question-1 label").nth(1).click();
@@ -304,7 +304,7 @@ for (const viewport of [{ width: 1280, height: 720 }, NARROW]) {
 }
 
 test("the focus stays in Learn when the button that was pressed disappears", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   const press = async (selector, next) => {
     await page.locator(selector).focus();
@@ -336,7 +336,7 @@ test("the focus stays in Learn when the button that was pressed disappears", asy
 });
 
 test("an unknown lesson offers the lessons as links, by their titles", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?lesson=nope&theme=dark");
   assert.match(await text(page, "#lesson-problem"), /Lesson not found\.$/);
   const links = page.locator("#lesson-links a");
@@ -348,7 +348,7 @@ test("an unknown lesson offers the lessons as links, by their titles", async () 
 });
 
 test("if the storage is full, the editor says so, keeps the draft, and offers it as a file", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   await page.click("#write-lesson");
   await page.waitForSelector("#lesson-editor .prism-code-editor");

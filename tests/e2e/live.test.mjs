@@ -78,7 +78,7 @@ async function watch() {
   return page;
 }
 
-test("an application's requests appear on the ring, and a failed one can be shared", async () => {
+test.main("an application's requests appear on the ring, and a failed one can be shared", async () => {
   const page = await watch();
   await page.locator("#endpoint", { hasText: `AWS_ENDPOINT_URL=${server.endpoint}` }).waitFor();
 

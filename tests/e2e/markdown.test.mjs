@@ -14,7 +14,7 @@ after(() => Promise.all([browser?.close(), site?.close()]));
 
 const UNSAFE = '<img src=x onerror="alert(1)"> [a](javascript:alert(1)) ![b](file:///c)';
 
-test("formulas, tables, images, quotes and code show as written, and HTML as text", async () => {
+test.main("formulas, tables, images, quotes and code show as written, and HTML as text", async () => {
   const lesson = readFileSync(new URL("markdown-lesson.md", import.meta.url), "utf8");
   await site.add("cap.md", lesson.replace("```setup", () => `${UNSAFE} $\\nothing$\n\n\`\`\`python\n# a\n\nb = 1\n\`\`\`\n\n\`\`\`setup`));
   await site.add("triangle.svg", '<svg xmlns="http://www.w3.org/2000/svg" width="90" height="60"/>');

@@ -3,7 +3,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 import { command, digests, openLoaded, problem, put, refused, show } from "./page.mjs";
 
 let browser;
@@ -14,7 +14,7 @@ after(() => browser?.close());
 afterEach(closePages);
 
 test("invalid input is reported beside its field, and stays there", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const before = (await digests(page)).state;
   const cases = [
@@ -63,7 +63,7 @@ test("invalid input is reported beside its field, and stays there", async () => 
 });
 
 test("if the page crashes, it says so and offers the session log", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "crash B");
   await page.evaluate(() => {
@@ -111,7 +111,7 @@ test("if the sample data cannot be fetched, the page says so, and the user can t
 });
 
 test("a question in an error message gets no full stop after it", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page, "?scenario=carsh%20B");
   assert.match(await page.textContent("#address-mistakes"), /Did you mean crash\? The commands/);
 });

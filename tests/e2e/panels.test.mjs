@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { openPaused } from "./moments.mjs";
 import { command, inspect, openLoaded, owners, put, rests, says, show } from "./page.mjs";
-import { NARROW, address, closePages, launch, newPage, open, ready, test } from "./support.mjs";
+import { NARROW, address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -21,7 +21,7 @@ const chooses = (page, name) =>
 const inspector = (page) => page.locator("#inspector");
 
 test("the URL shows, hides and opens tabs, and is updated with them", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?show=console,faults,charts&hide=charts#panel=faults");
   assert.deepEqual(await places(page), ["Data", "Cluster"]);
   assert.deepEqual(await chosen(page), ["Cluster"], "a single tab has no tab list");
@@ -38,7 +38,7 @@ test("the URL shows, hides and opens tabs, and is updated with them", async () =
 });
 
 test("every panel name in a URL opens its panel", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   const contents = {
     trace: ".timeline",
     console: "#item",
@@ -66,7 +66,7 @@ test("every panel name in a URL opens its panel", async () => {
 });
 
 test("invalid URL parameters are named and ignored", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?show=consol&theme=blue#panel=nope");
   assert.equal((await places(page)).length, 5);
   const mistakes = await page.locator("#address-mistakes").textContent();
@@ -87,7 +87,7 @@ test("the theme in the URL takes precedence over the system's", async () => {
 });
 
 test("the tabs are one tab stop, and arrow keys, Home and End move between them", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   await show(page, "item");
   assert.deepEqual(await tabs(page), ["Items", "Query", "SDK code", "Tables"]);
@@ -104,7 +104,7 @@ test("the tabs are one tab stop, and arrow keys, Home and End move between them"
 });
 
 test("switching panels keeps what was typed", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   await show(page, "item");
   await page.fill("#key", "JFK");
@@ -126,7 +126,7 @@ test("a narrow page shows either the ring or the timeline", async () => {
 });
 
 test("projector mode shows only the picture, until Escape", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "item");
   await page.fill("#key", "p");
@@ -153,8 +153,8 @@ test("in a frame there is no header, and its menu is in the playback row", async
   for (const [needed, given] of heights) assert.ok(needed <= given + 1, `${needed} > ${given}`);
 });
 
-test("the inspector links a node to an item, its replicas, its request and its messages", async () => {
-  const page = await newPage(browser);
+test.main("the inspector links a node to an item, its replicas, its request and its messages", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const [first] = await owners(page, "JFK");
   await page.locator(`.ring [aria-label^="Node ${first},"]`).click();
@@ -190,7 +190,7 @@ test("a message in flight can be opened in the inspector", async () => {
 });
 
 test("the suggested steps run, and the third one causes a stale read", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await page.getByRole("button", { name: "Cause a stale read" }).click();
   await says(page, /^Read succeeded \(.*\)\. Response from /);
@@ -203,7 +203,7 @@ test("the suggested steps run, and the third one causes a stale read", async () 
 });
 
 test("charts follow the run, and can be reset", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "results");
   const done = (column) => page.locator("#latency tbody tr").first().locator("td").nth(column).textContent();
@@ -220,7 +220,7 @@ test("charts follow the run, and can be reset", async () => {
 });
 
 test("popovers close by Escape and by a click outside, and each panel opens at its top", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   const list = page.locator("#more");
   for (const close of [() => page.keyboard.press("Escape"), () => page.click("h1")]) {

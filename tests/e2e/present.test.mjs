@@ -29,7 +29,7 @@ async function assertLegible(page) {
   assert.deepEqual(small, []);
 }
 
-test("one key leads through a lesson: its answers, its commands and its steps", async () => {
+test.main("one key leads through a lesson: its answers, its commands and its steps", async () => {
   const page = await projector();
   await open(page, "?lesson=05-stale-read");
   await page.locator(".answer").first().click();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, test } from "./support.mjs";
+import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 import { pauseWhen } from "./moments.mjs";
 import { command, newest, openDialog, openLoaded, put, says, show } from "./page.mjs";
 
@@ -16,7 +16,7 @@ afterEach(closePages);
 
 /** Returns a page with a paused write that has one of its votes. */
 async function standing(options) {
-  const page = await newPage(browser, options);
+  const page = await (options ? newPage(browser, options) : sharedPage(browser));
   await openLoaded(page);
   await page.selectOption("#speed", "¼×");
   await pauseWhen(page, /acknowledged by 1 of 2/, () => put(page, { item: '{"city": "Denver"}' }));
@@ -77,7 +77,7 @@ test("by keyboard, m opens a message and Escape closes it", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("dragging a line across the ring partitions the network; Escape and a short line do not", async () => {
+test.main("dragging a line across the ring partitions the network; Escape and a short line do not", async () => {
   const page = await standing();
   const { x, y, width, height } = await page.locator(".ring").boundingBox();
   const place = ([right, down]) => [x + width * right, y + height * down];

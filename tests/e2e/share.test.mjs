@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
-import { address, closePages, launch, newPage, open, ready, test } from "./support.mjs";
+import { address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
 import { command, digests, openDialog, openLoaded, put, rests, says, show } from "./page.mjs";
 
 let browser;
@@ -30,8 +30,8 @@ async function follow(link) {
   return page;
 }
 
-test("a link opens the same run at the same time, with its airports and its past", async () => {
-  const page = await newPage(browser);
+test.main("a link opens the same run at the same time, with its airports and its past", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "crash B");
   await put(page, { key: "SEA", item: '{"price": 12}' });
@@ -48,7 +48,7 @@ test("a link opens the same run at the same time, with its airports and its past
   const other = await follow(link);
   assert.equal(await clock(other), at);
   assert.deepEqual(await digests(other), there);
-  assert.equal(await other.locator("#address-mistakes").count(), 0);
+  assert.equal(await other.locator("#address-mistakes, .note").count(), 0);
   assert.equal(await other.getAttribute("#play", "aria-label"), "Play");
   await show(other, "events");
   await other.click("#undo");
@@ -69,14 +69,6 @@ test("a link of an earlier version opens with a remark, and without a warning or
   assert.deepEqual(page.complaints, []);
 });
 
-test("a link with a digest of its results opens without a remark or a warning", async () => {
-  for (const { name, fragment } of JSON.parse(await readFile(new URL("../compatibility/link-4/links.json", import.meta.url)))) {
-    const page = await follow(address(`#${fragment}`));
-    assert.equal(await page.locator(".note").count(), 0, name);
-    assert.deepEqual(page.complaints, []);
-  }
-});
-
 test("a damaged link is reported, and the page works as without a link", async () => {
   const page = await follow(address("#run=AQIDBAUGBwgJ"));
   assert.match(await mistakes(page), /could not be opened.*the link is incomplete or damaged/);
@@ -86,7 +78,7 @@ test("a damaged link is reported, and the page works as without a link", async (
 });
 
 test("the options for sharing are in the link, the frame and the element", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page, "?nodes=4&n=4&r=1&w=4&seed=5&autoplay=false");
   assert.match(await page.locator("#cluster-chip > summary").textContent(), /4 nodes.*N 4.*R 1.*W 4/);
   await openDialog(page, "share");
@@ -122,7 +114,7 @@ test("a URL can contain a scenario, and invalid parameters are named and ignored
 });
 
 test("a tab's run continues after a reload, unless the URL asks for something else", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "crash B");
   await put(page, { key: "SEA", item: '{"price": 12}' });
@@ -153,7 +145,7 @@ test("a tab's run continues after a reload, unless the URL asks for something el
 });
 
 test("the dialog's tabs stay in place while its contents change", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await open(page);
   const tops = [];
   for (const [tab, content] of [["share", "#share-link"], ["import", "#choose-file"], ["export", "#save-table"]]) {

@@ -12,7 +12,7 @@ before(async () => {
 after(() => browser?.close());
 afterEach(closePages);
 
-test("the page loads without errors", async () => {
+test.main("the page loads without errors", async () => {
   const page = await newPage(browser);
   await open(page);
   assert.match(await page.title(), /Ringscope/);
@@ -20,7 +20,7 @@ test("the page loads without errors", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("the sample data is served with the page", async () => {
+test.main("the sample data is served with the page", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await open(page);
   const airports = await page.evaluate(async () => (await fetch("data/airports.json")).json());

@@ -1,10 +1,11 @@
 // Snapshots: taken, distinguished, restored and undone; on a schedule; in two tabs at once; and with a
-// storage that is really full, really denied, or damaged.
+// storage that is really full, really denied, or damaged. The stores are tested without a browser in
+// crates/page/src/history/snapshots/tests.rs, and damaged files in tests/native/snapshots/damage.rs.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { after, afterEach, before } from "node:test";
-import { address, closePages, launch, launchWithoutStorage, newPage, ready, test } from "./support.mjs";
+import { address, closePages, launch, launchWithoutStorage, newPage, ready, sharedPage, test } from "./support.mjs";
 import { command, digests, newest, loadAirports, openLoaded, put, refused, rests, says, show } from "./page.mjs";
 
 let browser;
@@ -16,8 +17,9 @@ afterEach(closePages);
 
 const QUOTA = 5 * 2 ** 20;
 
+/** With options, also empty ones, the page is the test's own. */
 async function loaded(options) {
-  const page = await newPage(browser, options);
+  const page = await (options ? newPage(browser, options) : sharedPage(browser));
   await openLoaded(page);
   return page;
 }
@@ -82,7 +84,7 @@ function fill(page, leave = 0) {
 const keys = (page, prefix) =>
   page.evaluate((prefix) => Object.keys(localStorage).filter((key) => key.startsWith(prefix)), prefix);
 
-test("snapshot, reload, restore: the digests are equal, and the run continues", async () => {
+test.main("snapshot, reload, restore: the digests are equal, and the run continues", async () => {
   const page = await loaded();
   await show(page, "snapshots");
   assert.match(await page.locator("#no-snapshots").textContent(), /No snapshots yet/);
@@ -104,10 +106,11 @@ test("snapshot, reload, restore: the digests are equal, and the run continues", 
   assert.deepEqual(page.complaints, []);
 });
 
-test("two snapshots have different thumbnails", async () => {
+test("snapshots have thumbnails and facts, and their digest only as a tooltip", async () => {
   const page = await loaded();
   await take(page, "all is well");
   await command(page, "crash C");
+  const { state } = await digests(page);
   await take(page, "C is down");
   await lists(page, ["C is down", "all is well"]);
   const rows = page.locator(".snapshots li");
@@ -120,10 +123,14 @@ test("two snapshots have different thumbnails", async () => {
   assert.equal(await picture(0), "5 nodes, C down");
   assert.equal(await picture(1), "5 nodes");
   assert.equal(await rows.first().locator(".is-down").count(), 1);
+  assert.equal(await rows.first().locator(".about").getAttribute("title"), `state ${state}`);
+  await restore(page, "C is down");
+  await page.getByText("The state is identical.").waitFor();
+  assert.ok(!(await page.textContent("#panels")).includes(state.slice(0, 8)));
 });
 
 test("restoring a snapshot cancels the loading of sample data", async () => {
-  const page = await loaded();
+  const page = await loaded({});
   const kept = await digests(page);
   await command(page, "snapshot kept");
   let deliver;
@@ -308,7 +315,7 @@ test("a schedule pauses when the storage is full, and says so once", async () =>
 });
 
 test("two tabs do not lose each other's snapshots", async () => {
-  const one = await loaded();
+  const one = await loaded({});
   const other = await one.context().newPage();
   other.setDefaultTimeout(120_000);
   await openLoaded(other);
@@ -366,66 +373,19 @@ test("a snapshot that another tab has deleted is reported, and nothing else is l
   assert.deepEqual(await digests(page), before);
 });
 
-test("a lost index is rebuilt, and foreign data is named and left alone", async () => {
+test("a damaged file and a damaged stored snapshot are refused, and foreign data is named", async () => {
   const page = await loaded();
   const before = await digests(page);
+  await page.evaluate(() => localStorage.setItem("ringscope/snapshot/letter", "to grandmother"));
   await take(page, "whole");
-  await page.evaluate(() => {
-    for (const key of Object.keys(localStorage)) {
-      if (key.startsWith("ringscope/index/")) localStorage.setItem(key, "scribble");
-    }
-    localStorage.setItem("ringscope/snapshot/letter", "to grandmother");
-  });
-  await page.reload();
-  await openLoaded(page);
-  await show(page, "snapshots");
-  await lists(page, ["whole"]);
   assert.match(await page.locator("#storage-strangers").textContent(), /ringscope\/snapshot\/letter/);
+  await page.setInputFiles("#import", { name: "odd.ringscope", mimeType: "", buffer: Buffer.from("a letter") });
+  await page.locator("#snapshot-problem", { hasText: "not a Ringscope snapshot" }).waitFor();
+  const key = (await keys(page, "ringscope/snapshot/")).find((key) => !key.endsWith("letter"));
+  await page.evaluate((key) => localStorage.setItem(key, localStorage.getItem(key).slice(0, 2000)), key);
   await restore(page, "whole");
-  assert.deepEqual(await digests(page), before);
-  assert.equal(
-    await page.evaluate(() => localStorage.getItem("ringscope/snapshot/letter")),
-    "to grandmother",
-  );
-});
-
-test("damaged snapshots are refused, from a file and from the storage", async () => {
-  const page = await loaded();
-  const before = await digests(page);
-  await take(page, "whole");
-  const [download] = await Promise.all([page.waitForEvent("download"), page.click(".snapshots .export")]);
-  const whole = await readFile(await download.path());
-  const flipped = Buffer.from(whole);
-  flipped[Math.floor(flipped.length / 2)] ^= 1;
-  for (const [buffer, pattern] of [
-    [Buffer.from("a letter to grandmother"), /not a Ringscope snapshot/],
-    [Buffer.alloc(0), /not a Ringscope snapshot/],
-    [whole.subarray(0, 1000), /checksum|shorter|missing|damaged/],
-    [flipped, /checksum|damaged/],
-    [Buffer.concat([whole.subarray(0, 8), Buffer.from([9]), whole.subarray(9)]), /version 9/],
-  ]) {
-    await page.setInputFiles("#import", { name: "odd.ringscope", mimeType: "", buffer });
-    await page.waitForFunction(
-      (source) => new RegExp(source).test(document.getElementById("snapshot-problem").textContent),
-      pattern.source,
-    );
-  }
-  for (const change of ["cut", "replaced", "emptied"]) {
-    await page.evaluate((change) => {
-      const key = Object.keys(localStorage).find((key) => key.startsWith("ringscope/snapshot/"));
-      window.whole ??= localStorage.getItem(key);
-      const { whole } = window;
-      const changed = {
-        cut: whole.slice(0, 2000),
-        replaced: `${whole.slice(0, 2000)}\u3001\u3002${whole.slice(2002)}`,
-        emptied: "AAAA",
-      };
-      localStorage.setItem(key, changed[change]);
-    }, change);
-    await page.click(".snapshots .restore");
-    await refused(page, "snapshot-problem", /damaged|not a Ringscope snapshot/);
-    assert.equal(await page.locator(".snapshots li").count(), 1);
-  }
+  await refused(page, "snapshot-problem", /damaged/);
+  await lists(page, ["whole"]);
   assert.deepEqual(await digests(page), before);
   assert.deepEqual(page.complaints, []);
 });
@@ -510,16 +470,4 @@ test("snapshots work by keyboard, and a schedule can be set by a command", async
   assert.match(await newest(page), /every 10s, the newest 5 are kept/);
   await command(page, "snapshots off");
   assert.deepEqual(page.complaints, []);
-});
-
-test("a snapshot's digest is shown only as a tooltip", async () => {
-  const page = await newPage(browser);
-  await openLoaded(page);
-  const { state } = await digests(page);
-  await command(page, "snapshot kept");
-  await show(page, "snapshots");
-  assert.equal(await page.getAttribute(".snapshots .about", "title"), `state ${state}`);
-  await page.click(".snapshots .restore");
-  await page.getByText("The state is identical.").waitFor();
-  assert.ok(!(await page.textContent("#panels")).includes(state.slice(0, 8)));
 });

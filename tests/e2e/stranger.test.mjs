@@ -28,7 +28,7 @@ function watch() {
   addEventListener("scroll", tell, true);
 }
 
-test("a new user writes, crashes a node, repairs it, goes back in time, branches, and restores", async (t) => {
+test.main("a new user writes, crashes a node, repairs it, goes back in time, branches, and restores", async (t) => {
   const page = await newPage(browser, { viewport: { width: 1280, height: 720 } });
   await page.addInitScript(watch);
   await openLoaded(page);

@@ -3,7 +3,12 @@
 //
 // `cargo xtask` sets RINGSCOPE_URL (a served build, ending in a slash), RINGSCOPE_DIST (its folder), and the
 // paths of the browsers: CHROMIUM, CHROMIUM_SHELL (its headless shell) and FIREFOX. With RINGSCOPE_SLOW, the
-// parts of the page arrive late.
+// parts of the page arrive late. RINGSCOPE_SIZES lists the sizes of the tests to run:
+//
+//   size        written as   runs
+//   main        test.main    in `cargo xtask test`, on the page of `play`, and again on the published page
+//   published   test         in `cargo xtask test --published`
+//   long        test.long    in `cargo xtask test --long`
 
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
 import { tmpdir } from "node:os";
@@ -18,12 +23,18 @@ export const NARROW = { width: 390, height: 844 };
 // Time after which anything counts as hung, in milliseconds; generous, because machines are slow at times.
 export const PATIENCE = 120_000;
 
-/** A test that fails if its page hangs. A script inside such a page never returns, and Node would wait forever. */
-export const test = (name, run) => nodeTest(name, { timeout: 5 * PATIENCE }, run);
+const SIZES = (process.env.RINGSCOPE_SIZES ?? "main,published").split(",");
 
-/** A test that takes too long for each push. It runs with RINGSCOPE_LONG. */
-test.long = (name, run) =>
-  process.env.RINGSCOPE_LONG ? test(`${name} [long]`, run) : nodeTest(name, { skip: "in the step e2e-long" });
+/** Such a test fails if its page hangs. A script inside that page never returns, and Node would wait forever. */
+const ofSize = (size) => (name, run) => SIZES.includes(size) && nodeTest(name, { timeout: 5 * PATIENCE }, run);
+
+export const test = ofSize("published");
+
+/** The main way through a feature. It may need neither parts, a service worker, nor another browser than Chromium. */
+test.main = ofSize("main");
+
+/** A test that takes too long for each push. */
+test.long = ofSize("long");
 
 // Headless, as root, in a container, without background traffic of the browser.
 const FLAGS = [
@@ -38,6 +49,9 @@ const FLAGS = [
 
 // The contexts of the open pages.
 const contexts = [];
+
+// The page that the tests of a file use one after the other.
+let shared;
 
 export function fromXtask(name) {
   const value = process.env[name];
@@ -54,7 +68,7 @@ export function address(rest = "") {
 
 /** Launches Chromium with a fresh, empty profile. `CHROMIUM` is the full browser, which loads lazy frames late. */
 export async function launch(program = "CHROMIUM_SHELL") {
-  const executablePath = fromXtask(program);
+  const executablePath = process.env[program] ?? fromXtask("CHROMIUM");
   return closing(await chromium.launch({ executablePath, headless: true, args: FLAGS, timeout: PATIENCE }));
 }
 
@@ -150,8 +164,35 @@ export async function newPage(browser, { home = address(), sample, ...options } 
   return page;
 }
 
+/**
+ * Returns the page that the tests of a file share, empty and without stored data. It keeps its process, and so opens
+ * faster than a new one. A test that changes it, by a route, a listener, an initial script or its size, needs `newPage`.
+ */
+export async function sharedPage(browser) {
+  if (!shared) {
+    shared = await newPage(browser);
+    contexts.pop();
+  }
+  shared.complaints.length = 0;
+  return shared;
+}
+
+/** Leaves the shared page for a file of the same origin, and removes what the page has stored until then. */
+async function emptySharedPage() {
+  await shared.goto(address("icon.svg"));
+  await shared.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
+  await shared.mouse.move(0, 0);
+}
+
 /** Closes the pages of a test, because their motion would slow down the tests that follow. */
 export async function closePages() {
+  // If the shared page hangs or has crashed, the next test gets another one.
+  if (shared) {
+    await emptySharedPage().catch(() => {
+      contexts.push(shared.context());
+      shared = undefined;
+    });
+  }
   // Some are closed already, with their browser.
   await Promise.all(contexts.splice(0).map((context) => context.close().catch(() => {})));
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, indexed, loadAirports, newest, openLoaded, owners, pass, refused, rests, says, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -98,8 +98,8 @@ test("form, request and command agree, and an edited request is sent as edited",
   assert.deepEqual(page.complaints, []);
 });
 
-test("a table with two indexes: put, query them while a node is down, update on a condition, expire, delete", async () => {
-  const page = await newPage(browser);
+test.main("a table with two indexes: put, query them while a node is down, update on a condition, expire, delete", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await choose(page, "Create table");
   await fill(page, { "new-table": "Flights", "new-partition": "code", "new-sort": "day N", expiry: "gone_at" });
@@ -203,7 +203,7 @@ test.long("the airports are indexed, and five queries are answered while a node 
 });
 
 test("a vector search shows the replicas whose nearest items it merges", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   for (const [key, vector] of Object.entries({ east: [1, 0], north: [0, 1], west: [-1, 0] })) {
     await command(page, `put Docs ${key} '{"v": [${vector}]}' w=3`);

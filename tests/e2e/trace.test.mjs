@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 import { command, openLoaded, put, rests, says, showAllEvents } from "./page.mjs";
 
 let browser;
@@ -32,7 +32,7 @@ async function shows(page, before) {
 }
 
 async function loaded(options) {
-  const page = await newPage(browser, options);
+  const page = await (options ? newPage(browser, options) : sharedPage(browser));
   await openLoaded(page);
   await command(page, "run 2s");
   await put(page, { item: '{"city": "Denver"}' });
@@ -95,7 +95,7 @@ test("the trace follows the cursor until the user scrolls away, and again on req
   assert.deepEqual(page.complaints, []);
 });
 
-test("the event under the pointer is described, and a click opens it in the inspector", async () => {
+test.main("the event under the pointer is described, and a click opens it in the inspector", async () => {
   const page = await loaded();
   await chip(page, "Only request").click();
   const canvas = page.locator(".trace-pin canvas");

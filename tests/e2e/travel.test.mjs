@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
+import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
 import { command, digests, newest, openLoaded, put, rests, says, show, words } from "./page.mjs";
 
 let browser;
@@ -15,7 +15,7 @@ afterEach(closePages);
 const clock = (page) => page.locator("#clock").textContent();
 
 test("stepping back and forward by single events shows the same text", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await put(page, { item: '{"n": 1}' });
   await says(page, /^Write succeeded/);
@@ -35,7 +35,7 @@ test("stepping back and forward by single events shows the same text", async () 
 });
 
 test("the time slider reaches any time, by keyboard too, and Play replays the recorded events", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const end = await digests(page);
   const branches = () => page.evaluate(() => document.querySelectorAll(".branch").length);
@@ -57,8 +57,8 @@ test("the time slider reaches any time, by keyboard too, and Play replays the re
   assert.deepEqual(page.complaints, []);
 });
 
-test("undo, create a branch, compare, switch branches, discard", async () => {
-  const page = await newPage(browser);
+test.main("undo, create a branch, compare, switch branches, discard", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "crash C");
   await put(page, { item: '{"price": 1}' });
@@ -84,7 +84,7 @@ test("undo, create a branch, compare, switch branches, discard", async () => {
 });
 
 test("a new cluster is a branch too, and the old one is kept", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const kept = await digests(page);
   await command(page, "cluster nodes=3");
@@ -95,7 +95,7 @@ test("a new cluster is a branch too, and the old one is kept", async () => {
 });
 
 test("single keys play, step, mark and undo, and can be switched off", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await put(page, { item: '{"n": 1}' });
   await says(page, /^Write succeeded/);
@@ -160,7 +160,7 @@ test("the slider is at the right at the end of a script, also if no time has pas
 });
 
 test("a change in the past says that it has started a branch, and offers the way back", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "crash B");
   await command(page, "undo");

@@ -72,7 +72,7 @@ for (const nodes of [3, 5, 12, 100]) {
   });
 }
 
-test("the guide explains N, R and W, and its last step plays a stale read in captioned steps", async () => {
+test.main("the guide explains N, R and W, and its last step plays a stale read in captioned steps", async () => {
   const page = await loaded();
   assert.match(await page.locator("#guide").textContent(), /N = 3.*W = 2.*R = 2/);
   await inView(page, "#guide-step", "#guide-catch", "#guide-partition", ".ring", ".timeline");

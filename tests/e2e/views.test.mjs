@@ -16,8 +16,8 @@ before(async () => {
 after(() => browser?.close());
 afterEach(closePages);
 
-for (const [viewport, colorScheme] of [[LAPTOP, "light"], [NARROW, "dark"]]) {
-  test(`at ${viewport.width} px each view fills by its own buttons, and is whole and accessible`, async () => {
+for (const [viewport, colorScheme, sized] of [[LAPTOP, "light", test.main], [NARROW, "dark", test]]) {
+  sized(`at ${viewport.width} px each view fills by its own buttons, and is whole and accessible`, async () => {
     const page = await newPage(browser, { viewport, colorScheme });
     await openLoaded(page, "?view=gossip");
     await page.evaluate(axe.source);

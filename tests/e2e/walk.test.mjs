@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, open, test } from "./support.mjs";
-import { openAtStart, openPaused, pauseWhen } from "./moments.mjs";
+import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
+import { openAtStart, pauseWhen } from "./moments.mjs";
 import {
   chooseSpeed,
   command,
@@ -29,7 +29,7 @@ before(async () => {
 after(() => browser?.close());
 afterEach(closePages);
 
-test("an animated quorum write starts as soon as the page has loaded", async () => {
+test.main("an animated quorum write starts as soon as the page has loaded", async () => {
   const page = await newPage(browser);
   await openAtStart(page, () => chooseSpeed(page, "¼×"));
   // Something is drawn on the canvas while the write is under way.
@@ -55,8 +55,8 @@ test("no animation frame is requested while nothing moves", async () => {
   assert.equal(await requested(), before);
 });
 
-test("crash a replica: W=3 fails, W=2 succeeds; restart: W=3 succeeds", async () => {
-  const page = await newPage(browser);
+test.main("crash a replica: W=3 fails, W=2 succeeds; restart: W=3 succeeds", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const [, second] = await owners(page, "DEN");
   await show(page, "nodes");
@@ -76,7 +76,7 @@ test("crash a replica: W=3 fails, W=2 succeeds; restart: W=3 succeeds", async ()
   assert.deepEqual(page.complaints, []);
 });
 
-test("every airport can be looked up", async () => {
+test.main("every airport can be looked up", async () => {
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);
@@ -90,21 +90,8 @@ test("every airport can be looked up", async () => {
   assert.equal(await page.locator(".replicas tbody tr").count(), 3);
 });
 
-test("a coordinator that crashes in the middle leaves nothing running", async () => {
-  const page = await newPage(browser);
-  await openPaused(page);
-  await command(page, "step 2");
-  await says(page, /^Write coordinated by E/);
-  await command(page, "crash E");
-  await chooseSpeed(page, "16×");
-  await page.click("#play");
-  await says(page, /^Request failed after/);
-  await rests(page);
-  assert.deepEqual(page.complaints, []);
-});
-
 test("a new cluster replaces the old one, which can be restored", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   const before = await digests(page);
   await page.click("#cluster-chip > summary");
@@ -118,7 +105,7 @@ test("a new cluster replaces the old one, which can be restored", async () => {
 });
 
 test("pause, step, and play again", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await chooseSpeed(page, "¼×");
   await pauseWhen(page, /acknowledged by 0 of 2/, () => put(page));

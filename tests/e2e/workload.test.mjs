@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { command, digests, newest, openLoaded, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, open, test } from "./support.mjs";
+import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -28,8 +28,8 @@ async function asked(page, count) {
   );
 }
 
-test("a skewed workload puts more load on some nodes, until it is stopped", async () => {
-  const page = await newPage(browser);
+test.main("a skewed workload puts more load on some nodes, until it is stopped", async () => {
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await show(page, "workload");
   assert.equal(await page.locator("#of-late").count(), 0, "no figures before the first request");
@@ -61,7 +61,7 @@ test("a skewed workload puts more load on some nodes, until it is stopped", asyn
 });
 
 test("failed requests are counted, and screen readers do not announce each of them", async () => {
-  const page = await newPage(browser);
+  const page = await sharedPage(browser);
   await openLoaded(page);
   await command(page, "set w=3");
   await command(page, "crash B");
@@ -74,22 +74,6 @@ test("failed requests are counted, and screen readers do not announce each of th
   const [, done, failed] = await tiles(page);
   assert.ok(failed > 50 && done > 20, `${done} done, ${failed} failed`);
   await command(page, "workload stop");
-});
-
-test("a workload with an end ends, and a replay of the session is the same", async () => {
-  const page = await newPage(browser);
-  await open(page);
-  await command(page, "cluster nodes=4 seed=9");
-  await page.waitForFunction(() => document.querySelectorAll(".ring [aria-label^='Node ']").length === 4);
-  await command(page, "workload 300ms rate=400 keys=zipf exponent=1.1 clients=2");
-  await command(page, "run 200ms");
-  await command(page, "workloads");
-  assert.match(await newest(page), /^w1 since [\s\S]+ served [\s\S]+Load\/k0001 gets/);
-  await command(page, "run");
-  const there = await digests(page);
-  await command(page, "goto start");
-  await command(page, "goto end");
-  assert.deepEqual(await digests(page), there);
 });
 
 test("errors are shown beside the form, and the input stays", async () => {

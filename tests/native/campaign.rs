@@ -103,12 +103,20 @@ fn a_fixed_campaign_restores_tables_and_reads_their_past() {
     assert!(OF_BACKUPS.iter().all(|had| !rare.contains(had)), "{rare:?}");
 }
 
+fn campaign_with_transfers(seeds: u64) {
+    let rare = campaign(seeds, &Bounds { transfers: 100, ..Bounds::default() }).rare();
+    assert!(OF_TRANSACTIONS.iter().all(|had| !rare.contains(had)), "{rare:?}");
+}
+
+#[test]
+fn a_short_campaign_makes_and_loses_no_money() {
+    campaign_with_transfers(SEEDS_WITH_TRANSFERS / 5);
+}
+
 #[test]
 #[ignore = "in the step native-long"]
 fn a_fixed_campaign_makes_and_loses_no_money() {
-    let bounds = Bounds { transfers: 100, ..Bounds::default() };
-    let rare = campaign(SEEDS_WITH_TRANSFERS, &bounds).rare();
-    assert!(OF_TRANSACTIONS.iter().all(|had| !rare.contains(had)), "{rare:?}");
+    campaign_with_transfers(SEEDS_WITH_TRANSFERS);
 }
 
 #[test]

@@ -5,7 +5,6 @@ use ringscope_engine::node::ReplicationMode;
 use super::*;
 
 #[test]
-#[ignore = "in the step native-long"]
 fn campaigns_catch_each_mistake_of_leaders() {
     let is_caught = |mutation: Mutation| {
         (0..2_000).any(|seed| {

@@ -24,3 +24,6 @@ pub const PLACE: Place = Place {
 pub fn network_name(network: NetworkPreset) -> String {
     network.to_string().to_uppercase()
 }
+
+#[cfg(test)]
+mod tests;

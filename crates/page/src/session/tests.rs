@@ -86,6 +86,23 @@ fn a_request_ends_when_its_coordinator_crashes() {
 }
 
 #[test]
+fn a_workload_with_an_end_ends_and_its_replay_is_the_same() {
+    let mut stage = stage();
+    stage.act("workload 300ms rate=400 keys=zipf exponent=1.1 clients=2").unwrap();
+    stage.act("run 200ms").unwrap();
+    stage.act("workloads").unwrap();
+    let listed = format!("{:?}", stage.transcript.entries().next().unwrap().outcome);
+    assert!(listed.contains("w1 since ") && listed.contains("Load/k0001 gets"), "{listed}");
+    stage.act("run").unwrap();
+    play_out(&mut stage);
+    let digests = |world: &World| (world.trace().digest(), world.state_digest());
+    let end = digests(stage.world());
+    stage.act("goto start").unwrap();
+    stage.act("goto end").unwrap();
+    assert_eq!(digests(stage.world()), end);
+}
+
+#[test]
 fn requests_of_every_client_are_tracked() {
     let mut stage = stage();
     stage.act("client2: put T k '{}'").unwrap();

@@ -11,6 +11,7 @@ use base64::engine::general_purpose::STANDARD as BASE64;
 use super::entry::About;
 use super::*;
 use crate::storage::TextStorage;
+use ringscope_engine::base::ErrorKind;
 use ringscope_engine::sim::{ClusterConfig, World};
 
 /// Text storage with a limit, which several tabs share.
@@ -195,6 +196,14 @@ fn damaged_and_foreign_texts_are_reported_and_not_changed() {
     let key = "ringscope/snapshot/a".to_owned();
     let text = small.read(&key).unwrap();
     let cut: String = text.chars().take(text.chars().count() - 9).collect();
+    let mut replaced: Vec<char> = text.chars().collect();
+    let middle = replaced.len() / 2;
+    replaced[middle..middle + 2].copy_from_slice(&['\u{3001}', '\u{3002}']);
+    for damaged in [String::from_iter(replaced), "AAAA".to_owned()] {
+        small.texts.borrow_mut().insert(key.clone(), damaged);
+        let error = store.get("a").and_then(|bytes| World::open(&bytes)).expect_err("damaged");
+        assert_eq!(error.kind, ErrorKind::Damaged, "{error}");
+    }
     small.texts.borrow_mut().insert(key, cut);
     small.texts.borrow_mut().insert("ringscope/snapshot/x".to_owned(), "a letter".to_owned());
     small.texts.borrow_mut().insert("elsewhere".to_owned(), "not ours".to_owned());

@@ -1,0 +1,47 @@
+//! What the page says about each fault of a node, in whole runs.
+
+use crate::ring::tests::played;
+use crate::session::Stage;
+use crate::session::transcript::Outcome;
+
+/// Plays a script in a cluster with the item `T/k`, of which B is a replica.
+fn after(script: &str) -> Stage {
+    played(&format!("cluster\nput T k '{{}}'\n{script}"))
+}
+
+/// Asserts that the status of the last request has these pieces, the first one at its beginning.
+#[track_caller]
+fn assert_says(stage: &Stage, pieces: &[&str]) {
+    let words = stage.story().unwrap().words();
+    assert!(words.starts_with(pieces[0]) && pieces.iter().all(|it| words.contains(it)), "{words}");
+}
+
+#[test]
+fn in_strict_mode_a_hint_is_stored_but_is_no_vote() {
+    let failed = after("crash B\nput T k '{}' w=3");
+    assert_says(&failed, &["Request failed after", "stores a hint for B. Hints do not count"]);
+    assert_says(&after("crash B\nput T k '{}'"), &["Write succeeded", "2 of 2"]);
+}
+
+#[test]
+fn a_paused_node_lets_a_write_time_out_until_it_resumes() {
+    let paused = "cluster nodes=3\npause B\nput T k '{}' w=3 via=A";
+    assert_says(&after(paused), &["Request failed after", "timed out with 2 of 3"]);
+    let resumed = after(&format!("{paused}\nresume B\nput T k '{{}}' w=3"));
+    assert_says(&resumed, &["Write succeeded", "3 of 3"]);
+}
+
+#[test]
+fn a_node_with_a_wiped_disk_is_rebuilt_before_it_votes() {
+    let stage = after("wipe B\nrestart B\nrun 10s\nrun 10s");
+    let happened = stage.transcript.entries().filter_map(|entry| match &entry.outcome {
+        Outcome::Happened(events, _) => Some(events.join("\n")),
+        _ => None,
+    });
+    let happened: String = happened.collect();
+    for event in ["B has lost its disk: rebuilds", "B is rebuilt and votes again"] {
+        assert!(happened.contains(event), "{happened}");
+    }
+    let status = &stage.world().node_statuses()[1];
+    assert!(status.up && status.whole && status.items == 1, "{status:?}");
+}
