@@ -96,7 +96,7 @@ fn build_page(root: &Path, out: &Path) -> Result<(), String> {
     }
     let target = out.join("target");
     let mut build = Command::new(env::var_os("CARGO").expect("cargo sets it"));
-    build.args(["run", "--locked", "--package=xtask", "--features=bindgen", "--", "include"]);
+    build.args(["run", "--locked", "--profile=quick", "--package=xtask", "--", "include"]);
     build.arg(out.join("page")).current_dir(root);
     // This build holds the locks of its own folders until it has ended.
     build.env("CARGO_TARGET_DIR", &target).env("CARGO_BUILD_BUILD_DIR", &target);

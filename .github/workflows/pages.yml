@@ -29,7 +29,7 @@ jobs:
         with:
           node-version: 20
       - run: rustup update stable && rustup default stable
-      # wasm-bindgen is compiled once and kept until its version changes.
+      # wasm-split is compiled once and kept until its version changes.
       - uses: actions/cache@v5
         with:
           path: ~/.cache/ringscope/tools

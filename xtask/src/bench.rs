@@ -244,16 +244,16 @@ fn measure(project: &Project, options: &Options, source: Source, rows: &[&str]) 
             output(&mut bench)
         }
         Source::Browser | Source::Api | Source::Page => {
-            let browsers = setup::for_browsers(project)?;
+            setup::for_chromium(project, Build::Release)?;
             let folder = match source {
                 Source::Browser => page::build_engine_alone(project)?,
                 Source::Api => page::build_api_alone(project)?,
                 _ if options.no_build => project.at("dist"),
                 _ => page::build(project, Build::Release)?,
             };
-            let mut node = e2e::node(project, &browsers, &folder)?;
+            let mut node = e2e::node(project, &folder)?;
             // In the full browser, which people use, not in its headless shell.
-            node.env("CHROMIUM_SHELL", &browsers.chromium);
+            node.env_remove("CHROMIUM_SHELL");
             output(node.arg("tests/e2e/bench.mjs").args(rows))
         }
     }

@@ -1,4 +1,4 @@
-//! Compresses as web hosts do, at the strongest level of each format.
+//! Compresses with gzip, at three speeds.
 
 use anyhow::{Context, Result};
 use flate2::Compression;
@@ -7,8 +7,18 @@ use std::io::Write;
 use std::num::NonZeroU64;
 use zopfli::{Format, Options};
 
+/// For files that stay on this machine.
+pub fn fast_gzip(bytes: &[u8]) -> Result<Vec<u8>> {
+    at_level(bytes, Compression::fast())
+}
+
+/// At the strongest level that web hosts use.
 pub fn gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let mut encoder = GzEncoder::new(Vec::new(), Compression::best());
+    at_level(bytes, Compression::best())
+}
+
+fn at_level(bytes: &[u8], level: Compression) -> Result<Vec<u8>> {
+    let mut encoder = GzEncoder::new(Vec::new(), level);
     encoder.write_all(bytes)?;
     Ok(encoder.finish()?)
 }
@@ -22,13 +32,6 @@ pub fn small_gzip(bytes: &[u8]) -> Result<Vec<u8>> {
     Ok(compressed)
 }
 
-pub fn brotli(bytes: &[u8]) -> Result<Vec<u8>> {
-    let parameters = brotli::enc::BrotliEncoderParams::default();
-    let mut compressed = Vec::new();
-    brotli::BrotliCompress(&mut &bytes[..], &mut compressed, &parameters)?;
-    Ok(compressed)
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -36,7 +39,7 @@ mod tests {
     #[test]
     fn text_gets_smaller() {
         let bytes = "the quick brown fox ".repeat(100).into_bytes();
-        for compress in [gzip, small_gzip, brotli] {
+        for compress in [fast_gzip, gzip, small_gzip] {
             assert!(compress(&bytes).unwrap().len() < 100);
         }
     }

@@ -3,9 +3,9 @@
 //! Hosts compress with gzip or brotli. The sizes are those of the strongest level of each, which
 //! hosts use that compress their files in advance.
 
-use crate::compress::{brotli, gzip};
+use crate::compress::gzip;
 use crate::page::Build;
-use crate::project::Project;
+use crate::project::{Project, output};
 use crate::{hosts, page, setup, table};
 use anyhow::{Context, Result};
 use std::fs;
@@ -30,18 +30,22 @@ pub fn run(project: &Project, single_file: bool) -> Result<()> {
         let files = hosts::files(&folder)?;
         (folder, files)
     };
-    print!("\n{}", sizes(&folder, &files)?);
+    print!("\n{}", sizes(project, &folder, &files)?);
     Ok(())
 }
 
-/// Builds the page without optimisation, for development.
+/// Builds the page of `cargo xtask play`.
 pub fn quick(project: &Project) -> Result<()> {
     setup::for_page(project, Build::Quick)?;
     println!("The page is in {}", page::build(project, Build::Quick)?.display());
     Ok(())
 }
 
-fn sizes(folder: &Path, files: &[PathBuf]) -> Result<String> {
+/// Prints the size of each file after brotli, which Node has built in.
+const BROTLI: &str = "for (const file of process.argv.slice(1)) \
+                      console.log(zlib.brotliCompressSync(fs.readFileSync(file)).length)";
+
+fn sizes(project: &Project, folder: &Path, files: &[PathBuf]) -> Result<String> {
     let row = |name: &str, size: Size| {
         let bytes = [size.raw, size.gzip, size.brotli].map(with_thousands);
         std::iter::once(name.to_owned()).chain(bytes).collect::<Vec<_>>()
@@ -49,10 +53,11 @@ fn sizes(folder: &Path, files: &[PathBuf]) -> Result<String> {
     let header = ["file", "raw", "gzip", "brotli"].map(str::to_owned).to_vec();
     let mut rows = vec![header];
     let mut total = Size::default();
-    for file in files {
+    let brotli =
+        output(project.command("node").current_dir(folder).args(["-e", BROTLI]).args(files))?;
+    for (file, brotli) in files.iter().zip(brotli.lines()) {
         let bytes = fs::read(folder.join(file)).with_context(|| format!("reading {file:?}"))?;
-        let size =
-            Size { raw: bytes.len(), gzip: gzip(&bytes)?.len(), brotli: brotli(&bytes)?.len() };
+        let size = Size { raw: bytes.len(), gzip: gzip(&bytes)?.len(), brotli: brotli.parse()? };
         // Files that repeat the contents of others: a browser never loads both.
         let is_packed_too = files.contains(&PathBuf::from(format!("{}.gz", file.display())));
         if file != Path::new(hosts::SINGLE_FILE) && !is_packed_too {

@@ -1,11 +1,10 @@
 //! Runs Node scripts of `tests/e2e` against the built page in a real browser. This process serves
 //! the page. The scripts get its address in `RINGSCOPE_URL`, the folder in `RINGSCOPE_DIST` and the
-//! browsers in `CHROMIUM`, `CHROMIUM_SHELL`, `FIREFOX` and `WEBKIT_DRIVER`. WebKit needs a display,
-//! from `XVFB_RUN`.
+//! browsers in the variables of [`setup::browsers`].
 
 use crate::project::Project;
 use crate::server::Server;
-use crate::setup::Browsers;
+use crate::setup;
 use anyhow::{Result, bail};
 use std::path::Path;
 use std::process::Command;
@@ -16,16 +15,14 @@ const PREFIX: &str = "/some/course/ringscope/";
 
 /// Serves the built page until this process ends. Returns a Node command that has the page's
 /// address and the browsers in its environment.
-pub fn node(project: &Project, browsers: &Browsers, dist: &Path) -> Result<Command> {
+pub fn node(project: &Project, dist: &Path) -> Result<Command> {
     if !dist.join("index.html").is_file() {
         bail!("no page in {}: build it first by `cargo xtask dist`", dist.display());
     }
     let server = Server::bind(dist, PREFIX, 0)?;
     let mut command = project.command("node");
     command.env("RINGSCOPE_URL", server.address()).env("RINGSCOPE_DIST", dist);
-    command.env("CHROMIUM", &browsers.chromium).env("FIREFOX", &browsers.firefox);
-    command.env("CHROMIUM_SHELL", &browsers.shell);
-    command.env("WEBKIT_DRIVER", &browsers.webkit_driver).env("XVFB_RUN", &browsers.xvfb_run);
+    command.envs(setup::browsers());
     server.serve_beside();
     Ok(command)
 }

@@ -50,8 +50,11 @@ enum Task {
         /// The first port to try; a taken port gets the next free one
         #[arg(long, default_value_t = 8080)]
         port: u16,
-        /// Build without optimisation: faster to build, slower to load (for development)
+        /// Build the page that is published: small and faster, but the build takes much longer
         #[arg(long)]
+        release: bool,
+        /// Build the page with little optimisation, which is the default
+        #[arg(long, conflicts_with = "release")]
         quick: bool,
     },
     /// Install what is missing and run every check and test
@@ -61,8 +64,7 @@ enum Task {
         /// Only the page in one file, dist/ringscope.html, without the JavaScript API
         #[arg(long)]
         single_file: bool,
-        /// Build only the page, without optimisation: faster to build, slower to load (for
-        /// development)
+        /// Build only the page, as `play` does: faster to build, but too large to publish
         #[arg(long, conflicts_with = "single_file")]
         quick: bool,
     },
@@ -106,7 +108,7 @@ fn main() -> ExitCode {
 
 fn run(project: &Project, task: Task) -> anyhow::Result<()> {
     match task {
-        Task::Play { port, quick } => play::run(project, port, quick),
+        Task::Play { port, release, quick: _ } => play::run(project, port, release),
         Task::Test(options) => test::run(project, &options),
         Task::Dist { quick: true, .. } => dist::quick(project),
         Task::Dist { single_file, .. } => dist::run(project, single_file),

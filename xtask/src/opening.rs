@@ -8,11 +8,11 @@ use crate::{e2e, page, setup};
 use anyhow::Result;
 
 pub fn run(project: &Project) -> Result<()> {
-    let browsers = setup::for_browsers(project)?;
+    setup::for_chromium(project, Build::Release)?;
     let mut messages = project.cargo(["test", "--quiet", "--test", "native", "opening"]);
     run_command(messages.env("UPDATE_GOLDENFILES", "1"))?;
     let dist = page::build(project, Build::Release)?;
-    let mut pictures = e2e::node(project, &browsers, &dist)?;
+    let mut pictures = e2e::node(project, &dist)?;
     pictures.args(["--test", "--test-name-pattern=stored picture", "tests/e2e/opening.test.mjs"]);
     run_command(pictures.env("UPDATE_GOLDENFILES", "1"))?;
     println!("www/opening is up to date: check the page, then commit it");

@@ -1,8 +1,8 @@
 //! `cargo xtask package`: builds the two packages of a release into `target/package`.
 //!
 //! ```text
-//!   ringscope-0.3.0.tgz                              for npm: `dist`, as package.json lists it
-//!   ringscope-0.3.0-x86_64-unknown-linux-gnu.tar.gz  for the system that builds it:
+//!   ringscope-VERSION.tgz                              for npm: `dist`, as package.json lists it
+//!   ringscope-VERSION-x86_64-unknown-linux-gnu.tar.gz  for the system that builds it:
 //!     bin/ringscope          the program, which contains the page
 //!     share/                 man pages and shell completions, laid out as in /usr/local
 //!     site/                  `dist`: the page, the page in one file, course sample, lessons

@@ -11,13 +11,13 @@ use anyhow::{Context, Result};
 use std::fs::{self, File, TryLockError};
 use std::path::Path;
 
-pub fn run(project: &Project, port: u16, quick: bool) -> Result<()> {
-    let how = if quick { Build::Quick } else { Build::Release };
+pub fn run(project: &Project, port: u16, is_release: bool) -> Result<()> {
+    let (how, estimate) = match is_release {
+        true => (Build::Release, "about 6 minutes on two cores"),
+        false => (Build::Quick, "about 2 minutes on two cores, and less after the first time"),
+    };
     setup::for_page(project, how)?;
-    eprintln!(
-        "── Building the page (takes a few minutes; with --quick, half a minute after the first \
-         time)"
-    );
+    setup::say(&format!("Building the page ({estimate})"));
     let (server, _lock) = prepare(project, port, |folder| {
         page::build_into(project, how, folder)?;
         hosts::remove_worker(&project.at("www"), folder)

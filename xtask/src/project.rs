@@ -13,6 +13,8 @@ use std::io;
 use std::path::{Path, PathBuf};
 use std::process::{Command, Stdio};
 
+pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
+
 /// The repository and the user's cache folder.
 pub struct Project {
     pub root: PathBuf,

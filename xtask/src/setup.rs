@@ -5,19 +5,21 @@
 //! | what | from | for |
 //! |---|---|---|
 //! | target `wasm32-unknown-unknown` | rustup | the page |
-//! | the command lines of wasm-bindgen and wasm-split | crates.io, into the cache folder | the page |
-//! | esbuild, `wasm-opt`, sample data, AWS's SDK, Playwright, ESLint, TypeScript | npm, by the lock file | the page, end-to-end tests, lints |
+//! | the command line of wasm-split | crates.io, into the cache folder | the published page |
+//! | the test runner of wasm-bindgen | crates.io, into the cache folder | wasm tests |
+//! | esbuild, Binaryen, sample data, AWS's SDK, Playwright, ESLint, TypeScript | npm, by the lock file | the page, end-to-end tests, lints |
 //! | Trunk | crates.io, into the cache folder | `cargo xtask trunk --compare` |
 //! | dynoxide | crates.io, into the cache folder | `cargo xtask bench`, to compare with |
-//! | Chromium and its driver, Firefox, WebKit's driver and Xvfb | apt | wasm tests, end-to-end tests |
+//! | Chromium and its driver | apt | wasm tests, end-to-end tests |
+//! | Firefox, WebKit's driver and Xvfb | apt | end-to-end tests of the published page |
 //! | Python 3 with its module venv | apt | tests of exported programs and with real clients |
 //! | boto3, pytest, Ruff | PyPI, into the cache folder | tests with real clients, lints |
 //!
-//! Versions are fixed. The wasm-bindgen command line must have exactly the version of the crate,
-//! which a test below checks.
+//! Versions are fixed. The library and the test runner of wasm-bindgen must have exactly the
+//! version of the crate, which a test below checks.
 
 use crate::page::Build;
-use crate::project::{Project, find_program, prepare, probe};
+use crate::project::{Project, WASM_TARGET, find_program, prepare, probe};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -25,7 +27,6 @@ use std::fs;
 use std::path::PathBuf;
 use std::process::Command;
 
-pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 /// Packages from PyPI, with their versions. boto3 is AWS's SDK for Python. Tests put a figure into
 /// MkDocs, and validate a SCORM manifest with xmlschema.
 const PYTHON_PACKAGES: [(&str, &str); 7] = [
@@ -37,7 +38,7 @@ const PYTHON_PACKAGES: [(&str, &str); 7] = [
     ("mypy", "2.5.0"),
     ("ruff", "0.17.8"),
 ];
-/// The oldest Node on which `wasm-opt` is known to run: Debian 12's.
+/// The oldest Node on which the build of the page is known to run.
 const NODE_FOR_PAGE: u32 = 18;
 /// The oldest Node that Playwright supports.
 const NODE_FOR_TESTS: u32 = 20;
@@ -54,13 +55,13 @@ struct Tool {
     minutes: u32,
 }
 
-const WASM_BINDGEN: Tool = Tool {
+const TEST_RUNNER: Tool = Tool {
     package: "wasm-bindgen-cli",
-    program: "wasm-bindgen",
+    program: "wasm-bindgen-test-runner",
     version: "0.2.126",
-    options: &[],
-    optimised: "1",
-    minutes: 2,
+    options: &["--no-default-features", "--bin=wasm-bindgen-test-runner"],
+    optimised: "0",
+    minutes: 1,
 };
 
 const WASM_SPLIT: Tool = Tool {
@@ -91,21 +92,6 @@ const DYNOXIDE: Tool = Tool {
     minutes: 5,
 };
 
-/// The browsers that the page is tested in, and Chromium's WebDriver server.
-pub struct Browsers {
-    pub chromium: PathBuf,
-    /// Chromium's headless shell, with which a test takes half of the time; the same as `chromium`
-    /// if it is not installed.
-    pub shell: PathBuf,
-    pub driver: PathBuf,
-    /// Needs no driver: Firefox and Playwright both speak WebDriver BiDi.
-    pub firefox: PathBuf,
-    /// WebKitGTK's WebDriver server, which starts the browser itself.
-    pub webkit_driver: PathBuf,
-    /// Runs a program with a virtual display, which WebKitGTK needs.
-    pub xvfb_run: PathBuf,
-}
-
 /// A program that the tests need.
 struct Wanted {
     /// Environment variable that can name its path.
@@ -115,24 +101,29 @@ struct Wanted {
     package: &'static str,
 }
 
-const BROWSERS: [Wanted; 5] = [
+const CHROMIUM: [Wanted; 2] = [
     Wanted {
         variable: "CHROMIUM",
         programs: &["chromium", "chromium-browser", "google-chrome"],
         package: "chromium",
     },
     Wanted { variable: "CHROMEDRIVER", programs: &["chromedriver"], package: "chromium-driver" },
+];
+
+const OTHER_BROWSERS: [Wanted; 3] = [
+    // It needs no driver: Firefox and Playwright both speak WebDriver BiDi.
     Wanted { variable: "FIREFOX", programs: &["firefox-esr", "firefox"], package: "firefox-esr" },
     Wanted {
         variable: "WEBKIT_DRIVER",
         programs: &["WebKitWebDriver"],
         package: "webkit2gtk-driver",
     },
-    // `xvfb-run` fails without xauth, which xvfb only recommends.
+    // WebKitGTK needs a display. `xvfb-run` fails without xauth, which xvfb only recommends.
     Wanted { variable: "XVFB_RUN", programs: &["xvfb-run"], package: "xvfb xauth" },
 ];
 
-/// Optional, because not every system with apt-get has this package.
+/// Chromium's headless shell, with which a test takes half of the time. It is optional, because not
+/// every system with apt-get has this package.
 const SHELL: Wanted = Wanted {
     variable: "CHROMIUM_SHELL",
     programs: &["chromium-headless-shell", "chrome-headless-shell"],
@@ -150,29 +141,29 @@ impl Wanted {
 pub fn for_page(project: &Project, how: Build) -> Result<()> {
     check_node(project, NODE_FOR_PAGE)?;
     wasm_target(project)?;
-    cargo_tool(project, &WASM_BINDGEN)?;
     if how == Build::Release {
         cargo_tool(project, &WASM_SPLIT)?;
-    }
-    // `cargo install` leaves its target folder behind. After an interrupted installation the next
-    // one continues there; once all tools are installed, nothing needs it.
-    let leftover = build_folder(project);
-    if leftover.exists() {
-        fs::remove_dir_all(&leftover).with_context(|| format!("removing {leftover:?}"))?;
     }
     npm_packages(project)
 }
 
-/// Installs the tools that build the page, and the browsers that open it.
-pub fn for_browsers(project: &Project) -> Result<Browsers> {
+/// Installs the tools that build the page, and Chromium.
+pub fn for_chromium(project: &Project, how: Build) -> Result<()> {
     check_node(project, NODE_FOR_TESTS)?;
-    for_page(project, Build::Release)?;
-    browsers(project)
+    install_missing(project, &CHROMIUM)?;
+    if let Err(error) = install_missing(project, &[SHELL]) {
+        say(&format!("The tests take longer without {}: {error:#}", SHELL.package));
+    }
+    for_page(project, how)
 }
 
-/// Installs everything that the tests need: also the formatter, the linter and Python.
-pub fn for_tests(project: &Project) -> Result<Browsers> {
-    let browsers = for_browsers(project)?;
+/// Installs everything that the tests of a build need: also the formatter, the linter and Python.
+/// Only the published page is tested in other browsers than Chromium.
+pub fn for_tests(project: &Project, how: Build) -> Result<()> {
+    if how == Build::Release {
+        install_missing(project, &OTHER_BROWSERS)?;
+    }
+    for_chromium(project, how)?;
     for (component, subcommand) in [("rustfmt", "fmt"), ("clippy", "clippy")] {
         if probe(&mut project.cargo([subcommand, "--version"])).is_none() {
             say(&format!("Adding the Rust component {component} (seconds)"));
@@ -183,19 +174,28 @@ pub fn for_tests(project: &Project) -> Result<Browsers> {
         }
     }
     python(project)?;
-    scorm_schemas(project)?;
-    Ok(browsers)
+    scorm_schemas(project).map(drop)
+}
+
+/// Returns the installed browsers and drivers, each with the variable that names it to a test.
+pub fn browsers() -> BTreeMap<&'static str, PathBuf> {
+    let all = CHROMIUM.iter().chain(&OTHER_BROWSERS).chain([&SHELL]);
+    all.filter_map(|wanted| Some((wanted.variable, wanted.find()?))).collect()
+}
+
+/// Installs the program that runs `wasm-bindgen-test`, and returns its path.
+pub fn test_runner(project: &Project) -> Result<PathBuf> {
+    cargo_tool(project, &TEST_RUNNER)
 }
 
 /// Installs Trunk, to compare its build of the page with ours.
 pub fn trunk(project: &Project) -> Result<()> {
-    cargo_tool(project, &TRUNK)
+    cargo_tool(project, &TRUNK).map(drop)
 }
 
 /// Installs dynoxide and returns the path of the program.
 pub fn dynoxide(project: &Project) -> Result<PathBuf> {
-    cargo_tool(project, &DYNOXIDE)?;
-    Ok(project.tools().join("bin").join(DYNOXIDE.program))
+    cargo_tool(project, &DYNOXIDE)
 }
 
 /// Returns an archive with the XML schemas of SCORM 1.2. It is a package of npm, of which nothing else
@@ -235,11 +235,7 @@ pub fn python(project: &Project) -> Result<PathBuf> {
     };
     if create(project).is_err() {
         // Debian has the module venv in a package of its own.
-        apt_get(project, &["update"])
-            .and_then(|()| apt_get(project, &["install", "--yes", "python3-venv"]))
-            .context(
-                "Python 3 with its module venv is needed (Debian: apt-get install python3-venv)",
-            )?;
+        apt_install(project, "python3-venv").context("Python 3 with its module venv is needed")?;
         create(project)?;
     }
     let mut install = project.command(&python);
@@ -250,7 +246,8 @@ pub fn python(project: &Project) -> Result<PathBuf> {
     Ok(python)
 }
 
-fn say(what: &str) {
+/// Announces a step.
+pub fn say(what: &str) {
     eprintln!("── {what}");
 }
 
@@ -269,16 +266,18 @@ fn wasm_target(project: &Project) -> Result<()> {
     })
 }
 
-fn cargo_tool(project: &Project, tool: &Tool) -> Result<()> {
+/// Installs a tool unless it is there, and returns the path of its program.
+fn cargo_tool(project: &Project, tool: &Tool) -> Result<PathBuf> {
     let Tool { package, program, version, options, optimised, minutes } = tool;
-    if project.tools().join("bin").join(program).is_file()
+    let path = project.tools().join("bin").join(program);
+    if path.is_file()
         && fs::read_to_string(project.tools().join(".crates.toml"))
             .is_ok_and(|installed| is_listed(&installed, package, version))
     {
-        return Ok(());
+        return Ok(path);
     }
     say(&format!(
-        "Installing {package} {version} into {} (compiled here, once: about {minutes} minutes)",
+        "Installing {package} {version} into {} (compiled here, once: about {minutes} min)",
         project.tools().display()
     ));
     fs::create_dir_all(project.tools())
@@ -287,15 +286,16 @@ fn cargo_tool(project: &Project, tool: &Tool) -> Result<()> {
     install.arg(project.tools()).arg(format!("{package}@{version}")).args(*options);
     // Outside the repository, whose cargo settings must not apply to this tool.
     install.current_dir(project.tools());
-    install.env("CARGO_TARGET_DIR", build_folder(project));
+    // After an interrupted installation, the next one continues in this folder.
+    let build = project.tools().join(format!("build-{package}"));
+    install.env("CARGO_TARGET_DIR", &build);
     let profile = [("OPT_LEVEL", *optimised), ("LTO", "off"), ("CODEGEN_UNITS", "16")];
     install.envs(profile.map(|(name, value)| (format!("CARGO_PROFILE_RELEASE_{name}"), value)));
     prepare(&mut install).with_context(|| {
-        format!(
-            "{package} did not build: it needs crates.io and a C compiler (Debian: apt-get install \
-             build-essential). The next run continues from here"
-        )
-    })
+        format!("{package} did not build: it needs crates.io. The next run continues from here")
+    })?;
+    fs::remove_dir_all(&build).with_context(|| format!("removing {build:?}"))?;
+    Ok(path)
 }
 
 /// Whether `cargo install` lists this version of a package as installed, in `.crates.toml`.
@@ -303,15 +303,11 @@ fn is_listed(installed: &str, package: &str, version: &str) -> bool {
     installed.lines().any(|line| line.starts_with(&format!("\"{package} {version} (")))
 }
 
-fn build_folder(project: &Project) -> PathBuf {
-    project.tools().join("build")
-}
-
 fn npm_packages(project: &Project) -> Result<()> {
     if npm_is_current(project) {
         return Ok(());
     }
-    say("Installing development packages from npm (about half a minute)");
+    say("Installing development packages from npm (a download of 60 MB)");
     let arguments = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
     prepare(project.command("npm").args(arguments)).context(
         "npm could not install the packages of package-lock.json: check that its registry is \
@@ -354,62 +350,36 @@ fn npm_packages_in(lock: &str) -> Option<BTreeMap<String, String>> {
         .collect()
 }
 
-/// Returns the browsers' paths. Installs Debian's packages for those that are missing.
-fn browsers(project: &Project) -> Result<Browsers> {
-    let missing: Vec<&Wanted> = BROWSERS.iter().filter(|wanted| wanted.find().is_none()).collect();
-    if !missing.is_empty() {
-        install_browsers(project, &missing)?;
+/// Installs Debian's packages for the programs that are missing.
+fn install_missing(project: &Project, wanted: &[Wanted]) -> Result<()> {
+    let missing = wanted.iter().filter(|wanted| wanted.find().is_none());
+    let (packages, variables): (Vec<_>, Vec<_>) =
+        missing.map(|wanted| (wanted.package, wanted.variable)).unzip();
+    if packages.is_empty() {
+        return Ok(());
     }
-    let [chromium, driver, firefox, webkit_driver, xvfb_run] = BROWSERS.map(|wanted| {
-        wanted.find().with_context(|| format!("apt-get did not install {}", wanted.package))
-    });
-    let chromium = chromium?;
-    if SHELL.find().is_none() && find_program("apt-get").is_some() {
-        say(&format!("Installing Debian's {} for the tests, if available", SHELL.package));
-        let install = ["install", "--yes", "--no-install-recommends", SHELL.package];
-        if let Err(error) = apt_get(project, &install) {
-            say(&format!("Not installed, so the tests take longer ({error:#})"));
-        }
-    }
-    let shell = SHELL.find().unwrap_or_else(|| chromium.clone());
-    Ok(Browsers {
-        chromium,
-        shell,
-        driver: driver?,
-        firefox: firefox?,
-        webkit_driver: webkit_driver?,
-        xvfb_run: xvfb_run?,
+    apt_install(project, &packages.join(" ")).with_context(|| {
+        format!("a browser is missing (if it is not on PATH, set {})", variables.join(" and "))
     })
 }
 
-fn install_browsers(project: &Project, missing: &[&Wanted]) -> Result<()> {
-    let packages: Vec<&str> = missing.iter().map(|wanted| wanted.package).collect();
-    let variables: Vec<&str> = missing.iter().map(|wanted| wanted.variable).collect();
-    let (packages, variables) = (packages.join(" "), variables.join(" and "));
-    let by_hand = format!(
-        "install them (Debian: apt-get install {packages}), or set {variables} to their paths"
-    );
+/// Installs Debian's packages, after saying so. Without the right to do that, the error names them.
+fn apt_install(project: &Project, packages: &str) -> Result<()> {
     if find_program("apt-get").is_none() {
-        bail!("browsers for the tests are missing, and apt-get is not available: {by_hand}");
+        bail!("install what Debian calls {packages}");
     }
-    say(&format!("Installing Debian's {packages} for the tests (a download of 100 MB each)"));
-    apt_get(project, &["update"]).with_context(|| by_hand.clone())?;
-    let mut install = vec!["install", "--yes", "--no-install-recommends"];
-    install.extend(packages.split(' '));
-    apt_get(project, &install).with_context(|| by_hand)
-}
-
-fn apt_get(project: &Project, arguments: &[&str]) -> Result<()> {
-    let user = probe(Command::new("id").arg("-u"));
-    let mut command = if user.as_deref() == Some("0") {
-        project.command("apt-get")
-    } else {
-        // `-n`: a password prompt would block a run without a terminal.
-        let mut sudo = project.command("sudo");
-        sudo.args(["-n", "DEBIAN_FRONTEND=noninteractive", "apt-get"]);
-        sudo
+    let is_root = probe(Command::new("id").arg("-u")).as_deref() == Some("0");
+    // `-n`: a password prompt would block a run without a terminal.
+    let start: &[&str] = if is_root { &["env"] } else { &["sudo", "-n"] };
+    let apt_get = |arguments: &str| {
+        let mut command = project.command(start[0]);
+        command.args(&start[1..]).args(["DEBIAN_FRONTEND=noninteractive", "apt-get", "-q"]);
+        prepare(command.args(arguments.split(' ')))
     };
-    prepare(command.env("DEBIAN_FRONTEND", "noninteractive").arg("-q").args(arguments))
+    say(&format!("Installing Debian's {packages} on this system, with apt-get as root"));
+    apt_get("update")
+        .and_then(|()| apt_get(&format!("install --yes --no-install-recommends {packages}")))
+        .with_context(|| format!("run `sudo apt-get install {packages}`, then try again"))
 }
 
 #[cfg(test)]
@@ -422,11 +392,11 @@ mod tests {
 
     #[test]
     fn every_file_names_the_same_versions() {
-        let version = WASM_BINDGEN.version;
+        let version = TEST_RUNNER.version;
         assert!(repository("Cargo.toml").contains(&format!("wasm-bindgen = \"={version}\"")));
         let locked = format!("name = \"wasm-bindgen\"\nversion = \"{version}\"");
         assert!(repository("Cargo.lock").contains(&locked));
-        let library = format!("wasm-bindgen-cli-support = {{ version = \"={version}\"");
+        let library = format!("wasm-bindgen-cli-support = \"={version}\"");
         assert!(repository("xtask/Cargo.toml").contains(&library));
 
         for file in ["package.json", "package-lock.json", "www/api/package.json"] {

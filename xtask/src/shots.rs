@@ -8,11 +8,11 @@ use anyhow::Result;
 use std::fs;
 
 pub fn run(project: &Project, states: &[String]) -> Result<()> {
-    let browsers = setup::for_browsers(project)?;
+    setup::for_chromium(project, Build::Release)?;
     let dist = page::build(project, Build::Release)?;
     let folder = project.at("target/shots");
     fs::create_dir_all(&folder)?;
-    let mut node = e2e::node(project, &browsers, &dist)?;
+    let mut node = e2e::node(project, &dist)?;
     node.arg("tests/e2e/shots.mjs").arg(&folder).args(states);
     run_command(&mut node)
 }

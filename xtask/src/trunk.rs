@@ -31,7 +31,7 @@ pub fn build(project: &Project) -> Result<()> {
     let reload = read_text(&page)?;
     let reload = reload_script(&reload);
     match how {
-        Build::Release => page::build_all_into(project, &folder)?,
+        Build::Release => page::build_all_into(project, how, &folder)?,
         Build::Quick => page::build_into(project, how, &folder)?,
     }
     if let Some(script) = reload {

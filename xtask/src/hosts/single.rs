@@ -7,7 +7,7 @@
 //! of them.
 
 use super::{SDK, files_of_page, markup, read, read_text, write};
-use crate::compress::gzip;
+use crate::compress::fast_gzip;
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
 use base64::prelude::BASE64_STANDARD;
@@ -61,7 +61,7 @@ fn engine(www: &Path, folder: &Path) -> Result<String> {
             let beside = format!("{name}.gz");
             let bytes = match files.iter().find(|(name, _)| *name == beside) {
                 Some((_, bytes)) => bytes.clone(),
-                None => gzip(bytes)?,
+                None => fast_gzip(bytes)?,
             };
             packed += &element(&attributes, &BASE64_STANDARD.encode(bytes));
         } else if name.contains('/') && !name.ends_with("README.md") {

@@ -48,15 +48,15 @@ const ENTRANCE_PARTS: &str = "engine_parts.json";
 const DICTIONARY: &str = "crates/page/src/share/dictionary.txt";
 
 /// Compresses with gzip.
-type Pack = fn(&[u8]) -> Result<Vec<u8>>;
+pub type Pack = fn(&[u8]) -> Result<Vec<u8>>;
 
 /// Writes the page into a folder that already holds the engine. `pack` compresses the files that an
-/// entrance waits for, and `bundle` returns the text of a style sheet or script, with all that it
-/// imports.
+/// entrance waits for; without it, no file is compressed. `bundle` returns the text of a style sheet
+/// or script, with all that it imports.
 pub fn write_page(
     project: &Project,
     folder: &Path,
-    pack: Pack,
+    pack: Option<Pack>,
     bundle: impl Fn(&str) -> Result<String>,
 ) -> Result<()> {
     let engine = Engine::name(folder, pack)?;
@@ -151,14 +151,16 @@ fn take_entrance_parts(folder: &Path) -> Result<BTreeMap<String, Vec<String>>> {
 #[derive(Default)]
 struct Engine {
     stem: String,
-    /// Size of the main file as the page fetches it. It is the largest file, so the progress bar follows it.
+    /// Name of the main file as the page fetches it.
+    main: String,
+    /// Size of that file. It is the largest one, so the progress bar follows it.
     bytes: usize,
     /// For each kind of entrance, the parts that it needs.
     parts: BTreeMap<String, Vec<String>>,
 }
 
 impl Engine {
-    fn name(folder: &Path, pack: Pack) -> Result<Self> {
+    fn name(folder: &Path, pack: Option<Pack>) -> Result<Self> {
         let needed = take_entrance_parts(folder)?;
         let files = engine_files(folder)?;
         let contents = files.iter().map(|file| read(&folder.join(file)));
@@ -177,6 +179,11 @@ impl Engine {
         }
         write(&glue, &text)?;
         let main = format!("{ENGINE}_bg.wasm");
+        let Some(pack) = pack else {
+            let main = renamed(&main);
+            let bytes = read(&folder.join(&main))?.len();
+            return Ok(Self { stem, main, bytes, ..Self::default() });
+        };
         let is_awaited =
             |file: &String| *file == main || needed.values().flatten().any(|it| it == file);
         let (awaited, later): (Vec<_>, Vec<_>) = wasm_files.partition(|file| is_awaited(file));
@@ -198,22 +205,23 @@ impl Engine {
         let all_renamed = |files: &[String]| files.iter().map(|file| renamed(file)).collect();
         let parts =
             needed.iter().map(|(entrance, files)| (entrance.clone(), all_renamed(files))).collect();
-        Ok(Self { stem, bytes, parts })
+        Ok(Self { main: renamed(&main) + ".gz", stem, bytes, parts })
     }
 
     /// Returns links that make the browser fetch the engine at once, before the page's scripts ask
     /// for it.
     fn hints(&self) -> String {
-        let stem = &self.stem;
+        let Self { stem, main, .. } = self;
         format!(
             "<link rel=\"modulepreload\" crossorigin href=\"./{stem}.js\">\
-             <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{stem}_bg.wasm.gz\">"
+             <link rel=\"preload\" as=\"fetch\" crossorigin href=\"./{main}\">"
         )
     }
 
     fn put_into(&self, script: &str) -> String {
         script
             .replace("./engine.js", &format!("./{}.js", self.stem))
+            .replace("./engine.wasm.gz", &format!("./{}", self.main))
             .replace("./engine.wasm", &format!("./{}_bg.wasm", self.stem))
             .replace("ENGINE_BYTES", &self.bytes.to_string())
     }
@@ -337,10 +345,11 @@ mod tests {
         ] {
             write(&folder.join(name), text).unwrap();
         }
-        let Engine { stem, bytes, parts } = Engine::name(&folder, |_| Ok(vec![0; 3])).unwrap();
+        let Engine { stem, main, bytes, parts } =
+            Engine::name(&folder, Some(|_| Ok(vec![0; 3]))).unwrap();
         let text = read_text(&folder.join(format!("{stem}.js"))).unwrap();
         assert_eq!(text, glue.replace("engine_panels", &format!("{stem}_panels")));
-        assert_eq!(bytes, 3);
+        assert_eq!((main, bytes), (format!("{stem}_bg.wasm.gz"), 3));
         assert_eq!(parts["run"], [format!("{stem}_scripts.wasm")]);
         let packed = read(&folder.join(format!("{stem}_panels.wasm.gz"))).unwrap();
         assert_eq!(packed, gzip(b"part").unwrap(), "no entrance waits for this part");
@@ -351,7 +360,8 @@ mod tests {
 
     #[test]
     fn scripts_get_the_names_and_the_size_of_the_engine() {
-        let engine = Engine { stem: "ringscope-1".to_owned(), bytes: 12, ..Engine::default() };
+        let (stem, main) = ("ringscope-1".to_owned(), "ringscope-1_bg.wasm.gz".to_owned());
+        let engine = Engine { stem, main, bytes: 12, ..Engine::default() };
         let script = "import a from \"./engine.js\"; b / ENGINE_BYTES; \"./engine.wasm.gz\"";
         assert_eq!(
             engine.put_into(script),

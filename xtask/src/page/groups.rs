@@ -1,6 +1,6 @@
 //! Joins the pieces of the engine into files, by what each entrance of the page needs.
 //!
-//! Parts share code in about two hundred pieces, and a request for each would take too long. The loader
+//! Parts share code in hundreds of pieces, and a request for each would take too long. The loader
 //! addresses a joined piece by its range of bytes, `./engine_shared.wasm#270-566`: see `www/part.js`.
 
 use super::ENGINE;

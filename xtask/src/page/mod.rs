@@ -6,6 +6,8 @@
 //!   AWS's SDK, code editor ──▶ esbuild ──▶ sdk, editor   │
 //!   service worker, the page in one file ──▶ hosts       ┘
 //! ```
+//!
+//! [`Build::Quick`] leaves out what only saves bytes: parts, `wasm-opt` and compression.
 
 mod assets;
 mod editor;
@@ -17,33 +19,48 @@ mod sdk;
 
 use crate::compress::{gzip, small_gzip};
 use crate::hosts;
-use crate::project::{Project, copy, output, prepare};
+use crate::project::{Project, WASM_TARGET, copy, output};
 use anyhow::{Context, Result, anyhow};
+use optimise::Goal;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::{fs, thread};
+use wasm_bindgen_cli_support::Bindgen;
 
 /// Base name of the files that wasm-bindgen writes.
 const ENGINE: &str = "engine";
 
-/// Names each instance of a generic function after its types, which [`optimise::SMALL`] sorts by.
+/// Names each instance of a generic function after its types, which [`Goal::Small`] sorts by.
 const NAMES: &str =
     "--config=target.wasm32-unknown-unknown.rustflags=['-Csymbol-mangling-version=v0']";
+
+/// Lets cargo name the files that it has built, and print the compiler's errors as usual.
+const MESSAGES: &str = "--message-format=json-render-diagnostics";
+
+/// Cargo's options for [`Build::Quick`]. The packages and the test decide the features of the
+/// dependencies, so page, JavaScript API and test all name them, and share one build of those.
+pub const QUICK: [&str; 5] = [
+    "--profile=quick",
+    "--target=wasm32-unknown-unknown",
+    "--package=ringscope",
+    "--package=ringscope-js",
+    "--test=browser",
+];
 
 /// How the page is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Build {
-    /// As small as possible; takes minutes.
+    /// As small as possible, for publishing.
     Release,
-    /// Not optimised: built in seconds, but slow to load. For development.
+    /// As soon as possible, for this machine, where bytes cost nothing.
     Quick,
 }
 
 /// Builds everything that is published, the JavaScript API included, and returns its folder.
 pub fn build_all(project: &Project) -> Result<PathBuf> {
     let dist = empty_dist(project)?;
-    build_all_into(project, &dist)?;
+    build_all_into(project, Build::Release, &dist)?;
     Ok(dist)
 }
 
@@ -54,23 +71,13 @@ pub fn build(project: &Project, how: Build) -> Result<PathBuf> {
     Ok(dist)
 }
 
-/// Builds everything that is published, for tests. The page is built as for publishing. The
-/// JavaScript API has the page's build profile, whose engine is compiled already.
-pub fn build_for_tests(project: &Project) -> Result<()> {
-    build_with_api(project, &empty_dist(project)?, Build::Quick)
-}
-
-/// Builds everything that is published into a folder that holds no older build.
-pub fn build_all_into(project: &Project, folder: &Path) -> Result<()> {
-    build_with_api(project, folder, Build::Release)
-}
-
-fn build_with_api(project: &Project, folder: &Path, api: Build) -> Result<()> {
-    let apart = project.at("target/api");
+/// Builds the page and the JavaScript API into a folder that holds no older build.
+pub fn build_all_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
+    let apart = project.at(&format!("target/api/{how:?}"));
     // At the same time, because each of the two keeps only one core busy most of the time.
     let (page, api) = thread::scope(|scope| {
-        let api = scope.spawn(|| build_api(project, api, &apart));
-        (build_into(project, Build::Release, folder), api.join())
+        let api = scope.spawn(|| build_api(project, how, &apart));
+        (build_into(project, how, folder), api.join())
     });
     api.map_err(|_| anyhow!("building the JavaScript API panicked"))??;
     page?;
@@ -82,21 +89,17 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
-            optimise::engine(project, folder, optimise::SMALL)?;
+            optimise::engine(project, folder, Goal::Small)?;
             groups::join(folder, &pieces)?;
         }
-        Build::Quick => build_module(
-            project,
-            ["--profile=dev", "--package=ringscope", "--bin=ringscope"],
-            folder,
-        )?,
+        Build::Quick => build_quickly(project, "ringscope", folder)?,
     }
     write_around(project, how, folder)
 }
 
 /// Writes everything around the engine.
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
-    let pack = if how == Build::Release { small_gzip } else { gzip };
+    let pack = (how == Build::Release).then_some(small_gzip as assets::Pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
     editor::write_into(project, folder)?;
     sdk::write_into(project, &folder.join("sdk"))?;
@@ -106,13 +109,8 @@ fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
 /// Builds the page for programs that contain it, with no tool but cargo. Only the page in one file
 /// is complete: the other files have neither the code editor nor the AWS SDK beside them.
 pub fn build_included(project: &Project, folder: &Path) -> Result<()> {
-    let engine = ["--profile=page", "--package=ringscope", "--bin=ringscope"];
-    let compiled = compile(project, engine, &[])?;
-    #[cfg(feature = "bindgen")]
-    bind_by_library(&compiled, folder)?;
-    #[cfg(not(feature = "bindgen"))]
-    bind(project, &compiled, folder, &[])?;
-    assets::write_page(project, folder, gzip, |source| assets::joined(&project.at(source)))?;
+    build_module(project, ["--profile=page", "--package=ringscope", "--bin=ringscope"], folder)?;
+    assets::write_page(project, folder, Some(gzip), |source| assets::joined(&project.at(source)))?;
     hosts::finish(project, folder)
 }
 
@@ -150,12 +148,9 @@ fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
             ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
             folder,
         )?;
-        optimise::engine(project, folder, optimise::FAST)?;
+        optimise::engine(project, folder, Goal::Fast)?;
     } else {
-        // With the page's package and features, cargo reuses the page's dependencies.
-        let mut cargo = project.cargo(["build", "--profile=page", "--bin=ringscope-js"]);
-        cargo.args(["--package=ringscope-js", "--package=ringscope", "--features=ringscope/parts"]);
-        bind(project, &run_cargo(&mut cargo, &[])?, folder, &[])?;
+        build_quickly(project, "ringscope-js", folder)?;
     }
     copy(&project.at("www/api"), folder)
 }
@@ -163,43 +158,41 @@ fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
 /// Compiles one target for wasm32 and writes it with wasm-bindgen's glue: `engine.js` and
 /// `engine_bg.wasm`.
 fn build_module(project: &Project, what: [&str; 3], folder: &Path) -> Result<()> {
-    let compiled = compile(project, what, &[])?;
-    bind(project, &compiled, folder, &[])
+    bind(&mut Bindgen::new(), &compile(project, what, &[])?, folder)
+}
+
+/// Does the same for a program of [`Build::Quick`].
+fn build_quickly(project: &Project, program: &str, folder: &Path) -> Result<()> {
+    let mut cargo = project.cargo(["build", MESSAGES, "--bin", program]);
+    bind(&mut Bindgen::new(), &run_cargo(cargo.args(QUICK), program)?, folder)
 }
 
 /// Compiles one target for wasm32 and returns the path of its file. `options` are passed to `cargo
 /// rustc`.
 fn compile(project: &Project, what: [&str; 3], options: &[&str]) -> Result<PathBuf> {
-    run_cargo(project.cargo(["rustc"]).args(what), options)
+    let mut cargo = project.cargo(["rustc", MESSAGES, "--target", WASM_TARGET, NAMES]);
+    let (_, target) = what[2].split_once('=').context("the last option names no target")?;
+    run_cargo(cargo.args(what).args(options), target)
 }
 
-fn run_cargo(cargo: &mut Command, options: &[&str]) -> Result<PathBuf> {
-    cargo.args(["--target=wasm32-unknown-unknown", "--message-format=json", NAMES]);
-    let messages = output(cargo.args(options))
+fn run_cargo(cargo: &mut Command, target: &str) -> Result<PathBuf> {
+    let messages = output(cargo)
         .context("the engine did not build for wasm32; the compiler's message is above")?;
-    let built = built_wasm(&messages).context("cargo did not report the path of the engine")?;
+    let built =
+        built_wasm(&messages, target).context("cargo did not report the path of the engine")?;
     Ok(PathBuf::from(built))
 }
 
 /// Writes wasm-bindgen's `engine.js` and `engine_bg.wasm` into a folder.
-fn bind(project: &Project, compiled: &Path, folder: &Path, options: &[&str]) -> Result<()> {
-    fs::create_dir_all(folder).with_context(|| format!("making {folder:?}"))?;
-    let mut glue = project.command("wasm-bindgen");
-    glue.args(["--target=web", "--no-typescript", "--out-name", ENGINE, "--out-dir"]);
-    prepare(glue.arg(folder).args(options).arg(compiled)).context("wasm-bindgen failed")
-}
-
-/// Does the same as [`bind`], without an installed tool.
-#[cfg(feature = "bindgen")]
-fn bind_by_library(compiled: &Path, folder: &Path) -> Result<()> {
-    let mut glue = wasm_bindgen_cli_support::Bindgen::new();
-    glue.input_path(compiled).out_name(ENGINE).typescript(false).web(true)?;
+fn bind(glue: &mut Bindgen, compiled: &Path, folder: &Path) -> Result<()> {
+    glue.input_path(compiled).out_name(ENGINE).omit_default_module_path(false).web(true)?;
     glue.generate(folder).context("wasm-bindgen failed")
 }
 
-/// Returns the path of the wasm file that cargo's JSON messages name.
-fn built_wasm(messages: &str) -> Option<String> {
+/// Returns the path of a target's wasm file, from cargo's JSON messages.
+fn built_wasm(messages: &str, target: &str) -> Option<String> {
     let messages = messages.lines().filter_map(|line| serde_json::from_str::<Value>(line).ok());
+    let messages = messages.filter(|message| message["target"]["name"] == target);
     let files = messages.filter_map(|message| message["filenames"].as_array().cloned()).flatten();
     let mut names = files.filter_map(|name| name.as_str().map(str::to_owned));
     names.find(|name| name.ends_with(".wasm"))
@@ -227,10 +220,11 @@ mod tests {
 
     #[test]
     fn the_module_is_found_in_cargos_messages() {
-        let messages = r#"{"reason":"compiler-artifact","filenames":["/a/libringscope.rlib"]}
+        let messages = r#"{"target":{"name":"ringscope"},"filenames":["/a/libringscope.rlib"]}
             a line that is none
-            {"reason":"compiler-artifact","filenames":["/a/ringscope.wasm"]}"#;
-        assert_eq!(built_wasm(messages).unwrap(), "/a/ringscope.wasm");
-        assert_eq!(built_wasm("{}"), None);
+            {"target":{"name":"browser"},"filenames":["/a/browser.wasm"]}
+            {"target":{"name":"ringscope"},"filenames":["/a/ringscope.wasm"]}"#;
+        assert_eq!(built_wasm(messages, "ringscope").unwrap(), "/a/ringscope.wasm");
+        assert_eq!(built_wasm("{}", "ringscope"), None);
     }
 }

@@ -18,6 +18,7 @@ use crate::project::{Project, copy, prepare};
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::Path;
+use wasm_bindgen_cli_support::Bindgen;
 
 /// Name of the loader that `wasm-split-cli` writes, under which the compiled main file imports it.
 const LOADER: &str = "__wasm_split.js";
@@ -38,7 +39,7 @@ pub fn build_engine(project: &Project, folder: &Path) -> Result<Vec<Piece>> {
     cut.args(["--target=web", "--out-name", ENGINE]).arg(compiled).arg(&pieces);
     prepare(&mut cut).context("wasm-split-cli failed on the engine")?;
     let main = pieces.join(format!("{ENGINE}.wasm"));
-    bind(project, &main, &pieces, &["--keep-lld-exports"])?;
+    bind(Bindgen::new().keep_lld_exports(true), &main, &pieces)?;
     fs::remove_file(&main).with_context(|| format!("removing {main:?}"))?;
 
     fs::create_dir_all(folder).with_context(|| format!("making {folder:?}"))?;

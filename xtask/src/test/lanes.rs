@@ -14,7 +14,7 @@ use std::sync::Mutex;
 use std::thread;
 use std::time::{Duration, Instant};
 
-/// Time limit of a step, except for those of the long run. A step that takes longer hangs, and is
+/// Time limit of a step, except in `--long` and `--packages`. A step that takes longer hangs, and is
 /// killed so that its output can be read.
 const STEP_LIMIT: Duration = Duration::from_secs(60 * 60);
 
@@ -90,7 +90,7 @@ fn run_step(project: &Project, program: &Path, step: &'static Step, ended: &Ende
         let errors = output.try_clone().context("sharing the log of a step")?;
         let mut command = project.command(program);
         command.args(["test", "--only", step.name]).stdout(output).stderr(errors);
-        let limit = if step.runs.contains(&Run::Long) { Duration::MAX } else { STEP_LIMIT };
+        let limit = if step.runs[0] >= Run::Long { Duration::MAX } else { STEP_LIMIT };
         let mut child = command.spawn().with_context(|| format!("starting {program:?}"))?;
         let status = bounded::wait(&mut child, limit)?;
         let text = fs::read(&log).with_context(|| format!("reading {log:?}"))?;

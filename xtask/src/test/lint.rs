@@ -9,13 +9,13 @@
 //! The configurations list the files that are exempt. All others are checked.
 
 use crate::project::{Project, output, run as run_command};
-use crate::setup::{self, Browsers};
+use crate::setup;
 use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 
 const TSCONFIG: &str = "tsconfig.lint.json";
 
-pub fn run(project: &Project, _: &Browsers) -> Result<()> {
+pub fn run(project: &Project) -> Result<()> {
     let python = setup::python(project)?;
     let (mut ruff, mut mypy) = (project.command(&python), project.command(&python));
     let results = [

@@ -3,9 +3,11 @@
 //!
 //! | run | steps | for |
 //! |---|---|---|
-//! | `--quick` | formatting, lints, unit and golden tests, the page in one browser | each edit |
-//! | without an option | every check, except the slowest tests | each push |
-//! | `--long` | those tests, soaks, campaigns over many seeds, installations, the JavaScript API as published | each release |
+//! | `--quick` | formatting, lints, unit and golden tests, a first visit of the page | each edit |
+//! | without an option | all checks of the source, and each feature's main way on the page of `play` | each commit |
+//! | `--published` | the builds that are published: all tests of the page in three browsers, the program, the documentation | each push, with the run above: `.ci/run` |
+//! | `--long` | the slowest tests, soaks, campaigns over many seeds | each release |
+//! | `--packages` | each package, built and installed outside the checkout | each release |
 //!
 //! Two steps run at the same time, one from each [`steps::Lane`]: half of the work, such as linking
 //! with LTO, uses only one core, or waits for a browser. After a failed step, the others still run,
@@ -18,6 +20,7 @@ mod packages;
 mod skipped;
 mod steps;
 
+use crate::page::Build;
 use crate::project::Project;
 use crate::setup;
 use anyhow::{Result, bail};
@@ -28,15 +31,20 @@ use steps::{Run, STEPS, Step};
 
 #[derive(Args)]
 pub struct Options {
-    /// Run only what an edit needs: formatting, lints, unit and golden tests, the page in one
-    /// browser
-    #[arg(long, conflicts_with_all = ["long", "only"])]
+    /// Run only what an edit needs: formatting, lints, unit and golden tests, a first visit of the page
+    #[arg(long, group = "run")]
     quick: bool,
-    /// Run what takes long instead: soaks, campaigns over many seeds, installations
-    #[arg(long, conflicts_with = "only")]
+    /// Test the published builds instead: the page in three browsers, the program, the documentation
+    #[arg(long, group = "run")]
+    published: bool,
+    /// Run what takes long instead: the slowest tests, soaks, campaigns over many seeds
+    #[arg(long, group = "run")]
     long: bool,
+    /// Build and install the packages instead
+    #[arg(long, group = "run")]
+    packages: bool,
     /// Run only these steps, from any of the runs (an unknown name lists them)
-    #[arg(long, value_delimiter = ',', value_name = "STEP")]
+    #[arg(long, group = "run", value_delimiter = ',', value_name = "STEP")]
     only: Vec<String>,
     /// Leave these steps out
     #[arg(long, value_delimiter = ',', value_name = "STEP")]
@@ -46,9 +54,10 @@ pub struct Options {
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let steps = chosen(options)?;
     let start = Instant::now();
-    let browsers = setup::for_tests(project)?;
+    let is_published = steps.iter().any(|step| step.runs[0] >= Run::Published);
+    setup::for_tests(project, if is_published { Build::Release } else { Build::Quick })?;
     if let [step] = steps[..] {
-        return skipped::report((step.run)(project, &browsers));
+        return skipped::report((step.run)(project));
     }
     println!("set-up: {:.1} s", start.elapsed().as_secs_f64());
     let failed = lanes::run(project, &steps, start)?;
@@ -71,7 +80,9 @@ fn chosen(options: &Options) -> Result<Vec<&'static Step>> {
     }
     let run = match options {
         Options { quick: true, .. } => Run::Quick,
+        Options { published: true, .. } => Run::Published,
         Options { long: true, .. } => Run::Long,
+        Options { packages: true, .. } => Run::Packages,
         _ => Run::Normal,
     };
     let is_in = |names: &[String], step: &Step| names.iter().any(|name| name == step.name);
@@ -106,16 +117,18 @@ mod tests {
     fn steps_are_chosen_in_their_order() {
         assert_eq!(names("--only e2e,fmt").unwrap(), ["fmt", "e2e"]);
         assert_eq!(names("--only e2e,fmt --skip e2e").unwrap(), ["fmt"]);
-        assert_eq!(names("--quick --skip clippy,lint").unwrap()[..2], ["fmt", "unit"]);
+        assert_eq!(names("--quick --skip unit").unwrap()[..2], ["fmt", "clippy"]);
         assert!(names("--only fmt --skip fmt").is_err());
         assert!(names("--quick --long").is_err());
         let error = names("--only format").unwrap_err().to_string();
-        assert!(error.contains("fmt, clippy"), "{error}");
+        assert!(error.contains("fmt, unit"), "{error}");
     }
 
     #[test]
     fn each_step_is_in_a_run() {
-        let all = ["--quick", "", "--long"].map(|line| names(line).unwrap()).concat();
+        let all = ["--quick", "", "--published", "--long", "--packages"]
+            .map(|line| names(line).unwrap())
+            .concat();
         assert!(STEPS.iter().all(|step| all.contains(&step.name)));
     }
 }

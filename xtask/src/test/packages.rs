@@ -12,85 +12,75 @@
 
 use super::outside::Outside;
 use super::skipped::Skipped;
-use crate::package::{self, Packages};
+use crate::package::Packages;
 use crate::project::{Project, copy, probe, run};
-use crate::setup::Browsers;
-use crate::{e2e, hosts};
+use crate::{e2e, hosts, setup};
 use anyhow::{Context, Result, ensure};
 use std::ffi::OsStr;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
-pub fn build(project: &Project, _: &Browsers) -> Result<()> {
-    package::run(project)
-}
-
-pub fn site(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn site(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     let site = unpack(project, &outside)?.join("site");
-    test(project, e2e::node(project, browsers, &site)?, "site.mjs")
+    test(project, e2e::node(project, &site)?, "site.mjs")
 }
 
-pub fn site_from_git(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn site_from_git(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     outside.clone_repository(project)?;
     run(outside.command("cargo").args(["xtask", "dist"]).current_dir(outside.at("repository")))?;
-    test(project, e2e::node(project, browsers, &outside.at("repository/dist"))?, "site.mjs")
+    test(project, e2e::node(project, &outside.at("repository/dist"))?, "site.mjs")
 }
 
-pub fn npm(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn npm(project: &Project) -> Result<()> {
     let file = Packages::of(project)?.npm;
-    use_from_npm(project, browsers, &Outside::new(project)?, built(&file)?.as_os_str())
+    use_from_npm(project, &Outside::new(project)?, built(&file)?.as_os_str())
 }
 
-pub fn npm_from_git(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn npm_from_git(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     let url = format!("git+{}", outside.clone_repository(project)?);
-    use_from_npm(project, browsers, &outside, url.as_ref())
+    use_from_npm(project, &outside, url.as_ref())
 }
 
 /// Installs the package into a copy of `tests/packages/app`, and tests that application.
-fn use_from_npm(
-    project: &Project,
-    browsers: &Browsers,
-    outside: &Outside,
-    package: &OsStr,
-) -> Result<()> {
+fn use_from_npm(project: &Project, outside: &Outside, package: &OsStr) -> Result<()> {
     let app = outside.at("app");
     copy(&project.at("tests/packages/app"), &app)?;
     let mut install = outside.command("npm");
     run(install.args(["install", "--no-audit", "--no-fund"]).arg(package).current_dir(&app))?;
-    test(project, e2e::node(project, browsers, &app)?, "npm.mjs")
+    test(project, e2e::node(project, &app)?, "npm.mjs")
 }
 
-pub fn archive(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn archive(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     let mut node = project.command("node");
     node.env("RINGSCOPE_ARCHIVE", built(&Packages::of(project)?.archive)?);
     test(project, node, "archive.mjs")?;
-    use_program(project, browsers, &unpack(project, &outside)?.join("bin/ringscope"))
+    use_program(project, &unpack(project, &outside)?.join("bin/ringscope"))
 }
 
-pub fn install(project: &Project, browsers: &Browsers) -> Result<()> {
+pub fn install(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     let url = outside.clone_repository(project)?;
     run(outside.command("cargo").args(["install", "--git", &url, "ringscope", "--root", "."]))?;
     let programs = hosts::files(&outside.at("bin"))?;
     ensure!(programs == [Path::new("ringscope")], "it installs {programs:?}, not one program");
-    use_program(project, browsers, &outside.at("bin/ringscope"))
+    use_program(project, &outside.at("bin/ringscope"))
 }
 
-fn use_program(project: &Project, browsers: &Browsers, program: &Path) -> Result<()> {
+fn use_program(project: &Project, program: &Path) -> Result<()> {
     let mut node = project.command("node");
-    node.env("RINGSCOPE", program).env("CHROMIUM_SHELL", &browsers.shell);
+    node.env("RINGSCOPE", program).envs(setup::browsers());
     test(project, node, "program.mjs")?;
     super::steps::pytest(project, program, "tests/clients/test_shake.py")
 }
 
 /// Adds all library crates to a new package, and runs their examples as its programs. Each example
 /// checks its own result.
-pub fn crates(project: &Project, _: &Browsers) -> Result<()> {
+pub fn crates(project: &Project) -> Result<()> {
     let outside = Outside::new(project)?;
     let url = outside.clone_repository(project)?;
     run(outside.command("cargo").args(["new", "--vcs=none", "app"]))?;
@@ -114,7 +104,7 @@ pub fn crates(project: &Project, _: &Browsers) -> Result<()> {
     Ok(())
 }
 
-pub fn docker(project: &Project, _: &Browsers) -> Result<()> {
+pub fn docker(project: &Project) -> Result<()> {
     // `docker --version` also succeeds without an engine.
     let version = ["version", "--format", "{{.Server.Version}}"];
     if probe(project.command("docker").args(version)).is_some() {

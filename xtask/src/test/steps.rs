@@ -1,24 +1,28 @@
 //! The steps of `cargo xtask test`.
 //!
-//! The steps share as few combinations of profile and target as possible, since each is a build of
-//! all dependencies. Lints and documentation share one for each target. All other native steps,
-//! except `release`, share the build of `cargo test`.
+//! Each combination of profile, target and features is a build of all dependencies, so the steps
+//! share as few as possible. The normal run compiles the engine three times: for `cargo test`, for
+//! its own unit tests, and for the page of `play`, whose build also serves the JavaScript API and
+//! the test in wasm32. Lints and documentation share one analysis for each target.
 
 use super::{lint, packages};
-use crate::project::{Project, run as run_command};
-use crate::setup::{Browsers, WASM_TARGET};
-use crate::{bounded, e2e, page, setup, tidy, trunk};
+use crate::page::Build;
+use crate::project::{Project, WASM_TARGET, empty, run as run_command};
+use crate::{bounded, e2e, package, page, setup, tidy, trunk};
+use Lane::{Browser, Native};
 use anyhow::{Context, Result, bail, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 use std::time::{Duration, UNIX_EPOCH};
 
-#[derive(Clone, Copy, PartialEq, Eq)]
+#[derive(Clone, Copy, PartialEq, Eq, PartialOrd)]
 pub enum Run {
     Quick,
     Normal,
+    Published,
     Long,
+    Packages,
 }
 
 /// Steps of one lane run one after the other.
@@ -37,98 +41,79 @@ pub struct Step {
     pub runs: &'static [Run],
     /// A step of the same lane that must have passed before this one.
     pub needs: Option<&'static str>,
-    pub run: fn(&Project, &Browsers) -> Result<()>,
+    pub run: fn(&Project) -> Result<()>,
 }
 
 const EACH_EDIT: &[Run] = &[Run::Quick, Run::Normal];
+const QUICK: &[Run] = &[Run::Quick];
+const NORMAL: &[Run] = &[Run::Normal];
+const PUBLISHED: &[Run] = &[Run::Published];
+const LONG: &[Run] = &[Run::Long];
+const PACKAGES: &[Run] = &[Run::Packages];
 
 const fn step(
     name: &'static str,
     what: &'static str,
     lane: Lane,
     runs: &'static [Run],
-    run: fn(&Project, &Browsers) -> Result<()>,
+    run: fn(&Project) -> Result<()>,
 ) -> Step {
     Step { name, what, lane, runs, needs: None, run }
 }
 
-/// Returns a step of the long run that installs from the repository, and builds what it needs.
-const fn from_git(
-    name: &'static str,
-    what: &'static str,
-    lane: Lane,
-    run: fn(&Project, &Browsers) -> Result<()>,
-) -> Step {
-    step(name, what, lane, &[Run::Long], run)
-}
-
-/// Returns a step of the long run that installs what the step `package` has built.
-const fn from_package(
-    name: &'static str,
-    what: &'static str,
-    run: fn(&Project, &Browsers) -> Result<()>,
-) -> Step {
-    Step { needs: Some("package"), ..step(name, what, Lane::Browser, &[Run::Long], run) }
+impl Step {
+    const fn after(self, needed: &'static str) -> Step {
+        Step { needs: Some(needed), ..self }
+    }
 }
 
 pub const STEPS: &[Step] = &[
-    step("fmt", "formatting", Lane::Native, EACH_EDIT, fmt),
-    step("clippy", "lints, natively and for wasm32", Lane::Native, EACH_EDIT, clippy),
-    step("lint", "lints of JavaScript and Python", Lane::Native, EACH_EDIT, lint::run),
-    step("unit", "unit tests and golden scenarios", Lane::Native, &[Run::Quick], unit),
-    step("native", "native tests", Lane::Native, &[Run::Normal], native),
-    step("clients", "AWS's SDKs against `ringscope serve`", Lane::Native, &[Run::Normal], clients),
-    step("release", "the release build of the program", Lane::Native, &[Run::Normal], release),
-    step("doc", "documentation and its links", Lane::Native, &[Run::Normal], doc),
-    step("tidy", "imports, dependencies, lengths, texts", Lane::Native, EACH_EDIT, check_tidy),
-    step("smoke", "the page in one browser", Lane::Browser, &[Run::Quick], smoke),
-    step("page", "the release build of the page", Lane::Browser, &[Run::Normal], build_page),
-    Step {
-        needs: Some("page"),
-        ..step("e2e", "the built page in several browsers", Lane::Browser, &[Run::Normal], e2e)
-    },
-    step("wasm", "tests inside headless Chromium", Lane::Browser, &[Run::Normal], wasm),
-    step("native-long", "the slowest native tests", Lane::Native, &[Run::Long], native_long),
-    step(
-        "campaigns",
-        "simulations with faults, over many seeds",
-        Lane::Native,
-        &[Run::Long],
-        campaigns,
-    ),
-    step("properties", "property tests with new cases", Lane::Native, &[Run::Long], properties),
-    step("kills", "a server that is killed repeatedly", Lane::Native, &[Run::Long], kills),
-    step("soak", "half an hour of load, faults and kills", Lane::Native, &[Run::Long], soak),
-    from_git("install", "the program from `cargo install`", Lane::Native, packages::install),
-    from_git("crates", "the crates as dependencies", Lane::Native, packages::crates),
-    from_git("docker", "the image of the Dockerfile", Lane::Native, packages::docker),
-    step(
-        "trunk",
-        "equal pages from Trunk and `cargo xtask dist`",
-        Lane::Browser,
-        &[Run::Long],
-        compare_with_trunk,
-    ),
-    Step {
-        needs: Some("trunk"),
-        ..step("api", "the published JavaScript API", Lane::Browser, &[Run::Long], api)
-    },
-    step("e2e-long", "the slowest tests of the page", Lane::Browser, &[Run::Long], e2e_long),
-    step("slow", "the page while its parts arrive late", Lane::Browser, &[Run::Long], slow),
-    step("package", "the packages of a release", Lane::Browser, &[Run::Long], packages::build),
-    from_package("site", "the page from the release archive", packages::site),
-    from_package("archive", "the program from the release archive", packages::archive),
-    from_package("npm", "the npm package in Node, Vite and a page", packages::npm),
-    from_git("site-git", "the page from a fresh clone", Lane::Browser, packages::site_from_git),
-    from_git("npm-git", "the npm package from a git URL", Lane::Browser, packages::npm_from_git),
+    step("fmt", "formatting", Native, EACH_EDIT, fmt),
+    step("unit", "unit tests and golden scenarios", Native, QUICK, unit),
+    step("native", "native tests", Native, NORMAL, native),
+    step("clients", "AWS's SDKs against `ringscope serve`", Native, NORMAL, clients),
+    step("clippy", "lints, natively and for wasm32", Native, EACH_EDIT, clippy),
+    step("lint", "lints of JavaScript and Python", Browser, EACH_EDIT, lint::run),
+    step("tidy", "imports, dependencies, lengths, texts", Browser, EACH_EDIT, tidy::run),
+    step("page", "the page of `play`", Browser, EACH_EDIT, build_page),
+    step("smoke", "a first visit of that page", Browser, QUICK, smoke).after("page"),
+    step("wasm", "determinism in wasm32", Browser, NORMAL, wasm),
+    step("e2e", "each feature's main way in Chromium", Browser, NORMAL, e2e).after("page"),
+    step("release", "the release build of the program", Native, PUBLISHED, release),
+    step("doc", "documentation and its links", Native, PUBLISHED, doc),
+    step("dist", "the published page", Browser, &[Run::Published, Run::Long], dist),
+    step("e2e-all", "that page in three browsers", Browser, PUBLISHED, e2e_all).after("dist"),
+    step("native-long", "the slowest native tests", Native, LONG, native_long),
+    step("campaigns", "simulations with faults, over many seeds", Native, LONG, campaigns),
+    step("properties", "property tests with new cases", Native, LONG, properties),
+    step("kills", "a server that is killed repeatedly", Native, LONG, kills),
+    step("soak", "half an hour of load, faults and kills", Native, LONG, soak),
+    step("e2e-long", "the slowest tests of the page", Browser, LONG, e2e_long).after("dist"),
+    step("slow", "the page while its parts arrive late", Browser, LONG, slow).after("dist"),
+    step("trunk", "equal pages from Trunk and `cargo xtask dist`", Browser, LONG, trunk::compare),
+    step("install", "the program from `cargo install`", Native, PACKAGES, packages::install),
+    step("crates", "the crates as dependencies", Native, PACKAGES, packages::crates),
+    step("docker", "the image of the Dockerfile", Native, PACKAGES, packages::docker),
+    step("package", "the packages of a release", Browser, PACKAGES, package::run),
+    step("site", "the archive's page", Browser, PACKAGES, packages::site).after("package"),
+    step("archive", "the archive's program", Browser, PACKAGES, packages::archive).after("package"),
+    step("npm", "the npm package", Browser, PACKAGES, packages::npm).after("package"),
+    step("site-git", "the page from a fresh clone", Browser, PACKAGES, packages::site_from_git),
+    step("npm-git", "the npm package from a git URL", Browser, PACKAGES, packages::npm_from_git),
 ];
 
-fn fmt(project: &Project, _: &Browsers) -> Result<()> {
+/// The folder of the page that the steps `smoke` and `e2e` test.
+const QUICK_PAGE: &str = "target/test/page";
+
+/// The packages of the native tests. The tests of xtask are apart, because they can reuse its build.
+const PRODUCT: [&str; 2] = ["--workspace", "--exclude=xtask"];
+
+fn fmt(project: &Project) -> Result<()> {
     run_command(&mut project.cargo(["fmt", "--all", "--check"]))
         .context("`cargo fmt --all` fixes this")
 }
 
-fn clippy(project: &Project, _: &Browsers) -> Result<()> {
+fn clippy(project: &Project) -> Result<()> {
     let deny = ["--", "-D", "warnings"];
     let native = ["clippy", "--workspace", "--all-targets"];
     run_command(project.cargo(native).args(deny))?;
@@ -136,7 +121,7 @@ fn clippy(project: &Project, _: &Browsers) -> Result<()> {
     run_command(project.cargo(page).args(["--test=browser", "--target", WASM_TARGET]).args(deny))
 }
 
-fn doc(project: &Project, _: &Browsers) -> Result<()> {
+fn doc(project: &Project) -> Result<()> {
     for arguments in [&["--workspace"][..], &["--package=ringscope", "--target", WASM_TARGET]] {
         let mut command = project.cargo(["doc", "--no-deps"]);
         run_command(command.args(arguments).env("RUSTDOCFLAGS", "-D warnings"))?;
@@ -144,36 +129,36 @@ fn doc(project: &Project, _: &Browsers) -> Result<()> {
     Ok(())
 }
 
-fn unit(project: &Project, _: &Browsers) -> Result<()> {
+fn cargo_test(project: &Project, arguments: &[&str]) -> Command {
+    let mut command = project.cargo(["test", "--no-fail-fast"]);
+    command.args(PRODUCT).args(arguments);
+    command
+}
+
+fn test_xtask(project: &Project) -> Result<()> {
+    run_command(&mut project.cargo(["test", "--profile=quick", "--package=xtask"]))
+}
+
+fn unit(project: &Project) -> Result<()> {
     // The lab's tests are campaigns.
-    let unit =
-        ["test", "--workspace", "--exclude=ringscope-lab", "--lib", "--bins", "--no-fail-fast"];
-    run_command(&mut project.cargo(unit))?;
-    run_command(&mut project.cargo(["test", "--workspace", "--test=native", "scenarios::"]))
+    run_command(&mut cargo_test(project, &["--exclude=ringscope-lab", "--lib", "--bins"]))?;
+    run_command(&mut cargo_test(project, &["--test=native", "scenarios::"]))?;
+    test_xtask(project)
 }
 
-fn native(project: &Project, _: &Browsers) -> Result<()> {
-    run_command(&mut project.cargo(["test", "--workspace", "--no-fail-fast"]))
+fn native(project: &Project) -> Result<()> {
+    run_command(&mut cargo_test(project, &[])).and(test_xtask(project))
 }
 
-fn native_long(project: &Project, _: &Browsers) -> Result<()> {
-    run_command(&mut project.cargo([
-        "test",
-        "--workspace",
-        "--tests",
-        "--no-fail-fast",
-        "--",
-        "--ignored",
-    ]))
+fn native_long(project: &Project) -> Result<()> {
+    run_command(&mut cargo_test(project, &["--tests", "--", "--ignored"]))
 }
 
 /// Runs `tests/browser.rs`. The other files in `tests` are native.
-fn wasm(project: &Project, browsers: &Browsers) -> Result<()> {
-    let mut command = project.cargo(["test", "--package=ringscope", "--test=browser"]);
-    let runner = project.tools().join("bin/wasm-bindgen-test-runner");
-    command.args(["--target", WASM_TARGET]);
-    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", runner);
-    command.env("CHROMEDRIVER", &browsers.driver);
+fn wasm(project: &Project) -> Result<()> {
+    let mut command = project.cargo(["test"]);
+    command.args(page::QUICK).envs(setup::browsers());
+    command.env("CARGO_TARGET_WASM32_UNKNOWN_UNKNOWN_RUNNER", setup::test_runner(project)?);
     // In a browser, even if a test file does not request one: otherwise it would run in Node.
     command.env("WASM_BINDGEN_USE_BROWSER", "1");
     // Seconds until a stuck browser is given up; generous, for a machine that is busy with other
@@ -190,7 +175,7 @@ fn program(project: &Project, profile: &str) -> Result<PathBuf> {
 
 fn built(project: &Project) -> Result<PathBuf> {
     // With a test among the targets, the features are those of `cargo test`, whose build is reused.
-    run_command(&mut project.cargo(["build", "--workspace", "--bin=ringscope", "--test=browser"]))?;
+    run_command(project.cargo(["build", "--bin=ringscope", "--test=browser"]).args(PRODUCT))?;
     program(project, "debug")
 }
 
@@ -203,7 +188,7 @@ const PROTOCOLS: [&str; 2] = ["quorum", "leader"];
 const PYTEST: [&str; 6] = ["-m", "pytest", "-p", "no:cacheprovider", "-n", "2"];
 
 /// Tests the endpoint with unmodified AWS SDKs, in JavaScript and in Python.
-fn clients(project: &Project, _: &Browsers) -> Result<()> {
+fn clients(project: &Project) -> Result<()> {
     let (program, python) = (built(project)?, setup::python(project)?);
     for replication in PROTOCOLS {
         let run = |command: &mut Command| {
@@ -231,7 +216,7 @@ pub(super) fn pytest(project: &Project, program: &Path, tests: &str) -> Result<(
 
 /// Checks that the release build prints the same as the debug build: an optimiser once changed the
 /// meaning of a comparison.
-fn release(project: &Project, _: &Browsers) -> Result<()> {
+fn release(project: &Project) -> Result<()> {
     let (released, built) = (released(project)?, built(project)?);
     let mut count = 0;
     for folder in ["tests/scenarios", "tests/regressions"] {
@@ -247,53 +232,65 @@ fn release(project: &Project, _: &Browsers) -> Result<()> {
     run_command(project.command(&released).args(["campaign", "--seeds", "0..500"]))
 }
 
-fn build_page(project: &Project, _: &Browsers) -> Result<()> {
-    page::build_for_tests(project)
+fn build_page(project: &Project) -> Result<()> {
+    let folder = project.at(QUICK_PAGE);
+    empty(&folder)?;
+    page::build_all_into(project, Build::Quick, &folder)
 }
 
-fn e2e(project: &Project, browsers: &Browsers) -> Result<()> {
-    run_command(&mut e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?)
+fn dist(project: &Project) -> Result<()> {
+    page::build_all(project).map(drop)
 }
 
-fn e2e_long(project: &Project, browsers: &Browsers) -> Result<()> {
-    build_page(project, browsers)?;
-    let mut node = e2e_command(project, browsers, &[])?;
-    node.env("RINGSCOPE_LONG", "1").arg(r"--test-name-pattern=\[long\]$");
-    run_command(node.args(test_files(project, "tests/e2e")?))
+fn smoke(project: &Project) -> Result<()> {
+    run_command(e2e_command(project, QUICK_PAGE)?.arg("tests/e2e/smoke.test.mjs"))
+}
+
+fn e2e(project: &Project) -> Result<()> {
+    test_page(project, QUICK_PAGE, "main", &[])
+}
+
+fn e2e_all(project: &Project) -> Result<()> {
+    test_page(project, "dist", "main,published", &[])
+}
+
+fn e2e_long(project: &Project) -> Result<()> {
+    test_page(project, "dist", "long", &[])
 }
 
 /// Finds what works only if the parts of the page load at once: in the page, and in its tests.
-fn slow(project: &Project, browsers: &Browsers) -> Result<()> {
-    build_page(project, browsers)?;
-    let mut node = e2e_command(project, browsers, &test_files(project, "tests/e2e")?)?;
-    run_command(node.env("RINGSCOPE_SLOW", "1").env("RINGSCOPE_LONG", "1"))
+fn slow(project: &Project) -> Result<()> {
+    test_page(project, "dist", "main,published,long", &[("RINGSCOPE_SLOW", "1")])
 }
 
-fn smoke(project: &Project, browsers: &Browsers) -> Result<()> {
-    page::build(project, page::Build::Quick)?;
-    run_command(&mut e2e_command(project, browsers, &[project.at("tests/e2e/smoke.test.mjs")])?)
+/// Runs the end-to-end tests of some sizes, which `tests/e2e/support.mjs` explains.
+fn test_page(project: &Project, folder: &str, sizes: &str, more: &[(&str, &str)]) -> Result<()> {
+    let mut node = e2e_command(project, folder)?;
+    node.env("RINGSCOPE_SIZES", sizes).envs(more.iter().copied());
+    let mut files = test_files(project, "tests/e2e")?;
+    if !sizes.contains("published") {
+        // A file starts its browsers even if none of its tests runs.
+        let mark = format!("test.{sizes}");
+        files.retain(|file| fs::read_to_string(file).is_ok_and(|text| text.contains(&mark)));
+    }
+    run_command(node.args(files))
 }
 
-/// Returns the command that runs end-to-end tests on the page that was built last.
-fn e2e_command(project: &Project, browsers: &Browsers, files: &[PathBuf]) -> Result<Command> {
-    let mut node = e2e::node(project, browsers, &project.at("dist"))?;
+/// Returns the command that runs end-to-end tests on the page in a folder.
+fn e2e_command(project: &Project, folder: &str) -> Result<Command> {
+    let mut node = e2e::node(project, &project.at(folder))?;
     // Some tests start a server and its clients, and watch its cluster in the page.
     node.env("RINGSCOPE", built(project)?).env("PYTHON", setup::python(project)?);
     node.env("SCORM_SCHEMAS", setup::scorm_schemas(project)?);
     // Two files at once, because pages often wait for their frames, and tests for their page. The
     // tests end even if a browser does not close.
     node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-force-exit"]);
-    node.args(files);
     Ok(node)
-}
-
-fn check_tidy(project: &Project, _: &Browsers) -> Result<()> {
-    tidy::run(project)
 }
 
 /// Runs campaigns over many seeds. The options change what a seed generates, so each round checks
 /// other runs.
-fn campaigns(project: &Project, _: &Browsers) -> Result<()> {
+fn campaigns(project: &Project) -> Result<()> {
     let program = released(project)?;
     let out = project.at("target/test/campaigns");
     for options in
@@ -307,17 +304,16 @@ fn campaigns(project: &Project, _: &Browsers) -> Result<()> {
 }
 
 /// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.
-fn properties(project: &Project, _: &Browsers) -> Result<()> {
+fn properties(project: &Project) -> Result<()> {
     let seed = UNIX_EPOCH.elapsed()?.as_secs().to_string();
     for targets in [&["--lib"][..], &["--test", "native", "properties"]] {
-        let mut command = project.cargo(["test", "--workspace"]);
-        run_command(command.args(targets).env("PROPTEST_RNG_SEED", &seed))
+        run_command(cargo_test(project, targets).env("PROPTEST_RNG_SEED", &seed))
             .with_context(|| format!("with PROPTEST_RNG_SEED={seed}"))?;
     }
     Ok(())
 }
 
-fn kills(project: &Project, _: &Browsers) -> Result<()> {
+fn kills(project: &Project) -> Result<()> {
     let program = released(project)?;
     PROTOCOLS.iter().try_for_each(|replication| {
         let mut node = project.command("node");
@@ -326,18 +322,10 @@ fn kills(project: &Project, _: &Browsers) -> Result<()> {
     })
 }
 
-fn soak(project: &Project, _: &Browsers) -> Result<()> {
+fn soak(project: &Project) -> Result<()> {
     let program = released(project)?;
     let mut node = project.command("node");
     run_command(node.arg(project.at("tests/clients/soak.mjs")).env("RINGSCOPE", program))
-}
-
-fn compare_with_trunk(project: &Project, _: &Browsers) -> Result<()> {
-    trunk::compare(project)
-}
-
-fn api(project: &Project, browsers: &Browsers) -> Result<()> {
-    run_command(&mut e2e_command(project, browsers, &[project.at("tests/e2e/api.test.mjs")])?)
 }
 
 /// Returns the test files of a folder. Node 20 does not expand patterns itself.

@@ -5,8 +5,7 @@
 //! none for any target, and has no code for one target only, so native tests cover all of it.
 
 use super::source::{File, visit};
-use crate::project::{Project, output};
-use crate::setup::WASM_TARGET;
+use crate::project::{Project, WASM_TARGET, output};
 
 const NATIVE_TARGET: &str = "x86_64-unknown-linux-gnu";
 const PAGE: &str = "crates/page";

@@ -1,0 +1,68 @@
+// Optimises wasm files in place: `node optimise.mjs GOAL KEPT FILE…`, as src/page/optimise.rs starts it.
+//
+// One process takes all files, because starting `wasm-opt` in Node takes longer than most of them need. The results of
+// the last build stay in the folder KEPT, so the next build optimises only the files that have changed.
+
+/// <reference types="node" />
+
+import binaryen from "binaryen";
+import { createHash } from "node:crypto";
+import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { argv } from "node:process";
+
+const [goal, kept, ...files] = argv.slice(2);
+const isSmall = goal === "Small";
+
+// Exactly the features that Rust's wasm32-unknown-unknown uses. With all features, Binaryen writes imports that
+// browsers reject.
+const { Features } = binaryen;
+const FEATURES =
+  Features.BulkMemory |
+  Features.BulkMemoryOpt |
+  Features.NontrappingFPToInt |
+  Features.ReferenceTypes |
+  Features.Multivalue |
+  Features.MutableGlobals |
+  Features.SignExt |
+  Features.CallIndirectOverlong;
+
+// `-Oz` or `-O3`.
+binaryen.setOptimizeLevel(isSmall ? 2 : 3);
+binaryen.setShrinkLevel(isSmall ? 2 : 0);
+binaryen.setGenerateStackIR(true);
+binaryen.setOptimizeStackIR(true);
+// The lowest memory is the far end of the stack, where no address is ever used, so offsets may be folded into
+// instructions.
+binaryen.setLowMemoryUnused(isSmall);
+
+/** @param {Uint8Array} input */
+function optimised(input) {
+  const module = binaryen.readBinary(input);
+  module.setFeatures(FEATURES);
+  module.optimize();
+  // Functions that are sorted by name stand beside similar ones, which compresses better.
+  if (isSmall) module.runPasses(["reorder-functions-by-name"]);
+  const output = module.emitBinary();
+  module.dispose();
+  return output;
+}
+
+// The lock file stands for the version of Binaryen, and this script for its options.
+const version = createHash("sha256").update(goal);
+for (const file of ["../package-lock.json", "optimise.mjs"]) version.update(readFileSync(new URL(file, import.meta.url)));
+
+mkdirSync(kept, { recursive: true });
+const unused = new Set(readdirSync(kept).map((name) => join(kept, name)));
+for (const file of files) {
+  const input = readFileSync(file);
+  const result = join(kept, version.copy().update(input).digest("hex"));
+  if (!existsSync(result)) {
+    // Under another name first, so that an interrupted build keeps no half of a file.
+    writeFileSync(`${result}.unfinished`, optimised(input));
+    renameSync(`${result}.unfinished`, result);
+  }
+  writeFileSync(file, readFileSync(result));
+  unused.delete(result);
+}
+for (const file of unused) rmSync(file, { force: true });
