@@ -10,8 +10,8 @@ import {
   inspect,
   countFrames,
   happened,
-  newest,
   node,
+  openCommands,
   openLoaded,
   owners,
   pass,
@@ -59,7 +59,8 @@ test("a write with a sloppy quorum leaves hints, which are delivered when their 
   await show(page, "settings");
   await page.selectOption("#set-quorum", "sloppy");
   await page.selectOption("#set-repair", "blocking");
-  assert.match(await newest(page), /repair=blocking/);
+  await openCommands(page);
+  assert.match(await page.locator(".transcript li").first().textContent(), /set repair=blocking/);
   await breakNode(page, "crash", second);
   await breakNode(page, "crash", third);
   await put(page, { item: '{"sloppy": true}', votes: "3" });

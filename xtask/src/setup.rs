@@ -307,7 +307,7 @@ fn npm_packages(project: &Project) -> Result<()> {
     if npm_is_current(project) {
         return Ok(());
     }
-    say("Installing development packages from npm (a download of 60 MB)");
+    say("Installing development packages from npm (10 seconds, and the download)");
     let arguments = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
     prepare(project.command("npm").args(arguments)).context(
         "npm could not install the packages of package-lock.json: check that its registry is \

@@ -1,13 +1,13 @@
 //! Builds everything that is published: the page, and the JavaScript API in `api/`.
 //!
 //! ```text
-//!   cargo ──▶ parts, wasm-bindgen, wasm-opt ──▶ engine   ┐
+//!   cargo ──▶ parts, wasm-bindgen, Binaryen ──▶ engine   ┐
 //!   index.html, www ──▶ esbuild ──▶ assets               ├──▶ dist
 //!   AWS's SDK, code editor ──▶ esbuild ──▶ sdk, editor   │
 //!   service worker, the page in one file ──▶ hosts       ┘
 //! ```
 //!
-//! [`Build::Quick`] leaves out what only saves bytes: parts, `wasm-opt` and compression.
+//! [`Build::Quick`] leaves out what only saves bytes: parts, Binaryen and compression.
 
 mod assets;
 mod editor;

@@ -117,7 +117,7 @@ mod tests {
     fn steps_are_chosen_in_their_order() {
         assert_eq!(names("--only e2e,fmt").unwrap(), ["fmt", "e2e"]);
         assert_eq!(names("--only e2e,fmt --skip e2e").unwrap(), ["fmt"]);
-        assert_eq!(names("--quick --skip unit").unwrap()[..2], ["fmt", "clippy"]);
+        assert_eq!(names("--quick --skip unit").unwrap()[..2], ["fmt", "lint"]);
         assert!(names("--only fmt --skip fmt").is_err());
         assert!(names("--quick --long").is_err());
         let error = names("--only format").unwrap_err().to_string();

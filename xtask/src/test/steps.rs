@@ -70,26 +70,28 @@ impl Step {
 pub const STEPS: &[Step] = &[
     step("fmt", "formatting", Native, EACH_EDIT, fmt),
     step("unit", "unit tests and golden scenarios", Native, QUICK, unit),
-    step("native", "native tests", Native, NORMAL, native),
+    // It often waits, so it runs early, while the other lane has work for both cores.
     step("clients", "AWS's SDKs against `ringscope serve`", Native, NORMAL, clients),
-    step("clippy", "lints, natively and for wasm32", Native, EACH_EDIT, clippy),
+    step("native", "native tests", Native, NORMAL, native),
     step("lint", "lints of JavaScript and Python", Browser, EACH_EDIT, lint::run),
     step("tidy", "imports, dependencies, lengths, texts", Browser, EACH_EDIT, tidy::run),
     step("page", "the page of `play`", Browser, EACH_EDIT, build_page),
     step("smoke", "a first visit of that page", Browser, QUICK, smoke).after("page"),
     step("wasm", "determinism in wasm32", Browser, NORMAL, wasm),
     step("e2e", "each feature's main way in Chromium", Browser, NORMAL, e2e).after("page"),
-    step("release", "the release build of the program", Native, PUBLISHED, release),
+    step("clippy", "lints, natively and for wasm32", Browser, EACH_EDIT, clippy),
     step("doc", "documentation and its links", Native, PUBLISHED, doc),
-    step("dist", "the published page", Browser, &[Run::Published, Run::Long], dist),
+    // Not first: cargo would let the JavaScript API of `dist` wait for it, and so all browser tests.
+    step("release", "the release build of the program", Native, PUBLISHED, release),
+    step("dist", "the published page", Browser, PUBLISHED, dist),
     step("e2e-all", "that page in three browsers", Browser, PUBLISHED, e2e_all).after("dist"),
     step("native-long", "the slowest native tests", Native, LONG, native_long),
     step("campaigns", "simulations with faults, over many seeds", Native, LONG, campaigns),
     step("properties", "property tests with new cases", Native, LONG, properties),
     step("kills", "a server that is killed repeatedly", Native, LONG, kills),
     step("soak", "half an hour of load, faults and kills", Native, LONG, soak),
-    step("e2e-long", "the slowest tests of the page", Browser, LONG, e2e_long).after("dist"),
-    step("slow", "the page while its parts arrive late", Browser, LONG, slow).after("dist"),
+    step("e2e-long", "the slowest tests of the page", Browser, LONG, e2e_long),
+    step("slow", "the page while its parts arrive late", Browser, LONG, slow),
     step("trunk", "equal pages from Trunk and `cargo xtask dist`", Browser, LONG, trunk::compare),
     step("install", "the program from `cargo install`", Native, PACKAGES, packages::install),
     step("crates", "the crates as dependencies", Native, PACKAGES, packages::crates),
@@ -255,11 +257,13 @@ fn e2e_all(project: &Project) -> Result<()> {
 }
 
 fn e2e_long(project: &Project) -> Result<()> {
+    dist(project)?;
     test_page(project, "dist", "long", &[])
 }
 
 /// Finds what works only if the parts of the page load at once: in the page, and in its tests.
 fn slow(project: &Project) -> Result<()> {
+    dist(project)?;
     test_page(project, "dist", "main,published,long", &[("RINGSCOPE_SLOW", "1")])
 }
 
