@@ -2,8 +2,10 @@
 // the browser reports an error.
 
 import assert from "node:assert/strict";
+import { readFileSync, readdirSync } from "node:fs";
+import { join } from "node:path";
 import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
+import { closePages, fromXtask, launch, newPage, open, test } from "./support.mjs";
 
 let browser;
 before(async () => {
@@ -27,4 +29,12 @@ test.main("the sample data is served with the page", async () => {
   assert.equal(airports.rows.length, 3376);
   assert.equal(airports.rows[0].length, airports.columns.length);
   assert.deepEqual(page.complaints, []);
+});
+
+test.main("the engine comes without the names of its functions", () => {
+  const folder = fromXtask("RINGSCOPE_DIST");
+  const main = readdirSync(folder).find((name) => name.endsWith("_bg.wasm"));
+  const [names] = WebAssembly.Module.customSections(new WebAssembly.Module(readFileSync(join(folder, main))), "name");
+  // wasm-bindgen names the few functions that it adds.
+  assert.ok((names?.byteLength ?? 0) < 10_000, `${names?.byteLength} bytes of names`);
 });
