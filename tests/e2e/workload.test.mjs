@@ -2,8 +2,8 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { command, digests, newest, openLoaded, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
+import { command, openLoaded, rests, show } from "./page.mjs";
+import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
 
 let browser;
 before(async () => {
