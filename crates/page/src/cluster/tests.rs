@@ -1,4 +1,4 @@
-//! What the page says about each fault of a node, in whole runs.
+//! Tests of the status and the events that the page shows for each fault of a node.
 
 use crate::ring::tests::played;
 use crate::session::Stage;
