@@ -33,4 +33,6 @@ mod scenarios;
 mod server;
 #[path = "../compatibility/snapshot-3/files.rs"]
 mod snapshot_3;
+#[path = "../compatibility/snapshot-4/files.rs"]
+mod snapshot_4;
 mod snapshots;

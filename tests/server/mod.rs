@@ -27,7 +27,11 @@ impl Drop for Server {
 impl Server {
     /// Starts the program on a free port.
     pub fn start(arguments: &[&str]) -> Self {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
+        Self::start_by(Command::new(env!("CARGO_BIN_EXE_ringscope")), arguments)
+    }
+
+    /// The same by a command that runs the program with its further arguments.
+    pub fn start_by(mut command: Command, arguments: &[&str]) -> Self {
         command.args(["serve", "--port", "0"]).args(arguments).stdout(Stdio::piped());
         let mut child = command.spawn().expect("the program starts");
         let mut output = BufReader::new(child.stdout.take().expect("it was piped"));

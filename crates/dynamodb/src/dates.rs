@@ -1,21 +1,21 @@
 //! Dates as responses show them: since 1970, or in the calendar of UTC.
 
-use time::{Date, UtcDateTime};
+use time::UtcDateTime;
 
-use ringscope_engine::base::{UNIX_EPOCH_S, VirtualTime};
+use ringscope_engine::base::{Date, UNIX_EPOCH_S};
 
 /// Converts to milliseconds since 1970.
-pub(crate) fn unix_ms(instant: VirtualTime) -> u64 {
+pub(crate) fn unix_ms(instant: Date) -> u64 {
     UNIX_EPOCH_S * 1000 + instant.0 / 1000
 }
 
 /// Converts to microseconds since 1970.
-pub(crate) fn unix_us(instant: VirtualTime) -> u64 {
+pub(crate) fn unix_us(instant: Date) -> u64 {
     UNIX_EPOCH_S * 1_000_000 + instant.0
 }
 
 /// Returns the label of a stream: the time at which it was enabled, in UTC.
-pub(crate) fn label(created: VirtualTime) -> String {
+pub(crate) fn label(created: Date) -> String {
     let ms = unix_ms(created);
     format!("{}.{:03}", to_second(ms), ms % 1_000)
 }
@@ -31,7 +31,7 @@ fn to_second(unix_ms: u64) -> String {
     // The library ends with the year 9999, but a request can name any year. The calendar repeats
     // after 400 years.
     const CYCLE_S: u64 = {
-        let Ok(end) = Date::from_ordinal_date(1970 + 400, 1) else { unreachable!() };
+        let Ok(end) = time::Date::from_ordinal_date(1970 + 400, 1) else { unreachable!() };
         end.midnight().as_utc().unix_timestamp().unsigned_abs()
     };
     let (cycles, seconds) = (unix_ms / 1_000 / CYCLE_S, unix_ms / 1_000 % CYCLE_S);
@@ -59,7 +59,7 @@ mod tests {
             ((365 + 365 + 59) * DAY_US, "2028-02-29T00:00:00.000"),
             ((365 + 365 + 366) * DAY_US, "2029-01-01T00:00:00.000"),
         ] {
-            assert_eq!(label(VirtualTime(us)), expected);
+            assert_eq!(label(Date(us)), expected);
         }
     }
 

@@ -12,8 +12,8 @@
 //!
 //! ```text
 //! base ← {data, ring, causality, consensus} ← {expression, storage} ←
-//!   {coordinator, membership, anti_entropy, index, expiry, balancer, backup, vector, partition} ←
-//!   node ← {protocol, transaction, global} ← leader ← sim ← travel
+//!   {coordinator, membership, anti_entropy, index, expiry, balancer, vector, partition} ←
+//!   stream ← backup ← node ← {protocol, transaction, global} ← leader ← sim ← travel
 //! ```
 //!
 //! | module | contents |
@@ -31,6 +31,7 @@
 //! | [`index`] | the entries of an item in secondary indexes, and their updates |
 //! | [`expiry`] | TTL: finding expired items, and deleting exactly the version that expired |
 //! | [`balancer`] | which nodes are overloaded, and which token ranges should move |
+//! | `stream` | the changes of tables, in the order in which they were decided |
 //! | [`backup`] | table backups and point-in-time recovery |
 //! | [`vector`] | vector search: distances, and the nearest items |
 //! | `partition` | with leaders: the partitions of tables, their logs, and their directory |
@@ -67,6 +68,8 @@ pub mod protocol;
 pub mod ring;
 pub mod sim;
 pub mod storage;
+#[doc(hidden)]
+pub mod stream;
 pub mod transaction;
 pub mod travel;
 pub mod vector;

@@ -7,7 +7,7 @@
 use super::check::Rows;
 use super::run::Run;
 use super::{Invariant, PlannedRequest, Violation};
-use ringscope_engine::base::{ClientId, Duration, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, Duration, VirtualTime};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Archiving, Command, Source, World};
@@ -27,7 +27,7 @@ impl Run<'_> {
         let (table, client) = (self.plan.schema().name, ClientId(0));
         let at = self.instant(share);
         self.read_past(share)?;
-        if let Some(new) = self.restore(Source::Instant(table.clone(), at), "Then")? {
+        if let Some(new) = self.restore(Source::Instant(table.clone(), Date(at.0)), "Then")? {
             let at = HybridTime::end_of(at.0);
             self.checker.judge_restored(at, &items_of(&self.world, &new))?;
         }

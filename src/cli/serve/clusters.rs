@@ -59,7 +59,7 @@ impl Opened {
             .exports
             .as_deref()
             .map(|folder| S3Jobs::new(folder, file, serve.lifecycle.span(), world.date()));
-        let kinesis = Kinesis::new(serve.kinesis.as_deref(), file, world.date())?;
+        let kinesis = Kinesis::new(serve.kinesis.as_deref(), file)?;
         Ok(Self { world, state, s3_jobs: s3_jobs.transpose()?, kinesis })
     }
 }

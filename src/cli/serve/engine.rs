@@ -315,6 +315,13 @@ impl Engine {
     }
 
     fn begin(&mut self, operation: &str, body: &str, region: Region, client: Client) {
+        if !client.reads
+            && self.state.as_ref().is_some_and(State::is_failing)
+            && let Err(error) = self.keep()
+        {
+            let refusal = ApiError::new(ErrorName::ServiceUnavailable, error.message);
+            return self.reply([(Err(refusal), client)]);
+        }
         let mut requests = Vec::new();
         let date = self.world().date();
         let describe = |table: &str| describe(self.world.as_ref()?, table);
@@ -417,8 +424,7 @@ impl Engine {
 
     /// Stores an answer in the client's request to which it belongs.
     pub(super) fn note(&mut self, event: &Event) {
-        let EventKind::Answered { request, answer, is_write, .. } = &event.kind else { return };
-        self.kinesis.has_written |= *is_write;
+        let EventKind::Answered { request, answer, .. } = &event.kind else { return };
         // Ids increase, so this is the last client's request that began at this id or before.
         let later = self.waiting.partition_point(|waiting| waiting.requests[0] <= *request);
         let waiting = later.checked_sub(1).and_then(|at| self.waiting.get_mut(at));
@@ -464,7 +470,7 @@ impl Engine {
                 watch.watcher().respond(number, &response, self.world());
             }
             let response = match &kept {
-                Err(error) if !reads => {
+                Err(error) if !reads && response.is_ok() => {
                     Err(ApiError::new(ErrorName::InternalServer, &error.message))
                 }
                 _ => response,

@@ -1,18 +1,8 @@
 //! `--kinesis`: the changes of a table with a Kinesis destination are appended to a file.
 //!
-//! ```text
-//!   writes ──▶ the nodes' change logs ──▶ a read since the position ──▶ FOLDER/STREAM.jsonl
-//! ```
-//!
-//! The changes are read as those of a stream are, so each acknowledged one is delivered, whichever
+//! The changes are those that a stream would have, so each acknowledged one is delivered, whichever
 //! nodes fail. The positions are in `STATE.kinesis`, beside the state file. A position is stored
 //! after its records, so a killed server may deliver some twice, as AWS may.
-//!
-//! Caveats:
-//! - Each read scans the whole table. It is made only after a write, or while items can expire.
-//! - Old versions are kept for a day. So the deletion of an item that expires early in a `run` of
-//!   several days is not delivered.
-//! - Changes that cannot be read when their table is deleted, or its destination disabled, are lost.
 
 use std::collections::BTreeMap;
 use std::fs::{self, OpenOptions};
@@ -20,20 +10,18 @@ use std::io::Write;
 use std::path::{Path, PathBuf};
 
 use serde::{Deserialize, Serialize};
-use tokio::sync::oneshot::Receiver;
-use tokio::sync::oneshot::error::TryRecvError;
 
-use super::engine::{Engine, Response};
+use super::engine::Engine;
 use super::lifecycle::bare;
 use super::state::StatePath;
 use crate::api::{KinesisDestination, KinesisRecords, WorldAccess, retain_versions};
-use crate::base::{Duration, Error, Result, VirtualTime};
+use crate::base::{Date, Duration, Error, Result};
 use crate::data::TableName;
-use crate::sim::Command;
+use crate::sim::World;
+use ringscope_engine::stream::{Log, Position};
 
-/// The time between two reads of a table: after writes, and while only expiry can change it.
-const AFTER_WRITES: Duration = Duration::from_ms(200);
-const AFTER_EXPIRY: Duration = Duration::from_ms(5_000);
+/// The time between two deliveries of a table's changes.
+const INTERVAL: Duration = Duration::from_ms(200);
 
 /// The deliveries of a cluster.
 #[derive(Default)]
@@ -43,23 +31,19 @@ pub struct Kinesis {
     place: Option<StatePath>,
     /// By the names of their tables.
     deliveries: BTreeMap<String, Delivery>,
-    /// Whether a write has been answered since `written` was set.
-    pub has_written: bool,
-    /// A date by which all writes before that were made, to any table.
-    written: VirtualTime,
 }
 
 /// A table with an active destination.
 #[derive(Serialize, Deserialize)]
 struct Delivery {
     /// When the table was created, and the ARN of the data stream.
-    route: (VirtualTime, String),
-    /// All changes before this date are delivered.
-    next: VirtualTime,
+    route: (Date, String),
+    /// The position up to which all changes are delivered.
+    next: Date,
+    #[serde(default)]
+    within: u128,
     #[serde(skip)]
-    read_at: VirtualTime,
-    #[serde(skip)]
-    reading: Option<Receiver<Response>>,
+    tried_at: Date,
     /// Whether the latest attempt to write failed. Only the first failure in a row is printed.
     #[serde(skip)]
     is_failing: bool,
@@ -70,7 +54,7 @@ impl Kinesis {
     ///
     /// # Errors
     /// If the folder cannot be created, or the positions cannot be read.
-    pub fn new(folder: Option<&Path>, state: Option<&Path>, now: VirtualTime) -> Result<Self> {
+    pub fn new(folder: Option<&Path>, state: Option<&Path>) -> Result<Self> {
         let Some(folder) = folder else { return Ok(Self::default()) };
         let cannot = |error| Error::refused(format!("cannot create {}: {error}", folder.display()));
         fs::create_dir_all(folder).map_err(cannot)?;
@@ -84,50 +68,42 @@ impl Kinesis {
                 Error::damaged(format!("{path} has no positions in Kinesis data streams: {error}"))
             })?;
         }
-        Ok(Self {
-            folder: Some(folder.to_owned()),
-            place,
-            deliveries,
-            has_written: false,
-            written: now,
-        })
+        Ok(Self { folder: Some(folder.to_owned()), place, deliveries })
     }
 
     pub fn is_active(&self) -> bool {
         !self.deliveries.is_empty()
     }
 
-    fn note_writes(&mut self, date: VirtualTime) {
-        if std::mem::take(&mut self.has_written) {
-            self.written = date;
-        }
-    }
-
     /// Forgets all positions, because another cluster takes the place of this one.
     pub fn forget(&mut self) {
-        self.written = VirtualTime::ZERO;
         if !std::mem::take(&mut self.deliveries).is_empty() {
             self.keep();
         }
     }
 
-    /// Appends the records of the reads that have ended. A failed read is repeated later.
-    fn collect(&mut self) {
+    /// Appends the new records of the tables that are due.
+    fn deliver(&mut self, world: &World, is_due: &dyn Fn(&str, &Delivery) -> bool) {
         let Some(folder) = &self.folder else { return };
         let mut has_delivered = false;
-        for (table, delivery) in &mut self.deliveries {
-            let Some(reading) = &mut delivery.reading else { continue };
-            let response = match reading.try_recv() {
-                Err(TryRecvError::Empty) => continue,
-                response => response.ok().and_then(|response| response.ok()),
+        for (table, delivery) in self.deliveries.iter_mut().filter(|(table, it)| is_due(table, it))
+        {
+            let schema = TableName::new(table).ok().and_then(|name| world.table(&name));
+            let Some((schema, destination)) =
+                schema.zip(schema.and_then(KinesisDestination::active))
+            else {
+                continue;
             };
-            delivery.reading = None;
-            let Some(records) = response.and_then(KinesisRecords::of) else { continue };
-            let appended = append(folder, &delivery.route.1, &records.lines);
+            let Some(log) = world.changes_of(&schema.name) else { continue };
+            let delivered = Position { date: delivery.next, within: delivery.within };
+            let lines = KinesisRecords::lines_of((schema, &destination), log.after(delivered));
+            delivery.tried_at = world.date();
+            let appended = append(folder, &delivery.route.1, &lines);
             match &appended {
                 Ok(()) => {
-                    delivery.next = records.next;
-                    has_delivered |= !records.lines.is_empty();
+                    Position { date: delivery.next, within: delivery.within } =
+                        delivered.max(log.end());
+                    has_delivered |= !lines.is_empty();
                 }
                 Err(_) if delivery.is_failing => {}
                 Err(why) => eprintln!("ringscope: changes of {table} are not delivered: {why}"),
@@ -184,95 +160,40 @@ impl Engine {
         if routes.is_empty() && deliveries.len() == before {
             return;
         }
-        let next = self.next_microsecond();
         for (table, route) in routes {
+            let log = TableName::new(&table).ok().and_then(|name| self.world().changes_of(&name));
+            let Position { date: next, within } = log.map(Log::end).unwrap_or_default();
             let delivery =
-                Delivery { route, next, read_at: next, reading: None, is_failing: false };
+                Delivery { route, next, within, tried_at: self.world().date(), is_failing: false };
             self.kinesis.deliveries.insert(table, delivery);
         }
         self.kinesis.keep();
     }
 
-    /// Sets the date after that of all writes so far, and returns it. In fast mode the date stands
-    /// still between requests that follow each other closely.
-    fn next_microsecond(&mut self) -> VirtualTime {
-        let date = self.world().date() + Duration(1);
-        self.apply(Command::SetDate { date, stands: true }).expect("the date can always be set");
-        self.pace.begin_anew();
-        self.set_date(true);
-        date
-    }
-
-    /// Begins the reads that are due, and delivers the records of finished reads.
+    /// Delivers the changes of the tables whose turn has come.
     pub(super) fn go_on_with_deliveries(&mut self) {
-        if !self.kinesis.is_active() {
-            return;
+        if let Some(world) = &self.world {
+            self.kinesis.deliver(world, &|_, it| world.date().since(it.tried_at) >= INTERVAL);
         }
-        self.kinesis.note_writes(self.world().date());
-        let (world, written) = (self.world(), self.kinesis.written);
-        let is_due = |(table, delivery): &(&String, &Delivery)| {
-            let schema = TableName::new(table).ok().and_then(|name| world.table(&name));
-            let waited = world.date().since(delivery.read_at);
-            written >= delivery.next && waited >= AFTER_WRITES
-                || schema.is_some_and(|schema| schema.expiry.is_some()) && waited >= AFTER_EXPIRY
-        };
-        let due = self.kinesis.deliveries.iter().filter(is_due);
-        for table in due.map(|(table, _)| table.clone()).collect::<Vec<_>>() {
-            self.read_changes(&table, false);
-        }
-        self.let_requests_end();
-        self.kinesis.collect();
     }
 
-    /// Delivers the changes of a table before a request that may end their delivery, drop their
-    /// versions, or change their format.
+    /// Delivers the changes of a table before a request that may end their delivery, or change their
+    /// format.
     pub(super) fn deliver_before(&mut self, operation: &str, body: &str) {
-        let is_last = match operation {
-            "DeleteTable" | "DisableKinesisStreamingDestination" => true,
-            "UpdateContinuousBackups"
-            | "UpdateKinesisStreamingDestination"
-            | "UpdateTimeToLive" => false,
-            _ => return,
-        };
-        let body: serde_json::Value = serde_json::from_str(body).unwrap_or_default();
-        let table = body["TableName"].as_str().map(bare);
-        if let Some(table) = table.filter(|table| self.kinesis.deliveries.contains_key(table)) {
-            self.deliver(&[table], is_last);
-        }
-    }
-
-    /// Delivers the changes of all tables that may have been written since their latest read.
-    pub(super) fn deliver_all(&mut self) {
-        self.kinesis.note_writes(self.world().date());
-        let behind =
-            self.kinesis.deliveries.iter().filter(|(_, it)| self.kinesis.written >= it.next);
-        let tables: Vec<String> = behind.map(|(table, _)| table.clone()).collect();
-        if !tables.is_empty() {
-            self.deliver(&tables, false);
+        if operation == "DeleteTable" || operation.ends_with("KinesisStreamingDestination") {
+            let body: serde_json::Value = serde_json::from_str(body).unwrap_or_default();
+            let table = body["TableName"].as_str().map(bare);
+            if table.is_some_and(|table| self.kinesis.deliveries.contains_key(&table)) {
+                self.deliver_all();
+            }
         }
     }
 
     /// Lets all requests end, and delivers their changes.
-    fn deliver(&mut self, tables: &[String], is_last: bool) {
-        self.settle();
-        self.kinesis.collect();
-        self.next_microsecond();
-        tables.iter().for_each(|table| self.read_changes(table, is_last));
-        self.settle();
-        self.kinesis.collect();
-    }
-
-    /// Begins a read, unless one is under way.
-    fn read_changes(&mut self, table: &str, is_last: bool) {
-        let (world, date) = (self.world(), self.world().date());
-        let delivery = self.kinesis.deliveries.get(table).filter(|it| it.reading.is_none());
-        let schema = TableName::new(table).ok().and_then(|name| world.table(&name));
-        let Some((delivery, schema)) = delivery.zip(schema) else { return };
-        let Some(destination) = KinesisDestination::active(schema) else { return };
-        let call = KinesisRecords::call((schema, &destination), delivery.next, is_last, world);
-        let reading = self.ask(Ok(call)).ok();
-        if let Some(delivery) = self.kinesis.deliveries.get_mut(table) {
-            (delivery.reading, delivery.read_at) = (reading, date);
+    pub(super) fn deliver_all(&mut self) {
+        if self.kinesis.is_active() {
+            self.settle();
+            self.world.iter().for_each(|world| self.kinesis.deliver(world, &|_, _| true));
         }
     }
 }

@@ -20,7 +20,7 @@ use clap::ValueEnum;
 use serde_json::Value;
 
 use crate::api::{ApiError, ErrorName, Output};
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration};
 use vector_indexes::NewIndexes;
 use waiting_times::WaitingTimes;
 
@@ -70,7 +70,7 @@ impl Status {
 
 struct Transition {
     status: Status,
-    until: VirtualTime,
+    until: Date,
     /// The description of a table before it was updated or deleted.
     before: Option<Output>,
 }
@@ -161,13 +161,13 @@ impl Stages {
 
     /// Makes a table CREATING until it is released.
     pub fn hold(&mut self, table: &str) {
-        let until = VirtualTime(u64::MAX);
+        let until = Date(u64::MAX);
         let transition = Transition { status: Status::Creating, until, before: None };
         self.tables.insert(table.to_owned(), transition);
     }
 
     /// Makes a table ACTIVE, at once or after as long as any other.
-    pub fn release(&mut self, table: &str, date: VirtualTime) {
+    pub fn release(&mut self, table: &str, date: Date) {
         if let Some(transition) = self.tables.get_mut(table) {
             transition.until = date + self.lifecycle.span();
         }
@@ -180,7 +180,7 @@ impl Stages {
         &mut self,
         operation: &str,
         body: &str,
-        date: VirtualTime,
+        date: Date,
         describe: impl FnOnce(&str) -> Option<Output>,
     ) -> Result<TableRequest, Box<Result<Output, ApiError>>> {
         self.tables.retain(|_, transition| transition.until > date);
@@ -209,7 +209,7 @@ impl Stages {
 
     /// Processes the response to a request: changes of tables begin a status, and descriptions show
     /// it.
-    pub fn note(&mut self, request: &TableRequest, response: &mut Output, date: VirtualTime) {
+    pub fn note(&mut self, request: &TableRequest, response: &mut Output, date: Date) {
         let Some(table) = request.tables.first() else { return };
         if self.lifecycle == Lifecycle::Aws {
             self.waiting_times.note(table, request, date);

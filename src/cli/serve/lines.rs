@@ -12,7 +12,6 @@ use super::engine::Engine;
 use super::insights::Insights;
 use super::pace::{self, Turn};
 use super::watch::Watch;
-use super::{ROUTING, TIMESTAMPS};
 use crate::api::WorldAccess;
 use crate::base::{ClientId, Duration, Error, Result};
 use crate::scenario::{Line, Session, cluster_config, parse};
@@ -75,8 +74,8 @@ impl Engine {
                 parse(text).and_then(|(line, client)| self.execute(text, &line, client, unfinished))
             }
         };
-        // A line may change any table, and write without a response.
-        (self.has_altered, self.kinesis.has_written) = (true, true);
+        // A line may change any table.
+        self.has_altered = true;
         self.watch_tables();
         progress
     }
@@ -199,11 +198,12 @@ impl Engine {
 
 /// Returns the configuration of a `cluster` line, with the server's defaults and its present protocol.
 fn served_config(line: &Line, present: ReplicationMode) -> Option<ClusterConfig> {
-    let Line::Cluster { routing, timestamps, replication, .. } = line else { return None };
-    let mut config = cluster_config(line)?;
+    let Line::Cluster { routing, timestamps, timeout, replication, .. } = line else { return None };
+    let mut config = cluster_config(line)?.for_endpoint();
     config.modes.replication = replication.unwrap_or(present);
-    config.routing = routing.unwrap_or(ROUTING);
-    config.modes.timestamps = timestamps.unwrap_or(TIMESTAMPS);
+    config.routing = routing.unwrap_or(config.routing);
+    config.timeout = timeout.unwrap_or(config.timeout);
+    config.modes.timestamps = timestamps.unwrap_or(config.modes.timestamps);
     Some(config)
 }
 

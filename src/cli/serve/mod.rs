@@ -72,8 +72,8 @@ use std::process::ExitCode;
 use clap::Args;
 
 use crate::base::Result;
-use crate::node::{Modes, ReplicationMode, Switch, Timestamps};
-use crate::sim::{ClusterConfig, Command, NetworkPreset, Routing, World};
+use crate::node::{Modes, ReplicationMode, Switch};
+use crate::sim::{ClusterConfig, Command, NetworkPreset, World};
 use clusters::{Clusters, Sharing, Threads};
 use engine::Engine;
 pub use engine::Response;
@@ -86,10 +86,6 @@ pub use watch::{Arrival, Watched, Watcher};
 
 /// The default port, which is also DynamoDB Local's.
 const PORT: u16 = 8000;
-/// The defaults that differ from those of scenarios: DynamoDB's clients notice neither a wrong clock
-/// nor a node that does not answer.
-const TIMESTAMPS: Timestamps = Timestamps::Arrival;
-const ROUTING: Routing = Routing::Healthy;
 
 /// Serve DynamoDB's API on the loopback address.
 ///
@@ -189,15 +185,10 @@ impl Serve {
             w: self.w.unwrap_or(default.w.min(most)),
             seed: self.seed.unwrap_or(default.seed),
             network: self.network.unwrap_or(default.network),
-            routing: ROUTING,
-            modes: Modes {
-                timestamps: TIMESTAMPS,
-                replication,
-                throttling: self.throttling(),
-                ..default.modes
-            },
+            modes: Modes { replication, throttling: self.throttling(), ..default.modes },
             ..default
         }
+        .for_endpoint()
     }
 
     fn settings(&self, page: http::Page) -> http::Settings {

@@ -6,7 +6,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use clap::ValueEnum;
 
-use crate::base::{Duration, Result, UNIX_EPOCH_S, VirtualTime};
+use crate::base::{Date, Duration, Result, UNIX_EPOCH_S};
 use crate::node::{Interval, Modes};
 use crate::sim::{ClusterConfig, Command, TraceMode, World};
 
@@ -59,10 +59,10 @@ impl Turn {
 }
 
 /// Returns the date as virtual time, or zero if the system's clock is earlier than that.
-pub fn date() -> VirtualTime {
+pub fn date() -> Date {
     let since_1970 = SystemTime::now().duration_since(UNIX_EPOCH).unwrap_or_default().as_micros();
     let us = since_1970.saturating_sub(u128::from(UNIX_EPOCH_S) * 1_000_000);
-    VirtualTime(u64::try_from(us).unwrap_or_default())
+    Date(u64::try_from(us).unwrap_or_default())
 }
 
 /// Creates a cluster that starts now, with the computer's date.
@@ -110,7 +110,7 @@ pub fn without_gossip(modes: Modes) -> Modes {
 impl Pace {
     /// For a cluster with the date `shown`. If that is ahead of the computer's, it stays ahead,
     /// because versions are ordered by dates.
-    pub fn new(time: Time, shown: VirtualTime) -> Self {
+    pub fn new(time: Time, shown: Date) -> Self {
         Self { time, looked: Instant::now(), ahead: shown.since(date()), stands: None }
     }
 
@@ -122,7 +122,7 @@ impl Pace {
 
     /// Returns the command that sets the cluster's date, or `None` if `shown`, its present date, is
     /// precise enough.
-    pub fn set_date(&mut self, shown: VirtualTime, is_busy: bool) -> Option<Command> {
+    pub fn set_date(&mut self, shown: Date, is_busy: bool) -> Option<Command> {
         let date = date() + self.ahead;
         let stands = is_busy && self.time == Time::Fast;
         let precision = if stands { EXACT } else { ROUGH };
@@ -147,7 +147,7 @@ impl Pace {
 
     /// Keeps the date to which a command has advanced the cluster. Returns how far it is ahead of
     /// the computer's.
-    pub fn skip_to(&mut self, shown: VirtualTime) -> Duration {
+    pub fn skip_to(&mut self, shown: Date) -> Duration {
         self.ahead = shown.since(date());
         self.ahead
     }

@@ -33,7 +33,7 @@ pub use self::place::StatePath;
 use self::replay::{Replayed, replay};
 use self::rewriting::Rewriting;
 use super::pace::date;
-use crate::base::{Duration, Error, Result, VirtualTime};
+use crate::base::{Date, Duration, Error, Result, VirtualTime};
 use crate::sim::{Command, World};
 
 /// The first bytes of a file of format 1, and of format 2.
@@ -62,11 +62,11 @@ pub struct State {
     /// Whether the end of the log may be an incomplete entry, so that nothing may be appended.
     is_torn: bool,
     /// Time and reason of the last failed write.
-    failed: Option<(VirtualTime, Error)>,
+    failed: Option<(Date, Error)>,
     /// A new file that is being written in the background.
     rewriting: Option<Rewriting>,
     /// Earliest time for the next attempt, after that has failed.
-    not_before: VirtualTime,
+    not_before: Date,
 }
 
 impl State {
@@ -121,7 +121,7 @@ impl State {
             is_torn: true,
             failed: None,
             rewriting: None,
-            not_before: VirtualTime::ZERO,
+            not_before: Date::ZERO,
         }
     }
 
@@ -159,6 +159,11 @@ impl State {
         })
     }
 
+    /// Whether the last attempt to write the file has failed.
+    pub fn is_failing(&self) -> bool {
+        self.failed.is_some()
+    }
+
     /// Records a failure, and prints the first one of a series.
     fn fail(&mut self, error: Error) -> Error {
         if self.failed.is_none() {
@@ -181,7 +186,7 @@ impl State {
             let (written, begun_at) = (rewriting.entries.len() as u64, rewriting.begun_at);
             self.not_before = date() + RETRY_LONG;
             self.file = rewriting.finish(&self.place)?;
-            self.not_before = VirtualTime::ZERO;
+            self.not_before = Date::ZERO;
             self.place.lock(&self.file)?;
             (self.written, self.begun_at) = (written, begun_at);
         }

@@ -96,9 +96,6 @@ fn the_state_files_with_leaders_open_whole() {
 fn the_recordings_open_whole_with_their_streams() {
     for folder in ["quorum", "leader"] {
         let mut cluster = Cluster::recorded(&format!("77c48607/{folder}/run.ringscope"));
-        // At the end of a recording the date stands still, at the last write. A stream shows that
-        // write once the date has passed: here, an hour later.
-        cluster.run("date 31321400s");
         assert_whole(&mut cluster, &expected(folder, "expected.json")["any"], folder);
         for (table, items) in members(&expected(folder, "streams.json")["any"]) {
             let mut found: BTreeMap<_, Vec<Value>> = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! Concurrent clients, each a thread with a connection of its own: 10,200 histories, each about two
-//! new items. Every one must be serializable. Without faults no request may fail, and the stream has
-//! each change once, with the one exception that `may_be_missing` describes.
+//! new items. Every one must be serializable. The stream has each change once, and without
+//! faults no request may fail.
 
 use std::collections::BTreeMap;
 use std::sync::Barrier;
@@ -141,28 +141,15 @@ fn read_stream(server: &Server, arn: &Value) -> BTreeMap<String, Vec<Value>> {
     }
 }
 
-fn is_transaction(write: &Access) -> bool {
-    write.effects.iter().all(|it| *it != Effect::Keep)
-}
-
-/// Whether a stream may lack a change: that of a transaction, if a put of the item was under way at the same
-/// time. `docs/model.md` has this limit.
-fn may_be_missing(write: &Access, item: usize, history: &[Access]) -> bool {
-    let mut puts =
-        history.iter().filter(|it| !is_transaction(it) && it.effects[item] != Effect::Keep);
-    is_transaction(write)
-        && puts.any(|put| Some(put.began) < write.ended && Some(write.began) < put.ended)
-}
-
+/// Each write that succeeded has one record. A failed one may have one, too.
 fn check_records(images: &[Value], item: usize, history: &[Access]) {
-    let writes = history.iter().filter(|it| it.ended.is_some() && it.effects[item] != Effect::Keep);
-    let (excused, certain): (Vec<_>, Vec<_>) =
-        writes.partition(|it| may_be_missing(it, item, history));
+    let writes = history.iter().filter(|it| it.effects[item] != Effect::Keep);
+    let (certain, failed): (Vec<_>, Vec<_>) = writes.partition(|it| it.ended.is_some());
     let is_recorded = |write: &&Access| match write.effects[item] {
         Effect::Set(Some(value)) => images.iter().any(|it| value_of(it) == Some(value)),
         _ => true,
     };
-    let counts = certain.len()..=certain.len() + excused.len();
+    let counts = certain.len()..=certain.len() + failed.len();
     assert!(
         counts.contains(&images.len()) && certain.iter().all(is_recorded),
         "{images:?}: {history:#?}"
@@ -188,10 +175,13 @@ fn check(work: Work, has_faults: bool) {
         written += histories.iter().map(|history| writes(history, 0)).sum::<usize>();
         failed += errors.len();
         if has_faults {
-            continue;
+            // A record can wait for a transaction whose coordinator has crashed.
+            for end in ["heal", "restart A", "restart B", "resume C", "run"] {
+                server.tell(end);
+            }
+        } else {
+            assert_eq!(errors, Vec::<Value>::new());
         }
-        assert_eq!(errors, Vec::<Value>::new());
-        tell(&server, "run 1s");
         let records = read_stream(&server, &created["TableDescription"]["LatestStreamArn"]);
         for (number, history) in histories.iter().enumerate() {
             for (item, key) in keys(number).iter().enumerate() {

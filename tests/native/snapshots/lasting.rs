@@ -405,3 +405,21 @@ fn data_alone_ends_transactions() {
     }
     assert!(ends[0] > 0 && ends[1] > 0, "{ends:?}");
 }
+
+#[test]
+fn another_engine_names_the_backups_and_restores_that_it_leaves_out() {
+    let mut session = Session::default();
+    let lines = [
+        "cluster",
+        "put T a '{}'",
+        "backup T as=first",
+        "restore first as=U wait=false",
+        "backup T as=second wait=false",
+    ];
+    for (line, client) in lines.map(|text| parse(text).expect(text)) {
+        session.execute(&line, client).expect("it is possible");
+    }
+    let notice =
+        open(&foreign(&session.world().expect("a cluster").snapshot())).notice().expect("a notice");
+    assert!(notice.ends_with("progress: the backup second of T, the restore into U."), "{notice}");
+}

@@ -14,10 +14,9 @@ use super::items::failed;
 use super::output::object;
 use super::{Known, Output, Work};
 use crate::dates::{iso_date, unix_ms, unix_us};
-use crate::streams::{recoverable_since, unmark_recovery};
 use describe::{arn, described, details, id_in, kind_of, summary};
 use ringscope_engine::backup::{Backup, window};
-use ringscope_engine::base::{ClientId, VirtualTime};
+use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{Resolution, TableName, TableSchema};
 use ringscope_engine::node::Answer;
 use ringscope_engine::sim::{Alteration, Archiving, Command, World};
@@ -165,18 +164,18 @@ pub(super) fn update_continuous(input: Input<'_>, world: &World) -> Result<Box<d
     let since = world.earliest_restorable(schema).unwrap_or_else(|| world.date());
     let response = continuous(days.map(|days| (days, since)), world);
     let commands = [Command::Alter(schema.name.clone(), change)].into_iter();
-    Known::work(commands.chain(unmark_recovery(schema)).collect(), response)
+    Known::work(commands.collect(), response)
 }
 
 pub(super) fn describe_continuous(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = source(input.required("TableName"), world)?;
     let days = schema.recording.and_then(|recording| recording.days);
-    Known::work(Vec::new(), continuous(days.zip(recoverable_since(schema, world)), world))
+    Known::work(Vec::new(), continuous(days.zip(world.earliest_restorable(schema)), world))
 }
 
 /// Describes the continuous backups of a table. `since`: for how many days they are kept, and the
 /// first instant that can be restored; `None`: they are disabled.
-fn continuous(since: Option<(u8, VirtualTime)>, world: &World) -> Output {
+fn continuous(since: Option<(u8, Date)>, world: &World) -> Output {
     let status = if since.is_some() { "ENABLED" } else { "DISABLED" };
     let earliest = since.map(|(_, since)| Output::Thousandths(unix_us(since).div_ceil(1_000)));
     let recovery = object([

@@ -10,8 +10,7 @@ use super::super::{Output, Work};
 use super::{arn, check_quota, named, source};
 use crate::dates::{iso_date, unix_us};
 use crate::description::describe_table;
-use crate::streams::recoverable_since;
-use ringscope_engine::base::{ClientId, VirtualTime};
+use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{TableName, TableSchema};
 use ringscope_engine::node::Answer;
 use ringscope_engine::sim::{Archiving, Command, Source, UNIX_EPOCH_S, World};
@@ -24,7 +23,7 @@ struct Restore {
     /// The ARN of the backup, if there is one.
     backup: Option<String>,
     table: TableName,
-    at: VirtualTime,
+    at: Date,
 }
 
 pub(in super::super) fn from_backup(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
@@ -75,14 +74,14 @@ pub(in super::super) fn to_instant(input: Input<'_>, world: &World) -> Result<Bo
             "Either one of RestoreDateTime or UseLatestRestorableTime must be specified, but not both",
         ));
     }
-    let Some(earliest) = recoverable_since(schema, world) else {
+    let Some(earliest) = world.earliest_restorable(schema) else {
         let why = format!("Point in time recovery is not enabled for table '{}'", schema.name);
         return Err(ApiError::new(ErrorName::RecoveryUnavailable, why));
     };
     let at = match wanted {
         None => world.date(),
         Some(unix) => {
-            let at = unix.checked_sub(UNIX_EPOCH_S * 1_000_000).map(VirtualTime);
+            let at = unix.checked_sub(UNIX_EPOCH_S * 1_000_000).map(Date);
             let in_window = at.filter(|at| (earliest..=world.date()).contains(at));
             in_window.ok_or_else(|| invalid_time(&schema.name, unix, earliest, world))?
         }
@@ -96,7 +95,7 @@ pub(in super::super) fn to_instant(input: Input<'_>, world: &World) -> Result<Bo
     }))
 }
 
-fn invalid_time(table: &TableName, asked: u64, earliest: VirtualTime, world: &World) -> ApiError {
+fn invalid_time(table: &TableName, asked: u64, earliest: Date, world: &World) -> ApiError {
     ApiError::new(
         ErrorName::InvalidRestoreTime,
         format!(

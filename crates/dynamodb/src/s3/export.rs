@@ -8,17 +8,16 @@ use super::super::input::Input;
 use super::super::items::key_item;
 use super::super::output::object;
 use super::super::partitions;
-use super::super::streams::{NetChange, net_changes};
 use super::super::{Call, Output, Work};
 use super::files::ExportFiles;
 use super::filter::Filter;
+use super::net_changes::{NetChange, net_changes};
 use super::record::{Export, Job, Period, repeated};
 use super::{Repeatable, S3Tasks, Task, Trouble};
 use crate::dates::iso_date;
 use crate::error::unexpected;
-use crate::streams::recoverable_since;
 use crate::uuid::id;
-use ringscope_engine::base::{ClientId, Duration, UNIX_EPOCH_S, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, Duration, UNIX_EPOCH_S};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{Item, TableName, TableSchema};
 use ringscope_engine::node::{Answer, ClientRequest, Freshness, Page, PageRequest};
@@ -76,7 +75,7 @@ impl S3Tasks {
     }
 
     /// Notes the end of an export.
-    pub fn end_export(&mut self, files: &ExportFiles, trouble: Option<Trouble>, now: VirtualTime) {
+    pub fn end_export(&mut self, files: &ExportFiles, trouble: Option<Trouble>, now: Date) {
         let least = self.least;
         if let Some(export) = self.exports.iter_mut().find(|export| export.job.id == files.id) {
             (export.items, export.bytes) = files.figures();
@@ -150,13 +149,13 @@ fn period(input: Input<'_>, schema: &TableSchema, world: &World) -> Result<Perio
         _ => {}
     }
     let limits = given.map(|given| limits(given, schema, world)).transpose()?;
-    let Some(earliest) = recoverable_since(schema, world) else {
+    let Some(earliest) = world.earliest_restorable(schema) else {
         let why = format!("Point in time recovery is not enabled for table '{}'", schema.name);
         return Err(ApiError::new(ErrorName::RecoveryUnavailable, why));
     };
     let now = world.date();
     // SDKs send whole seconds. So the second in which the window begins belongs to it.
-    let is_known = |at: &VirtualTime| at.0 / SECOND_US >= earliest.0 / SECOND_US && *at <= now;
+    let is_known = |at: &Date| at.0 / SECOND_US >= earliest.0 / SECOND_US && *at <= now;
     let unknown = || ApiError::new(ErrorName::InvalidExportTime, "Export Time is invalid");
     if let Some((from, to)) = limits {
         let is_known = is_known(&from);
@@ -171,21 +170,17 @@ fn period(input: Input<'_>, schema: &TableSchema, world: &World) -> Result<Perio
 }
 
 /// Converts microseconds since 1970; `None` if that is before virtual time.
-fn instant(unix_us: u64) -> Option<VirtualTime> {
-    unix_us.checked_sub(UNIX_EPOCH_S * SECOND_US).map(VirtualTime)
+fn instant(unix_us: u64) -> Option<Date> {
+    unix_us.checked_sub(UNIX_EPOCH_S * SECOND_US).map(Date)
 }
 
 /// Returns the beginning and the end of an incremental export.
-fn limits(
-    given: Input<'_>,
-    schema: &TableSchema,
-    world: &World,
-) -> Result<(VirtualTime, VirtualTime)> {
+fn limits(given: Input<'_>, schema: &TableSchema, world: &World) -> Result<(Date, Date)> {
     let Some(from) = given.instant("ExportFromTime") else {
         return Err(invalid("ExportFromTime must be provided in IncrementalExportSpecification"));
     };
     let refused = |why: String| Err(ApiError::new(ErrorName::InvalidExportTime, why));
-    let created = VirtualTime(schema.settings.created.0 / SECOND_US * SECOND_US);
+    let created = Date(schema.settings.created.0 / SECOND_US * SECOND_US);
     let Some(begin) = instant(from).filter(|from| *from >= created) else {
         return refused(format!(
             "Incremental export period from time cannot be less than the table creation time : {}",

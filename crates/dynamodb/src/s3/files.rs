@@ -20,7 +20,7 @@ use super::super::arn::{REGION, arn as table_arn};
 use super::record::{Export, Period};
 use crate::dates::label;
 use crate::scalars::base64;
-use ringscope_engine::base::{Digest, VirtualTime};
+use ringscope_engine::base::{Date, Digest};
 use serde::Serialize;
 
 /// The letters of the names of data files (RFC 4648, "Base 32 Encoding").
@@ -94,7 +94,7 @@ impl ExportFiles {
             Some(Output::Text(text)) => Some(text.into_owned()),
             _ => None,
         };
-        let time = |at: VirtualTime| label(at) + "Z";
+        let time = |at: Date| label(at) + "Z";
         let (at, period) = match export.period {
             Period::Full(at) => (Some(time(at)), None),
             Period::Incremental(from, to) => (None, Some((time(from), time(to)))),
@@ -183,7 +183,7 @@ impl ExportFiles {
 
     /// Returns the manifests and their checksums, each with its name. The summary comes last,
     /// because programs wait for it.
-    pub fn manifests(&mut self, data: &[DataFile], now: VirtualTime) -> [(String, String); 4] {
+    pub fn manifests(&mut self, data: &[DataFile], now: Date) -> [(String, String); 4] {
         let line = |file: &DataFile| json(file) + "\n";
         let list: String = data.iter().map(line).collect();
         self.summary.end_time = label(now) + "Z";

@@ -8,7 +8,7 @@ use super::super::tables::new_schema;
 use super::record::{Import, Job, repeated};
 use super::{Counts, Repeatable, S3Tasks, Task, Trouble};
 use crate::uuid::id;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::World;
 
@@ -106,7 +106,7 @@ impl S3Tasks {
 
     /// Notes the end of an import. It has failed if an item was refused, although the others were
     /// imported.
-    pub fn end_import(&mut self, task: &ImportTask, trouble: Option<Trouble>, now: VirtualTime) {
+    pub fn end_import(&mut self, task: &ImportTask, trouble: Option<Trouble>, now: Date) {
         let least = self.least;
         if let Some(import) = self.imports.iter_mut().find(|import| import.job.id == task.id) {
             let refused = (import.counts.errors > 0).then(|| {

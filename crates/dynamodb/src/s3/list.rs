@@ -8,7 +8,7 @@ use super::super::output::object;
 use super::record::Job;
 use super::{S3Tasks, Task};
 use crate::uuid::id;
-use ringscope_engine::base::{Digest, VirtualTime, heap_sort};
+use ringscope_engine::base::{Date, Digest, heap_sort};
 use ringscope_engine::sim::World;
 
 /// Default length of a page.
@@ -45,7 +45,7 @@ impl S3Tasks {
     pub(super) fn list_imports(
         &self,
         input: Input<'_>,
-        now: VirtualTime,
+        now: Date,
     ) -> Result<(Output, Option<Task>)> {
         let table = input.text("TableArn");
         let is_wanted = |job: &Job| table.is_none_or(|table| table_arn(&job.table) == table);

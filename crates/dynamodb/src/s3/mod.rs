@@ -30,6 +30,7 @@ mod files;
 mod filter;
 mod import;
 mod list;
+mod net_changes;
 mod record;
 
 pub(super) use bulk::bulk_not_found;
@@ -50,7 +51,7 @@ use super::{Output, inputs};
 use crate::scalars::present;
 use bulk::BulkOperation;
 use record::{Export, Import};
-use ringscope_engine::base::{Duration, VirtualTime};
+use ringscope_engine::base::{Date, Duration};
 use ringscope_engine::data::Json;
 use ringscope_engine::sim::World;
 use serde::{Deserialize, Serialize};
@@ -148,11 +149,7 @@ impl S3Tasks {
         }
     }
 
-    fn describe_export(
-        &self,
-        input: Input<'_>,
-        now: VirtualTime,
-    ) -> Result<(Output, Option<Task>)> {
+    fn describe_export(&self, input: Input<'_>, now: Date) -> Result<(Output, Option<Task>)> {
         let arn = input.required("ExportArn");
         if !arn.contains("/export/") {
             return Err(ApiError::validation("Invalid Export ARN"));
@@ -162,11 +159,7 @@ impl S3Tasks {
         Ok((object([("ExportDescription", Some(export.described(now)))]), None))
     }
 
-    fn describe_import(
-        &self,
-        input: Input<'_>,
-        now: VirtualTime,
-    ) -> Result<(Output, Option<Task>)> {
+    fn describe_import(&self, input: Input<'_>, now: Date) -> Result<(Output, Option<Task>)> {
         let arn = input.required("ImportArn");
         if !arn.contains("/import/") {
             return Err(ApiError::validation("Invalid Import ARN"));
@@ -177,7 +170,7 @@ impl S3Tasks {
     }
 
     /// Marks unfinished exports and imports as failed, because the server that ran them has ended.
-    pub fn interrupt(&mut self, now: VirtualTime) {
+    pub fn interrupt(&mut self, now: Date) {
         let trouble =
             || Trouble::new("InternalServerError", "The server ended before this was complete.");
         let jobs = self.exports.iter_mut().map(|export| &mut export.job);

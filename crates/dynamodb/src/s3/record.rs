@@ -6,7 +6,7 @@ use super::super::error::{ApiError, ErrorName, Result};
 use super::super::output::object;
 use super::{Repeatable, member};
 use crate::dates::unix_ms;
-use ringscope_engine::base::{Duration, VirtualTime};
+use ringscope_engine::base::{Date, Duration};
 use ringscope_engine::data::TableName;
 use serde::{Deserialize, Serialize};
 
@@ -52,14 +52,14 @@ pub(super) struct Job {
     token: Option<Box<str>>,
     /// The request without its token, as JSON.
     request: Box<str>,
-    begun: VirtualTime,
-    ended: Option<VirtualTime>,
+    begun: Date,
+    ended: Option<Date>,
     trouble: Option<Trouble>,
 }
 
 impl Job {
     pub fn new(
-        (number, begun): (u32, VirtualTime),
+        (number, begun): (u32, Date),
         (table, table_id): (TableName, String),
         Repeatable { token, text }: Repeatable,
     ) -> Self {
@@ -75,15 +75,15 @@ impl Job {
         }
     }
 
-    pub fn began(&self) -> VirtualTime {
+    pub fn began(&self) -> Date {
         self.begun
     }
 
-    pub fn is_over(&self, now: VirtualTime) -> bool {
+    pub fn is_over(&self, now: Date) -> bool {
         self.ended.is_some_and(|ended| ended <= now)
     }
 
-    pub fn end(&mut self, trouble: Option<Trouble>, now: VirtualTime, least: Duration) {
+    pub fn end(&mut self, trouble: Option<Trouble>, now: Date, least: Duration) {
         self.ended = Some(now.max(self.begun + least));
         self.trouble = trouble;
     }
@@ -93,7 +93,7 @@ impl Job {
         self.trouble = Some(trouble);
     }
 
-    pub fn interrupt(&mut self, trouble: Trouble, now: VirtualTime) {
+    pub fn interrupt(&mut self, trouble: Trouble, now: Date) {
         if self.ended.is_none() {
             let trouble = self.trouble.take().unwrap_or(trouble);
             self.end(Some(trouble), now, Duration::default());
@@ -101,7 +101,7 @@ impl Job {
     }
 
     /// Whether this is the job of the same request. `Err`: another request had the same token.
-    pub fn is_of(&self, request: &Repeatable, now: VirtualTime) -> std::result::Result<bool, ()> {
+    pub fn is_of(&self, request: &Repeatable, now: Date) -> std::result::Result<bool, ()> {
         let until = self.ended.map(|ended| ended + TOKEN_VALID);
         match request.token.is_some()
             && request.token == self.token
@@ -113,7 +113,7 @@ impl Job {
         }
     }
 
-    pub fn status(&self, now: VirtualTime) -> &'static str {
+    pub fn status(&self, now: Date) -> &'static str {
         match &self.trouble {
             _ if !self.is_over(now) => "IN_PROGRESS",
             Some(_) => "FAILED",
@@ -131,7 +131,7 @@ impl Job {
     }
 
     /// Returns the end, and the code and message of a failure, once the job is over.
-    pub fn outcome(&self, now: VirtualTime) -> [(&'static str, Option<Output>); 3] {
+    pub fn outcome(&self, now: Date) -> [(&'static str, Option<Output>); 3] {
         let ended = self.ended.filter(|ended| *ended <= now);
         let trouble = self.trouble.as_ref().filter(|_| ended.is_some());
         [
@@ -142,7 +142,7 @@ impl Job {
     }
 }
 
-fn at(instant: VirtualTime) -> Output {
+fn at(instant: Date) -> Output {
     Output::Thousandths(unix_ms(instant))
 }
 
@@ -150,9 +150,9 @@ fn at(instant: VirtualTime) -> Output {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) enum Period {
     /// The whole table as of a time.
-    Full(VirtualTime),
+    Full(Date),
     /// The changes from the first time on, and before the second.
-    Incremental(VirtualTime, VirtualTime),
+    Incremental(Date, Date),
 }
 
 #[derive(Clone, Debug, Serialize, Deserialize)]
@@ -190,7 +190,7 @@ impl Export {
         }
     }
 
-    pub fn described(&self, now: VirtualTime) -> Output {
+    pub fn described(&self, now: Date) -> Output {
         let job = &self.job;
         let is_complete = job.status(now) == "COMPLETED";
         let done = |output: Output| is_complete.then_some(output);
@@ -234,7 +234,7 @@ impl Export {
     }
 
     /// Describes the export in a list.
-    pub fn summary(&self, now: VirtualTime) -> Output {
+    pub fn summary(&self, now: Date) -> Output {
         object([
             ("ExportArn", Some(Output::text(self.arn()))),
             ("ExportStatus", Some(self.job.status(now).into())),
@@ -275,7 +275,7 @@ impl Import {
     }
 
     /// Returns what a description has in a list as well.
-    fn facts(&self, now: VirtualTime) -> [(&'static str, Option<Output>); 7] {
+    fn facts(&self, now: Date) -> [(&'static str, Option<Output>); 7] {
         let logs = format!("arn:aws:logs:{REGION}:{ACCOUNT}:log-group:/aws-dynamodb/imports:*");
         [
             ("ImportArn", Some(Output::text(self.arn()))),
@@ -288,7 +288,7 @@ impl Import {
         ]
     }
 
-    pub fn described(&self, now: VirtualTime) -> Output {
+    pub fn described(&self, now: Date) -> Output {
         let (job, counts) = (&self.job, self.counts);
         let packed = job.requested("InputCompressionType").unwrap_or("NONE".into());
         let more = [
@@ -306,7 +306,7 @@ impl Import {
     }
 
     /// Describes the import in a list.
-    pub fn summary(&self, now: VirtualTime) -> Output {
+    pub fn summary(&self, now: Date) -> Output {
         let [ended, ..] = self.job.outcome(now);
         object(self.facts(now).into_iter().chain([ended]))
     }
@@ -316,7 +316,7 @@ impl Import {
 pub(super) fn repeated<'j, T>(
     all: &'j [T],
     job: fn(&T) -> &Job,
-    (request, now): (&Repeatable, VirtualTime),
+    (request, now): (&Repeatable, Date),
     (name, what): (ErrorName, &str),
 ) -> Result<Option<&'j T>> {
     for one in all.iter().rev() {

@@ -7,7 +7,7 @@ use crate::dates::unix_ms;
 use crate::error::{ApiError, Result};
 use crate::input::Input;
 use crate::output::object;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::data::TableSettings;
 
 const CLASS: &str = "class";
@@ -25,7 +25,7 @@ const INFREQUENT: &str = "STANDARD_INFREQUENT_ACCESS";
 pub(crate) fn classify(
     input: Input<'_>,
     settings: &mut TableSettings,
-    now: Option<VirtualTime>,
+    now: Option<Date>,
 ) -> Result<()> {
     let Some(class) = input.text("TableClass") else { return Ok(()) };
     if class != STANDARD && class != INFREQUENT {
@@ -129,7 +129,7 @@ pub(crate) fn note_payment(
     settings: &mut TableSettings,
     subject: Subject<'_>,
     (before, after): Payments,
-    now: VirtualTime,
+    now: Date,
 ) {
     let ms = unix_ms(now);
     // A table that has been billed per request since its creation has no date for this mode yet.
@@ -166,7 +166,7 @@ pub(crate) fn describe_payment(
     settings: &TableSettings,
     subject: Subject<'_>,
     paid: Option<(u64, u64)>,
-    now: VirtualTime,
+    now: Date,
 ) -> Output {
     let (read, write) = paid.unwrap_or_default();
     let instant = |name| {

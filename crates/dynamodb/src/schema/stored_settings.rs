@@ -210,8 +210,11 @@ fn too_much(name: &str, setting: &str, subject: &str) -> ApiError {
 /// (`paid`).
 fn warmth(settings: &TableSettings, subject: Subject<'_>, paid: Option<(u64, u64)>) -> (u64, u64) {
     let (read, write) = paid.unwrap_or(partitions::ON_DEMAND);
-    let raised = pair(settings, WARM, subject);
-    (read.max(raised.0.unwrap_or_default()), write.max(raised.1.unwrap_or_default()))
+    let raised = settings.warm_throughput(match subject {
+        Subject::Table => None,
+        Subject::Index(name) => Some(name),
+    });
+    (read.max(raised.0), write.max(raised.1))
 }
 
 /// Stores `WarmThroughput`, which can only be raised. `is_new`: the table or the index is being

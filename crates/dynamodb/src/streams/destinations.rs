@@ -1,26 +1,22 @@
 //! The Kinesis data streams to which a table sends its changes. They are stored here; a server
 //! delivers their records ([`KinesisRecords`](crate::KinesisRecords)).
-//!
-//! Records are computed from old versions, which nodes keep only for a stream or for point-in-time
-//! recovery. So a server that delivers records switches recovery on, and a setting hides that from
-//! requests.
 
 use crate::error::{ApiError, Result};
 use crate::input::Input;
 use crate::output::object;
-use crate::schema::{Subject, ready, replace_settings, store_setting, stored_setting};
+use crate::schema::{
+    Subject, ready, replace_settings, settings_change, store_setting, stored_setting,
+};
 use crate::uuid::id;
 use crate::{Known, Output, Work};
-use ringscope_engine::base::VirtualTime;
 use ringscope_engine::data::TableSchema;
+use ringscope_engine::data::TableSettings;
 use ringscope_engine::sim::{Alteration, Command, World};
 
 /// The setting that lists the destinations, one per line.
 const KINESIS: &str = "kinesis";
-/// The setting of a table whose point-in-time recovery is on only for its destination, and the days
-/// for which its versions are then kept.
+/// Before version 0.4, this setting marked point-in-time recovery that was on only for a destination.
 const RETAINED: &str = "kinesis-versions";
-const RETAINED_DAYS: u8 = 1;
 
 const PRECISION: &str = "ApproximateCreationDateTimePrecision";
 const ENABLING: &str = "EnableKinesisStreamingConfiguration";
@@ -42,36 +38,16 @@ impl Destination {
     }
 }
 
-/// Returns the commands that make the nodes keep old versions for a destination, or end that.
+/// Returns the commands that make a table keep its changes for a destination, or end that.
 pub fn retain_versions(schema: &TableSchema, is_wanted: bool) -> Vec<Command> {
-    let is_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
-    let recovery =
-        |days| Command::Alter(schema.name.clone(), Alteration::PointInTimeRecovery(days));
-    match schema.recording.and_then(|recording| recording.days) {
-        None if is_wanted => vec![recovery(Some(RETAINED_DAYS)), mark(schema, true)],
-        Some(RETAINED_DAYS) if is_marked && is_wanted => Vec::new(),
-        Some(RETAINED_DAYS) if is_marked => vec![recovery(None), mark(schema, false)],
-        _ => unmark_recovery(schema).into_iter().collect(),
+    let was_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
+    if !was_marked && schema.settings.is_captured == is_wanted {
+        return Vec::new();
     }
-}
-
-fn mark(schema: &TableSchema, is_retained: bool) -> Command {
-    let mut settings = schema.settings.clone();
-    store_setting(&mut settings, RETAINED, Subject::Table, is_retained.then(|| "on".to_owned()));
-    let throughputs = schema.indexes.iter().map(|index| index.throughput).collect();
-    Command::Alter(schema.name.clone(), Alteration::Describe(settings, throughputs))
-}
-
-/// Returns the command that makes a table's point-in-time recovery the user's own, if it is not.
-pub(crate) fn unmark_recovery(schema: &TableSchema) -> Option<Command> {
-    stored_setting(&schema.settings, RETAINED, Subject::Table).map(|_| mark(schema, false))
-}
-
-/// Returns the first instant that a request can restore; `None` if its user has not enabled
-/// point-in-time recovery.
-pub(crate) fn recoverable_since(schema: &TableSchema, world: &World) -> Option<VirtualTime> {
-    let is_marked = stored_setting(&schema.settings, RETAINED, Subject::Table).is_some();
-    world.earliest_restorable(schema).filter(|_| !is_marked)
+    let mut settings = TableSettings { is_captured: is_wanted, ..schema.settings.clone() };
+    store_setting(&mut settings, RETAINED, Subject::Table, None);
+    let unhide = Command::Alter(schema.name.clone(), Alteration::PointInTimeRecovery(None));
+    [settings_change(schema, settings)].into_iter().chain(was_marked.then_some(unhide)).collect()
 }
 
 /// Returns the destinations of a table, the newest first.

@@ -1,62 +1,25 @@
 //! DynamoDB Streams: the changes of a table, in order.
 //!
-//! ```text
-//!   each owner of an item                 GetRecords
-//!     change log   v1 v2                    a scan "since" ──▶ versions of max(R, N − W + 1) owners,
-//!     current            v3                                    each once, by item and stamp
-//!                                           v1→v2  v2→v3  ──▶ by time, up to what is settled ──▶ records
-//! ```
+//! The engine keeps the changes ([`ringscope_engine::stream`]), so no operation here asks a node. A
+//! sequence number is the position of a change, and a shard iterator is a text with a position and
+//! the date at which it was issued.
 //!
-//! **No list of records is stored.** A table with a stream keeps its old versions as one with
-//! continuous backups does ([`ringscope_engine::backup`]): nodes keep the replaced versions on
-//! their disks, and transfer them with ownership. GetRecords reads these versions from enough
-//! owners to find every acknowledged write. Two consecutive versions of an item are a change. So
-//! the stream is as durable as the table's data: nodes may crash, be replaced, or lose their disks.
-//!
-//! **Guarantees.** Each acknowledged change appears exactly once, and the changes of one item are
-//! in the order of their stamps. A write that leaves an item unchanged makes no record. A failed
-//! write appears if a node had stored it when that part of the stream was read; reads of the table
-//! may return it as well. If an update was made from it, it appears to every reader who comes later,
-//! because the update carries it ([`ringscope_engine::storage::Ancestor`]). No change appears behind a reader's position, because readers only get
-//! changes that are *settled* ([`World::settled`]): those from before the oldest write in progress.
-//!
-//! **A sequence number is made of a version's stamp**: microseconds since 1970, and the rest of the
-//! stamp. So every reader finds the same, whichever owners it asks.
-//! An item that the TTL sweep deletes counts as deleted when it expired
-//! ([`ringscope_engine::expiry`]). Later changes are held back until it is deleted.
-//!
-//! **Shards** divide the changes by time and by position ([`mod@shards`]). The last ones are closed when the
-//! stream is disabled or its table is deleted. A closed shard can be read for another day.
-//! The archive keeps the streams of deleted tables, and
-//! those that a newer stream has replaced ([`ClosedStream`]). A shard iterator is a text with a
-//! position in the stream and the time at which it was issued.
+//! **Shards** divide the changes by time and by position on the ring ([`mod@shards`]). The last ones are
+//! closed when the stream is disabled or its table is deleted. A closed shard can be read for another
+//! day. The archive keeps the streams of deleted tables, and those that a newer stream has replaced.
 //!
 //! Must not depend on: the ring, the nodes' messages.
 //!
-//! Caveats:
-//! - Stamps come from the nodes' clocks. The changes of a clock that is ahead are delayed until
-//!   that time has come. A clock that is set back can stamp changes behind the readers' positions.
-//!   So can writes that a sloppy quorum kept as hints, a failed write that is found later, and one
-//!   that its transaction repeats.
-//! - There are no streams with `timestamps=quorum`.
-//! - An iterator that begins at the latest change misses the deletion of items that had expired
-//!   before.
-//! - A read fetches little more than it returns ([`World::plan_stream_read`]). But it fetches all
-//!   later changes where replicas differ, and goes through all changes of an archived stream.
+//! Caveat: there are no streams with `timestamps=quorum`.
 
-mod changes;
 mod destinations;
 mod iterator;
 mod kinesis;
 mod records;
 mod shards;
 
-pub(super) use changes::{NetChange, net_changes};
 pub use destinations::{Destination as KinesisDestination, retain_versions};
-pub(super) use destinations::{
-    describe_kinesis, disable_kinesis, enable_kinesis, recoverable_since, unmark_recovery,
-    update_kinesis,
-};
+pub(super) use destinations::{describe_kinesis, disable_kinesis, enable_kinesis, update_kinesis};
 pub(super) use iterator::get_iterator;
 pub use kinesis::KinesisRecords;
 pub(super) use records::get_records;
@@ -68,11 +31,11 @@ use super::output::object;
 use super::{Known, Output, Work};
 use crate::dates::{label, unix_ms};
 use crate::schema::key_schema_of;
-use iterator::StreamPosition;
-use ringscope_engine::backup::ClosedStream;
-use ringscope_engine::base::{VirtualTime, heap_sort};
+use iterator::sequence_number;
+use ringscope_engine::base::{ClientId, Date, heap_sort};
 use ringscope_engine::data::{Stream, StreamView, TableName, TableSchema, VersionRetention};
 use ringscope_engine::sim::{Alteration, Archiving, Command, World};
+use ringscope_engine::stream::{Log, Position};
 use shards::{Shard, shards};
 
 /// The operations of DynamoDB Streams, which is a separate service.
@@ -115,9 +78,7 @@ pub(super) fn initial_recording(
     let view = requested_view(input, true)?.flatten();
     let Some(view) = view else { return Ok(None) };
     check_time(world)?;
-    // The table is new, so all of its versions are in the stream, even those of clocks that are
-    // behind.
-    let stream = Stream { created: world.date(), since: VirtualTime::ZERO, until: None, view };
+    let stream = Stream { created: world.date(), since: Date::ZERO, until: None, view };
     Ok(Some(VersionRetention { stream: Some(stream), ..VersionRetention::default() }))
 }
 
@@ -173,32 +134,33 @@ fn parts_of(arn: &str) -> Result<(TableName, &str)> {
 struct Readable<'w> {
     schema: &'w TableSchema,
     stream: Stream,
-    /// Set if its changes are in the archive, and not in the table.
-    archived: Option<&'w ClosedStream>,
+    /// It may also have changes from before and after the stream.
+    log: &'w Log,
 }
 
 /// Returns all streams that can be read. A table can have several: the latest one, and archived ones.
-fn readable(world: &World) -> impl Iterator<Item = Readable<'_>> {
+fn readable(client: ClientId, world: &World) -> impl Iterator<Item = Readable<'_>> {
     let now = world.date();
     let present = world.tables().filter_map(move |schema| {
-        Some(Readable { schema, stream: schema.stream(now)?, archived: None })
+        let (stream, log) = (schema.stream(now)?, world.changes_for(client, &schema.name)?);
+        Some(Readable { schema, stream, log })
     });
     let archived = world.archive().streams().iter();
     let archived = archived.filter(move |closed| closed.stream.is_readable(now));
     present.chain(archived.map(|closed| Readable {
         schema: &closed.schema,
         stream: closed.stream,
-        archived: Some(closed),
+        log: &closed.log,
     }))
 }
 
 /// Returns the stream with this ARN, if it can still be read.
-fn find<'w>(arn: &str, world: &'w World) -> Result<Option<Readable<'w>>> {
+fn find<'w>(arn: &str, client: ClientId, world: &'w World) -> Result<Option<Readable<'w>>> {
     let (table, _) = parts_of(arn)?;
     let is_it = |found: &Readable<'_>| {
         found.schema.name == table && stream_arn(&table, &found.stream) == arn
     };
-    Ok(readable(world).find(is_it))
+    Ok(readable(client, world).find(is_it))
 }
 
 /// Returns the command that keeps a table's stream, if it can be read. It must come before the table
@@ -225,7 +187,8 @@ pub(super) fn list(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let start = input.text("ExclusiveStartStreamArn").map(parts_of).transpose()?;
     let start = start.map(|(table, label)| (label.to_owned(), table));
     let wanted = input.text("TableName");
-    let all = readable(world).map(|it| (label(it.stream.created), it.schema.name.clone()));
+    let all =
+        readable(input.client, world).map(|it| (label(it.stream.created), it.schema.name.clone()));
     let is_wanted = |table: &TableName| wanted.is_none_or(|name| table.as_str() == name);
     let mut all: Vec<(String, TableName)> = all.filter(|(_, table)| is_wanted(table)).collect();
     // The newest stream comes first.
@@ -256,7 +219,7 @@ pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>>
         return Err(ApiError::validation("ShardFilter must have a Type and a ShardId"));
     }
     let arn = input.required("StreamArn");
-    let found = find(arn, world)?;
+    let found = find(arn, input.client, world)?;
     let found = found.ok_or_else(|| not_found(&format!("Stream: {arn} not found")))?;
     let Readable { schema, stream, .. } = found;
     let parent = input.inside("ShardFilter").and_then(|filter| filter.text("ShardId"));
@@ -284,10 +247,10 @@ pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>>
 }
 
 fn describe_shard(shard: &Shard) -> Output {
-    let number = |place: StreamPosition| Output::text(place.to_string());
+    let number = |position| Output::text(sequence_number(position));
     let range = object([
-        ("StartingSequenceNumber", Some(number(StreamPosition::before(shard.since)))),
-        ("EndingSequenceNumber", shard.until.map(|until| number(StreamPosition::after(until)))),
+        ("StartingSequenceNumber", Some(number(Position::before(shard.since)))),
+        ("EndingSequenceNumber", shard.until.map(|until| number(Position::after(until)))),
     ]);
     object([
         ("ShardId", Some(Output::text(&shard.id))),

@@ -14,18 +14,16 @@ use super::iterator::horizon;
 use super::{Readable, stream_arn};
 use crate::dates::unix_ms;
 use crate::partitions::partition_at;
-use ringscope_engine::base::{Digest, Duration, VirtualTime};
+use ringscope_engine::base::{Date, Digest, Duration};
+use ringscope_engine::data::Stream;
 use ringscope_engine::storage::ItemKey;
-
-/// AWS closes a shard after about this time.
-const LIFETIME: Duration = Duration::from_ms(4 * 3_600_000);
 
 pub(super) struct Shard {
     pub id: String,
     pub parent: Option<String>,
     /// The times of its first changes, and of its last ones if it is closed.
-    pub since: VirtualTime,
-    pub until: Option<VirtualTime>,
+    pub since: Date,
+    pub until: Option<Date>,
     /// Its number among so many equal arcs.
     arc: (u32, u32),
 }
@@ -39,18 +37,15 @@ impl Shard {
 /// The shards that are open at the same time.
 #[derive(Clone, Copy)]
 struct Generation {
-    opened: VirtualTime,
-    since: VirtualTime,
+    opened: Date,
+    since: Date,
     count: u32,
     /// The number in its first id: milliseconds since 1970, or more, so that ids always ascend.
     first: u64,
 }
 
 /// Returns the shards that can still be read, parents first.
-pub(super) fn shards(
-    Readable { schema, stream, .. }: &Readable<'_>,
-    now: VirtualTime,
-) -> Vec<Shard> {
+pub(super) fn shards(Readable { schema, stream, .. }: &Readable<'_>, now: Date) -> Vec<Shard> {
     let digest = Digest::of(stream_arn(&schema.name, stream).as_bytes()).short();
     let id = |of: Generation, at: u32| format!("shardId-{:020}-{digest}", of.first + u64::from(at));
     let by_command = schema.settings.reshardings.iter();
@@ -59,7 +54,7 @@ pub(super) fn shards(
     let mut this = Generation { opened, since, count: 1, first: unix_ms(opened) };
     let (mut all, mut parents) = (Vec::new(), None::<Generation>);
     loop {
-        let expires = this.opened + LIFETIME;
+        let expires = this.opened + Stream::SHARD_LIFETIME;
         let end = match by_command.next_if(|(at, _)| *at <= expires) {
             Some((at, count)) => Some((*at, u32::from(*count).max(1))),
             None => {

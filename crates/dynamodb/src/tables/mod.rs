@@ -58,7 +58,7 @@ pub(super) fn delete(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
         let commands = global::delete_in_region(regions, schema, input.client, world)?;
         return Known::work(commands, response);
     }
-    let is_recoverable = streams::recoverable_since(schema, world).is_some();
+    let is_recoverable = world.earliest_restorable(schema).is_some();
     let backup = || world.unless_just_done(Archiving::BackUpDropped(schema.name.clone()));
     let drop = Command::DropTable(schema.name.clone());
     let backup = is_recoverable.then(backup).flatten().into_iter();

@@ -12,7 +12,7 @@ use crate::schema::{
     Definitions, NO_UNITS_ALLOWED, Subject, changeable, check_redefined, check_units, classify,
     encrypt, limit, note_payment, remove, units, warm,
 };
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::data::{IndexName, IndexSchema, TableSchema};
 use ringscope_engine::sim::{Alteration, Command, World};
 
@@ -91,7 +91,7 @@ fn alterations(present: &TableSchema, next: TableSchema) -> Vec<Command> {
     changes.map(|change| Command::Alter(next.name.clone(), change)).collect()
 }
 
-fn set_throughput(input: Input<'_>, schema: &mut TableSchema, now: VirtualTime) -> Result<()> {
+fn set_throughput(input: Input<'_>, schema: &mut TableSchema, now: Date) -> Result<()> {
     let requested = units(input, "")?;
     let present = schema.settings.throughput;
     let paid = match (input.text("BillingMode"), requested, present) {
@@ -158,7 +158,7 @@ fn change_indexes(
     input: Input<'_>,
     actions: &[Action<'_>],
     schema: &mut TableSchema,
-    now: VirtualTime,
+    now: Date,
 ) -> Result<()> {
     for action in actions {
         match action {
@@ -182,12 +182,7 @@ fn change_indexes(
 }
 
 /// Changes the throughput settings of an index.
-fn change_index(
-    update: Input<'_>,
-    schema: &mut TableSchema,
-    at: usize,
-    now: VirtualTime,
-) -> Result<()> {
+fn change_index(update: Input<'_>, schema: &mut TableSchema, at: usize, now: Date) -> Result<()> {
     let (settings, index) = (&mut schema.settings, &mut schema.indexes[at]);
     let (name, present) = (index.name.to_string(), index.throughput);
     let of = Subject::Index(&name);

@@ -7,7 +7,7 @@ use ringscope_engine::base::{
     Duration, Mutation, NodeId, RandomStream, UNIX_EPOCH_S, with_mutation,
 };
 use ringscope_engine::data::Key;
-use ringscope_engine::node::{Interval, MessageKind, Modes, Switch};
+use ringscope_engine::node::{Interval, Modes, Switch};
 use ringscope_engine::ring::{Change, OperatorRequest, Zone};
 use ringscope_engine::sim::Split;
 use ringscope_engine::storage::ItemKey;
@@ -488,31 +488,36 @@ fn begin_put(world: &mut World, body: &str) -> Begun {
     begin(world, "PutItem", body).unwrap_or_else(|error| panic!("{error}"))
 }
 
-/// Reads all records in pages of this size, and returns the bytes that replicas have sent for them.
-fn read_in_pages(world: &mut World, limit: usize) -> (Vec<Value>, u64) {
-    let sent = |world: &World| world.traffic().of(MessageKind::Page).bytes;
-    let (before, begin) = (sent(world), iterator(world, r#""TRIM_HORIZON""#));
-    (read(world, begin, limit).0, sent(world) - before)
+/// Reads all records in pages of this size.
+fn read_in_pages(world: &mut World, limit: usize) -> Vec<Value> {
+    let begin = iterator(world, r#""TRIM_HORIZON""#);
+    read(world, begin, limit).0
 }
 
 #[test]
-fn a_read_fetches_little_more_than_it_returns() {
-    for items in [1, 900] {
-        let mut world = world_with(&[&streamed("NEW_AND_OLD_IMAGES")]);
-        for number in 0..900 {
-            put(
-                &mut world,
-                &format!("k{}", number % items),
-                &format!(r#","v":{{"N":"{number}"}}"#),
-            );
-        }
-        let (records, _) = read_in_pages(&mut world, 1_000);
-        let (paged, bytes) = read_in_pages(&mut world, 50);
-        assert_eq!((paged.len(), &paged), (900, &records));
-        // Each node coordinates once, and needs no message for its own part.
-        let at_once = (0..5).map(|_| read_in_pages(&mut world, 1_000).1).max().unwrap();
-        assert!(bytes < 3 * at_once, "{bytes} bytes in pages, {at_once} at once");
+fn a_stream_can_be_read_while_all_nodes_are_down_and_needs_no_old_versions() {
+    let mut world = world_with(&[&streamed("NEW_AND_OLD_IMAGES")]);
+    for number in 0..120 {
+        put(&mut world, &format!("k{}", number % 7), &format!(r#","v":{{"N":"{number}"}}"#));
     }
+    for node in (0..5).map(NodeId) {
+        assert!(world.store(node).is_some_and(|store| store.changes().is_empty()));
+        world.apply(Command::Crash(node)).unwrap();
+    }
+    assert_eq!(read_in_pages(&mut world, 50).len(), 120);
+}
+
+#[test]
+fn changes_are_dropped_after_a_day_without_any_further_write() {
+    let mut world = world_with(&[&streamed("KEYS_ONLY")]);
+    put(&mut world, "k", "");
+    let kept = |world: &mut World, hours: u64| {
+        let date = ringscope_engine::base::Date(hours * 3_600_000_000);
+        world.apply(Command::SetDate { date, stands: true }).unwrap();
+        let table = world.tables().next().unwrap();
+        world.changes_of(&table.name).unwrap().changes().len()
+    };
+    assert_eq!([24, 26].map(|hours| kept(&mut world, hours)), [1, 0]);
 }
 
 #[test]
@@ -544,7 +549,7 @@ fn the_size_of_pages_does_not_change_the_records() {
         let records = all(&mut World::restore(&world.snapshot()).unwrap());
         assert!(records.iter().any(|record| record.get("userIdentity").is_some()), "none expired");
         for limit in [1, 7, 1_000] {
-            let (paged, _) = read_in_pages(&mut world, limit);
+            let paged = read_in_pages(&mut world, limit);
             assert_eq!(names(&paged), names(&records), "seed {seed}, limit {limit}");
             assert!(paged == records, "seed {seed}, limit {limit}");
         }

@@ -282,3 +282,18 @@ fn only_the_first_of_several_wrong_keys_is_a_reason() {
     let refused = super::refused(&world, "TransactWriteItems", &body);
     assert!(refused.message.ends_with("[None, ValidationError, None]"), "{}", refused.message);
 }
+
+#[test]
+fn a_token_is_remembered_for_ten_minutes_of_the_date() {
+    let mut world = super::world_with(&[super::PLAIN]);
+    super::pass_days(&mut world, 400);
+    let add = r#"{"ClientRequestToken":"same","TransactItems":[{"Update":{"TableName":"Plain",
+        "Key":{"id":{"S":"1"}},"UpdateExpression":"ADD n :one","ExpressionAttributeValues":{":one":{"N":"1"}}}}]}"#;
+    let get = r#"{"TableName":"Plain","Key":{"id":{"S":"1"}},"ConsistentRead":true}"#;
+    for (seconds, expected) in [(0, 1), (2, 1), (590, 1), (15, 2)] {
+        world.run_for(ringscope_engine::base::Duration::from_ms(seconds * 1_000));
+        assert_eq!(super::done(&mut world, "TransactWriteItems", add), "{}");
+        let item = super::done(&mut world, "GetItem", get);
+        assert!(item.contains(&format!(r#"{{"N":"{expected}"}}"#)), "after {seconds} s: {item}");
+    }
+}

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{ClosedStream, Job};
-use crate::base::{Duration, Error, RequestId, Result, VirtualTime};
+use crate::base::{Date, Duration, Error, RequestId, Result};
 use crate::data::{Item, Key, TableName, TableSchema, TableSettings};
 
 /// A backup, numbered from 1 and shown as `b1`, `b2`, …
@@ -57,7 +57,7 @@ pub struct Backup {
     pub name: Box<str>,
     /// The table's schema at that time.
     pub schema: TableSchema,
-    pub created: VirtualTime,
+    pub created: Date,
     /// None while the backup is being made.
     pub content: Option<Content>,
 }
@@ -75,12 +75,12 @@ impl Backup {
 
     /// Returns the time at which this backup is deleted; `None` if it is kept until a command deletes
     /// it.
-    pub fn expires(&self) -> Option<VirtualTime> {
+    pub fn expires(&self) -> Option<Date> {
         self.name.ends_with(Self::OF_DROPPED).then(|| self.created + Self::KEPT)
     }
 
     /// Whether that time has come. The archive deletes the backup with its next command.
-    pub fn has_expired(&self, now: VirtualTime) -> bool {
+    pub fn has_expired(&self, now: Date) -> bool {
         self.expires().is_some_and(|at| at <= now)
     }
 }
@@ -135,12 +135,7 @@ impl Archive {
     }
 
     /// Adds a backup without content, and returns its id.
-    pub fn begin_backup(
-        &mut self,
-        name: Box<str>,
-        schema: TableSchema,
-        created: VirtualTime,
-    ) -> BackupId {
+    pub fn begin_backup(&mut self, name: Box<str>, schema: TableSchema, created: Date) -> BackupId {
         self.begun += 1;
         let id = BackupId(self.begun);
         self.backups.push(Backup { id, name, schema, created, content: None });
@@ -168,7 +163,7 @@ impl Archive {
     }
 
     /// Deletes the backups that have expired, and the streams that can no longer be read.
-    pub fn expire(&mut self, now: VirtualTime) {
+    pub fn expire(&mut self, now: Date) {
         self.backups.retain(|backup| !backup.has_expired(now));
         self.streams.retain(|closed| closed.stream.is_readable(now));
     }
@@ -206,7 +201,7 @@ impl Archive {
 
 /// The default schema of a restored table. As in DynamoDB, its TTL attribute, tags and
 /// point-in-time recovery are not taken over from the source.
-pub fn restored(schema: &TableSchema, name: TableName, created: VirtualTime) -> TableSchema {
+pub fn restored(schema: &TableSchema, name: TableName, created: Date) -> TableSchema {
     let TableSettings { throughput, is_infrequent, .. } = schema.settings;
     let settings = TableSettings { created, throughput, is_infrequent, ..TableSettings::default() };
     TableSchema { name, expiry: None, settings, recording: None, ..schema.clone() }

@@ -2,39 +2,48 @@
 
 use std::sync::Arc;
 
-use crate::base::VirtualTime;
-use crate::causality::HybridTime;
+use crate::base::{Date, heap_sort};
 use crate::data::{Stream, TableSchema};
 use crate::storage::{ItemKey, Version};
+use crate::stream::{Change, Log, changes_between};
 
-/// A closed stream, with the versions from which its changes are computed.
+/// A closed stream, with its changes.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct ClosedStream {
     /// The table's schema when the stream was closed.
     pub schema: TableSchema,
     pub stream: Stream,
-    /// In the order of the ring, and those of an item oldest first.
+    /// The new version of each change: in the order of the ring, and those of an item oldest first.
     pub versions: Arc<Vec<(ItemKey, Version)>>,
+    #[doc(hidden)]
+    pub log: Arc<Log>,
 }
 
 impl ClosedStream {
-    /// Closes the stream of a table. `versions`: all that the table's nodes have, in the order above.
+    /// Closes the stream of a table. `versions`: all of its items' histories, in the order above.
     pub fn new(
         schema: TableSchema,
         stream: Stream,
-        now: VirtualTime,
+        now: Date,
         versions: Vec<(ItemKey, Version)>,
     ) -> Self {
+        let changes = changes_between(&versions, schema.expiry.as_ref());
+        Self::of_changes(schema, stream, now, changes)
+    }
+
+    /// Closes the stream of a table that has had these changes.
+    pub(crate) fn of_changes(
+        schema: TableSchema,
+        stream: Stream,
+        now: Date,
+        mut changes: Vec<Change>,
+    ) -> Self {
         let until = stream.until.unwrap_or(now);
-        let (since, end) = (HybridTime::of_clock(stream.since.0), HybridTime::end_of(until.0));
-        let in_time: Vec<_> =
-            versions.into_iter().filter(|(_, version)| version.stamp.time <= end).collect();
-        // A single version from before the stream is no change.
-        let has_changed = |item: &&[(ItemKey, Version)]| {
-            item.len() > 1 || item.iter().any(|(_, version)| version.stamp.time >= since)
-        };
-        let changed = in_time.chunk_by(|(one, _), (next, _)| one == next).filter(has_changed);
-        let versions = Arc::new(changed.flatten().cloned().collect());
-        Self { schema, stream: Stream { until: Some(until), ..stream }, versions }
+        changes.retain(|change| (stream.since..=until).contains(&change.position.date));
+        let mut versions: Vec<_> =
+            changes.iter().map(|it| (it.key.clone(), it.version())).collect();
+        heap_sort(&mut versions, |(a, one), (b, other)| (a, one.stamp).cmp(&(b, other.stamp)));
+        let (stream, log) = (Stream { until: Some(until), ..stream }, Log::new(changes, None));
+        Self { schema, stream, versions: versions.into(), log: log.into() }
     }
 }

@@ -14,8 +14,8 @@
 //!
 //! **Recording.** Once point-in-time recovery of a table is on, each node keeps the versions that
 //! others replace, tombstones included, in its *change log* ([`crate::storage::ChangeLog`]). A
-//! version goes there when the record of its successor is durable, so a crash loses neither. The
-//! change log moves with ownership: a pending owner fetches it along with the current items.
+//! version goes there when the record of its successor is durable, so a crash loses neither. A
+//! pending owner, and a node that has lost its disk, fetch the change log along with the current items.
 //! Versions that were replaced more than 35 days of virtual time ago are dropped, except for those
 //! that were current when that window begins. The bytes of the change log are counted apart from
 //! those of items.
@@ -23,8 +23,8 @@
 //! **Reading.** A restore reads the table like a scan, as of t. It asks max(R, N − W + 1) owners of
 //! each token range, so that every acknowledged write is on at least one of them. (Writes of
 //! consensus rounds are too: they have W votes at least. So are the versions that these were made
-//! from, even if their own writes had failed.) Each owner returns, for every item, the
-//! version with the greatest stamp up to t, and the greatest of these wins. An item that was swept
+//! from, even if their own writes had failed.) Each owner returns the versions of every item
+//! around t. Of these, the one with the greatest stamp up to t wins, unless its write was refused. An item that was swept
 //! after its TTL counts as deleted from its expiry time on, because the tombstone of a sweep is
 //! stamped like the version that it deletes ([`crate::expiry`]). These reads repair nothing. If
 //! owners cannot be reached, others are asked; if too few can be reached, the restore is refused
@@ -44,8 +44,8 @@
 //! for that long, so that all pages of the backup show the same time.
 //!
 //! **Dropped tables.** Before a table is dropped, commands can store its items in the archive for 35
-//! days, and its stream for as long as that can be read ([`crate::sim::Archiving`]). Both are copied
-//! from the nodes' stores at once, because these are deleted next.
+//! days, and its stream for as long as that can be read ([`crate::sim::Archiving`]). The items are
+//! copied from the nodes' stores at once, because these are deleted next.
 //!
 //! **The new table.** It is filled by ordinary writes, which get new stamps and are replicated and
 //! indexed like all others. It has the keys and the indexes of the source but, as in DynamoDB,
@@ -60,9 +60,8 @@
 //!
 //! - In a sloppy quorum a write may be stored on fallbacks alone. These pass on only the newest
 //!   version, so a version that was replaced before the handoff is in no change log.
-//! - A node that lost its disk has no change log from before its rebuild, and is not asked about
-//!   that time. With N=3 and W=2, a restore to that time is refused if two owners of a range are
-//!   such nodes.
+//! - After more than W − 1 disks were lost at a time, their nodes are not asked about the time before
+//!   their rebuild. With N=3 and W=2, a restore to that time is then refused.
 //! - Where stamps do not follow virtual time, a backup has everything that was there when it began,
 //!   and maybe some writes that came while it was made.
 //! - Tables that keep siblings have no backups.

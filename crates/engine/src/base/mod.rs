@@ -4,6 +4,7 @@
 //! Must not depend on: nodes, messages, tables, the page.
 
 mod checksum;
+mod date;
 mod decimal;
 mod digest;
 mod error;
@@ -20,6 +21,8 @@ mod time;
 mod words;
 
 pub use checksum::{crc32, crc32c};
+#[doc(hidden)]
+pub use date::Date;
 pub use decimal::{hundredths, tenths};
 pub use digest::{Digest, DigestChain};
 pub use error::{Error, ErrorKind, Result};

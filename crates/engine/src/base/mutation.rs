@@ -12,7 +12,7 @@ pub enum Mutation {
     /// A transactional read of several items reads them once, and does not check that nothing
     /// changed.
     ReadOnce,
-    /// An update does not carry the version that it was made from, so streams can miss a change.
+    /// An update does not carry the version that it was made from, so streams and restores can miss a change.
     AncestorsForgotten,
     /// A replica acknowledges a write when its log record is appended, not when it is durable.
     AckBeforeDurable,
@@ -137,12 +137,54 @@ pub enum Mutation {
     WritePassesSplit,
     /// A router sends a write to the new leader, although the old one may have appended it.
     SilentWriteSentAgain,
-    /// A read of a stream does not wait for uncommitted entries.
+    /// A read of a table's history does not wait for uncommitted entries.
     StreamPassesLog,
     /// The copy of a partition lacks the replaced versions.
     PastNotCopied,
     /// Only the leader remembers the updates that an index lacks.
     OutboxOnLeaderOnly,
+    /// A stream takes an acknowledged write without waiting for earlier writes of its item.
+    StreamDoesNotWait,
+    /// A stream lacks a failed write from which an update was made.
+    StreamSkipsOrigins,
+    /// A change that is decided late gets the position of its stamp, which a reader has passed.
+    StreamOrderedByStamps,
+    /// The record of a transaction's token expires by virtual time instead of the date.
+    TokenExpiresByVirtualTime,
+    /// After a failed write, a region sends its item as if that had been written when it was stored.
+    FailedWriteRenewsItem,
+    /// A scan takes as many round trips on a slow network as on a fast one.
+    ScanNeverHurries,
+    /// A client gives up a transaction that is still making progress.
+    TransactionNotAwaited,
+    /// A round that was preempted waits for a silent owner until its deadline.
+    RoundAwaitsSilent,
+    /// A node that is removed leaves while it passes requests on.
+    LeavesWithRequests,
+    /// A round that fails says that nothing was written, although it has made a proposal.
+    ProposalDenied,
+    /// A stream lacks a transaction's change if a plain write has replaced its lock.
+    StreamLacksOverwritten,
+    /// A backup or a restore reads its table while earlier writes are in progress.
+    BackupDoesNotWait,
+    /// A failed write that has taken effect stays in its region.
+    FailedWriteNotSent,
+    /// A late change goes into a shard that is closed.
+    ChangeInClosedShard,
+    /// A strongly consistent read of a strongly consistent global table stays in its region.
+    StrongReadIsLocal,
+    /// A replica's read returns an entry of its log that is not committed.
+    UncommittedRead,
+    /// A node that lost its disk does not recover the old versions of its items.
+    PastNotRebuilt,
+    /// A read of the past returns a write that was refused.
+    RefusedWriteRestored,
+    /// An index takes the updates of a leader that has been deposed.
+    DeposedLeaderUpdatesIndex,
+    /// The log of an index has updates that are older than its entries.
+    LateIndexUpdateLogged,
+    /// A leader keeps the leases that it had before their length was changed.
+    LeaseOutlivesSetting,
 }
 
 impl Mutation {

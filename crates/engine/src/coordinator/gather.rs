@@ -60,10 +60,14 @@ pub fn gather(
 /// Like [`gather`], but returns the history of each item, oldest version first, and not only the
 /// newest one.
 pub fn gather_versions(parts: &[(NodeId, PageResponse)]) -> (Vec<MergedItem>, Option<ItemKey>) {
-    let (mut found, end) =
-        gathered(parts, false, &|one, other| one.held.stamp().cmp(&other.held.stamp()));
+    let (mut found, end) = gather_all(parts);
     retain_history(&mut found, |found| (&found.key, found.held.newest()));
     (found, end)
+}
+
+/// The same with the versions that are not part of their item's history.
+pub(crate) fn gather_all(parts: &[(NodeId, PageResponse)]) -> (Vec<MergedItem>, Option<ItemKey>) {
+    gathered(parts, false, &|one, other| one.held.stamp().cmp(&other.held.stamp()))
 }
 
 /// Merges entries of the same item if `apart` calls them equal. Otherwise it gives their order.

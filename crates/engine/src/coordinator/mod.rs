@@ -24,6 +24,7 @@ mod quorum;
 mod read;
 mod tally;
 
+pub(crate) use gather::gather_all;
 pub use gather::{MergedItem, PageResponse, ReplicaItem, gather, gather_versions, in_order};
 pub use quorum::{Progress, Quorum, Shortfall};
 pub use read::Read;

@@ -76,6 +76,8 @@ pub use json::{DynamoDbJson, Json, PlainJson};
 pub use key::{Key, KeyValue, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES};
 pub use name::TableName;
 pub use number::{MAX_DIGITS, Number, NumberFault};
+#[doc(hidden)]
+pub use recording::OpenShard;
 pub use recording::{Stream, StreamView, VersionRetention};
 pub use table::{Expiry, KeyAttribute, KeyKind, Resolution, TableSchema, TableSettings};
 pub use units::{HalfUnits, read_units, write_units};

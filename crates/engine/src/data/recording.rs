@@ -1,31 +1,43 @@
-//! The old versions that a table keeps, for point-in-time recovery and for its stream.
+//! What a table keeps of its past: old versions for point-in-time recovery, and a stream.
 
 use serde::{Deserialize, Serialize};
 
 use super::TableSchema;
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration, Mutation, mutated};
 
-/// Which old versions a table keeps: for point-in-time recovery, while a backup is made, and for
-/// its stream.
+/// What a table keeps of its past: old versions, for point-in-time recovery and while a backup is
+/// made, and its stream.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct VersionRetention {
-    pub since: VirtualTime,
+    /// The date from which on the replicas keep old versions, if they do.
+    pub since: Date,
     /// The days that point-in-time recovery goes back; `None` if it is off.
     pub days: Option<u8>,
     /// The latest stream. It can be read for a day after it was switched off.
     pub stream: Option<Stream>,
+    /// Whether a backup is being made.
+    #[doc(hidden)]
+    pub is_backed_up: bool,
 }
 
 /// A table's change stream (Developer Guide, "Change data capture for DynamoDB Streams").
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stream {
     /// The time when it was switched on, from which its name is derived.
-    pub created: VirtualTime,
-    /// The time of the first changes in the stream, by the nodes' clocks.
-    pub since: VirtualTime,
+    pub created: Date,
+    /// The time of the first changes in the stream.
+    pub since: Date,
     /// The time of the last changes, if it was switched off.
-    pub until: Option<VirtualTime>,
+    pub until: Option<Date>,
     pub view: StreamView,
+}
+
+/// The dates that a new change can have, so that it is in no closed shard.
+#[doc(hidden)]
+#[derive(Clone, Copy, Debug)]
+pub struct OpenShard {
+    pub since: Date,
+    pub now: Date,
 }
 
 /// The content of a change record, beyond the item's key.
@@ -40,16 +52,24 @@ pub enum StreamView {
 }
 
 impl VersionRetention {
-    /// Drops a stream that can no longer be read; `None` if nothing else needs old versions.
-    pub fn needed(self, now: VirtualTime) -> Option<Self> {
+    /// Drops a stream that can no longer be read; `None` if nothing is left to keep.
+    pub fn needed(self, now: Date) -> Option<Self> {
         let stream = self.stream.filter(|stream| stream.is_readable(now));
-        (self.days.is_some() || stream.is_some()).then_some(Self { stream, ..self })
+        (self.keeps_versions() || stream.is_some()).then_some(Self { stream, ..self })
+    }
+
+    pub(crate) fn keeps_versions(&self) -> bool {
+        self.days.is_some() || self.is_backed_up
     }
 }
 
 impl Stream {
     /// The time for which a change can be read.
     pub const RETENTION: Duration = Duration::from_ms(86_400_000);
+
+    /// AWS closes a shard after about this time.
+    #[doc(hidden)]
+    pub const SHARD_LIFETIME: Duration = Duration::from_ms(4 * 3_600_000);
 
     /// Limit on the shards that are open at a time.
     pub const MAX_SHARDS: u8 = 16;
@@ -59,7 +79,7 @@ impl Stream {
     }
 
     /// Whether the stream can still contain changes.
-    pub fn is_readable(&self, now: VirtualTime) -> bool {
+    pub fn is_readable(&self, now: Date) -> bool {
         self.until.is_none_or(|until| now.since(until) <= Self::RETENTION)
     }
 }
@@ -94,8 +114,40 @@ impl StreamView {
 
 impl TableSchema {
     /// The table's stream, if it can still be read.
-    pub fn stream(&self, now: VirtualTime) -> Option<Stream> {
+    pub fn stream(&self, now: Date) -> Option<Stream> {
         self.recording?.stream.filter(|stream| stream.is_readable(now))
+    }
+
+    /// Returns the date from which on the replicas keep old versions; `None` if they keep none.
+    pub(crate) fn versions_since(&self) -> Option<Date> {
+        self.recording.filter(VersionRetention::keeps_versions).map(|recording| recording.since)
+    }
+
+    /// Whether new changes are kept, for the stream or for a Kinesis destination.
+    pub(crate) fn is_captured(&self) -> bool {
+        let stream = self.recording.and_then(|recording| recording.stream);
+        self.settings.is_captured || stream.is_some_and(|stream| stream.is_on())
+    }
+
+    /// Returns the span of the shards that get a change which is decided now.
+    pub(crate) fn open_shard(&self, now: Date) -> OpenShard {
+        let Some(stream) = self.recording.and_then(|it| it.stream) else {
+            return OpenShard { since: Date::ZERO, now };
+        };
+        let by_command =
+            self.settings.reshardings.last().map(|(at, _)| *at).filter(|at| *at >= stream.created);
+        let opened = by_command.unwrap_or(stream.created);
+        let lifetimes = now.since(opened + Duration(1)).0 / Stream::SHARD_LIFETIME.0;
+        let by_age =
+            (lifetimes > 0).then(|| opened + Duration(lifetimes * Stream::SHARD_LIFETIME.0));
+        let closed = by_command
+            .max(by_age)
+            .max(stream.until)
+            .filter(|_| !mutated(Mutation::ChangeInClosedShard));
+        OpenShard {
+            since: closed.map_or(stream.since, |at| stream.since.max(at + Duration(1))),
+            now,
+        }
     }
 }
 
@@ -105,12 +157,12 @@ mod tests {
 
     #[test]
     fn a_stream_is_kept_for_a_day_after_its_end() {
-        let (begin, end) = (VirtualTime(5), VirtualTime(9));
+        let (begin, end) = (Date(5), Date(9));
         let view = StreamView::KeysOnly;
         let open = Stream { created: begin, since: begin, until: None, view };
         let closed = Stream { until: Some(end), ..open };
         let recording =
-            |stream| VersionRetention { since: begin, days: None, stream: Some(stream) };
+            |stream| VersionRetention { since: begin, stream: Some(stream), ..Default::default() };
         let later = end + Stream::RETENTION;
         for (stream, now, is_kept) in [
             (open, later + Duration(1), true),

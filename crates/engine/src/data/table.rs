@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::{
     AttributeValue, IndexName, IndexSchema, Item, Key, KeyValue, TableName, VersionRetention,
 };
-use crate::base::{Error, Result, VirtualTime};
+use crate::base::{Date, Error, Result};
 
 /// The types that a key attribute can have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -109,7 +109,7 @@ pub struct Expiry {
 /// Settings of a table that its nodes do not act on.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct TableSettings {
-    pub created: VirtualTime,
+    pub created: Date,
     /// Provisioned read and write units per second; `None` with on-demand billing.
     pub throughput: Option<(u64, u64)>,
     /// Whether deletion protection is on.
@@ -120,7 +120,22 @@ pub struct TableSettings {
     pub tags: Vec<(Box<str>, Box<str>)>,
     /// The dates at which commands have closed the shards of its streams, each with the number of
     /// shards from then on.
-    pub reshardings: Vec<(VirtualTime, u8)>,
+    pub reshardings: Vec<(Date, u8)>,
+    /// Whether its changes are kept even without a stream, for a Kinesis destination.
+    #[doc(hidden)]
+    pub is_captured: bool,
+}
+
+impl TableSettings {
+    /// Returns the read and write units per second that a request has set as the warm throughput of the
+    /// table, or of an index; 0 if it has set none. DynamoDB's API stores them as a tag.
+    #[doc(hidden)]
+    pub fn warm_throughput(&self, index: Option<&str>) -> (u64, u64) {
+        let name = index.map_or("aws:warm".to_owned(), |index| format!("aws:warm/{index}"));
+        let tag = self.tags.iter().find(|(key, _)| **key == *name);
+        let (reads, writes) = tag.and_then(|(_, units)| units.split_once(' ')).unwrap_or_default();
+        (reads.parse().unwrap_or_default(), writes.parse().unwrap_or_default())
+    }
 }
 
 /// The handling of concurrent writes to the same item.

@@ -27,7 +27,7 @@
 //! Its tombstone is above everything that the same node has written about the item in the same
 //! microsecond.
 
-use crate::base::{UNIX_EPOCH_S, VirtualTime};
+use crate::base::{Date, UNIX_EPOCH_S};
 use crate::causality::Stamp;
 use crate::data::{AttributeValue, Expiry, Item, Number};
 
@@ -38,7 +38,7 @@ const TOO_OLD_S: u64 = 5 * 365 * 86_400;
 const FAR: u32 = 1 << 31;
 
 /// Returns the present time in seconds since 1970.
-pub fn unix_s(now: VirtualTime) -> u64 {
+pub fn unix_s(now: Date) -> u64 {
     UNIX_EPOCH_S + now.0 / 1_000_000
 }
 
@@ -47,20 +47,20 @@ fn number(seconds: u64) -> Number {
 }
 
 /// Whether an item has expired.
-pub fn is_expired(expiry: &Expiry, item: &Item, now: VirtualTime) -> bool {
+pub fn is_expired(expiry: &Expiry, item: &Item, now: Date) -> bool {
     let Some(AttributeValue::N(at)) = item.get(&expiry.attribute) else { return false };
     let now = unix_s(now);
     *at <= number(now) && *at >= number(now - TOO_OLD_S)
 }
 
 /// Returns the time at which an item expires; `None` if its attribute has no time that can come.
-pub fn expires_at(expiry: &Expiry, item: &Item) -> Option<VirtualTime> {
+pub fn expires_at(expiry: &Expiry, item: &Item) -> Option<Date> {
     let Some(AttributeValue::N(at)) = item.get(&expiry.attribute) else { return None };
     let text = at.to_string();
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
     // Time is compared in whole seconds, so a fraction counts as the next one.
     let second = whole.parse::<u64>().ok()? + u64::from(!fraction.is_empty());
-    second.saturating_sub(UNIX_EPOCH_S).checked_mul(1_000_000).map(VirtualTime)
+    second.saturating_sub(UNIX_EPOCH_S).checked_mul(1_000_000).map(Date)
 }
 
 /// Returns the stamp of the tombstone that deletes the version with this stamp, and no later one.
@@ -92,7 +92,7 @@ mod tests {
     fn items_expire_at_their_second_and_not_five_years_later() {
         let expiry = Expiry { attribute: "gone".into(), hides: false };
         let item = |text: &str| Item::parse(text).expect(text);
-        let now = VirtualTime(10_500_000);
+        let now = Date(10_500_000);
         for (text, expected) in [
             (format!(r#"{{"gone":{}}}"#, UNIX_EPOCH_S + 10), true),
             (format!(r#"{{"gone":{}.5}}"#, UNIX_EPOCH_S + 9), true),
@@ -120,10 +120,10 @@ mod tests {
         ] {
             let item = Item::parse(&format!("{{\"gone\":{text}}}")).expect("it is one");
             let at = expires_at(&expiry, &item);
-            assert_eq!(at, expected.map(VirtualTime), "{text}");
-            if let Some(VirtualTime(us @ 1..)) = at {
-                assert!(is_expired(&expiry, &item, VirtualTime(us)));
-                assert!(!is_expired(&expiry, &item, VirtualTime(us - 1)));
+            assert_eq!(at, expected.map(Date), "{text}");
+            if let Some(Date(us @ 1..)) = at {
+                assert!(is_expired(&expiry, &item, Date(us)));
+                assert!(!is_expired(&expiry, &item, Date(us - 1)));
             }
         }
     }

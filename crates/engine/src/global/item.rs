@@ -5,11 +5,11 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Region, VirtualTime};
+use crate::base::{Mutation, Region, VirtualTime, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::data::Item;
 
-/// The time of a write, by which the last writer wins.
+/// The virtual time at which a write began, by which the last writer wins.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
 pub(super) struct WriteTime {
     time: HybridTime,
@@ -69,6 +69,9 @@ pub(super) enum Plan {
     Nothing,
 }
 
+/// The time at which a failed write began, and the item if it has taken effect all the same.
+pub type FailedWrite = (HybridTime, Option<Arc<Item>>);
+
 /// The item in one region.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Local {
@@ -84,24 +87,30 @@ pub(super) struct Local {
     pub has_stored: bool,
     /// Whether a client's write has failed, and may have changed the item.
     is_in_doubt: bool,
+    /// Those of the failed writes whose result is known.
+    failed: Vec<FailedWrite>,
     /// Whether some replica may have a version of a failed write, above the one that reads return.
     must_rewrite: bool,
     /// Whether a client's write has ended since the last read began.
     is_outdated: bool,
-    /// The stamp of the last write of replication.
-    own: Option<Stamp>,
 }
 
 impl Local {
-    /// Notes that a client has changed the item. A change that waits is older, and is discarded.
+    /// Notes that a client has changed the item. A change that waits is discarded, unless its write
+    /// began later.
     pub fn on_write(&mut self, time: HybridTime, now: VirtualTime) {
+        if self.incoming.is_some() && self.written.is_some_and(|written| written.time > time) {
+            self.is_outdated = true;
+            return;
+        }
         let time = self.written.map_or(time, |last| time.max(last.time.next()));
         self.written = Some(WriteTime { time, region: self.region, since: now });
         (self.incoming, self.must_send, self.is_outdated) = (None, true, true);
     }
 
     /// Notes that a client's write has failed, and may take effect all the same.
-    pub fn on_doubt(&mut self) {
+    pub fn on_doubt(&mut self, failed: Option<FailedWrite>) {
+        self.failed.extend(failed);
         (self.is_in_doubt, self.is_outdated) = (true, true);
     }
 
@@ -132,19 +141,12 @@ impl Local {
     }
 
     /// Decides what to store, given the item that was read. No client's write of it is in progress.
-    pub fn plan(
-        &mut self,
-        item: Option<Arc<Item>>,
-        found: Option<Stamp>,
-        now: VirtualTime,
-    ) -> Plan {
+    pub fn plan(&mut self, item: Option<Arc<Item>>, found: Option<Stamp>) -> Plan {
         if self.is_outdated {
             return Plan::Nothing;
         }
-        if std::mem::take(&mut self.is_in_doubt) {
-            self.end_doubt(found, now);
-        }
-        match self.incoming.clone() {
+        self.must_rewrite |= self.is_in_doubt;
+        match self.incoming.clone().filter(|_| self.latest_failed_with(&item).is_none()) {
             Some(change) if change.item == item && !self.must_rewrite => {
                 self.on_stored(Some(&change));
                 Plan::IsStored(change)
@@ -157,23 +159,33 @@ impl Local {
         }
     }
 
-    /// Takes the version that was found after a failed write as a write at the time of its stamp. If
-    /// that write had no effect, the stamp is old, and loses against the writes of other regions.
-    fn end_doubt(&mut self, found: Option<Stamp>, now: VirtualTime) {
-        self.must_rewrite = true;
-        let time = found.map(|stamp| stamp.time).unwrap_or_default();
-        let is_latest = self.written.is_none_or(|written| written.time < time);
-        // Without a version, the tombstone of a failed delete may have been collected.
-        let is_own = found.is_some() && found == self.own;
-        if !is_own && (is_latest || self.incoming.is_none()) {
-            self.on_write(time, now);
-        }
+    /// Returns the time of a failed write with this result, if no later write is known.
+    fn latest_failed_with(&self, item: &Option<Arc<Item>>) -> Option<HybridTime> {
+        let times = self.failed.iter().filter(|(_, result)| result == item).map(|(time, _)| *time);
+        times.max().filter(|time| self.written.is_none_or(|written| written.time < *time))
     }
 
-    /// Notes that a write of replication has succeeded.
-    pub fn on_written(&mut self, stamp: Stamp, change: Option<&Change>) {
-        (self.own, self.must_rewrite) = (Some(stamp), false);
-        self.on_stored(change);
+    /// Notes that a write of replication has succeeded. Now no failed write before it can come to
+    /// light any longer.
+    ///
+    /// The item may be the result of a failed update, so the other regions must get it. But it may as
+    /// well be the old one. So it counts as written just after the last write that this region knows
+    /// of, and loses against every other one.
+    pub fn on_written(&mut self, step: &Step, now: VirtualTime) {
+        let Step::Store { item, change, .. } = step else { return };
+        self.must_rewrite = false;
+        self.on_stored(change.as_ref());
+        if self.is_outdated || !std::mem::take(&mut self.is_in_doubt) {
+            return;
+        }
+        let stored =
+            mutated(Mutation::FailedWriteRenewsItem).then_some(HybridTime::of_clock(now.0));
+        let time = self.latest_failed_with(item).or(stored);
+        self.failed.clear();
+        let is_sent = change.is_none() && !mutated(Mutation::FailedWriteNotSent);
+        if is_sent && (time.is_some() || self.incoming.is_none()) {
+            self.on_write(time.unwrap_or_default(), now);
+        }
     }
 
     fn on_stored(&mut self, change: Option<&Change>) {

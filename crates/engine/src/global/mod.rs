@@ -27,7 +27,8 @@
 //!
 //! **A failed write** may have reached a replica, and show up later. So replication reads the item,
 //! writes it again above whatever the failed write left, and sends it. It does so once more when no
-//! message of that write can be left.
+//! message of that write can be left. The item counts as written when the failed write began only if it
+//! is the known result of that write. Otherwise it replaces no write that its region has not seen.
 //!
 //! | file | contents |
 //! |---|---|
@@ -42,7 +43,7 @@
 //! Caveats:
 //! - Regions have no nodes of their own: all replica tables are on the one ring. A node that crashes
 //!   is missing in every region. The faults of regions are those of their links.
-//! - Writes are ordered by the time at which they ended, not by the nodes' clocks.
+//! - Writes are ordered by the time at which they began, not by the nodes' clocks.
 //! - Replication itself does not crash.
 //! - Each region deletes its own expired items.
 

@@ -7,7 +7,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::backfill::{Backfill, Scan};
-use super::item::{Activity, Change, Plan, Shipment, Step, Unreplicated};
+use super::item::{Activity, Change, FailedWrite, Plan, Shipment, Step, Unreplicated};
 use super::{GlobalTable, Links, RegionFault};
 use crate::base::{ClientId, Duration, Region, RequestId, VirtualTime};
 use crate::causality::HybridTime;
@@ -279,7 +279,7 @@ fn passes(links: &Links, table: &GlobalTable, shipment: &Shipment) -> bool {
 
 /// The work on items.
 impl Replication {
-    /// Notes that a client has changed an item in a region, when a correct clock showed `time`.
+    /// Notes that a client has changed an item in a region, by a write that began at `time`.
     pub fn on_write(&mut self, key: &ItemKey, region: Region, time: HybridTime, now: VirtualTime) {
         self.items.entry(key.clone()).or_default().local(region).on_write(time, now);
         self.enqueue(key, region, false);
@@ -287,7 +287,12 @@ impl Replication {
 
     /// Notes that a client's write has failed, and may take effect all the same.
     pub fn on_doubt(&mut self, key: &ItemKey, region: Region) {
-        self.items.entry(key.clone()).or_default().local(region).on_doubt();
+        self.on_failed(key, region, None);
+    }
+
+    /// The same, with the write's result if that is known.
+    pub(crate) fn on_failed(&mut self, key: &ItemKey, region: Region, write: Option<FailedWrite>) {
+        self.items.entry(key.clone()).or_default().local(region).on_doubt(write);
         self.enqueue(key, region, false);
     }
 
@@ -382,7 +387,7 @@ impl Replication {
                 Step::ReadToSend(_) | Step::ReadToStore => Action::GetConsistent,
                 Step::Store { found, item, .. } => Action::Write(
                     item.clone().map_or(Write::Delete, Write::Put),
-                    Some(Guard::Version(found.map_or(Condition::Absent, Condition::VersionIs))),
+                    Some(Guard::Version(found.map_or(Condition::NoVersion, Condition::VersionIs))),
                 ),
             };
             self.requests.push((id, Purpose::Item(task, step)));
@@ -419,15 +424,16 @@ impl Replication {
             }
             // The client's write may be the later one. Its end brings this task back.
             (Step::ReadToStore, _) if is_contended => return local.activity = Activity::Idle,
-            (Step::ReadToStore, Answer::Read { item, stamp }) => match local.plan(item, stamp, now)
-            {
+            (Step::ReadToStore, Answer::Read { item, stamp }) => match local.plan(item, stamp) {
                 Plan::Write(step) => return self.queue.push_front((task, Some(step))),
                 Plan::IsStored(change) => self.note_stored(&task, &change, now),
                 Plan::Nothing => {}
             },
-            (Step::Store { change, .. }, Answer::Written { stamp }) => {
-                local.on_written(stamp, change.as_ref());
-                change.iter().for_each(|change| self.note_stored(&task, change, now));
+            (step @ Step::Store { .. }, Answer::Written { .. }) => {
+                local.on_written(&step, now);
+                if let Step::Store { change: Some(change), .. } = &step {
+                    self.note_stored(&task, change, now);
+                }
             }
             // The item has another version by now, and is read again.
             _ => {}

@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Error, Region, Result, VirtualTime};
+use crate::base::{Date, Error, Region, Result};
 use crate::data::TableName;
 use crate::storage::ItemKey;
 
@@ -95,7 +95,7 @@ impl fmt::Display for Regions {
 pub struct ReplicaTable {
     pub region: Region,
     /// The date on which the region was added.
-    pub added: VirtualTime,
+    pub added: Date,
     /// Whether its backfill is complete. Until then, its clients use the home's table.
     pub is_filled: bool,
 }
@@ -117,7 +117,7 @@ impl GlobalTable {
         name: TableName,
         wanted: &Regions,
         before: Option<&Self>,
-        date: VirtualTime,
+        date: Date,
         is_empty: bool,
     ) -> Self {
         let old = before.into_iter().flat_map(|before| &before.replicas);

@@ -6,9 +6,9 @@ use serde::{Deserialize, Serialize};
 
 use super::disk::{Letter, Record};
 use super::message::{Call, Message, Outcome};
-use crate::base::{Duration, NodeId, RandomStream, VirtualTime};
+use crate::base::{Date, Duration, NodeId, RandomStream, VirtualTime};
 use crate::node::{
-    Address, Body, ByTime, Effect, Effects, NodeSettings, Note, Parcel, Reader, Reading, Stamps,
+    Address, Body, Effect, Effects, NodeSettings, Note, Parcel, Reader, Reading, Stamps,
 };
 use crate::partition::{Directory, News, PartitionId};
 use crate::storage::Store;
@@ -20,19 +20,19 @@ pub(super) struct Host {
     pub stamps: Stamps,
     pub random: RandomStream,
     pub unsynced: VecDeque<Record>,
+    /// Leases that were asked for before this reading of its clock had another length.
+    pub leases_since: VirtualTime,
     /// The node's messages to itself, which take no time. Empty between steps.
     #[serde(skip)]
     pub loopback: VecDeque<Letter>,
     /// The committed items. A snapshot has them with those of all other nodes.
     #[serde(skip)]
     pub store: Store,
-    #[serde(skip)]
-    pub by_time: ByTime,
 }
 
 impl Host {
-    pub fn reader<'a>(&'a self, settings: &'a NodeSettings, date: VirtualTime) -> Reader<'a> {
-        Reader::new(&self.store, &self.by_time, &settings.tables, date)
+    pub fn reader<'a>(&'a self, settings: &'a NodeSettings, date: Date) -> Reader<'a> {
+        Reader::new(&self.store, &settings.tables, date)
     }
 }
 

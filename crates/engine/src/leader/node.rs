@@ -11,7 +11,7 @@ use super::message::{Message, Outcome, Peer};
 use super::replica::Replica;
 use super::router::Router;
 use crate::backup::window;
-use crate::base::{Duration, NodeId, RequestId, VirtualTime, earliest};
+use crate::base::{Date, Duration, NodeId, RequestId, VirtualTime, earliest};
 use crate::causality::HybridTime;
 use crate::data::TableName;
 use crate::node::{Address, Body, Effect, Input, MessageKind, NodeSettings, Note};
@@ -40,8 +40,9 @@ pub(super) struct Roles {
     pub replicas: BTreeMap<PartitionId, Arc<Replica>>,
     /// The replicas that are awake, by their next tick.
     ticks: BTreeSet<(VirtualTime, PartitionId)>,
-    /// The replicas with a TTL attribute or with tombstones.
-    tended: BTreeSet<PartitionId>,
+    /// The replicas with a TTL attribute or with tombstones, each with the date from which on it may have
+    /// something to delete.
+    tended: BTreeMap<PartitionId, Date>,
     upkeep: Option<VirtualTime>,
     alarm: Option<VirtualTime>,
     timer: Option<VirtualTime>,
@@ -142,8 +143,8 @@ impl Roles {
             before.map(|at| self.ticks.remove(&(at, id)));
             self.ticks.extend(replica.next_tick().map(|at| (at, id)));
         }
-        if replica.has_tombstones() {
-            self.tended.insert(id);
+        if replica.take_is_changed() && self.tended.contains_key(&id) || replica.has_tombstones() {
+            self.tended.insert(id, Date::ZERO);
         }
         for child in replica.take_children() {
             self.adopt(child, cx);
@@ -173,22 +174,23 @@ impl Roles {
             self.with(id, cx, Replica::tick);
         }
         if self.upkeep.take_if(|at| *at <= cx.now()).is_some() {
-            for id in take(&mut self.tended) {
-                self.with(id, cx, Replica::tend);
-                self.tend_if_expiring(id, cx);
+            let due = self.tended.extract_if(.., |_, due| *due <= cx.time.date);
+            for (id, _) in due.collect::<Vec<_>>() {
+                let mut due = Date::ZERO;
+                self.with(id, cx, |replica, cx| due = replica.tend(cx));
+                self.tend_if_expiring(id, due, cx);
             }
             self.review_membership(cx);
         }
         let horizon = window::horizon(cx.time.date).map(|at| HybridTime::of_clock(at.0));
         if let Some(horizon) = horizon.filter(|it| cx.host.store.changes().horizon() < *it) {
             cx.host.store.replay(&Record::Trimmed(horizon));
-            cx.host.by_time = Default::default();
         }
     }
 
-    fn tend_if_expiring(&mut self, id: PartitionId, cx: &Context<'_>) {
+    fn tend_if_expiring(&mut self, id: PartitionId, due: Date, cx: &Context<'_>) {
         if self.replicas.get(&id).is_some_and(|replica| replica.expiry(cx.settings).is_some()) {
-            self.tended.insert(id);
+            self.tended.entry(id).or_insert(due);
         }
     }
 
@@ -207,12 +209,15 @@ impl Roles {
         if self.replicas.get(&id).is_some_and(|replica| Some(replica.seat) != seat) {
             self.with(id, cx, Replica::retire);
             self.replicas.remove(&id);
+            self.tended.remove(&id);
         }
         let Some(partition) = cx.directory.get(id) else { return self.router.forget_partition(id) };
         if let Some(seat) = seat {
             self.replicas.entry(id).or_insert_with(|| Arc::new(Replica::new(partition, seat, cx)));
             self.with(id, cx, Replica::follow_directory);
-            self.tend_if_expiring(id, cx);
+            // The table may have another TTL attribute.
+            self.tended.entry(id).and_modify(|due| *due = Date::ZERO);
+            self.tend_if_expiring(id, Date::ZERO, cx);
         }
     }
 
@@ -277,10 +282,9 @@ fn keep_all_changes(cx: &mut Context<'_>) {
 
 /// Lets the store keep the replaced versions of a table while its past can be read.
 fn keep_changes(table: &TableName, cx: &mut Context<'_>) {
-    let recording = cx.settings.tables.get(table).and_then(|schema| schema.recording);
-    let since = recording.map(|it| HybridTime::of_clock(it.since.0));
+    let since = cx.settings.tables.get(table).and_then(|schema| schema.versions_since());
+    let since = since.map(|since| HybridTime::of_clock(since.0));
     if since.is_some() != cx.host.store.changes().since(table).is_some() {
         cx.host.store.replay(&Record::Keeps { table: table.clone(), since });
-        cx.host.by_time.forget(table);
     }
 }

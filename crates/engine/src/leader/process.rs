@@ -6,9 +6,9 @@ use std::sync::Arc;
 
 use super::context::{Context, Host};
 use super::node::{Node, Roles};
-use crate::base::{Incarnation, NodeId, RandomStream, VirtualTime};
+use crate::base::{Duration, Incarnation, NodeId, RandomStream, VirtualTime};
 use crate::data::TableName;
-use crate::node::{ByTime, ClientRequest, Effects, Input, NodeSettings, Reader, Reading, Stamps};
+use crate::node::{ClientRequest, Effects, Input, NodeSettings, Reading, Stamps};
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
 use crate::protocol::Process;
 use crate::storage::Store;
@@ -20,10 +20,10 @@ impl Node {
             id,
             stamps: Stamps::new(Incarnation::default()),
             random: RandomStream::new(0, ""),
+            leases_since: VirtualTime::ZERO,
             unsynced: VecDeque::new(),
             loopback: VecDeque::new(),
             store,
-            by_time: ByTime::default(),
         };
         Box::new(Self { settings, host, roles: Roles::default() })
     }
@@ -74,7 +74,12 @@ impl Process for Node {
     ) {
         let Self { settings, host, roles } = self;
         match &input {
-            Input::Configure(new) => settings.clone_from(new),
+            Input::Configure(new) => {
+                if new.modes.lease != settings.modes.lease {
+                    host.leases_since = time.steady + Duration(1);
+                }
+                settings.clone_from(new);
+            }
             Input::TableChanged(_, tables) => settings.tables = Arc::clone(tables),
             _ => {}
         }
@@ -93,12 +98,11 @@ impl Process for Node {
 
     fn wipe(&mut self) {
         self.host.store = take(&mut self.host.store).wiped();
-        (self.host.by_time, self.roles) = Default::default();
+        self.roles = Default::default();
     }
 
     fn forget(&mut self, table: &TableName) {
         self.host.store.forget(table);
-        self.host.by_time.forget(table);
     }
 
     fn release_tables(&mut self) {
@@ -121,11 +125,7 @@ impl Process for Node {
         self.roles.replicas.values().map(|replica| replica.weight()).sum()
     }
 
-    fn reader(&self, date: VirtualTime) -> Option<Reader<'_>> {
-        self.roles.is_up.then(|| self.host.reader(&self.settings, date))
-    }
-
     fn replica(&self, partition: PartitionId, time: Reading) -> Option<ReplicaStatus<'_>> {
-        Some(self.roles.replicas.get(&partition)?.status(time, &self.settings.modes))
+        Some(self.roles.replicas.get(&partition)?.status(time, &self.host))
     }
 }

@@ -185,7 +185,7 @@ impl Route {
     }
 
     /// Chooses the next partitions. Many pages are full after one, so a scan asks 1, then 4, then 16.
-    /// A search and the read of a stream ask all at once.
+    /// A search and the read of a history ask all at once.
     fn plan(&mut self, cx: &Context<'_>) {
         let key = &self.request.key;
         let (mut position, end) =

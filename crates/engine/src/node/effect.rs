@@ -6,6 +6,7 @@ use super::{Address, Body, Message, Note};
 use crate::base::{NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::ring::{Epoch, PreferenceLists};
+use crate::storage::{ItemKey, Store, Version};
 
 /// An action for the driver to perform.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -32,6 +33,19 @@ pub enum Effect {
     Follow(Arc<PreferenceLists>),
     /// The node owns nothing and holds nothing: end its process, and never start it again.
     Leave,
+    /// A replica has stored a version. Only while any table has a stream.
+    #[doc(hidden)]
+    Store(Box<Stored>),
+}
+
+/// A version that a replica has stored, whether or not it is the newest one there.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Stored {
+    pub key: ItemKey,
+    pub version: Version,
+    /// The replica's newest version before.
+    pub replaced: Option<Version>,
 }
 
 /// The effects of one step, in order.
@@ -40,6 +54,8 @@ pub struct Effects {
     pub list: Vec<Effect>,
     /// Whether a trace is recorded.
     pub notes_wanted: bool,
+    /// Whether any table has a stream.
+    pub(crate) stores_wanted: bool,
     /// The reading of the sender's hybrid logical clock, which goes with each message.
     pub(super) clock: HybridTime,
     /// The epoch of the sender's topology, which goes with each message.
@@ -63,6 +79,16 @@ impl Effects {
     pub(crate) fn send_background(&mut self, to: NodeId, body: Body) {
         let message = Message { request: None, clock: self.clock, epoch: self.epoch, body };
         self.list.push(Effect::Send { to: Address::Node(to), message });
+    }
+
+    /// Reports a version that is about to go into this store.
+    #[inline]
+    pub(crate) fn store(&mut self, store: &Store, key: &ItemKey, version: &Version) {
+        if self.stores_wanted && !key.is_entry() {
+            let replaced = store.get(key).map(|held| held.newest().clone());
+            let stored = Stored { key: key.clone(), version: version.clone(), replaced };
+            self.list.push(Effect::Store(Box::new(stored)));
+        }
     }
 
     /// Adds a note for the trace. It is a closure because nothing should be built while no trace is

@@ -71,8 +71,9 @@ impl Message {
                 entries.iter().any(|(key, _)| gone(key))
             }
             Body::Sync(Sync::NotEntered { missing }) => missing.iter().any(gone),
-            Body::Sync(Sync::Promises { promises, .. }) => {
+            Body::Sync(Sync::Promises { promises, past, .. }) => {
                 promises.iter().any(|(key, _)| gone(key))
+                    || past.since.iter().any(|(name, _)| name == table)
             }
             Body::Strays(Strays::Offer { entries }) => entries.iter().any(|(key, _)| gone(key)),
             Body::Strays(Strays::Answer { have, lack }) => {

@@ -96,6 +96,8 @@ pub use client::{
     Transaction, Verdict, Write,
 };
 pub use deadlines::Deadlines;
+#[doc(hidden)]
+pub use effect::Stored;
 pub use effect::{Effect, Effects};
 pub use indexes::definition as index_definition;
 pub use message::{
@@ -108,7 +110,7 @@ pub use ownership::Balancing;
 pub use pages::PageAsk;
 pub(crate) use pages::{PageWalk, page_of};
 pub use pending::Pending;
-pub(crate) use reader::{ByTime, Reader};
+pub(crate) use reader::Reader;
 pub(crate) use replica::build_trees;
 pub(crate) use request::Stamps;
 pub use saved::SavedNode;

@@ -100,8 +100,8 @@ pub enum Note {
     /// Too many owners know of higher ballots, up to this one. It tries again after a random delay.
     TriesAgain { request: RequestId, highest: Stamp, after: Duration },
     /// There were rounds about the item, as `replica` or this node itself knows. So a plain write
-    /// or a consistent read becomes a round.
-    TurnsToRound { request: RequestId, replica: NodeId },
+    /// or a consistent read becomes a round. `stamp`: that of the plain write, if it was sent.
+    TurnsToRound { request: RequestId, replica: NodeId, stamp: Option<Stamp> },
     /// It adopts so many promises of `peer`, as it lost its own with its disk, or is a new owner.
     LearnsPromises { peer: NodeId, count: u32 },
     /// The balancer will do this step now, and so many after it.

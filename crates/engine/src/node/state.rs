@@ -12,7 +12,7 @@ use super::replica::{LogTail, ReplicaStore};
 use super::request::{Operation, Relay, Stamps};
 use super::rounds::LastVote;
 use super::{Deadlines, Effects, NodeSettings, Pending, background, indexes};
-use crate::base::{Duration, Incarnation, NodeId, VirtualTime};
+use crate::base::{Date, Duration, Incarnation, NodeId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::ring::PreferenceLists;
 use crate::storage::{ItemKey, Record, Store};
@@ -23,7 +23,7 @@ pub struct Reading {
     /// Virtual time, for deadlines and intervals. It passes at the same rate on all nodes.
     pub now: VirtualTime,
     /// The correct date, for expiry and retention.
-    pub date: VirtualTime,
+    pub date: Date,
     /// The clock reading for stamps. It may be wrong, unless the cluster has one clock for all nodes.
     pub clock: HybridTime,
     /// A lower bound on how far the date has advanced during the last two request timeouts.

@@ -343,8 +343,9 @@ impl Node {
             Body::Sync(Sync::Leaves { exchange, trees, whole, floor }) => {
                 self.compare_leaves(peer, exchange, &trees, (whole, floor), effects);
             }
-            Body::Sync(Sync::Promises { exchange, trees, whole, floor, promises }) => {
+            Body::Sync(Sync::Promises { exchange, trees, whole, floor, promises, past }) => {
                 self.take_promises(peer, promises, effects);
+                self.rebuild_past(*past, whole, effects);
                 self.compare_leaves(peer, exchange, &trees, (whole, floor), effects);
             }
             // Step 3: stores what is new among these items, and returns what the peer lacks.

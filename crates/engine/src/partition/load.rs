@@ -3,7 +3,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration};
 use crate::ring::Token;
 
 const SECOND: u64 = 1_000_000;
@@ -47,7 +47,7 @@ impl Load {
     }
 
     /// Returns the usage in the last whole second.
-    pub fn last_second(&self, date: VirtualTime) -> Usage {
+    pub fn last_second(&self, date: Date) -> Usage {
         match (date.0 / SECOND).checked_sub(self.second) {
             Some(0) => self.previous,
             Some(1) => self.present,
@@ -60,7 +60,7 @@ impl Load {
         &mut self,
         (position, is_write): (Token, bool),
         write_units: u16,
-        date: VirtualTime,
+        date: Date,
     ) -> bool {
         if self.second != date.0 / SECOND {
             let previous = self.last_second(date);

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Directory, KeyRange, Load, Partition, PartitionId, Seat};
 use crate::base::NodeId;
 use crate::data::TableName;
-use crate::ring::{PreferenceLists, Ring};
+use crate::ring::{PreferenceLists, Ring, Token};
 
 impl Directory {
     /// Creates the partitions of a table or an index. The members lead them in turn.
@@ -39,6 +39,25 @@ impl Directory {
                 cuts: Vec::new(),
                 handover: None,
             });
+        }
+    }
+
+    /// Orders each partition of a table to split into equal parts, of which none is larger than one of
+    /// `count` equal ranges.
+    pub(crate) fn divide_into(&mut self, table: &TableName, count: u32) {
+        let mut room = Self::MAX_PARTITIONS.saturating_sub(self.of_table(table).count());
+        let whole = self.of_table(table).filter(|it| it.cuts.is_empty());
+        for (id, KeyRange { first, last }) in whole.map(|it| (it.id, it.range)).collect::<Vec<_>>()
+        {
+            // In 2^-64 of the ring, and a little less, so that rounding adds no part.
+            let share = ((last.0 - first.0) >> 64).saturating_sub(1);
+            let more = (((share * u128::from(count)) >> 64) as usize).min(room);
+            if more > 0 {
+                room -= more;
+                let width = (last.0 - first.0) / (more as u128 + 1);
+                let cuts = (1..=more as u128).map(|part| Token(first.0 + part * width)).collect();
+                self.change(id, |partition| partition.cuts = cuts);
+            }
         }
     }
 

@@ -76,7 +76,7 @@ impl<P: Protocol> Host<P> {
     /// Lets the store keep the replaced versions of the tables whose past can be read.
     fn set_tables(&mut self, tables: Arc<Tables>) {
         for (table, schema) in tables.iter() {
-            let since = schema.recording.map(|it| HybridTime::of_clock(it.since.0));
+            let since = schema.versions_since().map(|since| HybridTime::of_clock(since.0));
             if since.is_some() != self.store.changes().since(table).is_some() {
                 self.store.replay(&Record::Keeps { table: table.clone(), since });
             }

@@ -6,9 +6,9 @@
 use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
-use crate::base::{Incarnation, NodeId, VirtualTime};
+use crate::base::{Incarnation, NodeId};
 use crate::data::TableName;
-use crate::node::{Effects, Input, Node, NodeSettings, Reader, Reading};
+use crate::node::{Effects, Input, Node, NodeSettings, Reading};
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
 use crate::storage::Store;
 
@@ -66,11 +66,6 @@ pub(crate) trait Process: Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Returns about how many bytes a copy of [`Process::state`] takes.
     fn weight(&self) -> usize {
         0
-    }
-
-    /// Returns the access to the changes of its tables, while it is up.
-    fn reader(&self, _date: VirtualTime) -> Option<Reader<'_>> {
-        self.as_quorum().map(Node::reader)
     }
 
     fn replica(&self, _: PartitionId, _: Reading) -> Option<ReplicaStatus<'_>> {

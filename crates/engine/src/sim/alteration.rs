@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::backup::window;
-use crate::base::{Duration, Error, Result, VirtualTime};
+use crate::base::{Date, Duration, Error, Result};
 use crate::data::{
     Expiry, IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected, Resolution,
     Stream, StreamView, TableSchema, TableSettings, VersionRetention,
@@ -68,8 +68,7 @@ impl Alteration {
             }
             Self::PointInTimeRecovery(days) => {
                 let kept = schema.recording.unwrap_or_default();
-                changed.recording =
-                    VersionRetention { days: *days, ..kept }.needed(VirtualTime::ZERO);
+                changed.recording = VersionRetention { days: *days, ..kept }.needed(Date::ZERO);
             }
             Self::Stream(Some(_)) if schema.resolution == Resolution::Siblings => {
                 return refuse("keeps siblings: streams are not available".into());
@@ -113,7 +112,7 @@ fn with_stream(
     wanted: Option<StreamView>,
 ) -> std::result::Result<VersionRetention, &'static str> {
     let kept = recording.unwrap_or_default();
-    let now = VirtualTime::ZERO;
+    let now = Date::ZERO;
     let stream = match (kept.stream.filter(Stream::is_on), wanted) {
         (None, Some(view)) => Stream { created: now, since: now, until: None, view },
         (Some(stream), None) => Stream { until: Some(now), ..stream },

@@ -8,7 +8,7 @@ use super::event_text::counted;
 use super::faults::bare_span;
 use super::{Command, World};
 use crate::backup::{Archive, Backup, BackupId, Job, restored, window};
-use crate::base::{ClientId, NodeId, RequestId, VirtualTime};
+use crate::base::{ClientId, Date, NodeId, RequestId};
 use crate::data::{TableName, TableSchema};
 use crate::node::Failure;
 use crate::storage::{ItemKey, Version};
@@ -34,7 +34,7 @@ pub enum Archiving {
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Source {
     Backup(BackupId),
-    Instant(TableName, VirtualTime),
+    Instant(TableName, Date),
 }
 
 /// Progress of a backup or a restore.
@@ -63,7 +63,7 @@ impl fmt::Display for Archiving {
                 write!(f, "restore {backup} as={name}")
             }
             Self::Restore { from: Source::Instant(table, at), name, .. } => {
-                let at = bare_span(at.since(VirtualTime::ZERO));
+                let at = bare_span(at.since(Date::ZERO));
                 write!(f, "restore {table} at={at} as={name}")
             }
         }
@@ -138,7 +138,7 @@ impl World {
 
     /// Returns the earliest time to which a table can be restored; `None` without point-in-time
     /// recovery.
-    pub fn earliest_restorable(&self, schema: &TableSchema) -> Option<VirtualTime> {
+    pub fn earliest_restorable(&self, schema: &TableSchema) -> Option<Date> {
         let earliest = window::earliest(schema.recording, self.date())?;
         Some(earliest.max(schema.settings.created))
     }

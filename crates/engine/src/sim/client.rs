@@ -165,6 +165,14 @@ impl Client {
         self.deadlines.take_due(now)
     }
 
+    /// Gives a request a new deadline, after its last one has passed.
+    pub fn wait_longer(&mut self, request: RequestId, deadline: VirtualTime) {
+        if let Some(outstanding) = self.outstanding.get_mut(request) {
+            outstanding.deadline = deadline;
+            self.deadlines.set(deadline, request);
+        }
+    }
+
     /// Returns the next deadline.
     pub fn alarm(&self) -> Option<VirtualTime> {
         self.deadlines.next()

@@ -6,7 +6,7 @@ use std::sync::Arc;
 use super::clock::Skew;
 use super::faults::{LinkFault, Split, bare_span};
 use super::{Alteration, Archiving, NetworkPreset, Routing, Rule, Workload, alteration};
-use crate::base::{Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId, quoted};
+use crate::base::{Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId, quoted};
 use crate::data::{IndexName, Resolution, TableName, TableSchema};
 use crate::global::{RegionFault, Regions};
 use crate::node::{ClientRequest, Coordinators, Modes};
@@ -106,7 +106,7 @@ pub enum Command {
     /// Sets the date that clocks show. The date never goes back: an earlier one becomes the next
     /// one after the present.
     SetDate {
-        date: VirtualTime,
+        date: Date,
         /// Whether the date then stands still until it is set again, however much virtual time
         /// passes.
         stands: bool,
@@ -245,8 +245,8 @@ fn clock(node: NodeId, skew: Option<Skew>, drift_ppm: Option<i32>) -> String {
     format!("clock {node}{}{}", skew.unwrap_or_default(), drift.unwrap_or_default())
 }
 
-fn set_date(date: VirtualTime, stands: bool) -> String {
-    let date = bare_span(date.since(VirtualTime::ZERO));
+fn set_date(date: Date, stands: bool) -> String {
+    let date = bare_span(date.since(Date::ZERO));
     format!("date {date}{}", if stands { " stands=true" } else { "" })
 }
 

@@ -3,7 +3,7 @@
 use super::clock::{Clock, Skew};
 use super::faults::{LinkFault, Split};
 use super::{ClusterConfig, Command, Limits};
-use crate::base::{Duration, Error, NodeId, Result};
+use crate::base::{Date, Duration, Error, NodeId, Result, VirtualTime};
 use crate::global::RegionFault;
 use crate::node::{Action, MESSAGE_LIFETIME, needs_leaders};
 
@@ -22,7 +22,9 @@ impl ClusterConfig {
             | Command::Stale(..)
             | Command::Group { .. }
             | Command::CrashCoordinators => Ok(()),
-            Command::SetDate { date: at, .. } | Command::Suspend(Some(at)) if *at > Limits::END => {
+            Command::SetDate { date: Date(at), .. } | Command::Suspend(Some(VirtualTime(at)))
+                if *at > Limits::END.0 =>
+            {
                 Err(Error::refused(format!("virtual time ends at {}", Limits::END)))
             }
             Command::SetDate { .. } | Command::Suspend(_) => Ok(()),

@@ -9,7 +9,8 @@ use serde::{Deserialize, Serialize};
 use super::{NetworkPreset, SampleData};
 use crate::base::{Duration, Error, NodeId, Result, VirtualTime};
 use crate::node::{
-    Coordinators, Modes, NodeSettings, Overrides, ReplicationMode, Tables, not_with_leaders,
+    Coordinators, Modes, NodeSettings, Overrides, ReplicationMode, Tables, Timestamps,
+    not_with_leaders,
 };
 use crate::ring::{Basis, MOST_NODES, MOST_TOKENS, MOST_VNODES, Placement, Zone};
 
@@ -150,6 +151,16 @@ impl fmt::Display for ClusterConfig {
 }
 
 impl ClusterConfig {
+    /// Returns this cluster with the defaults of the endpoint. DynamoDB's clients notice neither a wrong
+    /// clock nor a node that does not answer, and no timeout unless there is a fault.
+    #[doc(hidden)]
+    pub fn for_endpoint(self) -> Self {
+        let is_slow = matches!(self.network, NetworkPreset::Wan | NetworkPreset::Ymmr);
+        let timeout = if is_slow { Duration::from_ms(20_000) } else { self.timeout };
+        let modes = Modes { timestamps: Timestamps::Arrival, ..self.modes };
+        Self { routing: Routing::Healthy, timeout, modes, ..self }
+    }
+
     /// Refuses a set-up that cannot work, and says what to change.
     pub fn check(&self) -> Result<()> {
         let Self { nodes, vnodes, n, .. } = *self;

@@ -15,7 +15,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration, VirtualTime};
 use crate::causality::HybridTime;
 
 /// While the date stands still, it advances by 1 µs in 2^20 µs of virtual time, about a second.
@@ -26,18 +26,18 @@ const STANDING: u32 = 20;
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Calendar {
     since: VirtualTime,
-    date: VirtualTime,
+    date: Date,
     /// Whether the date stands still until it is set again.
     stands: bool,
     /// Two earlier times with their dates, the later one first.
-    before: [(VirtualTime, VirtualTime); 2],
+    before: [(VirtualTime, Date); 2],
 }
 
 impl Calendar {
     /// Returns the reading of a correct clock.
     #[inline]
     pub fn time(&self, now: VirtualTime) -> HybridTime {
-        let (VirtualTime(date), Duration(passed)) = (self.date, now.since(self.since));
+        let (Date(date), Duration(passed)) = (self.date, now.since(self.since));
         if !self.stands {
             return HybridTime::of_clock(date + passed);
         }
@@ -46,18 +46,22 @@ impl Calendar {
     }
 
     /// Returns the date, in whole microseconds.
-    pub fn date(&self, now: VirtualTime) -> VirtualTime {
-        VirtualTime(self.time(now).clock_us())
+    pub fn date(&self, now: VirtualTime) -> Date {
+        Date(self.time(now).clock_us())
     }
 
     /// Returns the date at a time up to now. If the date was set since then, the result may be too
     /// early, but never too late.
-    pub fn date_at(&self, instant: VirtualTime) -> VirtualTime {
+    pub fn date_at(&self, instant: VirtualTime) -> Date {
         if instant >= self.since {
             return self.date(instant);
         }
-        let is_before = |(at, _): &&(VirtualTime, VirtualTime)| *at <= instant;
-        self.before.iter().find(is_before).map_or(VirtualTime::ZERO, |(_, date)| *date)
+        let is_before = |(at, _): &&(VirtualTime, Date)| *at <= instant;
+        self.before.iter().find(is_before).map_or(Date::ZERO, |(_, date)| *date)
+    }
+
+    pub(super) fn hour_of_last_setting(&self) -> u64 {
+        self.date.0 / 3_600_000_000
     }
 
     /// Whether the date was never set, and so equals virtual time.
@@ -73,14 +77,14 @@ impl Calendar {
         if !self.stands && is_steady {
             return span;
         }
-        let is_old = |(at, _): &&(VirtualTime, VirtualTime)| now.since(*at) >= span;
+        let is_old = |(at, _): &&(VirtualTime, Date)| now.since(*at) >= span;
         let (_, date) = self.before.iter().find(is_old).copied().unwrap_or_default();
         self.date(now).since(date)
     }
 
     /// Sets the date. If it has passed already, the next date after the present is taken. `span` is
     /// the longest one for which [`Calendar::passed_in`] is called.
-    pub fn set(&mut self, now: VirtualTime, wanted: VirtualTime, stands: bool, span: Duration) {
+    pub fn set(&mut self, now: VirtualTime, wanted: Date, stands: bool, span: Duration) {
         let date = self.date(now);
         // One of the two entries always stays at least `span` old.
         if now.since(self.before[0].0) >= span {
@@ -91,7 +95,7 @@ impl Calendar {
 
     /// Whether this state is valid. A loaded snapshot may contain anything.
     pub(super) fn is_sound(&self, now: VirtualTime, latest: VirtualTime) -> bool {
-        self.since <= now && self.date <= latest && self.before.iter().all(|(at, _)| *at <= now)
+        self.since <= now && self.date.0 <= latest.0 && self.before.iter().all(|(at, _)| *at <= now)
     }
 }
 

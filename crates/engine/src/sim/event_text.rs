@@ -255,10 +255,10 @@ fn write_round(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Re
         Note::LearnsPromises { peer, count } => {
             write!(f, "{node} learns {} from {peer}", counted(*count, "promise"))
         }
-        Note::TurnsToRound { request, replica } if *replica == node => {
+        Note::TurnsToRound { request, replica, .. } if *replica == node => {
             write!(f, "{request} {node} starts a consensus round: it knows of an earlier one")
         }
-        Note::TurnsToRound { request, replica } => {
+        Note::TurnsToRound { request, replica, .. } => {
             write!(
                 f,
                 "{request} {node} starts a consensus round: {replica} knows of an earlier one"

@@ -11,7 +11,7 @@ use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 use super::{
     Alteration, Archiving, Command, LinkFault, NetworkPreset, Routing, Rule, Skew, Split, Workload,
 };
-use crate::base::{ClientId, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId};
+use crate::base::{ClientId, Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId};
 use crate::causality::Context;
 use crate::data::{IndexName, TableName, TableSchema};
 use crate::global::{RegionFault, Regions};
@@ -73,7 +73,7 @@ enum LiveCommand {
     Archive(Archiving),
     CrashCoordinators,
     SetDate {
-        date: VirtualTime,
+        date: Date,
         stands: bool,
     },
     SetCoordinator(Coordinators),

@@ -16,16 +16,16 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::World;
-use crate::base::{VirtualTime, heap_sort};
+use crate::base::{Date, heap_sort};
 use crate::causality::Stamp;
 use crate::data::{Expiry, Item, Key, TableName, TableSchema};
 use crate::expiry::{is_expired, just_above};
-use crate::storage::{ItemKey, Version};
+use crate::storage::{ItemKey, Version, drop_withdrawn};
 
 const SECOND_US: u64 = 1_000_000;
 
 /// An item from a time on; `None` if it did not exist.
-pub type ItemState = (VirtualTime, Option<Arc<Item>>);
+pub type ItemState = (Date, Option<Arc<Item>>);
 
 /// The history of one item, oldest first.
 #[derive(Clone, Debug, PartialEq)]
@@ -36,7 +36,7 @@ pub struct ItemHistory {
 
 impl ItemHistory {
     /// Returns the item as of a time. A write at that very time counts.
-    pub fn at(&self, at: VirtualTime) -> Option<&Arc<Item>> {
+    pub fn at(&self, at: Date) -> Option<&Arc<Item>> {
         self.turns.iter().rfind(|(since, _)| *since <= at)?.1.as_ref()
     }
 
@@ -49,7 +49,7 @@ impl ItemHistory {
 #[derive(Clone, Debug, Default, PartialEq)]
 pub struct TableHistory {
     /// The earliest time to which the table can be restored.
-    pub earliest: VirtualTime,
+    pub earliest: Date,
     /// Number of items that exist and have not changed since then.
     pub steady: usize,
     /// The history of all other items, in ring order.
@@ -58,7 +58,7 @@ pub struct TableHistory {
 
 impl TableHistory {
     /// Returns each time at which an item changed, earliest first.
-    pub fn changes(&self) -> Vec<VirtualTime> {
+    pub fn changes(&self) -> Vec<Date> {
         let turns = self.lives.iter().flat_map(|life| &life.turns);
         let mut all: Vec<_> =
             turns.map(|(since, _)| *since).filter(|since| *since > self.earliest).collect();
@@ -68,7 +68,7 @@ impl TableHistory {
     }
 
     /// Returns the number of items at a time.
-    pub fn items_at(&self, at: VirtualTime) -> usize {
+    pub fn items_at(&self, at: Date) -> usize {
         self.steady + self.lives.iter().filter(|life| life.at(at).is_some()).count()
     }
 }
@@ -90,7 +90,11 @@ impl World {
             let key = of_one[0].0.key();
             let life = ItemHistory {
                 key: key.clone(),
-                turns: turns(of_one, schema.expiry.as_ref(), self.date()),
+                turns: turns(
+                    of_one.iter().map(|(_, version)| *version).collect(),
+                    schema.expiry.as_ref(),
+                    self.date(),
+                ),
             };
             let is_steady = life.turns.last().is_none_or(|(since, _)| *since <= earliest);
             match (is_steady, life.now()) {
@@ -127,15 +131,12 @@ impl World {
 }
 
 /// Converts the versions of an item, in the order of their stamps, to its history.
-fn turns(
-    versions: &[(&ItemKey, &Version)],
-    expiry: Option<&Expiry>,
-    now: VirtualTime,
-) -> Vec<ItemState> {
+fn turns(mut versions: Vec<&Version>, expiry: Option<&Expiry>, now: Date) -> Vec<ItemState> {
+    drop_withdrawn(&mut versions);
     let mut turns: Vec<ItemState> = Vec::with_capacity(versions.len());
-    for (at, (_, version)) in versions.iter().enumerate() {
-        let written = VirtualTime(version.stamp.time.clock_us());
-        let before = at.checked_sub(1).map(|at| versions[at].1);
+    for (at, version) in versions.iter().enumerate() {
+        let written = Date(version.stamp.time.clock_us());
+        let before = at.checked_sub(1).map(|at| versions[at]);
         let swept = before.filter(|it| just_above(it.stamp) == version.stamp);
         let since = match (expiry, swept.and_then(|it| it.item.as_ref())) {
             (Some(expiry), Some(item)) => expired(expiry, item, written, now),
@@ -143,7 +144,7 @@ fn turns(
         };
         // A TTL deletion counts from the expiry time, which is later than its stamp. If the item
         // was written again before that, the deletion changed nothing.
-        if versions.get(at + 1).is_none_or(|(_, next)| since.0 <= next.stamp.time.clock_us()) {
+        if versions.get(at + 1).is_none_or(|next| since.0 <= next.stamp.time.clock_us()) {
             turns.push((since, version.item.clone()));
         }
     }
@@ -151,8 +152,8 @@ fn turns(
 }
 
 /// Returns when an item expired, between the time of its write and now: at a whole second.
-fn expired(expiry: &Expiry, item: &Item, written: VirtualTime, now: VirtualTime) -> VirtualTime {
-    let second = |s: u64| VirtualTime(s * SECOND_US);
+fn expired(expiry: &Expiry, item: &Item, written: Date, now: Date) -> Date {
+    let second = |s: u64| Date(s * SECOND_US);
     let (mut before, mut after) = (written.0 / SECOND_US, now.0 / SECOND_US + 1);
     // The TTL attribute has up to 38 digits: a binary search takes less code than reading it.
     while after - before > 1 {

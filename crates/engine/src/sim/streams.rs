@@ -1,27 +1,38 @@
-//! The times of a table's stream: when it begins, and up to when its changes are settled.
-//!
-//! ```text
-//!   changes by stamp   ●  ●●   ●    ●  ┊  ○  ●  ○         ○  may still be acknowledged
-//!                                      └── settled: start of the oldest write in progress,
-//!                                          minus how far the slowest clock is behind
-//! ```
-//!
-//! Nodes cannot know this. The world knows which requests have no response yet, and how far clocks
-//! are apart, as an operator who monitors them does. The changes themselves come from the nodes.
+//! The way of versions and responses to the [streams](crate::stream) of their tables.
 
-use std::ops::RangeInclusive;
+use std::sync::Arc;
 
 use super::World;
-use crate::base::{Error, NodeId, Result, VirtualTime, heap_sort};
-use crate::causality::{HybridTime, Stamp};
-use crate::data::{Stream, TableName};
-use crate::node::{Freshness, Modes, Node, Reader, Timestamps};
-use crate::storage::{Held, ItemKey};
+use super::snapshot::empty_stamp;
+use crate::base::{ClientId, Date, Duration, Error, NodeId, RequestId, Result, heap_sort};
+use crate::causality::Stamp;
+use crate::data::{OpenShard, Stream, TableName, TableSchema};
+use crate::node::{Action, Answer, ClientRequest, Modes, Page, Stored, Timestamps, Write};
+use crate::storage::{Held, ItemKey, Version, retain_history};
+use crate::stream::{Change, Log, Position, Undecided, changes_between};
 
+/// Reads.
 impl World {
+    /// Returns the recent changes of a table that has a stream or a Kinesis destination.
+    #[doc(hidden)]
+    pub fn changes_of(&self, table: &TableName) -> Option<&Log> {
+        self.streams.get(table)
+    }
+
+    /// Returns those of the replica table that serves a client, if the table is a global one.
+    #[doc(hidden)]
+    pub fn changes_for(&self, client: ClientId, table: &TableName) -> Option<&Log> {
+        match self.global_table(table) {
+            Some(global) => {
+                self.changes_of(&global.name_in(table, global.serving(client.region())))
+            }
+            None => self.changes_of(table),
+        }
+    }
+
     /// Returns the time up to which changes are settled: no write that is still to be acknowledged
     /// is stamped up to it. That holds for future writes too, unless a clock is set back.
-    pub fn settled(&self) -> VirtualTime {
+    pub fn settled(&self) -> Date {
         let oldest = self.clients.iter().filter_map(|client| client.oldest_write()).min();
         let behind = |node: &NodeId| self.faults.clock(*node).ahead(self.now).0.min(0);
         let slowest = match self.config.modes.has_one_clock() {
@@ -29,80 +40,86 @@ impl World {
             false => self.lists.members().iter().map(behind).min().unwrap_or_default(),
         };
         let entered = oldest.map_or(self.date(), |began| self.calendar.date_at(began)).0;
-        VirtualTime(entered.saturating_sub(slowest.unsigned_abs() + 1))
+        Date(entered.saturating_sub(slowest.unsigned_abs() + 1))
     }
 
-    /// Plans a read of about `count` changes of a table, from the start of a span. Returns what to
-    /// ask the replicas, and the time up to which their answer is complete.
-    #[doc(hidden)]
-    pub fn plan_stream_read(
-        &self,
-        table: &TableName,
-        span: RangeInclusive<VirtualTime>,
-        count: usize,
-    ) -> (Freshness, VirtualTime) {
-        let nodes: Vec<Reader<'_>> =
-            self.machines.iter().filter_map(|it| it.process.reader(self.date())).collect();
-        let (from, mut until, mut changes) = (*span.start(), *span.end(), Vec::new());
-        for node in &nodes {
-            // The reader may have some changes of the first microsecond already.
-            changes.extend(node.first_changes(table, VirtualTime(from.0 + 1)..=until, count));
-            heap_sort(&mut changes, Ord::cmp);
-            changes.dedup();
-            changes.truncate(count);
-            until = changes.last().filter(|_| changes.len() == count).map_or(until, |(at, _)| *at);
+    /// Answers a request for the history of a table whose replicas keep no old versions.
+    pub(super) fn history_from_stream(&self, request: &ClientRequest) -> Option<Answer> {
+        let Action::Page(page) = &request.action else { return None };
+        let since = Date(page.freshness.span()?.start().clock_us());
+        let schema = self.tables.get(&page.source).filter(|it| it.versions_since().is_none())?;
+        let log = self.streams.get(&schema.name)?;
+        let mut changes: Vec<&Change> = log.after(Position::before(since)).collect();
+        heap_sort(&mut changes, |a, b| (&a.key, a.position).cmp(&(&b.key, b.position)));
+        let mut page = Page::default();
+        for of_item in changes.chunk_by(|one, next| one.key == next.key) {
+            let Change { key, before, .. } = of_item[0];
+            let first = before.is_some().then_some((before, empty_stamp()));
+            for (item, stamp) in
+                first.into_iter().chain(of_item.iter().map(|it| (&it.after, it.stamp)))
+            {
+                page.items.push((key.clone(), item.clone().unwrap_or_default()));
+                page.stamps.push(stamp);
+            }
         }
-        let (first, last) = (HybridTime::of_clock(from.0), HybridTime::end_of(until.0));
-        // In a log, no later version takes an earlier one back.
-        match self.config.modes.has_leaders() || self.may_end_early(&nodes, table, first..=last) {
-            true => (Freshness::Between(first, last), until),
-            false => (Freshness::Since(first), *span.end()),
-        }
+        Some(Answer::Page(Arc::new(page)))
     }
+}
 
-    /// Whether a read loses nothing by ending with this span. Where the replicas of an item differ,
-    /// its later versions may show which of the earlier ones count.
-    fn may_end_early(
-        &self,
-        nodes: &[Reader<'_>],
-        table: &TableName,
-        span: RangeInclusive<HybridTime>,
-    ) -> bool {
-        let replicas =
-            |key: &ItemKey| self.lists.at(key.position).iter().filter_map(|it| self.node(*it));
-        let goes_on = |key: &ItemKey| {
-            replicas(key).map(Node::store).any(|store| {
-                let newest = store.get(key).map(Held::newest).or(store.changes().of(key).last());
-                newest.is_some_and(|version| version.stamp.time > *span.end())
-            })
-        };
-        let agree = |key: &ItemKey| {
-            let mut histories = replicas(key).map(|node| -> Vec<Stamp> {
-                node.reader().history_of(key, &span).iter().map(|version| version.stamp).collect()
-            });
-            histories.next().is_none_or(|first| histories.all(|other| other == first))
-        };
-        let keys = nodes.iter().flat_map(|node| node.keys_changed_in(table, &span, &|_| true));
-        let mut keys: Vec<ItemKey> = keys.collect();
-        heap_sort(&mut keys, Ord::cmp);
-        keys.dedup();
-        keys.iter().all(|key| !goes_on(key) || agree(key))
-    }
-
-    /// Sets the times of a stream that is switched on or off now. A new stream begins after all
-    /// existing versions, even those that a fast clock stamped with a later time.
+/// The beginning and the end of streams.
+impl World {
+    /// Sets the times of a stream that is switched on or off now.
     pub(super) fn begin_or_end(&self, stream: &mut Stream, table: &TableName) {
+        let last = self.streams.get(table).map(|log| log.end().date);
         match &mut stream.until {
-            Some(until) => *until = self.date(),
+            Some(until) => *until = self.date().max(last.unwrap_or_default()),
             None => {
-                let next = self.newest_time(table).clock_us().saturating_add(1);
-                (stream.created, stream.since) = (self.date(), self.date().max(VirtualTime(next)));
+                let next = last.map(|last| last + Duration(1)).unwrap_or_default();
+                (stream.created, stream.since) = (self.date(), self.date().max(next));
             }
         }
     }
 
-    /// Refuses `timestamps=quorum` while a table has a stream: versions are then numbered, and a
-    /// stream orders its changes by time.
+    /// Opens, closes or drops the log of a table whose schema has changed.
+    pub(super) fn follow_schema(&mut self, table: &TableName) {
+        let schema = self.tables.get(table);
+        if let Some(schema) = schema.filter(|schema| schema.is_captured()) {
+            if !self.streams.contains_key(table) {
+                self.streams.insert(table.clone(), self.first_log(schema));
+            }
+            self.streams.get_mut(table).into_iter().for_each(Log::open);
+        } else if let Some(until) = schema.and_then(|schema| schema.stream(self.date())?.until) {
+            self.streams
+                .get_or_default(table.clone())
+                .close(OpenShard { since: until, now: until });
+        } else {
+            self.streams.remove(table);
+        }
+    }
+
+    /// Returns the log with which a table begins. Before version 0.4, the changes that a Kinesis
+    /// destination still lacked were only among the old versions of the replicas.
+    fn first_log(&self, schema: &TableSchema) -> Log {
+        if !schema.settings.is_captured || schema.versions_since().is_none() {
+            return Log::default();
+        }
+        let versions = self.versions_of(&schema.name).into_iter().flat_map(|(key, versions)| {
+            versions.into_values().map(move |version| (key.clone(), version))
+        });
+        let mut versions: Vec<(ItemKey, Version)> = versions.collect();
+        retain_history(&mut versions, |(key, version)| (key, version));
+        let mut changes = changes_between(&versions, schema.expiry.as_ref());
+        changes.retain(|change| change.position.date <= self.date());
+        Log::new(changes, None)
+    }
+
+    /// Drops old changes, also of tables that get no writes.
+    pub(super) fn trim_streams(&mut self) {
+        let date = self.date();
+        self.streams.iter_mut().for_each(|(_, log)| log.trim(date));
+    }
+
+    /// Refuses `timestamps=quorum` while a table has a stream.
     pub(super) fn check_streams_with(&self, modes: &Modes) -> Result<()> {
         let mut tables = self.tables.values();
         let is_on = |stream: Stream| stream.is_on();
@@ -118,39 +135,123 @@ impl World {
     }
 }
 
-#[cfg(test)]
-mod tests {
-    use std::sync::Arc;
+/// What a stream learns.
+impl World {
+    pub(super) fn stream_request(&mut self, id: RequestId, request: &ClientRequest) {
+        if self.is_followed_by_stream(request) {
+            self.update_stream(&request.key, None, &mut |item| item.begin(id));
+        }
+    }
 
-    use super::*;
-    use crate::base::{ClientId, Duration};
-    use crate::data::Key;
-    use crate::node::{Action, ClientRequest, Overrides, Write};
-    use crate::sim::{ClusterConfig, Command, NetworkPreset, Skew};
-    use crate::storage::ItemKey;
+    pub(super) fn stream_response(
+        &mut self,
+        id: RequestId,
+        request: &ClientRequest,
+        answer: &Answer,
+    ) {
+        if !self.is_followed_by_stream(request) {
+            return;
+        }
+        let next = self.next_request;
+        let is_current =
+            matches!(answer, Answer::Written { stamp } if self.is_spread(&request.key, *stamp));
+        self.update_stream(&request.key, None, &mut |item| {
+            item.end(id);
+            let (
+                Action::Write(write, _),
+                Answer::Written { stamp } | Answer::Changed { stamp, .. },
+            ) = (&request.action, answer)
+            else {
+                return;
+            };
+            if is_current {
+                item.forget_tombstone(*stamp);
+            }
+            // With a sloppy quorum, only fallbacks may have it so far.
+            if write.replaces_whole_item() {
+                item.store(Version::new(*stamp, write.item().cloned()), next);
+            }
+            item.acknowledge(*stamp, next);
+            match write {
+                Write::Confirm { .. } => item.confirm(*stamp),
+                Write::Unlock { by, committed } => item.unlock(*by, *committed, *stamp),
+                _ => {}
+            }
+        });
+    }
 
-    #[test]
-    fn writes_in_progress_and_slow_clocks_delay_the_settled_time() {
-        let config = ClusterConfig { network: NetworkPreset::Ideal, ..ClusterConfig::default() };
-        let mut world = World::new(config).expect("it works");
-        let ask = |world: &mut World, action| {
-            let key = Key::from_text("a").expect("short");
-            let key = ItemKey::new(TableName::new("Tab").expect("letters"), key);
-            let (client, overrides) = (ClientId(0), Overrides::default());
-            let wanted = ClientRequest { client, key, action, overrides, context: None };
-            world.apply(Command::Request(Arc::new(wanted))).expect("it is possible");
-            world.run_for(Duration(500));
+    pub(super) fn stream_version(&mut self, node: NodeId, stored: &Stored) {
+        let Stored { key, version, replaced } = stored;
+        let (next, is_committed) = (self.next_request, self.config.modes.has_leaders());
+        // An old tombstone can return after it was collected, and its changes were trimmed.
+        let age = self.date().since(Date(version.stamp.time.clock_us()));
+        let ancestors = if age < Stream::RETENTION { version.ancestors() } else { &[] };
+        self.update_stream(key, Some((node, replaced.as_ref())), &mut |item| {
+            ancestors.iter().for_each(|ancestor| item.store(ancestor.into(), next));
+            item.store(version.clone().without_ancestors(), next);
+            if is_committed {
+                item.acknowledge(version.stamp, next);
+            }
+        });
+    }
+
+    /// Whether a request can store a version that is not decided. A leader stores none.
+    fn is_followed_by_stream(&self, request: &ClientRequest) -> bool {
+        matches!(request.action, Action::Write(..) | Action::GetConsistent)
+            && !self.config.modes.has_leaders()
+    }
+
+    /// Changes the undecided versions of an item, and adds the decided ones to its table's log.
+    /// `storing`: a node that has just stored a version, and the one that it had before.
+    fn update_stream(
+        &mut self,
+        key: &ItemKey,
+        storing: Option<(NodeId, Option<&Version>)>,
+        update: &mut dyn FnMut(&mut Undecided),
+    ) {
+        if self.streams.get(key.table()).is_none_or(|log| log.opened().is_none()) {
+            return;
+        }
+        let mut streams = std::mem::take(&mut self.streams);
+        if let Some((log, schema)) = streams.get_mut(key.table()).zip(self.tables.get(key.table()))
+        {
+            update(log.item(key, || self.last_acknowledged(key, storing)));
+            let is_spread = |stamp| self.is_spread(key, stamp);
+            log.decide(key, schema.open_shard(self.date()), &is_spread);
+        }
+        self.streams = streams;
+    }
+
+    /// Whether this is the newest version of an item on a majority of its replicas.
+    fn is_spread(&self, key: &ItemKey, stamp: Stamp) -> bool {
+        let has_it =
+            |node: &&NodeId| self.newest_on(**node, key).is_some_and(|it| it.stamp == stamp);
+        self.owners(key).iter().filter(has_it).count() > self.owners(key).len() / 2
+    }
+
+    fn newest_on(&self, node: NodeId, key: &ItemKey) -> Option<&Version> {
+        self.machines[node.index()].store().get(key).map(Held::newest)
+    }
+
+    /// Returns the newest version of an item that may have been acknowledged: so many replicas have
+    /// it, or a newer one.
+    fn last_acknowledged(
+        &self,
+        key: &ItemKey,
+        storing: Option<(NodeId, Option<&Version>)>,
+    ) -> Option<Version> {
+        let owners = self.owners(key);
+        let newest = |node: &NodeId| match storing {
+            Some((storing, before)) if storing == *node => before,
+            _ => self.newest_on(*node, key),
         };
-        world.run_until(VirtualTime(10_000));
-        assert_eq!(world.settled(), VirtualTime(9_999));
-        ask(&mut world, Action::Get);
-        assert_eq!(world.settled(), VirtualTime(10_499));
-        ask(&mut world, Action::Write(Write::Delete, None));
-        assert_eq!(world.settled(), VirtualTime(10_499));
-        let behind = Command::SetClock { node: NodeId(1), skew: Some(Skew(-400)), drift_ppm: None };
-        world.apply(behind).expect("there is such a node");
-        assert_eq!(world.settled(), VirtualTime(10_099));
-        world.run_until(VirtualTime(5_000_000));
-        assert_eq!(world.settled(), VirtualTime(4_999_599));
+        let mut versions: Vec<&Version> = owners.iter().filter_map(newest).collect();
+        heap_sort(&mut versions, |one, other| other.stamp.cmp(&one.stamp));
+        let lost = owners.iter().filter(|node| !self.machines[node.index()].log.is_whole()).count();
+        let others = match self.config.modes.has_leaders() {
+            true => 0,
+            false => usize::from(self.config.w - 1).min(owners.len() / 2).saturating_sub(lost),
+        };
+        versions.get(others).copied().cloned()
     }
 }

@@ -28,6 +28,7 @@ use serde::{Deserialize, Serialize};
 
 use super::version::RoundMark;
 use super::{ItemKey, TransactionMark, Version};
+use crate::base::{Mutation, mutated};
 use crate::causality::Stamp;
 use crate::data::Item;
 
@@ -83,6 +84,23 @@ pub fn retain_history<T>(versions: &mut Vec<T>, parts: impl Fn(&T) -> (&ItemKey,
     }
     let mut is_part = is_part.into_iter();
     versions.retain(|_| is_part.next().unwrap_or_default());
+}
+
+/// Drops the versions of an item that their own request has withdrawn, such as those of a refused
+/// write, and all that were made from them. `versions`: oldest first.
+pub(crate) fn drop_withdrawn(versions: &mut Vec<&Version>) {
+    if versions.iter().all(|it| it.withdrawn().is_empty())
+        || mutated(Mutation::RefusedWriteRestored)
+    {
+        return;
+    }
+    let named = history(versions).into_iter().flat_map(|place| versions[place].withdrawn());
+    let mut withdrawn: BTreeSet<Stamp> = named.copied().collect();
+    versions.retain(|version| {
+        let is_dropped = is_withdrawn(version, &withdrawn);
+        withdrawn.extend(is_dropped.then_some(version.stamp));
+        !is_dropped
+    });
 }
 
 /// Returns the places of the versions that form the history, newest first. `versions`: those of one

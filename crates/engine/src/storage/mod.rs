@@ -38,6 +38,7 @@ mod ring_map;
 mod store;
 mod version;
 
+pub(crate) use ancestry::drop_withdrawn;
 pub use ancestry::{Ancestor, Origin, retain_history};
 pub use ballots::{BallotBook, Ballots};
 pub use changes::ChangeLog;

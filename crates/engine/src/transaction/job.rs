@@ -16,9 +16,9 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::ledger::{self, State};
-use crate::base::{Duration, Mutation, RequestId, VirtualTime, mutated};
+use crate::base::{Date, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::Stamp;
-use crate::data::Item;
+use crate::data::{Item, TableName};
 use crate::node::{
     Action, Answer, BeforeAndAfter, Change, ClientRequest, Failure, Guard, Part, Transacted,
     Transaction, Verdict, Write,
@@ -156,6 +156,24 @@ impl Job {
         !self.waiting.is_empty()
     }
 
+    /// Whether no request of its present stage has failed, and one is in progress.
+    pub(crate) fn is_advancing(&self) -> bool {
+        self.waits == 0 && self.again.is_empty() && self.is_at_work()
+    }
+
+    /// Whether it may be committed, and have changed only some of its items in this table.
+    pub(crate) fn is_committing_in(&self, table: &TableName) -> bool {
+        matches!(
+            self.stage,
+            CommitPhase::Committing | CommitPhase::Unlocking { committed: Some(_) }
+        ) && self.transaction.parts.iter().any(|part| part.key.table() == table)
+    }
+
+    /// Returns the item before and after the transaction, for the request `by` about that item.
+    pub(crate) fn item_of(&self, by: RequestId) -> Option<&BeforeAndAfter> {
+        self.waiting.iter().find(|(request, _)| *request == by).map(|(_, at)| &self.items[*at])
+    }
+
     /// Whether it waits for the response to this request.
     pub fn waits_for(&self, by: RequestId) -> bool {
         self.waiting.iter().any(|(request, _)| *request == by)
@@ -204,7 +222,7 @@ impl Job {
     pub fn next_request(
         &mut self,
         by: RequestId,
-        now: VirtualTime,
+        date: Date,
         until: VirtualTime,
     ) -> Option<ClientRequest> {
         let at = self.todo.pop()?;
@@ -218,7 +236,7 @@ impl Job {
             // The record stays for a while, so that a repeated request with this token is
             // recognised.
             CommitPhase::Ending { committed: true } if self.transaction.token.is_some() => {
-                return Some(self.write_down(State::Committed, Some(now)));
+                return Some(self.write_down(State::Committed, Some(date)));
             }
             CommitPhase::Ending { .. } => {
                 let record = ledger::key(request, &self.transaction);
@@ -301,6 +319,14 @@ impl Job {
                 _ => Next::Over,
             },
             CommitPhase::Reading { .. } => self.read(at, answer),
+        }
+    }
+
+    /// Removes the record again, if no lock has been asked for yet. This is for a client that has given
+    /// up: the record of an earlier request with its token may have expired in the meantime.
+    pub(crate) fn end_before_locks(&mut self) {
+        if self.stage == CommitPhase::Locking && self.todo.len() == self.verdicts.len() {
+            self.enter(CommitPhase::Ending { committed: false });
         }
     }
 

@@ -11,7 +11,7 @@
 
 use std::sync::Arc;
 
-use crate::base::{ClientId, RequestId, VirtualTime};
+use crate::base::{ClientId, Date, RequestId};
 use crate::causality::Stamp;
 use crate::data::{
     AttributeValue, Expiry, Item, Key, KeyAttribute, KeyKind, Number, Resolution, TableName,
@@ -68,13 +68,13 @@ pub(super) fn key(request: RequestId, transaction: &Transaction) -> ItemKey {
     ItemKey::new(name(), id)
 }
 
-/// Returns the record of a transaction. `ended`: when its last step was done; the record expires
+/// Returns the record of a transaction. `ended`: the date of its last step; the record expires
 /// [`REMEMBERED`] seconds later.
 pub(super) fn record(
     request: RequestId,
     transaction: &Transaction,
     state: State,
-    ended: Option<VirtualTime>,
+    ended: Option<Date>,
 ) -> Arc<Item> {
     let keys: Vec<&ItemKey> = transaction.parts.iter().map(|part| &part.key).collect();
     let words = keys.iter().map(|key| text(&key.to_string())).collect();

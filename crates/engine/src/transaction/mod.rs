@@ -50,8 +50,6 @@
 //! - Messages between a client and its transaction coordinator take no simulated time.
 //! - A client that reads items one by one may see one item after a transaction, and then another
 //!   one from before it.
-//! - A restore may contain half of a transaction if the history is read while the locks are being
-//!   removed, or if coordinators crashed at that time.
 
 mod job;
 pub mod ledger;

@@ -3,7 +3,7 @@
 use super::known::Known;
 use super::{Checker, Verdict};
 use crate::{Invariant, Plan, Trait};
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::{Date, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::expiry::is_expired;
 use ringscope_engine::storage::{Held, ItemKey};
@@ -16,7 +16,10 @@ impl Checker {
             return Ok(());
         };
         let has_expired = |known: &Known| {
-            known.item.as_ref().is_some_and(|item| is_expired(&Plan::expiry(), item, self.now))
+            known
+                .item
+                .as_ref()
+                .is_some_and(|item| is_expired(&Plan::expiry(), item, Date(self.now.0)))
         };
         // An update keeps the TTL of the put that it goes on from.
         let mut of_item = self.requests.iter().filter(|known| usize::from(known.key) == number);
@@ -35,7 +38,7 @@ impl Checker {
             item.swept_at.push((order, expired));
         }
         if let Some(writer) = item.writes.get(&expired.dot).copied() {
-            item.unreported_tombstones.insert(stamp.dot, writer);
+            item.unreported_tombstones.insert(stamp.dot, (writer, stamp));
         }
         Ok(())
     }
@@ -77,7 +80,7 @@ impl Checker {
         }
         let live = held.and_then(|held| held.newest().item.as_ref());
         let a_while_ago = VirtualTime(self.now.0.saturating_sub(SLACK_US));
-        match live.filter(|item| is_expired(&Plan::expiry(), item, a_while_ago)) {
+        match live.filter(|item| is_expired(&Plan::expiry(), item, Date(a_while_ago.0))) {
             Some(_) if self.expires => self.fail(Invariant::ExpiredIsGone, || {
                 format!("{} has expired, but still exists at the end", item.key)
             }),

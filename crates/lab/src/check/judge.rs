@@ -99,7 +99,7 @@ impl Checker {
         self.learn(request, stamp)?;
         let known = self.known(request);
         let (key, returned) = (known.key, known.before.highest_returned);
-        if self.promises.real_time
+        if self.keeps_real_time()
             && self.is_strict()
             && known.context.is_none()
             && self.meets_plain_writes(request)
@@ -153,7 +153,7 @@ impl Checker {
         collected.iter().any(|collected| {
             let answered = self.writer(key, collected.dot).map_or(0, Known::answered_at);
             *collected >= floor
-                && began.is_none_or(|began| began > answered && !self.promises.real_time)
+                && began.is_none_or(|began| began > answered && !self.keeps_real_time())
         })
     }
 
@@ -172,7 +172,7 @@ impl Checker {
         let (acknowledged, returned) = (before.acknowledged, before.highest_returned);
         if self.is_strict() && self.meets_plain_writes(request) {
             self.check_not_below(request, key, acknowledged, stamp, Invariant::AcknowledgedIsRead)?;
-            if self.promises.real_time {
+            if self.promises.monotonic {
                 self.check_not_below(request, key, returned, stamp, Invariant::RealTimeOrder)?;
             }
         }

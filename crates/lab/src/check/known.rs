@@ -74,7 +74,7 @@ pub(super) struct KnownItem {
     pub writes: BTreeMap<Dot, RequestId>,
     /// Tombstones found on the disk of a crashed node before any event mentioned them, each with a
     /// request that may have made it. Deletes with the same context cannot be told apart.
-    pub unreported_tombstones: BTreeMap<Dot, RequestId>,
+    pub unreported_tombstones: BTreeMap<Dot, (RequestId, Stamp)>,
     /// The tombstones of expired versions, with those versions.
     pub swept: BTreeMap<Stamp, Stamp>,
     /// The same tombstones by their dots, each with its index in `swept_at` and its stamp. If a

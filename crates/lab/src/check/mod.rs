@@ -40,8 +40,8 @@ type Verdict = Result<(), Violation>;
 pub(super) struct Promises {
     /// Reads see every acknowledged write, because R + W > N.
     strict: bool,
-    /// Reads and writes follow real time.
-    real_time: bool,
+    /// No read returns a lower stamp than a read before it.
+    monotonic: bool,
     /// Acknowledged writes survive the loss of a disk.
     survives_losses: bool,
     /// Maximum number of disks that may be lost at a time without losing data.
@@ -57,10 +57,9 @@ impl Promises {
     pub fn of(config: &ClusterConfig) -> Self {
         let is_strict = config.modes.quorum == QuorumMode::Strict;
         let strict = is_strict && config.r + config.w > config.n;
-        let by_quorum = config.modes.timestamps == Timestamps::Quorum;
         Self {
             strict,
-            real_time: strict && by_quorum && config.modes.repair == ReadRepair::Blocking,
+            monotonic: strict && config.modes.repair == ReadRepair::Blocking,
             survives_losses: is_strict,
             losses: usize::from(config.w) - 1,
             losses_for_rounds: usize::from(config.w.max(config.n / 2 + 1)) - 1,
@@ -220,6 +219,11 @@ impl Checker {
         }
     }
 
+    /// Whether plain writes and reads follow real time.
+    fn keeps_real_time(&self) -> bool {
+        self.promises.monotonic && self.promises.orders_plain_writes(self.any_clock_set)
+    }
+
     fn known(&self, request: RequestId) -> &Known {
         &self.requests[request.0 as usize]
     }
@@ -227,7 +231,10 @@ impl Checker {
     /// The request that made the version with this dot.
     fn writer(&self, key: u8, dot: Dot) -> Option<&Known> {
         let item = &self.items[usize::from(key)];
-        let request = item.writes.get(&dot).or_else(|| item.unreported_tombstones.get(&dot))?;
+        let request = item
+            .writes
+            .get(&dot)
+            .or_else(|| item.unreported_tombstones.get(&dot).map(|(it, _)| it))?;
         Some(self.known(*request))
     }
 }

@@ -72,7 +72,7 @@ impl Checker {
         if self.is_strict() && meets {
             let floors = [
                 (acknowledged, Invariant::AcknowledgedIsRead),
-                (returned.filter(|_| self.promises.real_time), Invariant::RealTimeOrder),
+                (returned.filter(|_| self.promises.monotonic), Invariant::RealTimeOrder),
             ];
             for (floor, invariant) in floors {
                 if !self.is_deleted_since(number, floor, found) {

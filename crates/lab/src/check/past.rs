@@ -13,7 +13,7 @@ use std::sync::Arc;
 use super::known::Known;
 use super::{Checker, Verdict};
 use crate::{Invariant, Plan, Trait};
-use ringscope_engine::base::{RequestId, VirtualTime};
+use ringscope_engine::base::{Date, RequestId};
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::Item;
 use ringscope_engine::expiry::is_expired;
@@ -135,8 +135,10 @@ impl Checker {
         let item = &self.items[usize::from(number)];
         let mut swept = item.swept.iter();
         self.writers_between(number, Some(floor), at).any(Known::is_delete)
-            // Their stamps are unknown: no event has mentioned them.
-            || item.unreported_tombstones.values().any(|it| self.known(*it).is_delete())
+            || item
+                .unreported_tombstones
+                .values()
+                .any(|(it, stamp)| self.known(*it).is_delete() && is_between(*stamp))
             || swept.any(|(stamp, expired)| {
                 is_between(*stamp) && self.had_expired(number, *expired, at)
             })
@@ -145,7 +147,7 @@ impl Checker {
     /// Whether a swept version may have expired by then.
     fn had_expired(&self, number: u8, version: Stamp, at: HybridTime) -> bool {
         let item = self.writer(number, version.dot).and_then(|known| known.item.as_ref());
-        item.is_none_or(|it| is_expired(&Plan::expiry(), it, VirtualTime(at.clock_us())))
+        item.is_none_or(|it| is_expired(&Plan::expiry(), it, Date(at.clock_us())))
     }
 
     /// Checks that a table restored from a backup has exactly the items of its source.

@@ -49,7 +49,11 @@ impl Checker {
             }
             Note::FoundChosen { .. } => self.coverage.add(Trait::FoundChosen),
             Note::TriesAgain { .. } => self.coverage.add(Trait::TriedAgain),
-            Note::TurnsToRound { .. } => self.coverage.add(Trait::TurnedToRound),
+            Note::TurnsToRound { request, stamp, .. } => {
+                self.coverage.add(Trait::TurnedToRound);
+                // The write can take effect under this stamp, although no replica has stored it.
+                return stamp.map_or(Ok(()), |stamp| self.learn(*request, stamp));
+            }
             Note::LearnsPromises { .. } => self.coverage.add(Trait::PromisesLearned),
             Note::Voted { vote: Vote::Preempted, .. } => self.coverage.add(Trait::PreemptedVote),
             _ => {}
@@ -71,8 +75,8 @@ impl Checker {
             // version.
             let deleter =
                 found.and_then(|found| item.unreported_tombstones.get(&found.dot).copied());
-            if let Some(request) = deleter {
-                item.unreported_tombstones.insert(ballot.dot, request);
+            if let Some((request, _)) = deleter {
+                item.unreported_tombstones.insert(ballot.dot, (request, ballot));
             }
             let sweep = found.and_then(|found| item.sweeps.get(&found.dot).copied());
             if let Some((sweep, _)) = sweep {
@@ -148,13 +152,13 @@ impl Checker {
                 self.coverage.add(Trait::RoundWon);
                 match condition {
                     Condition::VersionIs(stamp) => self.record_replacement(key, request, stamp),
-                    Condition::Absent => Ok(()),
+                    Condition::Absent | Condition::NoVersion => Ok(()),
                 }
             }
             (RegisterResult::Saw(found), condition) => {
                 self.coverage.add(Trait::ConditionFailed);
                 let holds = match condition {
-                    Condition::Absent => {
+                    Condition::Absent | Condition::NoVersion => {
                         matches!(answer, Answer::ConditionFailed { item: None, .. })
                     }
                     Condition::VersionIs(stamp) => found == Some(stamp),
@@ -270,7 +274,7 @@ impl Checker {
             };
             let wrote = |found| What::Wrote { version: number, makes, found };
             let expected = known.action.condition().and_then(|condition| match condition {
-                Condition::Absent => Some(Seen::Absent),
+                Condition::Absent | Condition::NoVersion => Some(Seen::Absent),
                 Condition::VersionIs(stamp) => writer(item, stamp)
                     .map(Seen::Version)
                     .or(item.unreported_tombstones.get(&stamp.dot).map(|_| Seen::Absent)),

@@ -48,7 +48,7 @@ impl Checker {
         });
         if let Some(number) = delete {
             let unreported = &mut self.items[usize::from(key)].unreported_tombstones;
-            unreported.insert(version.dot(), RequestId(number as u64));
+            unreported.insert(version.dot(), (RequestId(number as u64), version.stamp));
             if let Some(context) = &version.context {
                 self.mark_replaced(key, context);
             }

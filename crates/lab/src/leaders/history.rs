@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use ringscope_engine::base::{ClientId, EventSeq, RequestId, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, EventSeq, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::expiry::is_expired;
 use ringscope_engine::node::{
@@ -252,7 +252,7 @@ fn holds(action: &Action, found: Option<&Version>) -> bool {
 }
 
 pub(super) fn has_expired(version: &Version, at: VirtualTime) -> bool {
-    version.item.as_ref().is_some_and(|item| is_expired(&Plan::expiry(), item, at))
+    version.item.as_ref().is_some_and(|item| is_expired(&Plan::expiry(), item, Date(at.0)))
 }
 
 fn covered_by(note: &Note) -> Option<Trait> {

@@ -132,7 +132,7 @@ impl<'a> LeaderRun<'a> {
             PlannedRequest::DeleteIf(expected) => Action::Write(Write::Delete, guard(expected)),
             PlannedRequest::Count { again } => plan.count(number, again),
             PlannedRequest::Page { part, consistent } => page(part, Freshness::of(consistent)),
-            // Every other one reads the stream.
+            // Every other one reads the changes since then.
             PlannedRequest::Past { share } => {
                 let settled = self.world.settled().0;
                 let at = HybridTime::end_of(settled * u64::from(share) / 1_000);

@@ -21,6 +21,10 @@ fn campaigns_catch_each_mistake_of_leaders() {
             true
         })
     };
-    let missed: Vec<_> = Mutation::OF_LEADERS.into_iter().filter(|it| !is_caught(*it)).collect();
+    let missed: Vec<_> = Mutation::OF_LEADERS
+        .into_iter()
+        .chain([Mutation::UncommittedRead])
+        .filter(|it| !is_caught(*it))
+        .collect();
     assert_eq!(missed, []);
 }

@@ -203,6 +203,14 @@ fn a_repair_that_is_not_waited_for_is_caught() {
 }
 
 #[test]
+fn reads_that_go_back_in_time_are_caught_whatever_the_timestamps() {
+    catch(Mutation::RepairNotAwaited, &[Invariant::RealTimeOrder], &BOUNDS, |plan| {
+        linearizable(plan);
+        plan.config.modes.timestamps = Timestamps::Wall;
+    });
+}
+
+#[test]
 fn a_stamp_that_does_not_go_above_others_is_caught() {
     let expected = [Invariant::RealTimeOrder];
     catch(Mutation::StampsNotSurpassed, &expected, &BOUNDS, linearizable);

@@ -12,7 +12,7 @@
 use std::sync::Arc;
 
 use crate::text;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::data::Item;
 use ringscope_engine::sim::{ItemHistory, TableHistory};
 
@@ -38,7 +38,7 @@ impl Fate {
         }
     }
 
-    fn of(history: &ItemHistory, at: VirtualTime) -> Option<Self> {
+    fn of(history: &ItemHistory, at: Date) -> Option<Self> {
         match (history.at(at), history.now()) {
             (Some(was), Some(is)) => (was != is).then_some(Self::Changed),
             (Some(_), None) => Some(Self::Deleted),
@@ -72,7 +72,7 @@ pub struct Preview {
 
 impl Preview {
     /// Returns the table at a time, with at most `most` rows.
-    pub fn of(past: &TableHistory, at: VirtualTime, most: usize) -> Self {
+    pub fn of(past: &TableHistory, at: Date, most: usize) -> Self {
         let mut counts = [0; 3];
         let mut rows = Vec::new();
         for history in &past.lives {
@@ -108,11 +108,7 @@ fn contents(was: Option<&Arc<Item>>, is: Option<&Arc<Item>>) -> [Option<String>;
 }
 
 /// Counts the changes in each of `parts` equal parts of a time window.
-pub fn density(
-    changes: &[VirtualTime],
-    window: (VirtualTime, VirtualTime),
-    parts: usize,
-) -> Vec<u32> {
+pub fn density(changes: &[Date], window: (Date, Date), parts: usize) -> Vec<u32> {
     let (earliest, latest) = window;
     let span = latest.since(earliest).0.max(1);
     let mut counts = vec![0; parts];
@@ -124,13 +120,13 @@ pub fn density(
 }
 
 /// Returns the last time before the latest change up to `at`, or none if there was no change.
-pub fn before_change(changes: &[VirtualTime], at: VirtualTime) -> Option<VirtualTime> {
+pub fn before_change(changes: &[Date], at: Date) -> Option<Date> {
     let count = changes.partition_point(|change| *change <= at);
-    Some(VirtualTime(changes[count.checked_sub(1)?].0 - 1))
+    Some(Date(changes[count.checked_sub(1)?].0 - 1))
 }
 
 /// Returns the time of the first change after `at`.
-pub fn next_change(changes: &[VirtualTime], at: VirtualTime) -> Option<VirtualTime> {
+pub fn next_change(changes: &[Date], at: Date) -> Option<Date> {
     changes.get(changes.partition_point(|change| *change <= at)).copied()
 }
 
@@ -178,11 +174,11 @@ run 10s
     #[test]
     fn the_past_matches_a_scan_at_every_time() {
         let (mut session, past) = recorded();
-        assert_eq!((past.steady, past.earliest), (1, VirtualTime(past.earliest.0)));
+        assert_eq!((past.steady, past.earliest), (1, Date(past.earliest.0)));
         let changes = past.changes();
         assert!(changes.len() >= 7, "{changes:?}");
         let around = changes.iter().flat_map(|at| [at.0 - 1, at.0, at.0 + 1]);
-        for at in around.chain([past.earliest.0, 5_999_999]).map(VirtualTime) {
+        for at in around.chain([past.earliest.0, 5_999_999]).map(Date) {
             let answer = session.run_script(&format!("scan Music at={}us\n---\n", at.0)).unwrap();
             let mut scanned: Vec<&str> =
                 answer.lines().filter(|line| line.starts_with('{')).collect();
@@ -216,14 +212,14 @@ run 10s
     fn changes_can_be_visited_in_order() {
         let (_, past) = recorded();
         let changes = past.changes();
-        let (mut at, mut back) = (VirtualTime(u64::MAX), Vec::new());
+        let (mut at, mut back) = (Date(u64::MAX), Vec::new());
         while let Some(before) = before_change(&changes, at) {
             back.push(before);
             at = before;
         }
         assert_eq!(back.len(), changes.len());
         assert_eq!(next_change(&changes, at), Some(changes[0]));
-        let window = (past.earliest, VirtualTime(13_000_000));
+        let window = (past.earliest, Date(13_000_000));
         assert_eq!(density(&changes, window, 40).iter().sum::<u32>() as usize, changes.len());
         assert_eq!(free_name("Music", |name| name == "Music2"), "Music3");
     }

@@ -14,7 +14,7 @@ pub use values::{Value, Values};
 
 use crate::story::{Story, Tone};
 use crate::text;
-use ringscope_engine::base::{Duration, NodeId, VirtualTime};
+use ringscope_engine::base::{Date, Duration, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
@@ -30,7 +30,7 @@ pub struct ItemState {
     /// The merge of all copies and hints. None if no node has the item.
     pub newest: Option<Held>,
     /// The table's TTL attribute, and the cluster's date.
-    expiry: Option<(Expiry, VirtualTime)>,
+    expiry: Option<(Expiry, Date)>,
 }
 
 impl ItemState {

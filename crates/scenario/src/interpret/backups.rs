@@ -1,7 +1,7 @@
 //! The lines about backups, restores and point-in-time recovery.
 
 use ringscope_engine::backup::{Backup, window};
-use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, Error, Result};
 use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Alteration, Archiving, Command, Source, World};
 use ringscope_syntax::Line;
@@ -32,7 +32,7 @@ pub(super) fn archiving(
         }
         Line::Restore { name, table: Some(table), at, .. } => {
             let from = match at {
-                Some(at) => Source::Instant(TableName::new(name)?, VirtualTime(at.0)),
+                Some(at) => Source::Instant(TableName::new(name)?, Date(at.0)),
                 None => Source::Backup(known(world, name)?.id),
             };
             Archiving::Restore { client, from, name: TableName::new(table)?, schema: None }

@@ -1,6 +1,6 @@
 //! The lines that cause and end faults.
 
-use ringscope_engine::base::{Error, NodeId, Result, VirtualTime};
+use ringscope_engine::base::{Date, Error, NodeId, Result};
 use ringscope_engine::sim::{Alteration, Command, LinkFault, RequestFault, Rule, Split};
 use ringscope_syntax::Line;
 
@@ -58,7 +58,7 @@ pub(super) fn faults(line: &Line) -> Result<Vec<Command>> {
         Line::Heal => Ok(vec![Command::Heal]),
         Line::Abandon => Ok(vec![Command::CrashCoordinators]),
         Line::Date { date, stands } => {
-            let (date, stands) = (VirtualTime::ZERO + *date, stands.unwrap_or(false));
+            let (date, stands) = (Date::ZERO + *date, stands.unwrap_or(false));
             Ok(vec![Command::SetDate { date, stands }])
         }
         Line::Drop(message) => Ok(vec![Command::Drop(*message)]),

@@ -13,7 +13,7 @@ use serde_json::Value;
 
 use super::{SPAN, TableRequest, member, still_in_use};
 use crate::api::{ApiError, ErrorName, Output};
-use crate::base::VirtualTime;
+use crate::base::Date;
 
 /// The vector indexes that are being created, by table. A table has at most one.
 #[derive(Default)]
@@ -21,7 +21,7 @@ pub struct NewIndexes(BTreeMap<String, NewIndex>);
 
 struct NewIndex {
     name: String,
-    backfills_from: VirtualTime,
+    backfills_from: Date,
 }
 
 /// Returns the name of the vector index that an UpdateTable request creates or deletes.
@@ -38,7 +38,7 @@ fn changes_indexes(body: &Value) -> bool {
 
 impl NewIndexes {
     /// Refuses a request that has to wait for a new index.
-    pub fn admit(&mut self, request: &TableRequest, date: VirtualTime) -> Result<(), ApiError> {
+    pub fn admit(&mut self, request: &TableRequest, date: Date) -> Result<(), ApiError> {
         self.0.retain(|_, index| index.backfills_from + SPAN > date);
         let found = request.tables.first().and_then(|table| self.0.get_key_value(table));
         let Some((table, NewIndex { name, backfills_from })) = found else { return Ok(()) };
@@ -71,7 +71,7 @@ impl NewIndexes {
     }
 
     /// Notes the change that an UpdateTable request has made to this table.
-    pub fn note(&mut self, table: &str, body: &Value, date: VirtualTime) {
+    pub fn note(&mut self, table: &str, body: &Value, date: Date) {
         if let Some(name) = changed(body, "Create") {
             let index = NewIndex { name: name.to_owned(), backfills_from: date + SPAN };
             self.0.insert(table.to_owned(), index);
@@ -81,7 +81,7 @@ impl NewIndexes {
     }
 
     /// Puts the phase of a table's new index into the response of DescribeTable.
-    pub fn show(&self, table: &str, response: &mut Output, date: VirtualTime) {
+    pub fn show(&self, table: &str, response: &mut Output, date: Date) {
         let Some(new) = self.0.get(table) else { return };
         let indexes = member(response, "Table").and_then(|table| member(table, "VectorIndexes"));
         let Some(Output::List(indexes)) = indexes else { return };
@@ -106,7 +106,7 @@ mod tests {
     /// Returns the response after so many seconds, or the message of the error. The cluster itself
     /// would describe an active index.
     fn send(stages: &mut Stages, seconds: u64, operation: &str, body: &str) -> String {
-        let date = VirtualTime(seconds * 1_000_000);
+        let date = Date(seconds * 1_000_000);
         let request = match stages.admit(operation, body, date, |_| None) {
             Ok(request) => request,
             Err(response) => return response.expect_err("it is refused").message,

@@ -9,7 +9,7 @@ use std::collections::BTreeMap;
 
 use super::TableRequest;
 use crate::api::{ApiError, ErrorName};
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration};
 
 const HOUR_MS: u64 = 3_600_000;
 
@@ -57,11 +57,11 @@ impl Change {
 
 /// The dates of recent changes, by table.
 #[derive(Default)]
-pub struct WaitingTimes(BTreeMap<(String, Change), Vec<VirtualTime>>);
+pub struct WaitingTimes(BTreeMap<(String, Change), Vec<Date>>);
 
 impl WaitingTimes {
     /// Refuses a change that comes too early.
-    pub fn admit(&mut self, request: &TableRequest, date: VirtualTime) -> Result<(), ApiError> {
+    pub fn admit(&mut self, request: &TableRequest, date: Date) -> Result<(), ApiError> {
         let Some((table, change)) = request.tables.first().zip(Change::of(request)) else {
             return Ok(());
         };
@@ -72,7 +72,7 @@ impl WaitingTimes {
     }
 
     /// Notes a request about this table that has succeeded.
-    pub fn note(&mut self, table: &str, request: &TableRequest, date: VirtualTime) {
+    pub fn note(&mut self, table: &str, request: &TableRequest, date: Date) {
         if let Some(change) = Change::of(request) {
             self.0.entry((table.to_owned(), change)).or_default().push(date);
         } else if request.operation == "DeleteTable" {

@@ -8,7 +8,7 @@ use tokio::sync::oneshot::error::TryRecvError;
 use super::super::engine::Response;
 use super::buckets::{Bucket, Buckets};
 use crate::api::{DataFile, ExportFiles, Output, Trouble};
-use crate::base::VirtualTime;
+use crate::base::Date;
 use crate::files::Gzip;
 
 /// Lines that are written before other requests are answered.
@@ -55,7 +55,7 @@ impl Export {
     ///
     /// # Errors
     /// If the table cannot be read, or a file cannot be written.
-    pub fn go_on(&mut self, buckets: &Buckets, now: VirtualTime) -> Result<bool, Trouble> {
+    pub fn go_on(&mut self, buckets: &Buckets, now: Date) -> Result<bool, Trouble> {
         if let Some(reading) = &mut self.reading {
             let response = match reading.try_recv() {
                 Ok(response) => response,
@@ -94,7 +94,7 @@ impl Export {
         Ok(())
     }
 
-    fn finish(&mut self, bucket: &Bucket, now: VirtualTime) -> Result<(), Trouble> {
+    fn finish(&mut self, bucket: &Bucket, now: Date) -> Result<(), Trouble> {
         let manifests = self.files.manifests(&self.written, now);
         manifests.iter().try_for_each(|(key, text)| bucket.write(key, text.as_bytes()))
     }

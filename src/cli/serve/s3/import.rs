@@ -11,7 +11,7 @@ use tokio::sync::oneshot::error::TryRecvError;
 use super::super::engine::Response;
 use super::buckets::{Buckets, Object};
 use crate::api::{ApiError, Compression, Counts, ImportTask, SourceFormat, Trouble};
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration};
 use crate::files::{Format, Header, ReadOptions, Reader, typed_attributes};
 
 /// Bytes of an object that are read at a time.
@@ -33,7 +33,7 @@ pub struct Import {
     items: VecDeque<SourceItem>,
     under_way: Vec<(SourceItem, Receiver<Response>)>,
     failures: u32,
-    paused_until: VirtualTime,
+    paused_until: Date,
 }
 
 /// An object that is being read.
@@ -90,12 +90,12 @@ impl Import {
             items: VecDeque::new(),
             under_way: Vec::new(),
             failures: 0,
-            paused_until: VirtualTime(0),
+            paused_until: Date(0),
         })
     }
 
     /// Whether it waits neither for a response nor for throughput.
-    pub fn is_ready(&self, now: VirtualTime) -> bool {
+    pub fn is_ready(&self, now: Date) -> bool {
         self.under_way.is_empty() && now >= self.paused_until
     }
 
@@ -109,7 +109,7 @@ impl Import {
     ///
     /// # Errors
     /// If the cluster has not taken any write for too long.
-    pub fn collect(&mut self, now: VirtualTime) -> Result<(), Trouble> {
+    pub fn collect(&mut self, now: Date) -> Result<(), Trouble> {
         let (mut waiting, mut last) = (Vec::new(), None);
         let before = self.counts.imported;
         for (item, mut response) in std::mem::take(&mut self.under_way) {

@@ -23,7 +23,7 @@ use std::path::Path;
 use super::engine::{Engine, Response};
 use super::state::StatePath;
 use crate::api::{ApiError, Call, S3Tasks, Task, Trouble, WorldAccess};
-use crate::base::{Duration, Error, Result, VirtualTime};
+use crate::base::{Date, Duration, Error, Result};
 use crate::data::TableSchema;
 use crate::sim::{Alteration, Command};
 use buckets::Buckets;
@@ -53,12 +53,7 @@ impl S3Jobs {
     ///
     /// # Errors
     /// If the folder cannot be created, or the records cannot be read.
-    pub fn new(
-        folder: &Path,
-        state: Option<&Path>,
-        least: Duration,
-        now: VirtualTime,
-    ) -> Result<Self> {
+    pub fn new(folder: &Path, state: Option<&Path>, least: Duration, now: Date) -> Result<Self> {
         let cannot = |error| Error::refused(format!("cannot create {}: {error}", folder.display()));
         std::fs::create_dir_all(folder).map_err(cannot)?;
         let place = state.map(|state| StatePath::with_suffix(state, ".transfers"));
@@ -84,7 +79,7 @@ impl S3Jobs {
     }
 
     /// Whether there is work that waits for no response.
-    pub fn is_ready(&self, now: VirtualTime) -> bool {
+    pub fn is_ready(&self, now: Date) -> bool {
         self.exports.iter().any(Export::is_ready)
             || self.imports.iter().any(|import| import.is_ready(now))
             || self.bulk.iter().any(|bulk| bulk.is_ready(now))

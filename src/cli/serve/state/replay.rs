@@ -13,11 +13,11 @@
 //! Without results, the commands run one after the other on a healthy cluster. Then every write
 //! succeeds that has succeeded before, but of two concurrent writes, the other one may win.
 
-use super::super::{ROUTING, TIMESTAMPS, pace};
+use super::super::pace;
 use super::damaged;
 use super::log::{Content, Entry};
 use crate::api::awaits_any;
-use crate::base::{Duration, RequestId, Result, VirtualTime};
+use crate::base::{Date, Duration, RequestId, Result, VirtualTime};
 use crate::cli::serve::pace::without_gossip;
 use crate::node::{Modes, Switch, Timestamps};
 use crate::ring::{Change, OperatorRequest};
@@ -63,11 +63,12 @@ pub fn replay(snapshot: &[u8], log: &[Entry<'_>], has_results: bool) -> Result<R
 /// their defaults were chosen.
 fn replace_former_defaults(world: &mut World) -> Result<()> {
     let ClusterConfig { modes, routing, .. } = *world.config();
+    let served = world.config().for_endpoint();
     if modes.timestamps == Timestamps::Wall {
-        world.apply(Command::SetModes(Modes { timestamps: TIMESTAMPS, ..modes }))?;
+        world.apply(Command::SetModes(Modes { timestamps: served.modes.timestamps, ..modes }))?;
     }
     if routing == Routing::RoundRobin {
-        world.apply(Command::SetRouting(ROUTING))?;
+        world.apply(Command::SetRouting(served.routing))?;
     }
     Ok(())
 }
@@ -113,12 +114,13 @@ fn finish(world: &mut World, requests: &[RequestId]) {
 /// Runs the commands that define the cluster and its tables, and takes the tables' contents from
 /// the results.
 fn by_results(mut world: World, log: &[Entry<'_>]) -> Result<World> {
-    let (mut writes, mut now) = (Vec::new(), world.now());
+    let (mut writes, mut now) = (Vec::new(), world.date());
     let mut dates = Dates::of(log);
     let mut scheduled: Vec<(VirtualTime, Command)> = Vec::new();
     for Entry { at, content, .. } in log {
-        let due = scheduled.extract_if(.., |(due, _)| *due <= *at).collect::<Vec<_>>();
-        let mut commands = due;
+        let due = scheduled.extract_if(.., |(due, _)| *due <= *at);
+        let mut commands: Vec<_> =
+            due.map(|(due, command)| (dates.date(due, now), command)).collect();
         now = now.max(dates.date(*at, now));
         match content {
             Content::Reached => {}
@@ -180,18 +182,18 @@ impl Dates {
         Self { will_be_set: log.iter().any(sets), ..Self::default() }
     }
 
-    fn set(&mut self, at: VirtualTime, date: VirtualTime, stands: bool) {
+    fn set(&mut self, at: VirtualTime, date: Date, stands: bool) {
         self.calendar.set(at, date, stands, Duration::default());
         self.is_set = true;
     }
 
     /// Returns the date at a virtual time, where `known` is an earlier date. In a log that never
     /// sets the date, virtual times are dates.
-    fn date(&self, at: VirtualTime, known: VirtualTime) -> VirtualTime {
+    fn date(&self, at: VirtualTime, known: Date) -> Date {
         match (self.is_set, self.will_be_set) {
             (true, _) => self.calendar.date(at),
             (false, true) => known,
-            (false, false) => at,
+            (false, false) => Date(at.0),
         }
     }
 }

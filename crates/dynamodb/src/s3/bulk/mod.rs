@@ -27,7 +27,7 @@ use super::{Compression, Repeatable, S3Tasks, Task, Trouble};
 use crate::dates::unix_ms;
 use crate::schema::changeable;
 use crate::uuid::id;
-use ringscope_engine::base::{ClientId, VirtualTime};
+use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{TableName, TableSchema};
 use ringscope_engine::sim::{Alteration, Command, World};
 use serde::{Deserialize, Serialize};
@@ -87,7 +87,7 @@ impl BulkOperation {
         format!("arn:aws:dynamodb:{REGION}:{ACCOUNT}:bulk-operation/{}", self.job.id)
     }
 
-    fn status(&self, now: VirtualTime) -> &'static str {
+    fn status(&self, now: Date) -> &'static str {
         match self.job.status(now) {
             "IN_PROGRESS" if self.is_cancelled => "CANCELLING",
             _ if self.is_cancelled => "CANCELLED",
@@ -111,7 +111,7 @@ impl BulkOperation {
     }
 
     /// Returns what a description has in a list as well.
-    fn facts(&self, now: VirtualTime) -> [(&'static str, Option<Output>); 4] {
+    fn facts(&self, now: Date) -> [(&'static str, Option<Output>); 4] {
         let [ended, ..] = self.job.outcome(now);
         [
             ("BulkOperationArn", Some(Output::text(self.arn()))),
@@ -121,7 +121,7 @@ impl BulkOperation {
         ]
     }
 
-    fn response(&self, now: VirtualTime) -> Output {
+    fn response(&self, now: Date) -> Output {
         let job = &self.job;
         let table = object([
             ("TableName", Some(Output::text(job.table.as_str()))),
@@ -247,11 +247,11 @@ impl S3Tasks {
         self.bulk.iter_mut().find(|it| it.arn() == arn).ok_or_else(|| bulk_not_found(arn))
     }
 
-    pub(super) fn describe_bulk(&mut self, input: Input<'_>, now: VirtualTime) -> Result<Output> {
+    pub(super) fn describe_bulk(&mut self, input: Input<'_>, now: Date) -> Result<Output> {
         Ok(self.named_bulk(input)?.response(now))
     }
 
-    pub(super) fn cancel_bulk(&mut self, input: Input<'_>, now: VirtualTime) -> Result<Output> {
+    pub(super) fn cancel_bulk(&mut self, input: Input<'_>, now: Date) -> Result<Output> {
         let operation = self.named_bulk(input)?;
         if operation.job.is_over(now) {
             let status = operation.status(now);
@@ -265,7 +265,7 @@ impl S3Tasks {
     }
 
     /// Lists bulk operations, the newest first.
-    pub(super) fn list_bulk(&self, input: Input<'_>, now: VirtualTime) -> Result<Output> {
+    pub(super) fn list_bulk(&self, input: Input<'_>, now: Date) -> Result<Output> {
         let all: Vec<_> = self.bulk.iter().rev().collect();
         let limit = input.integer("MaxResults");
         let (page, next) = page(&all, |it| &it.job, ("bulk", input.text("NextToken")), limit)?;
@@ -286,7 +286,7 @@ impl S3Tasks {
     }
 
     /// Notes the end of a bulk operation.
-    pub fn end_bulk(&mut self, task: &BulkTask, trouble: Option<Trouble>, now: VirtualTime) {
+    pub fn end_bulk(&mut self, task: &BulkTask, trouble: Option<Trouble>, now: Date) {
         let least = self.least;
         if let Some(operation) = self.bulk.iter_mut().find(|it| it.job.id == task.id) {
             let cancelled = operation.is_cancelled.then(cancellation);

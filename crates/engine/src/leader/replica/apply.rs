@@ -57,7 +57,7 @@ impl Replica {
             return Vec::new();
         }
         let mut before = None;
-        cx.host.by_time.add(key, version);
+        cx.effects.store(&cx.host.store, key, version);
         let outcome = cx.host.store.apply(key, version.clone(), |held, _| {
             before = held.map(Held::newest).cloned();
         });
@@ -77,6 +77,7 @@ impl Replica {
         if outcome != Applied::Stored {
             return Vec::new();
         }
+        self.memory.is_changed = true;
         let freed = before.as_ref().map_or(0, Version::item_size);
         self.applied.bytes = (self.applied.bytes + version.item_size()).saturating_sub(freed);
         if version.is_tombstone() {

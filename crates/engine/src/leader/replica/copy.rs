@@ -80,6 +80,7 @@ impl Replica {
 
     /// Takes its size and its tombstones from the store.
     pub(super) fn count_items(&mut self, cx: &Context<'_>) {
+        self.memory.is_changed = true;
         let (store, entry, since) = (&cx.host.store, self.applied.index, cx.now());
         self.applied.bytes = self.items(store).map(|(_, version)| version.item_size()).sum();
         let deleted = self.items(store).filter(|(_, version)| version.is_tombstone());
@@ -92,6 +93,5 @@ impl Replica {
         if let Some(range) = self.applied.range.take() {
             cx.host.store.remove_range(&self.table, range.before(), range.last);
         }
-        cx.host.by_time.forget(&self.table);
     }
 }

@@ -2,7 +2,8 @@
 //!
 //! Each replica of the table puts the updates of a committed write into its outbox. The leader sends
 //! them until the index has committed them, and then lets its followers forget them. Updates may arrive
-//! twice and in any order: the highest stamp wins.
+//! twice and in any order. The index's leader appends only those that are newer than its entries, so
+//! each replica can collect tombstones at its own time.
 
 use std::ops::Bound;
 
@@ -16,7 +17,7 @@ use crate::leader::message::{IndexUpdate, Message};
 use crate::node::Note;
 use crate::partition::{Content, PartitionId};
 use crate::ring::Token;
-use crate::storage::{ItemKey, Version};
+use crate::storage::{Held, ItemKey, Version};
 
 /// Limit on the updates that are sent again with one heartbeat.
 const RESENT: usize = 1_024;
@@ -58,9 +59,16 @@ impl Replica {
         self.applied.indexes.iter().any(|(known, _)| *known == index)
     }
 
-    /// Sends updates to the leaders of their partitions, if this replica leads.
+    /// Sends updates to the leaders of their partitions, if this replica leads. The update of a deposed
+    /// leader could arrive after the tombstone of its entry was collected.
     pub(super) fn send_index_updates(&self, keys: &[ItemKey], again: bool, cx: &mut Context<'_>) {
-        let Role::Leader(_) = self.memory.role else { return };
+        let is_deposed = || cx.directory.get(self.id).is_some_and(|it| it.term > self.term);
+        if !self.leads()
+            || keys.is_empty()
+            || is_deposed() && !mutated(Mutation::DeposedLeaderUpdatesIndex)
+        {
+            return;
+        }
         let mut batches: SortedMap<(PartitionId, NodeId), Vec<_>> = SortedMap::default();
         for key in keys {
             if let Some((to, update)) = cx.directory.of_item(key).zip(self.applied.outbox.get(key))
@@ -76,15 +84,14 @@ impl Replica {
         }
     }
 
-    /// Sends overdue updates again. This needs the lease: the update of a deposed leader could arrive
-    /// after the tombstone of its entry was collected.
+    /// Sends overdue updates again.
     pub(super) fn resend_index_updates(&mut self, cx: &mut Context<'_>) {
-        let (has_lease, outbox) = (self.has_lease(cx), &self.applied.outbox);
+        let outbox = &self.applied.outbox;
         let oldest = outbox.values().map(|update| update.entry.saturating_sub(1)).min();
         self.memory.indexed = oldest.unwrap_or(self.applied.index);
         cx.effects.examined += outbox.len() as u64;
         let Role::Leader(leader) = &mut self.memory.role else { return };
-        if !has_lease || !leader.is_serving {
+        if !leader.is_serving {
             return;
         }
         let after = leader.resent.take().map_or(Bound::Unbounded, Bound::Excluded);
@@ -104,12 +111,17 @@ impl Replica {
     ) {
         self.mark_used(cx);
         entries.retain(|(key, _)| self.takes_writes(key.position));
-        if let (Role::Leader(leader), false) = (&mut self.memory.role, entries.is_empty()) {
-            let stamps =
-                entries.iter().map(|(key, version)| (key.clone(), version.stamp)).collect();
-            leader.wait_for(self.log.last().index + 1, OnCommit::ConfirmIndex(sender, stamps));
-            self.propose(Content::IndexEntries(entries), cx);
-        }
+        let (Role::Leader(leader), false) = (&mut self.memory.role, entries.is_empty()) else {
+            return;
+        };
+        let stamps = entries.iter().map(|(key, version)| (key.clone(), version.stamp)).collect();
+        entries.retain(|(key, version)| {
+            let appended = leader.uncommitted.get(key).map(|(_, it)| it.stamp);
+            appended.or(cx.host.store.get(key).map(Held::stamp)) < Some(version.stamp)
+                || mutated(Mutation::LateIndexUpdateLogged)
+        });
+        leader.wait_for(self.log.last().index + 1, OnCommit::ConfirmIndex(sender, stamps));
+        self.propose(Content::IndexEntries(entries), cx);
     }
 
     pub fn on_index_ack(&mut self, done: &[(ItemKey, Stamp)], cx: &mut Context<'_>) {

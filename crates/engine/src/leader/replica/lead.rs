@@ -22,7 +22,7 @@ impl Replica {
     pub(super) fn propose(&mut self, content: Content, cx: &mut Context<'_>) {
         let Role::Leader(leader) = &mut self.memory.role else { return };
         let (after, request) = (self.log.last(), content.request());
-        if content.versions().is_empty() {
+        if content.versions().is_empty() && !matches!(content, Content::IndexEntries(_)) {
             leader.reshaped_at = after.index + 1;
         }
         for (key, version) in content.versions() {

@@ -12,19 +12,22 @@
 
 use super::state::{Leader, Replica, Role};
 use crate::base::{Duration, Mutation, VirtualTime, mutated};
-use crate::leader::context::Context;
+use crate::leader::context::{Context, Host};
 use crate::leader::message::Lease;
-use crate::node::Modes;
 use crate::partition::News;
 
 const MILLION: u64 = 1_000_000;
 
 impl Leader {
     /// Returns the end of its lease, by its own clock.
-    pub fn lease_end(&self, modes: &Modes) -> VirtualTime {
-        // The setting may have changed since a lease was granted.
-        let longest = modes.lease.span();
-        self.reached(|replica| replica.lease.since + replica.lease.length.min(longest))
+    pub fn lease_end(&self, host: &Host) -> VirtualTime {
+        // A follower that restarts assumes that it has granted a lease of the present length.
+        let counts = |lease: &Lease| {
+            lease.since >= host.leases_since || mutated(Mutation::LeaseOutlivesSetting)
+        };
+        self.reached(|it| {
+            if counts(&it.lease) { it.lease.since + it.lease.length } else { VirtualTime::ZERO }
+        })
     }
 }
 
@@ -35,7 +38,7 @@ impl Replica {
             return false;
         };
         !modes.lease.is_on()
-            || cx.time.steady < leader.lease_end(modes)
+            || cx.time.steady < leader.lease_end(cx.host)
             || mutated(Mutation::LeaseNeverEnds)
     }
 

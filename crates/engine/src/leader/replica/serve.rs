@@ -81,7 +81,12 @@ impl Replica {
             return cx.reply(call, Outcome::Part(part, last));
         }
         let (request, key, replica) = (call.id.request, &call.request.key, self.seat.node);
-        let found = cx.host.store.get(key).map(Held::newest);
+        let appended = mutated(Mutation::UncommittedRead)
+            .then(|| self.log.get(self.log.last().index))
+            .flatten();
+        let appended =
+            appended.and_then(|it| it.content.versions().iter().find(|(of, _)| of == key));
+        let found = appended.map(|it| &it.1).or_else(|| cx.host.store.get(key).map(Held::newest));
         let item = found.and_then(|it| it.item.clone()).filter(|it| !cx.reader().hides(key, it));
         let (stamp, have, needed) = (found.map(|version| version.stamp), 1, 1);
         cx.effects.note(|| Note::Coordinates { request, owners: vec![replica], needed });
@@ -190,7 +195,7 @@ impl Replica {
     }
 }
 
-/// Whether no earlier write may appear after this read, even one that has timed out. Streams, backups
+/// Whether no earlier write may appear after this read, even one that has timed out. Exports, backups
 /// and the recovery of transactions rely on that.
 fn is_final(call: &Call) -> bool {
     let reads_past = call.page.iter().any(|ask| ask.page.freshness.reaches_back_to().is_some());

@@ -7,8 +7,9 @@ use serde::{Deserialize, Serialize};
 use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::data::TableName;
+use crate::leader::context::Host;
 use crate::leader::message::{Append, Call, IndexUpdate, Lease};
-use crate::node::{Answer, Modes, Reading};
+use crate::node::{Answer, Reading};
 use crate::partition::{
     Content, Entry, KeyRange, Log, PartitionId, ReplicaRole, ReplicaStatus, Seat,
 };
@@ -72,6 +73,8 @@ pub(super) struct Memory {
     pub granted_until: VirtualTime,
     /// The last item that was checked for expiry.
     pub swept: Option<ItemKey>,
+    /// Whether an item has changed since its node last asked.
+    pub is_changed: bool,
     /// The partitions that this step has split off.
     #[serde(skip)]
     pub children: Vec<Replica>,
@@ -197,7 +200,7 @@ impl Replica {
         named.last().unwrap_or(&self.applied.voters)
     }
 
-    pub fn status(&self, time: Reading, modes: &Modes) -> ReplicaStatus<'_> {
+    pub fn status(&self, time: Reading, host: &Host) -> ReplicaStatus<'_> {
         let (role, leader) = match &self.memory.role {
             Role::Follower | Role::Asking(_) => (ReplicaRole::Follower, None),
             Role::Candidate { .. } => (ReplicaRole::Candidate, None),
@@ -222,7 +225,7 @@ impl Replica {
             committed: self.applied.index,
             bytes: self.applied.bytes,
             is_asleep: self.memory.tick.is_none(),
-            lease: rest(leader.map(|it| it.lease_end(modes))),
+            lease: rest(leader.map(|it| it.lease_end(host))),
             old_lease: rest(leader.map(|it| it.old_lease_ends)),
             held: leader.iter().flat_map(|it| &it.held).map(|call| call.id.request).collect(),
             index_updates,

@@ -3,9 +3,9 @@
 use std::ops::Bound;
 
 use super::state::{Replica, Role, Tombstone};
-use crate::base::Duration;
+use crate::base::{Date, Duration};
 use crate::data::Expiry;
-use crate::expiry::{is_expired, just_above};
+use crate::expiry::{expires_at, is_expired, just_above};
 use crate::leader::context::Context;
 use crate::node::{NodeSettings, Note};
 use crate::partition::Content;
@@ -26,12 +26,21 @@ impl Replica {
         settings.tables.get(&self.table)?.expiry.as_ref()
     }
 
-    pub fn tend(&mut self, cx: &mut Context<'_>) {
+    /// Returns whether items have changed since the last call.
+    pub fn take_is_changed(&mut self) -> bool {
+        std::mem::take(&mut self.memory.is_changed)
+    }
+
+    /// Returns the date before which no item expires, unless one changes.
+    pub fn tend(&mut self, cx: &mut Context<'_>) -> Date {
         self.collect_tombstones(cx);
         // A sleeping follower looks too, because its leader may be down.
-        if self.leads() || self.memory.tick.is_none() {
-            self.sweep(cx);
+        if !self.leads() && self.memory.tick.is_some() {
+            return Date::ZERO;
         }
+        let (expired, next) = self.next_expired(cx);
+        self.sweep(expired, cx);
+        next
     }
 
     /// Collects tombstones that all replicas have. A snapshot merges the items of all nodes, and would
@@ -48,8 +57,7 @@ impl Replica {
         }
     }
 
-    fn sweep(&mut self, cx: &mut Context<'_>) {
-        let mut expired = self.next_expired(cx);
+    fn sweep(&mut self, mut expired: Vec<(ItemKey, Version)>, cx: &mut Context<'_>) {
         if expired.is_empty() {
             return;
         }
@@ -64,10 +72,12 @@ impl Replica {
     }
 
     /// Returns tombstones for the expired items of the next batch. [`crate::expiry`] explains their stamps.
-    fn next_expired(&mut self, cx: &mut Context<'_>) -> Vec<(ItemKey, Version)> {
+    /// If the batch has all items, also returns the date at which the first one expires.
+    fn next_expired(&mut self, cx: &mut Context<'_>) -> (Vec<(ItemKey, Version)>, Date) {
         let Some((expiry, range)) = self.expiry(cx.settings).zip(self.range()) else {
-            return Vec::new();
+            return Default::default();
         };
+        let is_first = self.memory.swept.is_none();
         let first = || Bound::Included(ItemKey::first_at(range.first));
         let from = self.memory.swept.take().map_or_else(first, Bound::Excluded);
         let rest = cx.host.store.between(&self.table, from, Bound::Unbounded);
@@ -75,11 +85,17 @@ impl Replica {
             rest.take_while(|it| range.contains(it.0.position)).take(BATCH).collect();
         self.memory.swept = batch.get(BATCH - 1).map(|(key, _)| (*key).clone());
         cx.effects.examined += batch.len() as u64;
+        let dates =
+            batch.iter().filter_map(|(_, held)| expires_at(expiry, held.newest().item.as_ref()?));
+        let is_all = is_first && self.memory.swept.is_none();
+        let next = if is_all { dates.min().unwrap_or(Date(u64::MAX)) } else { Date::ZERO };
         let is_due = |version: &Version| {
             version.lock().is_none()
                 && version.item.as_ref().is_some_and(|item| is_expired(expiry, item, cx.time.date))
         };
         let expired = batch.into_iter().filter(|(_, held)| is_due(held.newest()));
-        expired.map(|(key, it)| (key.clone(), Version::new(just_above(it.stamp()), None))).collect()
+        let tombstones =
+            expired.map(|(key, it)| (key.clone(), Version::new(just_above(it.stamp()), None)));
+        (tombstones.collect(), next)
     }
 }

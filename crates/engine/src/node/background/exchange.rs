@@ -152,12 +152,15 @@ impl Node {
         Sync::Leaves { exchange, trees, whole, floor }
     }
 
-    /// Adds this node's promises about items that both own, if there are any.
+    /// Adds this node's promises about items that both own, and their past, if there are any.
     fn with_promises(&self, peer: NodeId, leaves: Sync) -> Sync {
         let promises = self.store.promises_shared_with(&self.lists, peer);
+        let past = Box::new(self.store.past_shared_with(&self.lists, peer));
         match leaves {
-            Sync::Leaves { exchange, trees, whole, floor } if !promises.is_empty() => {
-                Sync::Promises { exchange, trees, whole, floor, promises }
+            Sync::Leaves { exchange, trees, whole, floor }
+                if !promises.is_empty() || !past.since.is_empty() =>
+            {
+                Sync::Promises { exchange, trees, whole, floor, promises, past }
             }
             leaves => leaves,
         }

@@ -89,11 +89,15 @@ fn is_merged(range: u32, merged: &SortedMap<NodeId, bool>, lists: &PreferenceLis
     let topology = lists.topology();
     let owners = lists.of_range(range as usize).iter();
     let alive = owners.filter(|owner| !topology.is_replaced_as_dead(**owner)).count();
-    let intact = merged.values().filter(|intact| **intact).count();
-    if mutated(Mutation::RebuiltFromOne) && intact > 0 {
+    if mutated(Mutation::RebuiltFromOne) && merged.values().any(|intact| *intact) {
         return true;
     }
-    merged.len() >= alive - 1 || intact > lists.n().saturating_sub(w.into())
+    merged.len() >= alive - 1 || has_all_writes(merged, lists.n(), w)
+}
+
+/// Whether the intact ones of these owners together have every acknowledged write.
+fn has_all_writes(merged: &SortedMap<NodeId, bool>, n: usize, w: u8) -> bool {
+    merged.values().filter(|intact| **intact).count() > n.saturating_sub(w.into())
 }
 
 impl Node {
@@ -139,6 +143,10 @@ impl Node {
     fn end_rebuild_if_done(&mut self, effects: &mut Effects) {
         let Some(rebuild) = &self.state.background.rebuild else { return };
         if rebuild.unmerged(&self.lists, self.settings.w).next().is_none() {
+            let (n, w) = (self.lists.n(), self.settings.w);
+            if !rebuild.merged.values().all(|merged| has_all_writes(merged, n, w)) {
+                self.lose_past(effects);
+            }
             self.state.background.rebuild = None;
             effects.list.push(Effect::Rebuilt);
             effects.note(|| Note::Rebuilt);

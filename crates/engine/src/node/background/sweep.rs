@@ -12,10 +12,6 @@
 //! From then on this is a tombstone like any other. Read repair and anti-entropy spread it, indexes
 //! follow it, and in the end it is collected. [`crate::expiry`] explains its stamp.
 //!
-//! The first owner may have missed the item, or another one the tombstone, until anti-entropy finds
-//! that. A stream cannot wait so long. So in a table with a stream, each owner deletes its own copy of
-//! an item that is overdue.
-//!
 //! Caveats: until an item is swept, conditions and updates still see it, as in DynamoDB, even if
 //! reads hide it. An index without the TTL attribute cannot hide it, either.
 
@@ -24,21 +20,18 @@ use serde::{Deserialize, Serialize};
 use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::data::{Expiry, TableName};
-use crate::expiry::{expires_at, is_expired, just_above};
+use crate::expiry::{is_expired, just_above};
 use crate::node::replica::OnceDurable;
 use crate::node::{Answer, Cause, Effects, Node, Note, Tables};
 use crate::storage::{ItemKey, Record, Version};
 
 /// How often a batch of items is checked.
 pub(super) const INTERVAL: Duration = Duration::from_ms(1_000);
-/// How many items a batch has. It is large, because streams wait until expired items are swept.
+/// How many items a batch has.
 const BATCH: usize = 8_192;
 /// How many tombstones count as one item. They are passed over quickly, and a table whose items expire
 /// soon has many more of them.
 const TOMBSTONES_PER_ITEM: usize = 16;
-
-/// How long an expired item is left to its first owner, in a table with a stream.
-const GRACE: Duration = Duration::from_ms(2_000);
 
 /// The progress of the sweeper, which a crash loses.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -80,7 +73,6 @@ impl Node {
     pub(super) fn sweep(&mut self, effects: &mut Effects) {
         let after = self.state.optional_work.upkeep.as_ref().and_then(|it| it.sweeps.after.clone());
         let (mut last, mut room, mut expired) = (None, BATCH * TOMBSTONES_PER_ITEM, Vec::new());
-        let mut overdue = Vec::new();
         let expires = |table: &TableName| {
             self.settings.tables.get(table).is_some_and(|table| table.expiry.is_some())
         };
@@ -96,12 +88,8 @@ impl Node {
             let is_ours = || self.is_disk_intact() && self.is_first_trusted_owner(key);
             // A transaction relies on the items that it has locked not to change.
             let is_free = held.newest().lock().is_none();
-            if is_free && self.expiry_of(key).is_some_and(is_due) {
-                if is_ours() {
-                    expired.push((key.clone(), held.stamp()));
-                } else if self.holds_up_stream(key, held.newest()) {
-                    overdue.push((key.clone(), held.stamp()));
-                }
+            if is_free && self.expiry_of(key).is_some_and(is_due) && is_ours() {
+                expired.push((key.clone(), held.stamp()));
             }
             if room == 0 {
                 last = Some(key.clone());
@@ -109,48 +97,24 @@ impl Node {
             }
         }
         effects.examined += (BATCH - room / TOMBSTONES_PER_ITEM) as u64;
-        for (key, stamp) in expired {
-            let owners: Vec<NodeId> = self.lists.write_owners(key.position).collect();
-            self.sweep_away(key, stamp, &owners, effects);
-        }
-        for (key, stamp) in overdue {
-            self.sweep_away(key, stamp, &[], effects);
-        }
+        expired.into_iter().for_each(|(key, stamp)| self.sweep_away(key, stamp, effects));
         if let Some(upkeep) = &mut self.state.optional_work.upkeep {
             // After the last item, the sweep begins with the first one again.
             upkeep.sweeps.after = last;
         }
     }
 
-    /// Whether a version has been there and expired for longer than [`GRACE`], in a table with a
-    /// stream.
-    fn holds_up_stream(&self, key: &ItemKey, version: &Version) -> bool {
-        let (Some(schema), Some(item)) = (self.settings.tables.get(key.table()), &version.item)
-        else {
-            return false;
-        };
-        let written = VirtualTime(version.stamp.time.clock_us());
-        let expired = schema.expiry.as_ref().and_then(|expiry| expires_at(expiry, item));
-        schema.stream(self.time.date).is_some()
-            && expired.is_some_and(|expired| expired.max(written) + GRACE <= self.time.date)
-    }
-
-    /// Deletes an expired version: a tombstone just above its stamp is stored here, and goes to these
-    /// owners.
-    fn sweep_away(
-        &mut self,
-        key: ItemKey,
-        expired: Stamp,
-        owners: &[NodeId],
-        effects: &mut Effects,
-    ) {
+    /// Deletes an expired version: a tombstone just above its stamp is stored here, and goes to the
+    /// other owners.
+    fn sweep_away(&mut self, key: ItemKey, expired: Stamp, effects: &mut Effects) {
+        let owners: Vec<NodeId> = self.lists.write_owners(key.position).collect();
         let mut stamp = just_above(expired);
         if mutated(Mutation::SweptWithNewStamp) {
             stamp.time = stamp.time.max(self.time.clock);
         }
         effects.note(|| Note::Sweeps { key: key.clone(), expired, stamp });
         let version = Version { stamp, item: None, context: None, mark: None };
-        for &owner in owners {
+        for owner in owners {
             if owner != self.id {
                 let (key, version) = (key.clone(), version.clone());
                 let record = Record::Hint { owner, key, version };

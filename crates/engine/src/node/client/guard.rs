@@ -29,6 +29,9 @@ pub enum Condition {
     Absent,
     /// The newest version, which may be a tombstone, has this stamp.
     VersionIs(Stamp),
+    /// There is not even a tombstone. It is shown like `Absent`.
+    #[doc(hidden)]
+    NoVersion,
 }
 
 impl Guard {
@@ -47,6 +50,7 @@ impl Condition {
     pub fn holds_for(self, newest: Option<&Version>) -> bool {
         match self {
             Condition::Absent => newest.is_none_or(Version::is_tombstone),
+            Condition::NoVersion => newest.is_none(),
             Condition::VersionIs(stamp) => newest.is_some_and(|newest| newest.stamp == stamp),
         }
     }
@@ -66,7 +70,7 @@ impl fmt::Display for Guard {
 impl fmt::Display for Condition {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
-            Condition::Absent => f.write_str("absent"),
+            Condition::Absent | Condition::NoVersion => f.write_str("absent"),
             Condition::VersionIs(stamp) => stamp.fmt(f),
         }
     }

@@ -66,12 +66,13 @@ impl Action {
         before: Option<Arc<Item>>,
         written: &Version,
     ) -> Answer {
-        match self.returns_items() {
-            true => {
-                Answer::Changed { stamp, before, after: written.content_after_commit().clone() }
-            }
-            false => Answer::Written { stamp },
-        }
+        let after = match self {
+            _ if !self.returns_items() => return Answer::Written { stamp },
+            // The item may have the lock of another transaction.
+            Action::Write(Write::Unlock { .. }, _) => &written.item,
+            _ => written.content_after_commit(),
+        };
+        Answer::Changed { stamp, before, after: after.clone() }
     }
 
     /// Returns the stamp of the commit that this write follows. Its own stamp must be higher.

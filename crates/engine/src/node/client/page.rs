@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Error, Result, VirtualTime};
+use crate::base::{Date, Error, Result};
 use crate::causality::{HybridTime, Stamp};
 use crate::data::{AttributeValue, Item, Key, KeyAttribute, KeyValue, Number, TableName};
 use crate::node::{Freshness, SortRange};
@@ -273,13 +273,13 @@ impl fmt::Display for PageRequest {
             }
         }
         if let Some(at) = self.as_of() {
-            write!(f, " at={}", VirtualTime(at.clock_us()))?;
+            write!(f, " at={}", Date(at.clock_us()))?;
         }
         if let Freshness::Since(since) | Freshness::Between(since, _) = self.freshness {
-            write!(f, " since={}", VirtualTime(since.clock_us()))?;
+            write!(f, " since={}", Date(since.clock_us()))?;
         }
         if let Freshness::Between(_, until) = self.freshness {
-            write!(f, " until={}", VirtualTime(until.clock_us()))?;
+            write!(f, " until={}", Date(until.clock_us()))?;
         }
         match &self.after {
             Some(after) => write!(f, " after={}", after.in_table()),

@@ -22,6 +22,7 @@ use crate::base::{ClientId, NodeId, RequestId};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::Lineage;
 use crate::coordinator::PageResponse;
+use crate::data::TableName;
 use crate::membership::Heartbeat;
 use crate::node::{Answer, ClientRequest, PageAsk};
 use crate::ring::{Epoch, PreferenceLists};
@@ -192,13 +193,14 @@ pub enum Sync {
     /// well.
     Rebuild { exchange: u64, roots: Vec<u64> },
     /// Like `Leaves`, as the answer to `Rebuild`: with the sender's promises about items that both
-    /// own.
+    /// own, and their past.
     Promises {
         exchange: u64,
         trees: Vec<(u32, Vec<u64>)>,
         whole: bool,
         floor: HybridTime,
         promises: Vec<(ItemKey, Stamp)>,
+        past: Box<SharedPast>,
     },
     /// The index entries that the sender's items should have, each with its stamp.
     Entered { entries: Vec<(ItemKey, Stamp)> },
@@ -284,4 +286,15 @@ impl Body {
             _ => None,
         }
     }
+}
+
+/// The past of the items that a node shares with one that has lost its disk.
+#[doc(hidden)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct SharedPast {
+    /// The tables that keep old versions, each with the time from which on these are complete.
+    pub since: Vec<(TableName, HybridTime)>,
+    pub replaced: Vec<(ItemKey, Version)>,
+    /// The present versions, which may be replaced before the items are compared.
+    pub held: Vec<(ItemKey, Held)>,
 }

@@ -168,7 +168,10 @@ impl Sync {
         match self {
             Sync::Roots { roots, .. } | Sync::Rebuild { roots, .. } => 8 * roots.len() as u64,
             Sync::Leaves { trees, .. } => leaves_of(trees),
-            Sync::Promises { trees, promises, .. } => leaves_of(trees) + stamped(promises),
+            Sync::Promises { trees, promises, past, .. } => {
+                let replaced = past.replaced.iter().map(|(name, it)| key(name) + version(it));
+                leaves_of(trees) + stamped(promises) + replaced.sum::<u64>() + entries(&past.held)
+            }
             Sync::Entries { leaves, entries: all, .. } => 12 * leaves.len() as u64 + entries(all),
             Sync::Missing { entries: all, .. } => entries(all),
             Sync::MayCollect { tombstones, .. } | Sync::Collect { tombstones } => {

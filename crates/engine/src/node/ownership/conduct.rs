@@ -373,6 +373,7 @@ impl Node {
         let is_busy = !conduct.operator_requests.is_empty()
             || !topology.is_settled()
             || !topology.leaving.is_empty()
+            || topology.is_gone(self.id)
             || self.planned_step().is_some()
             || is_new && self.lists.members_and_leaving().iter().any(is_unaware);
         let at = self.time.now + self.settings.patience();
@@ -383,9 +384,13 @@ impl Node {
         }
     }
 
-    /// Ends this node once the topology in force no longer contains it.
+    /// Ends this node once the topology in force no longer contains it, and no client waits for it.
     fn leave_if_gone(&mut self, effects: &mut Effects) {
-        if self.lists.topology().is_gone(self.id) && !effects.list.contains(&Effect::Leave) {
+        let is_needed = self.deadlines.next().is_some() && !mutated(Mutation::LeavesWithRequests);
+        if self.lists.topology().is_gone(self.id)
+            && !is_needed
+            && !effects.list.contains(&Effect::Leave)
+        {
             effects.note(|| Note::Leaves);
             effects.list.push(Effect::Leave);
         }

@@ -27,7 +27,7 @@ use crate::causality::{HybridTime, Stamp};
 use crate::node::replica::{ChangeLogPart, OnceDurable};
 use crate::node::{Body, Cause, Effects, Node, Note, Stream};
 use crate::ring::{ChangeStage, Epoch, PreferenceLists, Swap, Token};
-use crate::storage::{Held, ItemKey, Record};
+use crate::storage::{ChangeLog, Held, ItemKey, Record};
 
 /// The most items that a part can have.
 const PART: usize = 32;
@@ -362,8 +362,10 @@ impl Node {
         if !promises.is_empty() {
             self.take_promises(peer, promises, effects);
         }
-        if let Some(past) = past {
-            self.take_past(past, effects);
+        if let Some((versions, mut since)) = past {
+            // An owner that has lost its disk counts only if there are too few others.
+            since.retain(|(_, since)| *since != ChangeLog::NEVER);
+            self.take_past((versions, since), effects);
         }
         for (key, held) in &entries {
             self.take_all(None, key, held, Cause::Stream, OnceDurable::Nothing, effects);

@@ -28,11 +28,16 @@ use super::PageAsk;
 use super::plan::Plan;
 use super::progress::{Gathered, Needed, Paging, Phase, cut};
 use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
-use crate::coordinator::{MergedItem, PageResponse, Seat, Tally, Vote, gather, gather_versions};
+use crate::causality::HybridTime;
+use crate::coordinator::{
+    MergedItem, PageResponse, Seat, Tally, Vote, gather, gather_all, gather_versions,
+};
 use crate::node::request::{Operation, VotingStage};
 use crate::node::{
-    Action, Address, Answer, Body, ClientRequest, Effects, Failure, Node, NodeSettings, Note,
+    Action, Address, Answer, Body, ClientRequest, Effects, Failure, Freshness, Node, NodeSettings,
+    Note,
 };
+use crate::storage::{ItemKey, Version};
 
 impl NodeSettings {
     /// Returns how many owners of a token range have to answer. `n`: the cluster's N.
@@ -96,8 +101,12 @@ impl Node {
         let client_request = Arc::clone(&paging.client_request);
         let (given_up, silent) = (paging.given_up.clone(), paging.silent.clone());
         let needed = self.settings.answers_needed(&client_request, lists.n());
+        // An eighth of the time is used up.
+        let left = self.operation(request).deadline.since(self.time.now);
+        let is_hurried =
+            left.0 < self.settings.timeout.0 / 8 * 7 && !mutated(Mutation::ScanNeverHurries);
         let Some(paging) = self.paging(request) else { return };
-        paging.ranges = paging.next_ranges(&lists, needed.answers);
+        paging.ranges = paging.next_ranges(&lists, needed.answers, is_hurried);
         let ranges = paging.ranges.clone();
         match self.plan_parts(&ranges, needed, &given_up, &silent) {
             Ok(plan) => self.ask_planned(request, plan, effects),
@@ -232,15 +241,11 @@ impl Node {
         let (parts, patience) = (std::mem::take(parts), *patience);
         let (page, room) = (Arc::clone(paging.page()), paging.room().0);
         let is_history = page.freshness.is_history();
-        let (mut found, mut end) = match is_history {
-            true => gather_versions(&parts),
-            false => gather(&parts, page.reverse),
+        let (mut found, mut end) = match page.freshness {
+            Freshness::Eventual | Freshness::Consistent => gather(&parts, page.reverse),
+            Freshness::AsOf(at) => self.gather_as_of(&parts, at),
+            Freshness::Since(_) | Freshness::Between(..) => gather_versions(&parts),
         };
-        // A replica that still has the swept version knows more than one that has only the
-        // tombstone.
-        if let Some(at) = page.as_of() {
-            self.undo_sweeps(&parts, &mut found, at);
-        }
         // First of all, so that nothing beyond the page is repaired or needs a round.
         cut(&mut found, &mut end, room, &page);
         self.end_patience(patience, request);
@@ -270,6 +275,21 @@ impl Node {
         for seat in &seats {
             self.ask_page(request, *seat, effects);
         }
+    }
+
+    /// Merges the versions of each item around a time, and keeps the one that was current then.
+    fn gather_as_of(
+        &self,
+        parts: &[(NodeId, PageResponse)],
+        at: HybridTime,
+    ) -> (Vec<MergedItem>, Option<ItemKey>) {
+        let (all, end) = gather_all(parts);
+        let current = |of_item: &[MergedItem]| {
+            let versions: Vec<&Version> = of_item.iter().map(|it| it.held.newest()).collect();
+            let version = self.reader().current_at(&of_item[0].key, versions, at)?;
+            of_item.iter().find(|it| it.held.stamp() == version.stamp).cloned()
+        };
+        (all.chunk_by(|one, next| one.key == next.key).filter_map(current).collect(), end)
     }
 
     /// Adds the merged parts to the page, and asks for more or answers the client.

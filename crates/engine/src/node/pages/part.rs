@@ -7,7 +7,7 @@
 //! An owner leaves out its hints, which are other owners' data. A node that is asked as a fallback
 //! includes them, as it does when a single item is read.
 
-use std::ops::{Bound, RangeBounds, RangeInclusive};
+use std::ops::{Bound, RangeBounds};
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -17,11 +17,9 @@ use crate::causality::HybridTime;
 use crate::coordinator::{PageResponse, ReplicaItem};
 use crate::data::{AttributeValue, Key, KeyValue};
 use crate::node::replica::OnceDurable;
-use crate::node::{
-    Address, Body, Cause, Effects, Freshness, Node, PageRequest, Reader, SortRange, Span,
-};
+use crate::node::{Address, Body, Cause, Effects, Node, PageRequest, Reader, SortRange, Span};
 use crate::ring::Token;
-use crate::storage::{Held, ItemKey};
+use crate::storage::{Held, ItemKey, Version};
 
 /// How many entries of a part do not count as items of the page: tombstones, and items that a local
 /// index lacks. A part ends there, or it could be huge where most items were deleted.
@@ -167,8 +165,8 @@ impl Reader<'_> {
             Span::Collection { partition, sort } => {
                 self.tell_collection(ask, partition, sort, &mut telling);
             }
-            Span::Segment { .. } => match ask.page.freshness.span() {
-                Some(span) => self.tell_history(ask, &span, &mut telling),
+            Span::Segment { .. } => match ask.page.freshness.reaches_back_to() {
+                Some(at) => self.tell_past(ask, at, &mut telling),
                 None => self.tell_ranges(ask, &mut telling),
             },
             Span::Nearest(search) => telling.part = self.nearest_part(ask, search),
@@ -222,18 +220,8 @@ impl Reader<'_> {
     }
 
     fn tell_ranges(&self, ask: &PageAsk, telling: &mut PartBuilder) {
-        for (first, last) in ask.ranges.iter().copied() {
-            // The past of a table comes from the change log.
-            let has_room = match ask.page.freshness {
-                Freshness::AsOf(at) => self.tell_past(ask, (before(first), last), at, telling),
-                _ => self.visit_range(ask, (first, last), &mut |key, held| {
-                    self.tell_one(ask, key, held, telling)
-                }),
-            };
-            if !has_room {
-                return;
-            }
-        }
+        let mut tell = |key: &ItemKey, held: &Held| self.tell_one(ask, key, held, telling);
+        ask.ranges.iter().all(|range| self.visit_range(ask, *range, &mut tell));
     }
 
     /// Visits the requested items of a token range in order, while `visit` returns true. False if it
@@ -262,36 +250,22 @@ impl Reader<'_> {
             .filter(|it| !it.store.hints().is_empty() && !it.lists.at(position).contains(&it.id))
     }
 
-    /// Adds the items of a token range as of a time. False if there was no room for all of them.
-    fn tell_past(
-        &self,
-        ask: &PageAsk,
-        (from, to): (Token, Token),
-        at: HybridTime,
-        telling: &mut PartBuilder,
-    ) -> bool {
+    /// Adds the versions that the coordinator needs for a page about the past, until there is no room.
+    fn tell_past(&self, ask: &PageAsk, at: HybridTime, telling: &mut PartBuilder) {
         let is_new = |key: &&ItemKey| ask.after.as_ref().is_none_or(|after| *key > after);
-        let mut names = self.store.names_of(&ask.page.source, from, to).filter(is_new);
-        names.all(|key| {
-            let held = self.version_as_of(key, at);
-            held.is_none_or(|held| self.tell_one(ask, key, &held, telling))
-        })
-    }
-
-    /// Adds everything that happened in a span, until there is no room.
-    fn tell_history(
-        &self,
-        ask: &PageAsk,
-        span: &RangeInclusive<HybridTime>,
-        telling: &mut PartBuilder,
-    ) {
-        let is_asked = |key: &ItemKey| {
-            let range = ask.ranges.partition_point(|(_, last)| *last < key.position);
-            ask.ranges.get(range).is_some_and(|(first, _)| *first <= key.position)
-                && ask.after.as_ref().is_none_or(|after| key > after)
+        let names = |(first, last): &(Token, Token)| {
+            self.store.names_of(&ask.page.source, before(*first), *last)
         };
-        for key in &self.keys_changed_in(&ask.page.source, span, &is_asked) {
-            let history = self.history_of(key, span);
+        for key in ask.ranges.iter().flat_map(names).filter(is_new) {
+            let history: Vec<&Version> = match (ask.page.freshness.span(), self.node) {
+                (Some(span), _) => self.history_of(key, &span),
+                (None, Some(_)) => self.versions_around(key, &(at..=at)),
+                // A leader's part is merged with no other one.
+                (None, None) => self
+                    .current_at(key, self.versions_around(key, &(at..=at)), at)
+                    .into_iter()
+                    .collect(),
+            };
             // The next part begins after the last item of this one. So the versions of one item
             // must all be in the same part, even if it gets too large.
             if !history.is_empty() && !ask.has_room(telling) {

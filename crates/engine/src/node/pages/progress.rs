@@ -3,7 +3,8 @@
 //! ```text
 //!   query   one collection, whose items have the same owners
 //!   scan    an arc of the ring:  ├─ range ─┼─ range ─┼── range ──┼─ …  one batch after the other,
-//!                                 1 range, then 2, then 4, …          each of several token ranges
+//!                                 1 range, then 2, then 4, …          each of several token ranges;
+//!                                                                     on a slow network, soon all
 //!   search  all token ranges at once, because a part has only the nearest items of its replica
 //! ```
 //!
@@ -163,13 +164,19 @@ impl Paging {
     }
 
     /// Returns the token ranges to ask for next. `room`: how many replicas each of them needs.
-    pub fn next_ranges(&self, lists: &PreferenceLists, room: usize) -> Vec<(Token, Token)> {
+    /// `is_hurried`: there may be no time for many more round trips.
+    pub fn next_ranges(
+        &self,
+        lists: &PreferenceLists,
+        room: usize,
+        is_hurried: bool,
+    ) -> Vec<(Token, Token)> {
         let Some(next) = self.next else { return Vec::new() };
         let Some((_, end)) = self.page().arc() else { return vec![(next, next)] };
         let (vnodes, mut first, mut ranges) = (lists.ring().vnodes(), next, Vec::new());
         // As many ranges as may be asked for at once, but at least one.
         let most = self.width.min(MOST_ASKED / room.max(1)).max(1);
-        while ranges.len() < most || self.page().search().is_some() {
+        while ranges.len() < most || is_hurried || self.page().search().is_some() {
             // The positions after the last token belong to the range of the first one.
             let token = vnodes[lists.ring().successor(first)].token;
             let last = if token < first { Token(u128::MAX) } else { token }.min(end);

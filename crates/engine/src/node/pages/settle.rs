@@ -7,7 +7,7 @@
 
 use std::sync::Arc;
 
-use super::progress::{Gathered, Paging, Phase};
+use super::progress::{Entry, Gathered, Paging, Phase};
 use crate::base::{NodeId, RequestId};
 use crate::coordinator::MergedItem;
 use crate::node::request::{Operation, VotingStage};
@@ -135,6 +135,11 @@ impl Node {
         // The operation is about the page again.
         operation.client_request = Arc::clone(&paging.client_request);
         let mut gathered = paging.take_gathered();
+        // The page can end before the first item that is still undecided.
+        if let Answer::Failed(_) = answer {
+            let is_decided = |(key, _): &Entry| !gathered.undecided.contains(key);
+            paging.put(gathered.entries.iter().take_while(|it| is_decided(it)).cloned().collect());
+        }
         operation.stage = VotingStage::Paging(paging);
         match answer {
             Answer::Read { item, stamp } => {

@@ -3,7 +3,7 @@
 //!
 //! ```text
 //!   switched on ──▶ "keeps, since s" goes to the log; whatever is replaced after it is remembered
-//!   disk lost   ──▶ "keeps, since never"              rebuilt ──▶ "keeps, since now"
+//!   disk lost   ──▶ "keeps, since never" ──▶ the change logs of its peers, and their latest s
 //! ```
 //!
 //! The time s is not before the newest stamp that the node held of the table, because the version
@@ -11,18 +11,19 @@
 //! This is also true for a node that started later, or was down: it has replaced nothing before it
 //! knew of the change log.
 //!
-//! A node that lost its disk knows nothing from before it was rebuilt. Other owners have to answer
-//! for that time. See [`crate::backup`].
+//! If too many disks were lost at once, a change log is complete only from its rebuild on. See
+//! [`crate::backup`].
 
 use super::ReplicaStore;
 use super::log::OnceDurable;
 use crate::backup::window;
 use crate::base::{Mutation, NodeId, mutated};
 use crate::causality::HybridTime;
-use crate::coordinator::{MergedItem, PageResponse};
 use crate::data::TableName;
+use crate::node::message::SharedPast;
 use crate::node::{Cause, ClientRequest, Effects, Node, NodeSettings, PageAsk};
-use crate::storage::{ChangeLog, Held, ItemKey, Record, Version};
+use crate::ring::PreferenceLists;
+use crate::storage::{ChangeLog, ItemKey, Record, Version};
 
 /// The change log that comes with a part of a stream: replaced versions, and the time from which on
 /// each table's are complete.
@@ -48,6 +49,23 @@ impl ReplicaStore {
             .flat_map(|key| changes.of(key).iter().map(|version| (key.clone(), version.clone())));
         (!since.is_empty() && !mutated(Mutation::PastNotStreamed))
             .then(|| (versions.collect(), since))
+    }
+
+    /// Returns the past of the items that `peer` owns as well, for a peer that is rebuilding.
+    pub fn past_shared_with(&self, lists: &PreferenceLists, peer: NodeId) -> SharedPast {
+        let is_shared = |key: &ItemKey| lists.at(key.position).contains(&peer);
+        let mut past = SharedPast::default();
+        if mutated(Mutation::PastNotRebuilt) || mutated(Mutation::PastOfLostDisk) {
+            return past;
+        }
+        for (table, since) in self.changes().tables() {
+            past.since.push((table.clone(), since));
+            let replaced = self.changes().of_table(table).filter(|(key, _)| is_shared(key));
+            past.replaced.extend(replaced.map(|(key, version)| (key.clone(), version.clone())));
+            let held = self.of_table(table).filter(|(key, _)| is_shared(key));
+            past.held.extend(held.map(|(key, held)| (key.clone(), held.clone())));
+        }
+        past
     }
 }
 
@@ -87,7 +105,7 @@ impl Node {
         let is_whole = self.state.background.rebuild.is_none();
         let mut records = Vec::new();
         for schema in self.settings.schemas(only) {
-            let Some(recording) = schema.recording else { continue };
+            let Some(wanted) = schema.versions_since() else { continue };
             let known = self.kept_since(&schema.name);
             let was_lost = known == Some(ChangeLog::NEVER);
             // A change log that is complete goes on. One that was lost with the disk begins again
@@ -97,7 +115,7 @@ impl Node {
             }
             let begun = match was_lost {
                 true => self.time.clock,
-                false => HybridTime::of_clock(recording.since.0),
+                false => HybridTime::of_clock(wanted.0),
             };
             // Not before the newest version that is held, because what that one replaced is gone.
             let since = match is_whole || mutated(Mutation::PastOfLostDisk) {
@@ -107,7 +125,7 @@ impl Node {
             records.push(Record::Keeps { table: schema.name.clone(), since: Some(since) });
         }
         let is_wanted = |table: &TableName| {
-            self.settings.tables.get(table).is_some_and(|schema| schema.recording.is_some())
+            self.settings.tables.get(table).is_some_and(|schema| schema.versions_since().is_some())
         };
         let all = || self.store.changes().tables().map(|(table, _)| table).collect();
         for table in only.map_or_else(all, |table| vec![table]) {
@@ -141,27 +159,35 @@ impl Node {
         self.is_disk_intact() && ask.page.freshness.reaches_back_to().is_none_or(knows)
     }
 
-    /// Puts back versions that had not been swept yet at this time. A replica can tell only if it
-    /// still has them in its change log, so one may know of them where another does not.
-    pub(in crate::node) fn undo_sweeps(
-        &self,
-        parts: &[(NodeId, PageResponse)],
-        found: &mut [MergedItem],
-        at: HybridTime,
+    /// Stores the past of a peer during a rebuild. `is_whole`: whether the peer's disk is intact.
+    pub(in crate::node) fn rebuild_past(
+        &mut self,
+        past: SharedPast,
+        is_whole: bool,
+        effects: &mut Effects,
     ) {
-        for MergedItem { key, held, .. } in found {
-            let Some(tombstone) = held.tombstone().map(|tombstone| tombstone.stamp) else {
-                continue;
-            };
-            let reported = parts.iter().filter_map(|(_, part)| {
-                let place = part.entries.binary_search_by(|reported| reported.key.cmp(key)).ok()?;
-                Some(&part.entries[place].held)
-            });
-            let is_it = |it: &&Held| self.reader().has_outlived(key, it.newest(), tombstone, at);
-            if let Some(swept) = reported.into_iter().find(is_it) {
-                *held = swept.clone();
+        if self.is_disk_intact() {
+            return;
+        }
+        let SharedPast { since, replaced, held } = past;
+        for (key, held) in &held {
+            self.take_all(None, key, held, Cause::AntiEntropy, OnceDurable::Nothing, effects);
+        }
+        let since: Vec<_> = since.into_iter().filter(|_| is_whole).collect();
+        for (table, since) in &since {
+            if self.kept_since(table) == Some(ChangeLog::NEVER) {
+                let record = Record::Keeps { table: table.clone(), since: Some(*since) };
+                self.append(record, None, Cause::AntiEntropy, OnceDurable::Nothing, effects);
             }
         }
+        self.take_past((replaced, since), effects);
+    }
+
+    /// Declares all change logs incomplete, because too few peers had theirs.
+    pub(in crate::node) fn lose_past(&mut self, effects: &mut Effects) {
+        let tables = self.settings.tables.keys();
+        let since = tables.map(|table| (table.clone(), ChangeLog::NEVER)).collect();
+        self.take_past((Vec::new(), since), effects);
     }
 
     /// Stores an owner's change log. From now on this node's is not complete for longer than that

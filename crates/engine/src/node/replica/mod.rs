@@ -5,7 +5,7 @@
 //! | `store` | from a write's arrival to its acknowledgement |
 //! | `log` | log records that are not durable yet, and the actions that wait for them |
 //! | `trees` | the store, and the Merkle trees over it |
-//! | `changes` | the change log, for point-in-time recovery and streams |
+//! | `changes` | the change log, for point-in-time recovery and backups |
 //!
 //! An owner's votes in rounds of consensus are in [`super::rounds`].
 

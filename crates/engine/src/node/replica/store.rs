@@ -261,6 +261,7 @@ impl Node {
         // Both depend on the version that is about to be replaced.
         let updates = self.updates_of(key, &version);
         let metered = self.metered(key, &version);
+        effects.store(&self.store, key, &version);
         let (outcome, is_tombstone) = self.store.apply(&self.lists, key, version);
         self.meter_write(key, cause, metered);
         effects.note(|| Note::Applied { request, stamp, outcome, cause });

@@ -10,7 +10,6 @@ use crate::anti_entropy::{Difference, Forest, entry_hash};
 use crate::base::{Mutation, NodeId, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::TableName;
-use crate::node::ByTime;
 use crate::ring::PreferenceLists;
 use crate::storage::{Applied, Held, ItemKey, Record, Store, Version};
 
@@ -20,7 +19,6 @@ pub(in crate::node) struct ReplicaStore {
     store: Store,
     /// One tree for each token range that the node owns.
     forest: Forest,
-    by_time: ByTime,
 }
 
 impl Deref for ReplicaStore {
@@ -67,7 +65,7 @@ pub(crate) fn build_trees(own: NodeId, lists: &PreferenceLists, store: &Store) -
 impl ReplicaStore {
     pub fn new(own: NodeId, lists: &PreferenceLists, store: Store) -> Self {
         let forest = build_trees(own, lists, &store);
-        Self { store, forest, by_time: ByTime::default() }
+        Self { store, forest }
     }
 
     /// Computes the trees anew, because a new topology has other token ranges.
@@ -104,7 +102,6 @@ impl ReplicaStore {
         key: &ItemKey,
         version: Version,
     ) -> (Applied, bool) {
-        self.by_time.add(key, &version);
         let mut is_tombstone = false;
         let forest = &mut self.forest;
         let outcome = self.store.apply(key, version, |before, after| {
@@ -153,7 +150,6 @@ impl ReplicaStore {
 
     /// Drops a table with its indexes.
     pub fn forget(&mut self, lists: &PreferenceLists, table: &TableName) {
-        self.by_time.forget(table);
         for (key, held) in self.store.forget(table) {
             update_trees(&mut self.forest, lists, &key, Some(&held), None);
         }
@@ -162,17 +158,7 @@ impl ReplicaStore {
     /// Applies a log record without the trees. Only a node that ends may do this with records about
     /// its own items.
     pub fn replay(&mut self, record: &Record) {
-        match record {
-            Record::Past { key, version } => self.by_time.add(key, version),
-            Record::Keeps { table, .. } => self.by_time.forget(table),
-            Record::Trimmed(_) => self.by_time = ByTime::default(),
-            _ => {}
-        }
         self.store.replay(record);
-    }
-
-    pub fn by_time(&self) -> &ByTime {
-        &self.by_time
     }
 
     /// See [`Store::keep_hint`].

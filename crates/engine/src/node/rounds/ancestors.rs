@@ -1,4 +1,4 @@
-//! The versions that a proposal carries or withdraws, so that streams have each change once.
+//! The versions that a proposal carries or withdraws, so that an item's history has each change once.
 //!
 //! ```text
 //!   A   v1  v2           v2 timed out: only A has accepted it
@@ -40,8 +40,8 @@ impl Node {
         attempt: &Attempt,
         made_as: Option<Stamp>,
     ) -> RoundMark {
-        let records =
-            self.settings.tables.get(key.table()).is_some_and(|it| it.recording.is_some());
+        let schema = self.settings.tables.get(key.table());
+        let records = schema.is_some_and(|it| it.versions_since().is_some() || it.is_captured());
         if !records || mutated(Mutation::AncestorsForgotten) {
             return RoundMark::default();
         }

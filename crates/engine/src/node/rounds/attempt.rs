@@ -46,6 +46,8 @@ pub(in crate::node) struct Attempt {
     pub phase: Phase,
     /// The highest ballot that has preempted this attempt.
     pub preempted_by: Option<Stamp>,
+    /// When it ends at the latest, if it was preempted and depends on owners that are silent.
+    pub patience: Option<VirtualTime>,
     /// How many attempts have failed before.
     pub earlier: u8,
     /// Whether a write of its own was ever proposed.
@@ -161,7 +163,7 @@ impl Node {
         let (needed, owners) = (quorum.needed(), || self.owners(&client_request.key).to_vec());
         effects.note(|| Note::Coordinates { request, owners: owners(), needed });
         if !client_request.action.depends_on_found() {
-            effects.note(|| Note::TurnsToRound { request, replica: self.id });
+            effects.note(|| Note::TurnsToRound { request, replica: self.id, stamp: None });
         }
         let (epoch, fallbacks) = (self.lists.epoch(), Vec::new());
         let operation = Operation { reply_to, deadline, client_request, epoch, stage, fallbacks };
@@ -184,6 +186,7 @@ impl Node {
             reported: Vec::new(),
             phase: Phase::Preparing,
             preempted_by: None,
+            patience: None,
             earlier: 0,
             // The plain write, which came before the round, may have reached an owner.
             has_proposed: above.is_some(),
@@ -248,10 +251,11 @@ impl Node {
             return self.lose_vote(replica, request, Vote::Preempted, effects);
         }
         let key = client_request.key.clone();
-        effects.note(|| Note::TurnsToRound { request, replica });
+        let stamp = written.as_ref().map(|version| version.stamp);
+        effects.note(|| Note::TurnsToRound { request, replica, stamp });
         // The plain write may be on some replicas already. The round has to go above it, and to
         // find out whether it has taken effect.
-        let mut stage = self.first_attempt(&key, written.as_ref().map(|it| it.stamp), effects);
+        let mut stage = self.first_attempt(&key, stamp, effects);
         if let VotingStage::Round(attempt) = &mut stage {
             attempt.pending.extend(written.map(PendingWrite::plain));
         }

@@ -81,7 +81,7 @@ impl LastVotes {
         }
     }
 
-    /// Returns the lineage of the version that a round has found. `expires`: whether any table has
+    /// Returns the lineage of the version that a round has found. `expires`: whether its table has
     /// a TTL attribute.
     pub(super) fn lineage_of(&self, found: &Version, expires: bool) -> Lineage<Stamp> {
         if let Some(lineage) = found.lineage() {
@@ -175,7 +175,8 @@ impl Node {
         is_own: bool,
     ) -> Lineage<Stamp> {
         let found = attempt.proposal.found();
-        let lineage = found.map(|(_, found)| attempt.votes.lineage_of(found, self.expires));
+        let expires = self.expiry_of(key).is_some();
+        let lineage = found.map(|(_, found)| attempt.votes.lineage_of(found, expires));
         let is_over = |stamp: Stamp| {
             let asks = |it: &Operation| it.may_ask_about(stamp) && it.client_request.key == *key;
             // This attempt's own tally is not open between its two phases.

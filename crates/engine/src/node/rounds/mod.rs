@@ -7,7 +7,7 @@
 //! | `fate` | whether an earlier attempt has taken effect, so that no write does so twice |
 //! | `queue` | rounds of one coordinator about the same item: one after the other |
 //! | `acceptor` | the owners: promises and votes |
-//! | `ancestors` | the versions that a proposal carries, so that streams miss no change |
+//! | `ancestors` | the versions that a proposal carries, so that an item's history has no gap |
 
 mod acceptor;
 mod ancestors;

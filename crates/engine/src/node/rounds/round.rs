@@ -109,6 +109,7 @@ impl Node {
             attempt.proposal.promised(Some((version.stamp, version.clone())), None);
         }
         self.note_vote(request, owner, vote, stamp, effects);
+        self.limit_wait(request);
         if reached {
             match self.decide(request, effects) {
                 Decision::Again(version) => self.propose(request, version, None, effects),
@@ -143,7 +144,7 @@ impl Node {
         let is_careless =
             mutated(Mutation::PlainWriteAppliedAgain) && !client_request.action.depends_on_found();
         if let Some(found) = found.filter(|_| !is_careless) {
-            match attempt.fate_in(found, self.expires) {
+            match attempt.fate_in(found, self.expiry_of(&client_request.key).is_some()) {
                 // This request's version is still the newest one. It is proposed again, unchanged.
                 Fate::Newest(PendingWrite { made_as, before, .. }) => {
                     let write = OwnWrite { made_as: *made_as, before: before.clone() };
@@ -264,6 +265,7 @@ impl Node {
         let before = made.filter(|_| reached).and_then(|made| made.before.clone());
         let made = attempt.made.clone().filter(|_| reached);
         self.note_vote(request, owner, vote, Some(ballot), effects);
+        self.limit_wait(request);
         if reached {
             self.note_reached(request, Vec::new(), effects);
             let client_request = &self.operation(request).client_request;
@@ -301,6 +303,32 @@ impl Node {
         if attempt.proposal.ballot() == ballot && !is_waiting {
             attempt.preempted_by = attempt.preempted_by.max(Some(highest));
             self.lose_vote(owner, request, Vote::Preempted, effects);
+            self.limit_wait(request);
+        }
+    }
+
+    /// Begins or ends the short wait of an attempt that one owner has preempted, and another one has
+    /// voted for. The third may be paused, but the next attempt can do without it.
+    fn limit_wait(&mut self, request: RequestId) {
+        let Some(Operation { stage: VotingStage::Round(attempt), deadline, .. }) =
+            self.state.operations.get_mut(request)
+        else {
+            return;
+        };
+        let (tally, until) =
+            (&attempt.tally, self.time.now + Duration(self.settings.timeout.0 / 32));
+        let (have, asked) =
+            (usize::from(tally.quorum().have()), usize::from(tally.quorum().asked()));
+        let is_split =
+            attempt.preempted_by.is_some() && have > 0 && have + tally.waiting().len() < asked;
+        if !is_split || !tally.is_open() {
+            attempt.patience.take().into_iter().for_each(|at| self.deadlines.clear(at, request));
+        } else if attempt.patience.is_none()
+            && until < *deadline
+            && !mutated(Mutation::RoundAwaitsSilent)
+        {
+            attempt.patience = Some(until);
+            self.deadlines.set(until, request);
         }
     }
 
@@ -324,7 +352,9 @@ impl Node {
         let Some(highest) = preempted_by else {
             let failure = match is_time_up {
                 // Nothing was proposed, so nothing can have been written.
-                _ if is_write && !has_proposed => Failure::NotProposed(shortfall),
+                _ if is_write && (!has_proposed || mutated(Mutation::ProposalDenied)) => {
+                    Failure::NotProposed(shortfall)
+                }
                 true => Failure::TimedOut(shortfall),
                 false => Failure::QuorumImpossible(shortfall),
             };
@@ -363,7 +393,10 @@ impl Node {
         if now >= operation.deadline {
             return false;
         }
-        if may_begin && self.is_its_turn(request, effects) {
+        if attempt.patience.is_some_and(|until| until <= now) && attempt.tally.is_open() {
+            self.lose_round(request, attempt.tally.quorum().shortfall(), false, effects);
+            self.limit_wait(request);
+        } else if may_begin && self.is_its_turn(request, effects) {
             self.begin_attempt(request, effects);
         }
         true
@@ -382,6 +415,7 @@ impl Node {
         attempt.phase = Phase::Preparing;
         (attempt.votes, attempt.made) = (LastVotes::default(), None);
         attempt.preempted_by = None;
+        self.limit_wait(request);
         self.prepare(request, effects);
     }
 }

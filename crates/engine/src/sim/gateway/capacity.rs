@@ -12,7 +12,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::VirtualTime;
+use crate::base::Date;
 use crate::data::{HalfUnits, IndexSchema, Item, TableName, TableSchema, read_units, write_units};
 use crate::node::{Action, Answer, ClientRequest, Failure, Tables, Transacted};
 use crate::storage::ItemKey;
@@ -32,7 +32,7 @@ struct Bucket {
     /// Units per second.
     rate: u32,
     balance: i64,
-    filled: VirtualTime,
+    filled: Date,
 }
 
 /// A table, or one of its global indexes.
@@ -52,7 +52,7 @@ impl Accounts {
         &mut self,
         (key, is_write): (&ItemKey, bool),
         tables: &Tables,
-        now: VirtualTime,
+        now: Date,
     ) -> Option<Failure> {
         let source @ (schema, _) = source_of(key, tables)?;
         let mut is_empty =
@@ -71,7 +71,7 @@ impl Accounts {
         request: &ClientRequest,
         answer: Option<&Answer>,
         tables: &Tables,
-        now: VirtualTime,
+        now: Date,
     ) {
         let is_write = request.action.is_write();
         for (part, key) in request.keys().enumerate() {
@@ -91,7 +91,7 @@ impl Accounts {
         &mut self,
         (schema, index): Source<'_>,
         is_for_writes: bool,
-        now: VirtualTime,
+        now: Date,
     ) -> Option<&mut Bucket> {
         let rate = schema.units_per_second(index, is_for_writes)?;
         let rate = u32::try_from(rate.max(1)).unwrap_or(u32::MAX);

@@ -4,7 +4,7 @@
 //! not known before it is evaluated, and are not charged.
 
 use super::capacity::{cost, source_of};
-use crate::base::VirtualTime;
+use crate::base::Date;
 use crate::data::{IndexSchema, TableSchema};
 use crate::index::entry_key;
 use crate::node::{Action, Answer, ClientRequest, Failure, Tables};
@@ -56,7 +56,7 @@ pub(in crate::sim) fn lack(
     directory: &mut Directory,
     tables: &Tables,
     (action, key): (&Action, &ItemKey),
-    (write_units, date): (u16, VirtualTime),
+    (write_units, date): (u16, Date),
 ) -> Option<Failure> {
     uses(directory, tables, action, key).into_iter().find_map(|it| {
         let load = &mut directory.get_mut(it.partition)?.load;

@@ -18,7 +18,7 @@
 //! Must not depend on: the ring, messages between nodes.
 //!
 //! The cluster's own clients pass it unchanged: backups, the steps of a transaction, and replication
-//! between regions. So do reads of a table's past, such as those of a stream.
+//! between regions. So do reads of a table's past, such as those of an export.
 
 mod capacity;
 pub(super) mod key_ranges;

@@ -5,23 +5,27 @@ use std::sync::Arc;
 use super::Backups;
 use super::backup_requests::{heard, page, page_of, put};
 use crate::backup::{Content, Job, JobRequest, NextStep, Row, Task, restored};
-use crate::base::{Duration, NodeId, RequestId};
+use crate::base::{ClientId, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::HybridTime;
 use crate::data::{IndexSchema, TableName, TableSchema, VersionRetention};
-use crate::node::{Answer, Failure};
+use crate::node::{Action, Answer, ClientRequest, Failure};
 use crate::sim::world::ScheduledStep;
 use crate::sim::{ArchiveProgress, Archiving, EventKind, Source};
 
 /// Pause of a job before it tries again.
 const AGAIN: Duration = Duration::from_ms(1_000);
-/// Interval at which a restore checks the indexes of its new table.
+/// Interval at which a job checks earlier writes, or the indexes of its new table.
 const LOOK: Duration = Duration::from_ms(100);
+/// Request timeouts for which a job waits for earlier writes.
+const TIMEOUTS_FOR_WRITES: u64 = 8;
 
 impl Backups<'_> {
     /// Carries out a command to the archive. Returns the request that is answered later, if there
     /// is one.
     pub fn carry_out(&mut self, archiving: Archiving) -> Option<RequestId> {
         let (begun, date) = (self.port.now, self.port.date());
+        // While the date stands still, later writes have the same microsecond.
+        let time = self.port.calendar.time(begun);
         self.port.archive_mut().expire(date);
         match archiving {
             Archiving::BackUpDropped(table) => {
@@ -40,7 +44,7 @@ impl Backups<'_> {
                 let request = self.port.take_request_id();
                 let schema = self.port.tables.get(&table).expect("it was checked").clone();
                 let id = self.port.archive_mut().begin_backup(name, schema, date);
-                let at = self.port.newest_time(&table).max(HybridTime::end_of(date.0));
+                let at = self.port.newest_time(&table).max(time);
                 let what = (table.clone(), at);
                 let job = Job::reading((request, client), begun, Task::Backup(id), what);
                 self.port.archive_mut().begin_job(job);
@@ -60,7 +64,7 @@ impl Backups<'_> {
                 let into = schema.unwrap_or_else(|| Box::new(restored(source, name, date)));
                 match from {
                     Source::Instant(table, at) => {
-                        let (task, at) = (Task::Restore(into), HybridTime::end_of(at.0));
+                        let (task, at) = (Task::Restore(into), HybridTime::end_of(at.0).min(time));
                         let job = Job::reading((request, client), begun, task, (table, at));
                         self.port.archive_mut().begin_job(job);
                     }
@@ -83,19 +87,25 @@ impl Backups<'_> {
     fn keep_past(&mut self, table: &TableName) {
         let is_read = self.port.archive.jobs().iter().any(|job| job.reads() == Some(table));
         let Some(schema) = self.port.tables.get(table) else { return };
-        let recording = match (schema.recording, is_read) {
-            (None, true) => {
-                Some(VersionRetention { since: self.port.date(), ..VersionRetention::default() })
-            }
-            (Some(recording), false) if recording.needed(self.port.date()).is_none() => None,
-            _ => return,
-        };
+        let (date, kept) = (self.port.date(), schema.recording.unwrap_or_default());
+        let since = schema.versions_since().unwrap_or(date);
+        let recording = VersionRetention { since, is_backed_up: is_read, ..kept }.needed(date);
         let changed = TableSchema { recording, ..schema.clone() };
         self.port.set_table(changed);
     }
 
     /// Sends the next requests of a job, or checks whether it is complete.
     pub fn go_on(&mut self, request: RequestId) {
+        if let Some(begun) =
+            self.waits_since(request).filter(|_| !mutated(Mutation::BackupDoesNotWait))
+        {
+            return match self.port.now.since(begun).0
+                < TIMEOUTS_FOR_WRITES * self.port.config.timeout.0
+            {
+                true => self.port.schedule(self.port.now + LOOK, ScheduledStep::Continue(request)),
+                false => self.give_up(request, Failure::NoAnswer),
+            };
+        }
         loop {
             // The job must know the request's number before the response can arrive.
             let by = self.port.next_request;
@@ -119,6 +129,27 @@ impl Backups<'_> {
             job.asked(&ask, by);
             assert_eq!(self.port.send(next), by);
         }
+    }
+
+    /// Returns when a job began, if it would read a table while earlier writes of it are in progress.
+    /// Such a write may yet be refused, and a transaction may have changed only some of its items.
+    fn waits_since(&self, request: RequestId) -> Option<VirtualTime> {
+        let job = self.port.archive.jobs().iter().find(|job| job.request == request)?;
+        let (table, port) = (job.reads()?, &self.port);
+        let mut requests = port.clients.iter().flat_map(|client| client.waiting());
+        let is_earlier_write = |(id, other): (RequestId, &ClientRequest)| match other.action {
+            Action::Write(..) => id < request && other.key.table() == table,
+            // The coordinators have crashed, and it is unknown what they were doing.
+            Action::Page(_) => other.client == ClientId::TRANSACTIONS,
+            _ => false,
+        };
+        let waits = requests.any(is_earlier_write)
+            || port.queue.iter().any(|(_, step)| matches!(step, ScheduledStep::ScanLedger { .. }))
+            || port
+                .transactions
+                .iter()
+                .any(|it| it.request < request && it.is_committing_in(table));
+        waits.then_some(job.begun)
     }
 
     /// Handles the response to a request of the archive.
@@ -218,13 +249,9 @@ impl Backups<'_> {
     /// Whether an index equals what its table requires, on all owners that are up.
     fn is_index_there(&self, schema: &TableSchema, index: &IndexSchema) -> bool {
         let name = TableName::of_index(&schema.name, &index.name);
-        let is_filled = |node: &NodeId| {
-            let known = self.port.store(*node).and_then(|store| store.indexes().get(&name));
-            known.is_some_and(|(_, filled)| *filled) || !self.port.is_up(*node)
-        };
         let mut updates = self.port.index_updates().filter(|(_, _, key, _)| *key.table() == name);
         updates.all(|(_, owner, ..)| !self.port.is_up(owner))
-            && self.port.lists.members().iter().all(is_filled)
+            && !self.port.is_building(&schema.name, &index.name)
             && self.port.index_errors(schema, index).is_empty()
     }
 

@@ -1,10 +1,10 @@
-//! Archives the items and the stream of a table that is about to be dropped. They are copied from
-//! the stores of all nodes at once, because the next command deletes them.
+//! Archives the items and the stream of a table that is about to be dropped. The items are copied
+//! from the stores of all nodes at once, because the next command deletes them.
 
 use super::Backups;
 use crate::backup::{Backup, ClosedStream, Content, Row};
 use crate::data::TableName;
-use crate::storage::{ItemKey, Version, retain_history};
+use crate::storage::{ItemKey, Version};
 
 impl Backups<'_> {
     /// Backs up the newest items of a table.
@@ -22,12 +22,9 @@ impl Backups<'_> {
         let date = self.port.date();
         let schema = self.port.tables.get(table).expect("it was checked").clone();
         let Some(stream) = schema.stream(date) else { return };
-        let versions = self.port.versions_of(table).into_iter().flat_map(|(key, versions)| {
-            versions.into_values().map(move |version| (key.clone(), version))
-        });
-        let mut versions: Vec<(ItemKey, Version)> = versions.collect();
-        retain_history(&mut versions, |(key, version)| (key, version));
-        versions.iter_mut().for_each(|(_, version)| version.mark = None);
-        self.port.archive_mut().add_stream(ClosedStream::new(schema, stream, date, versions));
+        let mut log = self.port.changes_of(table).cloned().unwrap_or_default();
+        log.close(schema.open_shard(date));
+        let (end, changes) = (date.max(log.end().date), log.changes().cloned().collect());
+        self.port.archive_mut().add_stream(ClosedStream::of_changes(schema, stream, end, changes));
     }
 }

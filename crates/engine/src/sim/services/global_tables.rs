@@ -1,9 +1,12 @@
 //! The replication between regions as a client: it learns of the writes that end, and sends the
 //! requests of [`Replication`].
 
+use std::sync::Arc;
+
 use super::GlobalTables;
-use crate::base::{ClientId, RequestId};
-use crate::data::TableName;
+use crate::base::{ClientId, RequestId, VirtualTime};
+use crate::causality::HybridTime;
+use crate::data::{Item, TableName};
 use crate::global::{Consistency, Effect, GlobalTable, Regions, Replication, Wake};
 use crate::node::{Action, Answer, ClientRequest, MESSAGE_LIFETIME, Write};
 use crate::sim::EventKind;
@@ -65,7 +68,13 @@ impl GlobalTables<'_> {
     }
 
     /// Passes the end of a request on to replication, if it is about a global table.
-    pub fn on_response(&mut self, id: RequestId, request: &ClientRequest, answer: &Answer) {
+    pub fn on_response(
+        &mut self,
+        id: RequestId,
+        began: VirtualTime,
+        request: &ClientRequest,
+        answer: &Answer,
+    ) {
         let now = self.port.now;
         if request.client == ClientId::REPLICATION {
             let is_contended = self.is_being_written(&request.key);
@@ -78,7 +87,7 @@ impl GlobalTables<'_> {
         if global.replica(region).is_none() || self.port.table(request.key.table()).is_none() {
             return;
         }
-        let (key, time) = (request.key.in_region(None), self.port.calendar.time(now));
+        let (key, time) = (request.key.in_region(None), HybridTime::of_clock(began.0));
         let may_change = !matches!(write, Write::Keep | Write::Lock { .. } | Write::Confirm { .. });
         let has_changed = match (write, answer) {
             // A transaction also unlocks the items that it has only checked.
@@ -91,13 +100,32 @@ impl GlobalTables<'_> {
                 let over = MESSAGE_LIFETIME + MESSAGE_LIFETIME + MESSAGE_LIFETIME;
                 let recheck = ScheduledStep::Replicate(Wake::Recheck(key.clone(), region));
                 self.port.schedule(now + over + self.port.config.timeout, recheck);
-                self.change(|it| it.on_doubt(&key, region));
+                let failed = self.result_of(id, write).map(|item| (time, item));
+                self.change(|it| it.on_failed(&key, region, failed));
             }
             _ if may_change && has_changed => {
                 self.change(|it| it.on_write(&key, region, time, now));
             }
             _ => self.change(|it| it.on_no_write(&key, region)),
         }
+    }
+
+    /// Passes on the end of a request that has reached no node. A change may have waited for it.
+    pub fn on_refusal(&mut self, ClientRequest { key, .. }: &ClientRequest) {
+        let Some(global) = self.port.global_table(key.table()) else { return };
+        let region = key.table().region().unwrap_or(global.home());
+        if global.replica(region).is_some() {
+            self.change(|it| it.on_no_write(&key.in_region(None), region));
+        }
+    }
+
+    /// Returns the item after a write, if that does not depend on what the write finds.
+    fn result_of(&self, id: RequestId, write: &Write) -> Option<Option<Arc<Item>>> {
+        let Write::Unlock { committed: Some(_), .. } = write else {
+            return write.replaces_whole_item().then(|| write.item().cloned());
+        };
+        let (before, after) = self.port.transactions.iter().find_map(|job| job.item_of(id))?;
+        (before != after).then(|| after.clone())
     }
 
     /// Whether a client waits for a write of this item.

@@ -17,7 +17,7 @@ mod global_tables;
 mod transactions;
 
 use super::world::{Port, World};
-use crate::base::{ClientId, RequestId};
+use crate::base::{ClientId, RequestId, VirtualTime};
 use crate::node::{Action, Answer, ClientRequest};
 
 /// Defines a service as a view of the world, which has its state.
@@ -40,11 +40,11 @@ services!(Transactions, Backups, GlobalTables);
 /// Passes the end of any client's request to the services that need it.
 pub(super) fn on_response(
     world: &mut World,
-    id: RequestId,
+    (id, began): (RequestId, VirtualTime),
     request: &ClientRequest,
     answer: Answer,
 ) {
-    GlobalTables::of(world).on_response(id, request, &answer);
+    GlobalTables::of(world).on_response(id, began, request, &answer);
     match (request.client, &request.action) {
         (ClientId::ARCHIVE, _) => Backups::of(world).on_response(id, answer),
         (ClientId::TRANSACTIONS, Action::Page(page)) => {

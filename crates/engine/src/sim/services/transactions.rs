@@ -4,7 +4,7 @@
 use std::sync::Arc;
 
 use super::Transactions;
-use crate::base::{Duration, RequestId};
+use crate::base::{Date, Duration, Mutation, RequestId, mutated};
 use crate::node::{Answer, Span, Transaction};
 use crate::sim::Command;
 use crate::sim::EventKind;
@@ -40,9 +40,14 @@ impl Transactions<'_> {
             // No node gives up a request earlier, unless it knows that the request will not be
             // carried out.
             let until = now + self.port.config.timeout;
+            let date = if mutated(Mutation::TokenExpiresByVirtualTime) {
+                Date(now.0)
+            } else {
+                self.port.date()
+            };
             let job = self.port.transactions_mut().iter_mut().find(|job| job.request == request);
             // The job must know the request's number before the response can arrive.
-            let Some(next) = job.and_then(|job| job.next_request(by, now, until)) else { return };
+            let Some(next) = job.and_then(|job| job.next_request(by, date, until)) else { return };
             assert_eq!(self.port.send(next), by);
         }
     }
@@ -53,8 +58,12 @@ impl Transactions<'_> {
         let Some(at) = self.port.transactions.iter().position(|job| job.waits_for(by)) else {
             return;
         };
+        let is_awaited = self.port.awaits(self.port.transactions[at].request);
         let job = &mut self.port.transactions_mut()[at];
         let (request, next) = (job.request, job.on_response(by, answer));
+        if !is_awaited {
+            job.end_before_locks();
+        }
         let answer = job.take_answer();
         if next == Next::Over {
             self.port.transactions_mut().remove(at);

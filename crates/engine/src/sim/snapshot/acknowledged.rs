@@ -12,7 +12,7 @@ use std::collections::BTreeMap;
 use super::data::Data;
 use super::values::{read_key, read_version, write_key, write_version};
 use super::{Contents, damaged, fresh};
-use crate::base::{Result, VirtualTime, heap_sort};
+use crate::base::{Date, Result, heap_sort};
 use crate::causality::Stamp;
 use crate::data::{Resolution, TableName};
 use crate::node::Answer;
@@ -91,10 +91,11 @@ impl World {
     ///
     /// # Errors
     /// If the writes do not fit the tables.
-    pub fn amended(&self, now: VirtualTime, writes: Vec<Acknowledged>) -> Result<World> {
+    pub fn amended(&self, now: Date, writes: Vec<Acknowledged>) -> Result<World> {
         let (body, _) = self.body();
         let amended = Contents::read(&body).and_then(|contents| {
             let Contents { mut data, digest, .. } = contents;
+            data.streams.come_to_rest(data.now);
             data.now = data.now.max(now);
             data.amend(writes);
             Some(World::begin_anew(fresh::parts(data)?, digest))
@@ -104,7 +105,7 @@ impl World {
 }
 
 impl Data {
-    fn amend(&mut self, writes: Vec<Acknowledged>) {
+    fn amend(&mut self, mut writes: Vec<Acknowledged>) {
         let is_ledger = |(key, _): &Acknowledged| *key.table() == ledger::name();
         let place = self.tables.binary_search_by(|(_, table)| table.name.cmp(&ledger::name()));
         if let Err(place) = place
@@ -112,6 +113,12 @@ impl Data {
         {
             // The first transaction creates the ledger, without a command.
             self.tables.insert(place, (true, ledger::schema()));
+        }
+        heap_sort(&mut writes, |(_, one), (_, other)| one.stamp.cmp(&other.stamp));
+        for write @ (key, _) in &writes {
+            if let Ok(at) = self.tables.binary_search_by(|(_, table)| table.name.cmp(key.table())) {
+                self.streams.note_write(&self.tables[at].1, write, &self.versions);
+            }
         }
         let mut written: BTreeMap<ItemKey, Vec<Version>> = BTreeMap::new();
         for (key, version) in writes {

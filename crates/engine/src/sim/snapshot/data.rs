@@ -7,10 +7,10 @@ use super::format::Format;
 use super::global::{self, GlobalData};
 use super::pool::empty_stamp;
 use super::settings::{read_settings, settings};
-use super::state::readable_streams;
+use super::streams::{self, StreamData};
 use super::values::{read_key, read_version, write_key, write_version};
-use crate::backup::{Archive, Backup, BackupId, ClosedStream, Content, Row};
-use crate::base::{Incarnation, NodeId, VirtualTime};
+use crate::backup::{Archive, Backup, BackupId, Content, Row};
+use crate::base::{Date, Incarnation, NodeId};
 use crate::causality::HybridTime;
 use crate::data::{Key, TableName, TableSchema};
 use crate::global::Replication;
@@ -28,7 +28,7 @@ pub(super) struct Data {
     pub config: ClusterConfig,
     /// The present network, and the present number of vnodes of a node with weight 1.
     pub in_force: (NetworkPreset, u16),
-    pub now: VirtualTime,
+    pub now: Date,
     pub nodes: Vec<Seat>,
     /// Tombstones up to this time may have been collected.
     pub floor: HybridTime,
@@ -38,7 +38,7 @@ pub(super) struct Data {
     pub versions: Vec<(ItemKey, Version)>,
     pub begun: u32,
     pub backups: Vec<Backup>,
-    pub streams: Vec<ClosedStream>,
+    pub streams: StreamData,
     pub global: GlobalData,
 }
 
@@ -82,30 +82,8 @@ pub(super) fn write(
         w.flag(backup.content.is_some());
         w.ascending(rows);
     }
-    let streams = readable_streams(world);
-    w.count(streams.len());
-    streams.into_iter().for_each(|closed| write_stream(closed, w));
+    streams::write(world, versions, w);
     global::write(world.replication().unwrap_or(&Replication::default()), w);
-}
-
-fn write_stream(closed: &ClosedStream, w: &mut Writer) {
-    closed.schema.write(w);
-    closed.stream.write(w);
-    w.count(closed.versions.len());
-    for (key, version) in closed.versions.iter() {
-        write_key(key.key(), w);
-        write_version(version, w);
-    }
-}
-
-fn read_stream(r: &mut Reader<'_>, format: Format) -> Option<ClosedStream> {
-    let (schema, stream) = format.closed_stream(r)?;
-    let versions = r.list(|r| {
-        let key = read_key(r, false)?;
-        schema.check_key(&key).ok()?;
-        Some((ItemKey::new(schema.name.clone(), key), read_version(r)?))
-    })?;
-    Some(ClosedStream { schema, stream, versions: versions.into() })
 }
 
 /// Writes the nodes as they will be once all ownership changes, in progress or waiting, are done.
@@ -183,7 +161,7 @@ impl Data {
     /// Reads part 1. `None` if the bytes are damaged, or describe an impossible cluster.
     pub fn read(r: &mut Reader<'_>, format: Format) -> Option<Self> {
         let (config, in_force) = read_settings(r.text()?).ok()?;
-        let now = VirtualTime(r.number()?);
+        let now = Date(r.number()?);
         let mut nodes = Vec::new();
         for _ in 0..config.nodes {
             nodes.push(read_seat(r)?);
@@ -193,7 +171,7 @@ impl Data {
         let versions = read_items(r)?;
         let begun = r.number()?;
         let backups = r.list(|r| read_backup(r, format, &versions))?;
-        let streams = format.last_list(r, |r| r.list(|r| read_stream(r, format)))?;
+        let streams = StreamData::read(r, format, &tables, (&versions, now))?;
         let global = format.last_list(r, |r| GlobalData::read(r, &tables))?;
         let members = nodes.iter().filter(|seat| seat.is_member).count();
         let schemas = tables.iter().map(|(_, schema)| schema);
@@ -202,8 +180,8 @@ impl Data {
             let streamed = kept.stream.map(|stream| stream.created).unwrap_or_default();
             schema.settings.created.max(kept.since).max(streamed) <= now
         };
-        let closed = streams.iter().map(|closed| &closed.schema);
-        let fits = now <= Limits::END
+        let closed = streams.closed.iter().map(|closed| &closed.schema);
+        let fits = now.0 <= Limits::END.0
             && floor.clock_us() < u64::MAX / 2
             && schemas
                 .chain(backups.iter().map(|backup| &backup.schema))
@@ -235,7 +213,7 @@ fn read_backup(
     versions: &[(ItemKey, Version)],
 ) -> Option<Backup> {
     let (id, name) = (BackupId(r.number()?), r.text()?.into());
-    let (created, schema) = (VirtualTime(r.number()?), format.table(r)?);
+    let (created, schema) = (Date(r.number()?), format.table(r)?);
     let is_there = r.flag()?;
     let numbers = r.ascending(versions.len())?;
     let rows = rows_of(&numbers, versions, &schema.name)?;

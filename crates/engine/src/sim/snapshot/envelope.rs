@@ -7,7 +7,7 @@ use super::damaged;
 use crate::base::{Error, Result, crc32c};
 
 /// The version of the snapshot format that this engine writes.
-pub const SNAPSHOT_VERSION: u32 = 3;
+pub const SNAPSHOT_VERSION: u32 = 4;
 
 const MAGIC: &[u8; 8] = b"RINGSCOP";
 /// Position of the length in the file.

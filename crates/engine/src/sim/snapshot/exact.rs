@@ -3,6 +3,7 @@
 //! It consists of live types in `postcard`'s encoding, which refer to versions by their numbers in
 //! part 1.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
@@ -10,7 +11,8 @@ use serde::{Deserialize, Serialize};
 use super::data::{Data, rows_of};
 use super::pool::empty_stamp;
 use crate::backup::{Archive, Job};
-use crate::base::{EventSeq, Incarnation, MessageId, NodeId, RequestId, VirtualTime};
+use crate::base::{EventSeq, Incarnation, MessageId, NodeId, RequestId, SortedMap, VirtualTime};
+use crate::data::TableName;
 use crate::global::Replication;
 use crate::node::{Address, Body, ClientRequest, Node, NodeSettings, SavedNode, Tables};
 use crate::partition::Directory;
@@ -31,11 +33,12 @@ use crate::sim::wire::bytes::ascended;
 use crate::sim::world::ScheduledStep;
 use crate::sim::{ClusterConfig, Network, NetworkPreset};
 use crate::storage::{CommitLog, DiskState, ItemKey, Lsn, Record, Store, Version};
+use crate::stream::{Log, Undecided};
 use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
 /// (`tests/native/determinism.rs` checks that): an engine with another tag reads only the data.
-pub const EXACT_TAG: u32 = 13;
+pub const EXACT_TAG: u32 = 14;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or
 /// this many times the size of the body if that is more.
@@ -71,6 +74,8 @@ pub(in crate::sim) struct Exact {
     pub traffic: Traffic,
     /// The jobs of the archive, each with the version numbers of its rows.
     pub jobs: Vec<(Job, Vec<u32>)>,
+    /// For each log of part 1.
+    pub undecided: Vec<BTreeMap<ItemKey, Undecided>>,
     pub transactions: Vec<transaction::Job>,
 }
 
@@ -138,6 +143,7 @@ pub(in crate::sim) struct Parts {
     pub timers: Alarms,
     pub traffic: Traffic,
     pub archive: Archive,
+    pub streams: SortedMap<TableName, Log>,
     pub replication: Option<Box<Replication>>,
     pub transactions: Vec<transaction::Job>,
 }
@@ -173,7 +179,7 @@ impl Exact {
     /// Returns `None` if this does not fit the data.
     pub(super) fn into_parts(mut self, data: &Data, bytes: usize) -> Option<Parts> {
         self.config = data.config;
-        let undated = Time { now: data.now, calendar: Calendar::default() };
+        let undated = Time { now: VirtualTime(data.now.0), calendar: Calendar::default() };
         let Time { now, calendar } = *self.time.get_or_insert(undated);
         self.resume_messages()?;
         if !self.is_sound() {
@@ -210,7 +216,10 @@ impl Exact {
         let lists = known.max_by_key(|lists| lists.epoch())?;
         let mut queue = EventQueue::default();
         self.queue.into_iter().for_each(|(at, happening)| queue.push(at, happening));
+        let mut streams = data.streams.logs.clone();
+        streams.iter_mut().zip(self.undecided).for_each(|((_, log), items)| log.undecided = items);
         Some(Parts {
+            streams,
             config: self.config,
             network: self.network,
             faults: self.faults,
@@ -250,7 +259,7 @@ fn archive(jobs: Vec<(Job, Vec<u32>)>, data: &Data) -> Option<Archive> {
     };
     let jobs = jobs.into_iter().map(with_rows).collect::<Option<Vec<Job>>>()?;
     let archive = Archive::from_parts(data.begun, data.backups.clone(), jobs);
-    let archive = archive.with_streams(data.streams.clone());
+    let archive = archive.with_streams(data.streams.closed.clone());
     archive.is_sound().then_some(archive)
 }
 

@@ -18,6 +18,8 @@ const NUMBERED: u8 = 0;
 pub(super) enum Format {
     /// Formats 1 and 2, which differ only in their envelope.
     Legacy,
+    /// Format 3, which has no changes of streams.
+    Third,
     Present,
 }
 
@@ -36,15 +38,19 @@ impl Format {
             return Some((Self::Legacy, Digest::of(parts)));
         }
         r.raw(1)?;
-        r.number::<u32>().filter(|number| *number == SNAPSHOT_VERSION)?;
-        Some((Self::Present, Digest(r.raw(size_of::<Digest>())?.try_into().ok()?)))
+        let format = match r.number()? {
+            3 => Self::Third,
+            SNAPSHOT_VERSION => Self::Present,
+            _ => return None,
+        };
+        Some((format, Digest(r.raw(size_of::<Digest>())?.try_into().ok()?)))
     }
 
     /// Reads a table, if a user could have declared it.
     pub fn table(self, r: &mut Reader<'_>) -> Option<TableSchema> {
         let schema = match self {
             Self::Legacy => snapshot_1::read_table(r),
-            Self::Present => Stored::read(r),
+            Self::Third | Self::Present => Stored::read(r),
         };
         schema.filter(can_be_declared)
     }
@@ -53,7 +59,7 @@ impl Format {
     pub fn closed_stream(self, r: &mut Reader<'_>) -> Option<(TableSchema, Stream)> {
         let closed = match self {
             Self::Legacy => snapshot_1::read_closed_stream(r),
-            Self::Present => Stored::read(r),
+            Self::Third | Self::Present => Stored::read(r),
         };
         closed.filter(|(schema, stream)| can_be_declared(schema) && !stream.is_on())
     }

@@ -3,7 +3,7 @@
 //!
 //! Every owner holds the newest version of each item, or its siblings, and every index has its
 //! entries. If a table records its changes, every owner gets the change logs of all nodes, so that
-//! point-in-time recovery and streams continue. Incarnations continue as well, so that no new write
+//! point-in-time recovery continues. Incarnations continue as well, so that no new write
 //! reuses a dot. So do request numbers, by which transactions are named: a transaction that was in
 //! progress is finished or aborted, as after a crash of its coordinator.
 
@@ -13,9 +13,9 @@ use super::data::{Data, members};
 use super::exact::Parts;
 use super::pool::empty_stamp;
 use crate::backup::Archive;
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
-use crate::data::{Resolution, TableName, TableSchema};
+use crate::data::{Resolution, TableName, TableSchema, VersionRetention};
 use crate::index::entries;
 use crate::node::{Tables, index_definition};
 use crate::ring::{
@@ -35,7 +35,8 @@ use crate::transaction::ledger;
 
 /// Returns the parts of that cluster, whose nodes have not begun their work yet. `None` if the
 /// items do not fit their tables.
-pub(super) fn parts(data: Data) -> Option<Parts> {
+pub(super) fn parts(mut data: Data) -> Option<Parts> {
+    data.streams.come_to_rest(data.now);
     let lists = Arc::new(lists(&data)?);
     let tables = Arc::new(tables(&data));
     let directory = LeaderCode::first_directory(&data.config.modes, &lists, &tables);
@@ -90,6 +91,8 @@ pub(super) fn parts(data: Data) -> Option<Parts> {
     });
     let machines = machines.collect();
     let backups = backups.into_iter().filter(|backup| backup.content.is_some()).collect();
+    // Virtual time begins anew at the date.
+    let now = VirtualTime(now.0);
     Some(Parts {
         network: Network::new(config.seed, network),
         faults: Faults::new(config.seed),
@@ -111,7 +114,8 @@ pub(super) fn parts(data: Data) -> Option<Parts> {
         alarms: Alarms::default(),
         timers: Alarms::default(),
         traffic: Traffic::default(),
-        archive: Archive::from_parts(begun, backups, Vec::new()).with_streams(streams),
+        archive: Archive::from_parts(begun, backups, Vec::new()).with_streams(streams.closed),
+        streams: streams.logs,
         transactions: Vec::new(),
         replication: global.begin_anew(now),
         config,
@@ -176,7 +180,8 @@ fn lists(data: &Data) -> Option<PreferenceLists> {
 fn tables(data: &Data) -> Tables {
     let ready = data.tables.iter().filter(|(is_ready, _)| *is_ready);
     let needed = |(_, schema): &(bool, TableSchema)| {
-        let recording = schema.recording.and_then(|recording| recording.needed(data.now));
+        let recording = schema.recording.map(|it| VersionRetention { is_backed_up: false, ..it });
+        let recording = recording.and_then(|recording| recording.needed(data.now));
         (schema.name.clone(), TableSchema { recording, ..schema.clone() })
     };
     ready.map(needed).collect()
@@ -186,8 +191,8 @@ fn tables(data: &Data) -> Tables {
 fn facts(data: &Data, lists: &Arc<PreferenceLists>, tables: &Tables) -> Vec<Record> {
     let mut facts = vec![Record::Topology(Arc::clone(lists)), Record::Floor(data.floor)];
     for schema in tables.values() {
-        if let Some(recording) = schema.recording {
-            let since = Some(HybridTime::of_clock(recording.since.0));
+        if let Some(since) = schema.versions_since() {
+            let since = Some(HybridTime::of_clock(since.0));
             facts.push(Record::Keeps { table: schema.name.clone(), since });
         }
         for index in schema.indexes.iter().filter(|index| index.is_global()) {
@@ -226,7 +231,8 @@ fn held(data: &Data, tables: &Tables) -> Option<Vec<Kept>> {
         }
         let Some(held) = Held::of(written.clone().cloned()) else { continue };
         let is_past = |version: &&Version| {
-            table.recording.is_some() && held.versions().iter().all(|it| it.stamp != version.stamp)
+            table.versions_since().is_some()
+                && held.versions().iter().all(|it| it.stamp != version.stamp)
         };
         let past = written.filter(is_past).cloned().collect();
         all.push(Kept { key: key.clone(), held, past });

@@ -11,7 +11,7 @@
 use std::collections::BTreeMap;
 
 use super::values::{read_key, write_key};
-use crate::base::{Region, VirtualTime};
+use crate::base::{Date, Region, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{TableName, TableSchema};
 use crate::global::{GlobalTable, ReplicaTable, Replication};
@@ -59,7 +59,7 @@ impl GlobalData {
             let (name, consistency): (TableName, _) = (r.word()?, r.word()?);
             let witness = r.maybe(Reader::word)?;
             let replicas = r.list(|r| {
-                let (region, added) = (r.word()?, VirtualTime(r.number()?));
+                let (region, added) = (r.word()?, Date(r.number()?));
                 Some(ReplicaTable { region, added, is_filled: r.flag()? })
             })?;
             let table = GlobalTable { name, replicas, consistency, witness };

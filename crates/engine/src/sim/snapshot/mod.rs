@@ -8,7 +8,7 @@
 //!   body    engine: text · exact tag: number · length of part 1 u32 · part 1: data · part 2: exact
 //! ```
 //!
-//! This is version 3. Versions 1 and 2 are only read: `envelope` and `format` have their
+//! This is version 4. Versions 1 to 3 are only read: `envelope`, `format` and `streams` have their
 //! differences. If part 1 has 4 GiB or more, its length is `u32::MAX`, followed by a `u64`.
 //!
 //! Integers of fixed size (`u32`, `u64`) are little-endian. The CRC covers all bytes before and after it.
@@ -35,7 +35,7 @@
 //!             begun: number                        number of backups begun so far
 //!             backups: list                        number, name: text, created: instant, table,
 //!                                                  complete: flag, rows: ascending
-//!             streams: list                        table, stream, list of versions, each with its key
+//!             closed streams, logs: lists          see `streams`
 //!             global tables: list                  see `global`
 //!   ascending list of numbers, each as its distance from the one before; the first as itself + 1
 //! ```
@@ -56,7 +56,7 @@
 //! | `envelope` | header, checksum, compression; refuses damaged and oversized files |
 //! | `state` | gathers the state of a world, and computes its digest |
 //! | `format` | the version of part 1, and how earlier ones differ |
-//! | `data`, `settings`, `global`, `values` | part 1 |
+//! | `data`, `settings`, `streams`, `global`, `values` | part 1 |
 //! | `pool` | the list in which each version is stored once |
 //! | `exact` | part 2 |
 //! | `fresh` | builds a cluster from part 1 alone |
@@ -76,6 +76,7 @@ mod global;
 mod pool;
 mod settings;
 mod state;
+mod streams;
 mod values;
 
 use serde::{Deserialize, Serialize};
@@ -93,6 +94,7 @@ pub use acknowledged::{Acknowledged, read_acknowledged, write_acknowledged};
 pub use envelope::{SNAPSHOT_VERSION, seal, unseal, unseal_up_to};
 pub use exact::EXACT_TAG;
 pub(super) use exact::{Exact, ExactMachine, ExactRecord, Parts};
+pub(super) use pool::empty_stamp;
 
 /// A summary of a snapshot, to tell it from others.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -116,6 +118,9 @@ pub struct Opened {
     pub is_exact: bool,
     /// The digest of the saved state.
     pub digest: Digest,
+    /// The backups and restores that were in progress, and are left out.
+    #[doc(hidden)]
+    pub unfinished: Vec<String>,
 }
 
 impl Opened {
@@ -126,10 +131,14 @@ impl Opened {
 
     /// Returns a message for the user, if only the data was restored.
     pub fn notice(&self) -> Option<String> {
+        let unfinished = match self.unfinished.is_empty() {
+            true => String::new(),
+            false => format!(" Start again what was in progress: {}.", self.unfinished.join(", ")),
+        };
         (!self.is_exact).then(|| {
             format!(
                 "This snapshot was made by another version of the engine ({}): only its data was \
-                 restored, without messages in flight.",
+                 restored, without messages in flight.{unfinished}",
                 self.engine
             )
         })
@@ -271,8 +280,13 @@ impl<'a> Contents<'a> {
     /// Restores the data alone.
     fn at_rest(self) -> Option<Opened> {
         let Self { engine, data, digest, .. } = self;
+        let backups = data.backups.iter().filter(|backup| backup.content.is_none());
+        let backups = backups.map(|it| format!("the backup {} of {}", it.name, it.schema.name));
+        let restores = data.tables.iter().filter(|(is_ready, _)| !is_ready);
+        let restores = restores.map(|(_, table)| format!("the restore into {}", table.name));
+        let unfinished = backups.chain(restores).collect();
         let world = World::begin_anew(fresh::parts(data)?, digest);
-        Some(Opened { world, engine, is_exact: false, digest })
+        Some(Opened { world, engine, is_exact: false, digest, unfinished })
     }
 }
 
@@ -285,7 +299,13 @@ fn open(contents: Contents<'_>, bytes: usize) -> Option<Opened> {
         return contents.at_rest();
     };
     let Contents { engine, digest, .. } = contents;
-    Some(Opened { world: World::resume(parts, digest), engine, is_exact: true, digest })
+    Some(Opened {
+        world: World::resume(parts, digest),
+        engine,
+        is_exact: true,
+        digest,
+        unfinished: Vec::new(),
+    })
 }
 
 fn contradiction() -> Error {

@@ -20,7 +20,7 @@ use crate::causality::{Dot, HybridTime, Stamp};
 use crate::storage::{ItemKey, Version};
 
 /// The stamp of an item that only backups still have. (In other stamps, counters begin at 1.)
-pub(super) fn empty_stamp() -> Stamp {
+pub(in crate::sim) fn empty_stamp() -> Stamp {
     let dot = Dot { node: NodeId(0), incarnation: Incarnation(0), counter: 0 };
     Stamp { time: HybridTime::default(), dot }
 }

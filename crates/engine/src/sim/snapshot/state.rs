@@ -5,7 +5,7 @@ use serde::Serialize;
 use super::data::{Numbers, version_of};
 use super::exact::{Exact, ExactMachine, ExactRecord, Time};
 use super::pool::Pool;
-use crate::backup::ClosedStream;
+use super::streams::readable_streams;
 use crate::base::{Digest, heap_sort};
 use crate::node::{Node, SavedNode};
 use crate::sim::client::Client;
@@ -62,7 +62,12 @@ impl State<'_> {
             encode(&(about, &backup.schema), &mut bytes);
         }
         for closed in readable_streams(world) {
-            encode(&(&closed.schema, closed.stream, &*closed.versions), &mut bytes);
+            encode(&(&closed.schema, closed.stream), &mut bytes);
+            closed.log.changes().for_each(|change| encode(change, &mut bytes));
+        }
+        for (table, log) in world.streams.iter() {
+            encode(&(table, log.opened()), &mut bytes);
+            log.changes().for_each(|change| encode(change, &mut bytes));
         }
         for table in world.replication().iter().flat_map(|replication| replication.tables()) {
             encode(&(&table.name, table.consistency, table.witness), &mut bytes);
@@ -77,12 +82,6 @@ impl State<'_> {
 
 fn encode(value: &impl Serialize, bytes: &mut Vec<u8>) {
     *bytes = postcard::to_extend(value, std::mem::take(bytes)).expect("a world can be encoded");
-}
-
-/// Returns the closed streams that can still be read. The others are no part of the state.
-pub(super) fn readable_streams(world: &World) -> Vec<&ClosedStream> {
-    let all = world.archive.streams().iter();
-    all.filter(|closed| closed.stream.is_readable(world.date())).collect()
 }
 
 impl World {
@@ -129,6 +128,7 @@ impl World {
             timers: self.timers.iter().collect(),
             traffic: self.traffic.clone(),
             jobs,
+            undecided: self.streams.values().map(|log| log.undecided.clone()).collect(),
             transactions: self.transactions.clone(),
         }
     }

@@ -7,7 +7,7 @@
 
 use super::bytes::{Reader, Writer};
 use crate::backup::BackupId;
-use crate::base::{ClientId, VirtualTime};
+use crate::base::{ClientId, Date};
 
 /// A value with an encoding for files.
 pub(in crate::sim) trait Stored: Sized {
@@ -88,7 +88,7 @@ macro_rules! numbers {
     )+};
 }
 
-numbers!(u8, u64, VirtualTime.0, ClientId.0, BackupId.0);
+numbers!(u8, u64, Date.0, ClientId.0, BackupId.0);
 
 impl Stored for bool {
     fn write(&self, w: &mut Writer) {

@@ -18,11 +18,11 @@ record!(TableSchema {
     settings,
     recording
 });
-record!(TableSettings { created, throughput, is_protected, is_infrequent, tags, reshardings = Vec::new() });
+record!(TableSettings { created, throughput, is_protected, is_infrequent, tags, reshardings = Vec::new(), is_captured = false });
 record!(IndexSchema { name, kind, partition, sort, projection, throughput });
 record!(KeyAttribute { name, kind });
 record!(Expiry { attribute, hides });
-record!(VersionRetention { since, days, stream });
+record!(VersionRetention { since, days, stream, is_backed_up = false });
 record!(Stream { created, since, until, view });
 
 choice!(KeyKind { 0 => S, 1 => N, 2 => B, });
@@ -101,6 +101,7 @@ mod tests {
             expiry: Some(Expiry { attribute: "gone".into(), hides: true }),
             settings: TableSettings {
                 reshardings: Vec::new(),
+                is_captured: true,
                 created: VirtualTime(1 << 40),
                 throughput: Some((5, 6)),
                 is_protected: true,
@@ -111,6 +112,7 @@ mod tests {
                 since: VirtualTime(9),
                 days: Some(35),
                 stream: None,
+                is_backed_up: true,
             }),
             ..plain.clone()
         };

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::super::{ClusterConfig, NetworkPreset, RunLog, Trace};
 use super::{Origin, World};
-use crate::base::VirtualTime;
+use crate::base::{Date, VirtualTime};
 use crate::ring::PreferenceLists;
 
 impl World {
@@ -24,7 +24,7 @@ impl World {
     }
 
     /// Returns what a correct clock shows now: virtual time, unless the date was set.
-    pub fn date(&self) -> VirtualTime {
+    pub fn date(&self) -> Date {
         self.calendar.date(self.now)
     }
 

@@ -4,7 +4,7 @@ use super::super::{Alteration, Archiving, Source};
 use super::World;
 use super::checks::check_open_to_all;
 use crate::backup::{Backup, BackupId};
-use crate::base::{Error, Result, VirtualTime};
+use crate::base::{Date, Error, Result};
 use crate::causality::HybridTime;
 use crate::data::{Resolution, TableName, TableSchema};
 use crate::node::{Modes, Timestamps};
@@ -142,7 +142,7 @@ impl World {
     }
 
     /// Refuses to read a table as of a time that point-in-time recovery does not reach.
-    pub(super) fn check_instant(&self, schema: &TableSchema, at: VirtualTime) -> Result<()> {
+    pub(super) fn check_instant(&self, schema: &TableSchema, at: Date) -> Result<()> {
         let name = &schema.name;
         let Some(earliest) = self.earliest_restorable(schema) else {
             return Err(Error::refused(format!(
@@ -169,11 +169,6 @@ impl World {
         let pending = pending.filter(|it| it.key().is_some_and(|key| key.table() == table));
         let pending = pending.filter_map(|record| Some(record.version()?.stamp.time));
         held.chain(past).chain(pending).max().unwrap_or_default()
-    }
-
-    /// Whether a backup of a table is being made.
-    pub(super) fn is_held(&self, table: &TableName) -> bool {
-        self.archive.jobs().iter().any(|job| job.reads() == Some(table))
     }
 }
 

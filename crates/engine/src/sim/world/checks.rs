@@ -3,7 +3,7 @@
 use super::super::Command;
 use super::super::machine::Retired;
 use super::World;
-use crate::base::{Error, NodeId, Result, VirtualTime};
+use crate::base::{Date, Error, NodeId, Result};
 use crate::data::{Resolution, TableName};
 use crate::node::{Action, ClientRequest, Freshness, Transaction};
 use crate::sim::LeaderCode;
@@ -85,11 +85,9 @@ impl World {
         let schema = self.tables.get(&page.source);
         match (page.freshness, schema) {
             (Freshness::Eventual | Freshness::Consistent, _) => Ok(()),
-            (Freshness::AsOf(at), Some(schema)) => {
-                self.check_instant(schema, VirtualTime(at.clock_us()))
-            }
+            (Freshness::AsOf(at), Some(schema)) => self.check_instant(schema, Date(at.clock_us())),
             (Freshness::Since(_) | Freshness::Between(..), Some(schema))
-                if schema.recording.is_some() =>
+                if schema.versions_since().is_some() || self.streams.contains_key(&schema.name) =>
             {
                 Ok(())
             }

@@ -5,9 +5,9 @@ use std::sync::Arc;
 use super::super::client::Client;
 use super::super::services::{self, Backups, GlobalTables, Transactions};
 use super::super::{Alteration, Command, EventKind, Routing, RunStep};
-use super::World;
+use super::{ScheduledStep, World};
 use crate::base::{ClientId, Error, NodeId, RequestId, Result};
-use crate::data::{TableName, TableSchema, VersionRetention};
+use crate::data::{TableName, TableSchema};
 use crate::node::{Action, Address, Answer, Body, ClientRequest, Input, Message, NodeSettings};
 use crate::sim::LeaderCode;
 
@@ -98,7 +98,11 @@ impl World {
             Command::ChangeTopology(request) => self.request_topology_change(request),
             Command::SetDate { date, stands } => {
                 let memory = self.config.timeout + self.config.timeout;
+                let hour = self.calendar.hour_of_last_setting();
                 self.calendar.set(self.now, date, stands, memory);
+                if self.calendar.hour_of_last_setting() > hour {
+                    self.trim_streams();
+                }
             }
             on_workload @ (Command::StartWorkload(_) | Command::StopWorkload(_)) => {
                 self.carry_out_on_workload(on_workload);
@@ -126,8 +130,7 @@ impl World {
         Ok(self.since_now(schema, changed))
     }
 
-    /// Sets the times of what nodes record from now on. While a backup is made, they continue to
-    /// record, even if the change would end that.
+    /// Sets the times of what is recorded from now on.
     fn since_now(&self, before: &TableSchema, mut changed: TableSchema) -> TableSchema {
         let was = before.recording.and_then(|recording| recording.stream);
         let stream = changed.recording.as_mut().and_then(|recording| recording.stream.as_mut());
@@ -135,12 +138,10 @@ impl World {
             self.begin_or_end(stream, &before.name);
         }
         changed.recording = changed.recording.and_then(|recording| recording.needed(self.date()));
-        match (before.recording, &mut changed.recording) {
-            (None, Some(recording)) => recording.since = self.date(),
-            (Some(recording), none @ None) if self.is_held(&before.name) => {
-                *none = Some(VersionRetention { days: None, ..recording });
-            }
-            _ => {}
+        if before.versions_since().is_none()
+            && let Some(recording) = changed.recording.as_mut().filter(|it| it.keeps_versions())
+        {
+            recording.since = self.date();
         }
         changed
     }
@@ -194,7 +195,8 @@ impl World {
         let request = self.next_request.take();
         let client = client_request.client;
         self.record(|| EventKind::Asked { request, client_request: Arc::clone(&client_request) });
-        let is_admitted = self.admit(request, &mut client_request);
+        let is_admitted = self.admit(request, &mut client_request)
+            && (self.streams.is_empty() || self.pass_streams(request, &client_request));
         let transaction = match &client_request.action {
             Action::Transact(transaction) => Some(Arc::clone(transaction)),
             _ => None,
@@ -219,6 +221,17 @@ impl World {
             (None, None) => self.send_to_next_entry(client, request),
         }
         request
+    }
+
+    /// Shows a request to the streams. Returns whether it goes on to the nodes.
+    fn pass_streams(&mut self, request: RequestId, client_request: &ClientRequest) -> bool {
+        let Some(answer) = self.history_from_stream(client_request).map(Box::new) else {
+            self.stream_request(request, client_request);
+            return true;
+        };
+        let client = client_request.client;
+        self.schedule(self.now, ScheduledStep::GatewayResponse { client, request, answer });
+        false
     }
 
     /// Sends a client's request to its next entry node, or fails it if all were tried.
@@ -265,6 +278,9 @@ impl World {
         if is_write && self.acknowledged.is_some() && client != ClientId::REPLICATION {
             self.acknowledge(&outstanding.client_request.key, &answer);
         }
+        if !self.streams.is_empty() {
+            self.stream_response(request, &outstanding.client_request, &answer);
+        }
         let is_needed = client.is_service() || self.replication.is_some();
         let internal_answer = is_needed.then(|| answer.clone());
         let answer = match self.gateway.ignores_responses() && !self.config.modes.has_leaders() {
@@ -276,7 +292,12 @@ impl World {
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
         self.trace.record_answer(self.now, answered);
         if let Some(answer) = internal_answer {
-            services::on_response(self, request, &outstanding.client_request, answer);
+            services::on_response(
+                self,
+                (request, outstanding.began),
+                &outstanding.client_request,
+                answer,
+            );
         }
     }
 

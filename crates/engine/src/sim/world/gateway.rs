@@ -8,6 +8,7 @@ use crate::base::{ClientId, Duration, Error, RequestId, Result};
 use crate::data::{IndexName, IndexSchema, Resolution, TableName};
 use crate::node::{Action, Answer, ClientRequest, Failure, Transacted, Verdict};
 use crate::sim::gateway::key_ranges;
+use crate::sim::services::GlobalTables;
 use crate::storage::{ItemKey, Version};
 
 /// The time after which a client gets the gateway's own response.
@@ -83,6 +84,7 @@ impl World {
         let is_write = outstanding.client_request.action.is_write();
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
         self.trace.record_answer(self.now, answered);
+        GlobalTables::of(self).on_refusal(&outstanding.client_request);
     }
 
     /// Gives a request the fault of a rule. Returns its answer if that is a refusal.

@@ -9,7 +9,7 @@ use super::super::services::{Backups, GlobalTables, Transactions};
 use super::super::workload::Running;
 use super::super::{Command, EventKind, Loss, live_encoding};
 use super::World;
-use crate::base::{ClientId, MessageId, NodeId, RequestId, VirtualTime};
+use crate::base::{ClientId, Date, MessageId, Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::global::Wake;
 use crate::node::{
     Address, Answer, Body, Effect, Effects, Failure, Input, MESSAGE_LIFETIME, Message, MessageKind,
@@ -17,6 +17,7 @@ use crate::node::{
 };
 use crate::ring::Zone;
 use crate::storage::Lsn;
+use crate::transaction::Job;
 
 /// A step of the simulation that is scheduled for a known time.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -276,7 +277,16 @@ impl World {
                     let now = self.now;
                     self.client(client).take_due(now)
                 } {
-                    self.finish(client, request, Answer::Failed(Failure::NoAnswer));
+                    // A transaction has five stages, each of which can take as long as a request.
+                    let is_advancing = |job: &Job| job.request == request && job.is_advancing();
+                    if self.transactions.iter().any(is_advancing)
+                        && !mutated(Mutation::TransactionNotAwaited)
+                    {
+                        let deadline = self.now + self.config.timeout;
+                        self.client(client).wait_longer(request, deadline);
+                    } else {
+                        self.finish(client, request, Answer::Failed(Failure::NoAnswer));
+                    }
                 }
                 self.update_client_alarm(client);
             }
@@ -289,7 +299,7 @@ impl World {
         let timeouts = self.config.timeout + self.config.timeout;
         Reading {
             now,
-            date: VirtualTime(time.clock_us()),
+            date: Date(time.clock_us()),
             clock: match self.config.modes.has_one_clock() {
                 true => time,
                 false => self.faults.clock_of(node, now, time),
@@ -303,6 +313,7 @@ impl World {
     pub(super) fn step_node(&mut self, node: NodeId, input: Input) {
         let mut effects = std::mem::take(&mut self.effects);
         effects.notes_wanted = self.trace.is_on();
+        effects.stores_wanted = !self.streams.is_empty();
         let now = self.reading(node);
         self.machines[node.index()].process.step(now, input, &mut self.directory, &mut effects);
         self.perform_all(node, effects);
@@ -312,6 +323,7 @@ impl World {
     pub(super) fn begin_node(&mut self, node: NodeId) {
         let mut effects = std::mem::take(&mut self.effects);
         effects.notes_wanted = self.trace.is_on();
+        effects.stores_wanted = !self.streams.is_empty();
         let now = self.reading(node);
         let machine = &mut self.machines[node.index()];
         let whole = machine.log.is_whole();
@@ -356,6 +368,7 @@ impl World {
                     self.take_back_unwanted();
                 }
             }
+            Effect::Store(stored) => self.stream_version(node, &stored),
             Effect::Leave => self.machines[node.index()].retired = Some(Retired::Left),
         }
     }

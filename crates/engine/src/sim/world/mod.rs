@@ -41,8 +41,8 @@ use super::{
 };
 use crate::backup::Archive;
 use crate::base::{
-    Digest, Duration, EventSeq, MessageId, NodeId, RequestId, Result, VirtualTime, WorkloadId,
-    earliest,
+    Digest, Duration, EventSeq, MessageId, NodeId, RequestId, Result, SortedMap, VirtualTime,
+    WorkloadId, earliest,
 };
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
@@ -51,6 +51,7 @@ use crate::partition::Directory;
 use crate::protocol::{Hosted, Process, Protocol};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists, Topology};
 use crate::storage::Store;
+use crate::stream::Log;
 use crate::transaction::{Job, ledger};
 
 /// The start of a run.
@@ -100,6 +101,8 @@ pub struct World {
     suspended_until: Option<VirtualTime>,
     pub(super) traffic: Traffic,
     pub(super) archive: Archive,
+    /// The changes of the tables that have a stream or a Kinesis destination.
+    pub(super) streams: SortedMap<TableName, Log>,
     /// The transactions in progress.
     pub(super) transactions: Vec<Job>,
     /// `None` while there is no global table.
@@ -204,6 +207,7 @@ impl World {
             suspended_until: None,
             traffic: Traffic::default(),
             archive: Archive::default(),
+            streams: SortedMap::default(),
             transactions: Vec::new(),
             replication: None,
             next_request: RequestId::default(),
@@ -265,6 +269,7 @@ impl World {
             timers: saved.timers,
             traffic: saved.traffic,
             archive: saved.archive,
+            streams: saved.streams,
             transactions: saved.transactions,
             replication: saved.replication,
             next_request: saved.next_request,
@@ -454,7 +459,8 @@ impl World {
         let shares_tables = earlier.is_some_and(|it| Arc::ptr_eq(&it.tables, &self.tables));
         let tables =
             if shares_tables { 0 } else { self.tables.len() * 2 * size_of::<TableSchema>() };
-        FIXED + machines.sum::<usize>() + tables + self.queue.len() * happening
+        let streams = self.streams.values().map(Log::weight).sum::<usize>();
+        FIXED + machines.sum::<usize>() + tables + streams + self.queue.len() * happening
     }
 }
 

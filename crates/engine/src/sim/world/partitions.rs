@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::World;
 use crate::base::{Error, NodeId, Result};
-use crate::data::{Resolution, TableName, TableSchema};
+use crate::data::{IndexSchema, Resolution, TableName, TableSchema};
 use crate::global::Consistency;
 use crate::node::{Input, Modes, Note, Span, Tables, not_with_leaders};
 use crate::partition::{
@@ -28,17 +28,17 @@ pub(in crate::sim) fn first_directory(
     directory
 }
 
-/// Creates the partitions of a table and of its global indexes, unless they have some.
+/// Creates the partitions of a table and of its global indexes, or more of them if their
+/// throughput has grown.
 fn found_missing(directory: &mut Directory, schema: &TableSchema, modes: &Modes) {
     let is_new = directory.identity(&schema.name).is_none();
     let global = schema.indexes.iter().filter(|index| index.is_global());
     for index in [None].into_iter().chain(global.map(Some)) {
         let name = schema.source(index);
-        if directory.identity(&name).is_none() {
-            directory.found(
-                &name,
-                &first_ranges(index.map_or(schema.settings.throughput, |it| it.throughput), modes),
-            );
+        let needed = needed_partitions(schema, index, modes);
+        match directory.identity(&name) {
+            None => directory.found(&name, &first_ranges(needed, modes)),
+            Some(_) => directory.divide_into(&name, needed),
         }
     }
     // The indexes that come with their table need no backfill.
@@ -53,14 +53,21 @@ fn found_missing(directory: &mut Directory, schema: &TableSchema, modes: &Modes)
     }
 }
 
-/// Returns equal ranges, enough for the provisioned throughput (Elhemali et al. 2022, section 4).
-fn first_ranges(throughput: Option<(u64, u64)>, modes: &Modes) -> Vec<KeyRange> {
-    let (reads, writes) = throughput.unwrap_or_default();
+/// Returns the partitions that the provisioned and the warm throughput of a table or an index need
+/// (Elhemali et al. 2022, section 4).
+fn needed_partitions(schema: &TableSchema, index: Option<&IndexSchema>, modes: &Modes) -> u32 {
+    let paid = index.map_or(schema.settings.throughput, |it| it.throughput).unwrap_or_default();
+    let warm = schema.settings.warm_throughput(index.map(|it| it.name.as_str()));
     let needed = |units: u64, of_writes| {
         units.div_ceil(Load::limit(modes.partition_writes, of_writes).into())
     };
-    let count = needed(reads, false).max(needed(writes, true));
-    let count = count.clamp(modes.partitions.into(), Modes::MAX_PARTITIONS.into()) as u32;
+    let count = needed(paid.0.max(warm.0), false).max(needed(paid.1.max(warm.1), true));
+    count.min(Modes::MAX_PARTITIONS.into()) as u32
+}
+
+/// Returns equal ranges, at least as many as needed.
+fn first_ranges(needed: u32, modes: &Modes) -> Vec<KeyRange> {
+    let count = needed.max(modes.partitions.into());
     let arcs = (0..count).map(|number| Span::arc(number, count));
     arcs.map(|(first, last)| KeyRange { first, last }).collect()
 }
@@ -200,7 +207,7 @@ impl World {
             Command::Request(it) | Command::RequestVia(_, it)
                 if it.action.is_write() && self.directory.identity(it.key.table()).is_none() =>
             {
-                self.directory.found(it.key.table(), &first_ranges(None, &self.config.modes));
+                self.directory.found(it.key.table(), &first_ranges(0, &self.config.modes));
             }
             Command::Divide(key) => {
                 if let Some(id) = self.directory.of_item(key).map(|partition| partition.id) {

@@ -5,7 +5,9 @@ use std::sync::Arc;
 
 use super::World;
 use super::checks::check_open_to_all;
-use crate::base::{ClientId, Duration, Error, NodeId, Region, RequestId, Result};
+use crate::base::{
+    ClientId, Duration, Error, Mutation, NodeId, Region, RequestId, Result, mutated,
+};
 use crate::data::{Resolution, TableName, TableSchema};
 use crate::global::{Consistency, GlobalTable, RegionFault, Regions, Replication};
 use crate::node::{Action, Address, ClientRequest, Guard, PageRequest};
@@ -21,6 +23,7 @@ pub(super) struct Crossing {
 fn needs_majority(action: &Action) -> bool {
     match action {
         Action::Get => false,
+        Action::GetConsistent if mutated(Mutation::StrongReadIsLocal) => false,
         Action::Page(page) => page.is_consistent(),
         Action::GetConsistent | Action::Write(..) | Action::Transact(_) => true,
     }
@@ -88,16 +91,19 @@ impl World {
 
     /// Gives every replica table the schema of its home's table.
     pub(super) fn copy_schemas(&mut self) {
+        let mut changed = Vec::new();
         for global in self.replication.iter().flat_map(|replication| replication.tables()) {
             let Some(home) = self.tables.get(&global.name).cloned() else { continue };
             for replica in &global.replicas[1..] {
                 let name = global.name_in(&global.name, replica.region);
                 let schema = TableSchema { name: name.clone(), ..home.clone() };
                 if self.tables.get(&name) != Some(&schema) {
-                    Arc::make_mut(&mut self.tables).insert(name, schema);
+                    Arc::make_mut(&mut self.tables).insert(name.clone(), schema);
+                    changed.push(name);
                 }
             }
         }
+        changed.iter().for_each(|name| self.follow_schema(name));
     }
 
     /// Returns the region whose replica table a request uses, unless that is the home.

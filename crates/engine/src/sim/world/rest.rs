@@ -3,7 +3,7 @@
 
 use super::{ScheduledStep, World};
 use crate::balancer::Policy;
-use crate::base::{Duration, VirtualTime, earliest};
+use crate::base::{Date, Duration, VirtualTime};
 use crate::expiry::expires_at;
 use crate::global::Wake;
 use crate::node::MESSAGE_LIFETIME;
@@ -52,19 +52,24 @@ impl World {
         let mut add = |number: u64| {
             mark = (mark.rotate_left(23) ^ number).wrapping_mul(0x9e37_79b9_7f4a_7c15);
         };
+        let jobs = [self.transactions.len(), self.archive.jobs().len(), self.unreplicated()];
+        // A service repeats a write that has timed out, also if each attempt stores a version.
+        let is_repeating = jobs != [0; 3];
         let hints = self.kept().map(|(node, _, _, held)| (node, held));
         for (node, held) in self.stored().map(|(node, _, held)| (node, held)).chain(hints) {
             add(node.0.into());
             for version in held.versions() {
-                add(version.stamp.time.clock_us());
-                add(version.stamp.dot.counter.into());
+                add(version.item_size() * 2 + u64::from(version.lock().is_some()));
+                if !is_repeating {
+                    add(version.stamp.time.clock_us());
+                    add(version.stamp.dot.counter.into());
+                }
             }
         }
         for machine in &self.machines {
             add(machine.log.is_whole().into());
             add(machine.node().map_or(0, |node| u64::from(node.lists().epoch().0)));
         }
-        let jobs = [self.transactions.len(), self.archive.jobs().len(), self.unreplicated()];
         jobs.into_iter().chain([self.scheduled().len()]).for_each(|count| add(count as u64));
         mark
     }
@@ -92,12 +97,12 @@ impl World {
         if !is_exact {
             return Some(self.now + YEAR);
         }
-        let mut next = None;
+        let mut next: Option<Date> = None;
         for table in self.tables.values() {
             let Some(expiry) = &table.expiry else { continue };
             for (_, _, held) in self.stored_in(&table.name) {
                 let at = held.newest().item.as_ref().and_then(|item| expires_at(expiry, item));
-                next = earliest([next, at.filter(|at| *at > date)]);
+                next = next.into_iter().chain(at.filter(|at| *at > date)).min();
             }
         }
         next.map(|at| self.now + at.since(date))

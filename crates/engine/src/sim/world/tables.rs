@@ -29,6 +29,7 @@ impl World {
             Some(schema) => tables.insert(name.clone(), schema),
             None => tables.remove(name),
         };
+        self.follow_schema(name);
         for number in 0..self.config.nodes {
             let changed = Input::TableChanged(name.clone(), Arc::clone(&self.tables));
             self.step_node(NodeId(number), changed);

@@ -72,8 +72,9 @@ impl World {
     /// in the queue.
     fn check_room(&self, workload: &Workload, requests: u64) -> Result<()> {
         let memory = |workload: &Workload, requests: u64| {
-            let keeps_versions =
-                self.table(&workload.table).is_some_and(|it| it.recording.is_some());
+            let keeps_versions = self
+                .table(&workload.table)
+                .is_some_and(|it| it.versions_since().is_some() || it.is_captured());
             workload.memory(requests, self.config.n, keeps_versions)
         };
         let own = memory(workload, requests);

@@ -2,12 +2,12 @@
 //! transaction.
 
 use super::{CommitPhase, Job, Next};
-use crate::base::VirtualTime;
+use crate::base::Date;
 use crate::node::{Answer, ClientRequest, Failure, Transacted, Verdict};
 use crate::transaction::ledger::{self, State};
 
 impl Job {
-    pub(super) fn write_down(&self, state: State, ended: Option<VirtualTime>) -> ClientRequest {
+    pub(super) fn write_down(&self, state: State, ended: Option<Date>) -> ClientRequest {
         let record = ledger::record(self.transaction_id, &self.transaction, state, ended);
         ledger::put(ledger::key(self.transaction_id, &self.transaction), record, self.record)
     }

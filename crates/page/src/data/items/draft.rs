@@ -2,7 +2,7 @@
 
 use super::row::{merged, without_key};
 use crate::later;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{AttributeValue, Item, TableSchema};
 use ringscope_engine::expiry::unix_s;
@@ -107,14 +107,14 @@ impl Draft {
     }
 
     /// Takes one of [`EXPIRIES`], and writes it into the item.
-    pub fn choose_expiry(&mut self, expiry: String, schema: &TableSchema, date: VirtualTime) {
+    pub fn choose_expiry(&mut self, expiry: String, schema: &TableSchema, date: Date) {
         (self.expiry, self.source, self.has_unsent_item) = (expiry, Source::User, true);
         self.renew_expiry(schema, date);
     }
 
     /// Sets the TTL attribute to the chosen span after `date`. Invalid JSON stays as it is: the put
     /// reports the error.
-    pub fn renew_expiry(&mut self, schema: &TableSchema, date: VirtualTime) {
+    pub fn renew_expiry(&mut self, schema: &TableSchema, date: Date) {
         let Some(expiry) = schema.expiry.as_ref().filter(|_| !self.expiry.is_empty()) else {
             return;
         };

@@ -25,7 +25,7 @@ use std::rc::Rc;
 
 use crate::session::transcript::Outcome;
 use crate::session::{Query, Stage};
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base;
 use ringscope_engine::storage::ItemKey;
 
 /// The state of the tab.
@@ -99,9 +99,9 @@ impl Query for KeyOf<'_> {
 pub struct Date;
 
 impl Query for Date {
-    type View = VirtualTime;
+    type View = base::Date;
 
-    fn view(self, stage: &Stage) -> VirtualTime {
+    fn view(self, stage: &Stage) -> base::Date {
         stage.world().date()
     }
 }

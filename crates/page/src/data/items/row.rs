@@ -2,7 +2,7 @@
 
 use crate::session::Stage;
 use crate::text;
-use ringscope_engine::base::{NodeId, VirtualTime};
+use ringscope_engine::base::{Date, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, TableSchema};
 use ringscope_engine::expiry::{expires_at, is_expired};
 use ringscope_engine::node::{Action, Write};
@@ -139,7 +139,7 @@ fn note(stage: &Stage, schema: &TableSchema, key: &ItemKey, held: &Held) -> Opti
     if is_expired(expiry, item, date) {
         return Some(Note::Expired);
     }
-    let VirtualTime(at_us) = expires_at(expiry, item).filter(|at| *at > date)?;
+    let Date(at_us) = expires_at(expiry, item).filter(|at| *at > date)?;
     Some(Note::Expires((at_us - date.0).div_ceil(1_000_000)))
 }
 

@@ -1,7 +1,7 @@
 //! A time axis on which changes are evenly spaced. Writes are milliseconds apart and expiries minutes, so
 //! on a linear axis most versions could be neither seen nor chosen.
 
-use ringscope_engine::base::{VirtualTime, heap_sort};
+use ringscope_engine::base::{Date, heap_sort};
 
 /// The most intervals on the axis, and the positions of the cursor in each.
 const INTERVALS: usize = 40;
@@ -9,21 +9,21 @@ const STOPS: u64 = 6;
 
 pub struct Axis {
     /// Ascending; at least two.
-    pub knots: Vec<VirtualTime>,
+    pub knots: Vec<Date>,
     pub left: f64,
     pub right: f64,
 }
 
 impl Axis {
     /// The last interval reaches from the last of `times` to `end`, even if both are equal.
-    pub fn new(mut times: Vec<VirtualTime>, end: VirtualTime, [left, right]: [f64; 2]) -> Self {
+    pub fn new(mut times: Vec<Date>, end: Date, [left, right]: [f64; 2]) -> Self {
         heap_sort(&mut times, Ord::cmp);
         times.dedup();
         let step = times.len().div_ceil(INTERVALS);
         Self { knots: times.into_iter().step_by(step).chain([end]).collect(), left, right }
     }
 
-    pub fn x(&self, at: VirtualTime) -> f64 {
+    pub fn x(&self, at: Date) -> f64 {
         let count = self.knots.len() - 1;
         let interval = self.knots[..count].partition_point(|knot| *knot <= at).saturating_sub(1);
         let (from, to) = (self.knots[interval], self.knots[interval + 1]);
@@ -36,9 +36,9 @@ impl Axis {
     }
 
     /// The times at evenly spaced positions, from the left end to the right one.
-    pub fn stops(&self) -> Vec<VirtualTime> {
+    pub fn stops(&self) -> Vec<Date> {
         let inner = self.knots.windows(2).flat_map(|ends| {
-            (0..STOPS).map(|stop| VirtualTime(ends[0].0 + ends[1].since(ends[0]).0 * stop / STOPS))
+            (0..STOPS).map(|stop| Date(ends[0].0 + ends[1].since(ends[0]).0 * stop / STOPS))
         });
         inner.chain(self.knots.last().copied()).collect()
     }

@@ -15,7 +15,7 @@ use crate::text::counts;
 use axis::Axis;
 use past::Writes;
 use ringscope_engine::backup::Backup;
-use ringscope_engine::base::{Duration, VirtualTime, heap_sort};
+use ringscope_engine::base::{Date, Duration, VirtualTime, heap_sort};
 use ringscope_engine::data::{Item, TableSchema};
 use ringscope_engine::expiry::{expires_at, is_expired, unix_s};
 use ringscope_engine::sim::{ItemHistory, Source, TableHistory, World};
@@ -29,12 +29,12 @@ const FEW: usize = 4;
 
 /// A period in an item's lane. It lasts until the next one.
 struct Period {
-    since: VirtualTime,
+    since: Date,
     long: String,
     short: String,
     ink: Ink,
     /// The expiry time of its version.
-    expires: Option<VirtualTime>,
+    expires: Option<Date>,
 }
 
 struct Lane {
@@ -43,7 +43,7 @@ struct Lane {
 }
 
 impl Lane {
-    fn of(life: &ItemHistory, schema: &TableSchema, now: VirtualTime) -> Self {
+    fn of(life: &ItemHistory, schema: &TableSchema, now: Date) -> Self {
         let contents: Vec<&Item> =
             life.turns.iter().rev().take(8).filter_map(|it| it.1.as_deref()).collect();
         let (values, mut periods) = (Values::of(Some(schema), &contents), Vec::<Period>::new());
@@ -77,7 +77,7 @@ impl Lane {
         Self { key: ItemKey::new(schema.name.clone(), life.key.clone()), periods }
     }
 
-    fn at(&self, at: VirtualTime) -> Option<&Period> {
+    fn at(&self, at: Date) -> Option<&Period> {
         self.periods.iter().rfind(|period| period.since <= at)
     }
 }
@@ -95,7 +95,7 @@ fn lanes(world: &World, schema: &TableSchema, lives: &[ItemHistory], most: usize
         }
         if let Some(version) = newest(world, key).filter(|_| lanes.iter().all(|it| it.key != *key))
         {
-            let turns = vec![(VirtualTime(version.stamp.time.clock_us()), version.item.clone())];
+            let turns = vec![(Date(version.stamp.time.clock_us()), version.item.clone())];
             lanes.push(Lane::of(
                 &ItemHistory { key: key.key().clone(), turns },
                 schema,
@@ -127,7 +127,8 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
     let times = times().chain(backups.iter().map(|it| it.created)).filter(|at| *at > start);
     let axis = Axis::new(times.chain([start]).collect(), now, [8.0, sheet.width - 8.0]);
     let stops = axis.stops();
-    let at = frame.instant.map_or(now, |at| at.max(start).min(now));
+    // The slider of a view has times, which are dates here.
+    let at = frame.instant.map_or(now, |at| Date(at.0).max(start).min(now));
     let position = stops.partition_point(|stop| *stop <= at) - 1;
 
     let height = sheet.share(lanes.len(), BELOW, [ROW, 60.0]);
@@ -166,7 +167,12 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
     let (title, sentence) = words(schema, recorded.as_deref(), at, now);
     let area = [Point::new(axis.left, 0.0), Point::new(axis.right, axis_y + 16.0)];
     Picture {
-        slider: Some(Slider { area, stops, position, words: title.clone() }),
+        slider: Some(Slider {
+            area,
+            stops: stops.iter().map(|it| VirtualTime(it.0)).collect(),
+            position,
+            words: title.clone(),
+        }),
         ..sheet.finish(title, sentence)
     }
 }
@@ -205,7 +211,7 @@ fn lane(
     lane: &Lane,
     axis: &Axis,
     height: f64,
-    [at, now]: [VirtualTime; 2],
+    [at, now]: [Date; 2],
     is_complete: bool,
 ) {
     let y = sheet.row(height);
@@ -247,7 +253,7 @@ fn lane(
 
 /// Early times have milliseconds, which tell one write from the next. Later ones, such as the dates of a
 /// server, have the day and the time of day.
-fn time(at: VirtualTime) -> String {
+fn time(at: Date) -> String {
     let clock = |s: u64| format!("{:02}:{:02}:{:02}", s / 3_600 % 24, s / 60 % 60, s % 60);
     match at.0 / 1_000_000 {
         0 => counts::span(Duration(at.0)),
@@ -260,8 +266,8 @@ fn time(at: VirtualTime) -> String {
 fn words(
     schema: &TableSchema,
     past: Option<&TableHistory>,
-    at: VirtualTime,
-    now: VirtualTime,
+    at: Date,
+    now: Date,
 ) -> (String, String) {
     let table = &schema.name;
     let Some(past) = past else {

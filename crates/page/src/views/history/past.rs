@@ -8,14 +8,17 @@ use std::sync::Arc;
 
 use crate::item::keep_last;
 use crate::session::Journal;
-use ringscope_engine::base::{ClientId, RequestId, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, TableName, TableSchema};
 use ringscope_engine::node::{Action, Answer, ClientRequest, Note, Transacted};
 use ringscope_engine::sim::{
-    Archiving, Command, Event, EventKind, ItemHistory, ItemState, Source, TableHistory, World,
+    Archiving, Command, Event, EventKind, ItemHistory, Source, TableHistory, World,
 };
 use ringscope_engine::storage::ItemKey;
+
+/// An item from the virtual time of a response on; `None` if it did not exist.
+type Written = (VirtualTime, Option<Arc<Item>>);
 
 /// Number of items that are remembered, of the versions of each, and of writes without a response.
 const ITEMS: usize = 32;
@@ -26,7 +29,7 @@ const OPEN: usize = 256;
 pub struct Writes {
     open: VecDeque<(RequestId, Arc<ClientRequest>)>,
     /// The items that changed last, with the virtual time of each change, and the last stamp.
-    items: Vec<(ItemKey, Vec<ItemState>, Option<Stamp>)>,
+    items: Vec<(ItemKey, Vec<Written>, Option<Stamp>)>,
     /// The table that was last written, changed or backed up.
     pub table: Option<TableName>,
     /// The last restore, and the table that it creates.
@@ -132,8 +135,8 @@ impl Writes {
 
     /// The acknowledged writes and the expiries of the table's items that changed last.
     pub fn seen(&self, world: &World, table: &TableName) -> Vec<ItemHistory> {
-        let dated = |(at, item): &ItemState| {
-            (VirtualTime(world.date().0.saturating_sub(world.now().since(*at).0)), item.clone())
+        let dated = |(at, item): &Written| {
+            (Date(world.date().0.saturating_sub(world.now().since(*at).0)), item.clone())
         };
         let items = self.items.iter().filter(|(key, ..)| key.table() == table);
         let life = |(key, states, _): &(ItemKey, Vec<_>, _)| ItemHistory {

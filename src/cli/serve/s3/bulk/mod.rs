@@ -21,7 +21,7 @@ use super::import::{MAX_FAILURES, PAUSE, is_temporary, open};
 use crate::api::{
     ApiError, BulkProgress, BulkRecord, BulkTask, ErrorName, ItemLocation, Trouble, WorldAccess,
 };
-use crate::base::{Duration, VirtualTime};
+use crate::base::{Date, Duration};
 use lines::Lines;
 use output::{Report, Source, write_manifest};
 
@@ -40,8 +40,8 @@ pub struct Bulk {
     /// Number of slices in a row in which the cluster served no write.
     failures: u32,
     /// The date and the write units with which the latest slice began.
-    slice_began: (VirtualTime, u64),
-    paused_until: VirtualTime,
+    slice_began: (Date, u64),
+    paused_until: Date,
     /// Whether an error has left bytes of an object unread.
     has_unread_bytes: bool,
 }
@@ -66,8 +66,8 @@ impl Bulk {
             again: VecDeque::new(),
             under_way: Vec::new(),
             failures: 0,
-            slice_began: (VirtualTime::ZERO, 0),
-            paused_until: VirtualTime::ZERO,
+            slice_began: (Date::ZERO, 0),
+            paused_until: Date::ZERO,
             has_unread_bytes: false,
         }
     }
@@ -84,7 +84,7 @@ impl Bulk {
     }
 
     /// Whether the next slice can begin: no response is awaited, and the limit on the rate allows it.
-    pub fn is_ready(&self, now: VirtualTime) -> bool {
+    pub fn is_ready(&self, now: Date) -> bool {
         let (began, units) = self.slice_began;
         let used = self.progress.units() - units;
         let span_us = self.task.max_units.map_or(0, |rate| used * 1_000_000 / rate);
@@ -100,7 +100,7 @@ impl Bulk {
     ///
     /// # Errors
     /// If the cluster has not taken any write for too long.
-    fn collect(&mut self, now: VirtualTime) -> Result<(), Trouble> {
+    fn collect(&mut self, now: Date) -> Result<(), Trouble> {
         let (before, mut failure) = (self.progress.processed, None);
         for (numbered, mut response) in std::mem::take(&mut self.under_way) {
             match response.try_recv() {

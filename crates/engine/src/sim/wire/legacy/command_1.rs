@@ -4,7 +4,7 @@ use serde::Deserialize;
 
 use crate::backup::BackupId;
 use crate::balancer::Policy;
-use crate::base::{ClientId, VirtualTime};
+use crate::base::{ClientId, Date};
 use crate::data::{
     Expiry, IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected, Resolution,
     Stream, StreamView, TableName, TableSchema, TableSettings, VersionRetention,
@@ -18,7 +18,7 @@ type Attribute1 = (Box<str>, KeyKind);
 /// The TTL attribute, and whether reads hide expired items.
 type Expiry1 = (Box<str>, bool);
 /// Created, since, until, and the view.
-type Stream1 = (VirtualTime, VirtualTime, Option<VirtualTime>, StreamView);
+type Stream1 = (Date, Date, Option<Date>, StreamView);
 type Details1 = (Resolution, Vec<Index1>, Option<Expiry1>, Settings1);
 
 #[derive(Deserialize)]
@@ -35,8 +35,8 @@ enum Rest1 {
     Siblings,
     Detailed(Details1),
     /// With the beginning and the days of its recording.
-    Recorded(Details1, VirtualTime, Option<u8>),
-    Streamed(Details1, VirtualTime, Option<u8>, Option<Stream1>),
+    Recorded(Details1, Date, Option<u8>),
+    Streamed(Details1, Date, Option<u8>, Option<Stream1>),
 }
 
 #[derive(Deserialize)]
@@ -51,7 +51,7 @@ pub struct Index1 {
 
 #[derive(Default, Deserialize)]
 pub struct Settings1 {
-    created: VirtualTime,
+    created: Date,
     throughput: Throughput,
     is_protected: bool,
     is_infrequent: bool,
@@ -176,7 +176,12 @@ fn table(Table1 { name, partition_key, sort_key, rest }: Table1) -> TableSchema 
         indexes: indexes.into_iter().map(index).collect(),
         expiry: ttl.map(expiry),
         settings: settings(stored),
-        recording: recording.map(|(since, days, stream)| VersionRetention { since, days, stream }),
+        recording: recording.map(|(since, days, stream)| VersionRetention {
+            since,
+            days,
+            stream,
+            is_backed_up: false,
+        }),
         ..TableSchema::new(name, attribute(partition_key), sort_key.map(attribute), resolution)
     }
 }

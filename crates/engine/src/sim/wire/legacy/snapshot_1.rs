@@ -16,7 +16,7 @@
 //!   instant     microseconds of virtual time: number
 //! ```
 
-use crate::base::VirtualTime;
+use crate::base::Date;
 use crate::data::{
     Expiry, IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected, Stream,
     StreamView, TableName, TableSchema, TableSettings, VersionRetention,
@@ -31,7 +31,7 @@ pub fn read_table(r: &mut Reader<'_>) -> Option<TableSchema> {
         expiry: r.maybe(|r| Some(Expiry { attribute: r.text()?.into(), hides: r.flag()? }))?,
         settings: TableSettings {
             reshardings: Vec::new(),
-            created: VirtualTime(r.number()?),
+            created: Date(r.number()?),
             throughput: read_throughput(r)?,
             is_protected: r.flag()?,
             is_infrequent: r.flag()?,
@@ -56,15 +56,15 @@ fn read_recording(r: &mut Reader<'_>) -> Option<Option<VersionRetention>> {
         return Some(None);
     }
     let recording = VersionRetention {
-        since: VirtualTime(r.number()?),
+        since: Date(r.number()?),
         days: r.maybe(Reader::number)?,
-        stream: None,
+        ..VersionRetention::default()
     };
     let stream = match kind {
         2 => Some(Stream {
-            created: VirtualTime(r.number()?),
-            since: VirtualTime(r.number()?),
-            until: r.maybe(|r| Some(VirtualTime(r.number()?)))?,
+            created: Date(r.number()?),
+            since: Date(r.number()?),
+            until: r.maybe(|r| Some(Date(r.number()?)))?,
             view: StreamView::from_name(r.text()?)?,
         }),
         _ => None,
