@@ -3,8 +3,10 @@
 import json
 import os
 import shutil
+import signal
 import subprocess
 import sys
+import time
 from pathlib import Path
 
 import pytest
@@ -123,3 +125,67 @@ def test_tables_and_keys_may_have_random_names():
 def test_a_search_without_a_result_says_why(options, suite, result):
     status, report = shake(*options, *script(suite))
     assert (status, report["result"], report["failures"]) == (2, result, [])
+
+
+# It resolves the address and the keys of a client, and sends nothing.
+RESOLVE = """
+import boto3
+def resolved(**options):
+    session = boto3.Session(**options)
+    keys = session.get_credentials()
+    return [session.client("dynamodb").meta.endpoint_url == url, keys.access_key, keys.secret_key, keys.token]
+found = [resolved(), *(resolved(profile_name=name) for name in ["work", "role", "local"] if name in profiles)]
+pathlib.Path("found").write_text(json.dumps(found))
+"""
+
+
+def resolve(profiles, *options, **variables):
+    Path("config").write_text(
+        "[default]\nignore_configured_endpoint_urls = true\n"
+        "[profile work]\nregion = eu-west-1\nignore_configured_endpoint_urls = true\n"
+        "[profile role]\ncredential_process = false\n"
+    )
+    Path("credentials").write_text(
+        "[work]\naws_access_key_id = ASIAEXAMPLE\naws_secret_access_key = secret\naws_session_token = token\n"
+        "[local]\naws_access_key_id = mine\naws_secret_access_key = own\n"
+    )
+    files = {"AWS_CONFIG_FILE": "config", "AWS_SHARED_CREDENTIALS_FILE": "credentials"}
+    done = ringscope("shake", *options, *script(f"profiles = {profiles}" + RESOLVE), env=files | variables)
+    return json.loads(Path("found").read_text()), done.stderr
+
+
+REAL = {"AWS_ACCESS_KEY_ID": "AKIAEXAMPLE", "AWS_SECRET_ACCESS_KEY": "secret", "AWS_SESSION_TOKEN": "token"}
+
+
+def test_the_command_gets_no_credentials_of_aws():
+    found, said = resolve(["work", "role", "local"], **REAL)
+    assert found == [[True, "any", "any", None]] * 3 + [[True, "mine", "own", None]]
+    assert "AWS_ACCESS_KEY_ID, AWS_SESSION_TOKEN, the profiles in config, the profiles in credentials" in said
+
+
+def test_other_keys_stay_and_an_option_keeps_all():
+    found, _ = resolve([], AWS_ACCESS_KEY_ID="gw0", AWS_SECRET_ACCESS_KEY="own")
+    assert found == [[True, "gw0", "own", None]]
+    found, said = resolve(["work"], "--keep-credentials", **REAL)
+    assert found == [[False, "AKIAEXAMPLE", "secret", "token"], [False, "ASIAEXAMPLE", "secret", "token"]]
+    assert "dummy keys" not in said
+
+
+@pytest.mark.parametrize("number", [signal.SIGINT, signal.SIGTERM, signal.SIGHUP])
+def test_a_signal_lets_the_command_clean_up(number):
+    text = """
+try:
+    tell("table Notes id")
+    pathlib.Path("begun").touch()
+    time.sleep(600)
+finally:
+    pathlib.Path("cleaned").write_text(str(put("last")))
+"""
+    # The tests may run under `nohup`, which shake respects.
+    before = signal.signal(signal.SIGHUP, signal.SIG_DFL)
+    with subprocess.Popen([os.environ["RINGSCOPE"], "shake", *script(text)]) as process:
+        signal.signal(signal.SIGHUP, before)
+        while not Path("begun").exists() and process.poll() is None:
+            time.sleep(0.01)
+        process.send_signal(number)
+    assert (process.returncode, Path("cleaned").read_text()) == (2, "True")

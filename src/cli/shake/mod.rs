@@ -11,12 +11,14 @@
 //! | `journal` | lists the requests of one run, and gives the planned ones their faults |
 //! | `plan` | chooses faults for the requests of the first run |
 //! | `runner` | runs the command once, against a new server |
+//! | `credentials` | keeps those of AWS from the command |
 //! | `search` | decides which runs follow |
 //! | `reduce` | finds the fewest faults that fail |
 //! | `report`, `words` | the result as text, as JSON and in files; a fault in a sentence |
 
 #![expect(clippy::disallowed_types, reason = "the command runs in real time")]
 
+mod credentials;
 mod journal;
 mod plan;
 mod reduce;
@@ -65,6 +67,10 @@ pub struct Options {
     /// Folder for the recording and the output of each failure.
     #[arg(long, default_value = "ringscope-shake", value_name = "FOLDER")]
     out: PathBuf,
+    /// Let the command have your keys, session token and profiles of AWS, with which it may reach
+    /// real tables.
+    #[arg(long)]
+    keep_credentials: bool,
     /// Print the result as JSON.
     #[arg(long)]
     json: bool,

@@ -11,6 +11,7 @@ use clap::Parser;
 use tempfile::TempDir;
 
 use super::Options;
+use super::credentials::{DUMMY, Replacement};
 use super::journal::{Fault, Journal};
 use crate::base::{Error, Result};
 use crate::cli::serve::{Serve, Watched, end_signal};
@@ -24,6 +25,9 @@ const MARGIN: Duration = Duration::from_secs(15);
 const PER_FAULT: Duration = Duration::from_secs(2);
 /// The same for a missing response, for which boto3 waits a minute.
 const PER_TIMEOUT: Duration = Duration::from_secs(75);
+/// The time in which a command can clean up before it is killed.
+#[cfg(unix)]
+const TEARDOWN: Duration = Duration::from_secs(10);
 
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub enum Outcome {
@@ -64,7 +68,8 @@ pub struct Runner<'a> {
     serve: Serve,
     scratch: TempDir,
     deadline: Instant,
-    /// Ends at Ctrl-C or SIGTERM.
+    credentials: Replacement,
+    /// Ends at Ctrl-C, SIGTERM or SIGHUP.
     signal: JoinHandle<()>,
     first_took: Option<Duration>,
     first_tables: Vec<String>,
@@ -79,12 +84,25 @@ impl<'a> Runner<'a> {
         let failed = |error: io::Error| Error::refused(format!("cannot start: {error}"));
         let runtime = tokio::runtime::Builder::new_current_thread().enable_all().build();
         let runtime = runtime.map_err(failed)?;
+        let scratch = TempDir::new().map_err(failed)?;
+        let credentials = match options.keep_credentials {
+            true => Replacement::default(),
+            false => Replacement::new(scratch.path()).map_err(failed)?,
+        };
+        if !credentials.replaced.is_empty() {
+            eprintln!(
+                "ringscope: the command gets dummy keys instead of {}, so that it cannot reach AWS. \
+                 --keep-credentials keeps them",
+                credentials.replaced.join(", ")
+            );
+        }
         Ok(Self {
             options,
+            credentials,
             serve: ServeOptions::parse_from(words).serve,
-            scratch: TempDir::new().map_err(failed)?,
+            scratch,
             deadline: Instant::now() + Duration::from_micros(options.limit.0),
-            signal: thread::spawn(move || runtime.block_on(end_signal())),
+            signal: thread::spawn(move || runtime.block_on(interruption())),
             first_took: None,
             first_tables: Vec::new(),
         })
@@ -126,12 +144,18 @@ impl<'a> Runner<'a> {
         let region = region.as_deref().unwrap_or(crate::api::REGION);
         let defaults = [
             ("AWS_ENDPOINT_URL", url),
-            ("AWS_ACCESS_KEY_ID", "any"),
-            ("AWS_SECRET_ACCESS_KEY", "any"),
+            ("AWS_ACCESS_KEY_ID", DUMMY),
+            ("AWS_SECRET_ACCESS_KEY", DUMMY),
             ("AWS_REGION", region),
             ("AWS_DEFAULT_REGION", region),
         ];
         command.envs(defaults.into_iter().filter(|(name, _)| std::env::var_os(name).is_none()));
+        for (name, value) in &self.credentials.variables {
+            match value {
+                Some(value) => command.env(name, value),
+                None => command.env_remove(name),
+            };
+        }
         #[cfg(unix)]
         std::os::unix::process::CommandExt::process_group(&mut command, 0);
         command.spawn()
@@ -162,12 +186,36 @@ impl<'a> Runner<'a> {
     }
 }
 
-/// Ends the command and its workers, unless they have ended just now.
+/// Waits for Ctrl-C, SIGTERM or the end of the terminal.
+async fn interruption() {
+    #[cfg(unix)]
+    {
+        use tokio::signal::unix::{SignalKind, signal};
+        // A handler would undo `nohup`, under which this shell survives.
+        let probe = Command::new("sh").args(["-c", "kill -HUP $$"]).stderr(Stdio::null()).status();
+        if !probe.is_ok_and(|status| status.success())
+            && let Ok(mut hangup) = signal(SignalKind::hangup())
+        {
+            return tokio::select! {
+                _ = hangup.recv() => {}
+                () = end_signal() => {}
+            };
+        }
+    }
+    end_signal().await;
+}
+
+/// Ends the command and its workers: first as Ctrl-C does, so that the tests can clean up.
 fn kill(child: &mut Child) {
     #[cfg(unix)]
     {
         use rustix::process::{Pid, Signal, kill_process_group};
-        let _ = kill_process_group(Pid::from_child(child), Signal::KILL);
+        let (group, began) = (Pid::from_child(child), Instant::now());
+        let _ = kill_process_group(group, Signal::INT);
+        while began.elapsed() < TEARDOWN && matches!(child.try_wait(), Ok(None)) {
+            thread::sleep(Duration::from_millis(5));
+        }
+        let _ = kill_process_group(group, Signal::KILL);
     }
     let _ = child.kill().and_then(|()| child.wait());
 }
