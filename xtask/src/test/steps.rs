@@ -119,6 +119,9 @@ fn clippy(project: &Project) -> Result<()> {
     let deny = ["--", "-D", "warnings"];
     let native = ["clippy", "--workspace", "--all-targets"];
     run_command(project.cargo(native).args(deny))?;
+    // No virtual time may stand in the place of a date: see `base/date.rs` in the engine.
+    let dates = ["check", "--package=ringscope", "--features=ringscope-engine/distinct-dates"];
+    run_command(&mut project.cargo(dates))?;
     let page = ["clippy", "--package=ringscope", "--package=ringscope-js", "--lib", "--bins"];
     run_command(project.cargo(page).args(["--test=browser", "--target", WASM_TARGET]).args(deny))
 }
@@ -304,7 +307,8 @@ fn campaigns(project: &Project) -> Result<()> {
         command.args(["campaign", "--seeds", "10000..30000", "--out"]).arg(&out);
         run_command(command.args(options.split_whitespace()))?;
     }
-    Ok(())
+    let endpoint = ["test", "--release", "--package=ringscope-lab", "--test=endpoint", "promises"];
+    run_command(project.cargo(endpoint).env("SEEDS", "10000..30000"))
 }
 
 /// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.

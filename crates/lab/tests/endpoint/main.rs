@@ -1,0 +1,76 @@
+//! The campaign of the endpoint: DynamoDB's requests to a cluster as `ringscope serve` sets it up, with
+//! a date far from virtual time. It judges only what clients see. And it demands progress: without
+//! faults, and some time after they have ended, no request may get a 5xx.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `endpoint` | the cluster, and the passing of time |
+//! | `clients`, `consumer` | the tables and the requests; a reader of a stream |
+//! | `faults` | episodes with faults |
+//! | `run` | a run, and the reads at its end |
+//! | `judge` | the promises |
+//! | `mistakes` | for each promise, deliberate mistakes that its check must find |
+//!
+//! `SEEDS=500..600` chooses the seeds. A single one, as `SEEDS=512`, prints all that happens.
+
+#![cfg(not(target_arch = "wasm32"))]
+
+mod clients;
+mod consumer;
+mod endpoint;
+mod faults;
+mod judge;
+mod mistakes;
+mod run;
+
+use std::ops::Range;
+use std::panic::catch_unwind;
+use std::sync::Mutex;
+
+use ringscope_engine::node::ReplicationMode::{self, Leader, Quorum};
+
+/// Returns the broken promise, if there is one.
+fn failure(replication: ReplicationMode, seed: u64, is_loud: bool) -> Option<String> {
+    let panic = catch_unwind(|| run::run(replication, seed, is_loud)).err()?;
+    let text = panic.downcast_ref::<String>().cloned();
+    Some(text.or(panic.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default())
+}
+
+/// Does some work for each of these on all cores, and returns its findings.
+fn in_parallel<T, F: Send>(
+    all: impl Iterator<Item = T> + Send,
+    work: impl Fn(T) -> Option<F> + Sync,
+) -> Vec<F> {
+    let all = Mutex::new(all);
+    let next = || all.lock().expect("no work is done with the lock").next();
+    let share = || std::iter::from_fn(next).filter_map(&work).collect::<Vec<F>>();
+    let cores = std::thread::available_parallelism().map_or(1, usize::from);
+    std::thread::scope(|scope| {
+        let threads: Vec<_> = (0..cores).map(|_| scope.spawn(share)).collect();
+        threads.into_iter().flat_map(|thread| thread.join().expect("failures are caught")).collect()
+    })
+}
+
+fn campaign(replication: ReplicationMode, seeds: Range<u64>) {
+    let number =
+        |text: &str| text.parse::<u64>().expect("SEEDS is a number, or two with .. between");
+    let seeds = std::env::var("SEEDS").map_or(seeds, |text| match text.split_once("..") {
+        Some((first, end)) => number(first)..number(end),
+        None => number(&text)..number(&text) + 1,
+    });
+    let is_loud = seeds.end - seeds.start == 1;
+    let failures = in_parallel(seeds, |seed| {
+        failure(replication, seed, is_loud).map(|text| format!("seed {seed}: {text}"))
+    });
+    assert!(failures.is_empty(), "{} runs failed:\n{}", failures.len(), failures.join("\n"));
+}
+
+#[test]
+fn quorums_keep_their_promises() {
+    campaign(Quorum, 0..60);
+}
+
+#[test]
+fn leaders_keep_their_promises() {
+    campaign(Leader, 0..60);
+}
