@@ -596,7 +596,8 @@ class Session(unittest.TestCase):
         server.tell("run 1h")
         expired = delivered(25)[-1]
         self.assertEqual(expired["userIdentity"], {"type": "Service", "principalId": "dynamodb.amazonaws.com"})
-        self.assertEqual(expired["dynamodb"]["ApproximateCreationDateTime"], gone * 1_000_000)
+        # The record has the date of the deletion, which follows the expiry within seconds of cluster time.
+        self.assertIn(expired["dynamodb"]["ApproximateCreationDateTime"] // 1_000_000, range(gone, gone + 5))
         self.assertEqual(expired["dynamodb"]["ApproximateCreationDateTimePrecision"], "MICROSECOND")
 
         table.delete_item(Key={"iata": "SEA"})
