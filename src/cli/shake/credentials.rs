@@ -38,7 +38,7 @@ pub const DUMMY: &str = "any";
 pub struct Replacement {
     /// `None` removes a variable.
     pub variables: Vec<(&'static str, Option<OsString>)>,
-    /// What the user had, and the command does not get.
+    /// The credentials of the user that the command does not get.
     pub replaced: Vec<String>,
 }
 

@@ -220,8 +220,8 @@ impl Judge<'_> {
         }
     }
 
-    /// A restored table has each item as it was at a time from `first` to `last`. It has all of a
-    /// transaction or nothing.
+    /// Each restored item must be a state of its original between `first` and `last`.
+    /// No transaction may be restored in part.
     pub fn check_restored(&self, consumer: &Consumer, items: &[Value], [first, last]: [Moment; 2]) {
         let restored = |(pair, item)| {
             items

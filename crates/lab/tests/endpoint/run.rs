@@ -177,8 +177,8 @@ impl Run {
         }
     }
 
-    /// Lets writes compete for a new item, of which some are refused, and copies the table as it is in
-    /// the middle of that.
+    /// Lets writes compete for a new item, so that some are refused.
+    /// Copies the table while they are in progress.
     fn race(&mut self) {
         let was_fast = std::mem::replace(&mut self.endpoint.is_fast, false);
         self.endpoint.run(1);
