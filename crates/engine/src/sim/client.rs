@@ -154,6 +154,11 @@ impl Client {
         self.outstanding.get(request).map(|outstanding| &*outstanding.client_request)
     }
 
+    /// Returns when a request began, if it still waits for a response.
+    pub fn began(&self, request: RequestId) -> Option<VirtualTime> {
+        self.outstanding.get(request).map(|outstanding| outstanding.began)
+    }
+
     /// Ends a request, if it still waits for a response.
     pub fn finish(&mut self, request: RequestId) -> Option<Outstanding> {
         let outstanding = self.outstanding.remove(request)?;

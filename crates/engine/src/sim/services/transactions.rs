@@ -157,7 +157,11 @@ impl Transactions<'_> {
             for half in 0..halves {
                 let next =
                     ScheduledStep::ScanLedger { number: halves * number + half, of: halves * of };
-                self.port.schedule(later, next);
+                // A scan may be left from an earlier crash. Two scans of one segment would preempt
+                // each other's rounds for ever.
+                if self.port.queue.iter().all(|(_, scheduled)| *scheduled != next) {
+                    self.port.schedule(later, next);
+                }
             }
             return;
         };

@@ -9,7 +9,9 @@ use super::super::services::{Backups, GlobalTables, Transactions};
 use super::super::workload::Running;
 use super::super::{Command, EventKind, Loss, live_encoding};
 use super::World;
-use crate::base::{ClientId, Date, MessageId, Mutation, NodeId, RequestId, VirtualTime, mutated};
+use crate::base::{
+    ClientId, Date, Duration, MessageId, Mutation, NodeId, RequestId, VirtualTime, mutated,
+};
 use crate::global::Wake;
 use crate::node::{
     Address, Answer, Body, Effect, Effects, Failure, Input, MESSAGE_LIFETIME, Message, MessageKind,
@@ -142,6 +144,10 @@ impl World {
             latency = latency + crossing.latency;
             passage.loss = passage.loss.or(crossing.is_lost.then_some(Loss::Split));
         }
+        // If a write ended in the microsecond of its timestamp, no clock could order the next one.
+        if latency == Duration(0) && self.ends_at_once(to, request) {
+            latency = Duration(1);
+        }
         let arrives_at = sent_at + latency.min(MESSAGE_LIFETIME);
         self.record_frequent(|| EventKind::Sent {
             message: id,
@@ -160,6 +166,13 @@ impl World {
             self.send_copy(id, [from, to], sent_at, message.clone(), passage.extra);
         }
         self.schedule(arrives_at, ScheduledStep::Arrival { id, from, to, sent_at, message });
+    }
+
+    /// Whether a client's request began just now, on disks whose syncs take no time.
+    fn ends_at_once(&mut self, to: Address, request: Option<RequestId>) -> bool {
+        let (Address::Client(client), Some(request)) = (to, request) else { return false };
+        self.network.sync_time(self.config.coordinator) == Duration(0)
+            && self.client(client).began(request) == Some(self.now)
     }
 
     pub(super) fn happen(&mut self, happening: ScheduledStep) {
