@@ -7,7 +7,7 @@ mod workload;
 use std::cell::RefCell;
 use std::sync::Arc;
 
-use ringscope::node::ClientRequest;
+use ringscope::protocol::ClientRequest;
 use ringscope::sim::Routing;
 #[cfg(target_arch = "wasm32")]
 use wasm_bindgen::prelude::wasm_bindgen;

@@ -50,10 +50,11 @@ mod compat;
 pub use compat::{transfer, ui};
 
 pub use ringscope_dynamodb as api;
+#[doc(hidden)]
+pub use ringscope_engine::{anti_entropy, balancer, coordinator, membership, node};
 pub use ringscope_engine::{
-    anti_entropy, backup, balancer, base, causality, consensus, coordinator, data, expiry,
-    expression, global, index, membership, node, protocol, ring, sim, storage, transaction, travel,
-    vector,
+    backup, base, causality, consensus, data, expiry, expression, global, index, protocol, quorum,
+    ring, sim, storage, transaction, travel, vector,
 };
 pub use ringscope_files as files;
 pub use ringscope_js as js;

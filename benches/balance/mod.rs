@@ -12,12 +12,10 @@
 
 mod offline;
 
-use ringscope::balancer::{
-    Balancer, Change, Load, Meter, OfMean, Picture, Place, Policy, RangeLoad, Reason, Report,
-    Reports, Trial, hottest,
-};
 use ringscope::base::{NodeId, RandomStream, VirtualTime};
 use ringscope::data::{Key, TableName};
+use ringscope::protocol::load::{Change, Load, OfMean, Policy, RangeLoad, Reason, Report};
+use ringscope::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, Trial, hottest};
 use ringscope::ring::{PreferenceLists, Ring, Vnode, Weight, Zone};
 use ringscope::storage::ItemKey;
 

@@ -1,8 +1,9 @@
 //! A plan made offline, as a reference for the balancer: with exact loads and without a time limit.
 //! Greedy searches from many starts are followed by a local search.
 
-use ringscope::balancer::{Change, OfMean, Trial, hottest};
 use ringscope::base::{NodeId, RandomStream};
+use ringscope::protocol::load::{Change, OfMean};
+use ringscope::quorum::balancer::{Trial, hottest};
 
 /// Number of greedy searches.
 const STARTS: usize = 200;

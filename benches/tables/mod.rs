@@ -13,7 +13,7 @@ use ringscope::data::{
     Resolution, TableName, TableSchema,
 };
 use ringscope::expression::{Condition, Placeholders};
-use ringscope::node::{Action, Answer, ClientRequest, Overrides, Write};
+use ringscope::protocol::{Action, Answer, ClientRequest, Overrides, Write};
 use ringscope::sim::{Alteration, Command, EventKind, Routing, World};
 use ringscope::storage::ItemKey;
 

@@ -2,7 +2,7 @@
 
 use ringscope_dynamodb::{Awaiting, Call, WorldAccess, awaits_any, exchange};
 use ringscope_engine::base::{ClientId, Duration, RequestId, Result};
-use ringscope_engine::node::{Answer, ReplicationMode, Switch};
+use ringscope_engine::protocol::{Answer, ReplicationMode, Switch};
 use ringscope_engine::sim::{ClusterConfig, Command, EventKind, Routing, TraceMode, World};
 use ringscope_engine::travel::Keep;
 use ringscope_scenario::{Session, parse};

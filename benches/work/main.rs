@@ -8,7 +8,7 @@ mod jobs;
 use std::hint::black_box;
 use std::process::Command;
 
-use ringscope_engine::node::ReplicationMode::{Leader, Quorum};
+use ringscope_engine::protocol::ReplicationMode::{Leader, Quorum};
 
 /// Prepares some work of this size, and passes it to [`counted`].
 type Job = fn(usize);

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, TableName};
-use ringscope_engine::node::{Action, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Overrides, Write};
 use ringscope_engine::sim::{ClusterConfig, Command, Routing, TraceMode, World};
 use ringscope_engine::storage::ItemKey;
 

@@ -5,7 +5,7 @@ mod protocol;
 use protocol::PrimaryBackup;
 use ringscope::base::{NodeId, Result};
 use ringscope::lab::adversary::{Exhaustive, Label, Next, Rules, Run, Target};
-use ringscope::node::Answer;
+use ringscope::protocol::Answer;
 use ringscope::scenario::{commands, parse};
 use ringscope::sim::{ClusterConfig, Command, EventKind, World};
 use ringscope::travel::{History, Keep};

@@ -8,8 +8,9 @@
 use std::collections::BTreeMap;
 
 use ringscope::base::NodeId;
-use ringscope::node::{Action, Answer, MessageKind};
-use ringscope::protocol::{Context, Input, Payload, Protocol, Request};
+use ringscope::protocol::{
+    Action, Answer, Context, Input, MessageKind, Payload, Protocol, Request,
+};
 use ringscope::storage::{ItemKey, Version};
 use serde::Serialize;
 

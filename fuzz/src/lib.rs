@@ -24,11 +24,10 @@ use std::sync::LazyLock;
 
 use postcard::{from_bytes, to_allocvec};
 use ringscope::api::{Call, span_of};
-use ringscope::base::NodeId;
-use ringscope::base::{ClientId, Error, RequestId};
+use ringscope::base::{ClientId, Error, NodeId, RequestId};
 use ringscope::data::{AttributeValue, Item, KeyAttribute, KeyKind, MAX_ITEM_SIZE};
 use ringscope::expression::{Condition, KeyCondition, Placeholders, Projection, Update};
-use ringscope::node::Answer;
+use ringscope::protocol::Answer;
 use ringscope::sim::{ClusterConfig, Command, EventKind, World, seal};
 
 /// Number of requests of one input that are sent.

@@ -1,6 +1,6 @@
 //! `ringscope campaign`: runs many seeded simulations with faults, on all cores.
 
-use ringscope_engine::node::{ReplicationMode, not_with_leaders};
+use ringscope_engine::protocol::{Capability, ReplicationMode};
 use std::cell::Cell;
 use std::ops::Range;
 use std::path::PathBuf;
@@ -21,7 +21,7 @@ pub struct Options {
     #[arg(long, value_parser = seeds)]
     seeds: Range<u64>,
     /// The protocol: quorum or leader
-    #[arg(long, value_name = "PROTOCOL", default_value_t = ReplicationMode::Quorum)]
+    #[arg(long, value_name = "PROTOCOL", default_value_t)]
     replication: ReplicationMode,
     /// Requests in each run
     #[arg(long, default_value_t = Bounds::default().ops)]
@@ -166,8 +166,8 @@ const SHRUNK: usize = 20;
 
 #[expect(clippy::disallowed_types, reason = "how fast it goes is a matter of real time")]
 pub fn campaign(options: &Options) -> ExitCode {
-    if options.replication == ReplicationMode::Leader && options.r.or(options.w).is_some() {
-        eprintln!("ringscope: {}", not_with_leaders("R or W"));
+    if !options.replication.has(Capability::Quorums) && options.r.or(options.w).is_some() {
+        eprintln!("ringscope: {}", options.replication.refusal("R or W"));
         return ExitCode::FAILURE;
     }
     let begin = std::time::Instant::now();

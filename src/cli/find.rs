@@ -9,7 +9,7 @@ use clap::Args;
 use super::campaign::seeds;
 use crate::base::Duration;
 use crate::lab::{Advice, Anomaly, Finding, MoveKind, Rules, Runs, Search, Systematic};
-use crate::node::MESSAGE_LIFETIME;
+use crate::protocol::{Capability, MESSAGE_LIFETIME};
 use crate::scenario::Session;
 use crate::sim::ClusterConfig;
 
@@ -50,7 +50,7 @@ pub struct Find {
 /// Exit status 1 means that nothing was found.
 pub fn run(options: &Find) -> ExitCode {
     let config = match config(&options.cluster) {
-        Ok(config) if config.modes.has_leaders() => {
+        Ok(config) if !config.modes.has(Capability::Quorums) => {
             eprintln!(
                 "ringscope: find needs replication=quorum. For leaders, use: campaign --replication leader"
             );

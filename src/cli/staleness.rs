@@ -8,7 +8,7 @@ use serde_json::{Value, json};
 use super::parallel;
 use crate::base::{Duration, tenths};
 use crate::lab::{Prediction, Reads, observe, predict};
-use crate::node::{Coordinators, MESSAGE_LIFETIME};
+use crate::protocol::{Coordinators, MESSAGE_LIFETIME};
 use crate::sim::{ClusterConfig, NetworkPreset};
 
 /// Show how often a read returns the newest write, by the time since that write was acknowledged.

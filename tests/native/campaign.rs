@@ -8,7 +8,7 @@ use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
 use ringscope::lab::{Bounds, Plan, Tally, Trait, run};
-use ringscope::node::ReplicationMode;
+use ringscope::protocol::ReplicationMode;
 use ringscope::scenario::Session;
 use test_each_file::test_each_path;
 

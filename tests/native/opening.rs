@@ -6,14 +6,13 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use ringscope::base::tenths;
-use ringscope::node::{Address, MessageKind};
+use ringscope::protocol::{Address, MessageKind};
 use ringscope::sim::Flight;
 use ringscope_page::drawing::geometry::{FlightPath, Stop};
 use ringscope_page::drawing::labels::text_width;
 use ringscope_page::ring::cargo::{Cargo, cargo};
 use ringscope_page::ring::messages::flights;
-use ringscope_page::session::Stage;
-use ringscope_page::session::opening;
+use ringscope_page::session::{Stage, opening};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/opening/messages.html");
 

@@ -4,8 +4,7 @@
 mod primary_backup;
 
 use ringscope::base::{Duration, NodeId};
-use ringscope::node::MessageKind;
-use ringscope::protocol::{Context, Input, Payload, Protocol};
+use ringscope::protocol::{Context, Input, MessageKind, Payload, Protocol};
 use ringscope::scenario::{Session, parse};
 use ringscope::sim::{ClusterConfig, Command, World};
 use ringscope::storage::{ItemKey, Version};
@@ -172,7 +171,7 @@ fn count_after(world: &mut World, commands: &[fn(NodeId) -> Command]) -> u32 {
     loop {
         assert!(world.step(), "A sends nothing");
         let new = world.flights().find(|it| it.sent_at > since);
-        if let Some(ringscope::node::Body::Parcel(parcel)) =
+        if let Some(ringscope::protocol::Body::Parcel(parcel)) =
             new.and_then(|it| Some(&world.message(it.message)?.body))
         {
             return parcel.clone().open::<Count>().unwrap().0;

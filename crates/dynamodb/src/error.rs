@@ -4,9 +4,8 @@ use std::fmt;
 use std::sync::Arc;
 
 use super::Output;
-use ringscope_engine::data::Item;
-use ringscope_engine::data::{IndexName, KeyFault};
-use ringscope_engine::node::{Answer, Failure};
+use ringscope_engine::data::{IndexName, Item, KeyFault};
+use ringscope_engine::protocol::{Answer, Failure};
 
 /// The type of an error.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

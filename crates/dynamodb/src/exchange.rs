@@ -5,7 +5,7 @@ use std::ops::Range;
 use super::error::{ApiError, Result};
 use super::{Call, Output};
 use ringscope_engine::base::{ClientId, RequestId};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
 /// Access to a world in which requests are carried out. The implementer can also record the run or

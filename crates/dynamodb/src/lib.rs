@@ -85,7 +85,7 @@ pub use output::Output;
 pub use pages::span_of;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Json, Resolution, TableName, TableSchema};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 pub use s3::{
     BulkProgress, BulkRecord, BulkTask, Compression, Counts, DataFile, ExportFiles, ExportTask,

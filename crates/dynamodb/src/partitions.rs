@@ -9,7 +9,7 @@
 //! partitions are equal arcs of the ring.
 
 use ringscope_engine::data::{HalfUnits, IndexSchema, TableSchema, read_units};
-use ringscope_engine::node::Span;
+use ringscope_engine::protocol::Span;
 use ringscope_engine::ring::Token;
 
 /// The read and write units per second that one partition serves.

@@ -4,7 +4,7 @@
 use crate::Work;
 use crate::error::{ApiError, Result};
 use ringscope_engine::base::ClientId;
-use ringscope_engine::node::{Answer, ClientRequest, Failure};
+use ringscope_engine::protocol::{Answer, ClientRequest, Failure};
 use ringscope_engine::sim::{Command, Operation, World};
 
 /// Returns the command that announces a batch or a statement, if there are rules.

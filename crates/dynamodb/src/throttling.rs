@@ -6,7 +6,7 @@ use crate::output::object;
 use crate::{Output, Work};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::TableSchema;
-use ringscope_engine::node::{Answer, ClientRequest, Failure};
+use ringscope_engine::protocol::{Answer, ClientRequest, Failure};
 use ringscope_engine::sim::{Command, World};
 
 const OF_INDEXES: &str = "The level of configured provisioned throughput for one or more global \

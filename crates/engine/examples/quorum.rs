@@ -10,7 +10,7 @@ use ringscope_engine::base::{ClientId, Result};
 use ringscope_engine::data::{
     Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
 };
-use ringscope_engine::node::{Action, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Overrides, Write};
 use ringscope_engine::sim::{ClusterConfig, Command, World};
 use ringscope_engine::storage::ItemKey;
 

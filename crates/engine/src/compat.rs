@@ -1,18 +1,31 @@
 //! Former names and functions, which programs may still use. Each module here is exported again by
-//! the module of the same name. The engine itself uses none of them.
+//! the module of the same name, or by the root. The engine itself uses none of them.
 
 use std::sync::Arc;
 
 use crate::data::Item;
-use crate::node::{Action, Change, Condition, Guard, Write};
+use crate::protocol::{Action, Change, Condition, Guard, Modes, ReplicationMode, Write};
 use crate::storage::{Ancestor, Origin, RoundMark, Version};
 
 pub mod backup {
     pub use crate::backup::{JobRequest as Ask, NextStep as Next, Response as Heard};
 }
 
+pub mod anti_entropy {
+    pub use crate::quorum::anti_entropy::*;
+}
+
+pub mod balancer {
+    pub use crate::protocol::load::*;
+    pub use crate::quorum::balancer::*;
+}
+
 pub mod coordinator {
-    pub use crate::coordinator::{MergedItem as Found, PageResponse as Part, ReplicaItem as Told};
+    pub use crate::protocol::{
+        PageResponse, PageResponse as Part, ReplicaItem, ReplicaItem as Told, Shortfall, Vote,
+        in_order,
+    };
+    pub use crate::quorum::coordinator::{MergedItem as Found, *};
 }
 
 pub mod data {
@@ -26,8 +39,23 @@ pub mod expression {
     pub use crate::expression::PlaceholderWriter as Named;
 }
 
+pub mod membership {
+    pub use crate::protocol::{Heartbeat, Phi, THRESHOLD};
+    pub use crate::quorum::membership::*;
+}
+
 pub mod node {
-    pub use crate::node::PromiseContent as Told;
+    pub use crate::index::index_definition;
+    pub use crate::protocol::{
+        Action, Address, Answer, BallotStep, BeforeAndAfter, Body, Cause, Change, ClientRequest,
+        Condition, Coordinators, Deadlines, Effect, Effects, EpochBallot, Failure, Freshness,
+        Guard, Interval, LocalOrder, MESSAGE_LIFETIME, Message, MessageKind, Millis, ModeChanges,
+        Modes, NodeInput as Input, NodeSettings, Note, OpaqueMessage as Parcel, Overrides, Page,
+        PageAsk, PageRequest, Part, Payload, Pending, PromiseContent, PromiseContent as Told,
+        QuorumMode, ReadRepair, Reading, ReplicationMode, SortRange, Span, Strays, Stream, Switch,
+        Sync, Tables, Timestamps, Token, Transacted, Transaction, Verdict, Write,
+    };
+    pub use crate::quorum::{Balancing, Node, SavedNode};
 }
 
 pub mod ring {
@@ -89,5 +117,12 @@ impl Version {
             (ancestors.as_ref().map(origin_of), ancestors.unwrap_or_default());
         let mark = self.mark.as_deref().cloned().unwrap_or_default();
         Self { mark: RoundMark { origin, ancestors, ..mark }.stored(), ..self }
+    }
+}
+
+#[doc(hidden)]
+impl Modes {
+    pub fn has_leaders(&self) -> bool {
+        self.replication == ReplicationMode::Leader
     }
 }

@@ -2,7 +2,7 @@
 
 use ringscope_dynamodb::{ApiError, Awaiting, Call, Output, WorldAccess, awaits_any, exchange};
 use ringscope_engine::base::{ClientId, Duration, Error, EventSeq, RequestId, Result, VirtualTime};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, Limits, TraceMode, World};
 use ringscope_engine::travel::{Budget, Goal, History, Keep, Timeline, Wait, Waited};
 use ringscope_scenario::{Line, Session, cluster_config, parse};

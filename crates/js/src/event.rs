@@ -3,7 +3,7 @@
 use serde::Serialize;
 
 use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, VirtualTime};
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind};
 use ringscope_syntax::event::{answer_name, type_name};
 

@@ -133,8 +133,8 @@ traits! {
 }
 
 impl Trait {
-    /// Whether the runs with leaders, or those without, record it.
-    fn is_recorded(self, has_leaders: bool) -> bool {
+    /// Whether the runs with elections, or those without, record it.
+    fn is_recorded(self, has_elections: bool) -> bool {
         let is_shared = (Self::TransactionDone..=Self::TransactionRepeated).contains(&self)
             || matches!(
                 self,
@@ -148,7 +148,7 @@ impl Trait {
                     | Self::ConditionFailed
                     | Self::TransactionsBesidePlain
             );
-        is_shared || has_leaders == (self >= Self::Elected)
+        is_shared || has_elections == (self >= Self::Elected)
     }
 }
 
@@ -209,8 +209,8 @@ impl Tally {
     /// Returns every trait of their protocol and the number of runs that had it, most frequent first.
     pub fn sorted(&self) -> Vec<(Trait, u64)> {
         let mut all: Vec<_> = Trait::ALL.iter().copied().zip(self.counts.iter().copied()).collect();
-        let has_leaders = all.iter().any(|(it, count)| *it >= Trait::Elected && *count > 0);
-        all.retain(|(it, _)| it.is_recorded(has_leaders));
+        let has_elections = all.iter().any(|(it, count)| *it >= Trait::Elected && *count > 0);
+        all.retain(|(it, _)| it.is_recorded(has_elections));
         all.sort_by_key(|(covered, count)| (std::cmp::Reverse(*count), *covered));
         all
     }

@@ -3,9 +3,9 @@
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
 use super::{Coverage, Invariant, Violation};
-use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::node::Modes;
+use ringscope_engine::protocol::Modes;
+use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::ring::{Change, OperatorRequest};
 use ringscope_engine::sim::{Command, Skew, TraceMode, World};
 

@@ -14,7 +14,7 @@
 
 use super::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
-use ringscope_engine::node::{Interval, Modes};
+use ringscope_engine::protocol::{Interval, Modes};
 use ringscope_engine::sim::{ClusterConfig, Command, LinkFault, NetworkPreset};
 
 const A: NodeId = NodeId(0);

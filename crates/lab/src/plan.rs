@@ -11,9 +11,9 @@ use ringscope_engine::data::{
     Projected, Resolution, TableName, TableSchema,
 };
 use ringscope_engine::expression::{Condition, Placeholders, Update};
-use ringscope_engine::node::{
-    Action, Freshness, Guard, LocalOrder, MESSAGE_LIFETIME, PageRequest, ReplicationMode,
-    SortRange, Span, Write,
+use ringscope_engine::protocol::{
+    Action, Capability, Freshness, Guard, LocalOrder, MESSAGE_LIFETIME, PageRequest,
+    ReplicationMode, SortRange, Span, Write,
 };
 use ringscope_engine::sim::{Alteration, ClusterConfig, Command, NetworkPreset};
 use ringscope_engine::storage::ItemKey;
@@ -327,7 +327,8 @@ impl Plan {
         let entries = if self.is_indexed { 12 * quiet.0 } else { 0 };
         let rounds = entries + 100 * gossip.0 + 40 * u64::from(nodes) * exchange.0 + 40 * timeout.0;
         let elections = 1_000 * modes.heartbeat.span().0 + 200 * timeout.0;
-        Duration::from_ms(40_000) + Duration(if modes.has_leaders() { elections } else { rounds })
+        Duration::from_ms(40_000)
+            + Duration(if modes.has(Capability::Log) { elections } else { rounds })
     }
 }
 

@@ -13,9 +13,9 @@ use super::{
 use ringscope_engine::base::{ClientId, Duration, VirtualTime};
 use ringscope_engine::causality::{Context, HybridTime, Stamp};
 use ringscope_engine::data::Resolution;
-use ringscope_engine::node::{
-    Action, Answer, ClientRequest, Condition, Freshness, Guard, Interval, MESSAGE_LIFETIME, Modes,
-    Overrides, PageRequest, Write,
+use ringscope_engine::protocol::{
+    Action, Answer, Capability, ClientRequest, Condition, Freshness, Guard, Interval,
+    MESSAGE_LIFETIME, Modes, Overrides, PageRequest, Write,
 };
 use ringscope_engine::ring::{Change, OperatorRequest};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
@@ -84,7 +84,7 @@ fn run_to_end(plan: &Plan, purpose: Purpose) -> End {
     if plan.has_transfers {
         return BankRun::new(plan, purpose).run_to_end();
     }
-    if plan.config.modes.has_leaders() {
+    if plan.config.modes.has(Capability::Log) {
         return LeaderRun::new(plan, purpose).run_to_end();
     }
     let mut run = Run::new(plan, purpose);

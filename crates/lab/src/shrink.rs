@@ -2,7 +2,7 @@
 
 use super::{Plan, Step, Violation, run};
 use ringscope_engine::base::{ClientId, VirtualTime};
-use ringscope_engine::node::{Coordinators, Modes, ReadRepair, Switch};
+use ringscope_engine::protocol::{Coordinators, Modes, ReadRepair, Switch};
 use ringscope_engine::sim::{Command, NetworkPreset, Routing};
 
 /// Maximum number of plans tried.

@@ -4,6 +4,7 @@ use std::fmt::Write as _;
 
 use super::run::traced;
 use super::{Plan, Step, Violation};
+use ringscope_engine::protocol::Capability;
 use ringscope_scenario::session_log;
 
 /// Writes a plan as a scenario, with the actual contexts. It ends where the checker found a
@@ -25,7 +26,11 @@ pub fn to_scenario(plan: &Plan, violation: Option<&Violation>) -> String {
     for key in requested_keys(plan) {
         let _ = writeln!(text, "replicas T {}", plan.key(key).key());
     }
-    text + if plan.config.modes.has_leaders() { "partitions\nnodes\n" } else { "hints\nnodes\n" }
+    text + if plan.config.modes.has(Capability::Partitions) {
+        "partitions\nnodes\n"
+    } else {
+        "hints\nnodes\n"
+    }
 }
 
 fn requested_keys(plan: &Plan) -> Vec<u8> {

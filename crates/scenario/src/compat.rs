@@ -2,7 +2,7 @@
 
 use crate::{Line, cluster_commands, command_line};
 use ringscope_engine::base::{ClientId, Result};
-use ringscope_engine::node::{Action, Guard};
+use ringscope_engine::protocol::{Action, Guard};
 use ringscope_engine::sim::Command;
 use ringscope_engine::travel::History;
 

@@ -21,7 +21,7 @@ use super::state::State;
 use super::watch::Watch;
 use crate::api::{ApiError, Call, ErrorName, Output, S3Tasks, WorldAccess, enter};
 use crate::base::{ClientId, Region, RequestId, Result};
-use crate::node::Answer;
+use crate::protocol::Answer;
 use crate::scenario::Session;
 use crate::sim::{ClusterConfig, Command, Event, EventKind, World};
 use crate::travel::Keep;

@@ -17,7 +17,7 @@ use crate::base::{ClientId, Duration, Error, Result};
 use crate::scenario::{Line, Session, cluster_config, parse};
 use crate::sim::{ClusterConfig, Command, Limits, TraceMode, World};
 use crate::travel::{Budget, Goal, Wait, Waited};
-use ringscope_engine::node::ReplicationMode;
+use ringscope_engine::protocol::ReplicationMode;
 
 /// Replaces the cluster by an empty one with the same configuration. Only `ringscope serve` has
 /// this command.

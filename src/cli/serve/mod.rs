@@ -73,7 +73,7 @@ use std::process::ExitCode;
 use clap::Args;
 
 use crate::base::Result;
-use crate::node::{Modes, ReplicationMode, Switch};
+use crate::protocol::{Capability, Modes, ReplicationMode, Switch};
 use crate::sim::{ClusterConfig, Command, NetworkPreset, World};
 use clusters::{Clusters, Sharing, Threads};
 use engine::Engine;
@@ -181,7 +181,7 @@ impl Serve {
         let nodes = self.nodes.unwrap_or(default.nodes);
         let n = self.n.unwrap_or(default.n.min(u8::try_from(nodes).unwrap_or(default.n)));
         let replication = self.replication.unwrap_or_default();
-        let most = if replication == ReplicationMode::Quorum { n } else { u8::MAX };
+        let most = if replication.has(Capability::Quorums) { n } else { u8::MAX };
         ClusterConfig {
             nodes,
             n,

@@ -7,7 +7,7 @@ use std::time::{Instant, SystemTime, UNIX_EPOCH};
 use clap::ValueEnum;
 
 use crate::base::{Date, Duration, Result, UNIX_EPOCH_S};
-use crate::node::{Interval, Modes};
+use crate::protocol::{Capability, Interval, Modes};
 use crate::sim::{ClusterConfig, Command, TraceMode, World};
 
 /// The speed of virtual time.
@@ -101,9 +101,9 @@ pub fn wake_up(world: &mut World) -> Result<()> {
 
 /// Turns gossip and anti-entropy off. Leaders have neither, and idle partitions sleep by themselves.
 pub fn without_gossip(modes: Modes) -> Modes {
-    match modes.has_leaders() {
-        true => modes,
-        false => Modes { gossip: Interval::OFF, anti_entropy: Interval::OFF, ..modes },
+    match modes.has(Capability::Gossip) {
+        false => modes,
+        true => Modes { gossip: Interval::OFF, anti_entropy: Interval::OFF, ..modes },
     }
 }
 

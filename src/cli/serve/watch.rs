@@ -11,7 +11,7 @@ use super::engine::{Engine, Response};
 use super::{Clusters, Serve, Threads, http, listen};
 use crate::api::{Call, WorldAccess};
 use crate::base::{ClientId, Error, Region, Result};
-use crate::node::ClientRequest;
+use crate::protocol::ClientRequest;
 use crate::sim::{Command, Operation, Rule, World};
 
 /// A valid request that reads or writes items.

@@ -11,7 +11,7 @@ use std::sync::Arc;
 use crate::api::{ErrorName, Output};
 use crate::cli::serve::{Arrival, Response, Watcher};
 use crate::data::TableName;
-use crate::node::{Action, ClientRequest};
+use crate::protocol::{Action, ClientRequest};
 use crate::sim::{Operation, RequestFault, Rule, World};
 use crate::storage::ItemKey;
 

@@ -6,7 +6,7 @@ use super::Options;
 use super::journal::{Entry, Fault};
 use crate::base::RandomStream;
 use crate::data::TableName;
-use crate::node::{Action, ClientRequest};
+use crate::protocol::{Action, ClientRequest};
 use crate::sim::{Operation, RequestFault};
 use crate::storage::ItemKey;
 

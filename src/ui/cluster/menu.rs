@@ -12,7 +12,7 @@ use crate::browser::widgets::{PanelProps, popovers};
 use crate::ring::Placement;
 use crate::scenario::Line;
 use crate::sim::{ClusterConfig, NetworkPreset, SampleData};
-use ringscope_engine::node::ReplicationMode;
+use ringscope_engine::protocol::{Capability, ReplicationMode};
 use ringscope_page::session::Action;
 use ringscope_page::{later, text};
 
@@ -42,11 +42,11 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
     let placement = use_text(&default.placement.to_string());
     let data = use_text(&SampleData::None.to_string());
     let replication = use_text(&default.modes.replication.to_string());
-    let has_leaders = replication.parse() == Ok(ReplicationMode::Leader);
+    let protocol: ReplicationMode = replication.parse().unwrap_or_default();
     let error = use_message();
     let submit = {
         let (driver, error) = (driver.clone(), error.clone());
-        let line = cluster_line(&values, [&network, &placement, &data], has_leaders);
+        let line = cluster_line(&values, [&network, &placement, &data], protocol);
         Callback::from(move |event: SubmitEvent| {
             event.prevent_default();
             let result = line.clone().and_then(|line| driver.run(&line));
@@ -70,7 +70,7 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
                 <details class="more">
                     <summary>{ text!("More options") }</summary>
                     <div>
-                        if has_leaders {
+                        if !protocol.has(Capability::Quorums) {
                             <div class="triple">{ fields(5..FIELDS.len()) }{ word_choices(&network, None) }</div>
                         } else {
                             <div class="triple">{ fields(2..FIELDS.len()) }{ word_choices(&network, Some(&placement)) }</div>
@@ -133,17 +133,17 @@ fn word_choices(
 fn cluster_line(
     values: &Values,
     [network, placement, data]: [&str; 3],
-    has_leaders: bool,
+    protocol: ReplicationMode,
 ) -> Result<Line> {
     let [nodes, n, vnodes, r, w, seed] = values;
     let with_data: SampleData = data.parse()?;
     Ok(Line::Cluster {
         nodes: Some(number(0, nodes)?),
-        vnodes: Some(number(2, vnodes)?).filter(|_| !has_leaders),
-        placement: Some(placement.parse()?).filter(|_| !has_leaders),
+        vnodes: Some(number(2, vnodes)?).filter(|_| protocol.has(Capability::Tokens)),
+        placement: Some(placement.parse()?).filter(|_| protocol.has(Capability::Tokens)),
         n: Some(number(1, n)?),
-        r: Some(number(3, r)?).filter(|_| !has_leaders),
-        w: Some(number(4, w)?).filter(|_| !has_leaders),
+        r: Some(number(3, r)?).filter(|_| protocol.has(Capability::Quorums)),
+        w: Some(number(4, w)?).filter(|_| protocol.has(Capability::Quorums)),
         seed: Some(number(5, seed)?),
         network: Some(network.parse()?),
         routing: None,
@@ -159,7 +159,7 @@ fn cluster_line(
         balancer: None,
         throttling: None,
         grace: None,
-        replication: has_leaders.then_some(ReplicationMode::Leader),
+        replication: Some(protocol).filter(|it| *it != ReplicationMode::default()),
         lease: None,
         margin: None,
         ask_peers: None,

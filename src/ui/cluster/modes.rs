@@ -3,10 +3,11 @@
 use yew::prelude::*;
 
 use super::settings::set;
-use crate::balancer::Policy;
 use crate::browser::driver::Handle;
 use crate::browser::widgets::fields::options;
-use crate::node::{Balancing, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use crate::protocol::load::Policy;
+use crate::protocol::{Capability, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use crate::quorum::Balancing;
 use ringscope_page::{later, text};
 
 /// A setting: its label, its name in the command, and its explanation.
@@ -180,7 +181,7 @@ fn balancer_status(balancing: Option<&Balancing>) -> Html {
 
 fn modes_words(modes: &Modes) -> &'static str {
     match (modes.quorum, modes.handoff) {
-        _ if modes.has_leaders() => {
+        _ if modes.has(Capability::Log) => {
             text!("Only the leader of a partition takes writes and strongly consistent reads.")
         }
         (QuorumMode::Sloppy, _) => {

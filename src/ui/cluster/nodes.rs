@@ -10,6 +10,7 @@ use crate::browser::platform;
 use crate::browser::ring::{PARTITION, state_words};
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::links::node_link;
+use crate::protocol::Capability;
 use crate::ring::Placement;
 use crate::scenario::Line;
 use crate::sim::NodeStatus;
@@ -103,7 +104,7 @@ fn ring_facts(scene: &Scene) -> String {
     let ranges = grouped(lists.ring().vnodes().len());
     let efficiency = tenths(lists.shares().efficiency(&basis.weights) * 100.0);
     match basis.placement {
-        _ if scene.has_leaders => {
+        _ if scene.has(Capability::Partitions) => {
             text!("The ring shows the partitions of one table, each in the colour of its leader.")
                 .into()
         }

@@ -11,6 +11,7 @@ use crate::browser::widgets::fields::{problem, typed};
 use crate::browser::widgets::hooks::use_text;
 use crate::browser::widgets::reveal::reveal;
 use crate::browser::widgets::with_nodes;
+use crate::protocol::Capability;
 use crate::ring::ChangeStage;
 use crate::scenario::Line;
 use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};
@@ -135,7 +136,7 @@ pub fn ElasticSection(props: &ElasticProps) -> Html {
                         { text!("To remove or replace a node, or change its weight, select the node in the \
                            ring. Reads and writes continue during the change.") }
                     </p>
-                    if !view.scene.has_leaders {
+                    if view.scene.has(Capability::Tokens) {
                         <label>{ text!("Vnodes per node") }
                             <input id="vnodes" inputmode="numeric" value={(*vnodes).clone()}
                                 oninput={typed(&vnodes)} />

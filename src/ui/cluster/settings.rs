@@ -6,7 +6,7 @@ use super::modes::modes;
 use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_value, options};
-use crate::node::Coordinators;
+use crate::protocol::{Capability, Coordinators};
 use crate::sim::{ClusterConfig, NetworkPreset, Routing};
 use ringscope_page::session::lines;
 use ringscope_page::text;
@@ -24,7 +24,7 @@ pub fn settings(props: &PanelProps) -> Html {
                     { options(&view.config.routing.to_string(), routings.map(|word| (word.clone(), word))) }
                 </select>
             </label>
-            if !view.config.modes.has_leaders() {
+            if view.config.modes.has(Capability::Quorums) {
                 <label title={text!("Replica: only a node that stores the item coordinates its requests. \
                     Any: the node that receives the request does, as in Cassandra.")}>
                     { text!("Coordinator") }
@@ -43,7 +43,7 @@ pub fn quorum(config: &ClusterConfig, network: NetworkPreset, driver: &Handle, i
     let votes = || (1..=config.n).map(|votes| (votes.to_string(), votes.to_string()));
     let networks = NetworkPreset::ALL.map(|preset| (preset.to_string(), preset.to_string()));
     let overlap = match config.r + config.w > config.n {
-        _ if config.modes.has_leaders() => {
+        _ if !config.modes.has(Capability::Quorums) => {
             text!("A majority commits each write, so there is no R or W.")
         }
         true => text!("R + W > N: strict read and write quorums always overlap."),
@@ -52,7 +52,7 @@ pub fn quorum(config: &ClusterConfig, network: NetworkPreset, driver: &Handle, i
     html! {
         <>
             <div class="triple">
-                if !config.modes.has_leaders() {
+                if config.modes.has(Capability::Quorums) {
                     <label title={text!("Read quorum: replicas that must respond to a read")}>{ "R" }
                         <select id={format!("{id}-r")} onchange={set(driver, "r")}>
                             { options(&config.r.to_string(), votes()) }

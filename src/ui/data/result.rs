@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::result_strip::strip;
-use crate::node::Answer;
+use crate::protocol::Answer;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::story::Story;
 use ringscope_page::text;

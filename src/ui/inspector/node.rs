@@ -13,7 +13,7 @@ use crate::browser::ring::state_words;
 use crate::browser::widgets::fields::{problem, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::browser::widgets::links::{held_html, item_link, node_link};
-use crate::membership::Phi;
+use crate::protocol::{Capability, Phi};
 use crate::ring::{Token, Weight};
 use crate::scenario::Line;
 use crate::sim::{NodeRole, NodeStatus};
@@ -53,7 +53,7 @@ pub(super) fn NodeDetails(props: &NodeProps) -> Html {
                 <Choices driver={driver.clone()} choices={changes(scene, status)} />
             }
             { about(scene, status, driver.ask(StoredOn(*node))) }
-            if !scene.has_leaders { { ranges(scene, *node) } }
+            if scene.has(Capability::Tokens) { { ranges(scene, *node) } }
             <Items node={*node} view={Rc::clone(view)} driver={driver.clone()} />
             { hints(facts, driver) }
             { views(scene, facts, *node, driver) }
@@ -118,7 +118,7 @@ fn changes(scene: &Scene, status: &NodeStatus) -> Vec<Choice> {
     let [half, twice] = [(weight.0 / 2).max(1), weight.0.saturating_mul(2)]
         .map(|it| Line::Weigh { node, weight: Weight(it) });
     let mut choices = vec![choice("remove-node", text!("Remove"), Line::Remove(node))];
-    if !scene.has_leaders {
+    if scene.has(Capability::Tokens) {
         choices.extend([
             choice("weigh-half", text!("Halve weight"), half),
             choice("weigh-twice", text!("Double weight"), twice),

@@ -9,6 +9,7 @@ use crate::browser::platform;
 use crate::browser::ring::PARTITION;
 use crate::browser::ring::suggestions::Suggestions;
 use crate::browser::widgets::PanelProps;
+use crate::protocol::Capability;
 use crate::sim::ClusterConfig;
 use ringscope_page::address::{Address, run_of_fragment};
 use ringscope_page::ring::suggestions::{TOUR, tour};
@@ -55,7 +56,7 @@ fn is_unwanted() -> bool {
 pub fn Guide(props: &PanelProps) -> Html {
     let is_seen = use_state_eq(is_unwanted);
     // Its steps are about quorums.
-    if *is_seen || props.view.config.modes.has_leaders() {
+    if *is_seen || !props.view.config.modes.has(Capability::Quorums) {
         return Html::default();
     }
     let (view, driver) = (&props.view, &props.driver);

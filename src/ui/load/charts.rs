@@ -9,7 +9,7 @@ use crate::base::{Duration, NodeId, tenths};
 use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::links::node_link;
-use crate::node::MessageKind;
+use crate::protocol::MessageKind;
 use crate::sim::Count;
 use crate::travel::{Histogram, LogScale, Metrics, NodeWork, Outcomes};
 use ringscope_page::shell::view::View;

@@ -11,8 +11,8 @@ use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
-use ringscope_page::load;
-use ringscope_page::text;
+use crate::protocol::Capability;
+use ringscope_page::{load, text};
 
 pub static PANELS: PlacePanels = PlacePanels {
     tabs: &[
@@ -28,9 +28,9 @@ part!(WORKLOAD: Draw = |props| html! { <workload::WorkloadPanel ..props.clone() 
 part!(RESULTS: Draw = |props| html! { <charts::ChartsPanel ..props.clone() /> }, in load);
 part!(COMPARE: Draw = |props| html! { <compare::ComparePanel ..props.clone() /> }, in compare);
 part!(
-    FIND: Draw = |props| match props.view.config.modes.has_leaders() {
-        true => html! { <p class="hint">{ text!("Find searches for the anomalies of quorums. Create a cluster without leaders to use it.") }</p> },
-        false => html! { <find::FindPanel ..props.clone() /> },
+    FIND: Draw = |props| match props.view.config.modes.has(Capability::Quorums) {
+        false => html! { <p class="hint">{ text!("Find searches for the anomalies of quorums. Create a cluster without leaders to use it.") }</p> },
+        true => html! { <find::FindPanel ..props.clone() /> },
     },
     in find
 );

@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use crate::base::hundredths;
-use crate::coordinator::Vote;
+use crate::protocol::Vote;
 use ringscope_page::drawing::paths::translate;
 use ringscope_page::story::ReplicaVote;
 use ringscope_page::text;

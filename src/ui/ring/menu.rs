@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
 use crate::browser::driver::Handle;
-use crate::node::MessageKind;
+use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
 use ringscope_page::drawing::geometry::Point;

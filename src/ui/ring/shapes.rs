@@ -5,7 +5,7 @@ use std::f64::consts::TAU;
 use web_sys::CanvasRenderingContext2d;
 
 use crate::base::tenths;
-use crate::node::MessageKind;
+use crate::protocol::MessageKind;
 use crate::sim::Flight;
 use ringscope_page::drawing::geometry::Point;
 

@@ -2,7 +2,7 @@
 
 use super::shapes::Shape;
 use crate::base::{MessageId, RequestId};
-use crate::node::{Address, MessageKind};
+use crate::protocol::{Address, MessageKind};
 use ringscope_page::drawing::clients::Clients;
 use ringscope_page::drawing::geometry::{FlightPath, Point, Stop};
 use ringscope_page::drawing::palette::{self, COLOURS};

@@ -8,6 +8,7 @@ use super::page::Page;
 use super::parts::MENU;
 use crate::browser::platform::parts::Part;
 use crate::browser::{cluster, widgets};
+use crate::protocol::Capability;
 use ringscope_page::cluster::network_name;
 use ringscope_page::session::{Action, Live};
 use ringscope_page::text;
@@ -87,7 +88,7 @@ fn cluster_chip(page: &Page) -> Html {
             <summary title={text!("Cluster settings")}>
                 <span><b>{ count }</b>{ " " }{ nodes }</span>
                 <span>{ "N " }<b>{ config.n }</b></span>
-                if config.modes.has_leaders() {
+                if config.modes.has(Capability::Log) {
                     <span><b>{ text!("Leaders") }</b></span>
                 } else {
                     <span>{ "R " }<b>{ config.r }</b></span>

@@ -5,7 +5,7 @@ use yew::prelude::*;
 use super::with_nodes;
 use crate::base::{NodeId, RequestId};
 use crate::browser::driver::Handle;
-use crate::node::Address;
+use crate::protocol::Address;
 use crate::storage::{Held, ItemKey, Version};
 use ringscope_page::drawing::palette;
 use ringscope_page::session::selection::Selection;

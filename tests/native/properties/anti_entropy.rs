@@ -3,8 +3,8 @@
 use std::collections::BTreeMap;
 
 use proptest::prelude::*;
-use ringscope::anti_entropy::{Forest, LEAVES, MerkleTree, entry_hash};
 use ringscope::base::NodeId;
+use ringscope::quorum::anti_entropy::{Forest, LEAVES, MerkleTree, entry_hash};
 use ringscope::ring::{PreferenceLists, Ring, Token, Zone};
 
 /// Ranges of all widths: the whole ring, tiny ones, those that wrap, and any.

@@ -10,7 +10,7 @@ use ringscope::causality::HybridTime;
 use ringscope::data::{Item, Key, StreamView, TableName};
 use ringscope::expression::{Placeholders, Update};
 use ringscope::lab::serial::{self, Access, Effect};
-use ringscope::node::{
+use ringscope::protocol::{
     Action, Answer, Change, ClientRequest, Failure, Freshness, Overrides, PageRequest, Part, Span,
     Transacted, Transaction, Verdict, Write,
 };

@@ -3,7 +3,7 @@
 
 use proptest::prelude::*;
 use ringscope::base::{ClientId, NodeId};
-use ringscope::node::MessageKind;
+use ringscope::protocol::MessageKind;
 use ringscope::scenario::{Session, parse, session_log};
 use ringscope::sim::{Command, EventKind, LinkFault, Loss, World};
 
@@ -123,7 +123,7 @@ proptest! {
                 EventKind::Duplicated { copy, .. } => drop(open.insert(*copy, event.at)),
                 EventKind::Delivered { message, .. } => {
                     let sent_at = open.remove(message).expect("it was sent, and not settled");
-                    prop_assert!(event.at.since(sent_at) <= ringscope::node::MESSAGE_LIFETIME);
+                    prop_assert!(event.at.since(sent_at) <= ringscope::protocol::MESSAGE_LIFETIME);
                 }
                 // The message was refused, and the notice of that was lost.
                 EventKind::Lost { message, why: Loss::NoWord, .. } => drop(open.remove(message)),

@@ -3,7 +3,8 @@
 use proptest::prelude::*;
 use ringscope::base::{Incarnation, NodeId};
 use ringscope::causality::{Dot, HybridTime, Stamp};
-use ringscope::coordinator::{Progress, Quorum, Read, Seat, Tally, Vote};
+use ringscope::protocol::Vote;
+use ringscope::quorum::coordinator::{Progress, Quorum, Read, Seat, Tally};
 use ringscope::storage::{Held, Version};
 
 /// Returns what the last of these votes must lead to. True is a vote that has arrived, false one

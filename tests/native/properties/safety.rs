@@ -10,7 +10,7 @@ use proptest::prelude::*;
 use ringscope::base::{ClientId, Duration, EventSeq, NodeId, RequestId};
 use ringscope::causality::Stamp;
 use ringscope::data::{Item, Key, TableName};
-use ringscope::node::{Action, Answer, ClientRequest, Overrides, Write};
+use ringscope::protocol::{Action, Answer, ClientRequest, Overrides, Write};
 use ringscope::sim::{
     ClusterConfig, Command, EventKind, LinkFault, NetworkPreset, Routing, Split, World,
 };

@@ -18,7 +18,7 @@ use describe::{arn, described, details, id_in, kind_of, summary};
 use ringscope_engine::backup::{Backup, window};
 use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{Resolution, TableName, TableSchema};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Alteration, Archiving, Command, World};
 
 /// Maximum number of backups on one page.

@@ -12,7 +12,7 @@ use crate::dates::{iso_date, unix_us};
 use crate::description::describe_table;
 use ringscope_engine::base::{ClientId, Date};
 use ringscope_engine::data::{TableName, TableSchema};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Archiving, Command, Source, UNIX_EPOCH_S, World};
 
 /// A valid request for a restore.

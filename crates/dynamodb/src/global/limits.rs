@@ -6,7 +6,7 @@ use super::super::input::Input;
 use ringscope_engine::base::{ClientId, Region};
 use ringscope_engine::data::{IndexSchema, TableName, TableSchema};
 use ringscope_engine::global::{GlobalTable, Regions};
-use ringscope_engine::node::Action;
+use ringscope_engine::protocol::Action;
 use ringscope_engine::sim::{Command, World};
 
 /// The sets of regions within which a table can be strongly consistent (API Reference,

@@ -15,7 +15,7 @@ use ringscope_engine::data::{
     HalfUnits, IndexSchema, Item, KeyAttribute, KeyValue, TableName, TableSchema, read_units,
     write_units,
 };
-use ringscope_engine::node::{
+use ringscope_engine::protocol::{
     Action, Answer, ClientRequest, PageRequest, Span, Transacted, Transaction, Verdict,
 };
 use ringscope_engine::sim::World;

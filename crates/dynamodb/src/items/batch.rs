@@ -18,7 +18,7 @@ use super::write::check_bytes;
 use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Json, Key, TableSchema, read_units};
-use ringscope_engine::node::{Action, Answer, Guard, Write};
+use ringscope_engine::protocol::{Action, Answer, Guard, Write};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 

@@ -19,9 +19,8 @@ pub(super) use write::{delete, put, update};
 use std::sync::Arc;
 
 use ringscope_engine::base::ClientId;
-use ringscope_engine::data::Key;
-use ringscope_engine::data::TableName;
-use ringscope_engine::node::{Action, ClientRequest, Overrides};
+use ringscope_engine::data::{Key, TableName};
+use ringscope_engine::protocol::{Action, ClientRequest, Overrides};
 use ringscope_engine::sim::Command;
 use ringscope_engine::storage::ItemKey;
 

@@ -13,7 +13,7 @@ use super::request;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, TableName, TableSchema, read_units};
 use ringscope_engine::expression::Projection;
-use ringscope_engine::node::{Action, Answer};
+use ringscope_engine::protocol::{Action, Answer};
 use ringscope_engine::sim::{Command, World};
 
 /// How to read the items of one table.

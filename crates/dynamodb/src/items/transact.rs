@@ -16,7 +16,7 @@ use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, TableName, TableSchema, read_units};
 use ringscope_engine::expression::{Condition, Projection, Update};
-use ringscope_engine::node::{
+use ringscope_engine::protocol::{
     Action, Answer, Change, ClientRequest, Failure, Overrides, Part, Token, Transacted,
     Transaction, Verdict, Write,
 };

@@ -18,7 +18,7 @@ use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, MAX_ITEM_SIZE, TableName, TableSchema};
 use ringscope_engine::expression::{self, Condition, Placeholders, Projection, Rejection, Update};
-use ringscope_engine::node::{Action, Answer, Guard, Write};
+use ringscope_engine::protocol::{Action, Answer, Guard, Write};
 use ringscope_engine::sim::{Command, World};
 
 /// A write of one item.

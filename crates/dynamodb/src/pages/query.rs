@@ -23,7 +23,7 @@ use ringscope_engine::expression::{
     Comparator, Comparison, Condition, KeyCondition, KeyRange, Projection,
 };
 use ringscope_engine::index::partition_of;
-use ringscope_engine::node::{Freshness, PageRequest, SortRange, Span};
+use ringscope_engine::protocol::{Freshness, PageRequest, SortRange, Span};
 use ringscope_engine::sim::World;
 
 const KEY: &str = "KeyConditionExpression";

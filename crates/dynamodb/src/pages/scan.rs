@@ -13,7 +13,7 @@ use super::select::{check_select, select};
 use super::source::Source;
 use super::start::{check_of_scan, start};
 use ringscope_engine::expression::{Condition, Projection};
-use ringscope_engine::node::{Freshness, PageRequest, Span};
+use ringscope_engine::protocol::{Freshness, PageRequest, Span};
 use ringscope_engine::sim::World;
 
 /// Returns the number of the segment to scan, and the number of segments.

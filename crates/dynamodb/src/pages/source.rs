@@ -8,7 +8,7 @@ use ringscope_engine::data::{
     AttributeValue, IndexSchema, Item, KeyAttribute, KeyValue, Projected, TableName, TableSchema,
 };
 use ringscope_engine::index::decode_key;
-use ringscope_engine::node::{LocalOrder, Page};
+use ringscope_engine::protocol::{LocalOrder, Page};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 

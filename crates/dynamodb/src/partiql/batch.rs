@@ -14,7 +14,7 @@ use crate::output::object;
 use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, write_units};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
 struct Batch(Vec<Member>);

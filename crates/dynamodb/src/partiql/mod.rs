@@ -67,7 +67,7 @@ use super::output::object;
 use super::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::AttributeValue;
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
 /// A statement that writes. Its response lists the item that it returns, if any.

@@ -15,7 +15,7 @@ use ringscope_engine::data::{
     Item, Key, KeyAttribute, KeyValue, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES, TableSchema,
 };
 use ringscope_engine::expression::{Comparator, Comparison, Condition, KeyCondition};
-use ringscope_engine::node::{SortRange, Span};
+use ringscope_engine::protocol::{SortRange, Span};
 
 /// A range of a table or an index.
 pub(super) struct ReadRange {

@@ -23,14 +23,12 @@ use crate::error::{ApiError, Result, unexpected};
 use crate::input::Input;
 use crate::output::object;
 use crate::pages::{Source, check_of_query, start, units_of};
-use crate::partitions;
 use crate::value::MessageStyle;
-use crate::vectors;
-use crate::{Output, Work, items, table};
+use crate::{Output, Work, items, partitions, table, vectors};
 use ringscope_engine::base::{ClientId, Digest};
 use ringscope_engine::data::{HalfUnits, Item, Json, Key, TableSchema, read_units};
 use ringscope_engine::expression::{Comparator, Condition, Path, Projection, Step};
-use ringscope_engine::node::{Action, Answer, ClientRequest, Freshness, PageRequest, Span};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Freshness, PageRequest, Span};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 

@@ -24,7 +24,7 @@ use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Json, TableSchema};
 use ringscope_engine::expression::{Part, PlaceholderWriter};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
 struct StatementTransaction {

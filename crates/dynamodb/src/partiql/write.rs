@@ -19,7 +19,7 @@ use crate::{Output, Work, items, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{AttributeValue, Item, Json, TableSchema};
 use ringscope_engine::expression::{Condition, Function, Path, PlaceholderWriter, Step};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
 /// The body of a request, as a client would send it.

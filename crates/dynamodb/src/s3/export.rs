@@ -7,8 +7,7 @@ use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::items::key_item;
 use super::super::output::object;
-use super::super::partitions;
-use super::super::{Call, Output, Work};
+use super::super::{Call, Output, Work, partitions};
 use super::files::ExportFiles;
 use super::filter::Filter;
 use super::net_changes::{NetChange, net_changes};
@@ -20,7 +19,7 @@ use crate::uuid::id;
 use ringscope_engine::base::{ClientId, Date, Duration, UNIX_EPOCH_S};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{Item, TableName, TableSchema};
-use ringscope_engine::node::{Answer, ClientRequest, Freshness, Page, PageRequest};
+use ringscope_engine::protocol::{Answer, ClientRequest, Freshness, Page, PageRequest};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use ringscope_engine::base::Date;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item};
-use ringscope_engine::node::Page;
+use ringscope_engine::protocol::Page;
 use ringscope_engine::storage::{ItemKey, Version};
 use ringscope_engine::stream::{Change, changes_between};
 

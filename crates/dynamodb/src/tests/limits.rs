@@ -1,7 +1,7 @@
 //! The sizes and the throughput that requests and tables can have.
 
 use super::*;
-use ringscope_engine::node::{Failure, Transacted, Verdict};
+use ringscope_engine::protocol::{Failure, Transacted, Verdict};
 
 #[test]
 fn the_length_of_an_expression_is_shown_where_dynamodb_shows_it() {

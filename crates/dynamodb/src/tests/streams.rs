@@ -7,7 +7,7 @@ use ringscope_engine::base::{
     Duration, Mutation, NodeId, RandomStream, UNIX_EPOCH_S, with_mutation,
 };
 use ringscope_engine::data::Key;
-use ringscope_engine::node::{Interval, Modes, Switch};
+use ringscope_engine::protocol::{Interval, Modes, Switch};
 use ringscope_engine::ring::{Change, OperatorRequest, Zone};
 use ringscope_engine::sim::Split;
 use ringscope_engine::storage::ItemKey;

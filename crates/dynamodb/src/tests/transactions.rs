@@ -7,7 +7,7 @@ use crate::Call;
 use ringscope_engine::base::{
     ClientId, Duration, EventSeq, Mutation, NodeId, RandomStream, RequestId, with_mutation,
 };
-use ringscope_engine::node::{Answer, Transacted};
+use ringscope_engine::protocol::{Answer, Transacted};
 use ringscope_engine::sim::{ClusterConfig, Command, EventKind, World};
 
 const ACCOUNTS: u64 = 6;

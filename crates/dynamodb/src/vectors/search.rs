@@ -14,7 +14,7 @@ use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyValue, TableSchema};
 use ringscope_engine::expression::Projection;
-use ringscope_engine::node::{Answer, ClientRequest, PageRequest};
+use ringscope_engine::protocol::{Answer, ClientRequest, PageRequest};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::vector::{Vector, VectorSearch};
 

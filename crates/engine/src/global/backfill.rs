@@ -5,7 +5,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::ClientId;
 use crate::data::TableName;
-use crate::node::{ClientRequest, Freshness, Page, PageRequest};
+use crate::protocol::{ClientRequest, Freshness, Page, PageRequest};
 use crate::storage::ItemKey;
 
 /// The most items on a page.

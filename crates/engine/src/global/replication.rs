@@ -12,7 +12,7 @@ use super::{GlobalTable, Links, RegionFault};
 use crate::base::{ClientId, Duration, Region, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::TableName;
-use crate::node::{Action, Answer, ClientRequest, Condition, Guard, Overrides, Write};
+use crate::protocol::{Action, Answer, ClientRequest, Condition, Guard, Overrides, Write};
 use crate::storage::ItemKey;
 
 /// The most requests in progress.

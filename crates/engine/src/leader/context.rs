@@ -7,10 +7,10 @@ use serde::{Deserialize, Serialize};
 use super::disk::{Letter, Record};
 use super::message::{Call, Message, Outcome};
 use crate::base::{Date, Duration, NodeId, RandomStream, VirtualTime};
-use crate::node::{
-    Address, Body, Effect, Effects, NodeSettings, Note, Parcel, Reader, Reading, Stamps,
-};
 use crate::partition::{Directory, News, PartitionId};
+use crate::protocol::{
+    Address, Body, Effect, Effects, NodeSettings, Note, OpaqueMessage, Reader, Reading, Stamps,
+};
 use crate::storage::Store;
 
 /// The parts of a node that all its replicas share.
@@ -64,7 +64,7 @@ impl Context<'_> {
         let (to, request, message) = letter;
         // A forged snapshot can name any node.
         if self.directory.topology.as_ref().is_some_and(|it| to.index() < it.ring().node_count()) {
-            let body = Body::Parcel(Parcel::new(message));
+            let body = Body::Parcel(OpaqueMessage::new(message));
             match request {
                 Some(request) => self.effects.send(Address::Node(to), request, body),
                 None => self.effects.send_background(to, body),

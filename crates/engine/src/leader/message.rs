@@ -6,9 +6,10 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::{Duration, NodeId, RequestId, VirtualTime};
 use crate::causality::Stamp;
-use crate::coordinator::PageResponse;
-use crate::node::{Action, Answer, ClientRequest, Freshness, MessageKind, PageAsk, Payload};
 use crate::partition::{Entry, KeyRange, LogPosition, PartitionId, Seat};
+use crate::protocol::{
+    Action, Answer, ClientRequest, Freshness, MessageKind, PageAsk, PageResponse, Payload,
+};
 use crate::ring::Token;
 use crate::storage::{ItemKey, Version};
 

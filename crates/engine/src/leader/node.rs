@@ -14,8 +14,8 @@ use crate::backup::window;
 use crate::base::{Date, Duration, NodeId, RequestId, VirtualTime, earliest};
 use crate::causality::HybridTime;
 use crate::data::TableName;
-use crate::node::{Address, Body, Effect, Input, MessageKind, NodeSettings, Note};
 use crate::partition::{KeyRange, PartitionId};
+use crate::protocol::{Address, Body, Effect, MessageKind, NodeInput, NodeSettings, Note};
 use crate::ring::PreferenceLists;
 use crate::storage::Record;
 
@@ -51,9 +51,9 @@ pub(super) struct Roles {
 impl Roles {
     /// Handles an input. A node that is down or paused still follows the tables and the directory, but
     /// sends nothing because of them.
-    pub fn step(&mut self, input: Input, cx: &mut Context<'_>) {
+    pub fn step(&mut self, input: NodeInput, cx: &mut Context<'_>) {
         match input {
-            Input::Message { from, message } => match (from, message.request, message.body) {
+            NodeInput::Message { from, message } => match (from, message.request, message.body) {
                 (_, Some(id), Body::Request(request)) => {
                     // A node believes its own replica, even one that was deposed without noticing.
                     let own =
@@ -68,23 +68,23 @@ impl Roles {
                 }
                 _ => {}
             },
-            Input::Refused {
+            NodeInput::Refused {
                 peer: Address::Node(by),
                 request: Some(request),
                 kind: MessageKind::Forward,
             } => self.router.on_refused(request, by, cx),
-            Input::Durable { records } => (0..records).for_each(|_| self.on_durable(cx)),
-            Input::Alarm => {
+            NodeInput::Durable { records } => (0..records).for_each(|_| self.on_durable(cx)),
+            NodeInput::Alarm => {
                 self.alarm = None;
                 self.router.on_alarm(cx);
             }
-            Input::Timer => self.on_timer(cx),
-            Input::Partitions(changed) => self.follow_directory(&changed, cx),
-            Input::Configure(_) => keep_all_changes(cx),
-            Input::TableChanged(table, _) => keep_changes(&table, cx),
-            Input::Forget(table) => self.router.forget_table(&table),
+            NodeInput::Timer => self.on_timer(cx),
+            NodeInput::Partitions(changed) => self.follow_directory(&changed, cx),
+            NodeInput::Configure(_) => keep_all_changes(cx),
+            NodeInput::TableChanged(table, _) => keep_changes(&table, cx),
+            NodeInput::Forget(table) => self.router.forget_table(&table),
             // Heartbeats show which replicas are down, and the directory has the topology.
-            Input::Refused { .. } | Input::TopologyChanges(_) => {}
+            NodeInput::Refused { .. } | NodeInput::TopologyChanges(_) => {}
         }
         while let Some((own, request, message)) = cx.host.loopback.pop_front() {
             self.receive(own, request, message, cx);
@@ -249,7 +249,7 @@ impl Roles {
             self.with(id, cx, Replica::recover);
         }
         let all = cx.directory.all().map(|partition| partition.id).collect();
-        self.step(Input::Partitions(all), cx);
+        self.step(NodeInput::Partitions(all), cx);
     }
 
     pub fn crash(&mut self) {

@@ -8,14 +8,14 @@ use super::context::{Context, Host};
 use super::node::{Node, Roles};
 use crate::base::{Duration, Incarnation, NodeId, RandomStream, VirtualTime};
 use crate::data::TableName;
-use crate::node::{ClientRequest, Effects, Input, NodeSettings, Reading, Stamps};
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
-use crate::protocol::Process;
+use crate::protocol;
+use crate::protocol::{ClientRequest, Effects, NodeInput, NodeSettings, Reading, Stamps};
 use crate::storage::Store;
 
 impl Node {
     /// Returns a node that has never run.
-    pub fn down(id: NodeId, store: Store, settings: NodeSettings) -> Box<dyn Process> {
+    pub fn down(id: NodeId, store: Store, settings: NodeSettings) -> Box<dyn protocol::Node> {
         let host = Host {
             id,
             stamps: Stamps::new(Incarnation::default()),
@@ -28,26 +28,26 @@ impl Node {
         Box::new(Self { settings, host, roles: Roles::default() })
     }
 
-    /// Continues from [`Process::state`]. Returns the node, whether it is up, and the number of its
+    /// Continues from [`protocol::Node::state`]. Returns the node, whether it is up, and the number of its
     /// records that are not durable; `None` if no node can have this state.
     pub fn resume(
         state: &[u8],
         (id, store, settings): (NodeId, Store, NodeSettings),
         possible: &dyn Fn(&ClientRequest) -> bool,
-    ) -> Option<(Box<dyn Process>, bool, usize)> {
+    ) -> Option<(Box<dyn protocol::Node>, bool, usize)> {
         let (host, roles): (Host, Roles) = postcard::from_bytes(state).ok()?;
         let is_sound = host.id == id
             && host.stamps.is_sound()
             && roles.router.is_sound(possible)
             && roles.replicas.iter().all(|(id, replica)| replica.id == *id && replica.is_sound());
         let (is_up, unsynced) = (roles.is_up, host.unsynced.len());
-        let node: Box<dyn Process> =
+        let node: Box<dyn protocol::Node> =
             Box::new(Self { settings, host: Host { store, ..host }, roles });
         is_sound.then_some((node, is_up, unsynced))
     }
 }
 
-impl Process for Node {
+impl protocol::Node for Node {
     fn start(&mut self, _: NodeId, incarnation: Incarnation, settings: NodeSettings) {
         (self.host.stamps, self.settings) = (Stamps::new(incarnation), settings);
     }
@@ -68,19 +68,19 @@ impl Process for Node {
     fn step(
         &mut self,
         time: Reading,
-        input: Input,
+        input: NodeInput,
         directory: &mut Directory,
         effects: &mut Effects,
     ) {
         let Self { settings, host, roles } = self;
         match &input {
-            Input::Configure(new) => {
+            NodeInput::Configure(new) => {
                 if new.modes.lease != settings.modes.lease {
                     host.leases_since = time.steady + Duration(1);
                 }
                 settings.clone_from(new);
             }
-            Input::TableChanged(_, tables) => settings.tables = Arc::clone(tables),
+            NodeInput::TableChanged(_, tables) => settings.tables = Arc::clone(tables),
             _ => {}
         }
         roles.step(input, &mut Context { time, settings, host, directory, effects });
@@ -113,7 +113,7 @@ impl Process for Node {
         &self.host.store
     }
 
-    fn boxed_clone(&self) -> Box<dyn Process> {
+    fn boxed_clone(&self) -> Box<dyn protocol::Node> {
         Box::new(self.clone())
     }
 
@@ -121,7 +121,7 @@ impl Process for Node {
         postcard::to_allocvec(&(&self.host, &self.roles)).expect("a node can be encoded")
     }
 
-    fn weight(&self) -> usize {
+    fn weight_beside(&self, _: Option<&dyn protocol::Node>) -> usize {
         self.roles.replicas.values().map(|replica| replica.weight()).sum()
     }
 

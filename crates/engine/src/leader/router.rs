@@ -15,10 +15,11 @@ use serde::{Deserialize, Serialize};
 use super::context::Context;
 use super::message::{Call, CallId, Message, Outcome};
 use crate::base::{Duration, Mutation, NodeId, RequestId, SortedMap, VirtualTime, mutated};
-use crate::coordinator::PageResponse;
 use crate::data::TableName;
-use crate::node::{Address, Answer, Body, ClientRequest, Failure, PageWalk, Pending};
 use crate::partition::PartitionId;
+use crate::protocol::{
+    Address, Answer, Body, ClientRequest, Failure, PageResponse, PageWalk, Pending,
+};
 use crate::ring::Token;
 
 /// The first pause before the directory is asked for a new leader. Each further one is twice as long.

@@ -1,103 +1,70 @@
-//! The interface between the simulator and a replication protocol.
+//! The seam between the simulator and the replication protocols, and the words that they share.
 //!
 //! ```text
-//!   clients, transactions, backups, regions      send requests, and wait for answers
+//!   clients, transactions, backups, regions      send a ClientRequest, and wait for its Answer
 //!   ─────────────────────────────────────────
 //!   simulator                                    time, network, disks, faults, trace, travel
-//!   ─────────────────────────────────────────
+//!   ──────── NodeInput ▼ ─────── ▲ Effect ───
 //!   a protocol, on each node                     messages, records, state
 //! ```
 //!
-//! A [`Protocol`] is a state machine without a clock, a socket or a file. It gets one [`Input`] at a
-//! time, and acts through its [`Context`]. [`World::with_protocol`](crate::sim::World::with_protocol)
-//! runs it; `examples/primary_backup` is a whole one.
+//! The simulator knows a node only by one trait, `Node`. A program brings its own protocol by
+//! [`Protocol`], a thin layer over that trait, and runs it by
+//! [`World::with_protocol`](crate::sim::World::with_protocol); `examples/primary_backup` is a whole one.
 //!
-//! | file | contents |
+//! | module | contents |
 //! |---|---|
-//! | `context` | a protocol's access to the clock, the network and the disk |
-//! | `process` | a node as the simulator holds it, whatever its protocol |
-//! | `hosted` | a [`Protocol`] as such a process |
-//! | `quorum` | the quorum protocol of [`crate::node`] as one |
+//! | `node`, `step` | the trait; the inputs of a node, and its effects |
+//! | `client` | the requests of clients, and their outcomes |
+//! | `message`, `note` | the messages between nodes; their notes for the trace |
+//! | `liveness`, [`load`] | heartbeats and measures of load, which messages and notes contain |
+//! | `settings`, `capability` | the replication settings; what a cluster can do with them |
+//! | `reader`, `stamps`, `pending` | parts for building a protocol: reads of a store, new stamps, requests under way |
+//! | `custom` | [`Protocol`] |
 //!
-//! Must not depend on: how long a message or a disk takes, which faults there are.
+//! Must not depend on: any protocol, how long a message or a disk takes, which faults there are.
 
-mod context;
-mod hosted;
-mod process;
-mod quorum;
+mod capability;
+mod client;
+mod custom;
+mod liveness;
+pub mod load;
+mod message;
+mod node;
+mod note;
+mod pending;
+mod reader;
+mod settings;
+mod stamps;
+mod step;
 
-pub use crate::node::Payload;
-pub use context::Context;
-pub(crate) use hosted::Hosted;
-pub(crate) use process::Process;
-pub(crate) use quorum::Quorum;
-
-use std::fmt::Debug;
-use std::panic::{RefUnwindSafe, UnwindSafe};
-use std::sync::Arc;
-
-use serde::Serialize;
-
-use crate::base::{NodeId, RequestId};
-use crate::data::TableName;
-use crate::node::{ClientRequest, MessageKind};
-use crate::storage::{ItemKey, Version};
-
-/// Plain data. Time travel clones it, and the digest of a state has its `serde` encoding.
-pub trait Data:
-    Clone + Debug + Serialize + Send + Sync + UnwindSafe + RefUnwindSafe + 'static
-{
-}
-
-impl<T: Clone + Debug + Serialize + Send + Sync + UnwindSafe + RefUnwindSafe + 'static> Data for T {}
-
-/// A replication protocol. A value of this type is the memory of one node, which a crash loses.
-pub trait Protocol: Data {
-    /// A message between nodes. It may be lost, delayed or duplicated.
-    type Message: Data + Payload;
-    /// A record of a node's log. Records become durable in their order; a crash loses some of the
-    /// latest.
-    type Record: Data;
-    /// The state that the durable records build, apart from items: a term or a vote, for example.
-    type Disk: Data + Default;
-
-    /// Starts a node from its disk: at first, and after each crash.
-    fn recover(context: &mut Context<'_, Self>) -> Self;
-
-    fn step(&mut self, input: Input<Self>, context: &mut Context<'_, Self>);
-
-    /// Adds a durable record to the disk. Returns its versions of items, which go into the node's
-    /// store; there the highest stamp wins.
-    fn apply(record: &Self::Record, disk: &mut Self::Disk) -> Vec<(ItemKey, Version)>;
-}
-
-/// A client's request about one item or page. Any node can respond to it.
-#[derive(Clone, Debug, Serialize)]
-pub struct Request {
-    pub id: RequestId,
-    pub content: Arc<ClientRequest>,
-}
-
-/// An event that a node has to handle.
-pub enum Input<P: Protocol> {
-    Request(Request),
-    Message {
-        from: NodeId,
-        message: P::Message,
-    },
-    /// A message was not read, because its receiver is down. Other losses are silent.
-    Refused {
-        by: NodeId,
-        request: Option<RequestId>,
-        kind: MessageKind,
-    },
-    /// This record is durable, and has been applied. Its versions are in the store, unless their table
-    /// was dropped since it was appended.
-    Durable(P::Record),
-    /// The time of [`Context::set_alarm`].
-    Alarm,
-    /// The time of [`Context::set_timer`].
-    Timer,
-    /// A table was dropped, with its items on the disk. Another one may take its name.
-    TableDropped(TableName),
-}
+#[doc(hidden)]
+pub use capability::Capability;
+pub use capability::ReplicationMode;
+pub(crate) use client::WriteOutcome;
+pub use client::{
+    Action, Answer, BeforeAndAfter, Change, ClientRequest, Condition, Failure, Freshness, Guard,
+    LocalOrder, Overrides, Page, PageRequest, Part, Shortfall, SortRange, Span, Token, Transacted,
+    Transaction, Verdict, Write,
+};
+pub(crate) use custom::CustomNode;
+pub use custom::{Context, Data, Input, Protocol, Request};
+pub use liveness::{Heartbeat, Phi, THRESHOLD};
+pub(crate) use message::SharedPast;
+pub use message::{
+    Address, BallotStep, Body, EpochBallot, Message, MessageKind, OpaqueMessage, Payload,
+    PromiseContent, Strays, Stream, Sync,
+};
+pub(crate) use node::Node;
+pub use note::{Cause, Note, Vote};
+pub use pending::{Deadlines, Pending};
+pub use reader::{PageAsk, PageResponse, ReplicaItem, in_order};
+pub(crate) use reader::{PageEntry, PageProgress, PageWalk, Reader, Voter, page_of};
+pub use settings::{
+    Coordinators, Interval, MESSAGE_LIFETIME, Millis, ModeChanges, Modes, NodeSettings, QuorumMode,
+    ReadRepair, Switch, Tables, Timestamps,
+};
+pub(crate) use stamps::Stamps;
+#[doc(hidden)]
+pub use step::Stored;
+pub use step::{Effect, Effects, NodeInput, Reading};

@@ -8,9 +8,8 @@ use serde::{Deserialize, Serialize};
 
 use super::{NetworkPreset, SampleData};
 use crate::base::{Duration, Error, NodeId, Result, VirtualTime};
-use crate::node::{
-    Coordinators, Modes, NodeSettings, Overrides, ReplicationMode, Tables, Timestamps,
-    not_with_leaders,
+use crate::protocol::{
+    Capability, Coordinators, Modes, NodeSettings, Overrides, ReplicationMode, Tables, Timestamps,
 };
 use crate::ring::{Basis, MOST_NODES, MOST_TOKENS, MOST_VNODES, Placement, Zone};
 
@@ -135,7 +134,7 @@ impl fmt::Display for ClusterConfig {
             write!(f, " placement={placement}")?;
         }
         write!(f, " n={n}")?;
-        if !modes.has_leaders() {
+        if modes.has(Capability::Quorums) {
             write!(f, " r={r} w={w}")?;
         }
         write!(f, " seed={seed} network={network} routing={routing}")?;
@@ -208,7 +207,7 @@ impl ClusterConfig {
             )));
         }
         self.modes.check()?;
-        if self.modes.has_leaders() {
+        if !self.modes.has(Capability::Quorums) {
             let default = Self::default();
             let changed = [
                 ("R", self.r != default.r),
@@ -217,7 +216,8 @@ impl ClusterConfig {
                 ("placement=", self.placement != default.placement),
                 ("vnodes=", vnodes != default.vnodes),
             ];
-            return changed.iter().find(|it| it.1).map_or(Ok(()), |it| Err(not_with_leaders(it.0)));
+            let first = changed.iter().find(|it| it.1);
+            return first.map_or(Ok(()), |it| Err(self.modes.replication.refusal(it.0)));
         }
         check_quorum("R", "reads", self.r, n)?;
         check_quorum("W", "writes", self.w, n)
@@ -233,7 +233,7 @@ impl ClusterConfig {
         let (Self { nodes, n, seed, network, routing, timeout, data, .. }, default) =
             (self, Self::default());
         let modes = Modes { replication, throttling: self.modes.throttling, ..default.modes };
-        let votes = if modes.has_leaders() { default.w } else { n / 2 + 1 };
+        let votes = if modes.has(Capability::Quorums) { n / 2 + 1 } else { default.w };
         Self {
             nodes,
             n,
@@ -252,10 +252,8 @@ impl ClusterConfig {
     /// Refuses overrides that do not fit this cluster.
     pub fn check_overrides(&self, overrides: Overrides) -> Result<()> {
         // An eventually consistent read asks one replica in both protocols.
-        if self.modes.has_leaders()
-            && !matches!(overrides, Overrides { n: None, r: None | Some(1), w: None })
-        {
-            return Err(not_with_leaders("N, R or W for one request"));
+        if !matches!(overrides, Overrides { n: None, r: None | Some(1), w: None }) {
+            self.modes.require(Capability::Quorums, "N, R or W for one request")?;
         }
         let n = overrides.n.unwrap_or(self.n);
         if !(1..=self.n).contains(&n) {

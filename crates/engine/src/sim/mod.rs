@@ -8,15 +8,22 @@
 //!
 //! ```text
 //!   Command ──▶ World ──▶ Event, Event, …           digest of the trace: what happened
-//!                 │
-//!                 ├─ queue: messages, disk syncs, scheduled commands, workloads; earliest first
-//!                 ├─ alarms for deadlines of nodes and clients, timers for background work
-//!                 ├─ machines: a disk and a process each, of any protocol
-//!                 ├─ services: transactions, backups, global tables; they send requests as clients
-//!                 ├─ faults: network partitions, faulty links, pauses, slow nodes, wrong clocks
-//!                 ├─ gateway: faults of requests, and the capacity of tables
 //!                 └─ snapshot: all of it in bytes   digest of the state: what is
 //! ```
+//!
+//! | module | contents |
+//! |---|---|
+//! | `command`, `config` | the commands; the configuration that a run begins with |
+//! | `world` | carries out commands and steps, by joining the parts below |
+//! | `time` | the agenda of what is due when; clocks and the date |
+//! | `network` | latencies, faults, and the way of a message |
+//! | `machines`, `protocols` | a disk and a node each; the one place that names their protocols |
+//! | `clients`, `workload`, `sample` | the senders of requests; generated requests; sample data |
+//! | `catalog` | the schemas of tables |
+//! | `gateway` | faults of requests, and the capacity of tables |
+//! | `services` | transactions, backups, global tables, streams |
+//! | `trace`, `view` | events; read-only views |
+//! | `snapshot`, `wire` | a world in bytes; commands and tables in bytes |
 //!
 //! Must not depend on: the page, files, wall clocks, text commands.
 //!
@@ -24,71 +31,43 @@
 //! refused, after one more network delay, as a closed port refuses a connection. The trace keeps
 //! all events unless the caller removes them ([`World::take_events`]).
 
-mod alarms;
-mod alteration;
-mod archiving;
-mod audit;
-mod client;
-mod clock;
+mod catalog;
+mod clients;
 mod command;
-mod command_limits;
 mod config;
-mod date;
-mod distinct;
-mod event;
-mod event_text;
-mod extent;
-mod faults;
 mod gateway;
-mod index_note_text;
-mod indexes;
-mod leader_code;
-mod live_encoding;
-mod machine;
+mod machines;
 mod network;
-mod past;
-mod queue;
-mod response_text;
-mod run_log;
+mod protocols;
 mod sample;
 mod services;
 mod snapshot;
-mod soundness;
-mod streams;
+mod time;
 mod trace;
-mod trace_hash;
-mod traffic;
 mod view;
 mod wire;
 mod workload;
 mod world;
 
 pub use crate::base::UNIX_EPOCH_S;
-pub use alteration::Alteration;
-pub use archiving::{ArchiveProgress, Archiving, Source};
-pub use clock::{Clock, Skew};
-pub use command::Command;
+pub use command::{Alteration, ArchiveProgress, Archiving, Command, RunLog, RunStep, Source};
 pub use config::{ClusterConfig, Limits, Routing};
-pub use date::Calendar;
-pub use event::{Event, EventKind};
-pub use extent::Extent;
-pub use faults::{Faults, LinkFault, Loss, Split};
 #[doc(hidden)]
 pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
-pub use indexes::{IndexError, IndexStatus};
+pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
 #[doc(hidden)]
-pub use leader_code::LeaderCode;
-pub use network::{Network, NetworkPreset};
-pub use past::{ItemHistory, ItemState, TableHistory};
-pub use run_log::{RunLog, RunStep};
+pub use protocols::LeaderCode;
 pub use sample::SampleData;
 pub use snapshot::{
     Acknowledged, EXACT_TAG, Opened, SNAPSHOT_VERSION, Summary, read_acknowledged, seal, unseal,
     unseal_up_to, write_acknowledged,
 };
-pub use trace::{Trace, TraceMode};
-pub use traffic::{Count, Traffic};
-pub use view::{Flight, NodeRole, NodeStatus, Replica};
+pub use time::{Calendar, Clock, Skew};
+pub use trace::{Event, EventKind, Trace, TraceMode};
+pub use view::{
+    Extent, Flight, IndexError, IndexStatus, ItemHistory, ItemState, NodeRole, NodeStatus, Replica,
+    TableHistory,
+};
 pub use workload::{Exponent, HotSet, KeyPattern, Keys, Running, Workload};
 pub use world::{Origin, World};
 

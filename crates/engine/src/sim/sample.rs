@@ -14,11 +14,12 @@ use crate::data::{
     AttributeValue, IndexKind, IndexSchema, Item, KeyAttribute, KeyKind, Projected, Resolution,
     TableName, TableSchema,
 };
-use crate::index::entries;
-use crate::node::{Tables, index_definition};
+use crate::index::{entries, index_definition};
 use crate::partition::Directory;
+use crate::protocol::Tables;
 use crate::ring::PreferenceLists;
-use crate::sim::{ClusterConfig, LeaderCode};
+use crate::sim::ClusterConfig;
+use crate::sim::protocols::first_directory;
 use crate::storage::{ItemKey, Record, Store, Version};
 
 /// The data that a cluster has from the start.
@@ -73,7 +74,7 @@ pub(super) fn stocked(
     stores.iter_mut().for_each(|store| store.replay(&Record::Topology(Arc::clone(lists))));
     let data = config.data.tables();
     let tables = data.iter().map(|(schema, _)| (schema.name.clone(), schema.clone())).collect();
-    let directory = LeaderCode::first_directory(&config.modes, lists, &tables);
+    let directory = first_directory(&config.modes, lists, &tables);
     for (schema, items) in data {
         for index in &schema.indexes {
             let name = TableName::of_index(&schema.name, &index.name);
@@ -190,7 +191,7 @@ const AIRPORTS: [[&str; 6]; 40] = [
 mod tests {
     use super::*;
     use crate::base::{ClientId, VirtualTime};
-    use crate::node::{Action, Answer, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Answer, ClientRequest, Overrides, Write};
     use crate::sim::{ClusterConfig, Command, EventKind, NetworkPreset, World};
 
     fn world(network: NetworkPreset) -> World {

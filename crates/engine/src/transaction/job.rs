@@ -19,7 +19,7 @@ use super::ledger::{self, State};
 use crate::base::{Date, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::data::{Item, TableName};
-use crate::node::{
+use crate::protocol::{
     Action, Answer, BeforeAndAfter, Change, ClientRequest, Failure, Guard, Part, Transacted,
     Transaction, Verdict, Write,
 };

@@ -18,7 +18,7 @@ use crate::data::{
     TableSchema,
 };
 use crate::expiry;
-use crate::node::{
+use crate::protocol::{
     Action, ClientRequest, Condition, Freshness, Guard, Overrides, PageRequest, Span, Token,
     Transaction, Write,
 };

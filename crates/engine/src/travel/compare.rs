@@ -6,7 +6,7 @@ use super::history::repeat;
 use super::{Branch, History, Moment};
 use crate::base::{EventSeq, Result, VirtualTime, heap_sort};
 use crate::data::Item;
-use crate::node::Answer;
+use crate::protocol::Answer;
 use crate::sim::{Command, EventKind, World};
 use crate::storage::{Held, ItemKey};
 

@@ -229,7 +229,7 @@ mod tests {
 
     use crate::base::{ClientId, Duration, NodeId};
     use crate::data::{Item, Key};
-    use crate::node::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, ClientRequest, Overrides, Write};
     use crate::sim::{ClusterConfig, TraceMode, World};
     use crate::travel::{Keep, Target};
 

@@ -116,7 +116,7 @@ mod tests {
     use super::*;
     use crate::base::{ClientId, Duration, VirtualTime};
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
-    use crate::node::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, ClientRequest, Overrides, Write};
     use crate::sim::{ClusterConfig, Command, Workload, World};
     use crate::storage::ItemKey;
     use crate::travel::Target;

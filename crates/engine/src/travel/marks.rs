@@ -2,7 +2,7 @@
 
 use super::Moment;
 use crate::base::{ClientId, Duration, EventSeq, VirtualTime};
-use crate::node::{Answer, Note};
+use crate::protocol::{Answer, Note};
 use crate::sim::{Command, Event, EventKind};
 
 /// The most bookmarks and the most quiet periods of a branch. Later ones are not recorded.

@@ -24,7 +24,7 @@ use super::activity::Activity;
 use super::histogram::Histogram;
 use crate::base::{ClientId, Duration, NodeId, RequestId, SortedMap};
 use crate::causality::{Context, Stamp};
-use crate::node::{Address, Answer, Cause, ClientRequest, MessageKind, Note, Pending};
+use crate::protocol::{Address, Answer, Cause, ClientRequest, MessageKind, Note, Pending};
 use crate::sim::{Command, Event, EventKind};
 use crate::storage::ItemKey;
 

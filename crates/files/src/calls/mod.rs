@@ -19,7 +19,7 @@ use ringscope_dynamodb::{
 use ringscope_engine::base::{ClientId, SortedMap, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key, Resolution, TableName, TableSchema};
 use ringscope_engine::expression::{self, PlaceholderWriter};
-use ringscope_engine::node::{Action, ClientRequest, Condition, Guard, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Condition, Guard, Write};
 use ringscope_engine::sim::{Alteration, Archiving, Command, RunLog, Source, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_syntax::command_line;

@@ -7,7 +7,7 @@ use super::{key_output, of_table, placeholders};
 use ringscope_dynamodb::Output;
 use ringscope_engine::data::{AttributeValue, KeyAttribute, KeyValue, TableSchema};
 use ringscope_engine::expression::PlaceholderWriter;
-use ringscope_engine::node::{PageRequest, SortRange, Span};
+use ringscope_engine::protocol::{PageRequest, SortRange, Span};
 
 /// Returns the request for a page, or `None` if DynamoDB has no such request.
 pub fn page_request(

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::{Writer, expressions, key_output, object, of_table, placeholders};
 use ringscope_dynamodb::Output;
 use ringscope_engine::expression::PlaceholderWriter;
-use ringscope_engine::node::{Part, Transaction, Write};
+use ringscope_engine::protocol::{Part, Transaction, Write};
 
 impl Writer {
     /// Returns the request for a transaction, or `None` if DynamoDB has no such request.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{Label, MoveKind};
 use ringscope_engine::base::{Duration, MessageId, NodeId};
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Command, Skew, Split, World};
 
 /// The error of a wrong clock, in microseconds.

@@ -7,7 +7,7 @@
 use super::moves::{Hop, Move, Point};
 use super::{MoveKind, Rules, Run, Target};
 use ringscope_engine::base::RandomStream;
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 
 /// Makes one run with random moves. Returns it if it breaks the promise.
 pub fn at_random(target: &impl Target, rules: &Rules, seed: u64) -> Option<Run> {

@@ -3,7 +3,7 @@
 use super::Rules;
 use super::moves::{Attack, Hop, Move, Point, recoveries};
 use ringscope_engine::base::{Duration, MessageId, NodeId, RequestId, VirtualTime, heap_sort};
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Command, Flight, World};
 
 /// The name of a request in the clients' program. It stays when other requests are removed.

@@ -31,9 +31,9 @@ use super::{Coverage, Invariant, Plan, PlannedRequest, Step, Trait, Violation};
 use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key};
 use ringscope_engine::expression::{Condition, Placeholders, Update};
-use ringscope_engine::node::{
-    Action, Answer, Change, ClientRequest, Condition as Expected, Guard, Overrides, Part, Token,
-    Transacted, Transaction, Verdict, Write,
+use ringscope_engine::protocol::{
+    Action, Answer, Capability, Change, ClientRequest, Condition as Expected, Guard, Overrides,
+    Part, Token, Transacted, Transaction, Verdict, Write,
 };
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
@@ -269,7 +269,7 @@ impl<'a> BankRun<'a> {
             Command::Schedule { command, .. } if lost_by(command).is_some() => &**command,
             command => command,
         };
-        if self.plan.config.modes.has_leaders() {
+        if self.plan.config.modes.has(Capability::Partitions) {
             if lost_by(command).is_some_and(|node| !partitions_survive(&self.world, node)) {
                 return;
             }

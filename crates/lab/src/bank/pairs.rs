@@ -12,7 +12,7 @@ use crate::{Plan, Step};
 use ringscope_engine::base::{RandomStream, RequestId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key};
 use ringscope_engine::expression::{Placeholders, Update};
-use ringscope_engine::node::{
+use ringscope_engine::protocol::{
     Action, Answer, Change, Condition, Guard, Part, Transacted, Transaction, Write,
 };
 use ringscope_engine::sim::{Command, World};
@@ -197,7 +197,7 @@ fn value_of(item: &Option<Arc<Item>>) -> Value {
 mod tests {
     use super::*;
     use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, with_mutation};
-    use ringscope_engine::node::{ClientRequest, MessageKind, Overrides};
+    use ringscope_engine::protocol::{ClientRequest, MessageKind, Overrides};
     use ringscope_engine::sim::{ClusterConfig, EventKind};
 
     /// C misses a transaction's lock of x, and coordinates a put of x. Then y is written, and only

@@ -9,7 +9,7 @@ use super::setup::{Setup, about, config};
 use super::{Challenge, Condition, Program, Remedy};
 use crate::adversary::{Label, Next, Run, Target};
 use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap};
-use ringscope_engine::node::{Action, Change, ClientRequest, Guard, Part, Transaction};
+use ringscope_engine::protocol::{Action, Change, ClientRequest, Guard, Part, Transaction};
 use ringscope_engine::sim::{ClusterConfig, Command, TraceMode, World};
 use ringscope_engine::travel::History;
 use ringscope_scenario::{Line, cluster_commands, parse};

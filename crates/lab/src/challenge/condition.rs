@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{AttributeValue, Item};
-use ringscope_engine::node::{Answer, Transacted};
+use ringscope_engine::protocol::{Answer, Transacted};
 use ringscope_engine::sim::World;
 use ringscope_scenario::item_key;
 use ringscope_scenario::lesson::Pattern;

@@ -2,7 +2,7 @@
 
 use crate::adversary::{Attack, Hop, Move, Point};
 use ringscope_engine::base::{ClientId, Error, NodeId, Result, heap_sort};
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 
 type OnNode = fn(NodeId) -> Move;
 

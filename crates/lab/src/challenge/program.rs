@@ -5,7 +5,7 @@
 use super::condition::{Condition, evaluate, parts, subject, value_in};
 use crate::adversary::Run;
 use ringscope_engine::base::{Duration, VirtualTime};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::EventKind;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -8,7 +8,7 @@ use crate::{Invariant, Trait};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::{Context, Dot, Stamp};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, Answer, ClientRequest, Failure};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure};
 
 impl Checker {
     pub(super) fn ask(&mut self, request: RequestId, client_request: &ClientRequest) -> Verdict {

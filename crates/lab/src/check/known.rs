@@ -9,7 +9,7 @@ use crate::Plan;
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::{Context, Dot, Stamp};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, ClientRequest, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Write};
 use ringscope_engine::storage::ItemKey;
 
 /// A request, with what the checker knows about it.

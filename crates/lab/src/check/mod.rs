@@ -26,7 +26,7 @@ use known::{Known, KnownItem};
 use ringscope_engine::base::{NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::{Context, Dot, Stamp};
 use ringscope_engine::data::Resolution;
-use ringscope_engine::node::{QuorumMode, ReadRepair, Timestamps};
+use ringscope_engine::protocol::{Capability, QuorumMode, ReadRepair, Timestamps};
 use ringscope_engine::ring::Placement;
 use ringscope_engine::sim::{ClusterConfig, Event, EventKind};
 
@@ -63,9 +63,9 @@ impl Promises {
             survives_losses: is_strict,
             losses: usize::from(config.w) - 1,
             losses_for_rounds: usize::from(config.w.max(config.n / 2 + 1)) - 1,
-            exclusive: config.modes.has_leaders()
+            exclusive: config.modes.has(Capability::Log)
                 || is_strict && config.w.max(config.n / 2 + 1) + config.w > config.n,
-            timestamps: if config.modes.has_leaders() {
+            timestamps: if config.modes.has(Capability::Log) {
                 Timestamps::Arrival
             } else {
                 config.modes.timestamps

@@ -3,8 +3,7 @@
 use super::{Checker, Verdict};
 use crate::Trait;
 use ringscope_engine::base::NodeId;
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Cause, Note};
+use ringscope_engine::protocol::{Cause, Note, Vote};
 use ringscope_engine::ring::{Change, OperatorRequest, TopologyChange};
 use ringscope_engine::sim::{Alteration, Command, EventKind, Loss};
 use ringscope_engine::storage::Applied;

@@ -9,7 +9,7 @@ use crate::{Invariant, Trait};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, KeyValue};
-use ringscope_engine::node::{Action, ClientRequest, LocalOrder, Page, PageRequest, Span};
+use ringscope_engine::protocol::{Action, ClientRequest, LocalOrder, Page, PageRequest, Span};
 use ringscope_engine::storage::ItemKey;
 
 impl Checker {

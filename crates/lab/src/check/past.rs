@@ -17,7 +17,7 @@ use ringscope_engine::base::{Date, RequestId};
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::Item;
 use ringscope_engine::expiry::is_expired;
-use ringscope_engine::node::Page;
+use ringscope_engine::protocol::Page;
 use ringscope_engine::storage::ItemKey;
 
 /// Items with their keys, which may be in any table.

@@ -7,7 +7,7 @@ use super::{Checker, Verdict};
 use crate::{Invariant, Plan, Trait};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{NodeRole, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 

@@ -8,9 +8,8 @@ use super::{Checker, Verdict};
 use crate::{Invariant, Trait};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::coordinator::Vote;
 use ringscope_engine::data::{AttributeValue, Item};
-use ringscope_engine::node::{Action, Answer, Condition, Note};
+use ringscope_engine::protocol::{Action, Answer, Condition, Note, Vote};
 
 /// The result of a request, as far as it matters for the order of operations.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

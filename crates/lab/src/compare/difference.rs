@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use ringscope_engine::base::{NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::node::{Cause, Note};
+use ringscope_engine::protocol::{Cause, Note};
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::Histogram;

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 
 use ringscope_engine::base::{Duration, RequestId, VirtualTime};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 

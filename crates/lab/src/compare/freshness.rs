@@ -2,6 +2,7 @@
 
 use crate::staleness::{Observer, Prediction, Predictor, Reads};
 use ringscope_engine::base::Duration;
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::ClusterConfig;
 
 /// The times between an acknowledged write and a read for which reads are observed, in
@@ -45,7 +46,7 @@ impl FreshnessTest {
         let observer = Observer::new(config, &DELAYS_US.map(Duration));
         Self {
             observer,
-            predictor: (!config.modes.has_leaders()).then(|| Predictor::new(config)),
+            predictor: config.modes.has(Capability::Quorums).then(|| Predictor::new(config)),
             done: 0,
         }
     }

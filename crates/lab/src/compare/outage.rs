@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use ringscope_engine::base::{NodeId, RequestId};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, Event, EventKind};
 
 /// The requests that began or ended while a node was down, paused or partitioned off.

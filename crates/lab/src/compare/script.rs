@@ -10,7 +10,7 @@
 //! ```
 
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::node::{Coordinators, Modes};
+use ringscope_engine::protocol::{Capability, Coordinators, Modes};
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_scenario::{Line, cluster_config, parse, typed_script};
 
@@ -114,7 +114,7 @@ fn cluster(command: &str) -> Result<Option<ClusterConfig>> {
     // answer itself in no time.
     let is_free = matches!(line, Line::Cluster { coordinator: None, .. });
     Ok(cluster_config(&line).map(|config| {
-        match is_free && config.network.is_measured() && !config.modes.has_leaders() {
+        match is_free && config.network.is_measured() && config.modes.has(Capability::Quorums) {
             true => ClusterConfig { coordinator: Coordinators::Any, ..config },
             false => config,
         }

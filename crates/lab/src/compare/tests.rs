@@ -1,5 +1,5 @@
 use super::*;
-use ringscope_engine::node::Coordinators;
+use ringscope_engine::protocol::Coordinators;
 use ringscope_engine::sim::NetworkPreset;
 
 fn run(text: &str) -> Vec<Compared> {

@@ -2,12 +2,11 @@
 
 use std::collections::VecDeque;
 
-use super::Film;
 use super::difference::DifferenceWatch;
 use super::outage::OutageWatch;
-use super::{Configuration, Results};
+use super::{Configuration, Film, Results};
 use ringscope_engine::base::{ClientId, Duration, Error, RequestId, Result, VirtualTime};
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Command, Count, Event, LeaderCode, Limits, TraceMode, World};
 use ringscope_engine::travel::{History, Keep, Metrics};
 use ringscope_scenario::{Line, commands, parse};

@@ -3,7 +3,7 @@
 use super::{one_in_hundred, pick};
 use crate::Bounds;
 use ringscope_engine::base::{Duration, RandomStream};
-use ringscope_engine::node::{Coordinators, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use ringscope_engine::protocol::{Coordinators, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
 use ringscope_engine::ring::Placement;
 use ringscope_engine::sim::{ClusterConfig, NetworkPreset, Routing, SampleData};
 

@@ -1,8 +1,8 @@
 //! Adapts a plan to a cluster with leaders.
 
 use ringscope_engine::base::{Duration, NodeId, RandomStream, VirtualTime};
-use ringscope_engine::node::{Millis, Modes, ReplicationMode, Switch};
 use ringscope_engine::partition::Handover;
+use ringscope_engine::protocol::{Millis, Modes, ReplicationMode, Switch};
 use ringscope_engine::ring::{Change, OperatorRequest, Weight};
 use ringscope_engine::sim::{ClusterConfig, Command, Split};
 

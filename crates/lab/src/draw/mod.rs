@@ -15,7 +15,7 @@ mod workload;
 use super::{Bounds, Plan, Step};
 use ringscope_engine::base::{Duration, RandomStream, VirtualTime};
 use ringscope_engine::data::Resolution;
-use ringscope_engine::node::{Interval, QuorumMode, ReplicationMode};
+use ringscope_engine::protocol::{Capability, Interval, QuorumMode};
 use ringscope_engine::sim::ClusterConfig;
 
 /// The share of runs that are repeated, in percent. A repeated run takes four times as long.
@@ -37,11 +37,12 @@ impl Plan {
     pub fn of_seed(seed: u64, bounds: &Bounds) -> Plan {
         let mut stream = RandomStream::new(seed, "plan");
         let mut config = cluster::draw(seed, bounds);
-        let has_leaders = bounds.replication == ReplicationMode::Leader;
-        let resolution = match one_in_hundred(&mut stream, 40) && !has_leaders {
-            true => Resolution::Siblings,
-            false => Resolution::LastWriterWins,
-        };
+        let has_log = bounds.replication.has(Capability::Log);
+        let resolution =
+            match one_in_hundred(&mut stream, 40) && bounds.replication.has(Capability::Quorums) {
+                true => Resolution::Siblings,
+                false => Resolution::LastWriterWins,
+            };
         let layout = lay_out(&mut stream, &mut config, bounds.ops);
         let losses = losses(&mut stream, &config);
         let has_collections = resolution == Resolution::LastWriterWins
@@ -59,7 +60,7 @@ impl Plan {
             steps.extend(indexes::draw(seed, layout));
         }
         let keeps_past = resolution == Resolution::LastWriterWins
-            && (has_leaders || is_drawn(seed, "backups", bounds.backups));
+            && (has_log || is_drawn(seed, "backups", bounds.backups));
         if keeps_past {
             backups::look_back(seed, &mut steps);
         }
@@ -73,7 +74,7 @@ impl Plan {
         // A round may write an expired version again. Then the content at an earlier time is
         // unknown, so a plan that reads earlier times has either rounds or expiry.
         let expires = resolution == Resolution::LastWriterWins
-            && (has_leaders || !(keeps_past && has_rounds(&steps)))
+            && (has_log || !(keeps_past && has_rounds(&steps)))
             && is_drawn(seed, "expiry", bounds.expiry);
         if expires {
             steps.insert(0, (VirtualTime::ZERO, Step::Fault(Plan::expire())));
@@ -95,7 +96,7 @@ impl Plan {
             waits_for_collection: one_in_hundred(&mut stream, 25),
             is_repeated: one_in_hundred(&mut stream, REPEATED_PER_HUNDRED),
         };
-        let plan = if has_leaders { leaders::fitting(plan) } else { plan };
+        let plan = if has_log { leaders::fitting(plan) } else { plan };
         if has_transfers { bank::fitting(plan) } else { plan }
     }
 }

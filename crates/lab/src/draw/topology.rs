@@ -2,8 +2,8 @@
 
 use super::{Layout, Steps, one_in_hundred, pick};
 use crate::Step;
-use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::{Duration, NodeId, RandomStream, VirtualTime};
+use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::ring::{Change, OperatorRequest, Token, Weight, Zone};
 use ringscope_engine::sim::{ClusterConfig, Command};
 

@@ -8,7 +8,7 @@ use super::Anomaly;
 use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{AttributeValue, Item};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{EventKind, World};
 use ringscope_engine::storage::{Held, ItemKey};
 use ringscope_scenario::{SessionStep, session_faults};

@@ -4,7 +4,7 @@
 use super::*;
 use crate::adversary::MoveKind;
 use ringscope_engine::base::{Mutation, with_mutation};
-use ringscope_engine::node::{ReadRepair, Timestamps};
+use ringscope_engine::protocol::{ReadRepair, Timestamps};
 use ringscope_scenario::{Session, cluster_config, parse};
 
 /// Searches this many seeds, with and without faults.

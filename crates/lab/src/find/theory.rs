@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use super::Anomaly;
 use crate::adversary::{MoveKind, Rules};
-use ringscope_engine::node::{QuorumMode, ReadRepair, Timestamps};
+use ringscope_engine::protocol::{QuorumMode, ReadRepair, Timestamps};
 use ringscope_engine::sim::ClusterConfig;
 
 /// Other settings of a cluster, with which a search should have the opposite result.

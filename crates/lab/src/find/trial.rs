@@ -9,7 +9,7 @@ use ringscope_engine::base::{ClientId, NodeId, RandomStream, VirtualTime};
 use ringscope_engine::data::{
     AttributeValue, Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
 };
-use ringscope_engine::node::{Action, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Overrides, Write};
 use ringscope_engine::sim::{ClusterConfig, Command, SampleData, TraceMode, World};
 use ringscope_engine::storage::ItemKey;
 

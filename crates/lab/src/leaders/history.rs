@@ -6,10 +6,10 @@ use std::sync::Arc;
 use ringscope_engine::base::{ClientId, Date, EventSeq, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::expiry::is_expired;
-use ringscope_engine::node::{
+use ringscope_engine::partition::{News, PartitionId};
+use ringscope_engine::protocol::{
     Action, Answer, Cause, ClientRequest, Failure, Guard, Note, Page, Write,
 };
-use ringscope_engine::partition::{News, PartitionId};
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 

@@ -19,7 +19,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::{ClientId, Duration, EventSeq, VirtualTime};
 use ringscope_engine::causality::HybridTime;
-use ringscope_engine::node::{
+use ringscope_engine::protocol::{
     Action, ClientRequest, Condition, Freshness, Guard, Overrides, Write,
 };
 use ringscope_engine::sim::{Command, World};

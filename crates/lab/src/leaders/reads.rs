@@ -6,7 +6,7 @@ use std::sync::Arc;
 use ringscope_engine::base::{RequestId, VirtualTime};
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::{AttributeValue, Item, Number};
-use ringscope_engine::node::{Action, Freshness, Page, PageRequest, Span};
+use ringscope_engine::protocol::{Action, Freshness, Page, PageRequest, Span};
 use ringscope_engine::storage::{ItemKey, Version};
 
 use super::history::{Committed, History, Verdict, has_expired};

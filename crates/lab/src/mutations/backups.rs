@@ -4,7 +4,7 @@
 use super::{BOUNDS, catch, last_writer_wins};
 use crate::*;
 use ringscope_engine::base::Mutation;
-use ringscope_engine::node::{Interval, ReadRepair, Switch};
+use ringscope_engine::protocol::{Interval, ReadRepair, Switch};
 
 /// Every run reads earlier times and restores the table.
 const WITH_BACKUPS: Bounds = Bounds { backups: 100, ops: 200, ..BOUNDS };

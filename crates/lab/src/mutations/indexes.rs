@@ -4,7 +4,7 @@
 use super::{BOUNDS, catch, last_writer_wins};
 use crate::*;
 use ringscope_engine::base::Mutation;
-use ringscope_engine::node::{ReadRepair, Switch};
+use ringscope_engine::protocol::{ReadRepair, Switch};
 use ringscope_engine::sim::Command;
 
 /// Every run has two indexes.

@@ -1,6 +1,6 @@
 //! Mistakes in the leader protocol.
 
-use ringscope_engine::node::ReplicationMode;
+use ringscope_engine::protocol::ReplicationMode;
 
 use super::*;
 

@@ -13,7 +13,9 @@ mod transactions;
 use super::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
 use ringscope_engine::data::Resolution;
-use ringscope_engine::node::{Coordinators, Interval, QuorumMode, ReadRepair, Switch, Timestamps};
+use ringscope_engine::protocol::{
+    Coordinators, Interval, QuorumMode, ReadRepair, Switch, Timestamps,
+};
 use ringscope_engine::sim::{ClusterConfig, Command, LinkFault};
 
 /// Fewer requests than in a campaign and more faults, to keep the tests fast.

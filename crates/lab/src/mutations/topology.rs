@@ -4,7 +4,7 @@
 use super::{BOUNDS, catch, last_writer_wins};
 use crate::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
-use ringscope_engine::node::{Interval, Modes, ReadRepair, Switch};
+use ringscope_engine::protocol::{Interval, Modes, ReadRepair, Switch};
 use ringscope_engine::ring::{
     Change, ChangeId, OperatorRequest, PreferenceLists, Swap, Topology, Weight, Zone,
 };

@@ -3,7 +3,7 @@
 use super::{BOUNDS, catch, strict};
 use crate::*;
 use ringscope_engine::base::{Mutation, VirtualTime, with_mutation};
-use ringscope_engine::node::Timestamps;
+use ringscope_engine::protocol::Timestamps;
 use ringscope_engine::sim::{Command, LinkFault};
 
 const WITH_TRANSACTIONS: Bounds = Bounds { transfers: 100, ..BOUNDS };

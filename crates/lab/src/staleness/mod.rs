@@ -18,13 +18,15 @@
 //! default, a coordinator reaches its own replica at once, which the paper's model does not have;
 //! the prediction takes it into account.
 //!
-//! [`Coordinators::Replica`]: ringscope_engine::node::Coordinators::Replica
+//! [`Coordinators::Replica`]: ringscope_engine::protocol::Coordinators::Replica
 
 mod model;
 mod observe;
 
 use ringscope_engine::data::{Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
-use ringscope_engine::node::{Interval, MESSAGE_LIFETIME, Modes, QuorumMode, ReadRepair, Switch};
+use ringscope_engine::protocol::{
+    Capability, Interval, MESSAGE_LIFETIME, Modes, QuorumMode, ReadRepair, Switch,
+};
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_engine::storage::ItemKey;
 
@@ -67,7 +69,7 @@ fn without_repair(config: &ClusterConfig) -> ClusterConfig {
         quorum: QuorumMode::Strict,
         ..config.modes
     };
-    let modes = match config.modes.has_leaders() {
+    let modes = match config.modes.has(Capability::Partitions) {
         // One partition has fewer heartbeats, and the same latencies.
         true => Modes { throttling: Switch::Off, partitions: 1, ..config.modes },
         false => modes,

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use super::{items, without_repair};
 use ringscope_engine::base::{Duration, NodeId, RandomStream};
-use ringscope_engine::node::{Coordinators, MessageKind};
+use ringscope_engine::protocol::{Coordinators, MessageKind};
 use ringscope_engine::ring::{PreferenceLists, Zone};
 use ringscope_engine::sim::{ClusterConfig, Routing, TraceMode, World};
 use ringscope_engine::storage::ItemKey;

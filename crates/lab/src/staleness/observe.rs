@@ -6,7 +6,7 @@ use super::{Reads, items, table, without_repair};
 use ringscope_engine::base::{ClientId, Duration, RandomStream, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, Answer, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Overrides, Write};
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, TraceMode, World};
 use ringscope_engine::storage::ItemKey;
 

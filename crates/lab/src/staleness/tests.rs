@@ -1,6 +1,6 @@
 use super::*;
 use ringscope_engine::base::Duration;
-use ringscope_engine::node::Coordinators;
+use ringscope_engine::protocol::Coordinators;
 use ringscope_engine::sim::NetworkPreset::{self, Lan, LnkdDisk, LnkdSsd, Wan, Ymmr};
 
 /// The pairs of R and W in table 4 of the paper.

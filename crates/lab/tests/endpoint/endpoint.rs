@@ -4,7 +4,7 @@ use ringscope_dynamodb::{ApiError, Call, WorldAccess, enter};
 use ringscope_engine::base::{
     ClientId, Duration, RandomStream, Region, RequestId, Result, UNIX_EPOCH_S, VirtualTime,
 };
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{ClusterConfig, Command, EventKind, TraceMode, World};
 use ringscope_engine::travel::{Goal, Wait};
 use serde_json::Value;

@@ -5,7 +5,7 @@ use ringscope_dynamodb::WorldAccess;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::data::{Key, TableName};
 use ringscope_engine::global::RegionFault;
-use ringscope_engine::node::Modes;
+use ringscope_engine::protocol::Modes;
 use ringscope_engine::ring::{Change, OperatorRequest, Weight, Zone};
 use ringscope_engine::sim::{
     Alteration, Command, LinkFault, Operation, RequestFault, Rule, Skew, Split,

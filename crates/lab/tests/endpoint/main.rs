@@ -27,7 +27,7 @@ use std::ops::Range;
 use std::panic::catch_unwind;
 use std::sync::Mutex;
 
-use ringscope_engine::node::ReplicationMode::{self, Leader, Quorum};
+use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
 /// Returns the broken promise, if there is one.
 fn failure(replication: ReplicationMode, seed: u64, is_loud: bool) -> Option<String> {

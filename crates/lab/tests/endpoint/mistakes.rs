@@ -2,7 +2,7 @@
 
 use ringscope_engine::base::Mutation::{self, *};
 use ringscope_engine::base::with_mutation;
-use ringscope_engine::node::ReplicationMode::{self, Leader, Quorum};
+use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
 use crate::{failure, in_parallel};
 

@@ -2,7 +2,7 @@
 
 use ringscope_dynamodb::WorldAccess;
 use ringscope_engine::base::RandomStream;
-use ringscope_engine::node::{Modes, ReplicationMode};
+use ringscope_engine::protocol::{Modes, ReplicationMode};
 use ringscope_engine::sim::{ClusterConfig, NetworkPreset};
 use serde_json::{Value, json};
 

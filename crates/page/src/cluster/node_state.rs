@@ -1,8 +1,8 @@
 //! The hints that nodes store, and their suspicions about each other.
 
 use ringscope_engine::base::NodeId;
-use ringscope_engine::membership::Phi;
-use ringscope_engine::node::Node;
+use ringscope_engine::protocol::Phi;
+use ringscope_engine::quorum::Node;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::{Held, ItemKey};
 

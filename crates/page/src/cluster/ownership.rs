@@ -7,6 +7,7 @@ use crate::session::{Query, Stage};
 use crate::text;
 use crate::text::counts::names;
 use ringscope_engine::base::{ClientId, NodeId, Result, heap_sort};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{Change, ChangeStage, PreferenceLists, Swap};
 use ringscope_engine::sim::World;
 use ringscope_scenario::{Line, cluster_commands};
@@ -186,7 +187,7 @@ impl Query for PlanOf<'_> {
         let change = commands
             .iter()
             .find_map(requested_change)
-            .filter(|_| !stage.world().config().modes.has_leaders());
+            .filter(|_| stage.world().config().modes.has(Capability::Tokens));
         change.map(|change| Plan::in_world(stage.world(), change)).transpose()
     }
 }

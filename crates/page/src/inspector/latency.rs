@@ -9,8 +9,7 @@
 use crate::story::{Arrow, QuorumState, ReplicaVote, Story};
 use crate::text;
 use ringscope_engine::base::{Duration, VirtualTime};
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Address, MessageKind, Note};
+use ringscope_engine::protocol::{Address, MessageKind, Note, Vote};
 use ringscope_engine::sim::{Event, EventKind};
 
 /// One part of a request's latency.

@@ -1,7 +1,7 @@
 //! The purpose of each kind of message, in a sentence.
 
 use crate::text;
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 
 /// Explains the purpose of a kind of message, for readers who are new to the protocol.
 pub fn meaning(kind: MessageKind) -> &'static str {

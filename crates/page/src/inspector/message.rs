@@ -7,7 +7,7 @@ use crate::session::Stage;
 use crate::text;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{Duration, MessageId, RequestId, VirtualTime};
-use ringscope_engine::node::{
+use ringscope_engine::protocol::{
     Address, Answer, Body, ClientRequest, Message, MessageKind, Strays, Stream, Sync,
 };
 use ringscope_engine::sim::{Event, EventKind};

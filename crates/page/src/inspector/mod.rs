@@ -29,7 +29,7 @@ use crate::cluster::node_state::{HintLine, phis_of};
 use crate::session::selection::Selection;
 use crate::session::{Query, Stage};
 use ringscope_engine::base::{EventSeq, NodeId};
-use ringscope_engine::membership::Phi;
+use ringscope_engine::protocol::Phi;
 use ringscope_engine::sim::{Event, World};
 
 /// Number of events searched before and after the cursor.

@@ -5,7 +5,7 @@ use super::nearby;
 use crate::session::Stage;
 use crate::story::Story;
 use ringscope_engine::base::{EventSeq, NodeId, RequestId, VirtualTime};
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind};
 
 /// Facts about a request.

@@ -2,7 +2,7 @@
 
 use super::*;
 use ringscope_engine::base::{Duration, MessageId, RequestId};
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{ClusterConfig, EventKind};
 
 fn stage_of(lines: &[&str]) -> Stage {

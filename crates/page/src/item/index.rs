@@ -8,7 +8,7 @@ use std::rc::Rc;
 use super::ItemLog;
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::node::Note;
+use ringscope_engine::protocol::Note;
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::travel::Events;
 

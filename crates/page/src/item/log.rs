@@ -9,7 +9,7 @@ use crate::story::Story;
 use ringscope_engine::base::{EventSeq, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, Answer, Cause, Note};
+use ringscope_engine::protocol::{Action, Answer, Cause, Note};
 use ringscope_engine::sim::{Event, EventKind};
 use ringscope_engine::storage::{Applied, ItemKey, Version};
 

@@ -18,7 +18,7 @@ use ringscope_engine::base::{Date, Duration, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
-use ringscope_engine::node::{Answer, Body, Stream, Sync};
+use ringscope_engine::protocol::{Answer, Body, Stream, Sync};
 use ringscope_engine::sim::{Replica, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 

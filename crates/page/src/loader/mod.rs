@@ -21,7 +21,7 @@ use ringscope_engine::base::{ClientId, Duration, Error, RequestId, Result, Virtu
 use ringscope_engine::data::{
     IndexName, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
 };
-use ringscope_engine::node::{Answer, ClientRequest};
+use ringscope_engine::protocol::{Answer, ClientRequest};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 use ringscope_engine::storage::Store;
 use ringscope_engine::travel::History;

@@ -11,7 +11,7 @@ use ringscope_engine::data::{
     AttributeValue, IndexKind, IndexName, IndexSchema, Item, Key, KeyAttribute, KeyKind, Projected,
     Resolution, TableName, TableSchema,
 };
-use ringscope_engine::node::{Action, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Overrides, Write};
 use ringscope_engine::sim::{Alteration, Command, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;

@@ -6,7 +6,7 @@ use crate::item::{ItemState, Value, items_in};
 use crate::session::Stage;
 use crate::story::Tone;
 use ringscope_engine::base::MessageId;
-use ringscope_engine::node::{Answer, Body, Message};
+use ringscope_engine::protocol::{Answer, Body, Message};
 use ringscope_engine::sim::Flight;
 use ringscope_engine::storage::Held;
 

@@ -12,9 +12,8 @@ use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{EventSeq, NodeId};
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Cause, Note};
 use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Cause, Note, Vote};
 use ringscope_engine::ring::TopologyChange;
 use ringscope_engine::sim::{ArchiveProgress, Command, Event, EventKind, Replica};
 use ringscope_scenario::command_line;
@@ -81,7 +80,7 @@ fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Status {
             nodes,
             newest
         );
-        let detail = match story.has_leader {
+        let detail = match story.has_log {
             true => {
                 text!("{nodes} has responded alone. The newest version is {newest}.", nodes, newest)
             }

@@ -3,7 +3,7 @@
 use crate::session::motion::Motion;
 use crate::session::{Query, Stage};
 use ringscope_engine::base::{MessageId, RequestId, VirtualTime};
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::Flight;
 
 /// Returns the messages to draw between nodes: those in flight, and lost ones, which end half

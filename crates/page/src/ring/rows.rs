@@ -10,7 +10,7 @@ use crate::story::{QuorumState, Story, Tone};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{ClientId, Duration, NodeId};
-use ringscope_engine::node::{Answer, Overrides};
+use ringscope_engine::protocol::{Answer, Overrides};
 use ringscope_engine::sim::{NodeStatus, Replica};
 use ringscope_engine::storage::Version;
 

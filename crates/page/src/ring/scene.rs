@@ -14,10 +14,11 @@ use crate::session::selection::Selection;
 use crate::session::{Board, Shows, Stage};
 use crate::story::Story;
 use crate::text;
-use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::PartitionId;
+use ringscope_engine::protocol::load::Policy;
+use ringscope_engine::protocol::{Capability, ReplicationMode};
 use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep, Verdict, Vnode};
 use ringscope_engine::sim::{NodeStatus, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey};
@@ -59,7 +60,7 @@ impl Focus {
                 vnode: Vnode { token: it.range.last, node: it.nodes[0] },
                 verdict: Verdict::Owner { place: 0 },
             }],
-            None if world.config().modes.has_leaders() => Vec::new(),
+            None if !world.config().modes.has(Capability::Tokens) => Vec::new(),
             None => world.walk(key),
         };
         let partition = partition.map(|it| (it.id, it.leader));
@@ -111,7 +112,7 @@ pub struct Scene {
     pub cluster: u64,
     /// With leaders, the ranges are the partitions of one table.
     pub lists: Arc<PreferenceLists>,
-    pub has_leaders: bool,
+    pub protocol: ReplicationMode,
     /// The partition of each range. Empty without leaders.
     pub partitions: Vec<PartitionId>,
     pub nodes: Vec<NodeStatus>,
@@ -201,7 +202,7 @@ impl Scene {
             cluster: stage.cluster(),
             lists: stage.ranges(),
             partitions: stage.partitions(),
-            has_leaders: stage.world().config().modes.has_leaders(),
+            protocol: stage.world().config().modes.replication,
             nodes,
             trouble: Faults::of(stage.world()),
             hints: hints(stage.world()),
@@ -211,7 +212,7 @@ impl Scene {
             story: stage.story().cloned().map(Rc::new),
             selected: stage.selected().cloned(),
             elastic: OwnershipChanges::of(stage.world())
-                .filter(|_| !stage.world().config().modes.has_leaders())
+                .filter(|_| stage.world().config().modes.has(Capability::Tokens))
                 .map(Rc::new),
         }
     }
@@ -221,15 +222,19 @@ impl Scene {
         Seats::of(self.nodes.iter().map(|status| status.standing))
     }
 
+    pub fn has(&self, capability: Capability) -> bool {
+        self.protocol.has(capability)
+    }
+
     /// Whether the band has any ranges. With leaders it needs a table, whose last partition ends the ring.
     pub fn has_ranges(&self) -> bool {
-        !self.has_leaders
+        self.has(Capability::Tokens)
             || self.lists.ring().vnodes().last().is_some_and(|it| it.token.0 == u128::MAX)
     }
 
     /// Whether tokens can be dragged.
     pub fn has_handles(&self) -> bool {
-        self.elastic.is_none() && self.board.is_none() && !self.has_leaders
+        self.elastic.is_none() && self.board.is_none() && self.has(Capability::Tokens)
     }
 
     /// Whether ownership has changed, or is changing.

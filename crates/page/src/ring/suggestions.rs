@@ -6,6 +6,7 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, Key, Number, TableName};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
 
@@ -120,7 +121,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     let target = Target::of(scene);
     let has_partition =
         scene.focus.as_ref().is_some_and(|it| it.key == target.key && it.partition.is_some());
-    if scene.has_leaders && !has_partition && scene.trouble.splits.is_empty() {
+    if scene.has(Capability::Partitions) && !has_partition && scene.trouble.splits.is_empty() {
         // The ring shows the leaders of another table, or of none.
         return vec![write(scene)];
     }
@@ -172,7 +173,7 @@ fn expire(scene: &Scene) -> Option<Suggestion> {
 fn restart(node: NodeId, target: &Target) -> Suggestion {
     let title = text!("Restart {node}", node);
     let caption = text!("{node} comes back with the versions on its disk.", node);
-    let read = target.read_act(match target.scene.has_leaders {
+    let read = target.read_act(match target.scene.has(Capability::Log) {
         true => text!(
             "At its next heartbeat, the leader sends the entries that the follower has missed."
         ),
@@ -210,7 +211,7 @@ fn crash_leader(target: &Target) -> Suggestion {
 }
 
 fn crash(target: &Target) -> Suggestion {
-    if target.scene.has_leaders {
+    if target.scene.has(Capability::Log) {
         return crash_leader(target);
     }
     let node = target.replicas()[target.replicas().len() - 1];
@@ -229,7 +230,7 @@ fn crash(target: &Target) -> Suggestion {
 /// the old version. None if the item has one replica, or a leader.
 fn stale(target: &Target) -> Option<Suggestion> {
     let (first, rest) = target.replicas().split_first().filter(|(_, rest)| !rest.is_empty())?;
-    if target.scene.has_leaders {
+    if !target.scene.has(Capability::Quorums) {
         return None;
     }
     let (others, down) = (names(rest), target.down());

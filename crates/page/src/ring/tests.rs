@@ -16,7 +16,7 @@ use crate::session::pace::Speed;
 use crate::session::{Action, Query, Stage, opening};
 use crate::story::Tone;
 use ringscope_engine::base::ClientId;
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::Token;
 
 const AIRPORTS: &str = "cluster vnodes=8 seed=7 data=airports";

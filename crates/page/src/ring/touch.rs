@@ -10,6 +10,7 @@ use crate::session::{Query, Stage};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, tenths};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{PreferenceLists, Ring, Token};
 use ringscope_engine::sim::World;
 
@@ -93,7 +94,9 @@ impl Query for Touch {
         let ring = lists.ring();
         let owner = |token: Token| ring.vnodes()[ring.successor(token)].node;
         match self {
-            _ if world.config().modes.has_leaders() && stage.partition().is_none() => {
+            _ if world.config().modes.has(Capability::Partitions)
+                && stage.partition().is_none() =>
+            {
                 Highlight::default()
             }
             Self::Node(node) => of_node(world, &lists, node),

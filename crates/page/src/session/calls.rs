@@ -4,7 +4,7 @@
 use super::Stage;
 use ringscope_dynamodb::{Call, Output};
 use ringscope_engine::base::{ClientId, Error, RequestId, Result};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::World;
 use ringscope_engine::travel::BranchId;
 

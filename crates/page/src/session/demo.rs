@@ -7,7 +7,7 @@ use super::Stage;
 use super::pace::Speed;
 use super::selection::Selection;
 use ringscope_engine::base::VirtualTime;
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_scenario::Line;
 
 /// Time that a step stays on screen after its last message, in milliseconds at normal speed.

@@ -11,7 +11,7 @@ use crate::text::protocol::reason;
 use ringscope_engine::base::{EventSeq, NodeId, RequestId};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::global::Progress;
-use ringscope_engine::node::{Answer, Note};
+use ringscope_engine::protocol::{Answer, Capability, Note};
 use ringscope_engine::sim::{ArchiveProgress, Command, Event, EventKind};
 
 /// All events of a fast frame would need megabytes in one piece, for which the memory of WebAssembly
@@ -61,7 +61,7 @@ impl Stage {
         }
         let mut story = Story::begin(event)?;
         let table = self.world().table(client_request.key.table());
-        story.has_leader = self.world().config().modes.has_leaders();
+        story.has_log = self.world().config().modes.has(Capability::Log);
         story.keeps_siblings = table.is_some_and(|table| table.resolution == Resolution::Siblings);
         Some(story)
     }

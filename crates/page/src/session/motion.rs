@@ -162,7 +162,7 @@ pub fn departure(events: &Events, end: EventSeq, id: MessageId) -> Option<Flight
 mod tests {
     use super::*;
     use ringscope_engine::base::NodeId;
-    use ringscope_engine::node::{Address, MessageKind};
+    use ringscope_engine::protocol::{Address, MessageKind};
 
     const M: MessageId = MessageId(7);
 

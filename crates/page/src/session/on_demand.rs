@@ -10,7 +10,7 @@ use std::rc::Rc;
 use super::{Done, FollowUp, Stage};
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result};
-use ringscope_engine::node::ReplicationMode;
+use ringscope_engine::protocol::ReplicationMode;
 use ringscope_engine::sim::LeaderCode;
 use ringscope_scenario::{self as scenario, Line};
 

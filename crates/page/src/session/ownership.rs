@@ -3,7 +3,7 @@
 use super::Stage;
 use super::forecast::{Plan, begin_words, done_words, requested_change};
 use ringscope_engine::base::NodeId;
-use ringscope_engine::node::{MessageKind, Note};
+use ringscope_engine::protocol::{MessageKind, Note};
 use ringscope_engine::ring::{Change, ChangeStage, Epoch, TopologyChange};
 use ringscope_engine::sim::Command;
 

@@ -3,6 +3,7 @@
 use std::sync::Arc;
 
 use ringscope_engine::partition::{Partition, PartitionId};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::PreferenceLists;
 
 use super::Stage;
@@ -11,7 +12,7 @@ impl Stage {
     /// Returns the partition of the item in focus, or else that of the most requested item, or any.
     pub(crate) fn partition(&self) -> Option<&Partition> {
         let (world, directory) = (self.world(), self.world().directory());
-        if !world.config().modes.has_leaders() {
+        if !world.config().modes.has(Capability::Partitions) {
             return None;
         }
         let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);

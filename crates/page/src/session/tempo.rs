@@ -4,7 +4,7 @@
 use super::Stage;
 use super::pace::Speed;
 use crate::item::items_in;
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, Capability, MessageKind};
 use ringscope_engine::sim::Flight;
 
 /// The speeds of a change of ownership while no item travels and while some do, as multiples of the chosen
@@ -92,7 +92,7 @@ impl Stage {
     /// Whether a message takes items to their new replica.
     pub(super) fn are_items_moving(&self) -> bool {
         let is_part = |flight: &Flight| flight.kind == MessageKind::StreamPart;
-        if self.world().config().modes.has_leaders() {
+        if self.world().config().modes.has(Capability::Partitions) {
             return self.world().flights().any(|flight| flight.kind == MessageKind::Copy);
         }
         self.world().is_changing()

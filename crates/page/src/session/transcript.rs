@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use crate::story::Story;
 use ringscope_engine::base::{Error, RequestId};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::travel::BranchId;
 
 /// Largest number of entries.

@@ -5,7 +5,7 @@ use crate::session::{LoadAction, LoadSpan, Stage};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::ClientRequest;
+use ringscope_engine::protocol::ClientRequest;
 use ringscope_engine::sim::{self, Command, RunLog};
 use ringscope_engine::travel::{History, Moment};
 use ringscope_scenario::{command_line, log_head, quoted};

@@ -19,7 +19,7 @@ use super::{DigestPrefix, prefix};
 use crate::loader::Loader;
 use ringscope_engine::base::{Digest, EventSeq, RequestId};
 use ringscope_engine::data::{AttributeValue, Item};
-use ringscope_engine::node::{Action, Answer, ClientRequest, Failure, Transacted, Verdict};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure, Transacted, Verdict};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;

@@ -17,9 +17,9 @@ use crate::text;
 use crate::text::protocol::message_name;
 use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{
-    Action, Address, Answer, Cause, ClientRequest, Failure, MessageKind, Note, PageRequest, Write,
+use ringscope_engine::protocol::{
+    Action, Address, Answer, Cause, ClientRequest, Failure, MessageKind, Note, PageRequest, Vote,
+    Write,
 };
 use ringscope_engine::ring::Swap;
 use ringscope_engine::sim::{Event, EventKind, Loss};
@@ -163,8 +163,8 @@ pub struct Story {
     pub preempted: u8,
     /// Whether its table keeps siblings. Then a version with a lower timestamp is not stale.
     pub keeps_siblings: bool,
-    /// Whether a leader decides it, and no R or W.
-    pub has_leader: bool,
+    /// Whether a log decides it, and no R or W.
+    pub has_log: bool,
     /// The coordinator has crashed, so no further vote will be counted.
     abandoned: bool,
     /// Set while the item's token range moves to another node. The write then needs a quorum of the
@@ -200,7 +200,7 @@ impl Story {
             is_condition_false: false,
             preempted: 0,
             keeps_siblings: false,
-            has_leader: false,
+            has_log: false,
             abandoned: false,
             both_lists: None,
             rule: None,
@@ -427,7 +427,7 @@ impl Story {
     /// The quorum that the request uses, as `W = 2`. None if it is neither R nor W.
     pub fn quorum(&self) -> Option<String> {
         let is_plain = matches!(self.client_request.action, Action::Get | Action::Write(..));
-        (is_plain && !self.has_leader && self.round.is_none() && self.needed > 0)
+        (is_plain && !self.has_log && self.round.is_none() && self.needed > 0)
             .then(|| format!("{}\u{a0}=\u{a0}{}", self.quorum_name(), self.needed))
     }
 

@@ -2,8 +2,7 @@
 
 use super::{ReplicaVote, Story};
 use ringscope_engine::base::{NodeId, VirtualTime};
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::Note;
+use ringscope_engine::protocol::{Note, Vote};
 
 impl Story {
     /// Adds a note about a page of a query or scan, or about a consensus round.

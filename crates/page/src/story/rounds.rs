@@ -2,7 +2,7 @@
 
 use super::{QuorumState, Story};
 use ringscope_engine::base::{RequestId, VirtualTime};
-use ringscope_engine::node::Note;
+use ringscope_engine::protocol::Note;
 
 /// Phase of a consensus round.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]

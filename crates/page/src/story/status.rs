@@ -5,8 +5,7 @@ use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
 use ringscope_engine::base::NodeId;
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Action, Answer, Failure};
+use ringscope_engine::protocol::{Action, Answer, Failure, Vote};
 
 /// Whether a status reports a success, a warning or an error.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -116,16 +115,16 @@ impl Story {
         };
         let (have, needed) = (self.have.min(self.needed), self.needed);
         let detail = match (&self.standing, self.coordinator) {
-            (_, None) if self.has_leader => {
+            (_, None) if self.has_log => {
                 text!("A node routes the request to its partition.").to_owned()
             }
-            (QuorumState::Open, Some(node)) if self.has_leader => text!(
+            (QuorumState::Open, Some(node)) if self.has_log => text!(
                 "Leader {node} has appended it: {have} of {needed} acknowledgements",
                 node,
                 have,
                 needed
             ),
-            (QuorumState::Reached { .. }, Some(node)) if self.has_leader => {
+            (QuorumState::Reached { .. }, Some(node)) if self.has_log => {
                 text!("{node} responds.", node)
             }
             (_, None) => text!("The client sends the request to a node.").to_owned(),

@@ -5,7 +5,7 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{ClientId, MessageId, RequestId};
 use ringscope_engine::data::AttributeValue;
-use ringscope_engine::node::{Action, Address, ClientRequest, Transacted, Write};
+use ringscope_engine::protocol::{Action, Address, ClientRequest, Transacted, Write};
 use ringscope_engine::sim::{Event, EventKind};
 use ringscope_engine::transaction::ledger;
 

@@ -5,8 +5,7 @@ use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Action, Answer, Condition, Guard, Page, Write};
+use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Page, Vote, Write};
 use ringscope_engine::ring::Swap;
 
 /// Names the results of a vector search, the nearest one first.
@@ -197,7 +196,7 @@ impl Story {
         let counted = self.ballots.iter().filter(|b| b.vote == Some(Vote::Counted));
         let voters = counted.map(ReplicaVote::name).collect::<Vec<_>>().join(", ");
         match self.needed {
-            0 if self.has_leader => format!("{what} ({took:#})."),
+            0 if self.has_log => format!("{what} ({took:#})."),
             1 => {
                 text!("{what} ({took}). Response from {voters}.", what, voters, took)
             }

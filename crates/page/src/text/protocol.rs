@@ -1,8 +1,7 @@
 //! The protocol in the user's language: the names of messages, and the reasons of failures.
 
 use crate::{later, text};
-use ringscope_engine::coordinator::Shortfall;
-use ringscope_engine::node::{Failure, MessageKind};
+use ringscope_engine::protocol::{Failure, MessageKind, Shortfall};
 
 /// The names of the trace, in the order of [`MessageKind`].
 const NAMES: [&str; MessageKind::COUNT] = [

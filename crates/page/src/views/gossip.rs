@@ -9,7 +9,7 @@ use crate::drawing::geometry::Point;
 use crate::session::Stage;
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId, heap_sort, tenths};
-use ringscope_engine::membership::{Phi, THRESHOLD};
+use ringscope_engine::protocol::{Phi, THRESHOLD};
 use ringscope_engine::sim::NodeStatus;
 
 /// The room for the names of the nodes, and the least size of a cell.

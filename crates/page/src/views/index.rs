@@ -13,7 +13,7 @@ use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, heap_sort};
 use ringscope_engine::data::{IndexSchema, TableName, TableSchema};
 use ringscope_engine::index::{base_of, decode_key, entry};
-use ringscope_engine::node::Note;
+use ringscope_engine::protocol::Note;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 

@@ -5,8 +5,8 @@ use crate::ring::scene::Scene;
 use crate::session::{Query, Stage};
 use crate::story::Story;
 use crate::text;
-use ringscope_engine::node::{Action, Answer, Cause, Note};
 use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Action, Answer, Capability, Cause, Note};
 use ringscope_engine::sim::{Alteration, Command, EventKind};
 
 /// A view beside the ring.
@@ -101,10 +101,9 @@ impl Kind {
     /// Returns the view that takes its place if the cluster has leaders, and so lacks its mechanism.
     pub fn in_protocol(self, scene: &Scene) -> Self {
         match self {
-            Self::Movement if scene.has_leaders => Self::Load,
-            Self::Merkle | Self::Versions | Self::Consensus | Self::Gossip if scene.has_leaders => {
-                Self::Log
-            }
+            Self::Movement if !scene.has(Capability::Tokens) => Self::Load,
+            Self::Merkle | Self::Gossip if !scene.has(Capability::Gossip) => Self::Log,
+            Self::Versions | Self::Consensus if !scene.has(Capability::Quorums) => Self::Log,
             kind => kind,
         }
     }
@@ -135,11 +134,11 @@ impl Query for Fitting<'_> {
         match &scene.story {
             Some(story) => of_request(stage, scene, story),
             None if stage.world().has_workload() && !is_by_operator(scene) => Kind::Load,
-            None if scene.is_elastic() && !scene.has_leaders => Kind::Movement,
+            None if scene.is_elastic() && scene.has(Capability::Tokens) => Kind::Movement,
             None => match stage.news().and_then(|news| of_news(&news.kind, scene)) {
                 Some(kind) => kind,
                 None if scene.focus.is_some() => Kind::Item,
-                None if scene.has_leaders => Kind::Log,
+                None if scene.has(Capability::Log) => Kind::Log,
                 None => Kind::Movement,
             },
         }
@@ -157,7 +156,7 @@ fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Kind {
     let has_siblings =
         matches!(&story.answer, Some((Answer::Siblings { items, .. }, _)) if items.len() > 1);
     match &request.action {
-        _ if stage.act_shown().is_some() && scene.has_leaders => Kind::Log,
+        _ if stage.act_shown().is_some() && scene.has(Capability::Log) => Kind::Log,
         _ if stage.act_shown().is_some() => Kind::Item,
         Action::Transact(transaction) if transaction.is_write() => Kind::Transaction,
         Action::Page(page) if page.source.as_index().is_some() => Kind::Index,
@@ -165,14 +164,14 @@ fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Kind {
         _ if stage.world().global_table(request.key.table()).is_some() => Kind::Regions,
         _ if scene.stale_reads.contains(&story.request) => Kind::Item,
         _ if has_siblings => Kind::Versions,
-        Action::Write(..) if scene.has_leaders => Kind::Log,
+        Action::Write(..) if scene.has(Capability::Log) => Kind::Log,
         Action::Write(_, Some(_)) => Kind::Consensus,
         _ => Kind::Request,
     }
 }
 
 fn of_news(news: &EventKind, scene: &Scene) -> Option<Kind> {
-    let of_nodes = (scene.focus.is_none() || scene.has_leaders).then_some(Kind::Gossip);
+    let of_nodes = (scene.focus.is_none() || scene.has(Capability::Log)).then_some(Kind::Gossip);
     match news {
         EventKind::Crashed { .. } | EventKind::Restarted { .. } => of_nodes,
         EventKind::WorkloadEnded { .. } => Some(Kind::Load),

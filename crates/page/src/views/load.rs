@@ -10,9 +10,10 @@ use crate::load::activity::per_second;
 use crate::session::{Journal, Stage};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::balancer::{Change, OfMean, Policy, Reason, Step};
 use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
-use ringscope_engine::node::{Balancing, Note};
+use ringscope_engine::protocol::load::{Change, OfMean, Policy, Reason, Step};
+use ringscope_engine::protocol::{Capability, Note};
+use ringscope_engine::quorum::Balancing;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::travel::Activity;
 
@@ -78,7 +79,7 @@ fn latest(rates: &[f64]) -> f64 {
 }
 
 pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    if frame.scene.has_leaders {
+    if frame.scene.has(Capability::Partitions) {
         return super::partitions::draw(stage, frame);
     }
     let (world, activity) = (stage.world(), stage.history().metrics().activity());

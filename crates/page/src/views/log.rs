@@ -3,6 +3,7 @@
 use ringscope_engine::base::Duration;
 use ringscope_engine::data::Item;
 use ringscope_engine::partition::{Content, Entry, Partition, ReplicaRole, ReplicaStatus};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 
@@ -36,7 +37,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
 
 fn without_partitions(stage: &Stage) -> Picture {
     let world = stage.world();
-    let (cluster, title) = match world.config().modes.has_leaders() {
+    let (cluster, title) = match world.config().modes.has(Capability::Log) {
         true => ("", text!("Write an item")),
         false => ("cluster replication=leader", text!("Create a cluster with leaders")),
     };

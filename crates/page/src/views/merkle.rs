@@ -14,10 +14,10 @@ use crate::item::{Values, keep_last, newest, stored_items};
 use crate::session::{Journal, Stage};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::anti_entropy::LEAVES;
 use ringscope_engine::base::{Duration, EventSeq, NodeId, VirtualTime};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Address, Cause, MessageKind, Note};
+use ringscope_engine::protocol::{Address, Cause, MessageKind, Note};
+use ringscope_engine::quorum::anti_entropy::LEAVES;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::{Held, ItemKey};
 

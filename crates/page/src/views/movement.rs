@@ -13,7 +13,7 @@ use crate::session::{Journal, Stage};
 use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{EventSeq, NodeId, heap_sort, tenths};
-use ringscope_engine::node::{Cause, Note};
+use ringscope_engine::protocol::{Cause, Note};
 use ringscope_engine::ring::{
     Change, ChangeStage, Epoch, PreferenceLists, Ring, Token, TopologyChange,
 };

@@ -6,7 +6,7 @@
 pub use crate::drawing::labels::Placer;
 use crate::story::{Fate, QuorumState, Story};
 use ringscope_engine::base::{NodeId, VirtualTime, heap_sort};
-use ringscope_engine::node::Address;
+use ringscope_engine::protocol::Address;
 
 /// Share of the total time above which a period without events is compressed.
 const SILENCE_SHARE: f64 = 0.7;

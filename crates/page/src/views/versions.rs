@@ -13,7 +13,7 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, heap_sort};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Replica, World};
 use ringscope_engine::storage::{Held, Version};
 use ringscope_scenario::quoted;

@@ -7,7 +7,9 @@ use super::requests::{Begun, Requests};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, Resolution};
-use ringscope_engine::node::{Action, Answer, ClientRequest, Condition, Part, Transacted, Verdict};
+use ringscope_engine::protocol::{
+    Action, Answer, ClientRequest, Condition, Part, Transacted, Verdict,
+};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
 use ringscope_linearizability::{Kind, Operation, State};

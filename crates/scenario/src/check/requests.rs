@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use ringscope_engine::base::{ClientId, EventSeq, RequestId};
-use ringscope_engine::node::{Answer, ClientRequest};
+use ringscope_engine::protocol::{Answer, ClientRequest};
 use ringscope_engine::sim::{Command, EventKind};
 use ringscope_engine::travel::History;
 

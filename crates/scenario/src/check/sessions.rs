@@ -8,7 +8,7 @@ use super::requests::Requests;
 use ringscope_engine::base::{ClientId, EventSeq, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Resolution;
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
 

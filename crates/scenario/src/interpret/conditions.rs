@@ -6,7 +6,7 @@ use super::contexts::last_answer;
 use crate::keys::item_key;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::data::{Item, Key, TableSchema};
-use ringscope_engine::node::{Answer, Condition, Guard, Write};
+use ringscope_engine::protocol::{Answer, Condition, Guard, Write};
 use ringscope_engine::travel::History;
 use ringscope_syntax::WriteCondition;
 use ringscope_syntax::expression::{condition, update};

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::causality::Context;
 use ringscope_engine::data::{Resolution, TableSchema};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;

@@ -32,7 +32,7 @@ use pages::pages;
 use regions::region_commands;
 use requests::{by_owners, read, request, write};
 use ringscope_engine::base::{ClientId, Error, Result};
-use ringscope_engine::node::{Action, Overrides};
+use ringscope_engine::protocol::{Action, Overrides};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, asked_as_logged, parse, table_as_logged};

@@ -11,7 +11,7 @@ use ringscope_engine::data::{
     IndexKind, IndexName, IndexSchema, KeyAttribute, KeyValue, TableName, TableSchema,
 };
 use ringscope_engine::expression::{KeyCondition, Projection};
-use ringscope_engine::node::{ClientRequest, Freshness, LocalOrder, PageRequest, Span};
+use ringscope_engine::protocol::{ClientRequest, Freshness, LocalOrder, PageRequest, Span};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_syntax::expression::{PARTITION, SORT, condition, projection, with_placeholders};

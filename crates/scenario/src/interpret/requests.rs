@@ -7,7 +7,7 @@ use crate::keys::key_from_text;
 use crate::schema::schema_of;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::data::{Item, Key, Resolution, TableSchema};
-use ringscope_engine::node::{Action, ClientRequest, Guard, Overrides, Write};
+use ringscope_engine::protocol::{Action, ClientRequest, Guard, Overrides, Write};
 use ringscope_engine::sim::Command;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::data::TableName;
-use ringscope_engine::node::{ClientRequest, PageRequest};
+use ringscope_engine::protocol::{ClientRequest, PageRequest};
 use ringscope_engine::sim::{Command, World};
 use ringscope_syntax::expression::projection;
 use ringscope_syntax::{Line, search_of};

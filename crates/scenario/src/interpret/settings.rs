@@ -1,7 +1,7 @@
 //! The lines that configure the cluster: `cluster`, `set` and `suspend`.
 
 use ringscope_engine::base::{Duration, Error, Result, VirtualTime};
-use ringscope_engine::node::{Interval, ModeChanges, needs_leaders, not_with_leaders};
+use ringscope_engine::protocol::{Interval, ModeChanges};
 use ringscope_engine::sim::{ClusterConfig, Command, World};
 use ringscope_syntax::{Line, modes_in};
 
@@ -59,8 +59,7 @@ pub(super) fn settings(world: &World, line: &Line) -> Result<Vec<Command>> {
     if let Some((name, _)) =
         modes.named().iter().find(|(name, _)| *name != "replication" && !config.modes.uses(name))
     {
-        let refusal = if config.modes.has_leaders() { not_with_leaders } else { needs_leaders };
-        return Err(refusal(&format!("{name}=")));
+        return Err(config.modes.replication.refusal(&format!("{name}=")));
     }
     // `collection=on` and `off` end a grace period.
     modes.grace = modes.grace.or(modes.collection.map(|_| Interval::OFF));

@@ -9,7 +9,7 @@
 use std::iter::once;
 
 use ringscope_engine::base::Duration;
-use ringscope_engine::node::Note;
+use ringscope_engine::protocol::Note;
 use ringscope_engine::sim::EventKind;
 
 /// A former phrase, and the present one. `{a}` stands for the same words in both. The first row
@@ -368,7 +368,7 @@ mod tests {
     use super::*;
     use crate::lesson::Pattern;
     use ringscope_engine::base::{ClientId, NodeId, RequestId, VirtualTime};
-    use ringscope_engine::node::Answer;
+    use ringscope_engine::protocol::Answer;
     use ringscope_engine::sim::{Clock, Skew};
 
     /// Texts as they were (`-`), each followed by the present one (`+`).

@@ -2,9 +2,9 @@
 
 use std::fmt::Write as _;
 
-use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::tenths;
-use ringscope_engine::node::Node;
+use ringscope_engine::protocol::load::Policy;
+use ringscope_engine::quorum::Node;
 use ringscope_engine::sim::World;
 
 /// Reports the load of each node, the balancer's finding, and its last changes of the ring.

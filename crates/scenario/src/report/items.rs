@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use crate::interpret::{Shown, shown};
 use ringscope_engine::base::Result;
-use ringscope_engine::node::Page;
+use ringscope_engine::protocol::Page;
 use ringscope_syntax::expression::projection;
 use ringscope_syntax::{Line, search_of};
 

@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use crate::text::counted;
 use ringscope_engine::base::heap_sort;
-use ringscope_engine::node::MessageKind;
+use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Count, Flight, World};
 
 /// Reports the messages and bytes sent so far, with one line per kind of message.

@@ -28,7 +28,7 @@ use regions::regions;
 use replicas::{hints, locate, replicas};
 use ring::{placements, plan, ring};
 use ringscope_engine::base::Result;
-use ringscope_engine::node::not_with_leaders;
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, help};
@@ -71,17 +71,20 @@ pub fn is_report(line: &Line) -> bool {
 /// If the line names an item that cannot exist.
 pub fn report(history: &History, line: &Line) -> Result<Option<String>> {
     let world = history.world();
-    let has_leaders = world.config().modes.has_leaders();
+    let protocol = world.config().modes.replication;
     Ok(Some(match line {
         _ if !is_report(line) => return Ok(None),
         Line::Partitions(table) => partitions::partitions(world, table.as_deref())?,
         Line::Log { table, key } => partitions::logs(world, &item_key(world, table, key)?)?,
-        Line::Locate { table, key } if has_leaders => {
+        Line::Locate { table, key } if protocol.has(Capability::Partitions) => {
             partitions::locate(world, &item_key(world, table, key)?)?
         }
-        Line::Ring if has_leaders => partitions::partitions(world, None)?,
-        Line::Plan(_) | Line::Balancer | Line::Views | Line::Hints if has_leaders => {
-            return Err(not_with_leaders("this report"));
+        Line::Ring if protocol.has(Capability::Partitions) => partitions::partitions(world, None)?,
+        Line::Plan(_) | Line::Balancer if !protocol.has(Capability::Tokens) => {
+            return Err(protocol.refusal("this report"));
+        }
+        Line::Views | Line::Hints if !protocol.has(Capability::Gossip) => {
+            return Err(protocol.refusal("this report"));
         }
         Line::Replicas { table, key } => replicas(world, &item_key(world, table, key)?),
         Line::Locate { table, key } => locate(world, &item_key(world, table, key)?),

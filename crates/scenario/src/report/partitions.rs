@@ -3,8 +3,8 @@
 use std::fmt::Write;
 
 use ringscope_engine::base::{Error, NodeId, Result, tenths};
-use ringscope_engine::node::needs_leaders;
 use ringscope_engine::partition::{Partition, ReplicaRole, ReplicaStatus};
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
@@ -14,9 +14,7 @@ const SHOWN: u64 = 6;
 
 /// Reports the partitions of a table and its indexes, or of all tables, one per line.
 pub fn partitions(world: &World, table: Option<&str>) -> Result<String> {
-    if !world.config().modes.has_leaders() {
-        return Err(needs_leaders("partitions"));
-    }
+    world.config().modes.require(Capability::Partitions, "partitions")?;
     let wanted =
         world.directory().all().filter(|it| table.is_none_or(|name| it.table.home() == name));
     let text: String = wanted.map(|partition| summary(world, partition)).collect();
@@ -33,9 +31,7 @@ pub fn locate(world: &World, key: &ItemKey) -> Result<String> {
 
 /// Reports each replica of an item's partition, with the end of its log.
 pub fn logs(world: &World, key: &ItemKey) -> Result<String> {
-    if !world.config().modes.has_leaders() {
-        return Err(needs_leaders("log"));
-    }
+    world.config().modes.require(Capability::Log, "log")?;
     let partition = partition_of(world, key)?;
     let mut text = summary(world, partition);
     for replica in world.partition_replicas(partition.id) {

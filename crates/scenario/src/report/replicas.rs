@@ -2,6 +2,7 @@
 
 use std::fmt::Write as _;
 
+use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::Verdict;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::{Held, ItemKey};
@@ -9,11 +10,11 @@ use ringscope_engine::storage::{Held, ItemKey};
 /// Reports what every owner stores for an item, one per line.
 pub fn replicas(world: &World, key: &ItemKey) -> String {
     let mut text = String::new();
-    let has_leaders = world.config().modes.has_leaders();
+    let has_log = world.config().modes.has(Capability::Log);
     for replica in world.replicas(key) {
         let place = match replica.place {
-            Some(0) if has_leaders => "leader".to_owned(),
-            Some(_) if has_leaders => "follower".to_owned(),
+            Some(0) if has_log => "leader".to_owned(),
+            Some(_) if has_log => "follower".to_owned(),
             Some(place) => format!("replica {}", place + 1),
             None => "not a replica".to_owned(),
         };

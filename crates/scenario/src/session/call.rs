@@ -3,7 +3,7 @@
 use crate::interpret::NO_INPUT;
 use ringscope_dynamodb::Call;
 use ringscope_engine::base::{ClientId, RequestId, Result};
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::travel::{Budget, Goal, History, Wait};
 

@@ -19,7 +19,7 @@ use crate::text::counted;
 use ringscope_engine::base::{
     ClientId, Error, EventSeq, RequestId, Result, SortedMap, VirtualTime,
 };
-use ringscope_engine::node::Answer;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::travel::{Budget, Events, Goal, History, Keep, Wait};
 use ringscope_syntax::{

@@ -9,7 +9,7 @@ use super::backup::archiving_line;
 use crate::quoted;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::data::{TableSchema, TableSettings};
-use ringscope_engine::node::ClientRequest;
+use ringscope_engine::protocol::ClientRequest;
 use ringscope_engine::sim::{Alteration, Command};
 
 /// Decodes the command in a `schema` line.

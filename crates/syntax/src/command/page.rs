@@ -3,11 +3,10 @@
 use std::fmt::Write as _;
 
 use crate::expression::{PARTITION, SORT};
-use crate::quoted;
-use crate::search;
+use crate::{quoted, search};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{AttributeValue, KeyValue};
-use ringscope_engine::node::{PageRequest, SortRange, Span};
+use ringscope_engine::protocol::{PageRequest, SortRange, Span};
 
 /// Writes the request for a page as a line without `wait=`, or returns `None` if no line can
 /// express it.

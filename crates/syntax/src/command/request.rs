@@ -7,8 +7,7 @@ use super::page::page_line;
 use crate::expression::{condition, update};
 use crate::line::WriteCondition;
 use crate::quoted;
-use ringscope_engine::node::Write;
-use ringscope_engine::node::{Action, ClientRequest, Guard, Overrides};
+use ringscope_engine::protocol::{Action, ClientRequest, Guard, Overrides, Write};
 
 /// Writes a request with its client.
 pub(super) fn request_line(client_request: &ClientRequest) -> String {

@@ -7,7 +7,7 @@ use super::names::{
     type_name, vote_name,
 };
 use ringscope_engine::global::Progress;
-use ringscope_engine::node::{Action, Answer, ClientRequest, Guard, Note, Overrides};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Guard, Note, Overrides};
 use ringscope_engine::ring::TopologyChange;
 use ringscope_engine::sim::{ArchiveProgress, EventKind};
 

@@ -1,10 +1,9 @@
 //! The names of the kinds of events, and of their details. Lessons and programs contain them, so a
 //! name never changes.
 
-use ringscope_engine::coordinator::Vote;
 use ringscope_engine::global::Progress;
-use ringscope_engine::node::{Answer, Cause, Note};
 use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Answer, Cause, Note, Vote};
 use ringscope_engine::sim::{ArchiveProgress, EventKind};
 use ringscope_engine::storage::Applied;
 

@@ -4,7 +4,7 @@ use std::fmt;
 use std::str::FromStr;
 
 use ringscope_engine::base::{Duration, Error, NodeId, Result};
-use ringscope_engine::node::Condition;
+use ringscope_engine::protocol::Condition;
 
 /// Names of nodes in one argument, separated by spaces.
 #[derive(Clone, Debug, PartialEq, Eq)]

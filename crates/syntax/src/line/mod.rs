@@ -5,11 +5,11 @@ mod display;
 
 pub use arguments::{NodeNames, Segment, Term, WriteCondition};
 
-use ringscope_engine::balancer::Policy;
 use ringscope_engine::base::{Duration, MessageId, NodeId, Region, WorkloadId};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::global::Consistency;
-use ringscope_engine::node::{
+use ringscope_engine::protocol::load::Policy;
+use ringscope_engine::protocol::{
     Coordinators, Interval, Millis, ModeChanges, QuorumMode, ReadRepair, ReplicationMode, Switch,
     Timestamps,
 };

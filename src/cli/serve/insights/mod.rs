@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use crate::api::{Access, InsightsMode};
 use crate::base::{Error, Result};
 use crate::data::{KeyValue, TableName};
-use crate::node::Answer;
+use crate::protocol::Answer;
 use crate::sim::{Command, World};
 use top::{Counter, Top};
 

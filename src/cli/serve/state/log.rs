@@ -151,7 +151,7 @@ mod tests {
     use super::*;
     use crate::base::{ClientId, NodeId};
     use crate::data::{Key, TableName};
-    use crate::node::{Action, ClientRequest, Overrides};
+    use crate::protocol::{Action, ClientRequest, Overrides};
     use crate::storage::ItemKey;
 
     #[test]

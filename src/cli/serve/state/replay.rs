@@ -19,7 +19,7 @@ use super::log::{Content, Entry};
 use crate::api::awaits_any;
 use crate::base::{Date, Duration, RequestId, Result, VirtualTime};
 use crate::cli::serve::pace::without_gossip;
-use crate::node::{Modes, Switch, Timestamps};
+use crate::protocol::{Modes, Switch, Timestamps};
 use crate::ring::{Change, OperatorRequest};
 use crate::sim::{
     Archiving, Calendar, ClusterConfig, Command, Routing, Source, TraceMode, World,

@@ -6,7 +6,7 @@ use crate::base::ClientId;
 use crate::browser::widgets::fields::{check, chosen, options};
 use crate::browser::widgets::hooks::{use_flag, use_text};
 use crate::data::{Resolution, TableSchema};
-use crate::node::Condition;
+use crate::protocol::Condition;
 use crate::scenario::{Line, WriteCondition};
 use ringscope_page::data::items::Draft;
 use ringscope_page::session::lines;

@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::running::Runs;
 use crate::browser::widgets::fields::{chosen_value, options};
 use crate::lab::compare::MOST_CONFIGURATIONS;
-use crate::node::{Coordinators, QuorumMode, ReadRepair, ReplicationMode};
+use crate::protocol::{Capability, Coordinators, QuorumMode, ReadRepair, ReplicationMode};
 use crate::sim::{ClusterConfig, NetworkPreset};
 use ringscope_page::load::comparison::{Draft, FAULTS, Preset, WORKLOADS};
 use ringscope_page::{later, text};
@@ -196,7 +196,7 @@ fn row(
 ) -> Html {
     let label = text::of(label);
     let cell = |(at, (cluster, _)): (usize, &(ClusterConfig, Vec<String>))| {
-        if cluster.modes.has_leaders()
+        if !cluster.modes.has(Capability::Quorums)
             && !matches!(*name, "replication" | "nodes" | "n" | "network")
         {
             return html! { <td>{ "–" }</td> };

@@ -12,6 +12,7 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::files::script::Scripts;
 use crate::browser::platform;
 use crate::lab::compare::{Compared, csv, percent, remarks};
+use crate::protocol::Capability;
 use crate::travel::Outcomes;
 use ringscope_page::address::fragment_of_comparison;
 use ringscope_page::load::comparison::chart::{self, Chart};
@@ -69,7 +70,7 @@ pub fn Results(props: &ResultsProps) -> Html {
                 <p class="hint">
                     { text!("Points are reads in a running cluster. Lines are what the model of Bailis et al. \
                        (VLDB 2012) predicts. Both are without faults and repair.") }
-                    if finished.configurations.iter().any(|it| it.cluster.modes.has_leaders()) {
+                    if finished.configurations.iter().any(|it| !it.cluster.modes.has(Capability::Quorums)) {
                         { " " }{ text!("The model has no leaders: there, the line only joins the points.") }
                     }
                 </p>

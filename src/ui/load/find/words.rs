@@ -1,7 +1,7 @@
 //! The texts of the Find tab.
 
 use crate::lab::{Alternative, Anomaly, Finding, Incident, MoveKind, RequestInIncident};
-use crate::node::QuorumMode;
+use crate::protocol::QuorumMode;
 use crate::sim::ClusterConfig;
 use ringscope_page::cluster::network_name;
 use ringscope_page::text;

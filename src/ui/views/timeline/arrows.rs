@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::Frame;
 use crate::base::{hundredths, tenths};
-use crate::node::MessageKind;
+use crate::protocol::MessageKind;
 use crate::sim::Loss;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::palette;

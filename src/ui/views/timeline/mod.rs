@@ -9,7 +9,7 @@ use yew::prelude::*;
 use crate::base::{ClientId, Duration, NodeId, VirtualTime, hundredths, tenths};
 use crate::browser::ring::{Mark, mark};
 use crate::browser::widgets::size::use_size;
-use crate::node::{Address, Answer};
+use crate::protocol::{Address, Answer};
 use arrows::{arrow, arrow_label};
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::palette;
@@ -78,7 +78,7 @@ pub(super) struct Frame {
     pub compact: bool,
     /// Then the first lane is that of its coordinator, and each step must have its name.
     pub is_transaction: bool,
-    pub has_leader: bool,
+    pub has_log: bool,
     pub is_write: bool,
 }
 
@@ -93,7 +93,7 @@ impl Frame {
             scale: Scale::of(story, top, bottom),
             compact: width < COMPACT_BELOW_PX,
             is_transaction: story.is_transaction(),
-            has_leader: story.has_leader,
+            has_log: story.has_log,
             is_write: story.is_write(),
         }
     }
@@ -245,11 +245,11 @@ fn head(lane: &Lane, frame: &Frame, on_node: &Callback<NodeId>) -> Html {
         Role::Client => (String::new(), String::new()),
         Role::Entry => (text!("router").into(), text!("router").into()),
         // Any replica may answer a read.
-        Role::CoordinatorAndOwner(_) if frame.has_leader && !frame.is_write => {
+        Role::CoordinatorAndOwner(_) if frame.has_log && !frame.is_write => {
             (text!("replica").into(), String::new())
         }
-        Role::CoordinatorAndOwner(_) if frame.has_leader => (text!("leader").into(), String::new()),
-        Role::Owner(_) if frame.has_leader => (text!("follower").into(), String::new()),
+        Role::CoordinatorAndOwner(_) if frame.has_log => (text!("leader").into(), String::new()),
+        Role::Owner(_) if frame.has_log => (text!("follower").into(), String::new()),
         Role::Coordinator => (text!("coordinator").into(), text!("coord.").into()),
         Role::CoordinatorAndOwner(place) => {
             let long = text!("coordinator, replica {place}", place = place + 1);

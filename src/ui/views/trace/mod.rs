@@ -14,7 +14,7 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::roving::rove;
-use crate::node::Address;
+use crate::protocol::Address;
 use list::EventList;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::labels::shortened;

@@ -14,7 +14,7 @@ use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
-use crate::node::Address;
+use crate::protocol::Address;
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
 use ringscope_page::drawing::geometry::Point;

@@ -2,9 +2,8 @@
 
 use super::*;
 use ringscope_engine::base::NodeId;
-use ringscope_engine::node::Note;
-use ringscope_engine::sim::EventKind;
-use ringscope_engine::sim::NetworkPreset;
+use ringscope_engine::protocol::Note;
+use ringscope_engine::sim::{EventKind, NetworkPreset};
 
 #[test]
 fn each_distance_function_has_its_scores_and_its_order() {

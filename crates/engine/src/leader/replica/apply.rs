@@ -3,8 +3,8 @@
 use super::state::{Replica, Role, Tombstone};
 use crate::base::RequestId;
 use crate::leader::context::Context;
-use crate::node::{Cause, Note};
 use crate::partition::{Content, News};
+use crate::protocol::{Cause, Note};
 use crate::storage::{Applied, Held, ItemKey, Version};
 
 /// Heartbeats of silence, after which the leader keeps no more entries for a follower.

@@ -14,8 +14,8 @@ use crate::data::TableName;
 use crate::index::{Update, entry, updates};
 use crate::leader::context::Context;
 use crate::leader::message::{IndexUpdate, Message};
-use crate::node::Note;
 use crate::partition::{Content, PartitionId};
+use crate::protocol::Note;
 use crate::ring::Token;
 use crate::storage::{Held, ItemKey, Version};
 

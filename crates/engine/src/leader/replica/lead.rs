@@ -4,12 +4,11 @@ use std::sync::Arc;
 
 use super::state::{Progress, Replica, Role};
 use crate::base::{RequestId, VirtualTime};
-use crate::coordinator::Vote;
 use crate::leader::context::Context;
 use crate::leader::disk::Before;
 use crate::leader::message::{Ack, Append, Peer};
-use crate::node::Note;
 use crate::partition::{Content, Entry, LogPosition, News, Seat};
+use crate::protocol::{Note, Vote};
 
 /// Heartbeats without a majority's response, after which a leader steps down. Followers that still hear
 /// it would never elect another.

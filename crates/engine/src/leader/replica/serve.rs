@@ -8,11 +8,10 @@ use std::sync::Arc;
 
 use super::state::{OnCommit, Replica, Role};
 use crate::base::{Mutation, mutated};
-use crate::coordinator::{Shortfall, Vote};
 use crate::leader::context::Context;
 use crate::leader::message::{Call, Message, Outcome};
-use crate::node::{Answer, Failure, Note};
 use crate::partition::{Content, News};
+use crate::protocol::{Answer, Failure, Note, Shortfall, Vote};
 use crate::ring::Token;
 use crate::storage::Held;
 

@@ -9,10 +9,10 @@ use crate::causality::Stamp;
 use crate::data::TableName;
 use crate::leader::context::Host;
 use crate::leader::message::{Append, Call, IndexUpdate, Lease};
-use crate::node::{Answer, Reading};
 use crate::partition::{
     Content, Entry, KeyRange, Log, PartitionId, ReplicaRole, ReplicaStatus, Seat,
 };
+use crate::protocol::{Answer, Reading};
 use crate::storage::{ItemKey, Version};
 
 #[derive(Clone, Serialize, Deserialize)]

@@ -7,8 +7,8 @@ use crate::base::{Date, Duration};
 use crate::data::Expiry;
 use crate::expiry::{expires_at, is_expired, just_above};
 use crate::leader::context::Context;
-use crate::node::{NodeSettings, Note};
 use crate::partition::Content;
+use crate::protocol::{NodeSettings, Note};
 use crate::storage::{ItemKey, Version};
 
 /// The items that are checked for expiry at once.

@@ -14,7 +14,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::Date;
 use crate::data::{HalfUnits, IndexSchema, Item, TableName, TableSchema, read_units, write_units};
-use crate::node::{Action, Answer, ClientRequest, Failure, Tables, Transacted};
+use crate::protocol::{Action, Answer, ClientRequest, Failure, Tables, Transacted};
 use crate::storage::ItemKey;
 
 const BURST_SECONDS: i64 = 300;

@@ -7,8 +7,8 @@ use super::capacity::{cost, source_of};
 use crate::base::Date;
 use crate::data::{IndexSchema, TableSchema};
 use crate::index::entry_key;
-use crate::node::{Action, Answer, ClientRequest, Failure, Tables};
 use crate::partition::{Directory, PartitionId};
+use crate::protocol::{Action, Answer, ClientRequest, Failure, Tables};
 use crate::ring::Token;
 use crate::storage::ItemKey;
 

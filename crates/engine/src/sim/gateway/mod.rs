@@ -32,7 +32,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::{RandomStream, RequestId, SortedMap};
 use crate::data::TableName;
-use crate::node::{ClientRequest, Failure};
+use crate::protocol::{ClientRequest, Failure};
 use capacity::Accounts;
 
 /// The faults of requests that are in force, and the capacity of tables.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::{Error, Result, quoted, words};
 use crate::data::TableName;
-use crate::node::{Action, ClientRequest, Span, Write};
+use crate::protocol::{Action, ClientRequest, Span, Write};
 use crate::storage::ItemKey;
 
 words!(

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::heap_sort;
 use crate::data::{IndexSchema, TableName, TableSchema};
 use crate::index;
-use crate::node::{Action, Answer, ClientRequest, Freshness, page_of};
+use crate::protocol::{Action, Answer, ClientRequest, Freshness, page_of};
 use crate::storage::{ItemKey, Version};
 
 /// A table, its indexes or both, as of an earlier time.

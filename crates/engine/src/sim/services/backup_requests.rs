@@ -6,7 +6,7 @@ use crate::backup::{Response, Row};
 use crate::base::ClientId;
 use crate::causality::HybridTime;
 use crate::data::{Item, Key, TableName};
-use crate::node::{
+use crate::protocol::{
     Action, Answer, ClientRequest, Freshness, Overrides, Page, PageRequest, Span, Write,
 };
 use crate::storage::ItemKey;

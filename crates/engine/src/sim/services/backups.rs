@@ -8,8 +8,8 @@ use crate::backup::{Content, Job, JobRequest, NextStep, Row, Task, restored};
 use crate::base::{ClientId, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::HybridTime;
 use crate::data::{IndexSchema, TableName, TableSchema, VersionRetention};
-use crate::node::{Action, Answer, ClientRequest, Failure};
-use crate::sim::world::ScheduledStep;
+use crate::protocol::{Action, Answer, ClientRequest, Failure};
+use crate::sim::time::ScheduledStep;
 use crate::sim::{ArchiveProgress, Archiving, EventKind, Source};
 
 /// Pause of a job before it tries again.
@@ -44,7 +44,7 @@ impl Backups<'_> {
                 let request = self.port.take_request_id();
                 let schema = self.port.tables.get(&table).expect("it was checked").clone();
                 let id = self.port.archive_mut().begin_backup(name, schema, date);
-                let at = self.port.newest_time(&table).max(time);
+                let at = self.port.machines.newest_time(&table).max(time);
                 let what = (table.clone(), at);
                 let job = Job::reading((request, client), begun, Task::Backup(id), what);
                 self.port.archive_mut().begin_job(job);
@@ -150,7 +150,11 @@ impl Backups<'_> {
         };
         let waits = writes.any(|began| began <= job.begun)
             || requests.any(is_recovery)
-            || port.queue.iter().any(|(_, step)| matches!(step, ScheduledStep::ScanLedger { .. }))
+            || port
+                .agenda
+                .queue()
+                .iter()
+                .any(|(_, step)| matches!(step, ScheduledStep::ScanLedger { .. }))
             || port
                 .transactions
                 .iter()

@@ -11,7 +11,7 @@ impl Backups<'_> {
     pub(super) fn back_up_dropped(&mut self, table: &TableName) {
         let schema = self.port.tables.get(table).expect("it was checked").clone();
         let row = |(key, newest): (ItemKey, Version)| Some((key.key().clone(), newest.item?));
-        let rows: Vec<Row> = self.port.newest_of(table).filter_map(row).collect();
+        let rows: Vec<Row> = self.port.machines.newest_of(table).filter_map(row).collect();
         let (name, date) = (Backup::name_of_dropped(table), self.port.date());
         let id = self.port.archive_mut().begin_backup(name, schema, date);
         self.port.archive_mut().fill(id, Content::new(rows));

@@ -8,9 +8,9 @@ use crate::base::{ClientId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{Item, TableName};
 use crate::global::{Consistency, Effect, GlobalTable, Regions, Replication, Wake};
-use crate::node::{Action, Answer, ClientRequest, MESSAGE_LIFETIME, Write};
+use crate::protocol::{Action, Answer, ClientRequest, MESSAGE_LIFETIME, Write};
 use crate::sim::EventKind;
-use crate::sim::world::ScheduledStep;
+use crate::sim::time::ScheduledStep;
 use crate::storage::ItemKey;
 
 impl GlobalTables<'_> {

@@ -9,16 +9,21 @@
 //! | [`Transactions`] | [`crate::transaction`] |
 //! | [`Backups`] | [`crate::backup`] |
 //! | [`GlobalTables`] | [`crate::global`] |
+//!
+//! [`Streams`] sends no requests: it feeds [`crate::stream`] with what passes.
 
 mod backup_requests;
 mod backups;
 mod dropped;
 mod global_tables;
+mod streams;
 mod transactions;
+
+pub(super) use streams::Streams;
 
 use super::world::{Port, World};
 use crate::base::{ClientId, RequestId, VirtualTime};
-use crate::node::{Action, Answer, ClientRequest};
+use crate::protocol::{Action, Answer, ClientRequest};
 
 /// Defines a service as a view of the world, which has its state.
 macro_rules! services {

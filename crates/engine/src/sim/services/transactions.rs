@@ -5,10 +5,9 @@ use std::sync::Arc;
 
 use super::Transactions;
 use crate::base::{Date, Duration, Mutation, RequestId, mutated};
-use crate::node::{Answer, Span, Transaction};
-use crate::sim::Command;
-use crate::sim::EventKind;
-use crate::sim::world::ScheduledStep;
+use crate::protocol::{Answer, Span, Transaction};
+use crate::sim::time::ScheduledStep;
+use crate::sim::{Command, EventKind};
 use crate::storage::ItemKey;
 use crate::transaction::{Job, Next, ledger};
 
@@ -130,10 +129,7 @@ impl Transactions<'_> {
     /// effect. Their transactions must not be touched before that is over. Only a crash schedules a
     /// scan of the whole ledger.
     fn takes_over_later(&self) -> bool {
-        self.port
-            .queue
-            .iter()
-            .any(|(_, next)| matches!(next, ScheduledStep::ScanLedger { of: 1, .. }))
+        self.port.agenda.steps().any(|next| matches!(next, ScheduledStep::ScanLedger { of: 1, .. }))
     }
 
     /// Scans a segment of the ledger for unfinished transactions, from its start or after a key.
@@ -159,7 +155,7 @@ impl Transactions<'_> {
                     ScheduledStep::ScanLedger { number: halves * number + half, of: halves * of };
                 // A scan may be left from an earlier crash. Two scans of one segment would preempt
                 // each other's rounds for ever.
-                if self.port.queue.iter().all(|(_, scheduled)| *scheduled != next) {
+                if self.port.agenda.steps().all(|step| *step != next) {
                     self.port.schedule(later, next);
                 }
             }

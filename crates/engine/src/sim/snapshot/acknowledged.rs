@@ -15,9 +15,9 @@ use super::{Contents, damaged, fresh};
 use crate::base::{Date, Result, heap_sort};
 use crate::causality::Stamp;
 use crate::data::{Resolution, TableName};
-use crate::node::Answer;
+use crate::protocol::Answer;
 use crate::sim::World;
-use crate::sim::machine::Machine;
+use crate::sim::machines::Machine;
 use crate::sim::wire::bytes::{Reader, Writer};
 use crate::storage::{Held, ItemKey, Version};
 use crate::transaction::ledger;
@@ -72,7 +72,7 @@ impl World {
         let stores = || {
             let owners = self.owners(key).iter();
             let owners = owners.map(|owner| &self.machines[owner.index()]);
-            owners.chain(&self.machines).map(Machine::store)
+            owners.chain(self.machines.iter()).map(Machine::store)
         };
         let held = || {
             let hints = stores().flat_map(|store| store.hints().about(key));

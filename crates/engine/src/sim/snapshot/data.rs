@@ -89,7 +89,7 @@ pub(super) fn write(
 /// Writes the nodes as they will be once all ownership changes, in progress or waiting, are done.
 fn write_nodes(world: &World, w: &mut Writer) {
     let (ring, basis) = world.lists.topology().final_ring();
-    for machine in &world.machines {
+    for machine in world.machines.iter() {
         let node = machine.id;
         w.flag(ring.members().contains(&node));
         w.number(world.home_zone(node).0);

@@ -14,23 +14,17 @@ use crate::backup::{Archive, Job};
 use crate::base::{EventSeq, Incarnation, MessageId, NodeId, RequestId, SortedMap, VirtualTime};
 use crate::data::TableName;
 use crate::global::Replication;
-use crate::node::{Address, Body, ClientRequest, Node, NodeSettings, SavedNode, Tables};
 use crate::partition::Directory;
-use crate::protocol::Quorum;
+use crate::protocol::{Address, Body, ClientRequest, NodeSettings, Tables};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists};
-use crate::sim::LeaderCode;
-use crate::sim::alarms::Alarms;
-use crate::sim::client::{Client, SavedClient};
-use crate::sim::date::Calendar;
-use crate::sim::faults::Faults;
-use crate::sim::faults::Waiting;
+use crate::sim::clients::{Client, SavedClient};
 use crate::sim::gateway::Gateway;
-use crate::sim::machine::{Machine, Retired};
-use crate::sim::queue::EventQueue;
-use crate::sim::trace_hash::TraceHash;
-use crate::sim::traffic::Traffic;
+use crate::sim::machines::{Machine, Retired};
+use crate::sim::network::{Faults, Traffic, Waiting};
+use crate::sim::protocols::{SavedMemory, resume_message};
+use crate::sim::time::{Agenda, Alarms, Calendar, ScheduledStep};
+use crate::sim::trace::TraceHash;
 use crate::sim::wire::bytes::ascended;
-use crate::sim::world::ScheduledStep;
 use crate::sim::{ClusterConfig, Network, NetworkPreset};
 use crate::storage::{CommitLog, DiskState, ItemKey, Lsn, Record, Store, Version};
 use crate::stream::{Log, Undecided};
@@ -104,9 +98,7 @@ pub(in crate::sim) struct ExactMachine {
     pub retired: Option<Retired>,
     pub syncing: Option<Lsn>,
     pub is_restored: bool,
-    pub node: Option<SavedNode>,
-    /// The node of any other protocol, in its own encoding.
-    pub process: Vec<u8>,
+    pub memory: SavedMemory,
     pub is_up: bool,
 }
 
@@ -138,9 +130,7 @@ pub(in crate::sim) struct Parts {
     pub operator_requests: Vec<(ChangeId, OperatorRequest)>,
     pub home: NetworkPreset,
     pub clients: Vec<Client>,
-    pub queue: EventQueue<ScheduledStep>,
-    pub alarms: Alarms,
-    pub timers: Alarms,
+    pub agenda: Agenda,
     pub traffic: Traffic,
     pub archive: Archive,
     pub streams: SortedMap<TableName, Log>,
@@ -159,7 +149,7 @@ impl Exact {
         fits.then_some(Self { replication, ..exact })
     }
 
-    /// Gives the messages of the leader protocol their type. `None` if there are those of another one.
+    /// Gives opaque messages their type. `None` if they are not those of this protocol.
     fn resume_messages(&mut self) -> Option<()> {
         let waiting =
             self.faults.paused.iter_mut().flat_map(|(_, all)| all).filter_map(|it| match it {
@@ -170,7 +160,7 @@ impl Exact {
             if let ScheduledStep::Arrival { message, .. } = step
                 && let Body::Parcel(parcel) = &mut message.body
             {
-                *parcel = (LeaderCode::of(&self.config.modes)?.resume_message)(parcel.clone())?;
+                *parcel = resume_message(&self.config.modes, parcel.clone())?;
             }
         }
         Some(())
@@ -214,8 +204,6 @@ impl Exact {
         let known =
             machines.iter().filter_map(|machine| machine.store().cluster_state().lists.clone());
         let lists = known.max_by_key(|lists| lists.epoch())?;
-        let mut queue = EventQueue::default();
-        self.queue.into_iter().for_each(|(at, happening)| queue.push(at, happening));
         let mut streams = data.streams.logs.clone();
         streams.iter_mut().zip(self.undecided).for_each(|((_, log), items)| log.undecided = items);
         Some(Parts {
@@ -237,9 +225,7 @@ impl Exact {
             operator_requests: self.operator_requests,
             home: self.home,
             clients: self.clients.into_iter().map(Client::resume).collect(),
-            queue,
-            alarms,
-            timers,
+            agenda: Agenda::resume(self.queue, alarms, timers),
             traffic: self.traffic,
             archive: archive(self.jobs, data)?,
             transactions: self.transactions,
@@ -327,21 +313,8 @@ impl ExactMachine {
         let pending = self.pending.into_iter().map(|record| record.of(versions));
         let pending = pending.collect::<Option<Vec<Record>>>()?;
         store.cluster_state().lists.as_ref()?;
-        let (process, is_up, unsynced) = if let Some(code) = LeaderCode::of(&settings.modes) {
-            (code.resume_node)(&self.process, (id, store, settings.clone()), possible)?
-        } else if !self.process.is_empty() {
-            return None;
-        } else if let Some(saved) = self.node {
-            let (mut node, unsynced) =
-                (Node::start(id, self.incarnation, store, settings.clone()), pending.len());
-            if !node.can_resume(&saved) {
-                return None;
-            }
-            node.resume(saved.with_records(pending)?);
-            (Quorum::running(node), true, unsynced)
-        } else {
-            (Quorum::down(store), false, pending.len())
-        };
+        let start = (id, self.incarnation, settings.clone());
+        let (node, is_up, unsynced) = self.memory.resume(start, (store, pending), possible)?;
         let log =
             CommitLog::from_parts(self.durable, vec![(); unsynced], self.incarnation, self.disk);
         let Self { retired, syncing, is_restored, .. } = self;
@@ -349,6 +322,6 @@ impl ExactMachine {
         let is_sound = is_up == self.is_up
             && (is_up || unsynced == 0 && syncing.is_none())
             && syncing.is_none_or(|lsn| lsn <= log.end());
-        is_sound.then_some(Machine { id, log, process, is_up, retired, syncing, is_restored })
+        is_sound.then_some(Machine { id, log, node, is_up, retired, syncing, is_restored })
     }
 }

@@ -16,19 +16,16 @@ use crate::backup::Archive;
 use crate::base::{NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{Resolution, TableName, TableSchema, VersionRetention};
-use crate::index::entries;
-use crate::node::{Tables, index_definition};
+use crate::index::{entries, index_definition};
+use crate::protocol::Tables;
 use crate::ring::{
     Basis, Change, MOST_TOKENS, Placement, PreferenceLists, Ring, Token, Topology, Vnode, targets,
 };
-use crate::sim::LeaderCode;
-use crate::sim::alarms::Alarms;
-use crate::sim::date::Calendar;
-use crate::sim::faults::Faults;
 use crate::sim::gateway::Gateway;
-use crate::sim::machine::{Machine, Retired, process_of};
-use crate::sim::queue::EventQueue;
-use crate::sim::traffic::Traffic;
+use crate::sim::machines::{Machine, Retired};
+use crate::sim::network::{Faults, Traffic};
+use crate::sim::protocols::{first_directory, new_node};
+use crate::sim::time::{Agenda, Calendar};
 use crate::sim::{ClusterConfig, Network};
 use crate::storage::{CommitLog, DiskState, Held, ItemKey, Record, Store, Version};
 use crate::transaction::ledger;
@@ -39,7 +36,7 @@ pub(super) fn parts(mut data: Data) -> Option<Parts> {
     data.streams.come_to_rest(data.now);
     let lists = Arc::new(lists(&data)?);
     let tables = Arc::new(tables(&data));
-    let directory = LeaderCode::first_directory(&data.config.modes, &lists, &tables);
+    let directory = first_directory(&data.config.modes, &lists, &tables);
     let held = held(&data, &tables)?;
     let mut stores = vec![Store::default(); data.nodes.len()];
     let facts = facts(&data, &lists, &tables);
@@ -81,9 +78,8 @@ pub(super) fn parts(mut data: Data) -> Option<Parts> {
     let machines = seats.zip(stores).map(|((id, seat), at_rest)| {
         let log = CommitLog::from_parts(0, [], seat.incarnation, DiskState::default());
         let retired = (!seat.is_member).then_some(Retired::Left);
-        let (process, syncing, is_restored) =
-            (process_of(id, at_rest, &settings), None, seat.is_member);
-        let mut machine = Machine { id, log, process, is_up: false, retired, syncing, is_restored };
+        let (node, syncing, is_restored) = (new_node(id, at_rest, &settings), None, seat.is_member);
+        let mut machine = Machine { id, log, node, is_up: false, retired, syncing, is_restored };
         if seat.is_member {
             machine.start(settings.clone());
         }
@@ -110,9 +106,7 @@ pub(super) fn parts(mut data: Data) -> Option<Parts> {
         operator_requests: Vec::new(),
         home: config.network,
         clients: Vec::new(),
-        queue: EventQueue::default(),
-        alarms: Alarms::default(),
-        timers: Alarms::default(),
+        agenda: Agenda::default(),
         traffic: Traffic::default(),
         archive: Archive::from_parts(begun, backups, Vec::new()).with_streams(streams.closed),
         streams: streams.logs,

@@ -74,9 +74,11 @@ mod format;
 mod fresh;
 mod global;
 mod pool;
+mod record_names;
 mod settings;
 mod state;
 mod streams;
+mod validation;
 mod values;
 
 use serde::{Deserialize, Serialize};
@@ -273,7 +275,7 @@ impl<'a> Contents<'a> {
 
     fn usable(body: &'a [u8]) -> Result<Self> {
         let contents = Self::read(body).ok_or_else(contradiction)?;
-        super::LeaderCode::require(&contents.data.config.modes)?;
+        super::protocols::require_code(&contents.data.config.modes)?;
         Ok(contents)
     }
 
@@ -321,12 +323,12 @@ mod tests {
     use std::sync::Arc;
 
     use super::super::ClusterConfig;
-    use super::super::world::ScheduledStep;
+    use super::super::time::ScheduledStep;
     use super::data::Numbers;
     use super::*;
     use crate::base::{MessageId, NodeId, RequestId};
     use crate::causality::HybridTime;
-    use crate::node::{Address, Body, Message};
+    use crate::protocol::{Address, Body, Message};
 
     #[test]
     fn a_refusal_to_vote_that_belongs_to_no_request_is_damage() {

@@ -78,7 +78,7 @@ pub(super) fn read_settings(text: &str) -> Result<(ClusterConfig, (NetworkPreset
 mod tests {
     use super::*;
     use crate::base::Duration;
-    use crate::node::{Coordinators, Interval, Modes, QuorumMode, ReadRepair};
+    use crate::protocol::{Coordinators, Interval, Modes, QuorumMode, ReadRepair};
     use crate::ring::Placement;
     use crate::sim::Routing;
 

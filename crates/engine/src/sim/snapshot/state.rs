@@ -5,12 +5,12 @@ use serde::Serialize;
 use super::data::{Numbers, version_of};
 use super::exact::{Exact, ExactMachine, ExactRecord, Time};
 use super::pool::Pool;
+use super::record_names::{name, without_repeats};
 use super::streams::readable_streams;
 use crate::base::{Digest, heap_sort};
-use crate::node::{Node, SavedNode};
-use crate::sim::client::Client;
-use crate::sim::distinct::{distinct, name};
-use crate::sim::machine::Machine;
+use crate::sim::clients::Client;
+use crate::sim::machines::Machine;
+use crate::sim::protocols::SavedMemory;
 use crate::sim::wire::bytes::steps;
 use crate::sim::{ClusterConfig, SampleData, World};
 use crate::storage::{Held, ItemKey, Record, Version};
@@ -92,7 +92,7 @@ impl World {
         let jobs = jobs.map(|job| (job.clone().with_rows(Vec::new()), steps(next()))).collect();
         let facts: Vec<Vec<Record>> =
             self.machines.iter().map(|machine| machine.store().facts().collect()).collect();
-        let records = distinct(facts.iter().flatten());
+        let records = without_repeats(facts.iter().flatten());
         let index = |record: &Record| {
             let at = records.binary_search_by(|other| name(other).cmp(&name(record)));
             at.expect("every record of a store is among the distinct ones") as u32
@@ -123,9 +123,15 @@ impl World {
             operator_requests: self.operator_requests.clone(),
             home: self.home,
             clients: self.clients.iter().map(Client::save).collect(),
-            queue: self.queue.to_sorted().into_iter().map(|(at, h)| (at, h.clone())).collect(),
-            alarms: self.alarms.iter().collect(),
-            timers: self.timers.iter().collect(),
+            queue: self
+                .agenda
+                .queue()
+                .to_sorted()
+                .into_iter()
+                .map(|(at, h)| (at, h.clone()))
+                .collect(),
+            alarms: self.agenda.alarms.iter().collect(),
+            timers: self.agenda.timers.iter().collect(),
             traffic: self.traffic.clone(),
             jobs,
             undecided: self.streams.values().map(|log| log.undecided.clone()).collect(),
@@ -156,7 +162,7 @@ fn add<'a>(machine: &'a Machine, pool: &mut Pool<'a>) {
     }
     let past = store.changes().iter();
     pool.add(past.flat_map(|(key, past)| past.iter().rev().map(move |version| (key, version))));
-    for record in machine.appended() {
+    for record in machine.node.appended() {
         pool.add(record.key().zip(record.version()).into_iter());
     }
 }
@@ -171,12 +177,13 @@ fn exact_machine(
     let hints = machine.store().hints().owners();
     let hints = hints.map(|owner| (owner, steps(next()))).collect();
     let past = steps(next());
-    let pending = machine.appended().map(|record| match (next().first(), record) {
-        (Some(at), Record::Own { .. }) => ExactRecord::Own(*at),
-        (Some(at), Record::Hint { owner, .. }) => ExactRecord::Hint(*owner, *at),
-        (Some(at), Record::Past { .. }) => ExactRecord::Past(*at),
-        (_, other) => ExactRecord::Other(other.clone()),
-    });
+    let pending =
+        machine.node.appended().into_iter().map(|record| match (next().first(), record) {
+            (Some(at), Record::Own { .. }) => ExactRecord::Own(*at),
+            (Some(at), Record::Hint { owner, .. }) => ExactRecord::Hint(*owner, *at),
+            (Some(at), Record::Past { .. }) => ExactRecord::Past(*at),
+            (_, other) => ExactRecord::Other(other.clone()),
+        });
     ExactMachine {
         own,
         hints,
@@ -189,8 +196,7 @@ fn exact_machine(
         retired: machine.retired,
         syncing: machine.syncing,
         is_restored: machine.is_restored,
-        process: machine.process.state(),
+        memory: SavedMemory::of(&*machine.node),
         is_up: machine.is_up,
-        node: machine.node().map(Node::save).map(SavedNode::without_records),
     }
 }

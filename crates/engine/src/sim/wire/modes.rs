@@ -4,7 +4,7 @@ use std::fmt::Write as _;
 
 use super::bytes::{Reader, Writer};
 use super::stored::Stored;
-use crate::node::Modes;
+use crate::protocol::{Capability, Modes};
 
 /// Returns every mode as `name=value`, with spaces between them. A grace period and the modes of
 /// leaders are left out unless they are used, so that versions without them open the file.
@@ -12,7 +12,7 @@ pub(in crate::sim) fn named(modes: &Modes) -> String {
     let mut text = String::new();
     let _ = modes.each(|name, value, differs| match name {
         "grace" if !differs => Ok(()),
-        _ if Modes::is_of_leaders(name) && !modes.has_leaders() => Ok(()),
+        _ if Modes::is_about_logs(name) && !modes.has(Capability::Log) => Ok(()),
         _ => write!(text, "{name}={value} "),
     });
     text.pop();
@@ -38,7 +38,7 @@ impl Stored for Modes {
 mod tests {
     use super::super::stored::{decode, encode};
     use super::*;
-    use crate::node::ReadRepair;
+    use crate::protocol::ReadRepair;
 
     #[test]
     fn a_missing_mode_has_its_default_and_an_unknown_one_is_refused() {

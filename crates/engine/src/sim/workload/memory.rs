@@ -4,7 +4,7 @@
 
 use super::Workload;
 use crate::base::{Duration, Error, Result};
-use crate::node::MESSAGE_LIFETIME;
+use crate::protocol::MESSAGE_LIFETIME;
 
 /// Limit on the memory of all running workloads, in bytes. A page can address twice as much.
 const MOST_BYTES: u64 = 2_000_000_000;

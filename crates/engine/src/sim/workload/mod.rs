@@ -35,12 +35,12 @@ pub use keys::{Exponent, HotSet, KeyPattern, Keys};
 pub(super) use memory::check_memory;
 
 use super::Limits;
-use super::faults::bare_span;
+use super::network::faults::bare_span;
 use crate::base::{
     ClientId, Distribution, Duration, Error, RandomStream, Result, VirtualTime, WorkloadId,
 };
 use crate::data::{AttributeValue, Item, Key, MAX_ITEM_SIZE, TableName};
-use crate::node::{Action, ClientRequest, Overrides, Write};
+use crate::protocol::{Action, ClientRequest, Overrides, Write};
 use crate::storage::ItemKey;
 
 /// The requests of a workload, and their rate.

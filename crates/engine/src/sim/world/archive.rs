@@ -5,9 +5,8 @@ use super::World;
 use super::checks::check_open_to_all;
 use crate::backup::{Backup, BackupId};
 use crate::base::{Date, Error, Result};
-use crate::causality::HybridTime;
 use crate::data::{Resolution, TableName, TableSchema};
-use crate::node::{Modes, Timestamps};
+use crate::protocol::{Modes, Timestamps};
 
 impl World {
     /// Refuses commands to the archive that are not valid now.
@@ -21,7 +20,7 @@ impl World {
         }
         match archiving {
             Archiving::CreateBackup { table, .. } | Archiving::BackUpDropped(table) => {
-                let schema = self.known_table(table)?;
+                let schema = self.tables.known(table)?;
                 if let Archiving::CreateBackup { name, .. } = archiving {
                     check_name(name)?;
                 }
@@ -31,7 +30,7 @@ impl World {
                     Resolution::LastWriterWins => Ok(()),
                 }
             }
-            Archiving::KeepStream(table) => match self.known_table(table)?.stream(self.date()) {
+            Archiving::KeepStream(table) => match self.tables.known(table)?.stream(self.date()) {
                 Some(_) => Ok(()),
                 None => Err(Error::refused(format!("table {table} has no stream"))),
             },
@@ -46,7 +45,7 @@ impl World {
                         &backup.schema
                     }
                     Source::Instant(table, at) => {
-                        let schema = self.known_table(table)?;
+                        let schema = self.tables.known(table)?;
                         self.check_instant(schema, *at)?;
                         schema
                     }
@@ -122,11 +121,6 @@ impl World {
         }
     }
 
-    fn known_table(&self, table: &TableName) -> Result<&TableSchema> {
-        let known = self.tables.get(table);
-        known.ok_or_else(|| Error::not_found(format!("there is no table {table}")))
-    }
-
     /// Refuses any use of a table that is still being restored.
     pub(super) fn check_usable(&self, table: &TableName) -> Result<()> {
         if self.archive.jobs().is_empty() {
@@ -156,19 +150,6 @@ impl World {
                 self.date()
             ))),
         }
-    }
-
-    /// Returns the newest time of all versions of a table, durable or not. With wrong clocks it may
-    /// lie in the future. Of a collected tombstone, only the change logs know.
-    pub(in super::super) fn newest_time(&self, table: &TableName) -> HybridTime {
-        let held = self.stored_in(table);
-        let held = held.map(|(_, _, held)| held.stamp().time);
-        let past = self.stores_in_use().flat_map(|store| store.changes().of_table(table));
-        let past = past.map(|(_, version)| version.stamp.time);
-        let pending = self.machines.iter().flat_map(|machine| machine.appended());
-        let pending = pending.filter(|it| it.key().is_some_and(|key| key.table() == table));
-        let pending = pending.filter_map(|record| Some(record.version()?.stamp.time));
-        held.chain(past).chain(pending).max().unwrap_or_default()
     }
 }
 

@@ -1,12 +1,11 @@
 //! Checks of commands against the present state.
 
 use super::super::Command;
-use super::super::machine::Retired;
 use super::World;
 use crate::base::{Date, Error, NodeId, Result};
 use crate::data::{Resolution, TableName};
-use crate::node::{Action, ClientRequest, Freshness, Transaction};
-use crate::sim::LeaderCode;
+use crate::protocol::{Action, ClientRequest, Freshness, Transaction};
+use crate::sim::machines::Retired;
 use crate::transaction::ledger;
 
 impl World {
@@ -17,12 +16,7 @@ impl World {
     /// If the command is not valid now.
     pub fn check(&self, command: &Command) -> Result<()> {
         self.config.check_command(command)?;
-        if !self.is_built_in {
-            check_for_any_protocol(command)?;
-        }
-        if let Some(code) = LeaderCode::of(&self.config.modes) {
-            (code.check)(self, command)?;
-        }
+        self.check_in_protocol(command)?;
         match command {
             Command::DefineTable(schema) => match self.tables.get(&schema.name) {
                 Some(defined) if defined != schema => Err(Error::refused(format!(
@@ -176,18 +170,4 @@ pub(super) fn check_open_to_all(table: &TableName) -> Result<()> {
         ))),
         _ => Ok(()),
     }
-}
-
-/// Refuses what only the quorum protocol can do.
-fn check_for_any_protocol(command: &Command) -> Result<()> {
-    let feature = match (command, command.request().map(|request| &request.action)) {
-        (Command::ChangeTopology(_), _) => "changes of the topology",
-        (Command::DefineTable(schema), _) if schema.resolution == Resolution::Siblings => {
-            "siblings"
-        }
-        (_, Some(Action::Page(page))) if page.freshness.is_history() => "streams",
-        (_, Some(Action::Page(page))) if page.search().is_some() => "vector searches",
-        _ => return Ok(()),
-    };
-    Err(Error::refused(format!("only the quorum protocol has {feature}")))
 }

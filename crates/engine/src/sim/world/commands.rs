@@ -2,14 +2,15 @@
 
 use std::sync::Arc;
 
-use super::super::client::Client;
-use super::super::services::{self, Backups, GlobalTables, Transactions};
+use super::super::services::{self, Backups, GlobalTables, Streams, Transactions};
 use super::super::{Alteration, Command, EventKind, Routing, RunStep};
-use super::{ScheduledStep, World};
+use super::World;
 use crate::base::{ClientId, Error, NodeId, RequestId, Result};
 use crate::data::{TableName, TableSchema};
-use crate::node::{Action, Address, Answer, Body, ClientRequest, Input, Message, NodeSettings};
-use crate::sim::LeaderCode;
+use crate::protocol::{
+    Action, Address, Answer, Body, Capability, ClientRequest, Message, NodeInput, NodeSettings,
+};
+use crate::sim::time::ScheduledStep;
 
 impl World {
     /// Carries out a command now. Returns the request that it began, if any.
@@ -34,21 +35,11 @@ impl World {
 
     /// Carries out a command that is valid now.
     pub(super) fn carry_out(&mut self, command: Command) -> Option<RequestId> {
-        self.end_suspension();
-        let command = self.with_next_number(command);
-        let Some(leaders) = LeaderCode::of(&self.config.modes) else {
-            return self.carry_out_in_any_protocol(command);
-        };
-        if command.request().is_some() {
-            (leaders.carry_out)(self, &command);
-            return self.carry_out_in_any_protocol(command);
-        }
-        let request = self.carry_out_in_any_protocol(command.clone());
-        (leaders.carry_out)(self, &command);
-        request
+        self.agenda.end_suspension(self.now);
+        self.carry_out_in_protocol(self.with_next_number(command))
     }
 
-    fn carry_out_in_any_protocol(&mut self, command: Command) -> Option<RequestId> {
+    pub(in crate::sim) fn carry_out_in_simulator(&mut self, command: Command) -> Option<RequestId> {
         let command = match command {
             Command::Request(request) => return Some(self.begin_request(request)),
             Command::RequestVia(node, request) => return Some(self.begin_via(Some(node), request)),
@@ -65,7 +56,7 @@ impl World {
             }
             Command::Alter(table, change) => {
                 let changed = self.altered(&table, &change).expect("it was checked");
-                self.note_backfill(&table, &change);
+                self.tables.note_backfill(&table, &change, self.extent(&table).items > 0);
                 self.set_table(changed);
             }
             Command::DropTable(name) => {
@@ -93,7 +84,7 @@ impl World {
                 self.configure_nodes();
             }
             on_message @ (Command::Drop(_) | Command::Delay { .. } | Command::Duplicate(_)) => {
-                self.carry_out_on_message(on_message);
+                self.transport().carry_out_on_message(on_message);
             }
             Command::ChangeTopology(request) => self.request_topology_change(request),
             Command::SetDate { date, stands } => {
@@ -171,12 +162,10 @@ impl World {
         self.copy_schemas();
         let settings = self.node_settings();
         for number in 0..self.config.nodes {
-            self.step_node(NodeId(number), Input::Configure(settings.clone()));
+            self.step_node(NodeId(number), NodeInput::Configure(settings.clone()));
         }
-        if let Some(code) = LeaderCode::of(&self.config.modes) {
-            let replica_tables = settings.tables.keys().filter(|name| name.region().is_some());
-            replica_tables.for_each(|name| (code.table_changed)(self, name));
-        }
+        let replica_tables = settings.tables.keys().filter(|name| name.region().is_some());
+        replica_tables.for_each(|name| self.place_table(name));
     }
 
     pub(super) fn begin_request(&mut self, client_request: Arc<ClientRequest>) -> RequestId {
@@ -201,21 +190,15 @@ impl World {
             Action::Transact(transaction) => Some(Arc::clone(transaction)),
             _ => None,
         };
-        let at = match self.clients.binary_search_by_key(&client, |client| client.id) {
-            Ok(at) => at,
-            Err(at) => {
-                self.clients.insert(at, Client::new(client));
-                at
-            }
-        };
         let (now, timeout, routing) = (self.now, self.config.timeout, self.config.routing);
-        self.clients[at].begin(now, request, client_request, routing, timeout);
-        self.update_client_alarm(client);
+        let sender = self.clients.get(client);
+        sender.begin(now, request, client_request, routing, timeout);
+        sender.update_alarm(now, &mut self.agenda);
         match (transaction, via) {
             _ if !is_admitted => {}
             (Some(transaction), _) => Transactions::of(self).begin(request, transaction),
             (None, Some(_)) => {
-                let entry = via.zip(self.client(client).only_entry(request));
+                let entry = via.zip(self.clients.get(client).only_entry(request));
                 self.send_to_entry(client, request, entry);
             }
             (None, None) => self.send_to_next_entry(client, request),
@@ -226,11 +209,11 @@ impl World {
     /// Shows a request to the streams. Returns whether it goes on to the nodes.
     fn pass_streams(&mut self, request: RequestId, client_request: &ClientRequest) -> bool {
         let Some(answer) = self.history_from_stream(client_request).map(Box::new) else {
-            self.stream_request(request, client_request);
+            Streams::of(self).on_request(request, client_request);
             return true;
         };
         let client = client_request.client;
-        self.schedule(self.now, ScheduledStep::GatewayResponse { client, request, answer });
+        self.agenda.schedule(self.now, ScheduledStep::GatewayResponse { client, request, answer });
         false
     }
 
@@ -241,9 +224,9 @@ impl World {
             Routing::Healthy => self.faults.silent(self.config.timeout),
             Routing::RoundRobin | Routing::TokenAware => Vec::new(),
         };
-        let at = self.clients.partition_point(|other| other.id < client);
         let (cluster, coordinator) = ((&self.directory, &*self.lists), self.config.coordinator);
-        let entry = self.clients[at].next_entry(request, cluster, coordinator, (local, &silent));
+        let entry =
+            self.clients.get(client).next_entry(request, cluster, coordinator, (local, &silent));
         self.send_to_entry(client, request, entry);
     }
 
@@ -255,14 +238,14 @@ impl World {
     ) {
         match entry {
             Some((entry, client_request)) => {
-                let clock = self.client(client).clock.last();
+                let clock = self.clients.get(client).clock.last();
                 let body = Body::Request(client_request);
                 let epoch = self.lists.epoch();
                 let message = Message { request: Some(request), clock, epoch, body };
                 self.send(Address::Client(client), Address::Node(entry), message);
             }
             None => {
-                let failure = self.client(client).entry_failure(request);
+                let failure = self.clients.get(client).entry_failure(request);
                 self.finish(client, request, Answer::Failed(failure));
             }
         }
@@ -270,8 +253,11 @@ impl World {
 
     /// Ends a request that was admitted, with the answer of the nodes.
     pub(super) fn finish(&mut self, client: ClientId, request: RequestId, answer: Answer) {
-        let Some(outstanding) = self.client(client).finish(request) else { return };
-        self.update_client_alarm(client);
+        let Some(outstanding) =
+            self.clients.get(client).finish(request, self.now, &mut self.agenda)
+        else {
+            return;
+        };
         let took = self.now.since(outstanding.began);
         let is_write = outstanding.client_request.action.is_write();
         // Another engine replicates the writes of clients again, when it replays them.
@@ -279,11 +265,13 @@ impl World {
             self.acknowledge(&outstanding.client_request.key, &answer);
         }
         if !self.streams.is_empty() {
-            self.stream_response(request, &outstanding.client_request, &answer);
+            Streams::of(self).on_response(request, &outstanding.client_request, &answer);
         }
         let is_needed = client.is_service() || self.replication.is_some();
         let internal_answer = is_needed.then(|| answer.clone());
-        let answer = match self.gateway.ignores_responses() && !self.config.modes.has_leaders() {
+        let answer = match self.gateway.ignores_responses()
+            && !self.config.modes.has(Capability::Partitions)
+        {
             true => answer,
             false => {
                 self.pass_back(request, &outstanding.client_request, &answer).unwrap_or(answer)
@@ -298,22 +286,6 @@ impl World {
                 &outstanding.client_request,
                 answer,
             );
-        }
-    }
-
-    pub(super) fn client(&mut self, client: ClientId) -> &mut Client {
-        let at = self.clients.binary_search_by_key(&client, |client| client.id);
-        &mut self.clients[at.expect("a client that is spoken to exists")]
-    }
-
-    /// Keeps a client's alarm at or before its next deadline, as nodes do with theirs. An alarm
-    /// that rings too early only sets the next one.
-    pub(super) fn update_client_alarm(&mut self, client: ClientId) {
-        let next = self.client(client).alarm();
-        let who = Address::Client(client);
-        match (self.alarms.get(who), next) {
-            (Some(alarm), Some(next)) if alarm <= next => {}
-            _ => self.set_alarm(who, next),
         }
     }
 }

@@ -1,11 +1,13 @@
 //! Fault commands, and the effect of faults on messages and nodes.
 
-use super::super::faults::Waiting;
 use super::super::services::{GlobalTables, Transactions};
 use super::super::{Command, EventKind, Gateway, Loss, Skew};
-use super::{ScheduledStep, World};
-use crate::base::{Duration, Error, MessageId, NodeId, RequestId, Result, VirtualTime};
-use crate::node::{Address, MESSAGE_LIFETIME, Message, MessageKind};
+use super::World;
+use crate::base::{Duration, Error, MessageId, NodeId, Result};
+use crate::protocol::{Address, MESSAGE_LIFETIME};
+use crate::sim::Flight;
+use crate::sim::network::{Waiting, has_connection};
+use crate::sim::time::ScheduledStep;
 
 impl World {
     /// Refuses a fault that is in force already, and the end of one that is not.
@@ -59,6 +61,35 @@ impl World {
         }
     }
 
+    /// Refuses a command on a message that is not in flight, or to which this cannot happen.
+    pub(super) fn check_message(&self, command: &Command) -> Result<()> {
+        match command {
+            Command::Drop(id) if self.is_waiting(*id) => Ok(()),
+            Command::Drop(id) => self.under_way(*id).map(drop),
+            Command::Delay { message, by } => check_delay(&self.under_way(*message)?, *by),
+            Command::Duplicate(id) => check_duplicate(&self.under_way(*id)?),
+            other => unreachable!("{other} is not about a message"),
+        }
+    }
+
+    fn under_way(&self, id: MessageId) -> Result<Flight> {
+        if let Some(flight) = self.flight(id) {
+            return Ok(flight);
+        }
+        Err(match id < self.next_message {
+            true if self.is_waiting(id) => Error::refused(format!(
+                "{id} has reached a paused node and waits there: it can only be dropped"
+            )),
+            true => Error::refused(format!("{id} is not in flight: it has arrived or was lost")),
+            false => Error::not_found(format!("there is no message {id} yet")),
+        })
+    }
+
+    /// Whether a message waits for a paused node.
+    fn is_waiting(&self, id: MessageId) -> bool {
+        self.waiting_flights().any(|flight| flight.message == id)
+    }
+
     pub(super) fn carry_out_fault(&mut self, command: Command) {
         let now = self.now;
         match command {
@@ -92,9 +123,9 @@ impl World {
             Command::SetClock { node, skew, drift_ppm } => self.set_clock(node, skew, drift_ppm),
             Command::Wipe(node) => self.wipe(node),
             Command::Schedule { at, command } => {
-                self.schedule(at, ScheduledStep::Scheduled(command));
+                self.agenda.schedule(at, ScheduledStep::Scheduled(command));
             }
-            Command::Suspend(Some(until)) => self.suspend(until),
+            Command::Suspend(Some(until)) => self.agenda.suspend(until),
             Command::Suspend(None) => {}
             other => unreachable!("{other} is no fault"),
         }
@@ -147,8 +178,7 @@ impl World {
         let machine = &mut self.machines[node.index()];
         let lost_records = (machine.pending() - survived) as u32;
         machine.crash(survived, torn);
-        self.set_alarm(Address::Node(node), None);
-        self.timers.set(Address::Node(node), None);
+        self.agenda.forget(node);
         let survived = survived as u32;
         self.record(|| EventKind::Crashed { node, lost_records, survived, torn });
         // A topology may have reached the disk unnoticed. The node will follow it after its restart,
@@ -260,57 +290,29 @@ impl World {
             happening => self.happen(happening),
         }
     }
+}
 
-    /// Sends a copy of a message that left at `sent_at`.
-    pub(super) fn send_copy(
-        &mut self,
-        original: MessageId,
-        [from, to]: [Address; 2],
-        sent_at: VirtualTime,
-        message: Message,
-        extra: Duration,
-    ) {
-        let copy = self.next_message.take();
-        let (request, kind) = (message.request, message.body.kind());
-        let zones = (self.zone_of(from), self.zone_of(to));
-        let stream = &mut self.faults.stream;
-        let latency = self.network.copy_latency(zones.0, zones.1, kind, stream) + extra;
-        let arrives_at = (self.now + latency).min(sent_at + MESSAGE_LIFETIME);
-        self.record(|| EventKind::Duplicated {
-            message: original,
-            copy,
-            request,
-            kind,
-            from,
-            to,
-            arrives_at,
-        });
-        self.schedule(arrives_at, ScheduledStep::Arrival { id: copy, from, to, sent_at, message });
+fn check_delay(flight: &Flight, by: Duration) -> Result<()> {
+    let latest = flight.sent_at + MESSAGE_LIFETIME;
+    match flight.arrives_at + by <= latest {
+        true => Ok(()),
+        false => Err(Error::refused(format!(
+            "{} was sent at {}, and messages expire after {MESSAGE_LIFETIME}: delay it by at most \
+             {}",
+            flight.message,
+            flight.sent_at,
+            latest.since(flight.arrives_at)
+        ))),
     }
+}
 
-    /// Notifies the sender of a message that the receiver is down, unless the notice is lost.
-    pub(super) fn refuse(
-        &mut self,
-        id: MessageId,
-        sender: Address,
-        by: NodeId,
-        request: Option<RequestId>,
-        kind: MessageKind,
-    ) {
-        let (from, to, sent_at) = (sender, Address::Node(by), self.now);
-        let mut latency = self.network.latency(self.zone_of(to), self.zone_of(from), kind);
-        if !self.faults.is_quiet() {
-            let passage = self.faults.passage(to, from, kind);
-            if passage.loss.is_some() {
-                let (message, until, why) = (id, sent_at, Loss::NoWord);
-                self.record(|| EventKind::Lost { message, request, kind, from, to, until, why });
-                return;
-            }
-            latency = latency + passage.extra;
+fn check_duplicate(Flight { message, kind, refusal, .. }: &Flight) -> Result<()> {
+    let why = match (*refusal, has_connection(*kind)) {
+        (true, _) => "cannot be duplicated: the notice of a refusal arrives only once".to_owned(),
+        (_, true) => {
+            format!("cannot be duplicated: a {kind} uses a connection, which delivers it only once")
         }
-        let heard_at = sent_at + latency.min(MESSAGE_LIFETIME);
-        self.record(|| EventKind::Refused { message: id, request, kind, from, to, heard_at });
-        let refusal = ScheduledStep::Refusal { id, sender, by, sent_at, request, kind };
-        self.schedule(heard_at, refusal);
-    }
+        (_, false) => return Ok(()),
+    };
+    Err(Error::refused(format!("{message} {why}")))
 }

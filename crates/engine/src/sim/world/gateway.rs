@@ -3,12 +3,13 @@
 use std::sync::Arc;
 
 use super::super::{Command, EventKind, Gateway, RequestFault, Rule, StaleCopy};
-use super::{ScheduledStep, World};
+use super::World;
 use crate::base::{ClientId, Duration, Error, RequestId, Result};
 use crate::data::{IndexName, IndexSchema, Resolution, TableName};
-use crate::node::{Action, Answer, ClientRequest, Failure, Transacted, Verdict};
+use crate::protocol::{Action, Answer, Capability, ClientRequest, Failure, Transacted, Verdict};
 use crate::sim::gateway::key_ranges;
 use crate::sim::services::GlobalTables;
+use crate::sim::time::ScheduledStep;
 use crate::storage::{ItemKey, Version};
 
 /// The time after which a client gets the gateway's own response.
@@ -46,7 +47,7 @@ impl World {
     fn fill(&mut self, mut copy: StaleCopy, is_wanted: &dyn Fn(Option<&IndexName>) -> bool) {
         let table = copy.table.clone();
         for schema in self.tables.values().filter(|it| it.name.home() == table.as_str()) {
-            let newest: Vec<(ItemKey, Version)> = self.newest_of(&schema.name).collect();
+            let newest: Vec<(ItemKey, Version)> = self.machines.newest_of(&schema.name).collect();
             let global = schema.indexes.iter().filter(|index| index.is_global());
             for index in [None].into_iter().chain(global.map(Some)) {
                 if is_wanted(index.map(|index| &index.name)) {
@@ -71,15 +72,18 @@ impl World {
         let is_silent = matches!(answer, Answer::Failed(Failure::NoResponse));
         let at = self.now + if is_silent { self.config.timeout } else { REFUSAL };
         let (client, answer) = (request.client, Box::new(answer));
-        self.schedule(at, ScheduledStep::GatewayResponse { client, request: id, answer });
+        self.agenda.schedule(at, ScheduledStep::GatewayResponse { client, request: id, answer });
         false
     }
 
     /// Ends a request that was not admitted.
     pub(super) fn turn_away(&mut self, client: ClientId, request: RequestId, answer: Answer) {
         self.gateway.doomed.remove(&request);
-        let Some(outstanding) = self.client(client).finish(request) else { return };
-        self.update_client_alarm(client);
+        let Some(outstanding) =
+            self.clients.get(client).finish(request, self.now, &mut self.agenda)
+        else {
+            return;
+        };
         let took = self.now.since(outstanding.began);
         let is_write = outstanding.client_request.action.is_write();
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
@@ -136,7 +140,7 @@ impl World {
         let (now, is_write) = (self.date(), request.action.is_write());
         let (accounts, tables) = (&mut self.gateway.accounts, &*self.tables);
         let mut refused = refusal(request, &mut |key| accounts.lack((key, is_write), tables, now));
-        if refused.is_none() && self.config.modes.has_leaders() {
+        if refused.is_none() && self.config.modes.has(Capability::Partitions) {
             let (directory, limit) =
                 (&mut self.directory, (self.config.modes.partition_writes, now));
             refused = refusal(request, &mut |key| {
@@ -165,7 +169,7 @@ impl World {
         if self.config.modes.throttling.is_on() {
             let now = self.date();
             self.gateway.accounts.charge(request, Some(answer), &self.tables, now);
-            if self.config.modes.has_leaders() {
+            if self.config.modes.has(Capability::Partitions) {
                 key_ranges::charge(&mut self.directory, &self.tables, request, Some(answer));
             }
         }

@@ -1,56 +1,46 @@
 //! The world, and how it advances from one step to the next.
 
-mod about;
 mod archive;
 mod checks;
 mod commands;
 mod faults;
 mod gateway;
 mod happenings;
-mod messages;
-pub(super) mod partitions;
 mod port;
 mod regions;
 mod rest;
-mod suspension;
 mod tables;
 mod topology;
 mod unfinished;
 mod workloads;
 
-pub(in crate::sim) use happenings::ScheduledStep;
 pub(in crate::sim) use port::Port;
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::LeaderCode;
-use super::alarms::Alarms;
-use super::client::Client;
-use super::date::Calendar;
-use super::faults::Faults;
-use super::machine::{Machine, process_of};
-use super::queue::EventQueue;
+use super::catalog::Catalog;
+use super::clients::Clients;
+use super::machines::{Machine, Machines};
+use super::network::Transport;
+use super::protocols::{NewNode, new_node, require_code};
 use super::sample::stocked;
 use super::services::{GlobalTables, Transactions};
-use super::traffic::Traffic;
+use super::time::{Agenda, Due, ScheduledStep};
 use super::{
-    Acknowledged, ClusterConfig, Event, EventKind, Gateway, Network, NetworkPreset, RunLog, Trace,
-    TraceMode,
+    Acknowledged, Calendar, ClusterConfig, Event, EventKind, Faults, Gateway, Network,
+    NetworkPreset, RunLog, Trace, TraceMode, Traffic,
 };
 use crate::backup::Archive;
 use crate::base::{
     Digest, Duration, EventSeq, MessageId, NodeId, RequestId, Result, SortedMap, VirtualTime,
-    WorkloadId, earliest,
 };
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
-use crate::node::{Effects, NodeSettings, Tables};
 use crate::partition::Directory;
-use crate::protocol::{Hosted, Process, Protocol};
+use crate::protocol::Effects;
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists, Topology};
-use crate::storage::Store;
 use crate::stream::Log;
 use crate::transaction::{Job, ledger};
 
@@ -69,36 +59,27 @@ pub enum Origin {
 #[derive(Clone, Debug)]
 pub struct World {
     /// The configuration that the run began with.
-    initial: ClusterConfig,
+    pub(super) initial: ClusterConfig,
     pub(super) config: ClusterConfig,
     pub(super) origin: Origin,
     pub(super) now: VirtualTime,
     pub(super) calendar: Calendar,
     /// The latest topology that any node follows.
     pub(super) lists: Arc<PreferenceLists>,
-    pub(super) tables: Arc<Tables>,
-    pub(super) machines: Vec<Machine>,
+    pub(super) tables: Catalog,
+    pub(super) machines: Machines,
     pub(super) directory: Directory,
     /// Whether the nodes run one of the engine's own protocols.
-    is_built_in: bool,
+    pub(super) is_built_in: bool,
     /// The topology changes that the operator has requested so far.
     pub(super) operator_requests: Vec<(ChangeId, OperatorRequest)>,
     /// The network by whose zones the nodes were placed.
     pub(super) home: NetworkPreset,
-    pub(super) clients: Vec<Client>,
+    pub(super) clients: Clients,
     pub(super) network: Network,
     pub(super) faults: Faults,
     pub(super) gateway: Gateway,
-    pub(super) queue: EventQueue<ScheduledStep>,
-    /// Number of happenings in the queue that are not background work.
-    foreground: usize,
-    /// The workloads in the queue, and when they end.
-    workloads: Vec<(WorkloadId, Option<VirtualTime>)>,
-    pub(super) alarms: Alarms,
-    /// Alarms for the background work of nodes.
-    pub(super) timers: Alarms,
-    /// When background work continues, if it is suspended. The queue has a step for that.
-    suspended_until: Option<VirtualTime>,
+    pub(super) agenda: Agenda,
     pub(super) traffic: Traffic,
     pub(super) archive: Archive,
     /// The changes of the tables that have a stream or a Kinesis destination.
@@ -112,12 +93,9 @@ pub struct World {
     pub(super) trace: Trace,
     pub(super) run: Arc<RunLog>,
     /// Number of steps since the origin.
-    happenings: u64,
+    pub(super) happenings: u64,
     /// Acknowledged writes since they were last taken; `None` if they are not collected.
     pub(super) acknowledged: Option<Vec<Acknowledged>>,
-    /// The global indexes that were added to a table with items, also after they are filled. A
-    /// snapshot does not have them: it only matters to clients that ask within milliseconds.
-    backfilled: Vec<TableName>,
     /// Always empty between steps: a buffer that is used again.
     effects: Effects,
 }
@@ -146,43 +124,25 @@ impl World {
     /// # Errors
     /// If the configuration cannot work.
     pub fn begun_at(now: VirtualTime, config: ClusterConfig, mode: TraceMode) -> Result<Self> {
-        Self::of_processes(process_of, now, config, mode)
+        Self::of_nodes(new_node, now, config, mode)
     }
 
-    /// Creates a cluster whose nodes run another protocol. Its configuration does not name that, so its
-    /// origin is [`Origin::Unrecorded`], and its snapshots open with their data alone.
-    ///
-    /// # Errors
-    /// If the configuration cannot work.
-    pub fn with_protocol<P: Protocol>(config: ClusterConfig) -> Result<Self> {
-        if config.modes.has_leaders() {
-            return Err(crate::node::not_with_leaders("another protocol"));
-        }
-        let world = Self::of_processes(
-            |_, store, _| Hosted::<P>::down(store),
-            VirtualTime::ZERO,
-            config,
-            TraceMode::Full,
-        )?;
-        Ok(Self { is_built_in: false, origin: Origin::Unrecorded, ..world })
-    }
-
-    fn of_processes(
-        process: fn(NodeId, Store, &NodeSettings) -> Box<dyn Process>,
+    pub(super) fn of_nodes(
+        new_node: NewNode,
         now: VirtualTime,
         config: ClusterConfig,
         mode: TraceMode,
     ) -> Result<Self> {
         config.check()?;
-        LeaderCode::require(&config.modes)?;
+        require_code(&config.modes)?;
         let lists = Arc::new(preference_lists(&config));
         let (tables, directory, stores) = stocked(&config, &lists);
         let tables = Arc::new(tables);
         let machine = |(number, store)| {
             let (id, settings) = (NodeId(number), config.node_settings(&tables));
-            Machine::started(id, process(id, store, &settings), settings)
+            Machine::started(id, new_node(id, store, &settings), settings)
         };
-        let machines = (0..).zip(stores).map(machine).collect();
+        let machines = Machines((0..).zip(stores).map(machine).collect());
         let mut world = Self {
             initial: config,
             config,
@@ -190,21 +150,16 @@ impl World {
             now,
             calendar: Calendar::default(),
             lists,
-            tables,
+            tables: Catalog::new(tables),
             machines,
             directory,
             operator_requests: Vec::new(),
             home: config.network,
-            clients: Vec::new(),
+            clients: Clients::default(),
             network: Network::new(config.seed, config.network),
             faults: Faults::new(config.seed),
             gateway: Gateway::new(config.seed),
-            queue: EventQueue::default(),
-            foreground: 0,
-            workloads: Vec::new(),
-            alarms: Alarms::default(),
-            timers: Alarms::default(),
-            suspended_until: None,
+            agenda: Agenda::default(),
             traffic: Traffic::default(),
             archive: Archive::default(),
             streams: SortedMap::default(),
@@ -217,7 +172,6 @@ impl World {
             happenings: 0,
             is_built_in: true,
             acknowledged: None,
-            backfilled: Vec::new(),
             effects: Effects::default(),
         };
         world.record(|| EventKind::Started(config));
@@ -238,13 +192,6 @@ impl World {
     /// Builds a world from the parts of a snapshot.
     pub(super) fn resume(saved: super::snapshot::Parts, digest: Digest) -> Self {
         let mode = TraceMode::Full;
-        let pending = saved.queue.iter();
-        let foreground = pending.filter(|(_, happening)| !happening.is_background()).count();
-        let workloads = saved.queue.iter().filter_map(|(_, happening)| match happening {
-            ScheduledStep::WorkloadDue(running) => Some((running.id, running.ends())),
-            _ => None,
-        });
-        let workloads = workloads.collect();
         Self {
             initial: saved.config,
             config: saved.config,
@@ -252,21 +199,16 @@ impl World {
             now: saved.now,
             calendar: saved.calendar,
             lists: saved.lists,
-            tables: saved.tables,
-            machines: saved.machines,
+            tables: Catalog::new(saved.tables),
+            machines: Machines(saved.machines),
             directory: saved.directory,
             operator_requests: saved.operator_requests,
             home: saved.home,
-            clients: saved.clients,
+            clients: Clients(saved.clients),
             network: saved.network,
             faults: saved.faults,
             gateway: saved.gateway,
-            suspended_until: suspension::end_in(&saved.queue),
-            queue: saved.queue,
-            foreground,
-            workloads,
-            alarms: saved.alarms,
-            timers: saved.timers,
+            agenda: saved.agenda,
             traffic: saved.traffic,
             archive: saved.archive,
             streams: saved.streams,
@@ -279,7 +221,6 @@ impl World {
             happenings: 0,
             is_built_in: true,
             acknowledged: None,
-            backfilled: Vec::new(),
             effects: Effects::default(),
         }
     }
@@ -300,12 +241,10 @@ impl World {
     /// Returns when the next step is due, background work included; `None` if nothing will happen
     /// without a command.
     pub fn next_at(&self) -> Option<VirtualTime> {
-        earliest([self.queue.next_at(), self.alarms.next_at(), self.timers.next_at()])
+        self.agenda.next_at()
     }
 
     /// Performs the next step, and moves virtual time to it. Returns false if there is none.
-    ///
-    /// At the same time, scheduled happenings come before alarms, and these before timers.
     pub fn step(&mut self) -> bool {
         let Some(next) = self.next_at() else { return false };
         self.step_at(next);
@@ -323,35 +262,19 @@ impl World {
     fn step_at(&mut self, next: VirtualTime) {
         self.happenings += 1;
         self.move_to(next);
-        if self.queue.next_at() == Some(next) {
-            let (_, happening) = self.queue.pop().expect("the queue was looked into");
-            self.foreground -= usize::from(!happening.is_background());
-            self.happen_or_postpone(happening);
-        } else if self.alarms.next_at() == Some(next) {
-            let (_, who) = self.alarms.pop().expect("the alarms were looked into");
-            self.wake(who);
-        } else {
-            let (_, who) = self.timers.pop().expect("the timers were looked into");
-            self.tick_or_postpone(who);
+        match self.agenda.take_due(next) {
+            Some(Due::Step(step)) => self.happen(step),
+            Some(Due::Alarm(who)) => self.wake(who),
+            Some(Due::Timer(who)) => self.tick(who),
+            None => {}
         }
-    }
-
-    pub(super) fn schedule(&mut self, at: VirtualTime, happening: ScheduledStep) {
-        self.foreground += usize::from(!happening.is_background());
-        self.queue.push(at, happening);
-    }
-
-    /// Whether anything but background work is in progress, or a workload is running.
-    pub(super) fn has_motion(&self) -> bool {
-        self.foreground > 0 || self.has_workload()
     }
 
     /// Whether only background work, which never ends, and workloads without an end are left.
     pub fn is_idle(&self) -> bool {
-        match self.has_endless_workload() {
+        match self.agenda.has_endless_workload() {
             false => {
-                self.foreground == 0
-                    && self.alarms.next_at().is_none()
+                self.agenda.is_idle()
                     && (self.directory.is_settled() || self.changing_partitions().next().is_none())
             }
             true => !self.is_awaited(),
@@ -392,8 +315,15 @@ impl World {
 
     /// Whether a request still waits for its response.
     pub fn awaits(&self, request: RequestId) -> bool {
-        self.clients.iter().any(|client| client.waits_for(request))
+        self.clients.waiting_for(request).is_some()
             || self.archive.jobs().iter().any(|job| job.request == request && !job.is_answered())
+    }
+
+    /// Returns the network at work.
+    #[inline]
+    fn transport(&mut self) -> Transport<'_> {
+        let Self { now, network, traffic, next_message, faults, agenda, trace, .. } = self;
+        Transport { now: *now, network, traffic, next_message, faults, agenda, trace }
     }
 
     fn move_to(&mut self, instant: VirtualTime) {
@@ -401,7 +331,7 @@ impl World {
         self.now = instant;
     }
 
-    fn record(&mut self, kind: impl FnOnce() -> EventKind) {
+    pub(super) fn record(&mut self, kind: impl FnOnce() -> EventKind) {
         self.trace.record(self.now, kind);
     }
 
@@ -460,7 +390,7 @@ impl World {
         let tables =
             if shares_tables { 0 } else { self.tables.len() * 2 * size_of::<TableSchema>() };
         let streams = self.streams.values().map(Log::weight).sum::<usize>();
-        FIXED + machines.sum::<usize>() + tables + streams + self.queue.len() * happening
+        FIXED + machines.sum::<usize>() + tables + streams + self.agenda.queue().len() * happening
     }
 }
 

@@ -3,13 +3,14 @@
 use std::ops::Deref;
 use std::sync::Arc;
 
-use super::{ScheduledStep, World};
+use super::World;
 use crate::backup::Archive;
 use crate::base::{RequestId, VirtualTime};
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
-use crate::node::{Answer, ClientRequest};
+use crate::protocol::{Answer, ClientRequest};
 use crate::sim::EventKind;
+use crate::sim::time::ScheduledStep;
 use crate::transaction::Job;
 
 /// A service can read the whole world. But it changes only its own state, the definitions of tables,
@@ -41,14 +42,13 @@ impl<'w> Port<'w> {
 
     /// Sends a client its response, if it still waits.
     pub fn respond(&mut self, request: RequestId, answer: Answer) {
-        let client = self.clients.iter().find(|client| client.waits_for(request));
-        if let Some(client) = client.map(|client| client.id) {
+        if let Some(client) = self.clients.waiting_for(request) {
             self.0.finish(client, request, answer);
         }
     }
 
     pub fn schedule(&mut self, at: VirtualTime, step: ScheduledStep) {
-        self.0.schedule(at, step);
+        self.0.agenda.schedule(at, step);
     }
 
     pub fn record(&mut self, event: impl FnOnce() -> EventKind) {

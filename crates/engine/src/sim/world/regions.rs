@@ -5,19 +5,12 @@ use std::sync::Arc;
 
 use super::World;
 use super::checks::check_open_to_all;
-use crate::base::{
-    ClientId, Duration, Error, Mutation, NodeId, Region, RequestId, Result, mutated,
-};
+use crate::base::{ClientId, Error, Mutation, NodeId, Region, RequestId, Result, mutated};
 use crate::data::{Resolution, TableName, TableSchema};
 use crate::global::{Consistency, GlobalTable, RegionFault, Regions, Replication};
-use crate::node::{Action, Address, ClientRequest, Guard, PageRequest};
+use crate::protocol::{Action, Address, ClientRequest, Guard, PageRequest};
+use crate::sim::network::Detour;
 use crate::storage::ItemKey;
-
-/// The way of a message between two regions.
-pub(super) struct Crossing {
-    pub latency: Duration,
-    pub is_lost: bool,
-}
 
 /// Whether a request about a strongly consistent table needs a majority of its regions.
 fn needs_majority(action: &Action) -> bool {
@@ -74,7 +67,7 @@ impl World {
 
     /// Whether no node has an item of this table.
     pub fn is_empty(&self, table: &TableName) -> bool {
-        self.stores_in_use().all(|store| store.extent(table).0 == 0)
+        self.machines.stores().all(|store| store.extent(table).0 == 0)
     }
 
     pub(super) fn check_region_fault(&self, region: Region, fault: RegionFault) -> Result<()> {
@@ -98,7 +91,7 @@ impl World {
                 let name = global.name_in(&global.name, replica.region);
                 let schema = TableSchema { name: name.clone(), ..home.clone() };
                 if self.tables.get(&name) != Some(&schema) {
-                    Arc::make_mut(&mut self.tables).insert(name.clone(), schema);
+                    self.tables.set(&name, Some(schema));
                     changed.push(name);
                 }
             }
@@ -174,7 +167,7 @@ impl World {
     }
 
     /// Returns the way of a request's message, if a majority of regions decides that request.
-    pub(super) fn crossing(&self, request: RequestId, ends: [Address; 2]) -> Option<Crossing> {
+    pub(super) fn crossing(&self, request: RequestId, ends: [Address; 2]) -> Option<Detour> {
         let links = self.replication()?.links();
         let (global, request) = self.across_regions(request)?;
         let own = global.serving(request.client.region());
@@ -191,6 +184,7 @@ impl World {
             Address::Client(_) => own,
             Address::Node(node) => of_node(node).unwrap_or(own),
         });
-        Some(Crossing { latency: links.latency(from, to), is_lost: !links.connects(from, to) })
+        let (extra, is_lost) = (links.latency(from, to), !links.connects(from, to));
+        Some(Detour { extra, is_lost, ..Detour::default() })
     }
 }

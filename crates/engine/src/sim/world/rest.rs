@@ -1,13 +1,11 @@
 //! Signs that a cluster is at rest: what is due next, whether its data changes, and how long its
 //! background work needs to show that it has nothing to do.
 
-use super::{ScheduledStep, World};
-use crate::balancer::Policy;
+use super::World;
 use crate::base::{Date, Duration, VirtualTime};
 use crate::expiry::expires_at;
-use crate::global::Wake;
-use crate::node::MESSAGE_LIFETIME;
-use crate::storage::Store;
+use crate::protocol::MESSAGE_LIFETIME;
+use crate::protocol::load::Policy;
 
 const SECOND: u64 = 1_000_000;
 const SHORTEST_SETTLING: Duration = Duration(60 * SECOND);
@@ -30,7 +28,11 @@ impl World {
         let detection = DETECTION * modes.gossip.0.unwrap_or_default().0;
         let round = (self.config.timeout + MESSAGE_LIFETIME).0;
         let collection = modes.anti_entropy.0.map_or(0, |interval| 2 * interval.0 + 4 * round);
-        let sweep = if self.has_expiry() { self.largest_store() / SWEPT * SECOND } else { 0 };
+        let sweep = if self.tables.has_expiry() {
+            self.machines.largest_store() / SWEPT * SECOND
+        } else {
+            0
+        };
         let balancing = if modes.balancer == Policy::Off { 0 } else { BALANCING };
         Duration(SHORTEST_SETTLING.0.max(detection).max(collection) + sweep + balancing)
     }
@@ -41,7 +43,7 @@ impl World {
         let Some(interval) = self.config.modes.anti_entropy.0 else { return Duration(0) };
         let exchanges = if self.replicas_agree() { 0 } else { self.config.nodes.into() };
         let is_behind = self.index_statuses().iter().any(|index| index.behind > 0);
-        let comparisons = if is_behind { self.largest_store() / COMPARED + 1 } else { 0 };
+        let comparisons = if is_behind { self.machines.largest_store() / COMPARED + 1 } else { 0 };
         Duration(interval.0.saturating_mul(exchanges + comparisons))
     }
 
@@ -55,7 +57,7 @@ impl World {
         let jobs = [self.transactions.len(), self.archive.jobs().len(), self.unreplicated()];
         // A service repeats a write that has timed out, also if each attempt stores a version.
         let is_repeating = jobs != [0; 3];
-        let hints = self.kept().map(|(node, _, _, held)| (node, held));
+        let hints = self.machines.kept().map(|(node, _, _, held)| (node, held));
         for (node, held) in self.stored().map(|(node, _, held)| (node, held)).chain(hints) {
             add(node.0.into());
             for version in held.versions() {
@@ -66,24 +68,20 @@ impl World {
                 }
             }
         }
-        for machine in &self.machines {
+        for machine in self.machines.iter() {
             add(machine.log.is_whole().into());
-            add(machine.node().map_or(0, |node| u64::from(node.lists().epoch().0)));
+            add(machine.node.epoch().map_or(0, |epoch| epoch.0.into()));
         }
         jobs.into_iter().chain([self.scheduled().len()]).for_each(|count| add(count as u64));
         mark
     }
 
-    /// Returns the time of the next scheduled command, or of the next write that arrives from a
-    /// region with a long lag.
     pub(crate) fn next_due(&self) -> Option<VirtualTime> {
-        let soon = self.now + MESSAGE_LIFETIME;
-        let is_due = |(at, happening): &(VirtualTime, &ScheduledStep)| match happening {
-            ScheduledStep::Scheduled(_) | ScheduledStep::WorkloadDue(_) => true,
-            ScheduledStep::Replicate(Wake::Arrival(_)) => *at > soon,
-            _ => false,
-        };
-        self.queue.iter().filter(is_due).map(|(at, _)| at).min()
+        self.agenda.next_due(self.now)
+    }
+
+    pub(crate) fn is_suspended(&self) -> bool {
+        self.agenda.suspended_until.is_some()
     }
 
     /// Returns the time by which nodes have to sweep again: when the next item expires or, unless
@@ -91,7 +89,7 @@ impl World {
     pub(crate) fn next_sweep(&self, is_exact: bool) -> Option<VirtualTime> {
         let date = self.date();
         let stands = self.calendar.date(self.now + Duration(SECOND)).since(date).0 < SECOND;
-        if stands || !self.has_expiry() {
+        if stands || !self.tables.has_expiry() {
             return None;
         }
         if !is_exact {
@@ -100,7 +98,7 @@ impl World {
         let mut next: Option<Date> = None;
         for table in self.tables.values() {
             let Some(expiry) = &table.expiry else { continue };
-            for (_, _, held) in self.stored_in(&table.name) {
+            for (_, _, held) in self.machines.stored_in(&table.name) {
                 let at = held.newest().item.as_ref().and_then(|item| expires_at(expiry, item));
                 next = next.into_iter().chain(at.filter(|at| *at > date)).min();
             }
@@ -108,17 +106,9 @@ impl World {
         next.map(|at| self.now + at.since(date))
     }
 
-    fn has_expiry(&self) -> bool {
-        self.tables.values().any(|table| table.expiry.is_some())
-    }
-
-    fn largest_store(&self) -> u64 {
-        self.stores_in_use().map(Store::len).max().unwrap_or_default() as u64
-    }
-
     /// Returns the number of items, tombstones and index entries on all nodes, and their bytes.
     pub(crate) fn stored_size(&self) -> (u64, u64) {
-        let sizes = self.stores_in_use().map(|store| (store.len() as u64, store.bytes()));
+        let sizes = self.machines.stores().map(|store| (store.len() as u64, store.bytes()));
         sizes.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1))
     }
 

@@ -2,12 +2,10 @@
 
 use std::sync::Arc;
 
-use super::super::{Alteration, Command, EventKind, Flight, Loss};
-use super::{ScheduledStep, World};
+use super::World;
 use crate::base::{ClientId, NodeId, RequestId};
 use crate::data::{IndexName, TableName, TableSchema};
-use crate::node::{Answer, Failure, Input};
-use crate::sim::LeaderCode;
+use crate::protocol::{Answer, Failure, NodeInput};
 
 impl World {
     /// Adds or replaces a table, on all nodes.
@@ -23,37 +21,30 @@ impl World {
     }
 
     fn change_table(&mut self, name: &TableName, schema: Option<TableSchema>) {
-        self.machines.iter_mut().for_each(|machine| machine.process.release_tables());
-        let tables = Arc::make_mut(&mut self.tables);
-        match schema {
-            Some(schema) => tables.insert(name.clone(), schema),
-            None => tables.remove(name),
-        };
+        self.machines.iter_mut().for_each(|machine| machine.node.release_tables());
+        self.tables.set(name, schema);
         self.follow_schema(name);
         for number in 0..self.config.nodes {
-            let changed = Input::TableChanged(name.clone(), Arc::clone(&self.tables));
+            let changed = NodeInput::TableChanged(name.clone(), Arc::clone(&self.tables));
             self.step_node(NodeId(number), changed);
         }
-        if let Some(code) = LeaderCode::of(&self.config.modes) {
-            (code.table_changed)(self, name);
-        }
+        self.place_table(name);
     }
 
     /// Drops a table: everything that is stored of it, even by nodes that are down, and everything
     /// in progress about it. Requests about it fail at once.
     pub(super) fn drop_table(&mut self, table: &TableName) {
-        self.backfilled.retain(|index| !index.belongs_to(table));
         self.gateway.forget(table);
         let workloads = self.workloads().into_iter().filter(|it| it.workload.table == *table);
         for id in workloads.map(|running| running.id).collect::<Vec<_>>() {
             self.stop_workload(id);
         }
-        self.lose_messages_about(table);
-        for machine in &mut self.machines {
-            machine.process.forget(table);
+        self.transport().lose_messages_about(table);
+        for machine in self.machines.iter_mut() {
+            machine.node.forget(table);
         }
         for number in 0..self.config.nodes {
-            self.step_node(NodeId(number), Input::Forget(table.clone()));
+            self.step_node(NodeId(number), NodeInput::Forget(table.clone()));
         }
         self.change_table(table, None);
         let waiting = self.clients.iter().flat_map(|client| {
@@ -65,57 +56,12 @@ impl World {
         }
     }
 
-    /// Remembers an index that is added to a table with items.
-    pub(super) fn note_backfill(&mut self, table: &TableName, change: &Alteration) {
-        match change {
-            Alteration::AddIndex(index) if index.is_global() && self.extent(table).items > 0 => {
-                self.backfilled.push(TableName::of_index(table, &index.name));
-            }
-            Alteration::DropIndex(name) => {
-                let gone = TableName::of_index(table, name);
-                self.backfilled.retain(|index| *index != gone);
-            }
-            _ => {}
-        }
-    }
-
     /// Whether an index was added to a table with items, and lacks some of them.
     ///
     /// [`World::is_building`] also counts an index that came with its table, whose nodes take some
     /// milliseconds to note that there is nothing to fill it with.
     pub fn is_backfilling(&self, table: &TableName, index: &IndexName) -> bool {
-        let mut added = self.backfilled.iter().filter_map(|entries| entries.parts());
-        added.any(|of| of == (table.as_str(), index.as_str())) && self.is_building(table, index)
-    }
-
-    fn lose_messages_about(&mut self, table: &TableName) {
-        let is_about = |happening: &ScheduledStep| match happening {
-            ScheduledStep::Arrival { message, .. } => message.is_about(table),
-            ScheduledStep::Scheduled(command) => match &**command {
-                Command::Request(request) | Command::RequestVia(_, request) => {
-                    request.key.table().belongs_to(table)
-                }
-                _ => false,
-            },
-            _ => false,
-        };
-        while let Some((at, happening)) = self.queue.take_out(is_about) {
-            self.foreground -= usize::from(!happening.is_background());
-            if let Some(flight) = happening.flight(at) {
-                self.lose_with_table(flight);
-            }
-        }
-        while let Some(happening) = self.faults.take_waiting(is_about) {
-            if let Some(flight) = happening.flight(self.now) {
-                self.lose_with_table(flight);
-            }
-        }
-    }
-
-    fn lose_with_table(&mut self, flight: Flight) {
-        let Flight { message, request, kind, from, to, arrives_at: until, .. } = flight;
-        let why = Loss::TableDropped;
-        self.record(|| EventKind::Lost { message, request, kind, from, to, until, why });
+        self.tables.needed_backfill(table, index) && self.is_building(table, index)
     }
 }
 
@@ -125,7 +71,7 @@ mod tests {
 
     use super::*;
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableSchema};
-    use crate::node::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, ClientRequest, Overrides, Write};
     use crate::sim::ClusterConfig;
     use crate::storage::ItemKey;
 

@@ -4,12 +4,12 @@
 //! node that is up, and again to each node that restarts or resumes. So no request is lost with the
 //! node that received it.
 
-use super::super::machine::{Machine, Retired};
 use super::super::{Command, Limits};
 use super::World;
 use crate::base::{Error, NodeId, Result};
-use crate::node::{Address, Input};
+use crate::protocol::NodeInput;
 use crate::ring::{Change, ChangeId, Forecast, OperatorRequest, Topology, TopologyChange};
+use crate::sim::machines::{Machine, Retired};
 
 impl World {
     /// Refuses a change that is not valid after all earlier requests.
@@ -143,7 +143,7 @@ impl World {
         ) = request
         {
             let settings = self.node_settings();
-            self.machines.push(Machine::new(node, &self.lists, settings));
+            self.machines.0.push(Machine::new(node, &self.lists, settings));
             self.config.nodes += 1;
             self.begin_node(node);
         }
@@ -158,7 +158,7 @@ impl World {
         let operator_requests: Vec<(ChangeId, OperatorRequest)> =
             self.operator_requests.iter().filter(|(id, _)| *id > last_request).cloned().collect();
         if !operator_requests.is_empty() && self.is_up(node) && !self.faults.is_paused(node) {
-            self.step_node(node, Input::TopologyChanges(operator_requests));
+            self.step_node(node, NodeInput::TopologyChanges(operator_requests));
         }
     }
 
@@ -176,7 +176,6 @@ impl World {
     /// Retires the machine of a node that has left.
     pub(super) fn retire(&mut self, node: NodeId) {
         self.machines[node.index()].retire();
-        self.set_alarm(Address::Node(node), None);
-        self.timers.set(Address::Node(node), None);
+        self.agenda.forget(node);
     }
 }

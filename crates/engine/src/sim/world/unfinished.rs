@@ -20,15 +20,14 @@ impl World {
     }
 
     fn unfinished_work(&self) -> Vec<String> {
-        let clients = self.clients.iter().filter(|client| !client.id.is_service());
-        let requests = clients.map(|client| client.outstanding_count()).sum();
+        let requests = self.clients.outstanding(|client| !client.is_service());
         let mut scheduled = self.scheduled();
         scheduled.retain(|(_, command)| !matches!(command, Command::Suspend(_)));
         let counts = [
             (requests, "request", "requests"),
             (self.transactions.len(), "transaction", "transactions"),
             (self.archive.jobs().len(), "backup or restore", "backups or restores"),
-            (self.workloads.len(), "workload", "workloads"),
+            (self.agenda.workloads.len(), "workload", "workloads"),
             (self.directory.unsettled().count(), "change of a partition", "changes of partitions"),
             (self.unreplicated(), "item for other regions", "items for other regions"),
             (scheduled.len(), "scheduled command", "scheduled commands"),
@@ -42,7 +41,7 @@ impl World {
         }
         if self.is_changing() {
             work.push("a change of the topology".to_owned());
-        } else if let Some(names) = self.names_of(&|node| self.has_old_topology(node)) {
+        } else if let Some(names) = self.machines.names_of(&|node| self.has_old_topology(node)) {
             work.push(format!("the new topology for {}", names.join(", ")));
         }
         if work.is_empty() && !self.is_idle() {
@@ -56,17 +55,13 @@ impl World {
         known.is_none_or(|lists| lists.epoch() < self.lists.epoch())
     }
 
-    /// Returns the names of the matching nodes that have not left; `None` if there is none.
-    fn names_of(&self, matches: &dyn Fn(NodeId) -> bool) -> Option<Vec<String>> {
-        let nodes = self.machines.iter().filter(|it| it.retired.is_none() && matches(it.id));
-        let names: Vec<String> = nodes.map(|machine| machine.id.to_string()).collect();
-        (!names.is_empty()).then_some(names)
-    }
-
     /// Names the work of a cluster that is not idle, although no client waits.
     fn internal_work(&self) -> &'static str {
-        let mut steps = self.queue.iter().map(|(_, happening)| happening);
-        match steps.any(|step| matches!(step, super::ScheduledStep::ScanLedger { .. })) {
+        match self
+            .agenda
+            .steps()
+            .any(|step| matches!(step, super::ScheduledStep::ScanLedger { .. }))
+        {
             true => "the recovery of transactions",
             false => "messages between nodes, or their timeouts",
         }
@@ -80,7 +75,7 @@ impl World {
         ];
         let mut faults = Vec::new();
         for (state, has) in states {
-            if let Some(names) = self.names_of(has) {
+            if let Some(names) = self.machines.names_of(has) {
                 let verb = if names.len() == 1 { "is" } else { "are" };
                 faults.push(format!("{} {verb} {state}", names.join(", ")));
             }

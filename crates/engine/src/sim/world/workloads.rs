@@ -4,22 +4,13 @@ use std::sync::Arc;
 
 use super::super::workload::{Running, Workload, check_memory};
 use super::super::{Command, EventKind};
-use super::{ScheduledStep, World};
-use crate::base::{ClientId, Duration, Error, Result, VirtualTime, WorkloadId, heap_sort};
+use super::World;
+use crate::base::{Duration, Error, Result, VirtualTime, WorkloadId};
 use crate::data::{KeyKind, Resolution};
+use crate::sim::time::ScheduledStep;
 
 /// Requests of a workload without an end between two checks of its memory.
 const CHECK_EVERY: u64 = 256;
-
-impl ScheduledStep {
-    /// Returns the workload whose next action this is.
-    pub fn workload(&self) -> Option<WorkloadId> {
-        match self {
-            ScheduledStep::WorkloadDue(running) => Some(running.id),
-            _ => None,
-        }
-    }
-}
 
 impl World {
     /// Refuses a workload that cannot run on its table, does not fit into memory or is one too
@@ -29,18 +20,20 @@ impl World {
             Command::StartWorkload(workload) => {
                 self.check_table(workload)?;
                 self.check_room(workload, workload.planned_requests())?;
-                match self.free_workload() {
+                match self.agenda.free_workload() {
                     Some(_) => Ok(()),
                     None => Err(Error::refused(format!(
                         "{} workloads are already running: stop one first",
-                        self.workloads.len()
+                        self.agenda.workloads.len()
                     ))),
                 }
             }
-            Command::StopWorkload(None) if self.workloads.is_empty() => {
+            Command::StopWorkload(None) if self.agenda.workloads.is_empty() => {
                 Err(Error::refused("no workload is running"))
             }
-            Command::StopWorkload(Some(id)) if self.workloads.iter().all(|(one, _)| one != id) => {
+            Command::StopWorkload(Some(id))
+                if self.agenda.workloads.iter().all(|(one, _)| one != id) =>
+            {
                 Err(Error::refused(format!(
                     "{id} is not running: the command workloads lists those that are"
                 )))
@@ -88,16 +81,12 @@ impl World {
         check_memory(others.fold(own, u64::saturating_add))
     }
 
-    fn free_workload(&self) -> Option<WorkloadId> {
-        WorkloadId::all().find(|id| self.workloads.iter().all(|(taken, _)| taken != id))
-    }
-
     pub(super) fn carry_out_on_workload(&mut self, command: Command) {
         match command {
             Command::StartWorkload(workload) => {
-                let id = self.free_workload().expect("one too many is refused");
+                let id = self.agenda.free_workload().expect("one too many is refused");
                 let running = Running::begin(id, workload, self.config.seed, self.now);
-                self.workloads.push((id, running.ends()));
+                self.agenda.workloads.push((id, running.ends()));
                 self.wait_for_next(Box::new(running));
             }
             Command::StopWorkload(which) => {
@@ -110,18 +99,15 @@ impl World {
     }
 
     pub(super) fn stop_workload(&mut self, id: WorkloadId) {
-        let taken = self.queue.take_out(|happening| happening.workload() == Some(id));
-        if let Some((_, happening)) = taken {
-            self.foreground -= usize::from(!happening.is_background());
-            if let ScheduledStep::WorkloadDue(running) = happening {
-                self.end_workload(&running);
-            }
+        let taken = self.agenda.take_out(|step| step.workload() == Some(id));
+        if let Some((_, ScheduledStep::WorkloadDue(running))) = taken {
+            self.end_workload(&running);
         }
     }
 
     fn wait_for_next(&mut self, mut running: Box<Running>) {
         let at = running.draw_next(self.now);
-        self.schedule(at, ScheduledStep::WorkloadDue(running));
+        self.agenda.schedule(at, ScheduledStep::WorkloadDue(running));
     }
 
     /// Sends the next request of a workload, or ends it if its span is over or its memory is full.
@@ -146,50 +132,32 @@ impl World {
 
     fn end_workload(&mut self, running: &Running) {
         let Running { id, asked, .. } = *running;
-        self.workloads.retain(|(other, _)| *other != id);
+        self.agenda.workloads.retain(|(other, _)| *other != id);
         self.record(|| EventKind::WorkloadEnded { workload: id, asked });
     }
 
     /// Returns the workloads in progress, by number.
     pub fn workloads(&self) -> Vec<&Running> {
-        if self.workloads.is_empty() {
-            return Vec::new();
-        }
-        let all = self.queue.iter().filter_map(|(_, happening)| match happening {
-            ScheduledStep::WorkloadDue(running) => Some(&**running),
-            _ => None,
-        });
-        let mut all: Vec<&Running> = all.collect();
-        heap_sort(&mut all, |a, b| a.id.cmp(&b.id));
-        all
+        self.agenda.workloads()
     }
 
     /// Whether any workload is in progress.
     pub fn has_workload(&self) -> bool {
-        !self.workloads.is_empty()
+        !self.agenda.workloads.is_empty()
     }
 
     /// Whether anything is in progress besides workloads without an end: another client's request,
     /// a workload with an end, a backup or restore, or a scheduled command.
     pub(super) fn is_awaited(&self) -> bool {
-        let asks = |client: ClientId| client.workload().is_none();
-        self.clients.iter().any(|client| asks(client.id) && client.outstanding_count() > 0)
-            || self.workloads.iter().any(|(_, ends)| ends.is_some())
+        self.clients.outstanding(|client| client.workload().is_none()) > 0
+            || self.workloads_end().is_some()
             || self.is_archiving()
-            || self
-                .queue
-                .iter()
-                .any(|(_, happening)| matches!(happening, ScheduledStep::Scheduled(_)))
-    }
-
-    /// Whether a workload without an end is in progress.
-    pub(super) fn has_endless_workload(&self) -> bool {
-        self.workloads.iter().any(|(_, ends)| ends.is_none())
+            || self.agenda.steps().any(|step| matches!(step, ScheduledStep::Scheduled(_)))
     }
 
     /// Returns when the last workload with an end ends.
     pub fn workloads_end(&self) -> Option<VirtualTime> {
-        self.workloads.iter().filter_map(|(_, ends)| *ends).max()
+        self.agenda.workloads.iter().filter_map(|(_, ends)| *ends).max()
     }
 
     /// Returns about how many steps the workloads take in a span of time.

@@ -2,7 +2,7 @@
 
 use super::{CommitPhase, Job, Next};
 use crate::base::{Mutation, mutated};
-use crate::node::{Answer, Failure, Transacted, Verdict};
+use crate::protocol::{Answer, Failure, Transacted, Verdict};
 
 /// Number of passes after which a locked item makes the read fail. Twice as many passes end it in
 /// any case.

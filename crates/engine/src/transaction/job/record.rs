@@ -3,7 +3,7 @@
 
 use super::{CommitPhase, Job, Next};
 use crate::base::Date;
-use crate::node::{Answer, ClientRequest, Failure, Transacted, Verdict};
+use crate::protocol::{Answer, ClientRequest, Failure, Transacted, Verdict};
 use crate::transaction::ledger::{self, State};
 
 impl Job {

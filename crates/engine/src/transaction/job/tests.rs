@@ -4,7 +4,7 @@ use super::*;
 use crate::base::{Incarnation, NodeId};
 use crate::causality::{Dot, HybridTime};
 use crate::data::{Key, TableName};
-use crate::node::{Condition, Token};
+use crate::protocol::{Condition, Token};
 use crate::storage::ItemKey;
 
 fn deletion() -> Arc<Transaction> {

@@ -2,8 +2,8 @@
 
 use crate::challenge::condition::{parts, stored_value};
 use ringscope_engine::base::NodeId;
-use ringscope_engine::node::{Answer, Note};
 use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Answer, Note};
 use ringscope_engine::sim::{EventKind, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;

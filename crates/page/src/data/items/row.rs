@@ -5,7 +5,7 @@ use crate::text;
 use ringscope_engine::base::{Date, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, TableSchema};
 use ringscope_engine::expiry::{expires_at, is_expired};
-use ringscope_engine::node::{Action, Write};
+use ringscope_engine::protocol::{Action, Write};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{Held, ItemKey};
 

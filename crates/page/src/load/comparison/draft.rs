@@ -2,8 +2,7 @@
 
 use crate::later;
 use ringscope_engine::base::Result;
-use ringscope_engine::node::Coordinators;
-use ringscope_engine::node::ReplicationMode;
+use ringscope_engine::protocol::{Capability, Coordinators, ReplicationMode};
 use ringscope_engine::sim::{ClusterConfig, SampleData};
 use ringscope_lab::compare::{Configuration, configurations, usual_workload};
 use ringscope_scenario::{cluster_config, parse, quoted};
@@ -51,9 +50,9 @@ impl Draft {
     pub fn beside(cluster: ClusterConfig) -> Self {
         let mine = ClusterConfig { data: SampleData::None, ..cluster };
         let mine = ClusterConfig { coordinator: usual_coordinator(&mine), ..mine };
-        if mine.modes.has_leaders() {
-            let columns =
-                [mine.with_replication(ReplicationMode::Quorum), mine].map(|it| (it, Vec::new()));
+        if !mine.modes.has(Capability::Quorums) {
+            let columns = [mine.with_replication(ReplicationMode::default()), mine]
+                .map(|it| (it, Vec::new()));
             return Self { lines: usual_workload().to_owned(), columns: columns.into() };
         }
         let majority = mine.n / 2 + 1;
@@ -122,7 +121,7 @@ impl Draft {
         let (line, _) = parse(&line)?;
         let mut changed = cluster_config(&line).expect("it begins with cluster");
         // A smaller N needs fewer votes.
-        if !changed.modes.has_leaders() {
+        if changed.modes.has(Capability::Quorums) {
             (changed.r, changed.w) = (changed.r.min(changed.n), changed.w.min(changed.n));
         }
         if name == "network" {
@@ -162,7 +161,7 @@ impl Draft {
 
 /// The nodes that coordinate if the text of a comparison does not name them.
 fn usual_coordinator(cluster: &ClusterConfig) -> Coordinators {
-    match cluster.network.is_measured() && !cluster.modes.has_leaders() {
+    match cluster.network.is_measured() && cluster.modes.has(Capability::Quorums) {
         true => Coordinators::Any,
         false => Coordinators::Replica,
     }

@@ -12,7 +12,7 @@ use crate::session::Stage;
 use crate::text;
 use phases::{Outcome, Phase, Phases, Reply};
 use ringscope_engine::data::{Item, TableName};
-use ringscope_engine::node::{Action, Write};
+use ringscope_engine::protocol::{Action, Write};
 use ringscope_engine::sim::World;
 
 const ROW: f64 = 44.0;

@@ -7,9 +7,8 @@ use crate::item::keep_last;
 use crate::session::Journal;
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::coordinator::Vote;
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, Answer, Cause, ClientRequest, Note, Write};
+use ringscope_engine::protocol::{Action, Answer, Cause, ClientRequest, Note, Vote, Write};
 use ringscope_engine::sim::{Event, EventKind};
 
 /// Number of phases that are kept, and of requests that may yet begin one.

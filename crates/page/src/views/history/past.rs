@@ -11,7 +11,7 @@ use crate::session::Journal;
 use ringscope_engine::base::{ClientId, Date, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, TableName, TableSchema};
-use ringscope_engine::node::{Action, Answer, ClientRequest, Note, Transacted};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Note, Transacted};
 use ringscope_engine::sim::{
     Archiving, Command, Event, EventKind, ItemHistory, Source, TableHistory, World,
 };

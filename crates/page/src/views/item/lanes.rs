@@ -5,7 +5,7 @@ use crate::item::{Change, ChangeKind, ItemState};
 use crate::story::Tone;
 use ringscope_engine::base::heap_sort;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::node::{Answer, Cause};
+use ringscope_engine::protocol::{Answer, Cause};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{Held, Version};
 

@@ -20,7 +20,7 @@ use crate::text::counts;
 use axis::{Axis, Instant, Ticks};
 use lanes::Segment;
 use ringscope_engine::base::{NodeId, VirtualTime};
-use ringscope_engine::node::{Address, Answer, Cause, MessageKind};
+use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
 
@@ -213,7 +213,7 @@ impl Sheet<'_> {
                 is_up: lane.up,
             });
             let Some(place) = lane.place.map(|place| place + 1) else { continue };
-            let role = match (self.scene.has_leaders, place) {
+            let role = match (self.scene.has(Capability::Log), place) {
                 (true, 1) => text!("leader").into(),
                 (true, _) => text!("follower").into(),
                 (false, _) => text!("replica {place}", place),
@@ -232,7 +232,7 @@ impl Sheet<'_> {
         let mut title = words.join(" ");
         if request.client.0 != 0 {
             title = format!("{}: {title}", self.scene.client_name(request.client));
-        } else if let Some(quorum) = story.quorum().filter(|_| !self.scene.has_leaders) {
+        } else if let Some(quorum) = story.quorum() {
             title += &format!(", {}", quorum.replace('\u{a0}', ""));
         }
         self.pill(Point::new(CLIENT_X, y), title, Tone::Plain);

@@ -2,7 +2,7 @@
 
 use super::*;
 use crate::item::newest;
-use ringscope_engine::node::{Body, Sync};
+use ringscope_engine::protocol::{Body, Sync};
 use ringscope_scenario::item_key;
 
 #[test]

@@ -3,8 +3,8 @@
 use crate::later;
 use crate::session::selection::node_of;
 use ringscope_engine::base::{NodeId, RequestId};
-use ringscope_engine::node::{Address, Cause, MessageKind, Note};
 use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Address, Cause, MessageKind, Note};
 use ringscope_engine::sim::{Command, EventKind};
 
 /// A category of events that the user can show or hide.

@@ -2,8 +2,7 @@
 //! arrow, and a description when the pointer is over them.
 
 use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::coordinator::Vote;
-use ringscope_engine::node::{Answer, Note};
+use ringscope_engine::protocol::{Answer, Note, Vote};
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::storage::Applied;
 

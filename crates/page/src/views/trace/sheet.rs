@@ -4,7 +4,7 @@
 use crate::drawing::geometry::Point;
 use crate::drawing::palette;
 use ringscope_engine::base::{ClientId, EventSeq, NodeId};
-use ringscope_engine::node::Address;
+use ringscope_engine::protocol::Address;
 
 /// Height of the lanes' heads.
 pub const HEAD: f64 = 40.0;

@@ -8,7 +8,7 @@ use super::sheet::{Anchor, Dash, Ink, Look, Shape, Sheet, width_of};
 use crate::drawing::geometry::Point;
 use crate::text::protocol::message_name;
 use ringscope_engine::base::{EventSeq, MessageId, RequestId, VirtualTime, heap_sort};
-use ringscope_engine::node::{Address, MessageKind};
+use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind, Loss};
 
 /// The share of its path at which a lost message ends.

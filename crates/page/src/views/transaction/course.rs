@@ -7,7 +7,7 @@ use crate::session::Journal;
 use crate::story::transactions::Step;
 use ringscope_engine::base::{ClientId, RequestId};
 use ringscope_engine::data::Item;
-use ringscope_engine::node::{Action, Answer, ClientRequest, Failure, Transacted};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure, Transacted};
 use ringscope_engine::sim::{Command, Event, EventKind};
 use ringscope_engine::storage::ItemKey;
 

@@ -3,13 +3,13 @@
 use serde::Deserialize;
 
 use crate::backup::BackupId;
-use crate::balancer::Policy;
 use crate::base::{ClientId, Date};
 use crate::data::{
     Expiry, IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected, Resolution,
     Stream, StreamView, TableName, TableSchema, TableSettings, VersionRetention,
 };
-use crate::node::{Interval, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use crate::protocol::load::Policy;
+use crate::protocol::{Interval, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
 use crate::sim::{Alteration, Archiving, Command, Source};
 
 type Throughput = Option<(u64, u64)>;

@@ -8,7 +8,7 @@ use crate::drawing::geometry::Point;
 use crate::session::selection::node_of;
 use crate::text;
 use ringscope_engine::base::{EventSeq, MessageId, NodeId, RequestId, VirtualTime};
-use ringscope_engine::node::Address;
+use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Command, Event, EventKind};
 use ringscope_engine::travel::Events;
 

@@ -22,7 +22,7 @@ use super::filter::Filter;
 use super::labels::{self, Column};
 use super::sheet::lane_of;
 use ringscope_engine::base::{EventSeq, RequestId, VirtualTime};
-use ringscope_engine::node::Address;
+use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Event, EventKind};
 use ringscope_engine::travel::Events;
 

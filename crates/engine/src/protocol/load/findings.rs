@@ -1,0 +1,143 @@
+//! The balancer's decisions, as the trace shows them.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::OfMean;
+use crate::base::NodeId;
+use crate::ring::{self, Token};
+use crate::storage::ItemKey;
+
+/// The subset of [`ring::Change`] that the balancer uses.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Change {
+    /// Moves the token range that ends at `token` to another node.
+    Move { token: Token, to: NodeId },
+    /// Splits the token range that ends at `token`. The part up to `at` goes to another node.
+    Split { token: Token, at: Token, to: NodeId },
+}
+
+impl From<Change> for ring::Change {
+    fn from(change: Change) -> Self {
+        match change {
+            Change::Move { token, to } => Self::Move { token, to },
+            Change::Split { token, at, to } => Self::Split { token, at, to },
+        }
+    }
+}
+
+/// A change, and the reason for it.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Step {
+    pub change: Change,
+    /// The node that is relieved, and its load before the change.
+    pub from: NodeId,
+    pub load_before: OfMean,
+    /// Bytes that are moved.
+    pub bytes: u64,
+}
+
+/// The outcome of a decision in short.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Finding {
+    pub hottest: Option<(NodeId, OfMean)>,
+    pub reason: Reason,
+}
+
+/// The reason for acting or not acting.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Reason {
+    Off,
+    /// The load is too low to matter.
+    Quiet,
+    /// No node is overloaded.
+    Even,
+    /// A node is overloaded, but not for long enough yet.
+    Waits,
+    /// A node is overloaded, and there are changes that help.
+    Acts,
+    /// A single key causes the overload.
+    HotKey,
+    /// A node is overloaded, but no change that is possible now would help.
+    Stuck,
+    /// A member seems to be down, and nothing is moved until it is back.
+    Away,
+}
+
+/// A position with so many requests that it alone determines the load of its owners.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct HotKey {
+    /// An item at this position.
+    pub key: ItemKey,
+    pub owners: Vec<NodeId>,
+    /// The load from this key alone, relative to an owner's fair share.
+    pub load: OfMean,
+    /// Whether this key alone would overload any owner.
+    pub overloads_any_owner: bool,
+}
+
+/// The first digits of a token.
+struct Short(Token);
+
+impl fmt::Display for Short {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:08x}…", (self.0.0 >> 96) as u32)
+    }
+}
+
+impl fmt::Display for Step {
+    /// Written as an action: `moves token range 3f0a12bc… from C to F: C at 1.9 × mean`.
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        let Self { change, from, load_before: bore, .. } = self;
+        match change {
+            Change::Move { token, to } => {
+                write!(f, "moves token range {} from {from} to {to}", Short(*token))?;
+            }
+            Change::Split { token, at, to } => {
+                let (token, at) = (Short(*token), Short(*at));
+                write!(f, "splits token range {token} at {at} and moves the first part to {to}")?;
+            }
+        }
+        write!(f, ": {from} at {bore}")
+    }
+}
+
+impl fmt::Display for HotKey {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{} is a hot key: its requests alone put ", self.key)?;
+        for (place, owner) in self.owners.iter().enumerate() {
+            let between = match self.owners.len() - place {
+                1 => "",
+                2 => " and ",
+                _ => ", ",
+            };
+            write!(f, "{owner}{between}")?;
+        }
+        write!(f, " at {} load", self.load)?;
+        match self.overloads_any_owner {
+            true => f.write_str("; moving it would not help"),
+            false => Ok(()),
+        }
+    }
+}
+
+impl fmt::Display for Finding {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        if let Some((node, bears)) = self.hottest
+            && !matches!(self.reason, Reason::Off | Reason::Quiet)
+        {
+            write!(f, "{node} has the highest load, {bears}: ")?;
+        }
+        f.write_str(match self.reason {
+            Reason::Off => "the balancer is off",
+            Reason::Quiet => "too little load to balance",
+            Reason::Even => "balanced",
+            Reason::Waits => "overloaded, waiting to see if it lasts",
+            Reason::Acts => "overloaded, moving token ranges",
+            Reason::HotKey => "overloaded by a hot key, and moving it would not help",
+            Reason::Stuck => "overloaded, but no possible move would help",
+            Reason::Away => "paused while a node is down",
+        })
+    }
+}

@@ -1,0 +1,131 @@
+//! The sweeper: expired items are deleted in the background.
+//!
+//! ```text
+//!   B, first trusted owner of SEA                 C, D, the others
+//!     every second, some items: SEA has expired
+//!     its tombstone, just above that version,
+//!     goes to the log, and is kept for C and D
+//!     durable: handed over                 ─────▶   durable
+//!                                          ◀─────   handoff ack
+//! ```
+//!
+//! From then on this is a tombstone like any other. Read repair and anti-entropy spread it, indexes
+//! follow it, and in the end it is collected. [`crate::expiry`] explains its stamp.
+//!
+//! Caveats: until an item is swept, conditions and updates still see it, as in DynamoDB, even if
+//! reads hide it. An index without the TTL attribute cannot hide it, either.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
+use crate::data::{Expiry, TableName};
+use crate::expiry::{is_expired, just_above};
+use crate::protocol::{Answer, Cause, Effects, Note, Tables};
+use crate::quorum::Node;
+use crate::quorum::replica::OnceDurable;
+use crate::storage::{ItemKey, Record, RoundMark, Version};
+
+/// How often a batch of items is checked.
+pub(super) const INTERVAL: Duration = Duration::from_ms(1_000);
+/// How many items a batch has.
+const BATCH: usize = 8_192;
+/// How many tombstones count as one item. They are passed over quickly, and a table whose items expire
+/// soon has many more of them.
+const TOMBSTONES_PER_ITEM: usize = 16;
+
+/// The progress of the sweeper, which a crash loses.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::quorum) struct Sweeps {
+    /// When the next items are checked.
+    pub next: Option<VirtualTime>,
+    /// The last item that was checked.
+    after: Option<ItemKey>,
+}
+
+/// Whether any table has a TTL attribute.
+pub(in crate::quorum) fn expires(tables: &Tables) -> bool {
+    tables.values().any(|table| table.expiry.is_some())
+}
+
+impl Node {
+    /// Returns how the items of this item's table expire; `None` if they do not.
+    pub(in crate::quorum) fn expiry_of(&self, key: &ItemKey) -> Option<&Expiry> {
+        self.expires.then(|| self.settings.tables.get(key.table())?.expiry.as_ref()).flatten()
+    }
+
+    /// Removes expired items from an answer, if their table hides them.
+    pub(in crate::quorum) fn without_expired(&self, request: RequestId, answer: Answer) -> Answer {
+        match answer {
+            _ if !self.expires => answer,
+            Answer::Read { item: Some(item), stamp } => {
+                let key = &self.operation(request).client_request.key;
+                Answer::Read {
+                    item: Some(item).filter(|item| !self.reader().hides(key, item)),
+                    stamp,
+                }
+            }
+            Answer::Page(page) => Answer::Page(self.reader().without_expired(page)),
+            answer => answer,
+        }
+    }
+
+    /// Checks the next batch of items, and deletes the expired ones.
+    pub(super) fn sweep(&mut self, effects: &mut Effects) {
+        let after = self.state.optional_work.upkeep.as_ref().and_then(|it| it.sweeps.after.clone());
+        let (mut last, mut room, mut expired) = (None, BATCH * TOMBSTONES_PER_ITEM, Vec::new());
+        let expires = |table: &TableName| {
+            self.settings.tables.get(table).is_some_and(|table| table.expiry.is_some())
+        };
+        for (key, held) in self.store.after_in(expires, after.as_ref()) {
+            let is_tombstone = held.newest().is_tombstone();
+            room = room.saturating_sub(if is_tombstone { 1 } else { TOMBSTONES_PER_ITEM });
+            let is_due = |expiry: &Expiry| {
+                let item = held.newest().item.as_ref();
+                item.is_some_and(|item| is_expired(expiry, item, self.time.date))
+            };
+            // One owner sweeps each item. Two that suspect each other do no harm, as both make the
+            // same tombstone.
+            let is_ours = || self.is_disk_intact() && self.is_first_trusted_owner(key);
+            // A transaction relies on the items that it has locked not to change.
+            let is_free = held.newest().lock().is_none();
+            if is_free && self.expiry_of(key).is_some_and(is_due) && is_ours() {
+                expired.push((key.clone(), held.newest().clone()));
+            }
+            if room == 0 {
+                last = Some(key.clone());
+                break;
+            }
+        }
+        effects.examined += (BATCH - room / TOMBSTONES_PER_ITEM) as u64;
+        expired.into_iter().for_each(|(key, version)| self.sweep_away(key, &version, effects));
+        if let Some(upkeep) = &mut self.state.optional_work.upkeep {
+            // After the last item, the sweep begins with the first one again.
+            upkeep.sweeps.after = last;
+        }
+    }
+
+    /// Deletes an expired version: a tombstone just above its stamp is stored here, and goes to the
+    /// other owners.
+    fn sweep_away(&mut self, key: ItemKey, version: &Version, effects: &mut Effects) {
+        // The version may not be chosen yet. Its proposer then looks for it in the tombstone.
+        let mark = RoundMark { lineage: version.lineage().cloned(), ..RoundMark::default() };
+        let expired = version.stamp;
+        let owners: Vec<NodeId> = self.lists.write_owners(key.position).collect();
+        let mut stamp = just_above(expired);
+        if mutated(Mutation::SweptWithNewStamp) {
+            stamp.time = stamp.time.max(self.time.clock);
+        }
+        effects.note(|| Note::Sweeps { key: key.clone(), expired, stamp });
+        let version = Version { stamp, item: None, context: None, mark: mark.stored() };
+        for owner in owners {
+            if owner != self.id {
+                let (key, version) = (key.clone(), version.clone());
+                let record = Record::Hint { owner, key, version };
+                self.append(record, None, Cause::Expiry, OnceDurable::Nothing, effects);
+            }
+        }
+        // The node's own tombstone comes last in the log. If it survives a crash, so do the hints
+        // for the other owners.
+        self.take_all(None, &key, &version.into(), Cause::Expiry, OnceDurable::Nothing, effects);
+    }
+}

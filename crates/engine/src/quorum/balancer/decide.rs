@@ -1,0 +1,194 @@
+//! Decides whether to move load, and says why or why not.
+//!
+//! ```text
+//!   load of the hottest node, relative to its fair share
+//!   1.15 ┄┄┄┄┄┄┄╱▔▔▔╲┄┄┄┄┄┄┄┄┄┄┄┄┄┄   starts after three looks in a row above this line
+//!   1.08 ┄┄┄┄┄╱┄┄┄┄┄┄╲┄┄┄┄┄┄╱▔╲┄┄┄┄   stops below this line
+//!            ╱        ╲____╱   ╲___
+//!               acts    rests
+//! ```
+//!
+//! Rates are counts of requests, which vary by chance: their standard deviation is about the square
+//! root of the count. Both lines are raised by two standard deviations. A token that was moved
+//! is not moved again for a minute.
+
+use std::fmt;
+
+use serde::{Deserialize, Serialize};
+
+use super::plan::{Aim, hottest, plan};
+use super::trial::Trial;
+use crate::base::{Duration, NodeId, VirtualTime};
+use crate::protocol::load::{Change, Finding, HotKey, OfMean, Policy, RangeLoad, Reason, Step};
+use crate::ring::{PreferenceLists, Token, Weight};
+
+/// The balancer starts when a node's load is above this.
+pub const BEGIN: OfMean = OfMean(1_150);
+/// It stops when no node's load is above this.
+pub const REST: OfMean = OfMean(1_080);
+/// Looks in a row that must find a node above [`BEGIN`].
+const LOOKS: u8 = 3;
+/// A moved token is not moved again for this long.
+const COOL_DOWN: Duration = Duration::from_ms(60_000);
+/// The least mean load worth balancing: in bytes, and in thousandths of units per second.
+const LEAST_BYTES: u64 = 4_096;
+const LEAST_UNITS: u64 = 1_000;
+/// Number of seconds that rates cover.
+const MEMORY_S: u64 = 8;
+
+/// The input of a decision.
+pub struct Picture<'a> {
+    pub now: VirtualTime,
+    pub policy: Policy,
+    pub lists: &'a PreferenceLists,
+    /// By vnode.
+    pub loads: &'a [RangeLoad],
+    /// By node number: the proportions in which nodes should share the load.
+    pub weights: &'a [Weight],
+    /// Nodes that cannot take more load at the moment.
+    pub closed: &'a [NodeId],
+}
+
+/// The balancer's decision.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Decision {
+    /// The node with the highest load relative to its fair share.
+    pub hottest: Option<(NodeId, OfMean)>,
+    pub reason: Reason,
+    /// The changes to make, in this order.
+    pub steps: Vec<Step>,
+    pub hot_keys: Vec<HotKey>,
+}
+
+impl fmt::Display for Decision {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        self.finding().fmt(f)
+    }
+}
+
+impl Decision {
+    pub fn finding(&self) -> Finding {
+        Finding { hottest: self.hottest, reason: self.reason }
+    }
+}
+
+/// The balancer's state between two looks.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Balancer {
+    acts: bool,
+    /// Looks in a row that found a node above [`BEGIN`].
+    looks: u8,
+    moved: Vec<(Token, VirtualTime)>,
+}
+
+impl Balancer {
+    /// Looks at the load of all nodes and decides.
+    pub fn decide(&mut self, picture: &Picture) -> Decision {
+        let &Picture { now, policy, lists, loads, weights, closed } = picture;
+        let mut trial = Trial::new(lists, loads, weights, policy);
+        let worst = hottest(&trial, &[]);
+        let mut decision =
+            Decision { hottest: worst, reason: Reason::Quiet, steps: vec![], hot_keys: vec![] };
+        let Some((node, bears)) = worst.filter(|_| !is_quiet(&trial, policy)) else {
+            (self.acts, self.looks) = (false, 0);
+            if policy == Policy::Off {
+                decision.reason = Reason::Off;
+            }
+            return decision;
+        };
+        let chance = noise(trial.fair(node), policy);
+        decision.hot_keys = hot_keys(&trial, lists, loads, policy, raised(REST, chance));
+        decision.reason = self.look(bears, chance);
+        if decision.reason != Reason::Acts {
+            return decision;
+        }
+        self.moved.retain(|(_, at)| now.since(*at) < COOL_DOWN);
+        let binds = decision.hot_keys.iter().filter(|hot| hot.overloads_any_owner);
+        let bound: Vec<NodeId> = binds.flat_map(|hot| hot.owners.iter().copied()).collect();
+        let is_fresh = |token| self.moved.iter().any(|(moved, _)| *moved == token);
+        let aim = Aim {
+            goal: raised(REST, OfMean(chance.0 / 2)),
+            unrelievable: &bound,
+            closed,
+            was_moved_recently: &is_fresh,
+        };
+        decision.steps = plan(&mut trial, &aim);
+        if decision.steps.is_empty() {
+            let is_hot = decision.hot_keys.iter().any(|hot| hot.owners.contains(&node));
+            decision.reason = if is_hot { Reason::HotKey } else { Reason::Stuck };
+        }
+        decision
+    }
+
+    /// Records a change that was made, so that its tokens are not moved again for a while.
+    pub fn made(&mut self, now: VirtualTime, change: Change) {
+        match change {
+            Change::Move { token, .. } => self.moved.push((token, now)),
+            Change::Split { token, at, .. } => self.moved.extend([(token, now), (at, now)]),
+        }
+    }
+
+    /// Whether this state is possible. It comes from a snapshot, which may be damaged.
+    pub fn is_sound(&self) -> bool {
+        self.looks <= LOOKS
+    }
+
+    /// Compares the load of the hottest node with the two lines.
+    fn look(&mut self, bears: OfMean, chance: OfMean) -> Reason {
+        let line = if self.acts { REST } else { BEGIN };
+        if bears <= raised(line, chance) {
+            (self.acts, self.looks) = (false, 0);
+            return Reason::Even;
+        }
+        self.looks = (self.looks + 1).min(LOOKS);
+        self.acts |= self.looks == LOOKS;
+        if self.acts { Reason::Acts } else { Reason::Waits }
+    }
+}
+
+fn raised(line: OfMean, by: OfMean) -> OfMean {
+    OfMean(line.0 + by.0)
+}
+
+fn is_quiet(trial: &Trial, policy: Policy) -> bool {
+    let least = match policy {
+        Policy::Off => return true,
+        Policy::Storage => LEAST_BYTES,
+        Policy::Throughput => LEAST_UNITS,
+    };
+    let count = trial.members().count() as u64;
+    trial.members().map(|node| trial.heat(node)).sum::<u64>() < least * count
+}
+
+/// The relative error of an average node's measured load: two standard deviations, each the square
+/// root of the units counted.
+fn noise(fair: u64, policy: Policy) -> OfMean {
+    match policy {
+        Policy::Throughput => OfMean::of(2 * fair.saturating_mul(1_000 / MEMORY_S).isqrt(), fair),
+        Policy::Off | Policy::Storage => OfMean(0),
+    }
+}
+
+/// Returns the keys with more than half of the load of their token range, and at least half of a
+/// node's fair share.
+fn hot_keys(
+    trial: &Trial,
+    lists: &PreferenceLists,
+    loads: &[RangeLoad],
+    policy: Policy,
+    line: OfMean,
+) -> Vec<HotKey> {
+    let mut found = Vec::new();
+    for (range, load) in loads.iter().enumerate() {
+        let Some((key, heat)) = &load.heaviest else { continue };
+        let owners = lists.of_range(range);
+        let fair = owners.iter().map(|owner| trial.fair(*owner)).min().unwrap_or(0);
+        let bears = OfMean::of(*heat, fair);
+        let is_most = 2 * heat > load.total().under_policy(Policy::Throughput);
+        if policy == Policy::Throughput && is_most && bears.0 >= 500 {
+            let (key, owners) = (key.clone(), owners.to_vec());
+            found.push(HotKey { key, owners, load: bears, overloads_any_owner: bears > line });
+        }
+    }
+    found
+}

@@ -1,0 +1,290 @@
+//! The node as acceptor: an owner's votes in rounds of consensus about an item.
+//!
+//! ```text
+//!   prepare b ─▶ appends "promised b"      ── durable ─▶  promise, and the version held by then
+//!   accept v@b ▶ appends v and "voted b"   ── durable ─▶  accepted
+//!   anything below what it promised        ── durable ─▶  preempted
+//! ```
+//!
+//! A promise binds the owner from the moment when its record is appended. It is sent once the
+//! record is durable, and the item's version is looked up only then: so it includes everything that
+//! was appended before.
+//!
+//! Even a refusal waits until the reason for it is durable. For the proposer may conclude from it
+//! that this owner will never accept its version, and that must remain true after a crash.
+
+use serde::{Deserialize, Serialize};
+
+use crate::base::{Mutation, NodeId, RequestId, mutated};
+use crate::causality::{Dot, HybridTime, Stamp};
+use crate::consensus::{Acceptor, Lineage};
+use crate::protocol::{Address, Body, Cause, Effects, Note, PromiseContent, Vote};
+use crate::quorum::Node;
+use crate::quorum::replica::{OnceDurable, ReplicaStore};
+use crate::ring::{PreferenceLists, Token};
+use crate::storage::{ItemKey, Record, Version};
+
+/// A proposer's request for a vote.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::quorum) struct VoteRequest {
+    pub proposer: NodeId,
+    pub request: RequestId,
+    key: ItemKey,
+    ballot: Stamp,
+}
+
+/// The last version that an owner has accepted of an item, if any, and its lineage. A plain version
+/// may have replaced it in the store.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::quorum) struct LastVote {
+    ballot: Option<Stamp>,
+    lineage: Lineage<Stamp>,
+}
+
+/// An owner's refusal to vote at a ballot.
+#[derive(Clone, Copy, Debug)]
+pub(in crate::quorum) struct Refusal {
+    pub ballot: Stamp,
+    /// The higher ballot that it knows of.
+    pub highest: Stamp,
+    /// Whether it has never accepted anything at that ballot. If so, it never will.
+    pub never: bool,
+}
+
+impl ReplicaStore {
+    /// Returns the promises about items that `peer` owns as well, for a peer that is rebuilding.
+    pub fn promises_shared_with(
+        &self,
+        lists: &PreferenceLists,
+        peer: NodeId,
+    ) -> Vec<(ItemKey, Stamp)> {
+        let promised = self.ballots().iter().filter_map(|(key, it)| Some((key, it.promised?)));
+        let shared = promised.filter(|(key, _)| lists.at(key.position).contains(&peer));
+        shared.map(|(key, ballot)| (key.clone(), ballot)).collect()
+    }
+
+    /// Returns the promises about all items in these token ranges.
+    pub fn promises_in(&self, ranges: &[(Token, Token)]) -> Vec<(ItemKey, Stamp)> {
+        let is_in =
+            |key: &ItemKey| ranges.iter().any(|(from, to)| key.position.lies_in(*from, *to));
+        let all = self.ballots().iter().filter(|(key, _)| is_in(key));
+        all.filter_map(|(key, ballots)| Some((key.clone(), ballots.promised?))).collect()
+    }
+}
+
+impl Node {
+    /// Whether there were rounds about an item, as far as this node knows. Such an item takes no
+    /// plain writes.
+    pub(in crate::quorum) fn has_ballots(&self, key: &ItemKey) -> bool {
+        let is_known = !self.store.ballots().is_empty() && self.store.ballots().get(key).is_some();
+        // Promises bind from the moment they are appended, so pending records count as well.
+        is_known || self.state.log.promised(key).is_some()
+    }
+
+    /// Returns this node's state as an acceptor: the highest ballot that it has promised for an
+    /// item, and the highest stamp that it holds.
+    ///
+    /// Of collected tombstones only the highest time is known. It counts as a promise, because a
+    /// lower ballot could be older than a delete.
+    pub(in crate::quorum) fn acceptor(&self, key: &ItemKey) -> Acceptor<Stamp, ()> {
+        let promised = self.store.promised(key).max(self.state.log.promised(key));
+        let floor = self.store.floor();
+        // The lowest stamp above all tombstones that were collected here.
+        let dot = Dot { node: NodeId(0), incarnation: Default::default(), counter: 0 };
+        let above = (floor > HybridTime::default()).then(|| Stamp { time: floor.next(), dot });
+        let accepted = self.store.get(key).map(|held| (held.stamp(), ()));
+        Acceptor::new(promised.max(above), accepted)
+    }
+
+    /// Handles a proposer's request for a promise.
+    pub(in crate::quorum) fn take_prepare(
+        &mut self,
+        proposer: NodeId,
+        request: RequestId,
+        key: ItemKey,
+        ballot: Stamp,
+        effects: &mut Effects,
+    ) {
+        // This owner may have promised a higher ballot before it lost its disk.
+        if !self.is_disk_intact() {
+            return self.decline(proposer, request, effects);
+        }
+        match self.acceptor(&key).prepare(ballot) {
+            Ok(()) => {
+                if !self.has_ballots(&key) {
+                    self.state.last_votes.insert(key.clone(), LastVote::default());
+                }
+                let vote_request = VoteRequest { proposer, request, key: key.clone(), ballot };
+                let then = OnceDurable::Promise(Box::new(vote_request));
+                // The log comes first. An owner that forgets a promise could help a second proposer
+                // to win.
+                let record = Record::Promised { key, ballot };
+                self.append(record, Some(request), Cause::Round, then, effects);
+            }
+            Err(highest) => {
+                let vote_request = Box::new(VoteRequest { proposer, request, key, ballot });
+                self.refuse(vote_request, highest, effects);
+            }
+        }
+    }
+
+    /// Handles a proposer's request to accept a version.
+    pub(in crate::quorum) fn take_accept(
+        &mut self,
+        proposer: NodeId,
+        request: RequestId,
+        key: ItemKey,
+        (version, lineage): (Version, Lineage<Stamp>),
+        effects: &mut Effects,
+    ) {
+        if !self.is_disk_intact() {
+            return self.decline(proposer, request, effects);
+        }
+        let ballot = version.stamp;
+        match self.acceptor(&key).accept(ballot, ()) {
+            Ok(()) => {
+                // A copy of the version may be here already, from another owner. The vote is
+                // recorded all the same.
+                if self.store.would_take(&key, &version) {
+                    let record = Record::Own { key: key.clone(), version };
+                    self.append(record, Some(request), Cause::Round, OnceDurable::Nothing, effects);
+                }
+                // In memory only: after a restart this owner cannot say what a plain version has
+                // replaced.
+                let vote = LastVote { ballot: Some(ballot), lineage };
+                self.state.last_votes.insert(key.clone(), vote);
+                // The vote has the later record of the two. Once it is durable, so is the version.
+                let then = OnceDurable::Accepted { proposer, request, ballot };
+                let record = Record::Accepted { key, ballot };
+                self.append(record, Some(request), Cause::Round, then, effects);
+            }
+            Err(highest) => {
+                let vote_request = Box::new(VoteRequest { proposer, request, key, ballot });
+                self.refuse(vote_request, highest, effects);
+            }
+        }
+    }
+
+    /// Gives no vote, because this owner has lost its promises together with its disk.
+    fn decline(&mut self, proposer: NodeId, request: RequestId, effects: &mut Effects) {
+        if proposer == self.id {
+            self.lose_vote(proposer, request, Vote::Rebuilding, effects);
+        } else {
+            effects.send(Address::Node(proposer), request, Body::Rebuilding);
+        }
+    }
+
+    /// Refuses to vote, once everything appended so far is durable.
+    fn refuse(&mut self, vote_request: Box<VoteRequest>, highest: Stamp, effects: &mut Effects) {
+        self.once_durable(OnceDurable::Preempt(vote_request, highest), effects);
+    }
+
+    /// Sends a promise that is durable. If the owner has taken a version above its ballot in the
+    /// meantime, refuses instead.
+    pub(in crate::quorum) fn tell_promise(
+        &mut self,
+        vote_request: &VoteRequest,
+        effects: &mut Effects,
+    ) {
+        let VoteRequest { proposer, request, key, ballot } = vote_request;
+        let (request, ballot) = (*request, *ballot);
+        // Everything that was appended before the promise is in the store by now.
+        let version = self.store.get(key).map(|held| held.newest().clone());
+        let last_vote = self.state.last_votes.get(key);
+        let stamp = version.as_ref().map(|version| version.stamp);
+        if let Some(highest) = stamp.max(last_vote.and_then(|vote| vote.ballot))
+            && highest > ballot
+        {
+            return self.refuse(Box::new(vote_request.clone()), highest, effects);
+        }
+        effects.note(|| Note::Promised { request, ballot });
+        let accepted = self.store.ballots().get(key).and_then(|ballots| ballots.accepted);
+        let lineage = last_vote.filter(|it| it.ballot == accepted).map(|it| it.lineage.clone());
+        let content = Box::new(PromiseContent { version, accepted, lineage });
+        if *proposer == self.id {
+            self.count_promise(self.id, request, ballot, *content, effects);
+        } else {
+            effects.send(Address::Node(*proposer), request, Body::Promise { ballot, content });
+        }
+    }
+
+    /// Sends the confirmation of a vote that is durable.
+    pub(in crate::quorum) fn tell_accepted(
+        &mut self,
+        proposer: NodeId,
+        request: RequestId,
+        ballot: Stamp,
+        effects: &mut Effects,
+    ) {
+        if proposer == self.id {
+            self.count_accepted(self.id, request, ballot, effects);
+        } else {
+            effects.send(Address::Node(proposer), request, Body::Accepted { ballot });
+        }
+    }
+
+    /// Sends a refusal.
+    pub(in crate::quorum) fn tell_preempted(
+        &mut self,
+        vote_request: &VoteRequest,
+        highest: Stamp,
+        effects: &mut Effects,
+    ) {
+        let VoteRequest { proposer, request, key, ballot } = vote_request;
+        let (request, ballot) = (*request, *ballot);
+        let never = self.store.ballots().get(key).unwrap_or_default().never_accepted(ballot);
+        if *proposer == self.id {
+            let refusal = Refusal { ballot, highest, never };
+            self.count_preempted(self.id, request, refusal, effects);
+        } else {
+            let body = Body::Preempted { ballot, highest, never };
+            effects.send(Address::Node(*proposer), request, body);
+        }
+    }
+
+    /// Refuses a plain write or a consistent read of an item that had rounds. False if it had none,
+    /// so that the request may go on.
+    ///
+    /// A round knows only what its promises contain. A plain write could be acknowledged beside it,
+    /// by owners that the round has not asked. The repair of a consistent read is such a write.
+    pub(in crate::quorum) fn refuses_plain(
+        &mut self,
+        coordinator: NodeId,
+        request: RequestId,
+        key: &ItemKey,
+        effects: &mut Effects,
+    ) -> bool {
+        if mutated(Mutation::PlainWritesTaken) || !self.has_ballots(key) {
+            return false;
+        }
+        if coordinator == self.id {
+            self.turn_to_round(self.id, request, effects);
+        } else {
+            effects.send(Address::Node(coordinator), request, Body::NeedsConsensus);
+        }
+        true
+    }
+
+    /// Adopts the promises of a peer: those that this node may have lost with its disk, or those
+    /// for a range that it is about to own.
+    pub(in crate::quorum) fn take_promises(
+        &mut self,
+        peer: NodeId,
+        promises: Vec<(ItemKey, Stamp)>,
+        effects: &mut Effects,
+    ) {
+        if mutated(Mutation::PromisesNotRebuilt) {
+            return;
+        }
+        let count = promises.len() as u32;
+        effects.note(|| Note::LearnsPromises { peer, count });
+        for (key, ballot) in promises {
+            // Votes up to that ballot may have been given in this node's place.
+            if self.state.last_votes.get(&key).is_some_and(|vote| vote.ballot < Some(ballot)) {
+                self.state.last_votes.remove(&key);
+            }
+            let record = Record::Promised { key, ballot };
+            self.append(record, None, Cause::AntiEntropy, OnceDurable::Nothing, effects);
+        }
+    }
+}

@@ -1,0 +1,236 @@
+//! A write takes effect at most once: how a round finds out whether it has done so already.
+//!
+//! A version that too few owners have stored is not lost. Other proposers may have found it, chosen
+//! it, and gone on from it. That goes for the proposal of an attempt that was preempted, and for a
+//! plain write that some owners stored before another one refused it. So each attempt first looks
+//! for the request's earlier versions in the [`Lineage`] of the newest one:
+//!
+//! | the newest version | the request |
+//! |---|---|
+//! | is its own | proposes it again |
+//! | includes its own | is done, as soon as the newest version is chosen |
+//! | does not include it | starts afresh, and always ends with a proposal: once that is chosen, the earlier versions can never be |
+//! | has a lineage that does not reach back that far | fails as [`Failure::Overtaken`]; this takes a fault |
+//!
+//! **A plain version has no lineage**: its write did not read the item. The round that finds it
+//! gives it one, from the last votes of the owners that promise:
+//!
+//! ```text
+//!   no owner has voted     p1  p2 ─▶ round     p1 may have been acknowledged, or read. It counts as
+//!                                              done, just before p2 replaced it.
+//!   v is the last vote     v ─▶ p2 ─▶ round    After v no plain write can reach W owners. So a p1
+//!                                              between v and p2 has had no effect.
+//! ```
+//!
+//! The first line relies on stamps that follow real time, as every plain write does.
+
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::attempt::Attempt;
+use crate::base::{Mutation, NodeId, mutated};
+use crate::causality::Stamp;
+use crate::consensus::Lineage;
+use crate::data::Item;
+use crate::expiry::swept_by;
+#[cfg(doc)]
+use crate::protocol::Failure;
+use crate::quorum::Node;
+use crate::quorum::request::{Operation, VotingStage};
+use crate::storage::{ItemKey, Version};
+
+/// A version of the request's own write, of which it is unknown whether it has taken effect.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::quorum) struct PendingWrite {
+    pub version: Version,
+    /// The stamp under which the version was made. It has another one if it was proposed again.
+    pub made_as: Stamp,
+    /// The item that it replaces.
+    pub before: Option<Arc<Item>>,
+    /// The owners that may have accepted it. `None` for a plain write, which any node may have.
+    pub owners: Option<Vec<NodeId>>,
+}
+
+/// The fate of a request's earlier versions, as the newest version shows it.
+pub(super) enum Fate<'a> {
+    /// None of them is part of the newest version.
+    NotIncluded,
+    /// The newest version is this one.
+    Newest(&'a PendingWrite),
+    /// The newest version was made from this one, or has replaced it.
+    Included(&'a PendingWrite),
+    Unknown,
+}
+
+/// The last votes of the owners that have promised.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(in crate::quorum) struct LastVotes {
+    /// The highest version that any of them has accepted, and its lineage.
+    highest: Option<(Stamp, Lineage<Stamp>)>,
+    /// Whether an owner does not know its last vote: it has restarted, or is a new owner.
+    has_gaps: bool,
+}
+
+impl LastVotes {
+    /// Adds the last vote of an owner, as its promise reports it. `stored`: its newest version.
+    pub(super) fn add(
+        &mut self,
+        stored: Option<Stamp>,
+        accepted: Option<Stamp>,
+        lineage: Option<Lineage<Stamp>>,
+    ) {
+        self.has_gaps |= lineage.is_none();
+        // No vote that it has forgotten, or that was given in its place, is above its version.
+        let vote = match lineage {
+            Some(lineage) => accepted.map(|ballot| (ballot, lineage)),
+            None => accepted.max(stored).map(|most| (most, Lineage::unknown(most))),
+        };
+        if vote.as_ref().map(|it| it.0) > self.highest.as_ref().map(|it| it.0) {
+            self.highest = vote;
+        }
+    }
+
+    /// Returns the lineage of the version that a round has found. `expires`: whether its table has
+    /// a TTL attribute.
+    pub(super) fn lineage_of(&self, found: &Version, expires: bool) -> Lineage<Stamp> {
+        if let Some(lineage) = found.lineage() {
+            return lineage.clone();
+        }
+        let stamp = found.stamp;
+        match &self.highest {
+            Some((most, _)) if self.has_gaps => Lineage::unknown(*most).beginning_with(stamp),
+            Some((voted, lineage)) if *voted < stamp => {
+                // The tombstone of a sweep includes the plain version that has expired.
+                let swept = swept_by(stamp).filter(|_| expires && found.is_tombstone());
+                let writes = swept.into_iter().filter(|it| it > voted).chain([stamp]);
+                writes.fold(lineage.clone(), |older, write| older.of_next(write, |_| true))
+            }
+            _ => Lineage::default().beginning_with(stamp),
+        }
+    }
+}
+
+impl PendingWrite {
+    pub(super) fn plain(version: Version) -> Self {
+        Self { made_as: version.stamp, version, before: None, owners: None }
+    }
+
+    /// Whether it is part of a version with this lineage; `None` if that is unknown.
+    fn is_in(&self, lineage: &Lineage<Stamp>) -> Option<bool> {
+        let stamp = self.version.stamp;
+        match self.owners.is_none() && Some(stamp) <= lineage.parts().beginning {
+            true => Some(true),
+            false => lineage.includes(stamp),
+        }
+    }
+}
+
+impl Attempt {
+    pub(super) fn pending_at(&self, stamp: Stamp) -> Option<&PendingWrite> {
+        self.pending.iter().find(|own| own.version.stamp == stamp)
+    }
+
+    /// Returns the fate of the request's earlier versions, where `found` is the newest one.
+    pub(super) fn fate_in(&self, found: &Version, expires: bool) -> Fate<'_> {
+        if self.pending.is_empty() || mutated(Mutation::UpdateAppliedAgain) {
+            return Fate::NotIncluded;
+        }
+        if let Some(own) = self.pending_at(found.stamp) {
+            return Fate::Newest(own);
+        }
+        let lineage = self.votes.lineage_of(found, expires);
+        // A version includes only lower stamps.
+        let mut lower = self.pending.iter().filter(|own| own.version.stamp < found.stamp);
+        match lower.clone().find(|own| own.is_in(&lineage) == Some(true)) {
+            Some(own) => Fate::Included(own),
+            None if lower.any(|own| own.is_in(&lineage).is_none()) => Fate::Unknown,
+            None => Fate::NotIncluded,
+        }
+    }
+
+    /// Takes into account that an owner will never accept the proposal at this ballot. A proposal
+    /// without any such owner left is forgotten.
+    pub(super) fn forget_pending(&mut self, ballot: Stamp, owner: NodeId) {
+        let at_ballot = self.pending.iter_mut().filter(|own| own.version.stamp == ballot);
+        for owners in at_ballot.filter_map(|own| own.owners.as_mut()) {
+            owners.retain(|node| *node != owner);
+        }
+        self.pending.retain(|own| own.owners.as_ref().is_none_or(|owners| !owners.is_empty()));
+    }
+}
+
+impl Operation {
+    /// Whether this request may still have to look for its version with this stamp.
+    fn may_ask_about(&self, stamp: Stamp) -> bool {
+        self.stage.tally().is_open()
+            && match &self.stage {
+                VotingStage::Writing { version, .. } => version.stamp == stamp,
+                VotingStage::Round(attempt) => attempt.pending_at(stamp).is_some(),
+                _ => false,
+            }
+    }
+}
+
+impl Node {
+    /// Returns the lineage of an attempt's proposal. `is_own`: it is the request's own write.
+    ///
+    /// Only the coordinator of a write looks for it. So each coordinator removes its own writes
+    /// that are over, and a lineage has about one entry for each, however busy the item is.
+    pub(super) fn lineage_for(
+        &self,
+        key: &ItemKey,
+        attempt: &Attempt,
+        is_own: bool,
+    ) -> Lineage<Stamp> {
+        let found = attempt.proposal.found();
+        let expires = self.expiry_of(key).is_some();
+        let lineage = found.map(|(_, found)| attempt.votes.lineage_of(found, expires));
+        let is_over = |stamp: Stamp| {
+            let asks = |it: &Operation| it.may_ask_about(stamp) && it.client_request.key == *key;
+            // This attempt's own tally is not open between its two phases.
+            stamp.dot.node == self.id
+                && attempt.pending_at(stamp).is_none()
+                && !self.state.operations.values().any(asks)
+        };
+        let lineage = lineage.unwrap_or_default().without(is_over);
+        if !is_own {
+            return lineage;
+        }
+        // The writes of other coordinators go with time. No request waits longer than its timeout,
+        // and clocks nearly always differ by less than another one.
+        let ballot = attempt.proposal.ballot();
+        let needed_from = ballot.time.clock_us().saturating_sub(self.time.two_timeouts.0);
+        lineage.of_next(ballot, |older| older.time.clock_us() >= needed_from)
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::Incarnation;
+    use crate::causality::{Dot, HybridTime};
+    use crate::expiry::just_above;
+
+    fn stamp(us: u64) -> Stamp {
+        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: 2 };
+        Stamp { time: HybridTime::of_clock(us), dot }
+    }
+
+    #[test]
+    fn a_restart_hides_only_the_writes_up_to_the_owners_version() {
+        let mut votes = LastVotes::default();
+        votes.add(Some(stamp(9)), None, Some(Lineage::default()));
+        votes.add(Some(stamp(5)), Some(stamp(3)), None);
+        let lineage = votes.lineage_of(&Version::new(stamp(9), None), false);
+        assert_eq!([4, 7].map(|us| lineage.includes(stamp(us))), [None, Some(false)]);
+    }
+
+    #[test]
+    fn the_tombstone_of_a_plain_version_includes_it() {
+        let mut votes = LastVotes::default();
+        votes.add(None, Some(stamp(3)), Some(Lineage::default().of_next(stamp(3), |_| true)));
+        let lineage = votes.lineage_of(&Version::new(just_above(stamp(9)), None), true);
+        assert_eq!([3, 7, 9].map(|us| lineage.includes(stamp(us))), [true, false, true].map(Some));
+    }
+}

@@ -1,0 +1,150 @@
+//! The state of a node.
+
+use std::collections::BTreeMap;
+use std::sync::Arc;
+
+use serde::{Deserialize, Serialize};
+
+use super::background::Background;
+use super::optional_work::OptionalWork;
+use super::ownership::{Ownership, nodes_known};
+use super::replica::{LogTail, ReplicaStore};
+use super::request::{Operation, Relay};
+use super::rounds::LastVote;
+use super::{background, indexes};
+use crate::base::{Incarnation, NodeId, VirtualTime};
+use crate::protocol::{Deadlines, Effects, NodeSettings, Pending, Reading, Stamps};
+use crate::ring::PreferenceLists;
+use crate::storage::{ItemKey, Record, Store};
+
+/// The state that a crash loses: a part for each subject.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Volatile {
+    pub stamps: Stamps,
+    pub log: LogTail,
+    /// The requests that this node has forwarded to a coordinator.
+    pub relays: Pending<Relay>,
+    /// The requests that it coordinates.
+    pub operations: Pending<Operation>,
+    pub background: Background,
+    pub ownership: Ownership,
+    pub optional_work: OptionalWork,
+    /// This node's last vote about each item that had rounds, where it knows that vote.
+    pub last_votes: BTreeMap<ItemKey, LastVote>,
+}
+
+/// One node of the cluster.
+#[derive(Clone, Debug)]
+pub struct Node {
+    pub(super) id: NodeId,
+    pub(super) settings: NodeSettings,
+    pub(super) lists: Arc<PreferenceLists>,
+    pub(super) store: ReplicaStore,
+    pub(super) state: Volatile,
+    /// Whether any table has a global secondary index.
+    pub(super) has_indexes: bool,
+    /// Whether any table has a TTL attribute.
+    pub(super) expires: bool,
+    pub(super) deadlines: Deadlines,
+    /// The owners for which the present step has added hints. Empty between steps.
+    pub(super) new_hints_for: Vec<NodeId>,
+    /// The readings that came with the present input.
+    pub(super) time: Reading,
+    pub(super) alarm: Option<VirtualTime>,
+    pub(super) timer: Option<VirtualTime>,
+}
+
+impl Node {
+    /// Creates a node from the state that its commit log preserved. It does nothing until
+    /// [`Node::begin`].
+    ///
+    /// # Panics
+    /// If the store has no topology.
+    pub fn start(
+        id: NodeId,
+        incarnation: Incarnation,
+        store: Store,
+        settings: NodeSettings,
+    ) -> Self {
+        // The topology is on the disk as well. A node that forgot its epoch could vote for a
+        // coordinator that has missed a change.
+        let lists =
+            store.cluster_state().lists.clone().expect("a disk knows the cluster's topology");
+        let state = Volatile {
+            stamps: Stamps::new(incarnation),
+            log: LogTail::default(),
+            relays: Pending::default(),
+            operations: Pending::default(),
+            background: Background::new(id, incarnation, nodes_known(id, &lists)),
+            ownership: Ownership::default(),
+            optional_work: OptionalWork::default(),
+            last_votes: BTreeMap::new(),
+        };
+        // The trees follow from the store, so they are computed anew instead of saved.
+        let store = ReplicaStore::new(id, &lists, store);
+        let (time, deadlines) = (Reading::default(), Deadlines::default());
+        let (alarm, timer) = (None, None);
+        let has_indexes = indexes::any(&settings.tables);
+        let expires = background::expires(&settings.tables);
+        Self {
+            id,
+            settings,
+            lists,
+            store,
+            state,
+            has_indexes,
+            expires,
+            deadlines,
+            new_hints_for: Vec::new(),
+            time,
+            alarm,
+            timer,
+        }
+    }
+
+    /// Starts the work in the background. `whole`: the disk has everything that the node ever
+    /// acknowledged, because it was never lost or has been rebuilt since. `seed`: where the node's
+    /// random choices start.
+    pub fn begin(&mut self, now: Reading, whole: bool, seed: u64, effects: &mut Effects) {
+        self.enter_step(now, effects);
+        self.begin_background(whole, seed, effects);
+        self.hand_over_new(effects);
+        self.arm(effects);
+    }
+
+    /// Returns the N owners of an item, in preference-list order.
+    pub(super) fn owners(&self, key: &ItemKey) -> &[NodeId] {
+        self.lists.at(key.position)
+    }
+
+    /// The topology that this node follows, and the preference lists that result from it.
+    pub fn lists(&self) -> &PreferenceLists {
+        &self.lists
+    }
+
+    /// The durable data: versions, hints and promises.
+    pub fn store(&self) -> &Store {
+        &self.store
+    }
+
+    /// Returns about how many bytes a copy takes beside an earlier one, without its store.
+    pub(crate) fn weight_beside(&self, earlier: Option<&Self>) -> usize {
+        self.store.weight_of_trees(earlier.map(|it| &it.store))
+            + self.state.last_votes.len() * 2 * size_of::<(ItemKey, LastVote)>()
+            + self.pending_requests() * 2 * size_of::<Operation>()
+    }
+
+    pub fn incarnation(&self) -> Incarnation {
+        self.state.stamps.incarnation()
+    }
+
+    /// How many requests this node coordinates, or has forwarded, and not finished yet.
+    pub fn pending_requests(&self) -> usize {
+        self.state.operations.len() + self.state.relays.len()
+    }
+
+    /// The log records that are not durable yet, oldest first.
+    pub fn appended(&self) -> impl Iterator<Item = &Record> {
+        self.state.log.records()
+    }
+}

@@ -1,0 +1,240 @@
+//! The one place where the simulator names the protocols. It creates their nodes, and saves and resumes
+//! them. Everywhere else it knows a node by [`protocol::Node`], and a cluster by its [`Capability`]s.
+//!
+//! The page is cut into files by which function can call which. So the world calls the code of leaders
+//! only through [`LeaderCode`], which the page installs once that file has loaded. Without the feature
+//! `parts`, it is there from the start.
+
+mod partitions;
+
+use std::sync::atomic::{AtomicBool, Ordering};
+use std::sync::{Arc, OnceLock};
+
+use serde::{Deserialize, Serialize};
+
+use super::{ClusterConfig, Command, Origin, TraceMode, World};
+use crate::base::{Error, Incarnation, NodeId, RequestId, Result, VirtualTime};
+use crate::data::{Resolution, TableName};
+use crate::leader;
+use crate::partition::Directory;
+use crate::protocol::{
+    self, Action, Address, Capability, ClientRequest, CustomNode, Modes, NodeSettings,
+    OpaqueMessage, Protocol, ReplicationMode, Tables,
+};
+use crate::quorum::anti_entropy::MerkleTree;
+use crate::quorum::{self, Balancing, Process};
+use crate::ring::{PreferenceLists, Token};
+use crate::storage::{Record, Store};
+
+pub(super) type NewNode = fn(NodeId, Store, &NodeSettings) -> Box<dyn protocol::Node>;
+type Possible<'a> = &'a dyn Fn(&ClientRequest) -> bool;
+/// A node from a snapshot, whether it is up, and the number of its records that are not durable.
+type Resumed = (Box<dyn protocol::Node>, bool, usize);
+type Resume = fn(&[u8], (NodeId, Store, NodeSettings), Possible<'_>) -> Option<Resumed>;
+
+/// The entrances to the code of the leader protocol.
+pub struct LeaderCode {
+    node: NewNode,
+    resume_node: Resume,
+    resume_message: fn(OpaqueMessage) -> Option<OpaqueMessage>,
+    directory: fn(&Modes, &Arc<PreferenceLists>, &Tables) -> Directory,
+    table_changed: fn(&mut World, &TableName),
+    check: fn(&World, &Command) -> Result<()>,
+    carry_out: fn(&mut World, &Command),
+}
+
+static INSTALLED: OnceLock<LeaderCode> = OnceLock::new();
+static WAS_MISSED: AtomicBool = AtomicBool::new(false);
+
+impl LeaderCode {
+    const ALL: Self = Self {
+        node: |id, store, settings| leader::Node::down(id, store, settings.clone()),
+        resume_node: leader::Node::resume,
+        resume_message: OpaqueMessage::decoded::<leader::Message>,
+        directory: partitions::first_directory,
+        table_changed: World::partition_table,
+        check: World::check_for_directory,
+        carry_out: World::carry_out_in_directory,
+    };
+
+    pub fn install() {
+        INSTALLED.get_or_init(|| Self::ALL);
+    }
+
+    fn installed() -> Option<&'static Self> {
+        if cfg!(feature = "parts") { INSTALLED.get() } else { Some(&Self::ALL) }
+    }
+
+    /// Whether a cluster with leaders was refused, because this code is not installed.
+    pub fn is_missed() -> bool {
+        WAS_MISSED.load(Ordering::Relaxed) && !Self::is_installed()
+    }
+
+    pub fn is_installed() -> bool {
+        Self::installed().is_some()
+    }
+
+    /// Returns the code, if these modes need it.
+    #[inline]
+    fn of(modes: &Modes) -> Option<&'static Self> {
+        (modes.replication == ReplicationMode::Leader).then(Self::installed).flatten()
+    }
+}
+
+/// Refuses modes whose code is not installed.
+pub(super) fn require_code(modes: &Modes) -> Result<()> {
+    if modes.replication == ReplicationMode::Leader && !LeaderCode::is_installed() {
+        WAS_MISSED.store(true, Ordering::Relaxed);
+        return Err(Error::refused(
+            "the leader protocol is not loaded: check the connection and try again",
+        ));
+    }
+    Ok(())
+}
+
+/// Returns a node of the protocol that the settings name, which has never run.
+pub(super) fn new_node(
+    id: NodeId,
+    store: Store,
+    settings: &NodeSettings,
+) -> Box<dyn protocol::Node> {
+    match LeaderCode::of(&settings.modes) {
+        Some(code) => (code.node)(id, store, settings),
+        None => Process::down(store),
+    }
+}
+
+/// Returns the directory of a cluster that begins with these tables.
+pub(super) fn first_directory(
+    modes: &Modes,
+    lists: &Arc<PreferenceLists>,
+    tables: &Tables,
+) -> Directory {
+    LeaderCode::of(modes)
+        .map_or_else(Directory::default, |code| (code.directory)(modes, lists, tables))
+}
+
+/// Gives a message from a snapshot its type. `None` if the protocol has no such message.
+pub(super) fn resume_message(modes: &Modes, message: OpaqueMessage) -> Option<OpaqueMessage> {
+    (LeaderCode::of(modes)?.resume_message)(message)
+}
+
+/// The memory of a node in a snapshot.
+#[derive(Serialize, Deserialize)]
+pub(super) struct SavedMemory {
+    /// Without its pending records, which refer to the snapshot's versions.
+    quorum: Option<quorum::SavedNode>,
+    /// That of any other protocol, in its own encoding.
+    encoded: Vec<u8>,
+}
+
+impl SavedMemory {
+    pub fn of(node: &dyn protocol::Node) -> Self {
+        let quorum = Process::node_of(node).map(|node| node.save().without_records());
+        Self { quorum, encoded: node.state() }
+    }
+
+    /// Whether it names only addresses that are `known`, and requests that are `possible`.
+    pub fn is_valid(&self, known: impl Fn(Address) -> bool, possible: Possible<'_>) -> bool {
+        self.quorum.as_ref().is_none_or(|node| node.is_sound(known, possible))
+    }
+
+    /// Returns `None` if no node can have this memory beside this disk.
+    pub fn resume(
+        self,
+        (id, incarnation, settings): (NodeId, Incarnation, NodeSettings),
+        (store, pending): (Store, Vec<Record>),
+        possible: Possible<'_>,
+    ) -> Option<Resumed> {
+        let unsynced = pending.len();
+        match (LeaderCode::of(&settings.modes), self.quorum) {
+            (Some(code), _) => (code.resume_node)(&self.encoded, (id, store, settings), possible),
+            _ if !self.encoded.is_empty() => None,
+            (None, None) => Some((Process::down(store), false, unsynced)),
+            (None, Some(saved)) => {
+                let mut node = quorum::Node::start(id, incarnation, store, settings);
+                let saved = Some(saved).filter(|saved| node.can_resume(saved))?;
+                node.resume(saved.with_records(pending)?);
+                Some((Process::running(node), true, unsynced))
+            }
+        }
+    }
+}
+
+impl World {
+    /// Creates a cluster whose nodes run another protocol. Its configuration does not name that, so its
+    /// origin is [`Origin::Unrecorded`], and its snapshots open with their data alone.
+    ///
+    /// # Errors
+    /// If the configuration cannot work.
+    pub fn with_protocol<P: Protocol>(config: ClusterConfig) -> Result<Self> {
+        config.modes.require(Capability::Tokens, "another protocol")?;
+        let node: NewNode = |_, store, _| CustomNode::<P>::down(store);
+        let mut world = Self::of_nodes(node, VirtualTime::ZERO, config, TraceMode::Full)?;
+        (world.is_built_in, world.origin) = (false, Origin::Unrecorded);
+        Ok(world)
+    }
+
+    /// Refuses a command that the cluster's protocol cannot carry out.
+    pub(super) fn check_in_protocol(&self, command: &Command) -> Result<()> {
+        match LeaderCode::of(&self.config.modes) {
+            Some(code) => (code.check)(self, command),
+            None if self.is_built_in => Ok(()),
+            None => check_for_custom(command),
+        }
+    }
+
+    /// Carries out a command, with what it means for the protocol: before a request, and after any other command.
+    #[inline]
+    pub(super) fn carry_out_in_protocol(&mut self, command: Command) -> Option<RequestId> {
+        let Some(code) = LeaderCode::of(&self.config.modes) else {
+            return self.carry_out_in_simulator(command);
+        };
+        if command.request().is_some() {
+            (code.carry_out)(self, &command);
+            return self.carry_out_in_simulator(command);
+        }
+        let request = self.carry_out_in_simulator(command.clone());
+        (code.carry_out)(self, &command);
+        request
+    }
+
+    /// Lets the protocol place a table that was defined, changed or dropped.
+    pub(super) fn place_table(&mut self, table: &TableName) {
+        if let Some(code) = LeaderCode::of(&self.config.modes) {
+            (code.table_changed)(self, table);
+        }
+    }
+
+    /// Returns what the load balancer sees and has done, if a node runs it.
+    pub fn balancing(&self) -> Option<Balancing> {
+        self.machines.iter().find_map(|machine| Process::node_of(&*machine.node)?.balancing())
+    }
+
+    /// Returns a node that is up and runs the quorum protocol, to read its state.
+    pub fn node(&self, node: NodeId) -> Option<&quorum::Node> {
+        Process::node_of(&*self.machines.get(node.index())?.node)
+    }
+
+    /// Returns a node's Merkle tree over the token range of a position, if it is a replica there.
+    #[doc(hidden)]
+    pub fn merkle_tree(&self, node: NodeId, position: Token) -> Option<MerkleTree> {
+        let lists = self.preference_lists();
+        let range = lists.ring().successor(position) as u32;
+        quorum::build_trees(node, lists, self.store(node)?).tree(range).cloned()
+    }
+}
+
+/// Refuses what a [`Protocol`] cannot do.
+fn check_for_custom(command: &Command) -> Result<()> {
+    let feature = match (command, command.request().map(|request| &request.action)) {
+        (Command::ChangeTopology(_), _) => "changes of the topology",
+        (Command::DefineTable(schema), _) if schema.resolution == Resolution::Siblings => {
+            "siblings"
+        }
+        (_, Some(Action::Page(page))) if page.freshness.is_history() => "streams",
+        (_, Some(Action::Page(page))) if page.search().is_some() => "vector searches",
+        _ => return Ok(()),
+    };
+    Err(Error::refused(format!("only the quorum protocol has {feature}")))
+}

@@ -1,0 +1,430 @@
+//! The text of events, as the trace shows them.
+
+use std::fmt;
+
+use super::index_note_text;
+use super::response_text::AnswerText;
+use crate::base::{Duration, NodeId, RequestId};
+use crate::causality::Stamp;
+use crate::protocol::{Cause, Note, Vote};
+use crate::sim::time::{Clock, Skew};
+use crate::sim::{Event, EventKind};
+use crate::storage::Applied;
+
+impl fmt::Display for Event {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        write!(f, "{:>12}  {}", self.at.to_string(), self.kind)
+    }
+}
+
+impl fmt::Display for EventKind {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        match self {
+            Self::Started(config) => config.fmt(f),
+            Self::Commanded(command) => command.fmt(f),
+            Self::RuleActed { request, rule } => write!(f, "{request} meets the rule: {rule}"),
+            Self::Asked { request, client_request } => {
+                write!(f, "{request} {}: {client_request}", client_request.client)
+            }
+            Self::Sent { request, kind, from, to, .. } => {
+                write!(f, "{}{from} → {to}: {kind} sent", of(*request))
+            }
+            Self::Delivered { request, kind, from, to, took, .. } => {
+                write!(f, "{}{from} → {to}: {kind}, took {}", of(*request), took.readable())
+            }
+            Self::Refused { request, kind, from, to, .. } => {
+                write!(f, "{}{from} → {to}: {kind} refused, {to} is down", of(*request))
+            }
+            Self::Synced { node, records } => {
+                write!(f, "{node} synced {}", counted(*records, "record"))
+            }
+            Self::Archived { request, news } => write!(f, "{request} {news}"),
+            Self::Replicated(progress) => progress.fmt(f),
+            Self::Noted { node, note } => write_note(f, *node, note),
+            Self::Answered { request, client, is_write, answer, took } => {
+                let (answer, took) = (AnswerText(answer, *is_write), took.readable());
+                write!(f, "{request} {client}: {answer}, after {took}")
+            }
+            Self::Crashed { node, lost_records: 0, survived: survived @ 1.., .. } => {
+                let records = counted(*survived, "unsynced record");
+                write!(f, "{node} crashed, {records} had reached the disk")
+            }
+            Self::Crashed { node, lost_records, survived, torn } => {
+                write!(f, "{node} crashed, {} lost", counted(*lost_records, "unsynced record"))?;
+                match (*torn, *lost_records) {
+                    (false, _) => {}
+                    (true, 1) => f.write_str(", torn")?,
+                    (true, _) => f.write_str(", the first of them torn")?,
+                }
+                match survived {
+                    0 => Ok(()),
+                    survived => write!(f, "; {survived} had reached the disk"),
+                }
+            }
+            Self::Restarted { node, incarnation, versions } => write!(
+                f,
+                "{node} restarted as incarnation {}, {} in its log",
+                incarnation.0,
+                counted(*versions, "version")
+            ),
+            fault => write_fault(f, fault),
+        }
+    }
+}
+
+fn write_fault(f: &mut fmt::Formatter<'_>, event: &EventKind) -> fmt::Result {
+    match event {
+        EventKind::Lost { request, kind, from, to, why, .. } => {
+            write!(f, "{}{from} → {to}: {kind} {why}", of(*request))
+        }
+        EventKind::Duplicated { request, kind, from, to, .. } => {
+            write!(f, "{}{from} → {to}: {kind} is duplicated", of(*request))
+        }
+        EventKind::Delayed { request, kind, from, to, arrives_at, .. } => {
+            write!(f, "{}{from} → {to}: {kind} is delayed until {arrives_at}", of(*request))
+        }
+        EventKind::Held { request, kind, from, to, .. } => {
+            write!(f, "{}{from} → {to}: {kind} waits, {to} is paused", of(*request))
+        }
+        EventKind::Resumed { node, waited } => {
+            write!(f, "{node} resumes with {}", counted(*waited, "waiting input"))
+        }
+        EventKind::ClockSet { node, clock: Clock { skew, drift_ppm, .. } } => {
+            let span = Duration(skew.0.unsigned_abs()).readable();
+            match skew {
+                Skew(0) => write!(f, "{node}'s clock is now correct")?,
+                Skew(1..) => write!(f, "{node}'s clock is now {span} ahead")?,
+                _ => write!(f, "{node}'s clock is now {span} behind")?,
+            }
+            match drift_ppm {
+                0 => Ok(()),
+                1.. => write!(f, ", and gains {drift_ppm} µs per second"),
+                _ => write!(f, ", and loses {} µs per second", drift_ppm.unsigned_abs()),
+            }
+        }
+        EventKind::Wiped { node, versions } => {
+            write!(f, "{node} lost its disk and {} on it", counted(*versions, "version"))
+        }
+        EventKind::TornRecordCut { node } => {
+            write!(f, "{node} removed a half-written record from the end of its log")
+        }
+        EventKind::WorkloadEnded { workload, asked: 1 } => {
+            write!(f, "{workload} ends after 1 request")
+        }
+        EventKind::WorkloadEnded { workload, asked } => {
+            write!(f, "{workload} ends after {asked} requests")
+        }
+        EventKind::Skipped { command, why } => write!(f, "{command} is skipped: {why}"),
+        _ => unreachable!("all other events were written before"),
+    }
+}
+
+fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::Coordinates { request, owners, needed } => {
+            let (owners, votes) = (list(owners), counted(*needed, "vote"));
+            write!(f, "{request} {node} coordinates, asks {owners} for {votes}")
+        }
+        Note::Applied { request, stamp, outcome, cause } => {
+            let what = match outcome {
+                Applied::Stored => "stores version",
+                Applied::Superseded => "has a newer version than",
+                Applied::Known => "already has version",
+            };
+            write!(f, "{}{node} {what} {stamp}{}", of(*request), because(*cause))
+        }
+        Note::Voted { request, replica, vote, stamp, have, needed } => {
+            write!(f, "{request} {node} counts {replica}: ")?;
+            match vote {
+                Vote::Counted => write!(f, "✓ {have} of {needed}")?,
+                Vote::Late => {
+                    let votes = counted(*have, "vote");
+                    write!(f, "✓ late, {votes} ({needed} needed)")?;
+                }
+                Vote::Refused => return write!(f, "✗ down, {have} of {needed}"),
+                Vote::TimedOut => return write!(f, "⌛ timed out, {have} of {needed}"),
+                Vote::Rebuilding => {
+                    return write!(f, "✗ rebuilding after disk loss, {have} of {needed}");
+                }
+                Vote::Preempted => {
+                    return write!(f, "✗ promised a higher ballot, {have} of {needed}");
+                }
+            }
+            match stamp {
+                Some(stamp) => write!(f, ", version {stamp}"),
+                None => write!(f, ", has no version"),
+            }
+        }
+        more => write_decision(f, node, more),
+    }
+}
+
+fn write_decision(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::Reached { request, have, needed, stale } => {
+            let votes = counted(*needed, "vote");
+            write!(f, "{request} {node} reaches its quorum: {have} of {votes}")?;
+            match stale.is_empty() {
+                true => Ok(()),
+                false => write!(f, "; stale: {}", list(stale)),
+            }
+        }
+        Note::Missed { request, failure } => {
+            write!(f, "{request} {node} cannot reach its quorum: {failure}")
+        }
+        Note::AsksForParts { request, owners, ranges: 0 } => {
+            write!(f, "{request} {node} coordinates, asks {} for the item collection", list(owners))
+        }
+        Note::AsksForParts { request, owners, ranges } => {
+            let (owners, ranges) = (list(owners), counted(*ranges, "token range"));
+            write!(f, "{request} {node} asks {owners} for {ranges}")
+        }
+        Note::ToldPart { request, replica, items, is_all, have, needed } => {
+            let versions = counted(*items, "version");
+            write!(f, "{request} {node} counts {replica}: ✓ {have} of {needed}, {versions}")?;
+            f.write_str(if *is_all { "" } else { ", more follow" })
+        }
+        Note::Substituted { request, owner, fallback, counts } => {
+            write!(f, "{request} {node} asks fallback {fallback} instead of {owner}")?;
+            f.write_str(if *counts { ", its vote counts" } else { ", its hint does not count" })
+        }
+        Note::Surpasses { request, highest: Some(highest) } => {
+            write!(f, "{request} {node} chooses a version above {highest}")
+        }
+        Note::Surpasses { request, highest: None } => {
+            write!(f, "{request} {node} chooses the first version: no replica has one")
+        }
+        Note::Repairs { request, replicas, blocking: true, have, needed } => {
+            let (replicas, number) = (list(replicas), counted(*needed, "replica"));
+            write!(
+                f,
+                "{request} {node} repairs {replicas} and waits: {have} of {number} have the version"
+            )
+        }
+        Note::Repairs { request, replicas, .. } => {
+            write!(f, "{request} {node} repairs {}", list(replicas))
+        }
+        Note::Confirmed { request, replica, have, needed } => {
+            write!(f, "{request} {node} has repaired {replica}: {have} of {needed}")
+        }
+        more => write_round(f, node, more),
+    }
+}
+
+fn write_round(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::Prepares { request, ballot, needed, is_exclusive } => {
+            let promises = counted(*needed, "promise");
+            write!(f, "{request} {node} prepares ballot {ballot}, needs {promises}")?;
+            match is_exclusive {
+                true => Ok(()),
+                false => f.write_str("; plain writes can miss it"),
+            }
+        }
+        Note::Promised { request, ballot } => {
+            write!(f, "{request} {node} promises to refuse ballots below {ballot}")
+        }
+        Note::Proposes { request, ballot, found: None } => {
+            write!(f, "{request} {node} has enough promises: proposes version {ballot}")
+        }
+        Note::Proposes { request, ballot, found: Some(found) } => {
+            write!(f, "{request} {node} has enough promises: proposes {found} again, as {ballot}")
+        }
+        Note::FoundChosen { request, found: Some(found) } => {
+            write!(f, "{request} {node} proposes nothing: {found} is already chosen")
+        }
+        Note::FoundChosen { request, found: None } => {
+            write!(f, "{request} {node} proposes nothing: no replica has a version")
+        }
+        Note::Undecided { request, key } => {
+            write!(f, "{request} {node} finds {key} undecided, and starts a consensus round for it")
+        }
+        Note::TriesAgain { request, highest, after } => {
+            write!(
+                f,
+                "{request} {node} is preempted by {highest}, retries after {}",
+                after.readable()
+            )
+        }
+        Note::Queued { request, ahead } => {
+            write!(
+                f,
+                "{request} {node} queues the request: {ahead} for the same item is in progress"
+            )
+        }
+        Note::LearnsPromises { peer, count } => {
+            write!(f, "{node} learns {} from {peer}", counted(*count, "promise"))
+        }
+        Note::TurnsToRound { request, replica, .. } if *replica == node => {
+            write!(f, "{request} {node} starts a consensus round: it knows of an earlier one")
+        }
+        Note::TurnsToRound { request, replica, .. } => {
+            write!(
+                f,
+                "{request} {node} starts a consensus round: {replica} knows of an earlier one"
+            )
+        }
+        more => write_refusal(f, node, more),
+    }
+}
+
+fn describe_version(found: Option<Stamp>) -> String {
+    found.map_or("no replica has a version".into(), |found| format!("the version is {found}"))
+}
+
+/// Writes why a consensus round changed nothing.
+fn write_refusal(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::ConditionFalse { request, found } => {
+            write!(
+                f,
+                "{request} {node} finds that the condition failed: {}",
+                describe_version(*found)
+            )
+        }
+        Note::IsLocked { request } => {
+            write!(f, "{request} {node} finds the item locked by a transaction")
+        }
+        Note::CannotChange { request, found } => {
+            write!(f, "{request} {node} cannot apply the update: {}", describe_version(*found))
+        }
+        background => write_background(f, node, background),
+    }
+}
+
+fn write_background(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::KeepsHint { request, owner, stamp } => {
+            write!(f, "{}{node} stores a hint for {owner}: version {stamp}", of(*request))
+        }
+        Note::HandedOver { owner, key, left } if key.is_entry() => {
+            write!(f, "{node} has updated index entry {key} on {owner}, ")?;
+            write!(f, "{} left", counted(*left, "update"))
+        }
+        Note::HandedOver { owner, key, left } => {
+            write!(f, "{node} has handed {key} over to {owner}, {} left", counted(*left, "hint"))
+        }
+        Note::Suspects { peer, phi: Some(phi) } => {
+            write!(f, "{node} suspects {peer}: no heartbeat, phi is {phi}")
+        }
+        Note::Suspects { peer, phi: None } => {
+            write!(f, "{node} suspects {peer}: connection refused")
+        }
+        Note::Trusts { peer } => write!(f, "{node} trusts {peer} again: heartbeat received"),
+        Note::Exchanged { peer, ranges, differing: 0, .. } => {
+            let ranges = counted(*ranges, "token range");
+            write!(f, "{node} and {peer} agree on {ranges}")
+        }
+        Note::Exchanged { peer, ranges, differing, sent, received } => {
+            let ranges = counted(*ranges, "token range");
+            write!(f, "{node} and {peer} differed in {differing} of {ranges}: ")?;
+            write!(f, "{} sent, {received} received", counted(*sent, "item"))
+        }
+        Note::Rebuilding { ranges } => {
+            let ranges = counted(*ranges, "token range");
+            write!(f, "{node} has lost its disk: rebuilds {ranges} before it votes in reads")
+        }
+        Note::Rebuilt => write!(f, "{node} is rebuilt and votes again"),
+        Note::Collected { key, stamp } => {
+            write!(f, "{node} removes the tombstone {stamp} of {key}: all replicas have it")
+        }
+        Note::GraceEnded { key, stamp } => {
+            write!(f, "{node} removes the tombstone {stamp} of {key}: its grace period is over")
+        }
+        Note::Partition { partition, news } => {
+            note.request().iter().try_for_each(|request| write!(f, "{request} "))?;
+            write!(f, "{node} {}", news.describe(*partition))
+        }
+        Note::DriftExceeded { max_drift } => write!(
+            f,
+            "{node} drifts by more than the {max_drift} µs per second that leases allow for: strongly \
+             consistent reads may be stale"
+        ),
+        of_topology => write_topology(f, node, of_topology),
+    }
+}
+
+fn write_topology(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::InBothLists { request, leaves, joins } => write!(
+            f,
+            "{request} {node} needs a quorum of the old and of the new replicas: {joins} \
+             replaces {leaves}"
+        ),
+        Note::Reruns { request, epoch } => {
+            write!(f, "{request} {node} repeats the request in {epoch}")
+        }
+        Note::Agreed { epoch, turn } => write!(f, "the nodes agree on {epoch}: {turn}"),
+        Note::Follows { epoch, .. } => write!(f, "{node} switches to {epoch}"),
+        Note::Waits { epoch, unaware, streaming } => {
+            write!(f, "{node} waits")?;
+            if !unaware.is_empty() {
+                write!(f, " for {} to switch to {epoch}", list(unaware))?;
+            }
+            if !streaming.is_empty() {
+                let and = if unaware.is_empty() { "" } else { " and" };
+                write!(f, "{and} for {} to fetch missing data", list(streaming))?;
+            }
+            Ok(())
+        }
+        Note::Streams { ranges } => {
+            write!(f, "{node} fetches the missing data of {}", counted(*ranges, "token range"))
+        }
+        Note::Streamed { source, items, ranges_left } => {
+            let (items, left) = (counted(*items, "item"), counted(*ranges_left, "token range"));
+            write!(f, "{node} received {items} from {source}, {left} left")
+        }
+        Note::Complete { items } => {
+            write!(f, "{node} has fetched all missing data: {}", counted(*items, "item"))
+        }
+        Note::Dropped { owner, items } => {
+            let items = counted(*items, "item");
+            write!(f, "{node} drops {items} that {owner} owns now")
+        }
+        Note::Leaves => write!(f, "{node} has no data left and leaves the cluster"),
+        of_balance => write_balance(f, node, of_balance),
+    }
+}
+
+fn write_balance(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
+    match note {
+        Note::Balanced { step, more: 0 } => write!(f, "{node} balances the load: {step}"),
+        Note::Balanced { step, more } => {
+            write!(f, "{node} balances the load: {step}; {more} more to do")
+        }
+        Note::NotBalanced(finding) => write!(f, "{node} checks the load: {finding}"),
+        Note::HotKey(hot) => write!(f, "{node} checks the load: {hot}"),
+        of_index => index_note_text::write(f, node, of_index),
+    }
+}
+
+/// Formats the request that an event is part of, as a prefix.
+fn of(request: Option<RequestId>) -> String {
+    request.map_or(String::new(), |request| format!("{request} "))
+}
+
+fn because(cause: Cause) -> &'static str {
+    match cause {
+        Cause::Write => "",
+        Cause::Repair => ", by read repair",
+        Cause::Handoff => ", by hinted handoff",
+        Cause::AntiEntropy => ", by anti-entropy",
+        Cause::Stream => ", by streaming",
+        Cause::Round => ", by consensus",
+        Cause::Index => ", as an index entry",
+        Cause::Expiry => ", because the item expired",
+    }
+}
+
+/// `1 vote`, `2 votes`.
+pub(in crate::sim) fn counted(number: impl Into<u32>, thing: &str) -> String {
+    match number.into() {
+        1 => format!("1 {thing}"),
+        number => format!("{number} {thing}s"),
+    }
+}
+
+pub(in crate::sim) fn list(nodes: &[NodeId]) -> String {
+    let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
+    names.join(", ")
+}
