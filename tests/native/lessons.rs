@@ -1,6 +1,9 @@
 //! Every lesson is a test: its solution must reach every goal, and a run without the solution none.
 //! A translated lesson may differ only in its texts.
 
+#[path = "../../xtask/src/page/translation.rs"]
+mod translation;
+
 use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -26,7 +29,7 @@ fn lessons() -> Vec<(String, Lesson)> {
 fn lessons_in(folder: &str) -> Vec<(String, Lesson)> {
     let read = |file: PathBuf| {
         let name = file.file_name().expect("a file has a name").to_string_lossy().into_owned();
-        let text = fs::read_to_string(&file).expect("it can be read");
+        let text = translation::read_whole(&file).expect("it can be read");
         let lesson = Lesson::parse(&text).unwrap_or_else(|mistakes| {
             let told: Vec<String> = mistakes.iter().map(ToString::to_string).collect();
             panic!("{folder}/{name}:\n{}", told.join("\n"))
@@ -176,7 +179,7 @@ fn events_in(words: &str) -> String {
 fn no_goal_depends_on_the_wording_of_an_event() {
     let mut count = 0;
     for file in files("lessons").into_iter().chain(files("lessons/de")) {
-        let text = fs::read_to_string(&file).expect("it can be read");
+        let text = translation::read_whole(&file).expect("it can be read");
         let lesson = Lesson::parse(&text).expect("it has no mistakes");
         let events = lesson.goals.iter().map(|goal| goal.sights.len() + goal.spoilers.len());
         let of_fields =

@@ -63,3 +63,5 @@ pub use {
 
 #[doc(hidden)]
 pub use compat::{OnlyIf, Passing, plain_commands, plain_line, plain_text, transfer};
+#[doc(hidden)]
+pub use ringscope_syntax::LineKind;

@@ -11,7 +11,7 @@
 //! |---|---|
 //! | [`expression`] | expressions with literals instead of placeholders |
 //! | `line` | the commands with their arguments, and their text |
-//! | `usage` | an example of each command |
+//! | `usage` | `help`, and suggestions for unknown commands |
 //! | `parse` | reads a line, also as people paste it, and explains its mistakes |
 //! | `search`, `command` | writes a command of the engine as a line |
 //! | [`event`] | events as fields with names, for goals of lessons and for JavaScript |
@@ -27,7 +27,7 @@ mod search;
 mod usage;
 
 pub use command::{asked_as_logged, command_line, table_as_logged};
-pub use line::{Line, NodeNames, Segment, Term, WriteCondition, modes_in, wait_argument};
+pub use line::{Line, LineKind, NodeNames, Segment, Term, WriteCondition, modes_in, wait_argument};
 pub use parse::{
     marked, parse, script_line, typed as typed_script, unreadable_script, without_marks,
 };

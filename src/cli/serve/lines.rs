@@ -18,6 +18,7 @@ use crate::scenario::{Line, Session, cluster_config, parse};
 use crate::sim::{ClusterConfig, Command, Limits, TraceMode, World};
 use crate::travel::{Budget, Goal, Wait, Waited};
 use ringscope_engine::protocol::ReplicationMode;
+use ringscope_scenario::LineKind;
 
 /// Replaces the cluster by an empty one with the same configuration. Only `ringscope serve` has
 /// this command.
@@ -104,7 +105,7 @@ impl Engine {
             self.begin_anew(config)?;
             return Ok(Progress::done(format!("a new cluster of {} nodes\n", config.nodes)));
         }
-        let lets_pass = matches!(line, Line::Run { .. } | Line::Step(_));
+        let lets_pass = line.kind() == LineKind::Time;
         if lets_pass {
             self.settle_briefly();
             // While the line runs, the date advances with virtual time.
@@ -287,19 +288,7 @@ fn is_restore(line: &Line) -> bool {
 
 /// Whether a line needs the run's past, which a server does not keep.
 fn needs_a_past(line: &Line) -> bool {
-    matches!(
-        line,
-        Line::Back(_)
-            | Line::Forward(_)
-            | Line::Goto { .. }
-            | Line::Undo
-            | Line::Mark(_)
-            | Line::Branches
-            | Line::Branch { .. }
-            | Line::Compare { .. }
-            | Line::Discard(_)
-            | Line::Snapshots { every: Some(_), .. }
-    )
+    line.kind() == LineKind::Travel || matches!(line, Line::Snapshots { every: Some(_), .. })
 }
 
 #[cfg(test)]

@@ -21,42 +21,31 @@ use ringscope_page::shell::view::View;
 use ringscope_page::views::{self as pictures, Fitting, Kind};
 use timeline::Timeline;
 
-part!(TRACE: Draw = |props| html! { <trace::Everything ..props.clone() /> }, in trace);
-part!(ITEM_VIEW: Draw = |it| figure(it, Kind::Item, pictures::item::draw), in trace);
-part!(MOVEMENT: Draw = |it| figure(it, Kind::Movement, pictures::movement::draw), in movement);
-part!(LOAD_VIEW: Draw = |it| figure(it, Kind::Load, pictures::load::draw), in heat);
-part!(INDEX: Draw = |it| figure(it, Kind::Index, pictures::index::draw), in entries);
-part!(PAST: Draw = |it| figure(it, Kind::History, pictures::history::draw), in past);
-part!(MERKLE: Draw = |it| figure(it, Kind::Merkle, pictures::merkle::draw), in merkle);
-part!(VERSIONS: Draw = |it| figure(it, Kind::Versions, pictures::versions::draw), in versions);
-part!(CONSENSUS: Draw = |it| figure(it, Kind::Consensus, pictures::consensus::draw), in consensus);
-part!(LOCKS: Draw = |it| figure(it, Kind::Transaction, pictures::transaction::draw), in locks);
-part!(REGIONS: Draw = |it| figure(it, Kind::Regions, pictures::regions::draw), in regions);
-part!(GOSSIP: Draw = |it| figure(it, Kind::Gossip, pictures::gossip::draw), in gossip);
-part!(LOG: Draw = |it| figure(it, Kind::Log, pictures::log::draw), in logs);
+part!(EVENTS: Draw = |props| html! { <trace::Everything ..props.clone() /> }, in view_events);
+
+macro_rules! parts {
+    ($($(#[$doc:meta])* $kind:ident $module:ident in $file:ident: $label:expr,)+) => {
+        #[expect(non_upper_case_globals, reason = "each has the name of its view")]
+        mod parts {
+            use super::{Draw, Kind, figure, part, pictures};
+            $(part!(pub $kind: Draw = |it| figure(it, Kind::$kind, pictures::$module::draw), in $file);)+
+        }
+
+        /// The code of a view, unless it is there from the start.
+        pub fn part_of(kind: Kind) -> Option<&'static Part<Draw>> {
+            match kind {
+                Kind::Request => None,
+                $(Kind::$kind => Some(&parts::$kind),)+
+                Kind::Events => Some(&EVENTS),
+            }
+        }
+    };
+}
+
+ringscope_page::with_views!(parts);
 
 /// The views of the first minute. They load when the line is idle.
-pub static PRELOADED: [&Part<Draw>; 2] = [&ITEM_VIEW, &TRACE];
-
-/// The code of a view, unless it is there from the start.
-pub fn part_of(kind: Kind) -> Option<&'static Part<Draw>> {
-    Some(match kind {
-        Kind::Request => return None,
-        Kind::Item => &ITEM_VIEW,
-        Kind::Movement => &MOVEMENT,
-        Kind::Load => &LOAD_VIEW,
-        Kind::Index => &INDEX,
-        Kind::History => &PAST,
-        Kind::Merkle => &MERKLE,
-        Kind::Versions => &VERSIONS,
-        Kind::Consensus => &CONSENSUS,
-        Kind::Transaction => &LOCKS,
-        Kind::Regions => &REGIONS,
-        Kind::Gossip => &GOSSIP,
-        Kind::Log => &LOG,
-        Kind::Events => &TRACE,
-    })
-}
+pub static PRELOADED: [&Part<Draw>; 2] = [&parts::Item, &EVENTS];
 
 /// The view that is shown beside the ring.
 pub struct Views {

@@ -11,6 +11,7 @@
 //! esbuild minifies them. Each name contains a hash of the file, so that browsers may cache it
 //! forever.
 
+use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
 use crate::compress::gzip;
 use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
@@ -22,9 +23,8 @@ use std::path::{Path, PathBuf};
 use std::{fs, thread};
 
 /// Files and folders that the page fetches while it runs, and their places beside the page.
-const COPIED: [(&str, &str); 14] = [
+const COPIED: [(&str, &str); 13] = [
     ("www/data", "data"),
-    ("lessons", "lessons"),
     ("www/text", "text"),
     ("www/worker.js", "worker.js"),
     ("www/icon.svg", "icon.svg"),
@@ -95,11 +95,20 @@ pub fn write_page(
     for (from, to) in COPIED {
         copy(&project.at(from), &folder.join(to))?;
     }
+    write_lessons(&project.at("lessons"), &folder.join("lessons"))?;
     // Other pages name this script, so its name has no hash.
     let style = asset(FIGURE_STYLE, &bundle(FIGURE_STYLE)?)?;
     let script =
         engine.put_into(&bundle("www/figure/element.js")?).replace("./embedded.css", &style);
     write(&folder.join("ring-figure.js"), &classic(&script))
+}
+
+/// Copies the lessons and challenges, each translation as a whole file.
+fn write_lessons(from: &Path, to: &Path) -> Result<()> {
+    copy(from, to)?;
+    crate::hosts::files(from)?.iter().try_for_each(|file| {
+        write(&to.join(file), &read_whole(&from.join(file)).map_err(|error| anyhow!(error))?)
+    })
 }
 
 /// Wraps a classic script, whose top-level names would be global.
@@ -306,6 +315,21 @@ mod tests {
         assert!(!script.contains("\nimport ") && !script.contains("\nexport "));
         assert_eq!(script.matches("\nfunction element(").count(), 1);
         assert!(joined(&www.join("start.js")).unwrap().contains("from \"./engine.js\""));
+    }
+
+    #[test]
+    fn a_translation_gets_the_commands_and_has_to_fit() {
+        use super::super::translation::join;
+        const ENGLISH: &str =
+            "# Title\n\n```setup\ncluster\n```\n\n```try\nbutton: Crash\ncrash A\n```\n";
+
+        let joined = join(ENGLISH, "# Titel\n\n```try\nbutton: Absturz\n```\n");
+        assert_eq!(joined, Ok(ENGLISH.replace("Title", "Titel").replace("Crash", "Absturz")));
+        for rest in
+            ["", "```try\n```", "```try\nbutton: A\nbutton: B\n```", "```try\nbutton: A\n```\nMehr"]
+        {
+            assert!(join(ENGLISH, &format!("# Titel\n\n{rest}\n")).is_err(), "{rest}");
+        }
     }
 
     #[test]

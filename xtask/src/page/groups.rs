@@ -14,21 +14,9 @@ use std::path::Path;
 /// the files of the first two at once.
 const ENTRANCES: [(&str, &str); 3] = [("lesson", "lessons"), ("run", "run"), ("figure", "figure")];
 
-/// The parts of `src/ui/views`. A figure loads them, and must not fetch lessons, links or panels with them.
-const VIEWS: [&str; 12] = [
-    "trace",
-    "movement",
-    "heat",
-    "entries",
-    "past",
-    "merkle",
-    "versions",
-    "consensus",
-    "locks",
-    "regions",
-    "gossip",
-    "logs",
-];
+/// The names of the parts of `src/ui/views` begin like this. A figure loads them, and must not fetch
+/// lessons, links or panels with them.
+const VIEW: &str = "view_";
 
 /// Size in bytes from which shared code has a file of its own, so that other parts do not fetch it.
 const LARGE: usize = 24 << 10;
@@ -49,7 +37,7 @@ impl Piece {
     /// need.
     fn group(&self, bytes: usize) -> String {
         let entrances: Vec<_> = ENTRANCES.iter().filter(|(_, part)| self.is_for(part)).collect();
-        let is_for_view = VIEWS.iter().any(|part| self.is_for(part));
+        let is_for_view = self.parts.iter().any(|part| part.starts_with(VIEW));
         let is_joined = self.parts.len() > 1 && bytes < LARGE;
         let name = match entrances[..] {
             [(_, part)] if !is_for_view => part,

@@ -16,6 +16,7 @@ mod imports;
 mod optimise;
 mod parts;
 mod sdk;
+mod translation;
 
 use crate::compress::small_gzip;
 use crate::hosts;

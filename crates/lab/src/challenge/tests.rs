@@ -1,6 +1,9 @@
 //! The challenges that come with the page are what they claim, and mistakes in a file are named.
 
-use std::fs::read_to_string;
+#[path = "../../../../xtask/src/page/translation.rs"]
+mod translation;
+
+use std::path::Path;
 use std::rc::Rc;
 
 use super::puzzle::{Attempt, Kind, Puzzle};
@@ -9,7 +12,7 @@ use super::*;
 const FOLDER: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/challenges");
 
 fn text(path: &str) -> String {
-    read_to_string(format!("{FOLDER}/{path}")).expect(path)
+    translation::read_whole(&Path::new(FOLDER).join(path)).expect(path)
 }
 
 /// Returns the challenges of a list, whose titles must be theirs.

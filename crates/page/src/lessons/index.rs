@@ -50,6 +50,10 @@ pub fn read(text: &str) -> Vec<Listed> {
 }
 
 #[cfg(test)]
+#[path = "../../../../xtask/src/page/translation.rs"]
+mod translation;
+
+#[cfg(test)]
 mod tests {
     use std::fs;
     use std::path::{Path, PathBuf};
@@ -101,7 +105,7 @@ mod tests {
             }
             let translated = format!("{language}/{file}");
             let path = if folder().join(&translated).is_file() { translated } else { file };
-            let lesson = fs::read_to_string(folder().join(&path)).expect("it can be read");
+            let lesson = translation::read_whole(&folder().join(&path)).expect("it can be read");
             let lesson =
                 Lesson::parse(&lesson).unwrap_or_else(|mistakes| panic!("{path}: {mistakes:?}"));
             text += &format!("{path}\t{}\t{}\n", lesson.title, about(&lesson));

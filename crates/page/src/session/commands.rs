@@ -8,7 +8,7 @@ use super::selection::Selection;
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, RequestId, Result};
 use ringscope_engine::sim::{Command, World};
-use ringscope_scenario::{self as scenario, Line, Schedule, Scheduling};
+use ringscope_scenario::{self as scenario, Line, LineKind, Schedule, Scheduling};
 
 /// The work that remains after a line has run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -88,18 +88,18 @@ impl Stage {
 
     pub(crate) fn carry_out(&mut self, line: &Line, client: ClientId) -> Result<Done> {
         let follow_up = |act| Ok((act, String::new(), None));
-        if let Line::Run { .. } | Line::Step(_) | Line::Forward(_) | Line::Call { .. } = line {
+let takes_time = line.kind() == LineKind::Time || matches!(line, Line::Call { .. });
+if takes_time || matches!(line, Line::Forward(_)) {
             self.check_board()?;
         }
-        if let Line::Run { .. } | Line::Step(_) | Line::Call { .. } = line
-            && self.history.is_live()
+        if takes_time && self.history.is_live()
         {
             return Ok(sent());
         }
         if let Some(code) = Code::of(line) {
             return code.interpret(self, line, client);
         }
-        if let Line::Run { .. } | Line::Step(_) = line {
+        if line.kind() == LineKind::Time {
             return Ok((FollowUp::Done, self.let_time_pass(line)?, None));
         }
         if let Some(output) = self.travel(line)? {

@@ -5,21 +5,7 @@
 //!   World, read-only ────┴──▶ a view ──▶ Picture: shapes, facts, offers ──▶ SVG elements
 //! ```
 //!
-//! | module | shows |
-//! |---|---|
-//! | [`item`] | all requests about one item, and the version that each replica holds |
-//! | [`movement`] | the items of each node, and the copies that a change of the ring moves |
-//! | [`load`] | requests for each node over time, hot keys, and the balancer |
-//! | [`index`] | items beside their index entries |
-//! | [`history`] | a table's versions, expiries and backups |
-//! | [`merkle`] | the two trees of an anti-entropy exchange |
-//! | [`versions`] | which version of an item replaces which |
-//! | [`consensus`] | the ballots about an item |
-//! | [`transaction`] | ledger, locks and commit point |
-//! | [`regions`] | an item in each region of a global table |
-//! | [`gossip`] | what each node believes about each other one |
-//! | [`log`] | with leaders: the logs of a partition's replicas, and the lease |
-//! | `partitions` | with leaders, as the view Load: the partitions of a table, and their limits |
+//! [`Kind`] lists them. With partitions, the view Load is that of the module `partitions`.
 //!
 //! The space-time diagrams [`timeline`] and [`trace`] move in every frame, and have components of their
 //! own.
@@ -31,7 +17,6 @@ pub mod gossip;
 pub mod history;
 pub mod index;
 pub mod item;
-mod kind;
 pub mod load;
 pub mod log;
 pub mod merkle;
@@ -46,12 +31,88 @@ pub mod trace;
 pub mod transaction;
 pub mod versions;
 
-pub use kind::{Fitting, Kind};
-
 use crate::ring::scene::Scene;
 use crate::session::{Query, Stage};
 use picture::Picture;
 use ringscope_engine::base::VirtualTime;
+use crate::address::{ignored, pairs};
+use crate::story::Story;
+use crate::text;
+use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Action, Answer, Capability, Cause, Note};
+use ringscope_engine::sim::{Alteration, Command, EventKind};
+
+/// Passes the views that are lists of shapes to a macro. Each row has the variant of [`Kind`], the module
+/// with its function `draw`, the file from which the page loads that, and the label. The module's name
+/// is that of the view in addresses and lessons.
+#[macro_export]
+macro_rules! with_views { ($make:ident) => { $make! {
+    /// All requests about one item, and the version that each replica holds.
+    Item item in view_events: text!("Item"),
+    /// The items of each node, and the copies that a change of the ring moves.
+    Movement movement in view_movement: text!("Data movement"),
+    /// Requests for each node over time, hot keys, and the balancer.
+    Load load in view_load: text!("Load"),
+    /// Items beside their index entries.
+    Index index in view_index: text!("Index"),
+    /// A table's versions, expiries and backups.
+    History history in view_history: text!("Table history"),
+    /// The two trees of an anti-entropy exchange.
+    Merkle merkle in view_merkle: text!("Merkle trees"),
+    /// Which version of an item replaces which.
+    Versions versions in view_versions: text!("Versions"),
+    /// The ballots about an item.
+    Consensus consensus in view_consensus: text!("Consensus"),
+    /// Ledger, locks and commit point.
+    Transaction transaction in view_transaction: text!("Transaction"),
+    /// An item in each region of a global table.
+    Regions regions in view_regions: text!("Regions"),
+    /// What each node believes about each other one.
+    Gossip gossip in view_gossip: text!("Gossip"),
+    /// With leaders: the logs of a partition's replicas, and the lease.
+    Log log in view_log: text!("Replicated log"),
+}}}
+
+macro_rules! kinds {
+    ($($(#[$doc:meta])* $kind:ident $module:ident in $file:ident: $label:expr,)+) => {
+        /// A view beside the ring.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Kind {
+            /// The timeline of one request.
+            Request,
+            $($(#[$doc])* $kind,)+
+            /// The trace.
+            Events,
+        }
+
+        impl Kind {
+            pub const ALL: [Self; 2 + [$(Self::$kind),+].len()] =
+                [Self::Request, $(Self::$kind,)+ Self::Events];
+
+            /// The name in addresses and lessons.
+            pub fn name(self) -> &'static str {
+                ["request", $(stringify!($module),)+ "events"][self as usize]
+            }
+
+            pub fn label(self) -> &'static str {
+                match self {
+                    Self::Request => text!("Request"),
+                    $(Self::$kind => $label,)+
+                    Self::Events => text!("All events"),
+                }
+            }
+
+            fn draw(self) -> Option<Draw> {
+                match self {
+                    Self::Request | Self::Events => None,
+                    $(Self::$kind => Some($module::draw),)+
+                }
+            }
+        }
+    };
+}
+
+with_views!(kinds);
 
 /// A view.
 pub type Draw = fn(&Stage, &Frame) -> Picture;
@@ -84,22 +145,123 @@ impl Query for Drawn<'_> {
 /// Draws any view that is a list of shapes. The page does not call this: it loads each view by itself.
 pub fn picture_of(kind: Kind, stage: &Stage, size: [f64; 2]) -> Option<Picture> {
     let scene = &Scene::of(stage);
-    let draw: Draw = match kind.in_protocol(scene) {
-        Kind::Request | Kind::Events => return None,
-        Kind::Item => item::draw,
-        Kind::Movement => movement::draw,
-        Kind::Load => load::draw,
-        Kind::Index => index::draw,
-        Kind::History => history::draw,
-        Kind::Merkle => merkle::draw,
-        Kind::Versions => versions::draw,
-        Kind::Consensus => consensus::draw,
-        Kind::Transaction => transaction::draw,
-        Kind::Regions => regions::draw,
-        Kind::Gossip => gossip::draw,
-        Kind::Log => log::draw,
-    };
+    let draw = kind.in_protocol(scene).draw()?;
     Some(draw(stage, &Frame { scene, size, instant: None }))
+}
+
+impl Kind {
+    pub fn named(name: &str) -> Option<Self> {
+        Self::ALL.into_iter().find(|kind| kind.name().eq_ignore_ascii_case(name))
+    }
+
+    /// The view that `?view=` chooses, or a message if there is none of that name.
+    pub fn of_query(query: &str) -> Option<Result<Self, String>> {
+        let (name, value) = pairs(query).find(|(name, _)| *name == "view")?;
+        let names = Self::ALL.map(Self::name).join(", ");
+        let mistake = || ignored(name, &value, &text!("choose among {names}", names));
+        Some(Self::named(&value).ok_or_else(mistake))
+    }
+
+    /// Returns the view that takes its place if the cluster lacks its mechanism.
+    pub fn in_protocol(self, scene: &Scene) -> Self {
+        match self {
+            Self::Movement if !scene.has(Capability::Tokens) => Self::Load,
+            Self::Merkle | Self::Gossip if !scene.has(Capability::Gossip) => Self::Log,
+            Self::Versions | Self::Consensus if !scene.has(Capability::Quorums) => Self::Log,
+            kind => kind,
+        }
+    }
+
+    /// Whether the view is about a request or an item, and none is in focus.
+    pub fn is_empty(self, scene: &Scene) -> bool {
+        match self {
+            Self::Request => scene.story.is_none(),
+            Self::Item => scene.focus.is_none(),
+            _ => false,
+        }
+    }
+
+    /// Whether the view changes while nothing moves on the ring, so that waiting is worth watching.
+    pub fn shows_waiting(self) -> bool {
+        matches!(self, Self::Load | Self::Index | Self::History | Self::Gossip | Self::Log)
+    }
+}
+
+/// The view that explains the ring best.
+pub struct Fitting<'a>(pub &'a Scene);
+
+impl Query for Fitting<'_> {
+    type View = Kind;
+
+    fn view(self, stage: &Stage) -> Kind {
+        let scene = self.0;
+        match &scene.story {
+            Some(story) => of_request(stage, scene, story),
+            None if stage.world().has_workload() && !is_by_operator(scene) => Kind::Load,
+            None if scene.is_elastic() && scene.has(Capability::Tokens) => Kind::Movement,
+            None => match stage.news().and_then(|news| of_news(&news.kind, scene)) {
+                Some(kind) => kind,
+                None if scene.focus.is_some() => Kind::Item,
+                None if scene.has(Capability::Log) => Kind::Log,
+                None => Kind::Movement,
+            },
+        }
+    }
+}
+
+/// Whether the ring changes in a way that the balancer never chooses.
+fn is_by_operator(scene: &Scene) -> bool {
+    use ringscope_engine::ring::Change::{Move, Split};
+    scene.moving().is_some_and(|it| !matches!(it.change, Move { .. } | Split { .. }))
+}
+
+fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Kind {
+    let request = &*story.client_request;
+    let has_siblings =
+        matches!(&story.answer, Some((Answer::Siblings { items, .. }, _)) if items.len() > 1);
+    match &request.action {
+        _ if stage.act_shown().is_some() && scene.has(Capability::Log) => Kind::Log,
+        _ if stage.act_shown().is_some() => Kind::Item,
+        Action::Transact(transaction) if transaction.is_write() => Kind::Transaction,
+        Action::Page(page) if page.source.as_index().is_some() => Kind::Index,
+        Action::Page(_) | Action::Transact(_) => Kind::Request,
+        _ if stage.world().global_table(request.key.table()).is_some() => Kind::Regions,
+        _ if scene.stale_reads.contains(&story.request) => Kind::Item,
+        _ if has_siblings => Kind::Versions,
+        Action::Write(..) if scene.has(Capability::Log) => Kind::Log,
+        Action::Write(_, Some(_)) => Kind::Consensus,
+        _ => Kind::Request,
+    }
+}
+
+fn of_news(news: &EventKind, scene: &Scene) -> Option<Kind> {
+    let of_nodes = (scene.focus.is_none() || scene.has(Capability::Log)).then_some(Kind::Gossip);
+    match news {
+        EventKind::Crashed { .. } | EventKind::Restarted { .. } => of_nodes,
+        EventKind::WorkloadEnded { .. } => Some(Kind::Load),
+        EventKind::Archived { .. } => Some(Kind::History),
+        EventKind::Noted { note, .. } => match note {
+            Note::Partition { news: News::Split { .. } | News::Moved { .. }, .. } => {
+                Some(Kind::Load)
+            }
+            Note::Partition { .. } => Some(Kind::Log),
+            Note::Agreed { .. } => Some(Kind::Movement),
+            Note::Sweeps { .. } => Some(Kind::History),
+            Note::Applied { cause: Cause::AntiEntropy, .. } => Some(Kind::Merkle),
+            _ => None,
+        },
+        EventKind::Commanded(command) => match **command {
+            Command::Pause(_) | Command::Resume(_) | Command::Split(_) => of_nodes,
+            Command::Alter(_, Alteration::AddIndex(_)) => Some(Kind::Index),
+            Command::Alter(_, Alteration::PointInTimeRecovery(_)) | Command::Archive(_) => {
+                Some(Kind::History)
+            }
+            Command::Replicate(..) | Command::SetRegionFault(..) => Some(Kind::Regions),
+            Command::CrashCoordinators => Some(Kind::Transaction),
+            _ => None,
+        },
+        _ => None,
+    }
 }
 
 #[cfg(test)]

@@ -1,6 +1,7 @@
 //! The lines that cause and end faults.
 
 use ringscope_engine::base::{Date, Error, NodeId, Result};
+use ringscope_engine::global::RegionFault;
 use ringscope_engine::sim::{Alteration, Command, LinkFault, RequestFault, Rule, Split};
 use ringscope_syntax::Line;
 
@@ -55,6 +56,8 @@ pub(super) fn faults(line: &Line) -> Result<Vec<Command>> {
         Line::Shard { action, .. } => {
             Err(Error::invalid(format!("unknown action {action:?}: choose close or divide")))
         }
+        Line::Isolate(region) => Ok(vec![Command::SetRegionFault(*region, RegionFault::Isolated)]),
+        Line::Lag { region, by } => Ok(vec![Command::SetRegionFault(*region, RegionFault::Lag(*by))]),
         Line::Heal => Ok(vec![Command::Heal]),
         Line::Abandon => Ok(vec![Command::CrashCoordinators]),
         Line::Date { date, stands } => {

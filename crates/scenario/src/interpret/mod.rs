@@ -10,7 +10,6 @@ mod contexts;
 mod faults;
 mod indexes;
 mod pages;
-mod regions;
 mod requests;
 mod scheduled;
 mod search;
@@ -29,9 +28,9 @@ use conditions::{guard_of, update_item};
 use faults::faults;
 use indexes::alterations;
 use pages::pages;
-use regions::region_commands;
 use requests::{by_owners, read, request, write};
 use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_engine::global::Regions;
 use ringscope_engine::protocol::{Action, Overrides};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::travel::History;
@@ -107,7 +106,7 @@ fn with_logged(history: &History, line: &Line, client: ClientId) -> Result<Vec<C
 
 /// Returns the commands of a line without checking them against the cluster.
 fn unchecked(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
-    with_routing_of_cluster(history, line, client).map(|commands| with_via(line, commands))
+    translate(history, line, client).map(|commands| with_via(line, commands))
 }
 
 /// Sends the request of a line to the node that its `via=` names.
@@ -120,7 +119,8 @@ fn with_via(line: &Line, mut commands: Vec<Command>) -> Vec<Command> {
     commands
 }
 
-fn with_routing_of_cluster(
+/// Translates a line by its subject. It only reads or waits if no subject knows it.
+fn translate(
     history: &History,
     line: &Line,
     client: ClientId,
@@ -153,7 +153,11 @@ fn with_routing_of_cluster(
         _ if needs_parser(line) => {
             Err(Error::refused("this command needs the parser of commands, which is not loaded"))
         }
-        Line::Replicate { .. } | Line::Isolate(_) | Line::Lag { .. } => region_commands(line),
+        Line::Replicate { table, regions, consistency, witness } => {
+            let (replicas, consistency) = (regions.clone(), consistency.unwrap_or_default());
+            let regions = Regions { replicas, consistency, witness: *witness };
+            Ok(vec![Command::Replicate(table.parse()?, regions)])
+        }
         Line::Suspend { switch, until } => Ok(vec![suspension(switch.as_deref(), *until)?]),
         Line::Set { .. } => settings(history.world(), line),
         Line::Workload { .. } => workload(history.world(), line),

@@ -52,7 +52,7 @@
 //! conditions hold. Only events on the reader's branch, and before the cursor, count.
 //!
 //! A lesson in another language is a file of the same name in a folder such as `lessons/de`. Only
-//! its texts differ; its commands and what is checked are the same.
+//! its texts differ, so the repository has only these: the page's build adds the rest.
 //!
 //! | file | what it does |
 //! |---|---|

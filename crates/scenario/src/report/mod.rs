@@ -31,37 +31,13 @@ use ringscope_engine::base::Result;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
 use ringscope_engine::travel::History;
-use ringscope_syntax::{Line, help};
+use ringscope_syntax::{Line, LineKind, help};
 use topology::topology;
 use workloads::workloads;
 
 /// Whether a line asks for a [`report`]. A page asks this before it loads the code of the reports.
 pub fn is_report(line: &Line) -> bool {
-    matches!(
-        line,
-        Line::Replicas { .. }
-            | Line::Locate { .. }
-            | Line::Check { .. }
-            | Line::Nodes
-            | Line::Partitions(_)
-            | Line::Log { .. }
-            | Line::Network
-            | Line::Messages
-            | Line::Ring
-            | Line::Topology
-            | Line::Balancer
-            | Line::Indexes
-            | Line::Backups
-            | Line::Plan(_)
-            | Line::Placements
-            | Line::Regions { .. }
-            | Line::Hints
-            | Line::Views
-            | Line::Traffic
-            | Line::Digest
-            | Line::Help(_)
-            | Line::Workloads
-    )
+    line.kind() == LineKind::Report
 }
 
 /// Returns the report that a line asks for, or `None` if the line does more than read the cluster's
@@ -73,7 +49,6 @@ pub fn report(history: &History, line: &Line) -> Result<Option<String>> {
     let world = history.world();
     let protocol = world.config().modes.replication;
     Ok(Some(match line {
-        _ if !is_report(line) => return Ok(None),
         Line::Partitions(table) => partitions::partitions(world, table.as_deref())?,
         Line::Log { table, key } => partitions::logs(world, &item_key(world, table, key)?)?,
         Line::Locate { table, key } if protocol.has(Capability::Partitions) => {

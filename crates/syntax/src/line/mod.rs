@@ -1,7 +1,8 @@
 //! The commands of the scenario language.
 
 mod arguments;
-mod display;
+#[macro_use]
+mod declare;
 
 pub use arguments::{NodeNames, Segment, Term, WriteCondition};
 
@@ -19,641 +20,545 @@ use ringscope_engine::sim::{
 };
 use ringscope_engine::vector::{Distance, Vector};
 
-/// One line of the scenario language: a command with its arguments.
-#[derive(Clone, Debug, PartialEq, goldenscript::Command)]
-pub enum Line {
+/// The kinds of lines. A program that runs lines has to know no more of a new command than its kind.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum LineKind {
+    /// Becomes commands of the engine.
+    Change,
+    /// Only reads the cluster's state.
+    Report,
+    /// Lets virtual time pass.
+    Time,
+    /// Needs the record of the run: it moves in it, or is about its branches.
+    Travel,
+    /// Is about the session itself: its cluster, its snapshots, its output.
+    Session,
+}
+
+#[cfg(not(windows))]
+type RuleNumbers = Vec<u8>;
+/// There, a dependency of goldenscript makes its derived parser of `Vec<u8>` ambiguous.
+#[cfg(windows)]
+type RuleNumbers = Box<[u8]>;
+
+// In the order of `help`.
+lines! {
     /// Creates a cluster. Arguments that are not given have their defaults.
-    Cluster {
-        #[arg(key)]
+    Session "cluster nodes=5 vnodes=16 n=3 r=2 w=2 seed=1 network=lan, or cluster replication=leader" =>
+    Cluster {} named {
         nodes: Option<u16>,
-        #[arg(key)]
         vnodes: Option<u16>,
-        #[arg(key)]
         placement: Option<Placement>,
-        #[arg(key)]
         n: Option<u8>,
-        #[arg(key)]
         r: Option<u8>,
-        #[arg(key)]
         w: Option<u8>,
-        #[arg(key)]
         seed: Option<u64>,
-        #[arg(key)]
         network: Option<NetworkPreset>,
-        #[arg(key)]
         routing: Option<Routing>,
-        #[arg(key)]
         coordinator: Option<Coordinators>,
-        #[arg(key)]
         timeout: Option<Duration>,
-        #[arg(key)]
         quorum: Option<QuorumMode>,
-        #[arg(key)]
         handoff: Option<Switch>,
-        #[arg(key)]
         repair: Option<ReadRepair>,
-        #[arg(key)]
         timestamps: Option<Timestamps>,
-        #[arg(key)]
         gossip: Option<Interval>,
-        #[arg(key)]
         anti_entropy: Option<Interval>,
-        #[arg(key)]
         collection: Option<Switch>,
-        #[arg(key)]
         balancer: Option<Policy>,
-        #[arg(key)]
         throttling: Option<Switch>,
-        #[arg(key)]
         grace: Option<Interval>,
-        #[arg(key)]
         replication: Option<ReplicationMode>,
-        #[arg(key)]
         lease: Option<Millis>,
-        #[arg(key)]
         margin: Option<u8>,
-        #[arg(key)]
         ask_peers: Option<Switch>,
-        #[arg(key)]
         heartbeat: Option<Millis>,
-        #[arg(key)]
         log_entries: Option<u8>,
-        #[arg(key)]
         partitions: Option<u8>,
-        #[arg(key)]
         partition_writes: Option<u16>,
-        #[arg(key)]
         partition_kb: Option<u32>,
-        #[arg(key)]
         split_after: Option<Millis>,
         /// Sample data that the cluster holds from the start, such as `airports`.
-        #[arg(key)]
         data: Option<SampleData>,
     },
     /// Declares a table with its keys, such as `year:N`, and how it resolves concurrent writes.
-    Table {
+    Change "table Airports iata" => Table {
         name: String,
         partition_key: Option<String>,
         sort_key: Option<String>,
-        #[arg(key)]
+    } named {
         resolve: Option<Resolution>,
     },
     /// Adds a secondary index: its name, and the attributes of its partition key and of its sort
     /// key, joined by `+`. `index drop TABLE NAME` drops an index.
+    Change "index Airports by-place state+country city project=name, or index drop Airports by-place" =>
     Index {
         table: String,
         name: String,
         partition: Option<String>,
         sort: Option<String>,
+    } named {
         /// `all`, `keys`, or the names of the projected attributes.
-        #[arg(key)]
         project: Option<String>,
-        #[arg(key)]
         local: Option<bool>,
     },
+    /// Shows how far every index is behind its table.
+    Report "indexes" => Indexes,
     /// Sets the attribute with the second, since 1970, at which an item expires; or `off`.
-    Expire {
+    Change "expire Airports closes hide=true, or expire Airports off" => Expire {
         table: String,
         attribute: String,
+    } named {
         /// Whether expired items are hidden from reads before they are deleted.
-        #[arg(key)]
         hide: Option<bool>,
     },
-    /// Sets the regions of a table. With several, it is a global table.
-    Replicate {
-        table: String,
-        regions: Vec<Region>,
-        #[arg(key)]
-        consistency: Option<Consistency>,
-        #[arg(key)]
-        witness: Option<Region>,
-    },
-    /// Shows the regions of global tables and their replication, or one item in each region.
-    Regions {
-        table: Option<String>,
-        key: Option<String>,
-    },
-    /// Adds a rule that fails requests. The table can be `any`.
-    Fail {
-        operation: Operation,
-        table: String,
-        #[arg(key = "as")]
-        fault: Option<RequestFault>,
-        #[arg(key)]
-        unprocessed: Option<u8>,
-        #[arg(key)]
-        key: Option<String>,
-        #[arg(key)]
-        after: Option<u32>,
-        #[arg(key)]
-        times: Option<u32>,
-        #[arg(key)]
-        percent: Option<u8>,
-    },
-    /// Keeps the eventually consistent reads of a table, or those of one index, as of now.
-    Stale {
-        table: String,
-        #[arg(key)]
-        index: Option<String>,
-    },
-    /// In a session log: the next requests count as one, which the rules with these numbers match.
-    Group {
-        requests: u16,
-        #[cfg(not(windows))]
-        rules: Vec<u8>,
-        // There, a dependency of goldenscript makes its derived parser of `Vec<u8>` ambiguous.
-        #[cfg(windows)]
-        #[arg(many)]
-        rules: Box<[u8]>,
-    },
-    /// Closes the open shards of a table's stream, or divides them.
-    Shard {
-        table: String,
-        action: String,
-    },
-    /// Partitions the network between a region and the others.
-    Isolate(Region),
-    /// Delays everything between a region and the others.
-    Lag {
-        region: Region,
-        by: Duration,
-    },
-    /// Shows how far every index is behind its table.
-    Indexes,
     /// Writes a whole item.
-    Put {
+    Change "put Airports SEA '{\"city\":\"Seattle\"}' if=absent" => Put {
         table: String,
         key: String,
         item: Option<String>,
-        #[arg(key)]
+    } named {
         n: Option<u8>,
-        #[arg(key)]
         w: Option<u8>,
-        #[arg(key)]
         context: Option<String>,
-        #[arg(key = "if")]
-        condition: Option<WriteCondition>,
-        #[arg(key)]
+        condition as "if": Option<WriteCondition>,
         old: Option<bool>,
-        #[arg(key)]
         via: Option<NodeId>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Reads an item.
-    Get {
+    Change "get Airports SEA consistent=true" => Get {
         table: String,
         key: String,
-        #[arg(key)]
+    } named {
         n: Option<u8>,
-        #[arg(key)]
         r: Option<u8>,
-        #[arg(key)]
         consistent: Option<bool>,
-        #[arg(key)]
         via: Option<NodeId>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Deletes an item.
-    Delete {
+    Change "delete Airports SEA if='A1.1@288µs'" => Delete {
         table: String,
         key: String,
-        #[arg(key)]
+    } named {
         n: Option<u8>,
-        #[arg(key)]
         w: Option<u8>,
-        #[arg(key)]
         context: Option<String>,
-        #[arg(key = "if")]
-        condition: Option<WriteCondition>,
-        #[arg(key)]
+        condition as "if": Option<WriteCondition>,
         old: Option<bool>,
-        #[arg(key)]
         via: Option<NodeId>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Changes attributes of an item, by an update expression with literals.
+    Change "update Airports SEA 'SET visits = visits + 1' if='attribute_exists(visits)'" =>
     Update {
         table: String,
         key: String,
         update: String,
-        #[arg(key = "if")]
-        condition: Option<WriteCondition>,
-        #[arg(key)]
+    } named {
+        condition as "if": Option<WriteCondition>,
         via: Option<NodeId>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Reads the items of one partition key in order, by a key condition with literals.
+    Change "query Music 'artist = \"Acme\" AND song > \"B\"' filter='year > 1999' limit=10" =>
     Query {
         table: String,
         condition: String,
-        #[arg(key)]
+    } named {
         index: Option<String>,
-        #[arg(key)]
         filter: Option<String>,
-        #[arg(key)]
         project: Option<String>,
-        #[arg(key)]
         limit: Option<u32>,
-        #[arg(key)]
         reverse: Option<bool>,
-        #[arg(key)]
         consistent: Option<bool>,
-        #[arg(key)]
         after: Option<String>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Reads all items of a table, in the order of the ring.
+    Change "scan Airports filter='state = \"WA\"' project=city limit=10 segment=0/4 at=2s" =>
     Scan {
         table: String,
-        #[arg(key)]
+    } named {
         index: Option<String>,
-        #[arg(key)]
         filter: Option<String>,
-        #[arg(key)]
         project: Option<String>,
-        #[arg(key)]
         limit: Option<u32>,
-        #[arg(key)]
         consistent: Option<bool>,
-        #[arg(key)]
         segment: Option<Segment>,
         /// Reads the state of the table at this time.
-        #[arg(key)]
         at: Option<Duration>,
-        #[arg(key)]
         after: Option<String>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Reads the items whose vectors, in an attribute, are nearest to a given one.
-    Search {
+    Change "search Docs embedding '[0.6,0.8]' top=3 distance=euclidean project=title" => Search {
         table: String,
         attribute: String,
         vector: Vector,
-        #[arg(key)]
+    } named {
         top: Option<u32>,
-        #[arg(key)]
         distance: Option<Distance>,
-        #[arg(key)]
         project: Option<String>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// A request that no other line can express, as the session log encodes it.
-    Ask {
+    Change "ask … as a session log wrote it" => Ask {
         request: String,
-        #[arg(key)]
+    } named {
         via: Option<NodeId>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Sends a request of DynamoDB's API, in JSON.
+    Change "call GetItem '{\"TableName\":\"Airports\",\"Key\":{\"iata\":{\"S\":\"SEA\"}}}'" =>
     Call {
         operation: String,
         input: Option<String>,
-        #[arg(key)]
+    } named {
         wait: Option<bool>,
     },
     /// A table, or a change of one, as the session log encodes it.
-    Schema(String),
-    Crash(Vec<NodeId>),
-    Restart(Vec<NodeId>),
+    Change "schema … as a session log wrote it" => Schema(encoded: String),
+    Change "crash B" => Crash(nodes: Vec<NodeId>),
+    Change "restart B" => Restart(nodes: Vec<NodeId>),
     /// The nodes process nothing until they are resumed.
-    Pause(Vec<NodeId>),
-    Resume(Vec<NodeId>),
+    Change "pause B" => Pause(nodes: Vec<NodeId>),
+    Change "resume B" => Resume(nodes: Vec<NodeId>),
     /// The nodes lose their disks.
-    Wipe(Vec<NodeId>),
+    Change "wipe B" => Wipe(nodes: Vec<NodeId>),
     /// Delays each message and each disk sync of a node.
-    Slow {
+    Change "slow B 20ms" => Slow {
         node: NodeId,
         by: Duration,
     },
     /// Sets a node's clock: how far it is ahead, and how much it gains, in microseconds per second.
-    Clock {
+    Change "clock B skew='-5s' drift=200" => Clock {
         node: NodeId,
-        #[arg(key)]
+    } named {
         skew: Option<Skew>,
-        #[arg(key)]
         drift: Option<i32>,
     },
-    /// Sets the date, as a span since the beginning of 2026. With `stands`, it does not advance.
-    Date {
-        date: Duration,
-        #[arg(key)]
-        stands: Option<bool>,
-    },
     /// Partitions the network between these nodes and others, or all others.
-    Split {
+    Change "split A B from='C D' oneway=true" => Split {
         nodes: Vec<NodeId>,
-        #[arg(key)]
+    } named {
         from: Option<NodeNames>,
-        #[arg(key)]
         oneway: Option<bool>,
     },
     /// Makes the link between two nodes, or every link, delay, lose or duplicate messages.
-    Link {
+    Change "link A B latency=50ms loss=10 duplicate=5 oneway=true" => Link {
         one: Option<NodeId>,
         other: Option<NodeId>,
-        #[arg(key)]
+    } named {
         latency: Option<Duration>,
-        #[arg(key)]
         loss: Option<u8>,
-        #[arg(key)]
         duplicate: Option<u8>,
-        #[arg(key)]
         oneway: Option<bool>,
     },
+    /// Adds a rule that fails requests. The table can be `any`.
+    Change "fail PutItem Orders as=throttle key=o1 after=3 times=2 percent=10" => Fail {
+        operation: Operation,
+        table: String,
+    } named {
+        fault as "as": Option<RequestFault>,
+        unprocessed: Option<u8>,
+        key: Option<String>,
+        after: Option<u32>,
+        times: Option<u32>,
+        percent: Option<u8>,
+    },
+    /// Keeps the eventually consistent reads of a table, or those of one index, as of now.
+    Change "stale Orders, or stale Orders index=by-customer" => Stale {
+        table: String,
+    } named {
+        index: Option<String>,
+    },
+    /// In a session log: the next requests count as one, which the rules with these numbers match.
+    Change "group … as a session log wrote it" => Group {
+        requests: u16,
+        #[arg(many)]
+        rules: RuleNumbers,
+    },
+    /// Closes the open shards of a table's stream, or divides them.
+    Change "shard Orders close, or shard Orders divide" => Shard {
+        table: String,
+        action: String,
+    },
     /// Ends all network partitions and faults of links and regions.
-    Heal,
+    Change "heal" => Heal,
+    /// Sets the regions of a table. With several, it is a global table.
+    Change "replicate Orders us-east-1 eu-west-1 us-west-2 consistency=strong" => Replicate {
+        table: String,
+        regions: Vec<Region>,
+    } named {
+        consistency: Option<Consistency>,
+        witness: Option<Region>,
+    },
+    /// Shows the regions of global tables and their replication, or one item in each region.
+    Report "regions, or regions Orders o1" => Regions {
+        table: Option<String>,
+        key: Option<String>,
+    },
+    /// Partitions the network between a region and the others.
+    Change "isolate eu-west-1" => Isolate(region: Region),
+    /// Delays everything between a region and the others.
+    Change "lag eu-west-1 2s" => Lag {
+        region: Region,
+        by: Duration,
+    },
     /// Crashes the coordinators of transactions. Others finish or abort what they had begun.
-    Abandon,
+    Change "abandon" => Abandon,
+    /// Sets the date, as a span since the beginning of 2026. With `stands`, it does not advance.
+    Change "date 30d" => Date {
+        date: Duration,
+    } named {
+        stands: Option<bool>,
+    },
     /// Drops a message in flight.
-    Drop(MessageId),
+    Change "drop m17" => Drop(message: MessageId),
     /// Delays a message in flight.
-    Delay {
+    Change "delay m17 50ms" => Delay {
         message: MessageId,
         by: Duration,
     },
     /// Delivers a message in flight twice.
-    Duplicate(MessageId),
+    Change "duplicate m17" => Duplicate(message: MessageId),
     /// Adds a node.
-    Add {
+    Change "add, or add F weight=2" => Add {
         node: Option<NodeId>,
-        #[arg(key)]
+    } named {
         weight: Option<Weight>,
     },
     /// Removes a node, after it has transferred its data.
-    Remove(NodeId),
+    Change "remove C" => Remove(node: NodeId),
     /// Replaces a dead node by a new one.
-    Replace {
+    Change "replace C" => Replace {
         node: NodeId,
-        #[arg(key)]
+    } named {
         by: Option<NodeId>,
     },
     /// Changes a node's weight, and so its share of the ring.
-    Weigh {
+    Change "weigh C 0.5" => Weigh {
         node: NodeId,
         weight: Weight,
     },
     /// Changes the number of vnodes of every node.
-    Vnodes(u16),
+    Change "vnodes 32" => Vnodes(count: u16),
     /// Moves the token range that ends at a token to another node.
-    Move {
+    Change "move 8a3d… to=F, with a token of 32 digits as locate shows it" => Move {
         token: Token,
-        #[arg(key)]
+    } named {
         to: NodeId,
     },
     /// Splits the token range that ends at a token, and moves its first part to a node.
-    Cut {
+    Change "cut 8a3d… at=81b2… to=F, with tokens of 32 digits as locate shows them" => Cut {
         token: Token,
-        #[arg(key)]
+    } named {
         at: Token,
-        #[arg(key)]
         to: NodeId,
     },
     /// Cancels the topology change in progress.
-    Cancel,
+    Change "cancel" => Cancel,
     /// Splits the partition of an item, which becomes the first of the upper part.
-    Divide {
+    Change "divide Airports SEA" => Divide {
         table: String,
         key: String,
     },
     /// Lets a node pass the leadership of its partitions on, without waiting for a lease.
-    Handover {
+    Change "handover B, or handover B to=C" => Handover {
         node: NodeId,
-        #[arg(key)]
+    } named {
         to: Option<NodeId>,
     },
     /// Shows the partitions of one table, or of all.
-    Partitions(Option<String>),
+    Report "partitions, or partitions Airports" => Partitions(table: Option<String>),
     /// Shows the logs of an item's partition.
-    Log {
+    Report "log Airports SEA" => Log {
         table: String,
         key: String,
     },
     /// Shows the members, the change in progress, and which nodes do not know of it yet.
-    Topology,
+    Report "topology" => Topology,
     /// Shows the load that the balancer measures, what it did, and why.
-    Balancer,
+    Report "balancer" => Balancer,
     /// Schedules a line for a time.
-    At {
+    Change "at 2s 'crash B'" => At {
         instant: Duration,
         line: String,
     },
     /// Schedules a line for the end of a span that begins now.
-    In {
+    Change "in 50ms 'crash B'" => In {
         span: Duration,
         line: String,
     },
+    /// Changes the settings of a running cluster.
+    Change "set r=1 w=3 quorum=sloppy repair=blocking timestamps=hlc, or set lease=2s ask_peers=off" =>
+    Set {} named {
+        r: Option<u8>,
+        w: Option<u8>,
+        network: Option<NetworkPreset>,
+        routing: Option<Routing>,
+        coordinator: Option<Coordinators>,
+        quorum: Option<QuorumMode>,
+        handoff: Option<Switch>,
+        repair: Option<ReadRepair>,
+        timestamps: Option<Timestamps>,
+        gossip: Option<Interval>,
+        anti_entropy: Option<Interval>,
+        collection: Option<Switch>,
+        balancer: Option<Policy>,
+        throttling: Option<Switch>,
+        grace: Option<Interval>,
+        replication: Option<ReplicationMode>,
+        lease: Option<Millis>,
+        margin: Option<u8>,
+        ask_peers: Option<Switch>,
+        heartbeat: Option<Millis>,
+        log_entries: Option<u8>,
+        partitions: Option<u8>,
+        partition_writes: Option<u16>,
+        partition_kb: Option<u32>,
+        split_after: Option<Millis>,
+    },
     /// Starts a workload, which sends requests automatically, or stops one.
+    Change "workload 10s rate=200 reads=90 items=1000 keys=zipf exponent=0.99, workload stop" =>
     Workload {
         term: Option<Term>,
         which: Option<WorkloadId>,
-        #[arg(key)]
+    } named {
         rate: Option<u32>,
-        #[arg(key)]
         reads: Option<u8>,
-        #[arg(key)]
         items: Option<u32>,
-        #[arg(key)]
         keys: Option<KeyPattern>,
-        #[arg(key)]
         exponent: Option<Exponent>,
-        #[arg(key)]
         hot: Option<HotSet>,
-        #[arg(key)]
         size: Option<u32>,
-        #[arg(key)]
         table: Option<String>,
-        #[arg(key)]
         clients: Option<u8>,
     },
     /// Shows the running workloads, and the results of all recent requests.
-    Workloads,
-    /// Changes the settings of a running cluster.
-    Set {
-        #[arg(key)]
-        r: Option<u8>,
-        #[arg(key)]
-        w: Option<u8>,
-        #[arg(key)]
-        network: Option<NetworkPreset>,
-        #[arg(key)]
-        routing: Option<Routing>,
-        #[arg(key)]
-        coordinator: Option<Coordinators>,
-        #[arg(key)]
-        quorum: Option<QuorumMode>,
-        #[arg(key)]
-        handoff: Option<Switch>,
-        #[arg(key)]
-        repair: Option<ReadRepair>,
-        #[arg(key)]
-        timestamps: Option<Timestamps>,
-        #[arg(key)]
-        gossip: Option<Interval>,
-        #[arg(key)]
-        anti_entropy: Option<Interval>,
-        #[arg(key)]
-        collection: Option<Switch>,
-        #[arg(key)]
-        balancer: Option<Policy>,
-        #[arg(key)]
-        throttling: Option<Switch>,
-        #[arg(key)]
-        grace: Option<Interval>,
-        #[arg(key)]
-        replication: Option<ReplicationMode>,
-        #[arg(key)]
-        lease: Option<Millis>,
-        #[arg(key)]
-        margin: Option<u8>,
-        #[arg(key)]
-        ask_peers: Option<Switch>,
-        #[arg(key)]
-        heartbeat: Option<Millis>,
-        #[arg(key)]
-        log_entries: Option<u8>,
-        #[arg(key)]
-        partitions: Option<u8>,
-        #[arg(key)]
-        partition_writes: Option<u16>,
-        #[arg(key)]
-        partition_kb: Option<u32>,
-        #[arg(key)]
-        split_after: Option<Millis>,
-    },
+    Report "workloads" => Workloads,
     /// Lets virtual time pass: until the cluster is idle, for a span, until a time, or until the
     /// trace has this many events.
-    Run {
+    Time "run 50ms" => Run {
         span: Option<Duration>,
-        #[arg(key)]
+    } named {
         until: Option<Duration>,
-        #[arg(key)]
         after: Option<u64>,
     },
     /// Runs this many steps of the simulation.
-    Step(Option<u64>),
+    Time "step 3" => Step(count: Option<u64>),
     /// Suspends background work until a time or the next command; `off` ends that. A long `run`
     /// does so by itself.
-    Suspend {
+    Change "suspend until=30d, or suspend off" => Suspend {
         switch: Option<String>,
-        #[arg(key)]
+    } named {
         until: Option<Duration>,
     },
     /// Shows what every owner stores for an item.
-    Replicas {
+    Report "replicas Airports SEA" => Replicas {
         table: String,
         key: String,
     },
     /// Shows an item's position, and the search along the ring for its owners.
-    Locate {
+    Report "locate Airports SEA" => Locate {
         table: String,
         key: String,
     },
-    /// Shows the state of every node.
-    Nodes,
-    /// Shows the network preset, the network's faults, and what is scheduled.
-    Network,
-    /// Shows every message in flight.
-    Messages,
-    /// Shows every node's share of the ring, and how even the shares are.
-    Ring,
-    /// Forecasts the effect of a line that changes the topology.
-    Plan(String),
-    /// Compares how evenly three placements share the load, with the same amount of metadata.
-    Placements,
-    /// Shows the hints that nodes store for others.
-    Hints,
-    /// Shows which nodes each node suspects to be down.
-    Views,
     /// Checks whether the requests so far are linearizable: all, or those about one table or item.
-    Check {
+    Report "check, or check Airports SEA" => Check {
         table: Option<String>,
         key: Option<String>,
     },
+    /// Shows the state of every node.
+    Report "nodes" => Nodes,
+    /// Shows the network preset, the network's faults, and what is scheduled.
+    Report "network" => Network,
+    /// Shows every message in flight.
+    Report "messages" => Messages,
+    /// Shows every node's share of the ring, and how even the shares are.
+    Report "ring" => Ring,
+    /// Forecasts the effect of a line that changes the topology.
+    Report "plan 'add', or plan 'remove C'" => Plan(line: String),
+    /// Compares how evenly three placements share the load, with the same amount of metadata.
+    Report "placements" => Placements,
+    /// Shows the hints that nodes store for others.
+    Report "hints" => Hints,
+    /// Shows which nodes each node suspects to be down.
+    Report "views" => Views,
     /// Shows the messages and bytes sent so far.
-    Traffic,
+    Report "traffic" => Traffic,
     /// Shows the digests of trace and state.
-    Digest,
+    Report "digest" => Digest,
     /// Shows how one command is written, or all of them.
-    Help(Option<String>),
-    Snapshot(String),
+    Report "help, or help crash" => Help(command: Option<String>),
+    Session "snapshot before" => Snapshot(name: String),
     /// Takes snapshots at regular intervals of virtual time; `off` ends that.
-    Snapshots {
+    Session "snapshots every=10s keep=5, or snapshots off" => Snapshots {
         switch: Option<String>,
-        #[arg(key)]
+    } named {
         every: Option<Duration>,
-        #[arg(key)]
         keep: Option<u8>,
     },
     /// Restores the cluster from a snapshot. With `as=`, creates a table from a backup, or with
     /// `at=` from the state of another one at that time.
+    Change "restore before, restore before-lunch as=Music2, restore Music at=3s as=Music3" =>
     Restore {
         name: String,
-        #[arg(key = "as")]
-        table: Option<String>,
-        #[arg(key)]
+    } named {
+        table as "as": Option<String>,
         at: Option<Duration>,
-        #[arg(key)]
         wait: Option<bool>,
     },
     /// Backs up a table. `backup drop NAME` deletes a backup.
-    Backup {
+    Change "backup Music as=before-lunch, or backup drop before-lunch" => Backup {
         table: String,
         which: Option<String>,
-        #[arg(key = "as")]
-        name: Option<String>,
-        #[arg(key)]
+    } named {
+        name as "as": Option<String>,
         wait: Option<bool>,
     },
     /// Shows all backups, and the tables that can be restored.
-    Backups,
+    Report "backups" => Backups,
     /// Turns point-in-time recovery of a table `on`, for this many days, or `off`.
-    Pitr {
+    Change "pitr Music on days=7, or pitr Music off" => Pitr {
         table: String,
         switch: String,
-        #[arg(key)]
+    } named {
         days: Option<u8>,
     },
+    /// Sets which events are shown: `on`, `off` (only answers), or `all` (also routine ones).
+    Session "trace off" => Trace(mode: String),
     /// Goes back to just before the last event, this many times.
-    Back(Option<u64>),
+    Travel "back 3" => Back(times: Option<u64>),
     /// Goes forward to the next event, this many times.
-    Forward(Option<u64>),
+    Travel "forward 3" => Forward(times: Option<u64>),
     /// Goes to a time, the `start` or `end` of the branch, just after an event, or a bookmark.
-    Goto {
+    Travel "goto 2.5s, goto start, goto end, goto event=123, goto mark=before" => Goto {
         place: Option<String>,
-        #[arg(key)]
+    } named {
         event: Option<u64>,
-        #[arg(key)]
         mark: Option<String>,
     },
     /// Goes back to before the last line that changed something.
-    Undo,
+    Travel "undo" => Undo,
     /// Sets a bookmark at the cursor.
-    Mark(String),
+    Travel "mark before" => Mark(name: String),
     /// Shows all branches.
-    Branches,
+    Travel "branches" => Branches,
     /// Switches to another branch, or renames the present one.
-    Branch {
+    Travel "branch b2, or branch rename=without-b" => Branch {
         name: Option<String>,
-        #[arg(key)]
+    } named {
         rename: Option<String>,
     },
     /// Compares the data and the traces of two branches.
-    Compare {
+    Travel "compare main b2" => Compare {
         one: String,
         other: String,
     },
     /// Deletes a branch.
-    Discard(String),
-    /// Sets which events are shown: `on`, `off` (only answers), or `all` (also routine ones).
-    Trace(String),
+    Travel "discard b2" => Discard(branch: String),
 }
 
 impl Line {

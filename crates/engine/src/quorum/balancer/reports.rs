@@ -99,6 +99,7 @@ impl RangeLoad {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::ring::Token;
     use crate::protocol::load::{Load, PARTS};
     use crate::ring::Zone;
 

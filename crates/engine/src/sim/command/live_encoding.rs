@@ -1,95 +1,18 @@
 //! The encoding of commands and requests in events and in the queue, and so in digests.
 //!
 //! It follows the live types field by field, and changes with them. The `serde` encoding of
-//! [`Command`] and [`ClientRequest`] themselves is that of files ([`super::wire`]). So a new file
+//! [`Command`] and [`ClientRequest`] themselves is that of files ([`crate::sim::wire`]). So a new file
 //! format changes no digest, and a cluster runs without the code for files.
 
 use std::sync::Arc;
 
 use serde::{Deserialize, Deserializer, Serialize, Serializer, de, ser};
 
-use crate::base::{ClientId, Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId};
+use super::{Command, LiveCommand};
+use crate::base::ClientId;
 use crate::causality::Context;
-use crate::data::{IndexName, TableName, TableSchema};
-use crate::global::{RegionFault, Regions};
-use crate::partition::Handover;
-use crate::protocol::{Action, ClientRequest, Coordinators, Modes, Overrides};
-use crate::ring::OperatorRequest;
-use crate::sim::{
-    Alteration, Archiving, Command, LinkFault, NetworkPreset, Routing, Rule, Skew, Split, Workload,
-};
+use crate::protocol::{Action, ClientRequest, Overrides};
 use crate::storage::ItemKey;
-
-#[derive(Serialize, Deserialize)]
-#[serde(remote = "Command")]
-#[allow(clippy::large_enum_variant, reason = "it only describes `Command`")]
-enum LiveCommand {
-    DefineTable(TableSchema),
-    Request(#[serde(with = "request")] Arc<ClientRequest>),
-    Crash(NodeId),
-    Restart(NodeId),
-    SetQuorum {
-        r: u8,
-        w: u8,
-    },
-    SetNetwork(NetworkPreset),
-    SetRouting(Routing),
-    Split(Split),
-    Heal,
-    SetLink {
-        between: Option<(NodeId, NodeId)>,
-        fault: LinkFault,
-        oneway: bool,
-    },
-    Pause(NodeId),
-    Resume(NodeId),
-    Slow {
-        node: NodeId,
-        by: Duration,
-    },
-    SetClock {
-        node: NodeId,
-        skew: Option<Skew>,
-        drift_ppm: Option<i32>,
-    },
-    Wipe(NodeId),
-    Schedule {
-        at: VirtualTime,
-        #[serde(with = "scheduled")]
-        command: Box<Command>,
-    },
-    SetModes(Modes),
-    Drop(MessageId),
-    Delay {
-        message: MessageId,
-        by: Duration,
-    },
-    Duplicate(MessageId),
-    ChangeTopology(OperatorRequest),
-    StartWorkload(Workload),
-    StopWorkload(Option<WorkloadId>),
-    Alter(TableName, Alteration),
-    DropTable(TableName),
-    Archive(Archiving),
-    CrashCoordinators,
-    SetDate {
-        date: Date,
-        stands: bool,
-    },
-    SetCoordinator(Coordinators),
-    Replicate(TableName, Regions),
-    SetRegionFault(Region, RegionFault),
-    Suspend(Option<VirtualTime>),
-    RequestVia(NodeId, #[serde(with = "request")] Arc<ClientRequest>),
-    Fail(Rule),
-    Stale(TableName, Option<IndexName>),
-    Group {
-        requests: u16,
-        rules: Vec<u8>,
-    },
-    Divide(ItemKey),
-    HandOver(Handover),
-}
 
 #[derive(Serialize, Deserialize)]
 #[serde(remote = "ClientRequest")]
@@ -129,7 +52,7 @@ pub(in crate::sim) mod request {
 
 /// Encodes a command inside another one as bytes of its own, so that manipulated input cannot nest
 /// commands deeper than the stack allows.
-mod scheduled {
+pub(super) mod scheduled {
     use super::*;
 
     /// The number of the variant [`Command::Schedule`].
@@ -155,6 +78,7 @@ mod scheduled {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::base::{NodeId, VirtualTime};
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
     struct Live(#[serde(with = "command")] Box<Command>);

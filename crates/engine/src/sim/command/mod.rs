@@ -23,38 +23,69 @@ use crate::partition::Handover;
 use crate::protocol::{ClientRequest, Coordinators, Modes};
 use crate::ring::OperatorRequest;
 use crate::storage::ItemKey;
+use self::live_encoding::{request, scheduled};
 
-/// A change to the world, made from outside.
+/// Declares [`Command`] with its two encodings.
 ///
-/// Its `serde` encoding is a stored format, which every later version reads.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub enum Command {
+/// Files contain the number of a command, so a new one takes the next: see `wire::command`, also for
+/// `as`. Digests follow the order of the rows: see [`live_encoding`], whose modules `live` names.
+macro_rules! commands {
+    ($(
+        $(#[$doc:meta])* $number:literal => $variant:ident
+        $(($($(#[live = $part_with:literal])? $part:ident: $part_type:ty $(as $part_by:ident)?),+))?
+        $({ $($(#[doc = $about:literal])* $(#[live = $with:literal])? $field:ident: $type:ty $(as $by:ident)?,)+ })?,
+    )+) => {
+        /// A change to the world, made from outside.
+        ///
+        /// Its `serde` encoding is a stored format, which every later version reads.
+        #[derive(Clone, Debug, PartialEq, Eq)]
+        pub enum Command {
+            $($(#[$doc])* $variant $(($($part_type),+))? $({ $($(#[doc = $about])* $field: $type,)+ })?,)+
+        }
+
+        #[derive(serde::Serialize, serde::Deserialize)]
+        #[serde(remote = "Command")]
+        #[allow(clippy::large_enum_variant, reason = "it only describes `Command`")]
+        enum LiveCommand {
+            $($variant
+                $(($($(#[serde(with = $part_with)])? $part_type),+))?
+                $({ $($(#[serde(with = $with)])? $field: $type,)+ })?,
+            )+
+        }
+
+        super::wire::command::stored_commands! {
+            $($number => $variant $(($($part $(as $part_by)?),+))? $({ $($field $(as $by)?),+ })?,)+
+        }
+    };
+}
+
+commands! {
     /// Declares a table.
-    DefineTable(TableSchema),
+    32 => DefineTable(schema: TableSchema as stored),
     /// Sends a client's request.
-    Request(Arc<ClientRequest>),
+    1 => Request(#[live = "request"] request: Arc<ClientRequest>),
     /// Crashes a node's process. Log records that are not durable are lost, except for those that
     /// may already have reached the disk.
-    Crash(NodeId),
+    2 => Crash(node: NodeId),
     /// Restarts a crashed node from its commit log.
-    Restart(NodeId),
+    3 => Restart(node: NodeId),
     /// Changes R and W for later requests.
-    SetQuorum {
+    4 => SetQuorum {
         r: u8,
         w: u8,
     },
     /// Changes the latencies of later messages. Nodes keep the zones in which the cluster was
     /// placed.
-    SetNetwork(NetworkPreset),
-    SetRouting(Routing),
+    5 => SetNetwork(network: NetworkPreset),
+    6 => SetRouting(routing: Routing),
     /// Partitions the network: messages between some nodes are lost until it is healed. Several
     /// partitions add up.
-    Split(Split),
+    7 => Split(split: Split),
     /// Ends all network partitions and all faults of links, regions and requests.
-    Heal,
+    8 => Heal,
     /// Sets the fault of the link between two nodes or, without `between`, of every link between
     /// nodes that has no fault of its own. It replaces the previous one; an empty fault removes it.
-    SetLink {
+    9 => SetLink {
         between: Option<(NodeId, NodeId)>,
         fault: LinkFault,
         /// Whether only messages from the first node to the second are affected.
@@ -62,90 +93,92 @@ pub enum Command {
     },
     /// Pauses a node's process, as a long garbage collection does. It handles no message and sends
     /// no response. New settings of the cluster still reach it.
-    Pause(NodeId),
+    10 => Pause(node: NodeId),
     /// Resumes a paused process, which then handles everything that waited, in order of arrival.
-    Resume(NodeId),
+    11 => Resume(node: NodeId),
     /// Delays every message that a node sends, and every sync of its log, by this much.
-    Slow {
+    12 => Slow {
         node: NodeId,
         by: Duration,
     },
     /// Sets a node's clock: its skew, its drift, or both.
-    SetClock {
+    13 => SetClock {
         node: NodeId,
         skew: Option<Skew>,
         /// Microseconds gained on each second.
         drift_ppm: Option<i32>,
     },
     /// Destroys a node's disk with all its data, and crashes its process if it is up.
-    Wipe(NodeId),
+    14 => Wipe(node: NodeId),
     /// Carries out another command at a later time, if it is valid then.
-    Schedule {
+    15 => Schedule {
         at: VirtualTime,
         /// Any command but this one.
-        command: Box<Command>,
+        #[live = "scheduled"]
+        command: Box<Command> as scheduled,
     },
     /// Changes the replication modes for later requests and background work.
-    SetModes(Modes),
+    33 => SetModes(modes: Modes as stored),
     /// Drops a message in flight, or one that waits for a paused node.
-    Drop(MessageId),
+    17 => Drop(message: MessageId),
     /// Makes a message in flight arrive this much later.
-    Delay {
+    18 => Delay {
         message: MessageId,
         by: Duration,
     },
     /// Sends a copy of a message in flight.
-    Duplicate(MessageId),
+    19 => Duplicate(message: MessageId),
     /// Requests or cancels a change of the topology. A node that it adds gets the next number.
-    ChangeTopology(OperatorRequest),
+    20 => ChangeTopology(request: OperatorRequest),
     /// Starts a workload, which generates requests from now on.
-    StartWorkload(Workload),
+    21 => StartWorkload(workload: Workload),
     /// Stops one workload, or all of them.
-    StopWorkload(Option<WorkloadId>),
+    22 => StopWorkload(workload: Option<WorkloadId>),
     /// Adds or drops an index of a table, or changes its TTL, its backups, its stream or its
     /// description.
-    Alter(TableName, Alteration),
+    34 => Alter(table: TableName, change: Alteration as stored),
     /// Drops a table with all its data, and everything in progress about it. Another table may take
     /// its name.
-    DropTable(TableName),
+    24 => DropTable(table: TableName),
     /// Creates or deletes a backup, or restores a table.
-    Archive(Archiving),
+    35 => Archive(action: Archiving as stored),
     /// Crashes the transaction coordinators. Their successors take over the transactions in
     /// progress, but only when none of the old requests can still take effect.
-    CrashCoordinators,
+    26 => CrashCoordinators,
     /// Sets the date that clocks show. The date never goes back: an earlier one becomes the next
     /// one after the present.
-    SetDate {
+    27 => SetDate {
         date: Date,
         /// Whether the date then stands still until it is set again, however much virtual time
         /// passes.
         stands: bool,
     },
     /// Changes which nodes coordinate later requests.
-    SetCoordinator(Coordinators),
+    28 => SetCoordinator(coordinator: Coordinators),
     /// Sets the regions of a table. New ones get its items, and the others lose their replica tables.
-    Replicate(TableName, Regions),
+    29 => Replicate(table: TableName, regions: Regions),
     /// Sets the fault of the links between a region and the others, until it is healed.
-    SetRegionFault(Region, RegionFault),
+    30 => SetRegionFault(region: Region, fault: RegionFault),
     /// Suspends background work and retries until this time, or until the next command. Without a
     /// time, it only ends a suspension.
-    Suspend(Option<VirtualTime>),
+    31 => Suspend(until: Option<VirtualTime>),
     /// Sends the request of a client that reaches only this node, whatever the cluster's routing.
-    RequestVia(NodeId, Arc<ClientRequest>),
+    36 => RequestVia(node: NodeId, #[live = "request"] request: Arc<ClientRequest>),
     /// Adds a rule that fails requests.
-    Fail(Rule),
+    37 => Fail(rule: Rule),
     /// Keeps the eventually consistent reads of a table, or those of one index, as of now.
-    Stale(TableName, Option<IndexName>),
+    38 => Stale(table: TableName, index: Option<IndexName>),
     /// Lets the next requests count as one, such as a batch, which the rules with these numbers match.
-    Group {
+    39 => Group {
         requests: u16,
         rules: Vec<u8>,
     },
     /// Splits the partition of an item, which becomes the first of the upper part.
-    Divide(ItemKey),
+    40 => Divide(key: ItemKey),
     /// Lets a node pass the leadership of its partitions on.
-    HandOver(Handover),
+    41 => HandOver(order: Handover),
 }
+
 
 impl Command {
     /// Returns the client's request that the command sends.

@@ -11,24 +11,23 @@
 use std::fmt;
 
 use serde::de::{self, SeqAccess, Visitor};
-use serde::{Deserialize, Deserializer, Serialize, Serializer};
+use serde::{Deserialize, Deserializer};
 
 use super::legacy::command_1;
-use super::stored;
 use crate::sim::Command;
 
-/// Implements `serde` for commands. `field as module` converts a field with the module's `encode`
-/// and `decode`. Each row of `only_read` names the function that converts the fields of an old number.
-macro_rules! commands {
-    (
-        $($number:literal => $variant:ident
-            $(($($part:ident $(as $part_by:ident)?),+))?
-            $({ $($field:ident $(as $field_by:ident)?),+ })?,
-        )+
-        only_read { $($old:literal => $convert:path,)+ }
-    ) => {
-        impl Serialize for Command {
-            fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+/// Writes and reads commands by their numbers. `field as module` converts a field with the module's
+/// `encode` and `decode`.
+macro_rules! stored_commands {
+    ($($number:literal => $variant:ident
+        $(($($part:ident $(as $part_by:ident)?),+))?
+        $({ $($field:ident $(as $field_by:ident)?),+ })?,
+    )+) => { const _: () = {
+        use $crate::sim::wire::command::{invalid, next, scheduled};
+        use $crate::sim::wire::stored;
+
+        impl serde::Serialize for Command {
+            fn serialize<S: serde::Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
                 match self {
                     $(Self::$variant $(($($part),+))? $({ $($field),+ })? => {
                         let number: u32 = $number;
@@ -40,68 +39,26 @@ macro_rules! commands {
             }
         }
 
-        /// Reads the fields of the command with this number.
-        fn read<'de, A: SeqAccess<'de>>(number: u32, seq: &mut A) -> Result<Command, A::Error> {
-            match number {
-                $($number => {
-                    let ($($($part,)+)? $($($field,)+)?) = next(seq)?;
-                    $($($(let $part = $part_by::decode($part).ok_or_else(invalid)?;)?)+)?
-                    $($($(let $field = $field_by::decode($field).ok_or_else(invalid)?;)?)+)?
-                    Ok(Command::$variant $(($($part),+))? $({ $($field),+ })?)
-                })+
-                $($old => next(seq).map($convert),)+
-                _ => Err(invalid()),
+        impl Command {
+            /// Reads the fields of the command with this number.
+            pub(in crate::sim) fn read<'de, A>(number: u32, seq: &mut A) -> Result<Self, A::Error>
+            where
+                A: serde::de::SeqAccess<'de>,
+            {
+                match number {
+                    $($number => {
+                        let ($($($part,)+)? $($($field,)+)?) = next(seq)?;
+                        $($($(let $part = $part_by::decode($part).ok_or_else(invalid)?;)?)+)?
+                        $($($(let $field = $field_by::decode($field).ok_or_else(invalid)?;)?)+)?
+                        Ok(Self::$variant $(($($part),+))? $({ $($field),+ })?)
+                    })+
+                    _ => Err(invalid()),
+                }
             }
         }
-    };
+    }; };
 }
-
-commands! {
-    1 => Request(request),
-    2 => Crash(node),
-    3 => Restart(node),
-    4 => SetQuorum { r, w },
-    5 => SetNetwork(network),
-    6 => SetRouting(routing),
-    7 => Split(split),
-    8 => Heal,
-    9 => SetLink { between, fault, oneway },
-    10 => Pause(node),
-    11 => Resume(node),
-    12 => Slow { node, by },
-    13 => SetClock { node, skew, drift_ppm },
-    14 => Wipe(node),
-    15 => Schedule { at, command as scheduled },
-    17 => Drop(message),
-    18 => Delay { message, by },
-    19 => Duplicate(message),
-    20 => ChangeTopology(request),
-    21 => StartWorkload(workload),
-    22 => StopWorkload(workload),
-    24 => DropTable(table),
-    26 => CrashCoordinators,
-    27 => SetDate { date, stands },
-    28 => SetCoordinator(coordinator),
-    29 => Replicate(table, regions),
-    30 => SetRegionFault(region, fault),
-    31 => Suspend(until),
-    32 => DefineTable(schema as stored),
-    33 => SetModes(modes as stored),
-    34 => Alter(table, change as stored),
-    35 => Archive(action as stored),
-    36 => RequestVia(node, request),
-    37 => Fail(rule),
-    38 => Stale(table, index),
-    39 => Group { requests, rules },
-    40 => Divide(key),
-    41 => HandOver(order),
-    only_read {
-        0 => command_1::define_table,
-        16 => command_1::set_modes,
-        23 => command_1::alter,
-        25 => command_1::archive,
-    }
-}
+pub(in crate::sim) use stored_commands;
 
 impl<'de> Deserialize<'de> for Command {
     fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
@@ -119,21 +76,29 @@ impl<'de> Visitor<'de> for NumberAndFields {
     }
 
     fn visit_seq<A: SeqAccess<'de>>(self, mut seq: A) -> Result<Command, A::Error> {
-        read(next(&mut seq)?, &mut seq)
+        let seq = &mut seq;
+        // Earlier numbers are only read.
+        match next(seq)? {
+            0 => next(seq).map(command_1::define_table),
+            16 => next(seq).map(command_1::set_modes),
+            23 => next(seq).map(command_1::alter),
+            25 => next(seq).map(command_1::archive),
+            number => Command::read(number, seq),
+        }
     }
 }
 
-fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(seq: &mut A) -> Result<T, A::Error> {
+pub(in crate::sim) fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(seq: &mut A) -> Result<T, A::Error> {
     seq.next_element()?.ok_or_else(invalid)
 }
 
-fn invalid<E: de::Error>() -> E {
+pub(in crate::sim) fn invalid<E: de::Error>() -> E {
     E::custom("this command is damaged, or from a later version")
 }
 
 /// A command inside another one has bytes of its own, so that manipulated input cannot nest commands
 /// deeper than the stack allows.
-mod scheduled {
+pub(in crate::sim) mod scheduled {
     use super::Command;
 
     /// The number of [`Command::Schedule`].

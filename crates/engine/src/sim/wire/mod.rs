@@ -30,10 +30,10 @@
 //! | `legacy` | earlier formats, which are only read |
 
 pub(super) mod bytes;
-mod command;
+pub(super) mod command;
 pub(super) mod legacy;
 pub(super) mod modes;
-mod stored;
+pub(super) mod stored;
 mod table;
 
 pub(super) use stored::Stored;

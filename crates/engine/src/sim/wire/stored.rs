@@ -154,14 +154,14 @@ impl<A: Stored, B: Stored> Stored for (A, B) {
 }
 
 /// Returns the bytes of a value.
-pub(super) fn encode(value: &impl Stored) -> Vec<u8> {
+pub(in crate::sim) fn encode(value: &impl Stored) -> Vec<u8> {
     let mut w = Writer::default();
     value.write(&mut w);
     w.bytes
 }
 
 /// Reads a value that takes all of these bytes.
-pub(super) fn decode<T: Stored>(bytes: Vec<u8>) -> Option<T> {
+pub(in crate::sim) fn decode<T: Stored>(bytes: Vec<u8>) -> Option<T> {
     let mut r = Reader::new(&bytes);
     T::read(&mut r).filter(|_| r.is_at_end())
 }

@@ -72,7 +72,7 @@ mod tests {
     use super::*;
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableSchema};
     use crate::protocol::{Action, ClientRequest, Overrides, Write};
-    use crate::sim::ClusterConfig;
+    use crate::sim::{ClusterConfig, Command};
     use crate::storage::ItemKey;
 
     fn schema(name: &str) -> TableSchema {
