@@ -15,8 +15,8 @@ pub(crate) fn usage(name: &str) -> Option<&'static str> {
 
 /// Returns the name of a command, with which its usage begins.
 pub(crate) fn name_in(usage: &str) -> &str {
-let end = usage.bytes().position(|byte| !byte.is_ascii_lowercase());
-&usage[..end.unwrap_or(usage.len())]
+    let end = usage.bytes().position(|byte| !byte.is_ascii_lowercase());
+    &usage[..end.unwrap_or(usage.len())]
 }
 
 /// Returns how one command is written, or all of them, one per line.

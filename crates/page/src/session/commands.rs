@@ -88,12 +88,11 @@ impl Stage {
 
     pub(crate) fn carry_out(&mut self, line: &Line, client: ClientId) -> Result<Done> {
         let follow_up = |act| Ok((act, String::new(), None));
-let takes_time = line.kind() == LineKind::Time || matches!(line, Line::Call { .. });
-if takes_time || matches!(line, Line::Forward(_)) {
+        let takes_time = line.kind() == LineKind::Time || matches!(line, Line::Call { .. });
+        if takes_time || matches!(line, Line::Forward(_)) {
             self.check_board()?;
         }
-        if takes_time && self.history.is_live()
-        {
+        if takes_time && self.history.is_live() {
             return Ok(sent());
         }
         if let Some(code) = Code::of(line) {

@@ -31,13 +31,13 @@ pub mod trace;
 pub mod transaction;
 pub mod versions;
 
+use crate::address::{ignored, pairs};
 use crate::ring::scene::Scene;
 use crate::session::{Query, Stage};
-use picture::Picture;
-use ringscope_engine::base::VirtualTime;
-use crate::address::{ignored, pairs};
 use crate::story::Story;
 use crate::text;
+use picture::Picture;
+use ringscope_engine::base::VirtualTime;
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Action, Answer, Capability, Cause, Note};
 use ringscope_engine::sim::{Alteration, Command, EventKind};
@@ -46,32 +46,36 @@ use ringscope_engine::sim::{Alteration, Command, EventKind};
 /// with its function `draw`, the file from which the page loads that, and the label. The module's name
 /// is that of the view in addresses and lessons.
 #[macro_export]
-macro_rules! with_views { ($make:ident) => { $make! {
-    /// All requests about one item, and the version that each replica holds.
-    Item item in view_events: text!("Item"),
-    /// The items of each node, and the copies that a change of the ring moves.
-    Movement movement in view_movement: text!("Data movement"),
-    /// Requests for each node over time, hot keys, and the balancer.
-    Load load in view_load: text!("Load"),
-    /// Items beside their index entries.
-    Index index in view_index: text!("Index"),
-    /// A table's versions, expiries and backups.
-    History history in view_history: text!("Table history"),
-    /// The two trees of an anti-entropy exchange.
-    Merkle merkle in view_merkle: text!("Merkle trees"),
-    /// Which version of an item replaces which.
-    Versions versions in view_versions: text!("Versions"),
-    /// The ballots about an item.
-    Consensus consensus in view_consensus: text!("Consensus"),
-    /// Ledger, locks and commit point.
-    Transaction transaction in view_transaction: text!("Transaction"),
-    /// An item in each region of a global table.
-    Regions regions in view_regions: text!("Regions"),
-    /// What each node believes about each other one.
-    Gossip gossip in view_gossip: text!("Gossip"),
-    /// With leaders: the logs of a partition's replicas, and the lease.
-    Log log in view_log: text!("Replicated log"),
-}}}
+macro_rules! with_views {
+    ($make:ident) => {
+        $make! {
+            /// All requests about one item, and the version that each replica holds.
+            Item item in view_events: text!("Item"),
+            /// The items of each node, and the copies that a change of the ring moves.
+            Movement movement in view_movement: text!("Data movement"),
+            /// Requests for each node over time, hot keys, and the balancer.
+            Load load in view_load: text!("Load"),
+            /// Items beside their index entries.
+            Index index in view_index: text!("Index"),
+            /// A table's versions, expiries and backups.
+            History history in view_history: text!("Table history"),
+            /// The two trees of an anti-entropy exchange.
+            Merkle merkle in view_merkle: text!("Merkle trees"),
+            /// Which version of an item replaces which.
+            Versions versions in view_versions: text!("Versions"),
+            /// The ballots about an item.
+            Consensus consensus in view_consensus: text!("Consensus"),
+            /// Ledger, locks and commit point.
+            Transaction transaction in view_transaction: text!("Transaction"),
+            /// An item in each region of a global table.
+            Regions regions in view_regions: text!("Regions"),
+            /// What each node believes about each other one.
+            Gossip gossip in view_gossip: text!("Gossip"),
+            /// With leaders: the logs of a partition's replicas, and the lease.
+            Log log in view_log: text!("Replicated log"),
+        }
+    };
+}
 
 macro_rules! kinds {
     ($($(#[$doc:meta])* $kind:ident $module:ident in $file:ident: $label:expr,)+) => {

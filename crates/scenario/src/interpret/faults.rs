@@ -57,7 +57,9 @@ pub(super) fn faults(line: &Line) -> Result<Vec<Command>> {
             Err(Error::invalid(format!("unknown action {action:?}: choose close or divide")))
         }
         Line::Isolate(region) => Ok(vec![Command::SetRegionFault(*region, RegionFault::Isolated)]),
-        Line::Lag { region, by } => Ok(vec![Command::SetRegionFault(*region, RegionFault::Lag(*by))]),
+        Line::Lag { region, by } => {
+            Ok(vec![Command::SetRegionFault(*region, RegionFault::Lag(*by))])
+        }
         Line::Heal => Ok(vec![Command::Heal]),
         Line::Abandon => Ok(vec![Command::CrashCoordinators]),
         Line::Date { date, stands } => {

@@ -120,11 +120,7 @@ fn with_via(line: &Line, mut commands: Vec<Command>) -> Vec<Command> {
 }
 
 /// Translates a line by its subject. It only reads or waits if no subject knows it.
-fn translate(
-    history: &History,
-    line: &Line,
-    client: ClientId,
-) -> Result<Vec<Command>> {
+fn translate(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
     match line {
         Line::Get { table, key, n, r, consistent, .. } => {
             let overrides = Overrides { n: *n, r: *r, w: None };

@@ -79,7 +79,11 @@ macro_rules! argument {
 }
 
 /// Writes a value after a space. `name` is empty if its position says what it is.
-pub(super) fn write_value(f: &mut fmt::Formatter<'_>, name: &str, value: &dyn Display) -> fmt::Result {
+pub(super) fn write_value(
+    f: &mut fmt::Formatter<'_>,
+    name: &str,
+    value: &dyn Display,
+) -> fmt::Result {
     write!(f, " {name}{}{}", if name.is_empty() { "" } else { "=" }, quoted(&value.to_string()))
 }
 

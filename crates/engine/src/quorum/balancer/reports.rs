@@ -99,9 +99,8 @@ impl RangeLoad {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::ring::Token;
     use crate::protocol::load::{Load, PARTS};
-    use crate::ring::Zone;
+    use crate::ring::{Token, Zone};
 
     fn report(at: u64, token: Token, load: Load) -> Report {
         let range = RangeLoad { parts: [load; PARTS], heaviest: None };

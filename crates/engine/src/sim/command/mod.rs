@@ -13,6 +13,7 @@ pub use run_log::{RunLog, RunStep};
 use std::fmt;
 use std::sync::Arc;
 
+use self::live_encoding::{request, scheduled};
 use super::network::faults::{LinkFault, Split, bare_span};
 use super::time::Skew;
 use super::{NetworkPreset, Routing, Rule, Workload};
@@ -23,7 +24,6 @@ use crate::partition::Handover;
 use crate::protocol::{ClientRequest, Coordinators, Modes};
 use crate::ring::OperatorRequest;
 use crate::storage::ItemKey;
-use self::live_encoding::{request, scheduled};
 
 /// Declares [`Command`] with its two encodings.
 ///
@@ -178,7 +178,6 @@ commands! {
     /// Lets a node pass the leadership of its partitions on.
     41 => HandOver(order: Handover),
 }
-
 
 impl Command {
     /// Returns the client's request that the command sends.

@@ -88,7 +88,9 @@ impl<'de> Visitor<'de> for NumberAndFields {
     }
 }
 
-pub(in crate::sim) fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(seq: &mut A) -> Result<T, A::Error> {
+pub(in crate::sim) fn next<'de, T: Deserialize<'de>, A: SeqAccess<'de>>(
+    seq: &mut A,
+) -> Result<T, A::Error> {
     seq.next_element()?.ok_or_else(invalid)
 }
 

@@ -71,7 +71,8 @@ macro_rules! choice {
     };
 }
 
-pub(super) use {choice, record};
+pub(super) use choice;
+pub(super) use record;
 
 /// Stores each type as a number: the type itself, or its only field.
 macro_rules! numbers {
