@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::files::save;
-use super::reading::{about, read_text};
+use super::reading::read_text;
 use super::serve::page;
 use crate::base::{Error, Result};
 use ringscope_page::homework::{Assignment, Task, package};
@@ -34,7 +34,7 @@ pub fn run(options: &Options) -> Result<()> {
     let mut assignment = Assignment { title: options.title.clone(), tasks: Vec::new() };
     for file in &options.files {
         let added = task(file, page.as_deref()).and_then(|task| assignment.add(task));
-        added.map_err(|error| about(file, &error))?;
+        added.map_err(|error| error.about(file.display()))?;
     }
     let page = || page.as_deref().ok_or_else(|| Error::refused(page::MISSING));
     if let Some(file) = &options.html {

@@ -2,7 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::reading::{about, read_text};
+use super::reading::read_text;
 use crate::base::{Error, Result};
 use ringscope_page::homework::{Assignment, Gradebook, Submission, WrongAnswer};
 
@@ -24,13 +24,12 @@ pub struct Options {
 
 pub fn run(options: &Options) -> Result<()> {
     if options.assignment.is_dir() {
-        return Err(about(
-            &options.assignment,
-            &Error::invalid("name the assignment first, and then the submissions"),
-        ));
+        return Err(Error::invalid("name the assignment first, and then the submissions")
+            .about(options.assignment.display()));
     }
     let assignment = read_text(&options.assignment).and_then(|text| Assignment::parse(&text));
-    let mut book = Gradebook::new(assignment.map_err(|error| about(&options.assignment, &error))?);
+    let mut book =
+        Gradebook::new(assignment.map_err(|error| error.about(options.assignment.display()))?);
     options.files.iter().for_each(|file| add(file, &mut book));
     match options.csv {
         true => out!("{}", book.to_csv()),

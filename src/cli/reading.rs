@@ -41,8 +41,3 @@ pub fn advice(file: &Path, text: &str, given: &str) -> Option<String> {
     let is_other = command != given;
     is_other.then(|| format!("this file seems to have {what}: ringscope {command} {name}"))
 }
-
-/// Returns an error that names its file.
-pub fn about(file: &Path, error: &Error) -> Error {
-    Error::invalid(format!("{}: {}", file.display(), error.message))
-}

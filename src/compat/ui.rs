@@ -8,7 +8,9 @@ pub use crate::browser::platform::background::open_task;
 pub use crate::browser::shell::mount;
 #[cfg(target_arch = "wasm32")]
 pub use background::Work;
-pub use {faults as trouble, history_bar as course, run_options as asked};
+pub use faults as trouble;
+pub use history_bar as course;
+pub use run_options as asked;
 
 pub mod address {
     pub use crate::compat::places::{opens_of_fragment, with_tab};
@@ -168,7 +170,7 @@ pub mod lines {
 }
 
 pub mod loader {
-    pub use ringscope_page::loader::{Loader, Refusal};
+    pub use ringscope_page::item_loader::{Loader, Refusal};
 }
 
 pub mod motion {
@@ -178,7 +180,9 @@ pub mod motion {
 }
 
 pub mod opening {
-    pub use ringscope_page::session::opening::{begin_again, cluster, stage, stage_of};
+    pub use ringscope_page::session::opening::{
+        begin_again, cluster, session as stage, session_of as stage_of,
+    };
 }
 
 pub mod outline {
@@ -291,7 +295,7 @@ pub mod stage {
     pub use ringscope_page::files::recording::Recording;
     pub use ringscope_page::session::{
         Done, FollowUp, FollowUp as Act, Live, LoadAction, LoadAction as Did, LoadSpan,
-        LoadSpan as Piece, Response, Stage, Until,
+        LoadSpan as Piece, PageSession as Stage, Response, Until,
     };
 }
 

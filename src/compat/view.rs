@@ -17,7 +17,7 @@ use ringscope_page::inspector::{Inspect, Inspected};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::pace::Pace;
 use ringscope_page::session::transcript::Entry;
-use ringscope_page::session::{Live, Query, Stage};
+use ringscope_page::session::{Live, PageSession, Query};
 use ringscope_page::shell::view::{self, Loading, StoryLine};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -59,8 +59,8 @@ pub struct View {
 }
 
 impl View {
-    pub fn of(stage: &Stage) -> Self {
-        let view = view::View::of(stage);
+    pub fn of(session: &PageSession) -> Self {
+        let view = view::View::of(session);
         Self {
             scene: view.scene,
             config: view.config,
@@ -90,7 +90,7 @@ impl View {
             phis: view.phis,
             shelf: Rc::default(),
             events: view.events,
-            inspected: Inspect.view(stage),
+            inspected: Inspect.view(session),
             metrics: view.metrics,
             now: view.now,
             balancing: view.balancing,

@@ -18,7 +18,7 @@
 //! | [`files`], [`share`] | import and export; links, and the run that the page opens with |
 //! | [`host`], [`live`] | the page in a frame; the page of `ringscope serve` |
 //! | [`widgets`] | small components that several features use |
-//! | [`driver`] | animation frames, and the way from components to the stage |
+//! | [`driver`] | animation frames, and the way from components to the session |
 //! | [`platform`] | the browser's APIs, and code that loads later |
 
 pub mod challenges;

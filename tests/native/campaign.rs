@@ -7,7 +7,7 @@ use std::path::Path;
 use std::sync::Mutex;
 use std::sync::atomic::{AtomicU64, Ordering};
 
-use ringscope::lab::{Bounds, Plan, Tally, Trait, run};
+use ringscope::lab::{Bounds, Plan, Situation, Tally, run};
 use ringscope::protocol::ReplicationMode;
 use ringscope::scenario::Session;
 use test_each_file::test_each_path;
@@ -17,17 +17,17 @@ const SEEDS: u64 = 2_000;
 /// Too rare to be required. Few runs have load for long enough that a topology change evens it out,
 /// or lose every version from which an index entry was made. And votes nearly always show what
 /// happened to a proposal.
-const RARE: [Trait; 3] = [Trait::Balanced, Trait::EntryDisowned, Trait::Overtaken];
+const RARE: [Situation; 3] = [Situation::Balanced, Situation::EntryDisowned, Situation::Overtaken];
 
 /// Only runs with backups reach these.
-const OF_BACKUPS: [Trait; 2] = [Trait::PastRead, Trait::Restored];
+const OF_BACKUPS: [Situation; 2] = [Situation::PastRead, Situation::Restored];
 const SEEDS_WITH_BACKUPS: u64 = 400;
-const OF_TRANSACTIONS: [Trait; 5] = [
-    Trait::TransactionsBesidePlain,
-    Trait::TransactionDone,
-    Trait::TransactionCancelled,
-    Trait::TransactionsMet,
-    Trait::TransactionRepeated,
+const OF_TRANSACTIONS: [Situation; 5] = [
+    Situation::TransactionsBesidePlain,
+    Situation::TransactionDone,
+    Situation::TransactionCancelled,
+    Situation::TransactionsMet,
+    Situation::TransactionRepeated,
 ];
 const SEEDS_WITH_LEADERS: u64 = 600;
 const SEEDS_WITH_TRANSFERS: u64 = 300;
@@ -67,8 +67,8 @@ fn a_fixed_campaign_passes_and_reaches_everything() {
         let runs = counts.iter().find(|(had, _)| *had == rare).map(|(_, runs)| *runs);
         assert!(runs > Some(0), "no run had: {rare}");
     }
-    let is_expected = |had: &Trait| RARE.contains(had) || OF_BACKUPS.contains(had);
-    let rare: Vec<Trait> = tally.rare().into_iter().filter(|had| !is_expected(had)).collect();
+    let is_expected = |had: &Situation| RARE.contains(had) || OF_BACKUPS.contains(had);
+    let rare: Vec<Situation> = tally.rare().into_iter().filter(|had| !is_expected(had)).collect();
     assert_eq!(rare, [], "in less than 1 % of the runs");
 }
 

@@ -12,7 +12,7 @@ use ringscope_page::drawing::geometry::{FlightPath, Stop};
 use ringscope_page::drawing::labels::text_width;
 use ringscope_page::ring::cargo::{Cargo, cargo};
 use ringscope_page::ring::messages::flights;
-use ringscope_page::session::{Stage, opening};
+use ringscope_page::session::{PageSession, opening};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/opening/messages.html");
 
@@ -29,23 +29,24 @@ fn the_kept_messages_are_those_of_the_engine() {
 /// Returns a script element with data: the speed of time, the times at which the picture changes,
 /// and the messages in the order in which they are sent.
 fn document() -> String {
-    let mut stage = opening::stage();
-    let per_second = stage.pace.virtual_us(1_000.0);
+    let mut session = opening::session();
+    let per_second = session.pace.virtual_us(1_000.0);
     let mut messages = BTreeMap::new();
     let mut instants = vec![0];
     loop {
-        let cargo = cargo(&stage);
-        for flight in requests(&stage) {
+        let cargo = cargo(&session);
+        for flight in requests(&session) {
             let cargo = cargo.iter().find(|(message, _)| *message == flight.message);
             messages.insert((flight.sent_at, flight.message), line(&flight, cargo.map(|it| &it.1)));
         }
-        if stage.story().expect("the put is in focus").is_over() && requests(&stage).is_empty() {
+        if session.story().expect("the put is in focus").is_over() && requests(&session).is_empty()
+        {
             break;
         }
-        let before = stage.story().cloned();
-        stage.step();
-        if stage.story() != before.as_ref() {
-            instants.push(stage.cursor_us() as u64);
+        let before = session.story().cloned();
+        session.step();
+        if session.story() != before.as_ref() {
+            instants.push(session.cursor_us() as u64);
         }
     }
     instants.dedup();
@@ -59,14 +60,14 @@ fn document() -> String {
 }
 
 /// Returns the messages that are drawn: those of the put.
-fn requests(stage: &Stage) -> Vec<Flight> {
-    let drawn = flights(stage).map(|motion| motion.flight);
+fn requests(session: &PageSession) -> Vec<Flight> {
+    let drawn = flights(session).map(|motion| motion.flight);
     drawn.inspect(|flight| assert!(flight.request.is_some(), "{flight:?} is for nobody")).collect()
 }
 
 fn line(flight: &Flight, cargo: Option<&Cargo>) -> String {
     let Flight { from, to, kind, sent_at, arrives_at, .. } = flight;
-    let nodes = usize::from(opening::stage().world().config().nodes);
+    let nodes = usize::from(opening::session().world().config().nodes);
     let stop = |address: &Address| match address {
         Address::Client(_) => Stop::Client,
         Address::Node(node) => Stop::Node(node.index()),

@@ -8,7 +8,7 @@ use std::process::{Child, Command, Stdio};
 
 use ringscope::sim::{ClusterConfig, World};
 use ringscope_page::files::recording::Recording;
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 
 const PAGE: &str = "<!DOCTYPE html><html><head><title>Ringscope</title></head><body></body></html>";
 
@@ -133,11 +133,11 @@ fn the_recording_of_a_restarted_server_is_exact() {
         assert!(server.ask("POST /ringscope", &here, line).starts_with("HTTP/1.0 200"));
     }
     let recording = fs::read(runs.join("all.ringscope")).expect("it was written");
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+    let mut session = PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
     let mut recording = Recording::read(&recording).expect("it is whole");
     while !recording.go_on(&mut || true) {}
-    assert_eq!(recording.show(&mut stage), None, "the run differs from the recorded one");
-    assert_eq!(stage.world().summary().items, 2);
+    assert_eq!(recording.show(&mut session), None, "the run differs from the recorded one");
+    assert_eq!(session.world().summary().items, 2);
     drop(fs::remove_dir_all(folder));
 }
 

@@ -9,7 +9,7 @@ use ringscope::scenario::{Session, parse};
 use ringscope::sim::{ClusterConfig, Command, World};
 use ringscope::storage::{ItemKey, Version};
 use ringscope_page::ring::cargo::{Cargo, cargo};
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 use serde::Serialize;
 
 type PrimaryBackup = primary_backup::PrimaryBackup<false>;
@@ -105,16 +105,17 @@ fn no_write_in_progress_reaches_a_new_table_of_the_same_name() {
 
 #[test]
 fn the_ring_and_the_timeline_show_its_messages() {
-    let mut stage = Stage::new(world::<PrimaryBackup>(1));
-    stage.act(r#"put Accounts ada '{"balance":7}'"#).unwrap();
+    let mut session = PageSession::new(world::<PrimaryBackup>(1));
+    session.act(r#"put Accounts ada '{"balance":7}'"#).unwrap();
     let mut carried = Vec::new();
-    while stage.is_animating() {
-        stage.frame(16.0, &mut || true);
-        let is_copy = |id| stage.world().flight(id).is_some_and(|it| it.kind == MessageKind::Write);
-        carried.extend(cargo(&stage).into_iter().filter(|(id, _)| is_copy(*id)));
+    while session.is_animating() {
+        session.frame(16.0, &mut || true);
+        let is_copy =
+            |id| session.world().flight(id).is_some_and(|it| it.kind == MessageKind::Write);
+        carried.extend(cargo(&session).into_iter().filter(|(id, _)| is_copy(*id)));
     }
     assert!(matches!(&carried[0].1, Cargo::Value(value, _) if value.contains('7')), "{carried:?}");
-    let story = stage.story().unwrap();
+    let story = session.story().unwrap();
     let kinds: Vec<_> = story.arrows.iter().map(|arrow| arrow.kind).collect();
     assert_eq!(kinds, [MessageKind::Request, MessageKind::Write, MessageKind::Reply]);
     assert_eq!(story.stored.len(), 2);

@@ -2,19 +2,19 @@
 
 use std::fmt;
 
-macro_rules! traits {
+macro_rules! situations {
     ($($(#[$doc:meta])* $name:ident = $label:literal),+ $(,)?) => {
         /// A fault or a mechanism that a run can have.
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub enum Trait {
+        pub enum Situation {
             $($(#[$doc])* $name,)+
         }
 
-        impl Trait {
-            pub const ALL: &'static [Trait] = &[$(Trait::$name),+];
+        impl Situation {
+            pub const ALL: &'static [Situation] = &[$(Situation::$name),+];
         }
 
-        impl fmt::Display for Trait {
+        impl fmt::Display for Situation {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.pad(match self {
                     $(Self::$name => $label,)+
@@ -24,7 +24,7 @@ macro_rules! traits {
     };
 }
 
-traits! {
+situations! {
     Crash = "crash",
     Restart = "restart",
     Wipe = "lost disk",
@@ -132,7 +132,7 @@ traits! {
     StreamRead = "stream read",
 }
 
-impl Trait {
+impl Situation {
     /// Whether the runs with elections, or those without, record it.
     fn is_recorded(self, has_elections: bool) -> bool {
         let is_shared = (Self::TransactionDone..=Self::TransactionRepeated).contains(&self)
@@ -152,26 +152,26 @@ impl Trait {
     }
 }
 
-/// The set of [`Trait`]s of one run.
+/// The set of [`Situation`]s of one run.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Coverage(u128);
 
-const _: () = assert!(Trait::ALL.len() <= 128);
+const _: () = assert!(Situation::ALL.len() <= 128);
 
 impl Coverage {
     #[inline]
-    pub fn add(&mut self, covered: Trait) {
+    pub fn add(&mut self, covered: Situation) {
         self.0 |= 1 << covered as u32;
     }
 
     #[inline]
-    pub fn add_if(&mut self, condition: bool, covered: Trait) {
+    pub fn add_if(&mut self, condition: bool, covered: Situation) {
         if condition {
             self.add(covered);
         }
     }
 
-    pub fn has(self, covered: Trait) -> bool {
+    pub fn has(self, covered: Situation) -> bool {
         self.0 >> covered as u32 & 1 == 1
     }
 }
@@ -185,14 +185,14 @@ pub struct Tally {
 
 impl Default for Tally {
     fn default() -> Self {
-        Self { runs: 0, counts: vec![0; Trait::ALL.len()] }
+        Self { runs: 0, counts: vec![0; Situation::ALL.len()] }
     }
 }
 
 impl Tally {
     pub fn add(&mut self, coverage: Coverage) {
         self.runs += 1;
-        for (count, covered) in self.counts.iter_mut().zip(Trait::ALL) {
+        for (count, covered) in self.counts.iter_mut().zip(Situation::ALL) {
             *count += u64::from(coverage.has(*covered));
         }
     }
@@ -207,17 +207,18 @@ impl Tally {
     }
 
     /// Returns every trait of their protocol and the number of runs that had it, most frequent first.
-    pub fn sorted(&self) -> Vec<(Trait, u64)> {
-        let mut all: Vec<_> = Trait::ALL.iter().copied().zip(self.counts.iter().copied()).collect();
-        let has_elections = all.iter().any(|(it, count)| *it >= Trait::Elected && *count > 0);
+    pub fn sorted(&self) -> Vec<(Situation, u64)> {
+        let mut all: Vec<_> =
+            Situation::ALL.iter().copied().zip(self.counts.iter().copied()).collect();
+        let has_elections = all.iter().any(|(it, count)| *it >= Situation::Elected && *count > 0);
         all.retain(|(it, _)| it.is_recorded(has_elections));
         all.sort_by_key(|(covered, count)| (std::cmp::Reverse(*count), *covered));
         all
     }
 
     /// Returns the traits that fewer than one run in a hundred had.
-    pub fn rare(&self) -> Vec<Trait> {
-        let is_rare = |(_, count): &(Trait, u64)| count * 100 < self.runs;
+    pub fn rare(&self) -> Vec<Situation> {
+        let is_rare = |(_, count): &(Situation, u64)| count * 100 < self.runs;
         self.sorted().into_iter().filter(is_rare).map(|(covered, _)| covered).collect()
     }
 }

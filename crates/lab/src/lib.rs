@@ -36,9 +36,9 @@ mod check;
 pub mod compare;
 mod compat;
 mod coverage;
-mod draw;
 mod ending;
 mod find;
+mod generate;
 mod leaders;
 mod plan;
 mod request;
@@ -66,7 +66,7 @@ mod forgotten;
 #[cfg(test)]
 mod mutations;
 
-pub use coverage::{Coverage, Tally, Trait};
+pub use coverage::{Coverage, Situation, Tally};
 pub use find::{
     Alternative, Anomaly, CLIENTS, FAULTS, Finding, Incident, REQUESTS, Reduction,
     RequestInIncident, Search,

@@ -57,7 +57,7 @@ const HEAD: u32 = 0;
 const NONE: u32 = u32::MAX;
 
 /// An operation in the search.
-struct Entry {
+struct SearchedOperation {
     kind: Kind,
     /// Its index in the history.
     origin: usize,
@@ -148,7 +148,7 @@ enum Outlook {
 
 struct Search<'a> {
     model: &'a mut dyn Model,
-    entries: Vec<Entry>,
+    entries: Vec<SearchedOperation>,
     nodes: Vec<Node>,
     cells: Vec<Cell>,
     /// States that operations with unknown results could make.
@@ -206,7 +206,8 @@ impl<'a> Search<'a> {
                 let began = operation.began;
                 let ended = operation.ended.map_or(u64::MAX, |ended| ended.max(began));
                 let (node, next) = (HEAD, NONE);
-                let entry = Entry { kind, origin, began, ended, node, next, is_placed: false };
+                let entry =
+                    SearchedOperation { kind, origin, began, ended, node, next, is_placed: false };
                 search.entries.push(entry);
             }
         }
@@ -269,7 +270,7 @@ impl<'a> Search<'a> {
     /// Counts an operation as remaining, or no longer.
     fn count(&mut self, entry: usize, by: i32) {
         let add = |count: &mut u32| *count = count.wrapping_add_signed(by);
-        let Entry { kind, ended, .. } = self.entries[entry];
+        let SearchedOperation { kind, ended, .. } = self.entries[entry];
         match kind {
             Kind::Read(state) => add(&mut self.cells[state.0 as usize].demand),
             Kind::Write(state) => add(&mut self.cells[state.0 as usize].supply),
@@ -418,7 +419,7 @@ impl<'a> Search<'a> {
 
     /// Considers an operation that may come next. Returns whether it was a read, and is placed.
     fn consider(&mut self, number: u32, first: usize) -> bool {
-        let Entry { kind, origin, ended, .. } = self.entries[number as usize];
+        let SearchedOperation { kind, origin, ended, .. } = self.entries[number as usize];
         match kind {
             Kind::Read(state) if state == self.state => {
                 self.place(number);
@@ -463,7 +464,7 @@ impl<'a> Search<'a> {
     /// Adds a compare-and-set that is possible now, unless another one with the same effect ends
     /// earlier.
     fn choose_swap(&mut self, entry: u32, first: usize) {
-        let Entry { kind, ended, .. } = self.entries[entry as usize];
+        let SearchedOperation { kind, ended, .. } = self.entries[entry as usize];
         let Kind::Swap { to: state, .. } = kind else { return };
         let mut others = self.choices[first..].iter_mut();
         match others.find(|other| self.entries[other.entry as usize].kind == kind) {
@@ -479,7 +480,7 @@ impl<'a> Search<'a> {
         let first_maybe = self.choices.len();
         for at in 0..self.maybe_others.len() {
             let number = self.maybe_others[at];
-            let Entry { origin, began, is_placed, .. } = self.entries[number as usize];
+            let SearchedOperation { origin, began, is_placed, .. } = self.entries[number as usize];
             if began > deadline {
                 break;
             }
@@ -513,7 +514,7 @@ impl<'a> Search<'a> {
                 self.choices.push(Choice { entry: write, state, rank: 0 });
             }
             while swap != NONE && self.entries[swap as usize].began <= deadline {
-                let Entry { kind, next, is_placed, .. } = self.entries[swap as usize];
+                let SearchedOperation { kind, next, is_placed, .. } = self.entries[swap as usize];
                 if let (Kind::Swap { from, to }, false) = (kind, is_placed) {
                     self.cells[to.0 as usize].made_in = self.survey;
                     match from == self.state {

@@ -11,16 +11,16 @@ use ringscope_page::shell::view::View;
 const FRAME_MS: f64 = 16.0;
 
 fn main() {
-    let mut stage = opening::stage();
-    while stage.is_animating() {
-        stage.frame(FRAME_MS, &mut || true);
+    let mut session = opening::session();
+    while session.is_animating() {
+        session.frame(FRAME_MS, &mut || true);
     }
-    let view = View::of(&stage);
+    let view = View::of(&session);
     println!("{}", view.stories[0].words);
     assert!(view.stories[0].words.starts_with("Write succeeded"));
 
-    stage.perform(Action::StepBack);
-    assert!(!View::of(&stage).history_bar.is_at_end);
+    session.perform(Action::StepBack);
+    assert!(!View::of(&session).history_bar.is_at_end);
 }
 
 #[test]

@@ -1,4 +1,4 @@
-//! Former methods of [`Stage`], whose code now belongs to a feature. The former paths are in
+//! Former methods of [`PageSession`], whose code now belongs to a feature. The former paths are in
 //! `src/compat` of the package `ringscope`.
 
 use crate::cluster::ownership::PlanOf;
@@ -9,13 +9,13 @@ use crate::ring::messages::flights;
 use crate::ring::scene::Scene;
 use crate::session::forecast::Plan;
 use crate::session::motion::Motion;
-use crate::session::{Done, Query, Stage};
+use crate::session::{Done, PageSession, Query};
 use ringscope_engine::base::{ClientId, Result};
 use ringscope_lab::Finding;
 use ringscope_scenario::{Line, parse};
 
 #[doc(hidden)]
-impl Stage {
+impl PageSession {
     pub fn flights(&self) -> impl Iterator<Item = Motion> {
         flights(self)
     }

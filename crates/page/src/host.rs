@@ -5,7 +5,7 @@ use std::fmt::Display;
 use serde_json::Value;
 
 use crate::session::transcript::Outcome;
-use crate::session::{Query, Response, Stage};
+use crate::session::{PageSession, Query, Response};
 use ringscope_engine::base::{Error, NodeId, Result};
 use ringscope_scenario::{self as scenario, Line};
 
@@ -39,8 +39,8 @@ pub fn resize(height: f64) -> String {
 
 /// The state of the cluster: virtual time in milliseconds, the nodes that are up and down, the
 /// number of open requests, and the last answer in words.
-pub fn state(stage: &Stage) -> String {
-    let world = stage.world();
+pub fn state(session: &PageSession) -> String {
+    let world = session.world();
     let (mut up, mut down) = (Vec::new(), Vec::new());
     for (number, role) in (0..).zip(world.standings()) {
         let node = NodeId(number);
@@ -49,12 +49,12 @@ pub fn state(stage: &Stage) -> String {
             list.push(Value::from(node.to_string()));
         }
     }
-    let answered = stage.stories().find(|story| story.answer.is_some());
+    let answered = session.stories().find(|story| story.answer.is_some());
     message(
         "state",
         &[
-            ("now", &(stage.cursor_us().floor() / 1_000.0)),
-            ("playing", &stage.playing),
+            ("now", &(session.cursor_us().floor() / 1_000.0)),
+            ("playing", &session.playing),
             ("running", &world.outstanding_count()),
             ("up", &Value::from(up)),
             ("down", &Value::from(down)),
@@ -69,8 +69,8 @@ pub struct State;
 impl Query for State {
     type View = String;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        state(stage)
+    fn view(self, session: &PageSession) -> Self::View {
+        state(session)
     }
 }
 
@@ -126,12 +126,12 @@ mod tests {
 
     #[test]
     fn the_state_message_describes_the_cluster() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
-        assert_eq!(read(&state(&stage))["answer"], Value::Null);
-        stage.act("crash B").unwrap();
-        stage.act_and_wait("put T k '{}'").unwrap();
-        stage.act("get T k").unwrap();
-        let state = read(&state(&stage));
+        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        assert_eq!(read(&state(&session))["answer"], Value::Null);
+        session.act("crash B").unwrap();
+        session.act_and_wait("put T k '{}'").unwrap();
+        session.act("get T k").unwrap();
+        let state = read(&state(&session));
         assert_eq!((&state["ringscope"], &state["type"]), (&1.into(), &"state".into()));
         assert_eq!(state["up"], Value::from(vec!["A", "C", "D", "E"]));
         assert_eq!((&state["down"][0], &state["running"]), (&"B".into(), &1.into()));

@@ -1,7 +1,7 @@
 //! Ringscope's page without a browser. An action goes in, and a view comes out:
 //!
 //! ```text
-//!   Action, or a command ──▶ Stage: the cluster, the cursor in virtual time, the selection
+//!   Action, or a command ──▶ PageSession: the cluster, the cursor in virtual time, the selection
 //!                              │ each animation frame advances virtual time
 //!                              ├──▶ View: what all components show until the next event
 //!                              └──▶ Query: a view that one feature asks for
@@ -28,10 +28,10 @@
 //!
 //! | below the features | contents |
 //! |---|---|
-//! | [`session`] | the stage, its actions, playback and the command history |
+//! | [`session`] | the session, its actions, playback and the command history |
 //! | [`story`] | the course of one request, assembled from its events |
 //! | [`item`] | the versions of one item, and the requests about it |
-//! | [`loader`] | writes sample data and the rows of files by quorum puts |
+//! | [`item_loader`] | writes sample data and the rows of files by quorum puts |
 //! | [`address`] | the parameters of the page's address, and tabs |
 //! | [`drawing`] | positions, paths and colours |
 //! | [`mod@text`] | texts in the user's language |
@@ -54,9 +54,9 @@ pub mod homework;
 pub mod host;
 pub mod inspector;
 pub mod item;
+pub mod item_loader;
 pub mod lessons;
 pub mod load;
-pub mod loader;
 pub mod ring;
 pub mod session;
 pub mod share;

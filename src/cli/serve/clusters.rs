@@ -23,7 +23,7 @@ use super::pace::Pace;
 use super::s3::S3Jobs;
 use super::scope::{Scope, escaped};
 use super::watch::Watch;
-use super::{Engine, Serve, State};
+use super::{Engine, Serve, StateFile};
 use crate::api::{ApiError, REGION, is_region};
 use crate::base::{Error, Result};
 use crate::sim::World;
@@ -49,7 +49,7 @@ pub enum Sharing {
 /// A cluster before its thread runs.
 struct Opened {
     world: World,
-    state: Option<State>,
+    state: Option<StateFile>,
     s3_jobs: Option<S3Jobs>,
     kinesis: Kinesis,
 }

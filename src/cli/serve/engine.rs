@@ -17,7 +17,7 @@ use super::lifecycle::{Lifecycle, Stages};
 use super::lines::Script;
 use super::pace::{Pace, Time};
 use super::s3::S3Jobs;
-use super::state::State;
+use super::state::StateFile;
 use super::watch::Watch;
 use crate::api::{ApiError, Call, ErrorName, Output, S3Tasks, WorldAccess, enter};
 use crate::base::{ClientId, Region, RequestId, Result};
@@ -102,7 +102,7 @@ pub struct Engine {
     pub(super) world: Option<World>,
     pub(super) session: Session,
     pub(super) pace: Pace,
-    pub(super) state: Option<State>,
+    pub(super) state: Option<StateFile>,
     pub(super) followers: Followers,
     /// The configuration of the cluster that `reset` creates.
     pub(super) fresh: ClusterConfig,
@@ -127,7 +127,7 @@ pub struct Engine {
 
 impl Engine {
     /// `state` must contain exactly this world.
-    pub fn new(world: World, state: Option<State>, pace: Pace) -> Self {
+    pub fn new(world: World, state: Option<StateFile>, pace: Pace) -> Self {
         Self {
             stages: Stages::new(Lifecycle::Instant),
             s3_jobs: None,
@@ -316,7 +316,7 @@ impl Engine {
 
     fn begin(&mut self, operation: &str, body: &str, region: Region, client: Client) {
         if !client.reads
-            && self.state.as_ref().is_some_and(State::is_failing)
+            && self.state.as_ref().is_some_and(StateFile::is_failing)
             && let Err(error) = self.keep()
         {
             let refusal = ApiError::new(ErrorName::ServiceUnavailable, error.message);

@@ -81,7 +81,7 @@ pub use engine::Response;
 pub use http::end_signal;
 use lifecycle::Lifecycle;
 use pace::Time;
-use state::State;
+use state::StateFile;
 pub use tell::{Address, Tell, health, tell};
 pub use watch::{Arrival, Watched, Watcher};
 
@@ -215,13 +215,13 @@ impl Serve {
     }
 
     /// Returns a world to serve, with its state file if one is named.
-    fn world(&self, file: Option<&Path>) -> Result<(World, Option<State>)> {
+    fn world(&self, file: Option<&Path>) -> Result<(World, Option<StateFile>)> {
         let Some(file) = file else {
             return Ok((pace::begin(self.config())?, None));
         };
-        let Some((mut world, mut state)) = State::open(file)? else {
+        let Some((mut world, mut state)) = StateFile::open(file)? else {
             let mut world = pace::begin(self.config())?;
-            let state = State::create(file, &mut world)?;
+            let state = StateFile::create(file, &mut world)?;
             return Ok((world, Some(state)));
         };
         let (config, file) = (*world.config(), file.display());

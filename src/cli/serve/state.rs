@@ -48,7 +48,7 @@ const MAX_HAPPENINGS: u64 = 4_000_000;
 const RETRY: Duration = Duration::from_ms(2_000);
 const RETRY_LONG: Duration = Duration::from_ms(60_000);
 
-pub struct State {
+pub struct StateFile {
     place: StatePath,
     /// The file, locked, and open at its end.
     file: File,
@@ -69,7 +69,7 @@ pub struct State {
     not_before: Date,
 }
 
-impl State {
+impl StateFile {
     /// Creates a file with this world.
     ///
     /// # Errors

@@ -13,7 +13,7 @@ use super::http::{LINES, MAX_REQUEST_BYTES};
 use super::scope::Scope;
 use crate::api::is_region;
 use crate::base::{Error, Result};
-use crate::cli::reading::{MAX_BYTES, about, advice, read_text};
+use crate::cli::reading::{MAX_BYTES, advice, read_text};
 use crate::cli::remote::Remote;
 use crate::files::text_of;
 use crate::scenario::{parse, typed_script};
@@ -139,7 +139,7 @@ fn commands_in(argument: &str) -> Result<String> {
     let text = match argument {
         "-" => standard_input()?,
         _ if parse(argument).is_ok() || !(is_path || file.is_file()) => return Ok(argument.into()),
-        _ => read_text(file).map_err(|error| about(file, &error))?,
+        _ => read_text(file).map_err(|error| error.about(file.display()))?,
     };
     if let Some(advice) = advice(file, &text, "run").filter(|_| !begins_with_command(&text)) {
         return Err(Error::invalid(advice));

@@ -39,7 +39,7 @@ pub struct Fault {
 }
 
 /// A request that has arrived.
-pub struct Entry {
+pub struct ArrivedRequest {
     pub name: Option<RequestName>,
     /// Its cluster, and the number of resets and restores of that before it.
     pub period: (String, u32),
@@ -72,12 +72,12 @@ pub struct Journal {
     pub tables: Vec<(String, String)>,
     counts: BTreeMap<String, u32>,
     resets: BTreeMap<String, u32>,
-    pub entries: Vec<Entry>,
+    pub entries: Vec<ArrivedRequest>,
     pub hits: Vec<Hit>,
     pub recording: Option<Vec<u8>>,
 }
 
-impl Entry {
+impl ArrivedRequest {
     pub fn keys(&self) -> impl Iterator<Item = &ItemKey> {
         self.parts.iter().flat_map(|part| part.keys())
     }
@@ -92,7 +92,7 @@ impl Entry {
     }
 
     /// Whether this is how an application goes on after an earlier request with this fault.
-    fn repeats(&self, earlier: &Entry, fault: RequestFault) -> bool {
+    fn repeats(&self, earlier: &ArrivedRequest, fault: RequestFault) -> bool {
         !matches!(fault, RequestFault::StaleRead | RequestFault::StaleIndex)
             && (self.operation, &self.period) == (earlier.operation, &earlier.period)
             && self.is_further_page() == (fault == RequestFault::ShortPage)
@@ -117,7 +117,7 @@ impl Journal {
     }
 
     /// Returns the planned fault of a request.
-    fn hit(&self, entry: &Entry) -> Option<Hit> {
+    fn hit(&self, entry: &ArrivedRequest) -> Option<Hit> {
         let fault = self.planned.iter().find(|it| Some(&it.request) == entry.name.as_ref())?;
         let (table, _) = self.tables.iter().find(|(_, first)| *first == fault.table)?;
         let mut rule = Rule::once(entry.operation, table.parse().ok(), fault.kind);
@@ -139,7 +139,7 @@ impl Journal {
             self.tables.iter().any(|(name, first)| name == first && *first == hit.fault.table);
         let table = hit.rule.table.clone().filter(|_| is_stable);
         let (rule, entry) = (Rule { table, ..hit.rule.clone() }, hit.entry);
-        let is_counted = |it: &&Entry| {
+        let is_counted = |it: &&ArrivedRequest| {
             it.period == self.entries[entry].period
                 && it.parts.iter().any(|part| rule.matches(it.operation, part))
         };
@@ -153,7 +153,7 @@ impl Watcher for Journal {
         let body: serde_json::Value = serde_json::from_str(body).unwrap_or_default();
         let expressions: Vec<&str> =
             EXPRESSIONS.iter().filter_map(|it| body[it].as_str()).collect();
-        let mut entry = Entry {
+        let mut entry = ArrivedRequest {
             name: None,
             period: (cluster.to_owned(), self.resets.get(cluster).copied().unwrap_or(0)),
             operation,

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::Options;
-use super::journal::{Entry, Fault};
+use super::journal::{ArrivedRequest, Fault};
 use crate::base::RandomStream;
 use crate::data::TableName;
 use crate::protocol::{Action, ClientRequest};
@@ -31,7 +31,7 @@ impl Candidate {
 
 /// Returns all faults in the order in which they are tried: one of each class, then a second one, and
 /// so on.
-pub fn candidates(entries: &[Entry], options: &Options) -> Vec<Candidate> {
+pub fn candidates(entries: &[ArrivedRequest], options: &Options) -> Vec<Candidate> {
     let mut all = stale_reads(entries);
     for entry in entries {
         let faults = RequestFault::ALL
@@ -68,9 +68,9 @@ pub fn candidates(entries: &[Entry], options: &Options) -> Vec<Candidate> {
 
 /// `victim`: the request that notices the fault, and its table or index.
 fn candidate(
-    entry: &Entry,
+    entry: &ArrivedRequest,
     fault: RequestFault,
-    (victim, source): (&Entry, &TableName),
+    (victim, source): (&ArrivedRequest, &TableName),
 ) -> Option<Candidate> {
     let effect =
         if fault == RequestFault::ErrorAfterWrite { RequestFault::LostResponse } else { fault };
@@ -80,7 +80,7 @@ fn candidate(
 }
 
 /// Whether a fault changes the outcome of a request in a way that a correct application survives.
-fn can_matter(fault: RequestFault, entry: &Entry) -> bool {
+fn can_matter(fault: RequestFault, entry: &ArrivedRequest) -> bool {
     let action = &entry.parts[0].action;
     let matters = match fault {
         // SDKs retry neither a cancelled transaction nor single statements of a batch.
@@ -100,7 +100,7 @@ fn can_matter(fault: RequestFault, entry: &Entry) -> bool {
 }
 
 /// Returns a fault for the last write before each eventually consistent read of its items.
-fn stale_reads(entries: &[Entry]) -> Vec<Candidate> {
+fn stale_reads(entries: &[ArrivedRequest]) -> Vec<Candidate> {
     // By table and position; without a position, the last write of the table.
     let mut last_writes = BTreeMap::new();
     let mut found = BTreeMap::new();

@@ -1,6 +1,6 @@
 //! A fault and what followed it, in a sentence.
 
-use super::journal::{Entry, Hit, Journal};
+use super::journal::{ArrivedRequest, Hit, Journal};
 use crate::sim::RequestFault;
 
 pub fn sentence(hit: &Hit, journal: &Journal) -> String {
@@ -55,12 +55,12 @@ pub fn details(hit: &Hit, journal: &Journal) -> String {
 }
 
 /// Returns the read that has missed a write.
-fn victim<'a>(hit: &Hit, journal: &'a Journal) -> Option<&'a Entry> {
+fn victim<'a>(hit: &Hit, journal: &'a Journal) -> Option<&'a ArrivedRequest> {
     let is_stale = matches!(hit.rule.fault, RequestFault::StaleRead | RequestFault::StaleIndex);
     journal.entries[hit.entry..].iter().find(|entry| is_stale && entry.was_stale)
 }
 
-fn title(entry: &Entry) -> String {
+fn title(entry: &ArrivedRequest) -> String {
     match entry.source().as_index() {
         Some((table, index)) => format!("{} on index {index} of {table}", entry.operation),
         None => format!("{} on {}", entry.operation, entry.source()),

@@ -4,7 +4,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::on;
-use super::state::{Challenges, State};
+use super::state::{ChallengeState, Challenges};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use ringscope_page::address::Destination;
@@ -12,7 +12,7 @@ use ringscope_page::challenges::Record;
 use ringscope_page::lessons::{LESSONS, Listed};
 use ringscope_page::text;
 
-pub fn list(state: &State, driver: &Handle) -> Html {
+pub fn list(state: &ChallengeState, driver: &Handle) -> Html {
     let mut numbers = 1..;
     let topic = |listed: &[Listed]| {
         let cards =
@@ -63,7 +63,7 @@ pub fn list(state: &State, driver: &Handle) -> Html {
     }
 }
 
-fn card(number: usize, listed: &Listed, state: &State, driver: &Handle) -> Html {
+fn card(number: usize, listed: &Listed, state: &ChallengeState, driver: &Handle) -> Html {
     let name = listed.name().to_owned();
     html! {
         <li>
@@ -85,7 +85,7 @@ pub fn stars(record: Record) -> Html {
     }
 }
 
-pub fn problem(state: &State) -> Html {
+pub fn problem(state: &ChallengeState) -> Html {
     html! {
         if let Some(problem) = &state.problem {
             <div class="problem" role="alert">{ for problem.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) }</div>

@@ -6,7 +6,7 @@ use super::game::game;
 use super::list::{problem, stars};
 use super::on;
 use super::puzzle::puzzle;
-use super::state::{Open, State};
+use super::state::{ChallengeState, Open};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::{Lessons, markdown};
 use crate::browser::platform;
@@ -16,7 +16,7 @@ use ringscope_page::challenges::Playing;
 use ringscope_page::lessons::Origin;
 use ringscope_page::text;
 
-pub fn challenge(open: &Open, state: &State, props: &PanelProps) -> Html {
+pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Html {
     let (driver, record) = (&props.driver, state.record(open.origin.name()));
     let was_won = record.is_broken || open.playing.record().is_broken;
     // The debriefing may give the answer away.
@@ -53,7 +53,7 @@ pub fn challenge(open: &Open, state: &State, props: &PanelProps) -> Html {
     }
 }
 
-fn ways_on(open: &Open, state: &State, driver: &Handle) -> Html {
+fn ways_on(open: &Open, state: &ChallengeState, driver: &Handle) -> Html {
     let name = open.origin.name();
     let next =
         state.listed.iter().map(|it| it.name().to_owned()).skip_while(|it| it != name).nth(1);

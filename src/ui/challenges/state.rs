@@ -1,4 +1,4 @@
-//! Fetches challenges, keeps the open one on the stage, and stores the stars. The address says which
+//! Fetches challenges, keeps the open one in the session, and stores the stars. The address says which
 //! one is open, except in a frame, whose history belongs to its host.
 
 use std::cell::{Cell, RefCell};
@@ -33,7 +33,7 @@ const FOLDER: &str = "lessons/challenges";
 
 pub struct Challenges {
     driver: Access,
-    pub state: RefCell<State>,
+    pub state: RefCell<ChallengeState>,
     /// The query and the language that were followed last.
     followed: RefCell<Option<(String, &'static str)>>,
     /// The element that gets the focus once it is drawn.
@@ -41,7 +41,7 @@ pub struct Challenges {
     _listener: EventListener,
 }
 
-pub struct State {
+pub struct ChallengeState {
     pub listed: Vec<Listed>,
     pub open: Option<Open>,
     /// Why the last action has failed, line by line.
@@ -73,8 +73,13 @@ impl Feature for Challenges {
             spawn_local(Self::of(&handle).follow_address());
         });
         let (listed, open, problem, own, followed, focus) = Default::default();
-        let state =
-            RefCell::new(State { listed, open, problem, storage: platform::text_storage(), own });
+        let state = RefCell::new(ChallengeState {
+            listed,
+            open,
+            problem,
+            storage: platform::text_storage(),
+            own,
+        });
         Self { driver, state, followed, focus, _listener: listener }
     }
 
@@ -82,9 +87,9 @@ impl Feature for Challenges {
     fn before_view(&self) {
         let mut state = self.state.borrow_mut();
         let Some(Open { playing, .. }) = &mut state.open else { return };
-        let choice = self.driver.stage_mut().take_choice();
+        let choice = self.driver.session_mut().take_choice();
         let is_shown =
-            self.driver.stage().board().is_some() && self.driver.stage().history().is_at_end();
+            self.driver.session().board().is_some() && self.driver.session().history().is_at_end();
         let (record, view) = (playing.record(), Kind::named(playing.view()));
         choice.iter().for_each(|choice| playing.choose(choice));
         match playing {
@@ -123,7 +128,7 @@ impl Feature for Challenges {
     }
 }
 
-impl State {
+impl ChallengeState {
     pub fn record(&self, name: &str) -> Record {
         let Some(Open { task: Some(task), .. }) = &self.open else {
             return Record::read(&*self.storage, name);
@@ -153,13 +158,13 @@ impl State {
 }
 
 impl Challenges {
-    fn show(&self, state: &mut State) {
+    fn show(&self, state: &mut ChallengeState) {
         let Some(Open { playing, .. }) = &state.open else { return };
-        if self.driver.stage().board().is_none() {
-            state.own = Some(self.driver.stage().history().branch().id);
+        if self.driver.session().board().is_none() {
+            state.own = Some(self.driver.session().history().branch().id);
             share::RUNS.get().into_iter().for_each(|work| (work.keep)(&self.driver));
         }
-        if let Err(error) = playing.show(&mut self.driver.stage_mut()) {
+        if let Err(error) = playing.show(&mut self.driver.session_mut()) {
             state.problem = Some(error.message);
         }
     }
@@ -321,15 +326,15 @@ impl Challenges {
 
     /// Returns to the list, and to the player's own cluster.
     fn leave(&self, problem: Option<Error>) {
-        let (mut state, mut stage) = (self.state.borrow_mut(), self.driver.stage_mut());
-        let own = state.own.take().filter(|_| stage.board().is_some());
+        let (mut state, mut session) = (self.state.borrow_mut(), self.driver.session_mut());
+        let own = state.own.take().filter(|_| session.board().is_some());
         (state.open, state.problem) = (None, problem.map(|error| error.message));
-        own.iter().for_each(|own| _ = stage.change_over_to(*own));
-        stage.clear_board();
+        own.iter().for_each(|own| _ = session.change_over_to(*own));
+        session.clear_board();
         if own.is_some() {
-            stage.set_playback(false);
+            session.set_playback(false);
         }
-        drop((state, stage));
+        drop((state, session));
         match own {
             Some(_) => Views::of(&self.driver).choose(None),
             None => self.driver.redraw(),

@@ -9,7 +9,7 @@ use crate::base::{Error, Result};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
-use ringscope_page::loader::{Loader, SAMPLE};
+use ringscope_page::item_loader::{Loader, SAMPLE};
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::Loading;
 use ringscope_page::text;
@@ -41,12 +41,12 @@ impl Sample {
             return;
         }
         self.driver.redraw();
-        let cluster = self.driver.stage().cluster();
+        let cluster = self.driver.session().cluster();
         wasm_bindgen_futures::spawn_local(async move {
             let text = platform::fetch_text(SAMPLE).await;
             // The user may have opened another cluster during the download. The data is not loaded
             // there.
-            let is_here = self.driver.stage().cluster() == cluster;
+            let is_here = self.driver.session().cluster() == cluster;
             let result = if is_here { text.and_then(|text| self.begin(&text)) } else { Ok(()) };
             self.download.replace(match result {
                 Ok(()) => Download::Idle,
@@ -57,12 +57,12 @@ impl Sample {
     }
 
     fn begin(&self, text: &str) -> Result<()> {
-        let mut stage = self.driver.stage_mut();
-        if stage.importer().is_some_and(|importer| !importer.is_over()) {
+        let mut session = self.driver.session_mut();
+        if session.importer().is_some_and(|importer| !importer.is_over()) {
             return Err(Error::refused(text!("an import is in progress: wait for it to finish")));
         }
-        stage.load(Loader::parse(text)?.keeping_existing_items());
-        stage.set_playing(true);
+        session.load(Loader::parse(text)?.keeping_existing_items());
+        session.set_playing(true);
         Ok(())
     }
 }

@@ -11,7 +11,7 @@ use crate::travel::BranchId;
 use ringscope_page::data::tables::Request;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::session::transcript::Outcome;
-use ringscope_page::session::{FollowUp, Response, Stage};
+use ringscope_page::session::{FollowUp, PageSession, Response};
 use ringscope_page::{host, text};
 
 /// Clients that wait for a result.
@@ -61,8 +61,8 @@ impl Clients {
         let (clients, line) = (Rc::clone(self), Request { operation, body }.line());
         self.driver.with_code(vec![Code::Api], move || {
             let Self { driver, .. } = &*clients;
-            let number = driver.stage().transcript.next_number();
-            let result = driver.stage_mut().act(&line);
+            let number = driver.session().transcript.next_number();
+            let result = driver.session_mut().act(&line);
             match result {
                 Ok(FollowUp::CodeNotLoaded) => {
                     callback(Response { status: 0, body: not_loaded().message })
@@ -71,7 +71,7 @@ impl Clients {
                 Err(error) => callback(refusal(error)),
             }
             // Code may send thousands of requests between two frames.
-            if driver.stage().is_animating() { driver.redraw_soon() } else { driver.redraw() }
+            if driver.session().is_animating() { driver.redraw_soon() } else { driver.redraw() }
         });
     }
 
@@ -80,7 +80,7 @@ impl Clients {
     pub fn command(self: &Rc<Self>, line: &str, callback: impl FnOnce(Result<Outcome>) + 'static) {
         let (clients, line) = (Rc::clone(self), line.to_owned());
         self.driver.with_code(Code::missing([line.as_str()]), move || {
-            let number = clients.driver.stage().transcript.next_number();
+            let number = clients.driver.session().transcript.next_number();
             match host::permit(&line).and_then(|()| clients.driver.act(&line)) {
                 Ok(()) => clients.wait(number, Callback::Outcome(Box::new(callback))),
                 Err(error) => callback(Err(error)),
@@ -89,18 +89,18 @@ impl Clients {
     }
 
     fn wait(&self, line: u64, callback: Callback) {
-        let branch = self.driver.stage().history().branch().id;
+        let branch = self.driver.session().history().branch().id;
         self.waiting.borrow_mut().push(Client { line, branch, callback });
         self.answer_clients();
     }
 
     /// Passes on all results that are known by now.
     fn answer_clients(&self) {
-        let responses = self.driver.stage_mut().take_responses();
+        let responses = self.driver.session_mut().take_responses();
         let mut results = Vec::new();
         {
-            let (stage, mut clients) = (self.driver.stage(), self.waiting.borrow_mut());
-            let here = stage.history().branch().id;
+            let (session, mut clients) = (self.driver.session(), self.waiting.borrow_mut());
+            let here = session.history().branch().id;
             let is_finished = |client: &mut Client| {
                 client.branch != here
                     || match client.callback {
@@ -108,13 +108,13 @@ impl Clients {
                             responses.iter().any(|(line, _)| *line == client.line)
                         }
                         Callback::Outcome(_) => {
-                            outcome(&stage, client.line) != Some(&Outcome::Pending)
+                            outcome(&session, client.line) != Some(&Outcome::Pending)
                         }
                     }
             };
             for client in clients.extract_if(.., is_finished) {
                 let response = responses.iter().find(|(line, _)| *line == client.line);
-                let outcome = outcome(&stage, client.line).cloned();
+                let outcome = outcome(&session, client.line).cloned();
                 results.push((client.callback, response.map(|(_, it)| it.clone()), outcome));
             }
         }
@@ -132,8 +132,8 @@ impl Clients {
     }
 }
 
-fn outcome(stage: &Stage, line: u64) -> Option<&Outcome> {
-    let mut entries = stage.transcript.entries();
+fn outcome(session: &PageSession, line: u64) -> Option<&Outcome> {
+    let mut entries = session.transcript.entries();
     entries.find(|entry| entry.number == line).map(|entry| &entry.outcome)
 }
 

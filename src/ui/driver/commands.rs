@@ -1,4 +1,4 @@
-//! The user's commands. The stage runs them, and a feature does the part that needs a browser.
+//! The user's commands. The session runs them, and a feature does the part that needs a browser.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -25,7 +25,7 @@ impl Driver {
     /// # Errors
     /// If the command is invalid or cannot run now.
     pub fn act(self: &Rc<Self>, text: &str) -> Result<()> {
-        let result = self.stage.borrow_mut().act(text);
+        let result = self.session.borrow_mut().act(text);
         self.follow_up(result, || text.to_owned())
     }
 
@@ -52,7 +52,7 @@ impl Driver {
     /// # Errors
     /// As [`Driver::act`].
     pub fn run_now(self: &Rc<Self>, line: &Line, client: ClientId) -> Result<()> {
-        let result = self.stage.borrow_mut().run(line, client);
+        let result = self.session.borrow_mut().run(line, client);
         self.follow_up(result, || line.to_string())
     }
 
@@ -64,13 +64,13 @@ impl Driver {
         let result = result.and_then(|work| match work {
             FollowUp::Done => Ok(()),
             FollowUp::CodeNotLoaded => {
-                self.stage.borrow_mut().transcript.refuse(&text(), &not_loaded());
+                self.session.borrow_mut().transcript.refuse(&text(), &not_loaded());
                 Err(not_loaded())
             }
             work => {
                 let done = self.features().into_iter().find_map(|feature| feature.follow_up(&work));
                 let done = done.unwrap_or_else(|| Err(not_loaded()));
-                done.inspect_err(|error| self.stage.borrow_mut().transcript.refuse_newest(error))
+                done.inspect_err(|error| self.session.borrow_mut().transcript.refuse_newest(error))
             }
         });
         self.proceed();
@@ -98,12 +98,12 @@ impl Driver {
 
     /// Adds an error to the command history.
     pub fn refuse(self: &Rc<Self>, error: &Error) {
-        self.stage.borrow_mut().transcript.refuse("", error);
+        self.session.borrow_mut().transcript.refuse("", error);
         self.changed();
     }
 
     fn record_start(&self) {
-        let number = self.stage.borrow().transcript.next_number();
+        let number = self.session.borrow().transcript.next_number();
         self.started.command.set(self.started.place.get().map(|place| (place, number)));
     }
 

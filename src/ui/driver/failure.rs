@@ -1,6 +1,6 @@
 //! The failure page, which is shown after a panic, with the command history.
 //!
-//! A panic leaves the stage in an unknown state, and possibly borrowed. So the commands of the run
+//! A panic leaves the session in an unknown state, and possibly borrowed. So the commands of the run
 //! are copied here after every change, and the failure page uses only this copy.
 
 use std::cell::{Cell, RefCell};
@@ -9,7 +9,7 @@ use crate::browser::platform;
 use crate::scenario;
 use crate::sim::RunLog;
 use crate::travel::BranchId;
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 use ringscope_page::text;
 
 struct Mirror {
@@ -26,20 +26,20 @@ thread_local! {
         const { RefCell::new(Mirror { branch: BranchId(0), head: String::new(), steps: RunLog::new() }) };
 }
 
-/// Copies the new commands of the stage's run.
-pub fn mirror(stage: &Stage) {
+/// Copies the new commands of the session's run.
+pub fn mirror(session: &PageSession) {
     if !IS_INSTALLED.get() {
         return;
     }
     MIRROR.with_borrow_mut(|mirror| {
-        let branch = stage.history().branch().id;
+        let branch = session.history().branch().id;
         if mirror.branch != branch || mirror.head.is_empty() {
-            let world = stage.world();
+            let world = session.world();
             mirror.branch = branch;
             mirror.steps = RunLog::new();
             mirror.head = scenario::log_head(world);
         }
-        mirror.steps.extend(stage.run_since(mirror.steps.len()));
+        mirror.steps.extend(session.run_since(mirror.steps.len()));
     });
 }
 

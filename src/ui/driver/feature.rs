@@ -7,7 +7,7 @@ use std::rc::Rc;
 use super::Handle;
 use crate::base::{NodeId, Result};
 use ringscope_page::address::Tab;
-use ringscope_page::session::{Cue, FollowUp, Stage};
+use ringscope_page::session::{Cue, FollowUp, PageSession};
 
 /// State with behaviour, such as the open lesson or the painter of the ring.
 ///
@@ -55,23 +55,23 @@ pub trait Feature: Any {
     }
 
     /// Paints what moves with time.
-    fn paint(&self, _: &Stage) {}
+    fn paint(&self, _: &PageSession) {}
 
     /// Adapts to a new size or new colours of the page.
     fn resized(&self) {}
 }
 
-/// The driver as a feature has it: with the stage.
+/// The driver as a feature has it: with the session.
 pub struct Access(Handle);
 
 impl Access {
-    pub fn stage(&self) -> Ref<'_, Stage> {
-        self.0.stage.borrow()
+    pub fn session(&self) -> Ref<'_, PageSession> {
+        self.0.session.borrow()
     }
 
-    /// Returns the stage, to change it. The components follow after [`super::Driver::redraw`].
-    pub fn stage_mut(&self) -> RefMut<'_, Stage> {
-        self.0.stage.borrow_mut()
+    /// Returns the session, to change it. The components follow after [`super::Driver::redraw`].
+    pub fn session_mut(&self) -> RefMut<'_, PageSession> {
+        self.0.session.borrow_mut()
     }
 
     /// Updates the components with a later frame, for changes that come faster than frames.
@@ -81,13 +81,13 @@ impl Access {
         self.0.request_frame();
     }
 
-    /// Lets all features and the components follow a command that was run on the stage itself.
+    /// Lets all features and the components follow a command that was run in the session itself.
     pub fn after_command(&self) {
         self.0.proceed();
         self.0.changed();
     }
 
-    /// Requests a frame if the stage has something to play.
+    /// Requests a frame if the session has something to play.
     pub fn wake(&self) {
         self.0.request_frame();
     }

@@ -76,7 +76,7 @@ impl Driver {
         let frames = &self.frames;
         if frames.requested.borrow().is_some()
             || frames.is_hidden.get()
-            || !self.stage.borrow().is_animating()
+            || !self.session.borrow().is_animating()
         {
             return;
         }
@@ -91,7 +91,7 @@ impl Driver {
         let elapsed_ms = now_ms - frames.last_ms.replace(Some(now_ms)).unwrap_or(now_ms);
         let happened = self.pass_time(elapsed_ms.clamp(0.0, LONGEST_FRAME_MS));
         self.proceed();
-        let is_at_rest = !self.stage.borrow().is_animating();
+        let is_at_rest = !self.session.borrow().is_animating();
         if is_at_rest {
             frames.last_ms.set(None);
         }
@@ -120,27 +120,27 @@ impl Driver {
 
     fn pass_time(&self, elapsed_ms: f64) -> bool {
         let is_updated = self.frames.is_updated.take();
-        let mut stage = self.stage.borrow_mut();
-        let is_bulk_writing = stage.is_bulk_writing();
+        let mut session = self.session.borrow_mut();
+        let is_bulk_writing = session.is_bulk_writing();
         let reduced = platform::wants_less_motion();
-        if reduced && !is_bulk_writing && stage.pace.speed != Speed::Max {
+        if reduced && !is_bulk_writing && session.pace.speed != Speed::Max {
             self.frames
                 .still_ms
-                .set(self.frames.still_ms.get() + elapsed_ms * stage.pace.speed.factor());
+                .set(self.frames.still_ms.get() + elapsed_ms * session.pace.speed.factor());
             if self.frames.still_ms.get() < HOP_MS {
                 return false;
             }
             self.frames.still_ms.set(0.0);
             let began_ms = platform::clock_ms();
-            return stage.hop(&mut || platform::clock_ms() - began_ms < SLICE_MS);
+            return session.hop(&mut || platform::clock_ms() - began_ms < SLICE_MS);
         }
-        let slice_ms = match stage.pace.speed {
+        let slice_ms = match session.pace.speed {
             Speed::Max if !is_updated => SLICE_AT_MAX_MS,
             _ if is_bulk_writing && !is_updated => SLICE_OF_BULK_MS,
             _ => SLICE_MS,
         };
         let began_ms = platform::clock_ms();
-        stage.frame(elapsed_ms, &mut || platform::clock_ms() - began_ms < slice_ms)
+        session.frame(elapsed_ms, &mut || platform::clock_ms() - began_ms < slice_ms)
     }
 
     /// Time since the components were last updated, in milliseconds.
@@ -151,11 +151,13 @@ impl Driver {
     /// Shortest interval between component updates, in milliseconds. Zero, unless more happens per
     /// frame than a person can read, or an update takes a whole frame.
     fn update_interval_ms(&self) -> f64 {
-        let stage = self.stage.borrow();
-        match stage.world().config().nodes > LARGE {
+        let session = self.session.borrow();
+        match session.world().config().nodes > LARGE {
             true => UPDATE_LARGE_MS,
             false
-                if stage.is_bulk_writing() || stage.pace.speed == Speed::Max || stage.is_rush() =>
+                if session.is_bulk_writing()
+                    || session.pace.speed == Speed::Max
+                    || session.is_rush() =>
             {
                 UPDATE_EVERY_MS
             }

@@ -1,7 +1,7 @@
-//! The driver connects the stage with the browser.
+//! The driver connects the session with the browser.
 //!
 //! Components pass it actions and commands, and get a [`View`] or the answer to a [`Query`]. They never
-//! hold the stage. A [`Feature`] can, through its [`Access`].
+//! hold the session. A [`Feature`] can, through its [`Access`].
 
 mod clients;
 mod commands;
@@ -21,11 +21,11 @@ pub use on_demand::API;
 
 use ringscope_page::address::{Destination, Tab};
 use ringscope_page::session::selection::Selection;
-use ringscope_page::session::{Action, Query, Stage};
+use ringscope_page::session::{Action, PageSession, Query};
 use ringscope_page::shell::view::View;
 
 pub struct Driver {
-    stage: RefCell<Stage>,
+    session: RefCell<PageSession>,
     /// The features that were used so far.
     features: RefCell<Vec<Rc<dyn Feature>>>,
     /// See [`View::revision`].
@@ -65,10 +65,10 @@ impl std::ops::Deref for Handle {
 }
 
 impl Handle {
-    pub fn new(stage: Stage) -> Self {
-        failure::mirror(&stage);
+    pub fn new(session: PageSession) -> Self {
+        failure::mirror(&session);
         Self(Rc::new(Driver {
-            stage: RefCell::new(stage),
+            session: RefCell::new(session),
             features: RefCell::default(),
             revision: Cell::new(0),
             frames: frames::Frames::default(),
@@ -104,18 +104,18 @@ impl Driver {
     }
 
     pub fn perform(self: &Rc<Self>, action: Action) {
-        self.stage.borrow_mut().perform(action);
+        self.session.borrow_mut().perform(action);
         self.changed();
     }
 
     /// Returns the state that all components share.
     pub fn view(&self) -> Rc<View> {
-        Rc::new(View { revision: self.revision.get(), ..View::of(&self.stage.borrow()) })
+        Rc::new(View { revision: self.revision.get(), ..View::of(&self.session.borrow()) })
     }
 
     /// Returns a view that only one feature shows.
     pub fn ask<Q: Query>(&self, query: Q) -> Q::View {
-        query.view(&self.stage.borrow())
+        query.view(&self.session.borrow())
     }
 
     /// Selects something, which opens the inspector, or clears the selection.
@@ -135,7 +135,7 @@ impl Driver {
         }
     }
 
-    /// Updates the components after a change of state that the stage does not know.
+    /// Updates the components after a change of state that the session does not know.
     pub fn redraw(self: &Rc<Self>) {
         self.revision.update(|revision| revision + 1);
         self.changed();
@@ -143,8 +143,8 @@ impl Driver {
 
     /// Paints everything that moves with time, without the virtual DOM.
     pub fn paint(&self) {
-        let stage = self.stage.borrow();
-        self.features().iter().for_each(|feature| feature.paint(&stage));
+        let session = self.session.borrow();
+        self.features().iter().for_each(|feature| feature.paint(&session));
     }
 
     /// Repaints after the size or the colours of the page changed.
@@ -166,10 +166,10 @@ impl Driver {
 
     /// The root component paints once it has drawn the view.
     fn show_view(&self) {
-        failure::mirror(&self.stage.borrow());
+        failure::mirror(&self.session.borrow());
         self.features().iter().for_each(|feature| feature.before_view());
         // No client waits for the remaining responses: the command history shows them.
-        self.stage.borrow_mut().take_responses();
+        self.session.borrow_mut().take_responses();
         self.frames.note_update();
         if let Some(shell) = self.shell() {
             shell.show.emit(self.view());

@@ -6,16 +6,14 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::state::Playback;
+use crate::browser::widgets::{PAUSE, PLAY};
 use ringscope_page::figure::{Control, Player};
 use ringscope_page::text;
-
-const PLAY: &str = "M6.5 4l9 6-9 6z";
-const PAUSE: &str = "M6 4.5h3v11H6zM11 4.5h3v11h-3z";
 
 pub fn controls(player: &Player, playback: &Rc<Playback>) -> Html {
     let buttons = player.figure.script.labels().enumerate().map(|(at, label)| {
         let playback = Rc::clone(playback);
-        html! { <button type="button" onclick={move |_| playback.change(&|it, stage| it.press(at, stage))}>{ label }</button> }
+        html! { <button type="button" onclick={move |_| playback.change(&|it, session| it.press(at, session))}>{ label }</button> }
     });
     let others = player.figure.controls.iter().map(|it| control(*it, player, Rc::clone(playback)));
     html! { <div class="embedded-controls">{ for buttons.chain(others) }</div> }
@@ -27,8 +25,8 @@ fn control(control: Control, player: &Player, playback: Rc<Playback>) -> Html {
         Control::Slider(setting, [least, most]) => {
             let config = &player.config();
             let oninput = move |event| {
-                playback.change(&|it, stage| {
-                    it.set(setting, field(&event).value_as_number() as u16, stage)
+                playback.change(&|it, session| {
+                    it.set(setting, field(&event).value_as_number() as u16, session)
                 })
             };
             html! {
@@ -40,7 +38,7 @@ fn control(control: Control, player: &Player, playback: Rc<Playback>) -> Html {
         }
         Control::Key => {
             let oninput = move |event| {
-                playback.change(&|it, stage| it.set_key(field(&event).value().trim(), stage))
+                playback.change(&|it, session| it.set_key(field(&event).value().trim(), session))
             };
             html! {
                 <label><b>{ text!("Key") }</b>
@@ -54,7 +52,7 @@ fn control(control: Control, player: &Player, playback: Rc<Playback>) -> Html {
                 playback.slider.clone(),
             );
             let oninput = move |event| {
-                playback.change(&|it, stage| it.seek(field(&event).value_as_number(), stage))
+                playback.change(&|it, session| it.seek(field(&event).value_as_number(), session))
             };
             html! {
                 <div class="embedded-time">

@@ -77,8 +77,8 @@ async fn mount(root: Element, query: String) -> Result<MountedFigure> {
     if let Some(part) = kind.and_then(views::part_of) {
         part.load().await?;
     }
-    let (player, stage) = Player::new(figure)?;
-    let driver = Handle::new(stage);
+    let (player, session) = Player::new(figure)?;
+    let driver = Handle::new(session);
     let playback = Playback::of(&driver);
     playback.begin(player);
     views::Views::of(&driver).choose(kind);

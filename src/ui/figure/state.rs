@@ -10,7 +10,7 @@ use yew::NodeRef;
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use ringscope_page::figure::Player;
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 
 /// Time for the engine in one frame, and the most that one frame advances by, in milliseconds.
 const SLICE_MS: f64 = 6.0;
@@ -31,7 +31,7 @@ impl Feature for Playback {
         Self { driver, player, slider, is_seen, requested }
     }
 
-    fn paint(&self, _: &Stage) {
+    fn paint(&self, _: &PageSession) {
         if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
             slider.set_value_as_number(self.player().borrow().position_ms);
         }
@@ -53,8 +53,8 @@ impl Playback {
     }
 
     /// Carries out the reader's use of a control.
-    pub fn change(self: &Rc<Self>, change: &dyn Fn(&mut Player, &mut Stage)) {
-        change(&mut self.player().borrow_mut(), &mut self.driver.stage_mut());
+    pub fn change(self: &Rc<Self>, change: &dyn Fn(&mut Player, &mut PageSession)) {
+        change(&mut self.player().borrow_mut(), &mut self.driver.session_mut());
         self.driver.redraw();
         self.set_seen(true);
     }
@@ -74,7 +74,7 @@ impl Playback {
         let end_ms = platform::clock_ms() + SLICE_MS;
         let time_left = &mut || platform::clock_ms() < end_ms;
         let has_changed =
-            self.player().borrow_mut().frame(elapsed_ms, &mut self.driver.stage_mut(), time_left);
+            self.player().borrow_mut().frame(elapsed_ms, &mut self.driver.session_mut(), time_left);
         if has_changed { self.driver.redraw() } else { self.driver.paint() }
     }
 }

@@ -16,7 +16,7 @@ use crate::browser::files::state::Files;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::problem;
 use ringscope_page::files::preview::ACCEPTED;
-use ringscope_page::loader::Refusal;
+use ringscope_page::item_loader::Refusal;
 use ringscope_page::session::Cursor;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;

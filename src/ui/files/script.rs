@@ -52,7 +52,7 @@ impl Scripts {
         self.running.replace(Some(script));
         // Playback stops meanwhile. Otherwise time would pass between two slices, and the result
         // would depend on the speed of the computer.
-        let plays = self.driver.stage().playing;
+        let plays = self.driver.session().playing;
         self.driver.perform(Action::SetPlaying(false));
         let done = self.carry_out_script(name, &commands).await;
         self.running.take();
@@ -68,7 +68,7 @@ impl Scripts {
     ) -> Result<String> {
         let mut began_ms = platform::clock_ms();
         for (at, (number, line)) in commands.iter().enumerate() {
-            let done = self.driver.stage_mut().act_and_wait(line);
+            let done = self.driver.session_mut().act_and_wait(line);
             if let Err(error) = done {
                 return Err(Error::invalid(text!(
                     "{name}, line {number}: {error}. The commands before this line were run.",

@@ -2,7 +2,7 @@
 
 use yew::Callback;
 
-use super::state::{Homework, State};
+use super::state::{Homework, HomeworkState};
 use crate::base::Result;
 use crate::browser::challenges::Challenges;
 use crate::browser::driver::{Driver, Feature};
@@ -15,7 +15,7 @@ use ringscope_page::session::on_demand::{Code, not_loaded};
 /// How long the page grades before it draws its progress, in milliseconds.
 const SLICE_MS: f64 = 100.0;
 
-impl State {
+impl HomeworkState {
     /// Returns false if no submission waits.
     fn grade_next(&mut self) -> bool {
         let Some((book, (name, submission))) =
@@ -63,7 +63,8 @@ impl Homework {
         let text = task.text_for(&submission.student)?;
         let proof = submission.given(&task.name, Point::Proof(goal)).unwrap_or_default().to_owned();
         if let Exercise::Lesson(lesson) = Exercise::parse(&text)? {
-            return Exercise::replay(&lesson, goal, &proof, &mut self.driver.stage_mut()).map(drop);
+            return Exercise::replay(&lesson, goal, &proof, &mut self.driver.session_mut())
+                .map(drop);
         }
         let watched = OpenTask {
             origin: Origin::Task { name: submission.student, address: String::new() },

@@ -22,14 +22,14 @@ const TAB_KEY: &str = "ringscope/assignment";
 
 pub struct Homework {
     pub driver: Access,
-    pub state: RefCell<State>,
+    pub state: RefCell<HomeworkState>,
     /// The tab of homework that is on the screen.
     shown: Cell<Option<Tab>>,
     has_started: Cell<bool>,
 }
 
 #[derive(Default)]
-pub struct State {
+pub struct HomeworkState {
     pub assignment: Option<Rc<Assignment>>,
     /// The address of the assignment, if it has one.
     pub address: String,

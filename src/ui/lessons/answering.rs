@@ -45,11 +45,11 @@ impl Lessons {
     pub(super) fn follow_cue(self: &Rc<Self>, cue: Cue) {
         self.change(|lessons| {
             let Some(open) = &mut lessons.open else { return };
-            let (step, cluster) = (open.step, self.driver.stage().cluster());
-            open.follow(cue, &mut self.driver.stage_mut());
+            let (step, cluster) = (open.step, self.driver.session().cluster());
+            open.follow(cue, &mut self.driver.session_mut());
             lessons
                 .clusters
-                .extend(Some(self.driver.stage().cluster()).filter(|now| *now != cluster));
+                .extend(Some(self.driver.session().cluster()).filter(|now| *now != cluster));
             lessons.focus = (open.step != step).then(|| "lesson-step".to_owned());
         });
         self.run_next_commands();

@@ -86,11 +86,11 @@ impl Lessons {
         let node = match spot {
             RingPlace::Node(node) => Some(*node),
             RingPlace::Replica { number, table, key } => {
-                let key = scenario::item_key(self.driver.stage().world(), table, key);
+                let key = scenario::item_key(self.driver.session().world(), table, key);
                 key.ok().and_then(|key| {
                     self.driver.perform(Action::Focus(key.clone()));
-                    let stage = self.driver.stage();
-                    stage.world().owners(&key).get(number - 1).copied()
+                    let session = self.driver.session();
+                    session.world().owners(&key).get(number - 1).copied()
                 })
             }
         };

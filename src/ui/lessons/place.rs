@@ -15,7 +15,7 @@ use crate::browser::{platform, share};
 use ringscope_page::address::{Destination, lesson_of_query, panel_is_named, with_lesson};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
 use ringscope_page::session::on_demand::not_loaded;
-use ringscope_page::session::{Action, Stage};
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
 /// The prefix of the storage keys, before the page's path and the lesson's name.
@@ -66,8 +66,8 @@ impl Lessons {
             return;
         };
         let work = share::RUNS.get();
-        let record = |stage: &Stage| (work.ok_or_else(not_loaded)?.record)(stage);
-        let mut place = open.save(&mut self.driver.stage_mut(), &record);
+        let record = |session: &PageSession| (work.ok_or_else(not_loaded)?.record)(session);
+        let mut place = open.save(&mut self.driver.session_mut(), &record);
         if let Origin::File(_) = open.origin {
             place.file = text.as_deref().map(str::to_owned);
         }
@@ -90,7 +90,7 @@ impl Lessons {
                 .borrow_mut()
                 .open
                 .iter_mut()
-                .for_each(|open| open.finish_all(&mut self.driver.stage_mut()));
+                .for_each(|open| open.finish_all(&mut self.driver.session_mut()));
             self.update_goals();
         }
         let mut lessons = self.state.borrow_mut();
@@ -142,7 +142,7 @@ impl Lessons {
         drop(lessons);
         let Some((open, text)) = left else { return false };
         self.leave_own_cluster();
-        let is_found = self.driver.stage_mut().change_over_to(open.branch);
+        let is_found = self.driver.session_mut().change_over_to(open.branch);
         if is_found {
             self.show(open, text, None);
         }
@@ -158,9 +158,9 @@ impl Lessons {
     ) -> Result<(), Error> {
         let kept = self.state(|lessons| lessons.kept(origin.name()));
         self.leave_own_cluster();
-        let replay = |stage: &mut Stage| replay.as_ref().map_err(Error::clone)?(stage);
+        let replay = |session: &mut PageSession| replay.as_ref().map_err(Error::clone)?(session);
         let parts = (origin, lesson, kept);
-        let resumed = LessonProgress::resume(parts, place, &mut self.driver.stage_mut(), &replay);
+        let resumed = LessonProgress::resume(parts, place, &mut self.driver.session_mut(), &replay);
         let (open, lost) = resumed?;
         self.show(open, text, lost);
         if !place.was_here {
@@ -172,8 +172,8 @@ impl Lessons {
     /// Notes and saves the reader's own cluster, before a lesson replaces it.
     pub(super) fn leave_own_cluster(&self) {
         let (cluster, branch) = {
-            let stage = self.driver.stage();
-            (stage.cluster(), stage.history().branch().id)
+            let session = self.driver.session();
+            (session.cluster(), session.history().branch().id)
         };
         if self.state(|lessons| !lessons.clusters.contains(&cluster)) {
             self.state.borrow_mut().own = Some(branch);
@@ -183,7 +183,7 @@ impl Lessons {
 
     /// Switches to the reader's own cluster, if the page shows that of a lesson.
     pub(super) fn return_to_own_cluster(&self) {
-        let here = self.driver.stage().cluster();
+        let here = self.driver.session().cluster();
         let own = self.state(|lessons| lessons.own.filter(|_| lessons.clusters.contains(&here)));
         if let Some(own) = own {
             self.driver.perform(Action::SwitchBranch(own));

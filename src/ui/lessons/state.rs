@@ -190,7 +190,7 @@ impl Lessons {
     /// Whether the page shows the cluster of the open lesson, or no lesson is open.
     pub fn is_here(&self) -> bool {
         self.state(|state| {
-            state.open.as_ref().is_none_or(|open| open.is_here(&self.driver.stage()))
+            state.open.as_ref().is_none_or(|open| open.is_here(&self.driver.session()))
         })
     }
 
@@ -259,17 +259,17 @@ impl Lessons {
             None => (lessons.kept(origin.name()), None),
         });
         let mut open =
-            LessonProgress::begin(origin, lesson, progress, &mut self.driver.stage_mut())?;
+            LessonProgress::begin(origin, lesson, progress, &mut self.driver.session_mut())?;
         (open.is_solution, open.recorder) = (is_solution, recorder);
         self.show(open, text, None);
         Ok(())
     }
 
-    /// Shows a lesson whose cluster is on the stage. `lost` is why its earlier run is missing.
+    /// Shows a lesson whose cluster is in the session. `lost` is why its earlier run is missing.
     pub(super) fn show(self: &Rc<Self>, open: LessonProgress, text: Rc<str>, lost: Option<String>) {
         self.add_entry(Some(&open.origin).filter(|origin| !origin.is_task()));
         self.change(|lessons| {
-            lessons.clusters.push(self.driver.stage().cluster());
+            lessons.clusters.push(self.driver.session().cluster());
             (lessons.trouble, lessons.fetching, lessons.flaw) = (None, None, None);
             (lessons.text, lessons.open_text) = (Some(Rc::clone(&text)), Some(text));
             (lessons.open, lessons.lost) = (Some(open), lost);
@@ -324,7 +324,7 @@ impl Lessons {
     pub fn carry_out(self: &Rc<Self>, group: usize, lines: std::ops::Range<usize>) {
         let mut lessons = self.state.borrow_mut();
         if let Some(open) = &mut lessons.open {
-            open.queue(group, lines, &mut self.driver.stage_mut());
+            open.queue(group, lines, &mut self.driver.session_mut());
         }
         drop(lessons);
         self.run_next_commands();
@@ -335,7 +335,7 @@ impl Lessons {
     pub fn hurry_lesson(self: &Rc<Self>) {
         self.change(|lessons| {
             if let Some(open) = &mut lessons.open {
-                open.finish_all(&mut self.driver.stage_mut());
+                open.finish_all(&mut self.driver.session_mut());
             }
         });
     }
@@ -343,7 +343,10 @@ impl Lessons {
     /// Checks whether the reader has taken a turn. If so, closes the inspector, which covers the lesson.
     fn notice_turn(self: &Rc<Self>) {
         let mut lessons = self.state.borrow_mut();
-        if lessons.open.as_mut().is_some_and(|open| open.notice_turn(&mut self.driver.stage_mut()))
+        if lessons
+            .open
+            .as_mut()
+            .is_some_and(|open| open.notice_turn(&mut self.driver.session_mut()))
         {
             lessons.revision += 1;
             let this = Rc::clone(self);
@@ -360,7 +363,7 @@ impl Lessons {
         let mut lessons = self.state.borrow_mut();
         let lessons = &mut *lessons;
         let Some(open) = &mut lessons.open else { return };
-        while open.start_next(&mut self.driver.stage_mut()) {
+        while open.start_next(&mut self.driver.session_mut()) {
             lessons.revision += 1;
             self.driver.redraw_soon();
         }
@@ -372,7 +375,7 @@ impl Lessons {
         let mut lessons = self.state.borrow_mut();
         let Some(open) = &mut lessons.open else { return };
         let spoiled = open.spoiled();
-        let reports = open.judge_goals(&self.driver.stage());
+        let reports = open.judge_goals(&self.driver.session());
         let is_counted = !open.is_solution;
         if reports.is_empty() && open.spoiled() == spoiled {
             return;
@@ -393,7 +396,7 @@ impl Lessons {
     pub fn go_to_step(self: &Rc<Self>, step: usize) {
         self.change(|lessons| {
             if let Some(open) = &mut lessons.open {
-                open.go_to_step(step, &mut self.driver.stage_mut());
+                open.go_to_step(step, &mut self.driver.session_mut());
                 lessons.focus = Some("lesson-step".to_owned());
             }
         });
@@ -403,7 +406,7 @@ impl Lessons {
     pub fn go_to(self: &Rc<Self>, point: &Point) {
         self.change(|lessons| {
             if let Some(open) = &mut lessons.open {
-                open.visit(point, &mut self.driver.stage_mut());
+                open.visit(point, &mut self.driver.session_mut());
             }
         });
     }

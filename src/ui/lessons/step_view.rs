@@ -27,9 +27,9 @@ impl Lessons {
     /// Chooses the view of a new step. Within a step, the reader can choose another.
     pub(super) fn show_step_view(&self) {
         let wanted = self.state(|lessons| {
-            let stage = self.driver.stage();
-            let open = lessons.open.as_ref().filter(|open| open.is_here(&stage))?;
-            let (cluster, needs_ring) = (stage.cluster(), open.needs_ring());
+            let session = self.driver.session();
+            let open = lessons.open.as_ref().filter(|open| open.is_here(&session))?;
+            let (cluster, needs_ring) = (session.cluster(), open.needs_ring());
             Some(Wanted { cluster, step: open.step, kind: open.view()?, needs_ring })
         });
         let before = self.wanted.replace(wanted);

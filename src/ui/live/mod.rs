@@ -1,7 +1,7 @@
 //! The connection to the cluster of `ringscope serve`, which serves this page.
 //!
 //! ```text
-//!   GET  /ringscope/live   a snapshot, and then every command of the cluster ──▶ the stage follows
+//!   GET  /ringscope/live   a snapshot, and then every command of the cluster ──▶ the session follows
 //!   POST /ringscope        commands that the user gives at the present ◀── the page
 //! ```
 //!
@@ -22,7 +22,7 @@ use super::platform;
 use crate::base::Result;
 use crate::travel::feed::{Entry, Message};
 use connection::Connection;
-use ringscope_page::session::{FollowUp, Stage};
+use ringscope_page::session::{FollowUp, PageSession};
 
 /// Delay before the next attempt to connect, in milliseconds.
 const RETRY_MS: i32 = 500;
@@ -35,23 +35,23 @@ thread_local! {
 }
 
 /// Opens the cluster that serves this page. None for a page on any other server.
-pub async fn arrive() -> Option<Result<Stage>> {
+pub async fn arrive() -> Option<Result<PageSession>> {
     let address = platform::feed()?;
     let connected = Connection::open(&address).await;
     Some(connected.map(|(present, connection)| {
         FIRST.set(Some(connection));
-        Stage::following(present.world, present.steps_before)
+        PageSession::following(present.world, present.steps_before)
     }))
 }
 
-/// Keeps the stage up to date from now on, if the page shows the cluster that serves it.
+/// Keeps the session up to date from now on, if the page shows the cluster that serves it.
 pub fn keep_up(driver: &Handle) {
     if let (Some(address), Some(connection)) = (platform::feed(), FIRST.take()) {
         spawn_local(Follower::of(driver).follow(address, connection));
     }
 }
 
-/// Passes the server's feed to the stage, and the user's commands to the server.
+/// Passes the server's feed to the session, and the user's commands to the server.
 struct Follower {
     driver: Access,
 }
@@ -67,9 +67,9 @@ impl Feature for Follower {
         spawn_local(async move {
             match connection::send(&line).await {
                 Ok(()) => platform::pause(EFFECT_MS).await,
-                Err(error) => self.driver.stage_mut().transcript.refuse(&line, &error),
+                Err(error) => self.driver.session_mut().transcript.refuse(&line, &error),
             }
-            self.driver.stage_mut().forget_sent(&line);
+            self.driver.session_mut().forget_sent(&line);
             self.driver.redraw();
         });
         Some(Ok(()))
@@ -82,18 +82,18 @@ impl Follower {
         loop {
             platform::pause(RETRY_MS).await;
             // A user who looks at the past is not disturbed.
-            if !self.driver.stage().wants_present() {
+            if !self.driver.session().wants_present() {
                 continue;
             }
             if let Ok((present, connection)) = Connection::open(&address).await {
-                self.driver.stage_mut().follow(present.world, present.steps_before);
+                self.driver.session_mut().follow(present.world, present.steps_before);
                 self.driver.redraw();
                 self.pass_on(connection).await;
             }
         }
     }
 
-    /// Passes entries to the stage until the connection ends, or the stage has lost track.
+    /// Passes entries to the session until the connection ends, or the session has lost track.
     async fn pass_on(&self, mut connection: Connection) {
         self.feed(std::mem::take(&mut connection.entries));
         while let Ok(Some(messages)) = connection.next().await {
@@ -102,17 +102,17 @@ impl Follower {
                 Message::Origin { .. } => None,
             };
             self.feed(messages.into_iter().filter_map(entry).collect());
-            if self.driver.stage().history().has_lost_track() {
+            if self.driver.session().history().has_lost_track() {
                 connection.close();
                 break;
             }
         }
-        self.driver.stage_mut().lose_cluster();
+        self.driver.session_mut().lose_cluster();
         self.driver.redraw();
     }
 
     fn feed(&self, entries: Vec<Entry>) {
-        self.driver.stage_mut().feed(entries);
+        self.driver.session_mut().feed(entries);
         self.driver.wake();
     }
 }

@@ -17,11 +17,11 @@ pub type Later<T> = Pin<Box<dyn Future<Output = T>>>;
 /// A value, usually a function, whose code may be in another file.
 pub struct Part<T: 'static> {
     pub fetch: fn() -> Later<std::result::Result<T, NotLoaded>>,
-    pub state: &'static LocalKey<Cell<State<T>>>,
+    pub state: &'static LocalKey<Cell<PartState<T>>>,
 }
 
 #[derive(Clone, Copy)]
-pub enum State<T> {
+pub enum PartState<T> {
     /// Not requested yet, or on its way.
     Missing,
     Loaded(T),
@@ -45,11 +45,11 @@ macro_rules! part {
     ($(#[$doc:meta])* $vis:vis $name:ident: $type:ty = $value:expr $(, in $file:ident)?) => {
         $(#[$doc])*
         $vis static $name: $crate::browser::platform::parts::Part<$type> = {
-            use $crate::browser::platform::parts::{NotLoaded, Part, State};
+            use $crate::browser::platform::parts::{NotLoaded, Part, PartState};
             const VALUE: $type = $value;
             const IS_APART: bool = cfg!(feature = "parts") && !stringify!($($file)?).is_empty();
-            const FIRST: State<$type> = if IS_APART { State::Missing } else { State::Loaded(VALUE) };
-            thread_local!(static STATE: std::cell::Cell<State<$type>> = const { std::cell::Cell::new(FIRST) });
+            const FIRST: PartState<$type> = if IS_APART { PartState::Missing } else { PartState::Loaded(VALUE) };
+            thread_local!(static STATE: std::cell::Cell<PartState<$type>> = const { std::cell::Cell::new(FIRST) });
             $crate::browser::platform::parts::part!(@fetch $name: $type $(, $file)?);
             Part { fetch: || Box::pin($name()), state: &STATE }
         };
@@ -79,18 +79,18 @@ impl<T: Copy> Part<T> {
     /// Returns the value, if its code has loaded.
     pub fn get(&self) -> Option<T> {
         match self.state.get() {
-            State::Loaded(value) => Some(value),
-            State::Missing | State::Failed => None,
+            PartState::Loaded(value) => Some(value),
+            PartState::Missing | PartState::Failed => None,
         }
     }
 
     pub fn has_failed(&self) -> bool {
-        matches!(self.state.get(), State::Failed)
+        matches!(self.state.get(), PartState::Failed)
     }
 
     pub fn forget_failure(&self) {
         if self.has_failed() {
-            self.state.set(State::Missing);
+            self.state.set(PartState::Missing);
         }
     }
 
@@ -103,7 +103,8 @@ impl<T: Copy> Part<T> {
             return Ok(value);
         }
         let fetched = (self.fetch)().await;
-        self.state.set(fetched.as_ref().map_or(State::Failed, |value| State::Loaded(*value)));
+        self.state
+            .set(fetched.as_ref().map_or(PartState::Failed, |value| PartState::Loaded(*value)));
         fetched.map_err(|NotLoaded| not_loaded())
     }
 }

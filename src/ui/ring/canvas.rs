@@ -14,7 +14,7 @@ use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::seats::Seats;
 use ringscope_page::ring::cargo::cargo;
 use ringscope_page::ring::messages::flights;
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 use ringscope_page::session::selection::Selection;
 
 pub struct RingCanvas {
@@ -37,21 +37,21 @@ impl Feature for RingCanvas {
 
     fn before_view(&self) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            painter.is_game = self.driver.stage().board().is_some();
-            painter.carry(cargo(&self.driver.stage()));
+            painter.is_game = self.driver.session().board().is_some();
+            painter.carry(cargo(&self.driver.session()));
         }
     }
 
-    fn paint(&self, stage: &Stage) {
+    fn paint(&self, session: &PageSession) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
             let look = Look {
-                now_us: stage.cursor_us(),
-                seats: Seats::of(stage.world().standings()),
+                now_us: session.cursor_us(),
+                seats: Seats::of(session.world().standings()),
                 clients: self.clients.get(),
-                highlighted: stage.story().map(|story| story.request),
-                selected: stage.selected().and_then(Selection::message),
+                highlighted: session.story().map(|story| story.request),
+                selected: session.selected().and_then(Selection::message),
             };
-            painter.paint(&mut flights(stage), &look);
+            painter.paint(&mut flights(session), &look);
         }
     }
 

@@ -41,16 +41,16 @@ impl Suggestions {
         if step.acts.is_empty() {
             let _ = step.lines.iter().try_for_each(|line| self.driver.run(line));
         } else {
-            self.driver.stage_mut().begin_demo(step.acts.clone());
+            self.driver.session_mut().begin_demo(step.acts.clone());
             self.run_due_lines();
         }
         self.driver.redraw();
     }
 
     fn run_due_lines(&self) {
-        let lines = self.driver.stage_mut().take_due_lines();
+        let lines = self.driver.session_mut().take_due_lines();
         if lines.iter().try_for_each(|line| self.driver.run(line)).is_err() {
-            self.driver.stage_mut().end_demo();
+            self.driver.session_mut().end_demo();
             self.driver.redraw();
         }
     }

@@ -16,10 +16,10 @@ use crate::scenario;
 use crate::sim::{ClusterConfig, SampleData, World};
 use ringscope_page::address::run_options::{RunOptions, Scenario};
 use ringscope_page::address::{Address, run_of_fragment};
-use ringscope_page::loader::SAMPLE;
+use ringscope_page::item_loader::SAMPLE;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;
-use ringscope_page::session::{Stage, opening};
+use ringscope_page::session::{PageSession, opening};
 use ringscope_page::share::{Replay, Run};
 use ringscope_page::text;
 
@@ -61,8 +61,8 @@ impl InitialRun {
                 Err(error) => messages.push(cannot_open(&error)),
             }
         }
-        let stage = default_stage(&mut messages);
-        Self::with_playback(stage, messages, &options, false)
+        let session = default_stage(&mut messages);
+        Self::with_playback(session, messages, &options, false)
     }
 
     /// Opens the run that the address asks for. If that fails, reports the error and opens the
@@ -71,8 +71,8 @@ impl InitialRun {
         let options = Address::of_query(&platform::query()).run_options;
         let mut messages = Vec::new();
         match live::arrive().await {
-            Some(Ok(stage)) => {
-                let driver = Handle::new(stage);
+            Some(Ok(session)) => {
+                let driver = Handle::new(session);
                 live::keep_up(&driver);
                 return Self { driver, messages };
             }
@@ -89,21 +89,21 @@ impl InitialRun {
             (None, None) => None,
         };
         let is_free = opened.is_none() && options.is_any_cluster();
-        if is_free && let Some(mut stage) = open_kept(&mut messages).await {
-            let plays = options.autoplay.unwrap_or(true) && stage.history().is_at_end();
-            stage.set_playback(plays);
-            return Self { driver: Handle::new(stage), messages };
+        if is_free && let Some(mut session) = open_kept(&mut messages).await {
+            let plays = options.autoplay.unwrap_or(true) && session.history().is_at_end();
+            session.set_playback(plays);
+            return Self { driver: Handle::new(session), messages };
         }
         let is_from_address = matches!(opened, Some(Ok(_)));
-        let stage = match opened {
-            Some(Ok(stage)) => stage,
+        let session = match opened {
+            Some(Ok(session)) => session,
             Some(Err(error)) => {
                 messages.push(cannot_open(&error));
                 default_stage(&mut messages)
             }
             None => default_stage(&mut messages),
         };
-        let run = Self::with_playback(stage, messages, &options, is_from_address);
+        let run = Self::with_playback(session, messages, &options, is_from_address);
         LinkRemark::of(&run.driver).0.replace(remark);
         run
     }
@@ -111,20 +111,20 @@ impl InitialRun {
     /// Applies the playback options of the address. Without them, a run from the address starts
     /// paused.
     fn with_playback(
-        mut stage: Stage,
+        mut session: PageSession,
         messages: Vec<String>,
         options: &RunOptions,
         is_from_address: bool,
     ) -> Self {
         match (options.autoplay, is_from_address) {
-            (Some(plays), _) => stage.set_playback(plays),
-            (None, true) => stage.set_playback(false),
+            (Some(plays), _) => session.set_playback(plays),
+            (None, true) => session.set_playback(false),
             (None, false) => {}
         }
         if let Some(speed) = options.speed {
-            stage.pace.speed = speed;
+            session.pace.speed = speed;
         }
-        Self { driver: Handle::new(stage), messages }
+        Self { driver: Handle::new(session), messages }
     }
 }
 
@@ -136,22 +136,22 @@ fn cannot_open(error: &Error) -> String {
 }
 
 /// Creates the default run, with the cluster settings of the address.
-fn default_stage(messages: &mut Vec<String>) -> Stage {
+fn default_stage(messages: &mut Vec<String>) -> PageSession {
     let options = Address::of_query(&platform::query()).run_options;
     let config = options.cluster(opening::cluster()).unwrap_or_else(|mistake| {
         messages.push(mistake);
         opening::cluster()
     });
-    let mut stage = opening::stage_of(config);
+    let mut session = opening::session_of(config);
     if let Some((us, playing)) = platform::opening_at() {
-        stage.begin_at(us);
-        stage.playing = playing;
+        session.begin_at(us);
+        session.playing = playing;
     }
-    stage
+    session
 }
 
 /// Opens this tab's earlier work after a reload.
-async fn open_kept(messages: &mut Vec<String>) -> Option<Stage> {
+async fn open_kept(messages: &mut Vec<String>) -> Option<PageSession> {
     let opened = match tab_work::take()? {
         Ok(run) => open_run(&run, messages, &mut None).await.map_err(|error| error.message),
         Err(why) => Err(why),
@@ -178,7 +178,7 @@ async fn open_run(
     text: &str,
     messages: &mut Vec<String>,
     remark: &mut Option<String>,
-) -> Result<Stage> {
+) -> Result<PageSession> {
     let run = Run::parse(text)?;
     let sample = load_for(&run).await?;
     let mut replay = Driver::with_protocol(|| Replay::new(run.clone(), sample.clone())).await?;
@@ -197,7 +197,7 @@ async fn open_run(
 }
 
 /// Runs a script up to the first command that fails.
-async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Result<Stage> {
+async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Result<PageSession> {
     let text = match scenario {
         Scenario::Text(text) => text.clone(),
         Scenario::At(address) => platform::fetch_text(address).await?,
@@ -222,10 +222,10 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
             options.cluster(empty).map_err(Error::invalid)?
         }
     };
-    let mut stage = Stage::new(World::new(config)?);
+    let mut session = PageSession::new(World::new(config)?);
     let mut began_ms = platform::clock_ms();
     for (at, (number, line)) in lines.iter().enumerate() {
-        if let Err(error) = stage.act_and_wait(line) {
+        if let Err(error) = session.act_and_wait(line) {
             messages.push(text!(
                 "Script line {number}: {why}. The commands before this line were run.",
                 number,
@@ -240,5 +240,5 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
             began_ms = platform::clock_ms();
         }
     }
-    Ok(stage)
+    Ok(session)
 }

@@ -10,20 +10,18 @@ use super::header::page_menu;
 use super::page::Page;
 use crate::base::{Duration, VirtualTime, hundredths};
 use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::widgets::popovers;
+use crate::browser::widgets::{PAUSE, PLAY, popovers};
 use crate::scenario::Line;
 use crate::travel::MarkKind;
 use ringscope_page::history::bar::{HistoryBar, Tick, TickKind, instant_of, share_of};
 use ringscope_page::session::pace::Speed;
-use ringscope_page::session::{Action, Cursor, Stage, lines};
+use ringscope_page::session::{Action, Cursor, PageSession, lines};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts::time_text;
 
 const BACK: &str = "M12.5 5L7 10l5.5 5z";
 const FORWARD: &str = "M7.5 5L13 10l-5.5 5z";
-const PLAY: &str = "M6.5 4l9 6-9 6z";
-const PAUSE: &str = "M6 4.5h3v11H6zM11 4.5h3v11h-3z";
 
 /// Number of positions of the slider.
 const BAR_STEPS: f64 = 4_000.0;
@@ -48,13 +46,13 @@ impl Feature for TimeDisplay {
     }
 
     fn before_view(&self) {
-        self.paint(&self.driver.stage());
+        self.paint(&self.driver.session());
     }
 
-    fn paint(&self, stage: &Stage) {
-        let time = text::number(time_text(stage.cursor_us()));
+    fn paint(&self, session: &PageSession) {
+        let time = text::number(time_text(session.cursor_us()));
         if let Some(slider) = self.slider.cast::<HtmlInputElement>() {
-            let share = share_of(&self.bar.borrow().knots, stage.cursor_us());
+            let share = share_of(&self.bar.borrow().knots, session.cursor_us());
             slider.set_value_as_number((share * BAR_STEPS).round());
             // Without this text, a screen reader reads the slider's number.
             let _ = slider.set_attribute("aria-valuetext", &time);

@@ -16,7 +16,7 @@ use super::widgets::{self, Draw, PanelProps};
 use crate::base::{NodeId, VirtualTime};
 use crate::browser::driver::Handle;
 use picture::figure;
-use ringscope_page::session::{Stage, lines};
+use ringscope_page::session::{PageSession, lines};
 use ringscope_page::shell::view::View;
 use ringscope_page::views::{self as pictures, Fitting, Kind};
 use timeline::Timeline;
@@ -25,7 +25,7 @@ part!(EVENTS: Draw = |props| html! { <trace::Everything ..props.clone() /> }, in
 
 macro_rules! parts {
     ($($(#[$doc:meta])* $kind:ident $module:ident in $file:ident: $label:expr,)+) => {
-        #[expect(non_upper_case_globals, reason = "each has the name of its view")]
+        #[allow(non_upper_case_globals, reason = "each has the name of its view")]
         mod parts {
             use super::{Draw, Kind, figure, part, pictures};
             $(part!(pub $kind: Draw = |it| figure(it, Kind::$kind, pictures::$module::draw), in $file);)+
@@ -63,11 +63,12 @@ impl Feature for Views {
     }
 
     fn before_view(&self) {
-        self.driver.stage_mut().shows_waiting = self.chosen.get().is_some_and(Kind::shows_waiting);
+        self.driver.session_mut().shows_waiting =
+            self.chosen.get().is_some_and(Kind::shows_waiting);
     }
 
-    fn paint(&self, stage: &Stage) {
-        timeline::place_cursor(&self.diagram, stage.cursor_us());
+    fn paint(&self, session: &PageSession) {
+        timeline::place_cursor(&self.diagram, session.cursor_us());
     }
 }
 

@@ -45,7 +45,7 @@ struct FigureProps {
 }
 
 impl PartialEq for FigureProps {
-    /// A view reads the stage, which may have changed although the shared view is equal.
+    /// A view reads the session, which may have changed although the shared view is equal.
     fn eq(&self, other: &Self) -> bool {
         self.kind == other.kind && Rc::ptr_eq(&self.panel.view, &other.panel.view)
     }
@@ -221,13 +221,13 @@ fn offer(
 async fn take(driver: Handle, offer: Offer) -> Result<()> {
     Driver::fetch_code(&Code::missing(offer.commands.iter().map(String::as_str))).await;
     let views = Views::of(&driver);
-    if views.driver.stage().history().is_live() {
+    if views.driver.session().history().is_live() {
         for command in &offer.commands {
             live::send(command).await?;
         }
         return Ok(());
     }
-    let result = offer.take(&mut views.driver.stage_mut());
+    let result = offer.take(&mut views.driver.session_mut());
     views.driver.after_command();
     result
 }

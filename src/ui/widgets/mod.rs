@@ -15,3 +15,7 @@ mod text_nodes;
 pub use panel::{Draw, PanelProps, PlacePanels, TabPanel, draw, fetch, missing};
 pub use result_strip::tone_class;
 pub use text_nodes::with_nodes;
+
+/// The paths of the icons on a button that plays and pauses.
+pub const PLAY: &str = "M6.5 4l9 6-9 6z";
+pub const PAUSE: &str = "M6 4.5h3v11H6zM11 4.5h3v11h-3z";

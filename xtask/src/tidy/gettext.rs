@@ -10,12 +10,12 @@ use polib::message::MessageView;
 pub struct Catalogue {
     /// The first paragraph of the file, unchanged.
     pub header: String,
-    pub entries: Vec<Entry>,
+    pub entries: Vec<Translation>,
 }
 
 /// A text and its translation.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub struct Entry {
+pub struct Translation {
     /// Comment lines of translators and their editors.
     pub notes: Vec<String>,
     /// Paths of the files that use the text.
@@ -34,7 +34,7 @@ pub fn read(file: &str) -> Result<Catalogue> {
     })
 }
 
-fn entry(message: &dyn MessageView) -> Result<Entry> {
+fn entry(message: &dyn MessageView) -> Result<Translation> {
     let flags = message.flags().to_string();
     let notes = [
         ("#", message.translator_comments()),
@@ -43,7 +43,7 @@ fn entry(message: &dyn MessageView) -> Result<Entry> {
     ];
     let notes =
         notes.iter().flat_map(|(mark, text)| text.lines().map(move |it| format!("{mark} {it}")));
-    Ok(Entry {
+    Ok(Translation {
         notes: notes.collect(),
         places: message.source().split_whitespace().map(str::to_owned).collect(),
         english: message.msgid().to_owned(),
@@ -53,7 +53,7 @@ fn entry(message: &dyn MessageView) -> Result<Entry> {
 
 pub fn write(catalogue: &Catalogue) -> String {
     let mut file = catalogue.header.clone();
-    for Entry { notes, places, english, words } in &catalogue.entries {
+    for Translation { notes, places, english, words } in &catalogue.entries {
         file.push('\n');
         file.extend(notes.iter().flat_map(|note| [note, "\n"]));
         if !places.is_empty() {

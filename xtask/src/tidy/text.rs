@@ -4,7 +4,7 @@
 //!
 //! The English text is the key, as with gettext, so a changed text needs a new translation.
 
-use super::gettext::{self, Catalogue, Entry};
+use super::gettext::{self, Catalogue, Translation};
 use super::source::{File, Token, starts_with, visit};
 use crate::hosts::read_text;
 use crate::project::Project;
@@ -88,15 +88,15 @@ fn is_listed(files: &[File], code: &str) -> bool {
 }
 
 /// Returns the texts of the page in the order of its files, without translations.
-fn used(files: &[File]) -> Vec<Entry> {
-    let mut used: Vec<Entry> = Vec::new();
+fn used(files: &[File]) -> Vec<Translation> {
+    let mut used: Vec<Translation> = Vec::new();
     visit_page(files, |file, rest| {
         if ["text", "later"].iter().any(|name| starts_with(rest, &[name, "!", "("]))
             && let Some(english) = rest[2].inner.first().and_then(Token::string)
         {
             let at = used.iter().position(|entry| entry.english == english);
             let at = at.unwrap_or_else(|| {
-                used.push(Entry { english, ..Entry::default() });
+                used.push(Translation { english, ..Translation::default() });
                 used.len() - 1
             });
             if !used[at].places.contains(&file.path) {
@@ -107,17 +107,17 @@ fn used(files: &[File]) -> Vec<Entry> {
     used
 }
 
-fn renewed(used: &[Entry], old: &[Entry]) -> Vec<Entry> {
+fn renewed(used: &[Translation], old: &[Translation]) -> Vec<Translation> {
     let new = used.iter().map(|entry| {
         let known = old.iter().find(|other| other.english == entry.english);
-        Entry { places: entry.places.clone(), ..known.unwrap_or(entry).clone() }
+        Translation { places: entry.places.clone(), ..known.unwrap_or(entry).clone() }
     });
     new.collect()
 }
 
-fn compare(used: &[Entry], catalogue: &[Entry], name: &str) -> Vec<String> {
+fn compare(used: &[Translation], catalogue: &[Translation], name: &str) -> Vec<String> {
     let mut complaints = Vec::new();
-    for Entry { english, places, .. } in used {
+    for Translation { english, places, .. } in used {
         let place = places.first().map_or("", String::as_str);
         match catalogue.iter().find(|entry| entry.english == *english) {
             None => complaints.push(format!(
@@ -133,7 +133,7 @@ fn compare(used: &[Entry], catalogue: &[Entry], name: &str) -> Vec<String> {
             Some(_) => {}
         }
     }
-    let is_unused = |entry: &&Entry| !used.iter().any(|other| other.english == entry.english);
+    let is_unused = |entry: &&Translation| !used.iter().any(|other| other.english == entry.english);
     complaints.extend(
         catalogue
             .iter()
@@ -162,11 +162,11 @@ mod tests {
         parse(&[("src/ui/a.rs", text)]).unwrap()
     }
 
-    fn catalogue(pairs: &[(&str, &str)]) -> Vec<Entry> {
-        let entry = |(english, words): &(&str, &str)| Entry {
+    fn catalogue(pairs: &[(&str, &str)]) -> Vec<Translation> {
+        let entry = |(english, words): &(&str, &str)| Translation {
             english: (*english).to_owned(),
             words: (*words).to_owned(),
-            ..Entry::default()
+            ..Translation::default()
         };
         pairs.iter().map(entry).collect()
     }

@@ -9,7 +9,7 @@ pub(super) const DIMENSION_BYTES: usize = size_of::<f32>();
 
 /// An item as an index has it.
 #[derive(PartialEq)]
-pub(super) struct Entry<'a> {
+pub(super) struct VectorEntry<'a> {
     /// The name of the vector attribute.
     name: &'a str,
     vector: Vec<f32>,
@@ -17,7 +17,7 @@ pub(super) struct Entry<'a> {
     pub attributes: Item,
 }
 
-impl Entry<'_> {
+impl VectorEntry<'_> {
     pub fn bytes(&self) -> usize {
         self.attributes.size() + self.name.len() + DIMENSION_BYTES * self.vector.len()
     }
@@ -31,7 +31,7 @@ impl Entry<'_> {
 
 impl VectorIndex {
     /// Returns the entry of an item, if the item is in this index.
-    pub(super) fn entry(&self, schema: &TableSchema, item: &Item) -> Option<Entry<'_>> {
+    pub(super) fn entry(&self, schema: &TableSchema, item: &Item) -> Option<VectorEntry<'_>> {
         let vector = self.field.vector_of(item)?;
         let is_key =
             |name: &str| schema.key_attributes().chain(self.keys()).any(|it| *it.name == *name);
@@ -43,6 +43,6 @@ impl VectorIndex {
         let attributes =
             item.iter().filter(|(name, _)| **name != *self.field.attribute && is_projected(name));
         let attributes = attributes.map(|(name, value)| (name, value.clone())).collect();
-        Some(Entry { name: &self.field.attribute, vector, attributes })
+        Some(VectorEntry { name: &self.field.attribute, vector, attributes })
     }
 }

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::condition::{self, SearchCondition};
-use super::entry::{DIMENSION_BYTES, Entry};
+use super::entry::{DIMENSION_BYTES, VectorEntry};
 use crate::capacity::CapacityDetail;
 use crate::error::{ApiError, Result, unexpected};
 use crate::expressions::{check_mixture, parsed, placeholders};
@@ -116,13 +116,13 @@ impl Work for Search {
 }
 
 impl Search {
-    fn scored(&self, item: &Item) -> Option<(f32, Entry<'_>)> {
+    fn scored(&self, item: &Item) -> Option<(f32, VectorEntry<'_>)> {
         Some((self.search.score(item)?, self.index.entry(&self.schema, item)?))
     }
 
     /// A result has its vector only if the projection names it. Attributes that the index lacks are
     /// left out without an error.
-    fn result(&self, score: f32, entry: Entry<'_>) -> Output {
+    fn result(&self, score: f32, entry: VectorEntry<'_>) -> Output {
         let item = match &self.projection {
             Some(projection) => projection.of(&entry.into_item()),
             None => entry.attributes,

@@ -1,6 +1,6 @@
 //! Writes to a table with vector indexes: the values that they may store, and their cost.
 
-use super::entry::{DIMENSION_BYTES, Entry};
+use super::entry::{DIMENSION_BYTES, VectorEntry};
 use crate::error::{ApiError, Result, empty_index_key};
 use crate::schema::{VectorIndex, indexes};
 use ringscope_engine::data::{AttributeValue, Item, KeyFault, TableSchema};
@@ -115,7 +115,7 @@ pub(crate) fn written_bytes(
     schema: &TableSchema,
     items: [Option<&Item>; 2],
 ) -> Option<u64> {
-    let bytes = |entry: &Entry<'_>| entry.bytes().max(MIN_WRITE_BYTES) as u64;
+    let bytes = |entry: &VectorEntry<'_>| entry.bytes().max(MIN_WRITE_BYTES) as u64;
     match &items.map(|item| index.entry(schema, item?)) {
         [before, after] if before == after => None,
         [Some(before), Some(after)] => {

@@ -31,6 +31,12 @@ impl Error {
         Self { kind: ErrorKind::Invalid, message: message.into() }
     }
 
+    /// Returns this error as that of an invalid command or file, which it names first.
+    #[doc(hidden)]
+    pub fn about(&self, subject: impl std::fmt::Display) -> Self {
+        Self::invalid(format!("{subject}: {}", self.message))
+    }
+
     pub fn not_found(message: impl Into<String>) -> Self {
         Self { kind: ErrorKind::NotFound, message: message.into() }
     }

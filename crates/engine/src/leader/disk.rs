@@ -7,7 +7,7 @@ use serde::{Deserialize, Serialize};
 
 use super::message::Message;
 use crate::base::{NodeId, RequestId};
-use crate::partition::{Entry, LogPosition, PartitionId, Seat};
+use crate::partition::{LogEntry, LogPosition, PartitionId, Seat};
 
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Record {
@@ -24,7 +24,7 @@ pub(super) struct Record {
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) enum Before {
     Vote { term: u64, vote: Option<Seat> },
-    Log { after: u64, entries: Vec<Entry> },
+    Log { after: u64, entries: Vec<LogEntry> },
 }
 
 /// A message with its receiver, and the request in whose timeline it appears.

@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::base::{Duration, NodeId, RequestId, VirtualTime};
 use crate::causality::Stamp;
-use crate::partition::{Entry, KeyRange, LogPosition, PartitionId, Seat};
+use crate::partition::{KeyRange, LogEntry, LogPosition, PartitionId, Seat};
 use crate::protocol::{
     Action, Answer, ClientRequest, Freshness, MessageKind, PageAsk, PageResponse, Payload,
 };
@@ -95,7 +95,7 @@ pub(crate) enum Peer {
 #[derive(Clone, Serialize, Deserialize)]
 pub(crate) struct Append {
     pub after: LogPosition,
-    pub entries: Vec<Entry>,
+    pub entries: Vec<LogEntry>,
     pub committed: u64,
     /// The last entry that all replicas have applied.
     pub everywhere: u64,
@@ -152,7 +152,7 @@ pub(crate) struct Image {
 
 impl Message {
     fn versions(&self) -> impl Iterator<Item = &(ItemKey, Version)> {
-        let (entries, others): (&[Entry], &[_]) = match self {
+        let (entries, others): (&[LogEntry], &[_]) = match self {
             Self::Peer { body: Peer::Append(append), .. } => (&append.entries, &[]),
             Self::Peer { body: Peer::Copy(image), .. } => (&[], &image.items),
             Self::Index { entries, .. } => (&[], entries),

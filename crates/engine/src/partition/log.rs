@@ -20,7 +20,7 @@ pub struct LogPosition {
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub struct Entry {
+pub struct LogEntry {
     /// The term of the leader that appended it.
     pub term: u64,
     pub content: Arc<Content>,
@@ -88,7 +88,7 @@ impl fmt::Display for Content {
 pub struct Log {
     /// The last entry that was dropped.
     base: LogPosition,
-    entries: VecDeque<Entry>,
+    entries: VecDeque<LogEntry>,
 }
 
 impl Log {
@@ -106,7 +106,7 @@ impl Log {
         LogPosition { term, index: self.base.index + self.entries.len() as u64 }
     }
 
-    pub fn get(&self, index: u64) -> Option<&Entry> {
+    pub fn get(&self, index: u64) -> Option<&LogEntry> {
         self.entries.get(index.checked_sub(self.base.index + 1)?.try_into().ok()?)
     }
 
@@ -116,17 +116,17 @@ impl Log {
     }
 
     /// Returns the entries after this one, with their numbers.
-    pub fn since(&self, index: u64) -> impl Iterator<Item = (u64, &Entry)> {
+    pub fn since(&self, index: u64) -> impl Iterator<Item = (u64, &LogEntry)> {
         let skipped = self.count_through(index);
         (self.base.index + skipped as u64 + 1..).zip(self.entries.range(skipped..))
     }
 
-    pub(crate) fn push(&mut self, entry: Entry) {
+    pub(crate) fn push(&mut self, entry: LogEntry) {
         self.entries.push_back(entry);
     }
 
     /// Removes and returns the entries after this one.
-    pub(crate) fn truncate(&mut self, index: u64) -> Vec<Entry> {
+    pub(crate) fn truncate(&mut self, index: u64) -> Vec<LogEntry> {
         self.entries.drain(self.count_through(index)..).collect()
     }
 

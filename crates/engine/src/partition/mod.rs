@@ -28,6 +28,6 @@ mod status;
 
 pub use directory::{Directory, Handover, KeyRange, Partition, PartitionId, Seat};
 pub use load::{Load, Usage};
-pub use log::{Content, Entry, Log, LogPosition};
+pub use log::{Content, Log, LogEntry, LogPosition};
 pub use news::{News, SplitCause};
 pub use status::{ReplicaRole, ReplicaStatus};

@@ -15,7 +15,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::ledger::{self, State};
+use super::ledger::{self, TransactionState};
 use crate::base::{Date, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::Stamp;
 use crate::data::{Item, TableName};
@@ -128,9 +128,9 @@ impl Job {
         let mut job = Self::new(request, Arc::new(transaction));
         (job.is_left, job.record) = (true, Some(stamp));
         match ledger::state(record)? {
-            State::Open => job.stage = CommitPhase::Aborting,
-            State::Committed => job.unlock(Some(stamp)),
-            State::Aborted => job.unlock(None),
+            TransactionState::Open => job.stage = CommitPhase::Aborting,
+            TransactionState::Committed => job.unlock(Some(stamp)),
+            TransactionState::Aborted => job.unlock(None),
         }
         Some(job)
     }
@@ -230,13 +230,15 @@ impl Job {
         let Part { key, change } = &self.transaction.parts[at];
         let (request, key) = (self.transaction_id, key.clone());
         let write = match &self.stage {
-            CommitPhase::Beginning => return Some(self.write_down(State::Open, None)),
-            CommitPhase::Committing => return Some(self.write_down(State::Committed, None)),
-            CommitPhase::Aborting => return Some(self.write_down(State::Aborted, None)),
+            CommitPhase::Beginning => return Some(self.write_down(TransactionState::Open, None)),
+            CommitPhase::Committing => {
+                return Some(self.write_down(TransactionState::Committed, None));
+            }
+            CommitPhase::Aborting => return Some(self.write_down(TransactionState::Aborted, None)),
             // The record stays for a while, so that a repeated request with this token is
             // recognised.
             CommitPhase::Ending { committed: true } if self.transaction.token.is_some() => {
-                return Some(self.write_down(State::Committed, Some(date)));
+                return Some(self.write_down(TransactionState::Committed, Some(date)));
             }
             CommitPhase::Ending { .. } => {
                 let record = ledger::key(request, &self.transaction);

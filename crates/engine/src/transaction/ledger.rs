@@ -28,18 +28,18 @@ use crate::storage::ItemKey;
 const REMEMBERED: u64 = 600;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(super) enum State {
+pub(super) enum TransactionState {
     Open,
     Committed,
     Aborted,
 }
 
-impl State {
+impl TransactionState {
     fn word(self) -> &'static str {
         match self {
-            State::Open => "open",
-            State::Committed => "committed",
-            State::Aborted => "aborted",
+            TransactionState::Open => "open",
+            TransactionState::Committed => "committed",
+            TransactionState::Aborted => "aborted",
         }
     }
 }
@@ -73,7 +73,7 @@ pub(super) fn key(request: RequestId, transaction: &Transaction) -> ItemKey {
 pub(super) fn record(
     request: RequestId,
     transaction: &Transaction,
-    state: State,
+    state: TransactionState,
     ended: Option<Date>,
 ) -> Arc<Item> {
     let keys: Vec<&ItemKey> = transaction.parts.iter().map(|part| &part.key).collect();
@@ -97,9 +97,11 @@ pub(super) fn record(
 }
 
 /// Returns the state that a record contains.
-pub(super) fn state(record: &Item) -> Option<State> {
+pub(super) fn state(record: &Item) -> Option<TransactionState> {
     let Some(AttributeValue::S(word)) = record.get("state") else { return None };
-    [State::Open, State::Committed, State::Aborted].into_iter().find(|it| it.word() == &**word)
+    [TransactionState::Open, TransactionState::Committed, TransactionState::Aborted]
+        .into_iter()
+        .find(|it| it.word() == &**word)
 }
 
 /// Whether the record was written for this request.

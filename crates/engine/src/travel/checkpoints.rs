@@ -44,7 +44,7 @@ pub(super) fn weight(world: &World, metrics: &Metrics, earlier: Option<&Checkpoi
         + metrics.weight_beside(earlier.map(|it| &*it.metrics))
 }
 
-struct Entry {
+struct KeptCheckpoint {
     checkpoint: Arc<Checkpoint>,
     /// `None` for the first one of a run.
     before: Option<StretchId>,
@@ -55,7 +55,7 @@ struct Entry {
 /// The checkpoints of all branches, by the stretch that each begins.
 #[derive(Default)]
 pub(super) struct Checkpoints {
-    entries: SortedMap<StretchId, Entry>,
+    entries: SortedMap<StretchId, KeptCheckpoint>,
     bytes: usize,
     /// Number of those that begin a run. They are never dropped.
     firsts: usize,
@@ -76,7 +76,7 @@ impl Checkpoints {
         };
         self.bytes += bytes;
         self.firsts += usize::from(before.is_none());
-        self.entries.insert(id, Entry { checkpoint, before, bytes, is_marked });
+        self.entries.insert(id, KeptCheckpoint { checkpoint, before, bytes, is_marked });
     }
 
     pub fn get(&self, id: StretchId) -> Option<&Arc<Checkpoint>> {
@@ -94,7 +94,7 @@ impl Checkpoints {
     /// Drops the checkpoint of a stretch, if it has one. What it shared counts for its successors.
     pub fn remove(&mut self, id: StretchId) {
         let Some(removed) = self.take(id) else { return };
-        let follows = |(id_after, entry): (&StretchId, &Entry)| {
+        let follows = |(id_after, entry): (&StretchId, &KeptCheckpoint)| {
             (entry.before == Some(id)).then_some(*id_after)
         };
         let successors: Vec<StretchId> = self.entries.iter().filter_map(follows).collect();
@@ -104,7 +104,7 @@ impl Checkpoints {
         }
     }
 
-    fn take(&mut self, id: StretchId) -> Option<Entry> {
+    fn take(&mut self, id: StretchId) -> Option<KeptCheckpoint> {
         let entry = self.entries.remove(&id)?;
         self.bytes -= entry.bytes;
         self.firsts -= usize::from(entry.before.is_none());

@@ -15,14 +15,14 @@ use std::borrow::Cow;
 pub struct RowEnds {
     /// Up to here, the row has been searched for its end.
     at: usize,
-    state: State,
+    state: PlaceInRow,
     /// Where the last quote was opened.
     quote: usize,
 }
 
 /// The position in a row.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-enum State {
+enum PlaceInRow {
     /// At the beginning of a cell.
     #[default]
     Begin,
@@ -53,41 +53,43 @@ impl RowEnds {
             let ends = match (byte, text.get(self.at + 1)) {
                 (b'\n', _) => true,
                 (b'\r', Some(next)) => *next != b'\n',
-                (b'\r', None) if self.state != State::Quoted && !is_over => return None,
+                (b'\r', None) if self.state != PlaceInRow::Quoted && !is_over => return None,
                 (b'\r', None) => true,
                 _ => false,
             };
             self.state = match self.state {
-                State::Quoted if byte == b'"' => State::Closed,
-                State::Quoted => State::Quoted,
-                State::Closed if byte == b'"' => State::Quoted,
-                state if ends => return Some(self.end(self.at + 1, state == State::Stray)),
-                State::Stray => State::Stray,
-                _ if byte == separator => State::Begin,
-                State::Closed | State::Spaced if is_blank(byte) => State::Spaced,
-                State::Closed | State::Spaced => match line_end(&text[self.quote..=self.at]) {
-                    Some(end) => return Some(self.end(self.quote + end, true)),
-                    None => State::Stray,
-                },
-                State::Begin if byte == b'"' => {
-                    self.quote = self.at;
-                    State::Quoted
+                PlaceInRow::Quoted if byte == b'"' => PlaceInRow::Closed,
+                PlaceInRow::Quoted => PlaceInRow::Quoted,
+                PlaceInRow::Closed if byte == b'"' => PlaceInRow::Quoted,
+                state if ends => return Some(self.end(self.at + 1, state == PlaceInRow::Stray)),
+                PlaceInRow::Stray => PlaceInRow::Stray,
+                _ if byte == separator => PlaceInRow::Begin,
+                PlaceInRow::Closed | PlaceInRow::Spaced if is_blank(byte) => PlaceInRow::Spaced,
+                PlaceInRow::Closed | PlaceInRow::Spaced => {
+                    match line_end(&text[self.quote..=self.at]) {
+                        Some(end) => return Some(self.end(self.quote + end, true)),
+                        None => PlaceInRow::Stray,
+                    }
                 }
-                State::Begin if is_blank(byte) => State::Begin,
-                State::Begin | State::Plain => State::Plain,
+                PlaceInRow::Begin if byte == b'"' => {
+                    self.quote = self.at;
+                    PlaceInRow::Quoted
+                }
+                PlaceInRow::Begin if is_blank(byte) => PlaceInRow::Begin,
+                PlaceInRow::Begin | PlaceInRow::Plain => PlaceInRow::Plain,
             };
             self.at += 1;
         }
         match is_over && !text.is_empty() {
-            true if self.state == State::Quoted => Some(self.stray(text)),
-            true => Some(self.end(text.len(), self.state == State::Stray)),
+            true if self.state == PlaceInRow::Quoted => Some(self.stray(text)),
+            true => Some(self.end(text.len(), self.state == PlaceInRow::Stray)),
             false => None,
         }
     }
 
     /// Whether the search has come to the inside of a quoted cell.
     pub fn is_quoted(&self) -> bool {
-        self.state == State::Quoted
+        self.state == PlaceInRow::Quoted
     }
 
     /// Gives up on the quote that was opened last: its row ends with its line.

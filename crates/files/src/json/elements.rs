@@ -22,7 +22,7 @@ pub struct Elements {
     shape: Shape,
     /// The arrays and objects around the present position.
     around: Vec<Level>,
-    state: State,
+    state: ReadingState,
     /// Up to here, the text has been searched.
     at: usize,
     place: Place,
@@ -42,7 +42,7 @@ struct Level {
 }
 
 #[derive(Clone, Copy)]
-enum State {
+enum ReadingState {
     Between(InString),
     Comment,
     BlockComment,
@@ -102,7 +102,7 @@ impl Elements {
         Self {
             shape,
             around: Vec::new(),
-            state: State::Between(InString::No),
+            state: ReadingState::Between(InString::No),
             at: 0,
             place: Place::default(),
             last: b' ',
@@ -117,7 +117,7 @@ impl Elements {
     pub fn next(&mut self, text: &[u8], is_over: bool) -> Found {
         while let Some(byte) = text.get(self.at).copied() {
             let found = match &mut self.state {
-                State::Row { begin, place, syntax } => match (syntax.step(byte), *begin) {
+                ReadingState::Row { begin, place, syntax } => match (syntax.step(byte), *begin) {
                     (Step::Inside, begin) if self.at - begin < LONGEST_ROW => None,
                     (Step::Last, begin) => {
                         self.pass(byte);
@@ -140,7 +140,7 @@ impl Elements {
             }
             self.pass(byte);
         }
-        let State::Row { begin, place, syntax } = self.state else {
+        let ReadingState::Row { begin, place, syntax } = self.state else {
             return Found::More { used: std::mem::take(&mut self.at) };
         };
         let found = match is_over {
@@ -150,7 +150,7 @@ impl Elements {
             }
             _ => {
                 self.at -= begin;
-                self.state = State::Row { begin: 0, place, syntax };
+                self.state = ReadingState::Row { begin: 0, place, syntax };
                 return Found::More { used: begin };
             }
         };
@@ -161,9 +161,9 @@ impl Elements {
     /// Whether the text may end here, or the row with its end was reported already.
     pub fn is_complete(&self) -> bool {
         match self.state {
-            State::Row { .. } | State::BlockComment => false,
-            State::Skipping(_) => true,
-            State::Between(_) | State::Comment => self.around.is_empty(),
+            ReadingState::Row { .. } | ReadingState::BlockComment => false,
+            ReadingState::Skipping(_) => true,
+            ReadingState::Between(_) | ReadingState::Comment => self.around.is_empty(),
         }
     }
 
@@ -181,7 +181,7 @@ impl Elements {
 
     /// Ends a row at the present position.
     fn element(&mut self, begin: usize) -> Found {
-        (self.state, self.last) = (State::Between(InString::No), b'}');
+        (self.state, self.last) = (ReadingState::Between(InString::No), b'}');
         Found::Element { begin, end: self.at, table: self.table() }
     }
 
@@ -189,14 +189,14 @@ impl Elements {
     fn broken(&mut self, begin: usize, end: usize, place: Place, is_object: bool) -> Found {
         // A row without its opening brace begins with a member, which is further right than its end.
         let indent = place.indent.saturating_sub(usize::from(!is_object));
-        (self.state, self.place) = (State::Skipping(Place { indent, ..place }), place);
+        (self.state, self.place) = (ReadingState::Skipping(Place { indent, ..place }), place);
         Found::Broken { begin, end }
     }
 
     /// Takes a byte that is not in a row.
     fn outside(&mut self, byte: u8) -> Option<Found> {
         match self.state {
-            State::Skipping(row) if !self.place.is_after(&row, byte) => {
+            ReadingState::Skipping(row) if !self.place.is_after(&row, byte) => {
                 // A line that ends with a bracket closes what it has opened, such as a page of a scan.
                 if is_line_end(byte) && self.place.line == row.line && b"]}".contains(&self.last) {
                     self.around.truncate(row.levels);
@@ -205,21 +205,21 @@ impl Elements {
                     self.last = byte;
                 }
             }
-            State::Skipping(_) => {
-                (self.state, self.last) = (State::Between(InString::No), b',');
+            ReadingState::Skipping(_) => {
+                (self.state, self.last) = (ReadingState::Between(InString::No), b',');
                 return self.between(byte);
             }
-            State::BlockComment if [self.last, byte] == *b"*/" => {
-                (self.state, self.last) = (State::Between(InString::No), b' ');
+            ReadingState::BlockComment if [self.last, byte] == *b"*/" => {
+                (self.state, self.last) = (ReadingState::Between(InString::No), b' ');
             }
-            State::BlockComment => self.last = byte,
-            _ if is_line_end(byte) => self.state = State::Between(InString::No),
-            State::Between(InString::No) if !byte.is_ascii_whitespace() => {
+            ReadingState::BlockComment => self.last = byte,
+            _ if is_line_end(byte) => self.state = ReadingState::Between(InString::No),
+            ReadingState::Between(InString::No) if !byte.is_ascii_whitespace() => {
                 return self.between(byte);
             }
-            State::Between(string) if string != InString::No => {
+            ReadingState::Between(string) if string != InString::No => {
                 let string = string.after(byte);
-                self.state = State::Between(string);
+                self.state = ReadingState::Between(string);
                 if string == InString::Yes && self.string.len() < LONGEST_NAME {
                     self.string.push(byte);
                 }
@@ -232,7 +232,8 @@ impl Elements {
     /// Takes a byte between rows that is neither white space nor in a string.
     fn between(&mut self, byte: u8) -> Option<Found> {
         let last = std::mem::replace(&mut self.last, byte);
-        let row = State::Row { begin: self.at, place: self.place, syntax: Syntax::new(byte) };
+        let row =
+            ReadingState::Row { begin: self.at, place: self.place, syntax: Syntax::new(byte) };
         let is_in_object = self.around.last().is_some_and(|level| !level.is_array);
         match byte {
             b',' => {}
@@ -256,13 +257,13 @@ impl Elements {
                     return Some(Found::NoList(self.at));
                 }
             }
-            b'#' => self.state = State::Comment,
-            b'/' if last == b'/' => (self.state, self.last) = (State::Comment, b' '),
-            b'*' if last == b'/' => (self.state, self.last) = (State::BlockComment, b' '),
+            b'#' => self.state = ReadingState::Comment,
+            b'/' if last == b'/' => (self.state, self.last) = (ReadingState::Comment, b' '),
+            b'*' if last == b'/' => (self.state, self.last) = (ReadingState::BlockComment, b' '),
             b'/' => {}
             _ if self.around.is_empty() || self.is_at_element() => self.state = row,
             b'"' => {
-                self.state = State::Between(InString::Yes);
+                self.state = ReadingState::Between(InString::Yes);
                 self.string.clear();
             }
             b':' => {

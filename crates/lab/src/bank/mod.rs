@@ -27,7 +27,7 @@ use super::check::why_not_at_rest;
 use super::ending::{
     End, Purpose, catch_panic, check_snapshot, healing, lost_by, partitions_survive, violation,
 };
-use super::{Coverage, Invariant, Plan, PlannedRequest, Step, Trait, Violation};
+use super::{Coverage, Invariant, Plan, PlannedRequest, Situation, Step, Violation};
 use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key};
 use ringscope_engine::expression::{Condition, Placeholders, Update};
@@ -147,7 +147,7 @@ impl<'a> BankRun<'a> {
         }
         self.settle()?;
         self.check_accounts()?;
-        self.coverage.add_if(self.pairs.has_plain_writes, Trait::TransactionsBesidePlain);
+        self.coverage.add_if(self.pairs.has_plain_writes, Situation::TransactionsBesidePlain);
         let checked = self.pairs.check(&self.world);
         checked.map_err(|what| self.fails(Invariant::TransactionSerializable, what))
     }
@@ -327,9 +327,9 @@ impl<'a> BankRun<'a> {
             answer => unreachable!("a transaction returned {answer:?}"),
         };
         if let Transacted::Cancelled(verdicts) = outcome {
-            self.coverage.add(Trait::TransactionCancelled);
+            self.coverage.add(Situation::TransactionCancelled);
             let is_locked = verdicts.contains(&Verdict::Locked);
-            self.coverage.add_if(is_locked, Trait::TransactionsMet);
+            self.coverage.add_if(is_locked, Situation::TransactionsMet);
         }
         match (pending, outcome) {
             (Pending::Payment(number), outcome) => self.record_payment(*number, outcome),
@@ -344,8 +344,8 @@ impl<'a> BankRun<'a> {
         match outcome {
             Transacted::Written { .. } | Transacted::Repeated => {
                 let is_repeated = *outcome == Transacted::Repeated;
-                self.coverage.add_if(is_repeated, Trait::TransactionRepeated);
-                self.coverage.add(Trait::TransactionDone);
+                self.coverage.add_if(is_repeated, Situation::TransactionRepeated);
+                self.coverage.add(Situation::TransactionDone);
                 responses.unknown -= 1;
                 if !std::mem::replace(&mut responses.is_done, true) {
                     self.confirmed[*from] += 1;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use super::condition::{NOTHING, stored_value};
 use super::program::{Position, response};
-use super::setup::{Setup, about, config};
+use super::setup::{Setup, config};
 use super::{Challenge, Condition, Program, Remedy};
 use crate::adversary::{Label, Next, Run, Target};
 use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap};
@@ -51,7 +51,7 @@ impl Arena {
                 Some(if term.ends_with(".context") { NOTHING } else { "0" }.to_owned())
             };
             let text = arena.program().command(at, &sample);
-            arena.request(at, text).map_err(|error| about(&step.command, &error))?;
+            arena.request(at, text).map_err(|error| error.about(&step.command))?;
         }
         Ok(arena)
     }
@@ -177,7 +177,7 @@ fn set_up(setup: &[String], settings: &str) -> Result<History> {
                 Err(Error::invalid("after cluster, a setup can have table, index, expire and put"))
             }
         };
-        result.map_err(|error| about(text, &error))?;
+        result.map_err(|error| error.about(text))?;
     }
     Ok(cluster.history)
 }

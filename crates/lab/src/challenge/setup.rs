@@ -54,7 +54,3 @@ impl Setup {
         }
     }
 }
-
-pub fn about(command: &str, error: &Error) -> Error {
-    Error::invalid(format!("{command}: {}", error.message))
-}

@@ -2,7 +2,7 @@
 
 use super::known::Known;
 use super::{Checker, Verdict};
-use crate::{Invariant, Plan, Trait};
+use crate::{Invariant, Plan, Situation};
 use ringscope_engine::base::{Date, VirtualTime};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::expiry::is_expired;
@@ -11,7 +11,7 @@ use ringscope_engine::storage::{Held, ItemKey};
 impl Checker {
     /// Checks that a swept version has expired.
     pub(super) fn note_swept(&mut self, key: &ItemKey, expired: Stamp, stamp: Stamp) -> Verdict {
-        self.coverage.add(Trait::Swept);
+        self.coverage.add(Situation::Swept);
         let Some(number) = self.items.iter().position(|item| item.key == *key) else {
             return Ok(());
         };

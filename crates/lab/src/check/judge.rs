@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::known::{Known, KnownItem};
 use super::{Checker, Verdict};
-use crate::{Invariant, Trait};
+use crate::{Invariant, Situation};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::{Context, Dot, Stamp};
 use ringscope_engine::data::Item;
@@ -59,13 +59,13 @@ impl Checker {
             }
             Answer::Failed(failure) => {
                 let covered = match failure {
-                    Failure::QuorumImpossible(_) => Trait::Impossible,
-                    Failure::TimedOut(_) => Trait::TimedOut,
+                    Failure::QuorumImpossible(_) => Situation::Impossible,
+                    Failure::TimedOut(_) => Situation::TimedOut,
                     Failure::NoAnswer
                     | Failure::Internal
                     | Failure::LeaderChanged
                     | Failure::NoResponse
-                    | Failure::ConnectionClosed => Trait::NoAnswer,
+                    | Failure::ConnectionClosed => Situation::NoAnswer,
                     Failure::NoCoordinator
                     | Failure::NoEntry
                     | Failure::Throttled
@@ -73,9 +73,9 @@ impl Checker {
                     | Failure::Busy
                     | Failure::NoLeader
                     | Failure::PartitionThrottled(_)
-                    | Failure::Locked => Trait::NoCoordinator,
-                    Failure::NotProposed(_) => Trait::NotProposed,
-                    Failure::Overtaken => Trait::Overtaken,
+                    | Failure::Locked => Situation::NoCoordinator,
+                    Failure::NotProposed(_) => Situation::NotProposed,
+                    Failure::Overtaken => Situation::Overtaken,
                 };
                 self.coverage.add(covered);
                 self.digest(covered as u64);
@@ -113,7 +113,7 @@ impl Checker {
             });
         }
         if known.context.as_ref().is_some_and(|context| self.saw_siblings(key, context)) {
-            self.coverage.add(Trait::SiblingsReplaced);
+            self.coverage.add(Situation::SiblingsReplaced);
         }
         let context = self.known(request).context.clone();
         let item = &mut self.items[usize::from(key)];
@@ -267,7 +267,7 @@ impl Checker {
             self.check_written(request, key, *stamp, Some(item))?;
         }
         if items.len() > 1 {
-            self.coverage.add(Trait::Siblings);
+            self.coverage.add(Situation::Siblings);
         }
         if !self.is_strict() {
             return Ok(());

@@ -74,10 +74,10 @@ pub(super) enum Seen {
 }
 
 /// The state of the register: the version written last, and its content.
-type State = Option<(Writer, Content)>;
+type RegisterState = Option<(Writer, Content)>;
 
 impl Seen {
-    fn fits(self, state: State) -> bool {
+    fn fits(self, state: RegisterState) -> bool {
         match self {
             Seen::Absent => content(state).is_none(),
             Seen::Version(writer) => state.is_some_and(|(version, _)| version == writer),
@@ -86,13 +86,13 @@ impl Seen {
     }
 }
 
-fn content(state: State) -> Content {
+fn content(state: RegisterState) -> Content {
     state.and_then(|(_, content)| content)
 }
 
 impl Operation {
     /// Whether the operation is possible in this state.
-    fn fits(&self, state: State) -> bool {
+    fn fits(&self, state: RegisterState) -> bool {
         let (What::Saw(found) | What::Wrote { found, .. }) = self.what;
         found.fits(state) && self.content.is_none_or(|expected| expected == content(state))
     }
@@ -140,7 +140,7 @@ struct Register<'a> {
     history: &'a [Operation],
     /// The highest counter that was found on top of each put.
     counts: BTreeMap<Option<Writer>, u32>,
-    states: States<State>,
+    states: States<RegisterState>,
 }
 
 impl Model for Register<'_> {

@@ -21,7 +21,7 @@ mod rest;
 mod rounds;
 mod survivors;
 
-use super::{Coverage, Invariant, Plan, Trait, Violation};
+use super::{Coverage, Invariant, Plan, Situation, Violation};
 use known::{Known, KnownItem};
 use ringscope_engine::base::{NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::{Context, Dot, Stamp};
@@ -118,7 +118,7 @@ impl Checker {
     pub fn new(plan: &Plan) -> Self {
         let Plan { config, resolution, .. } = plan;
         let mut coverage = Coverage::default();
-        coverage.add_if(config.placement == Placement::EqualRanges, Trait::EqualRanges);
+        coverage.add_if(config.placement == Placement::EqualRanges, Situation::EqualRanges);
         Self {
             promises: Promises::of(config),
             keeps_siblings: *resolution == Resolution::Siblings,

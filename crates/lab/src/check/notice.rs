@@ -1,7 +1,7 @@
 //! Handles events other than requests and responses: notes of nodes, commands and faults.
 
 use super::{Checker, Verdict};
-use crate::Trait;
+use crate::Situation;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{Cause, Note, Vote};
 use ringscope_engine::ring::{Change, OperatorRequest, TopologyChange};
@@ -16,17 +16,19 @@ impl Checker {
             EventKind::Wiped { node, .. } => self.lose(*node),
             EventKind::Crashed { lost_records, survived, .. } => {
                 self.has_survivors |= *survived > 0;
-                self.coverage.add_if(*survived > 0, Trait::UnsyncedSurvived);
-                self.coverage.add_if(*lost_records > 0, Trait::UnsyncedLost);
+                self.coverage.add_if(*survived > 0, Situation::UnsyncedSurvived);
+                self.coverage.add_if(*lost_records > 0, Situation::UnsyncedLost);
             }
-            EventKind::TornRecordCut { .. } => self.coverage.add(Trait::TornRecordCut),
-            EventKind::Skipped { .. } => self.coverage.add(Trait::Skipped),
-            EventKind::Duplicated { .. } => self.coverage.add(Trait::Duplicated),
-            EventKind::Held { .. } => self.coverage.add(Trait::Held),
+            EventKind::TornRecordCut { .. } => self.coverage.add(Situation::TornRecordCut),
+            EventKind::Skipped { .. } => self.coverage.add(Situation::Skipped),
+            EventKind::Duplicated { .. } => self.coverage.add(Situation::Duplicated),
+            EventKind::Held { .. } => self.coverage.add(Situation::Held),
             EventKind::Lost { why, .. } => self.coverage.add(match why {
-                Loss::Split => Trait::LostInSplit,
-                Loss::Link | Loss::NoWord | Loss::ByHand | Loss::TableDropped => Trait::LostOnLink,
-                Loss::Expired => Trait::Expired,
+                Loss::Split => Situation::LostInSplit,
+                Loss::Link | Loss::NoWord | Loss::ByHand | Loss::TableDropped => {
+                    Situation::LostOnLink
+                }
+                Loss::Expired => Situation::Expired,
             }),
             _ => {}
         }
@@ -35,7 +37,7 @@ impl Checker {
 
     fn notice_command(&mut self, command: &Command) {
         self.commanded += 1;
-        self.coverage.add_if(self.commanded > self.given, Trait::Scheduled);
+        self.coverage.add_if(self.commanded > self.given, Situation::Scheduled);
         if let Command::ChangeTopology(OperatorRequest::Change(Change::Replace { node, .. })) =
             command
         {
@@ -43,26 +45,26 @@ impl Checker {
         }
         let coverage = &mut self.coverage;
         match command {
-            Command::Crash(_) => coverage.add(Trait::Crash),
-            Command::Restart(_) => coverage.add(Trait::Restart),
-            Command::Wipe(_) => coverage.add(Trait::Wipe),
-            Command::Pause(_) => coverage.add(Trait::Pause),
-            Command::Resume(_) => coverage.add(Trait::Resume),
+            Command::Crash(_) => coverage.add(Situation::Crash),
+            Command::Restart(_) => coverage.add(Situation::Restart),
+            Command::Wipe(_) => coverage.add(Situation::Wipe),
+            Command::Pause(_) => coverage.add(Situation::Pause),
+            Command::Resume(_) => coverage.add(Situation::Resume),
             Command::Alter(_, Alteration::DropIndex(_)) => self.any_index_dropped = true,
-            Command::Heal => coverage.add(Trait::Heal),
-            Command::Slow { by, .. } => coverage.add_if(by.0 > 0, Trait::Slow),
+            Command::Heal => coverage.add(Situation::Heal),
+            Command::Slow { by, .. } => coverage.add_if(by.0 > 0, Situation::Slow),
             Command::SetClock { skew, drift_ppm, .. } => {
                 self.any_clock_set = true;
-                coverage.add_if(skew.is_some_and(|skew| skew.0 != 0), Trait::Skew);
-                coverage.add_if(drift_ppm.is_some_and(|ppm| ppm != 0), Trait::Drift);
+                coverage.add_if(skew.is_some_and(|skew| skew.0 != 0), Situation::Skew);
+                coverage.add_if(drift_ppm.is_some_and(|ppm| ppm != 0), Situation::Drift);
             }
             Command::Split(split) => {
-                coverage.add(if split.oneway { Trait::OneWaySplit } else { Trait::Split });
+                coverage.add(if split.oneway { Situation::OneWaySplit } else { Situation::Split });
             }
             Command::SetLink { fault, .. } => {
-                coverage.add_if(fault.latency.0 > 0, Trait::BadLink);
-                coverage.add_if(fault.loss > 0, Trait::LossyLink);
-                coverage.add_if(fault.duplicate > 0, Trait::DoublingLink);
+                coverage.add_if(fault.latency.0 > 0, Situation::BadLink);
+                coverage.add_if(fault.loss > 0, Situation::LossyLink);
+                coverage.add_if(fault.duplicate > 0, Situation::DoublingLink);
             }
             _ => {}
         }
@@ -71,12 +73,12 @@ impl Checker {
     fn notice_note(&mut self, node: NodeId, note: &Note) -> Verdict {
         match note {
             Note::Applied { outcome, cause: Cause::Index, .. } => {
-                self.coverage.add_if(*outcome == Applied::Stored, Trait::EntryStored);
+                self.coverage.add_if(*outcome == Applied::Stored, Situation::EntryStored);
             }
             Note::Applied { request, stamp, outcome, cause } => {
-                self.coverage.add_if(*outcome == Applied::Superseded, Trait::Superseded);
+                self.coverage.add_if(*outcome == Applied::Superseded, Situation::Superseded);
                 let is_handoff = *cause == Cause::Handoff && *outcome == Applied::Stored;
-                self.coverage.add_if(is_handoff, Trait::HandoffApplied);
+                self.coverage.add_if(is_handoff, Situation::HandoffApplied);
                 if let (Cause::Round, Some(request)) = (cause, request) {
                     self.note_durable(*request, *stamp);
                 }
@@ -86,7 +88,7 @@ impl Checker {
                 }
             }
             Note::KeepsHint { request, stamp, .. } => {
-                self.coverage.add(Trait::HintKept);
+                self.coverage.add(Situation::HintKept);
                 if let Some(request) = request.filter(|request| self.known(*request).is_write) {
                     self.learn(request, *stamp)?;
                     self.requests[request.0 as usize].is_durable = true;
@@ -97,13 +99,13 @@ impl Checker {
             }
             Note::Rebuilt => {
                 self.losses.retain(|lost| *lost != node);
-                self.coverage.add(Trait::Rebuilt);
+                self.coverage.add(Situation::Rebuilt);
             }
             Note::Collected { key, .. } if key.is_entry() => {
-                self.coverage.add(Trait::EntryCollected);
+                self.coverage.add(Situation::EntryCollected);
             }
             Note::Collected { key, stamp } => {
-                self.coverage.add(Trait::Collected);
+                self.coverage.add(Situation::Collected);
                 let item = self.items.iter_mut().find(|item| item.key == *key);
                 let collected = &mut item.expect("only a plan's items are there").collected;
                 if !collected.contains(stamp) {
@@ -124,11 +126,11 @@ impl Checker {
             // The new node has the data of the replaced one.
             TopologyChange::Done(Change::Replace { node, .. }) => {
                 self.losses.retain(|lost| lost != node);
-                self.coverage.add(Trait::NodeReplaced);
-                self.coverage.add(Trait::ChangeDone);
+                self.coverage.add(Situation::NodeReplaced);
+                self.coverage.add(Situation::ChangeDone);
             }
-            TopologyChange::Done(_) => self.coverage.add(Trait::ChangeDone),
-            TopologyChange::Cancelled(_) => self.coverage.add(Trait::ChangeCancelled),
+            TopologyChange::Done(_) => self.coverage.add(Situation::ChangeDone),
+            TopologyChange::Cancelled(_) => self.coverage.add(Situation::ChangeCancelled),
             _ => {}
         }
     }
@@ -146,37 +148,37 @@ impl Checker {
     fn notice_mechanism(&mut self, note: &Note) {
         let coverage = &mut self.coverage;
         match note {
-            Note::Voted { vote: Vote::Late, .. } => coverage.add(Trait::LateVote),
-            Note::Voted { vote: Vote::Rebuilding, .. } => coverage.add(Trait::RebuildingVote),
-            Note::Reached { stale, .. } => coverage.add_if(!stale.is_empty(), Trait::StaleRead),
-            Note::Substituted { counts: true, .. } => coverage.add(Trait::SubstituteCounted),
-            Note::Substituted { counts: false, .. } => coverage.add(Trait::SubstituteUncounted),
+            Note::Voted { vote: Vote::Late, .. } => coverage.add(Situation::LateVote),
+            Note::Voted { vote: Vote::Rebuilding, .. } => coverage.add(Situation::RebuildingVote),
+            Note::Reached { stale, .. } => coverage.add_if(!stale.is_empty(), Situation::StaleRead),
+            Note::Substituted { counts: true, .. } => coverage.add(Situation::SubstituteCounted),
+            Note::Substituted { counts: false, .. } => coverage.add(Situation::SubstituteUncounted),
             Note::Surpasses { highest, .. } => {
-                coverage.add_if(highest.is_some(), Trait::Surpassed);
+                coverage.add_if(highest.is_some(), Situation::Surpassed);
             }
-            Note::Repairs { blocking: true, .. } => coverage.add(Trait::RepairFirst),
-            Note::Repairs { blocking: false, .. } => coverage.add(Trait::RepairAfterwards),
-            Note::Queues { gone: true, .. } => coverage.add(Trait::EntryReplaced),
-            Note::Filled { items: 1.., .. } => coverage.add(Trait::IndexFilled),
-            Note::Discarded { items: 1.., .. } => coverage.add(Trait::IndexDropped),
-            Note::FoundMissing { .. } => coverage.add(Trait::EntryMissing),
-            Note::Disowned { .. } => coverage.add(Trait::EntryDisowned),
-            Note::HandedOver { .. } => coverage.add(Trait::HandedOver),
-            Note::Suspects { phi: Some(_), .. } => coverage.add(Trait::SuspectedByPhi),
-            Note::Suspects { phi: None, .. } => coverage.add(Trait::SuspectedByRefusal),
-            Note::Trusts { .. } => coverage.add(Trait::TrustedAgain),
+            Note::Repairs { blocking: true, .. } => coverage.add(Situation::RepairFirst),
+            Note::Repairs { blocking: false, .. } => coverage.add(Situation::RepairAfterwards),
+            Note::Queues { gone: true, .. } => coverage.add(Situation::EntryReplaced),
+            Note::Filled { items: 1.., .. } => coverage.add(Situation::IndexFilled),
+            Note::Discarded { items: 1.., .. } => coverage.add(Situation::IndexDropped),
+            Note::FoundMissing { .. } => coverage.add(Situation::EntryMissing),
+            Note::Disowned { .. } => coverage.add(Situation::EntryDisowned),
+            Note::HandedOver { .. } => coverage.add(Situation::HandedOver),
+            Note::Suspects { phi: Some(_), .. } => coverage.add(Situation::SuspectedByPhi),
+            Note::Suspects { phi: None, .. } => coverage.add(Situation::SuspectedByRefusal),
+            Note::Trusts { .. } => coverage.add(Situation::TrustedAgain),
             Note::Exchanged { sent, received, .. } => {
-                coverage.add_if(sent + received > 0, Trait::AntiEntropy);
+                coverage.add_if(sent + received > 0, Situation::AntiEntropy);
             }
-            Note::Rebuilding { .. } => coverage.add(Trait::RebuildBegun),
-            Note::InBothLists { .. } => coverage.add(Trait::BothLists),
-            Note::Reruns { .. } => coverage.add(Trait::Reran),
-            Note::Complete { items: 1.. } => coverage.add(Trait::Streamed),
-            Note::Dropped { .. } => coverage.add(Trait::StraysDropped),
-            Note::Waits { .. } => coverage.add(Trait::ChangeWaits),
-            Note::Leaves => coverage.add(Trait::NodeLeft),
-            Note::Balanced { .. } => coverage.add(Trait::Balanced),
-            Note::NotBalanced(_) | Note::HotKey(_) => coverage.add(Trait::NotBalanced),
+            Note::Rebuilding { .. } => coverage.add(Situation::RebuildBegun),
+            Note::InBothLists { .. } => coverage.add(Situation::BothLists),
+            Note::Reruns { .. } => coverage.add(Situation::Reran),
+            Note::Complete { items: 1.. } => coverage.add(Situation::Streamed),
+            Note::Dropped { .. } => coverage.add(Situation::StraysDropped),
+            Note::Waits { .. } => coverage.add(Situation::ChangeWaits),
+            Note::Leaves => coverage.add(Situation::NodeLeft),
+            Note::Balanced { .. } => coverage.add(Situation::Balanced),
+            Note::NotBalanced(_) | Note::HotKey(_) => coverage.add(Situation::NotBalanced),
             _ => {}
         }
     }

@@ -5,7 +5,7 @@ use std::cmp::Ordering;
 use super::known::{Before, Known, KnownItem};
 use super::rounds::content_of;
 use super::{Checker, Verdict};
-use crate::{Invariant, Trait};
+use crate::{Invariant, Situation};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, KeyValue};
@@ -35,7 +35,8 @@ impl Checker {
         {
             return self.fail(Invariant::PageInOrder, || format!("{request} returned {page}"));
         }
-        self.coverage.add_if(page.items.len() > 1 && !requested.is_scan(), Trait::CollectionRead);
+        self.coverage
+            .add_if(page.items.len() > 1 && !requested.is_scan(), Situation::CollectionRead);
         page.stamps.iter().for_each(|stamp| self.digest_stamp(*stamp));
         for ((key, item), stamp) in page.items.iter().zip(&page.stamps) {
             let number = self.items.iter().position(|known| known.key == *key);
@@ -50,7 +51,7 @@ impl Checker {
         if !requested.is_consistent() {
             return Ok(());
         }
-        self.coverage.add(Trait::PageRead);
+        self.coverage.add(Situation::PageRead);
         for number in 0..self.items.len() {
             if is_covered(&requested, page, &self.items[number].key) {
                 self.judge_entry(request, number as u8, page)?;

@@ -12,7 +12,7 @@ use std::sync::Arc;
 
 use super::known::Known;
 use super::{Checker, Verdict};
-use crate::{Invariant, Plan, Trait};
+use crate::{Invariant, Plan, Situation};
 use ringscope_engine::base::{Date, RequestId};
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::Item;
@@ -32,7 +32,7 @@ impl Checker {
         page: &Page,
         is_covered: impl Fn(&ItemKey) -> bool,
     ) -> Verdict {
-        self.coverage.add(Trait::PastRead);
+        self.coverage.add(Situation::PastRead);
         for number in 0..self.items.len() {
             let key = self.items[number].key.clone();
             if !is_covered(&key) {
@@ -84,7 +84,7 @@ impl Checker {
     /// Checks the items of a table that was restored to a time. (Two reads may differ in writes
     /// that were never acknowledged.)
     pub fn judge_restored(&mut self, at: HybridTime, restored: &Rows<'_>) -> Verdict {
-        self.coverage.add(Trait::Restored);
+        self.coverage.add(Situation::Restored);
         for (number, item) in (0..).zip(&self.items) {
             let floor = self.floor(number, at, item.stamps.len());
             let mut rows = restored.iter();

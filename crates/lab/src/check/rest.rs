@@ -4,7 +4,7 @@ use super::known::Known;
 use std::collections::BTreeSet;
 
 use super::{Checker, Verdict};
-use crate::{Invariant, Plan, Trait};
+use crate::{Invariant, Plan, Situation};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::protocol::MessageKind;
@@ -130,7 +130,7 @@ impl Checker {
     /// If an invariant does not hold.
     pub fn check_rest(&mut self, world: &World) -> Verdict {
         let forwarded = world.traffic().of(MessageKind::Forward).messages > 0;
-        self.coverage.add_if(forwarded, Trait::Forwarded);
+        self.coverage.add_if(forwarded, Situation::Forwarded);
         for node in (0..world.config().nodes).map(NodeId) {
             if !world.store_adds_up(node) {
                 return self.fail(Invariant::StateAtRest, || {

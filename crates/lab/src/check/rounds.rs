@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::known::KnownItem;
 use super::linearizable::{Content, Makes, Operation, Seen, What, Writer, is_linearizable};
 use super::{Checker, Verdict};
-use crate::{Invariant, Trait};
+use crate::{Invariant, Situation};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{AttributeValue, Item};
@@ -29,11 +29,11 @@ impl Checker {
     pub(super) fn notice_round(&mut self, note: &Note) -> Verdict {
         match note {
             Note::Proposes { request, ballot, found } => {
-                self.coverage.add_if(found.is_some(), Trait::FoundProposed);
+                self.coverage.add_if(found.is_some(), Situation::FoundProposed);
                 return self.learn_ballot(*request, *ballot, *found);
             }
             Note::Undecided { request, key } => {
-                self.coverage.add(Trait::PageSettled);
+                self.coverage.add(Situation::PageSettled);
                 let item = self.items.iter().position(|item| item.key == *key);
                 let item = item.expect("only a plan's items are there");
                 self.requests[request.0 as usize].key = item as u8;
@@ -44,17 +44,19 @@ impl Checker {
                 self.items[usize::from(known.key)].has_rounds = true;
             }
             Note::AsksForParts { ranges, .. } => {
-                self.coverage.add_if(*ranges > 1, Trait::SeveralRanges);
+                self.coverage.add_if(*ranges > 1, Situation::SeveralRanges);
             }
-            Note::FoundChosen { .. } => self.coverage.add(Trait::FoundChosen),
-            Note::TriesAgain { .. } => self.coverage.add(Trait::TriedAgain),
+            Note::FoundChosen { .. } => self.coverage.add(Situation::FoundChosen),
+            Note::TriesAgain { .. } => self.coverage.add(Situation::TriedAgain),
             Note::TurnsToRound { request, stamp, .. } => {
-                self.coverage.add(Trait::TurnedToRound);
+                self.coverage.add(Situation::TurnedToRound);
                 // The write can take effect under this stamp, although no replica has stored it.
                 return stamp.map_or(Ok(()), |stamp| self.learn(*request, stamp));
             }
-            Note::LearnsPromises { .. } => self.coverage.add(Trait::PromisesLearned),
-            Note::Voted { vote: Vote::Preempted, .. } => self.coverage.add(Trait::PreemptedVote),
+            Note::LearnsPromises { .. } => self.coverage.add(Situation::PromisesLearned),
+            Note::Voted { vote: Vote::Preempted, .. } => {
+                self.coverage.add(Situation::PreemptedVote)
+            }
             _ => {}
         }
         Ok(())
@@ -142,20 +144,20 @@ impl Checker {
             _ => None,
         };
         let is_updated = outcome == RegisterResult::Written && known.is_update;
-        self.coverage.add_if(is_updated, Trait::UpdateApplied);
+        self.coverage.add_if(is_updated, Situation::UpdateApplied);
         let known = &self.requests[request.0 as usize];
         let Some(condition) = known.action.condition() else { return Ok(()) };
         let key = known.key;
         match (outcome, condition) {
             (RegisterResult::Written, condition) => {
-                self.coverage.add(Trait::RoundWon);
+                self.coverage.add(Situation::RoundWon);
                 match condition {
                     Condition::VersionIs(stamp) => self.record_replacement(key, request, stamp),
                     Condition::Absent | Condition::NoVersion => Ok(()),
                 }
             }
             (RegisterResult::Saw(found), condition) => {
-                self.coverage.add(Trait::ConditionFailed);
+                self.coverage.add(Situation::ConditionFailed);
                 let holds = match condition {
                     Condition::Absent | Condition::NoVersion => {
                         matches!(answer, Answer::ConditionFailed { item: None, .. })
@@ -234,8 +236,8 @@ impl Checker {
             }
             let wrong = match is_linearizable(self.history(key)) {
                 Some(true) => {
-                    self.coverage.add_if(item.has_rounds, Trait::RegisterInOrder);
-                    self.coverage.add_if(item.is_mixed(), Trait::MixedInOrder);
+                    self.coverage.add_if(item.has_rounds, Situation::RegisterInOrder);
+                    self.coverage.add_if(item.is_mixed(), Situation::MixedInOrder);
                     continue;
                 }
                 Some(false) => "is not linearizable",

@@ -13,7 +13,7 @@ use ringscope_engine::protocol::{
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 
-use crate::coverage::{Coverage, Trait};
+use crate::coverage::{Coverage, Situation};
 use crate::plan::Plan;
 use crate::violation::{Invariant, Violation};
 
@@ -139,7 +139,7 @@ impl History {
         }
         let (request, may_commit) =
             (Arc::clone(&self.asked(id).request), self.asked(id).may_commit);
-        self.coverage.add_if(may_commit.is_some(), Trait::LateCommit);
+        self.coverage.add_if(may_commit.is_some(), Situation::LateCommit);
         self.demand(may_commit != Some(false), Invariant::RegisterLinearizable, || {
             format!("{id} was refused, and then committed")
         })?;
@@ -189,7 +189,7 @@ impl History {
                 (None, *stamp)
             }
             Answer::ConditionFailed { item, stamp } => {
-                self.coverage.add(Trait::ConditionFailed);
+                self.coverage.add(Situation::ConditionFailed);
                 self.check_read(id, item.as_ref(), *stamp)?;
                 let found = stamp.map(|stamp| Version::new(stamp, item.clone()));
                 self.demand(
@@ -203,7 +203,7 @@ impl History {
             Answer::Failed(failure) => {
                 self.coverage.add_if(
                     matches!(failure, Failure::PartitionThrottled(_)),
-                    Trait::PartitionThrottled,
+                    Situation::PartitionThrottled,
                 );
                 (None, None)
             }
@@ -255,24 +255,24 @@ pub(super) fn has_expired(version: &Version, at: VirtualTime) -> bool {
     version.item.as_ref().is_some_and(|item| is_expired(&Plan::expiry(), item, Date(at.0)))
 }
 
-fn covered_by(note: &Note) -> Option<Trait> {
+fn covered_by(note: &Note) -> Option<Situation> {
     Some(match note {
         Note::Partition { news, .. } => match news {
-            News::Elected { wait, .. } if wait.0 > 0 => Trait::LeaseAwaited,
-            News::Serves { .. } => Trait::Elected,
-            News::LeaderIsHealthy { .. } => Trait::ElectionAvoided,
-            News::HandsOver { .. } => Trait::LeadershipPassed,
-            News::Truncates { .. } => Trait::Truncated,
-            News::Copied { .. } => Trait::PartitionCopied,
-            News::Moved { .. } => Trait::PartitionMoved,
-            News::Split { .. } => Trait::PartitionSplit,
+            News::Elected { wait, .. } if wait.0 > 0 => Situation::LeaseAwaited,
+            News::Serves { .. } => Situation::Elected,
+            News::LeaderIsHealthy { .. } => Situation::ElectionAvoided,
+            News::HandsOver { .. } => Situation::LeadershipPassed,
+            News::Truncates { .. } => Situation::Truncated,
+            News::Copied { .. } => Situation::PartitionCopied,
+            News::Moved { .. } => Situation::PartitionMoved,
+            News::Split { .. } => Situation::PartitionSplit,
             _ => return None,
         },
-        Note::Applied { cause: Cause::Index, .. } => Trait::EntryStored,
-        Note::Sweeps { .. } => Trait::Swept,
-        Note::Collected { .. } => Trait::Collected,
-        Note::Rebuilt => Trait::Rebuilt,
-        Note::Leaves => Trait::NodeLeft,
+        Note::Applied { cause: Cause::Index, .. } => Situation::EntryStored,
+        Note::Sweeps { .. } => Situation::Swept,
+        Note::Collected { .. } => Situation::Collected,
+        Note::Rebuilt => Situation::Rebuilt,
+        Note::Leaves => Situation::NodeLeft,
         _ => return None,
     })
 }

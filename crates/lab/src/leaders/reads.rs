@@ -10,7 +10,7 @@ use ringscope_engine::protocol::{Action, Freshness, Page, PageRequest, Span};
 use ringscope_engine::storage::{ItemKey, Version};
 
 use super::history::{Committed, History, Verdict, has_expired};
-use crate::coverage::Trait;
+use crate::coverage::Situation;
 use crate::violation::Invariant;
 
 impl History {
@@ -55,14 +55,14 @@ impl History {
         let request = self.page_request(id);
         if request.freshness.reaches_back_to().is_some() {
             self.coverage.add(if request.freshness.is_history() {
-                Trait::StreamRead
+                Situation::StreamRead
             } else {
-                Trait::PastRead
+                Situation::PastRead
             });
             self.reads_of_past.push((id, Arc::clone(page)));
             return Ok(());
         }
-        self.coverage.add_if(request.is_consistent(), Trait::PageRead);
+        self.coverage.add_if(request.is_consistent(), Situation::PageRead);
         let ranks = page.items.iter().map(|(key, item)| rank(&request, key, item));
         let is_before = |one: &_, next: &_| if request.reverse { one > next } else { one < next };
         self.demand(ranks.clone().is_sorted_by(is_before), Invariant::PageInOrder, || {

@@ -134,7 +134,7 @@ impl Script {
         self.plan.heal_at = VirtualTime::ZERO + Duration::from_ms(700);
         let correct = run(&self.plan);
         assert_eq!(correct.verdict, Ok(()), "it fails without {mutation:?}");
-        assert!(correct.coverage.has(Trait::ChangeDone), "the change came to nothing");
+        assert!(correct.coverage.has(Situation::ChangeDone), "the change came to nothing");
         let verdict = with_mutation(mutation, || run(&self.plan)).verdict;
         let violation = verdict.expect_err("a mistake makes a difference");
         assert_eq!(violation.invariant, Invariant::AcknowledgedIsRead, "{violation}");

@@ -20,7 +20,7 @@ pub use play::{Play, Source};
 pub use record::Record;
 pub use solving::Solving;
 
-use crate::session::Stage;
+use crate::session::PageSession;
 use ringscope_engine::base::Result;
 use ringscope_lab::challenge::{File, Game, attack_of, notation};
 
@@ -125,18 +125,18 @@ impl Playing {
     }
 
     /// # Errors
-    /// As [`Stage::show_on_board`].
-    pub fn show(&self, stage: &mut Stage) -> Result<()> {
+    /// As [`PageSession::show_on_board`].
+    pub fn show(&self, session: &mut PageSession) -> Result<()> {
         match self {
             Self::Game(play) => {
-                stage.show_on_board(play.game.world(), play.board())?;
+                session.show_on_board(play.game.world(), play.board())?;
                 // A frame has to follow, also after a turn that took no time.
-                stage.playing |= play.is_running;
+                session.playing |= play.is_running;
             }
             Self::Puzzle(solving) => {
                 let world = solving.attempt.world();
-                stage.show_on_board(world, solving.board())?;
-                stage.focus_on_board(solving.attempt.task.item_in(world).ok());
+                session.show_on_board(world, solving.board())?;
+                session.focus_on_board(solving.attempt.task.item_in(world).ok());
             }
         }
         Ok(())

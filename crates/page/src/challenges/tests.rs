@@ -2,7 +2,7 @@ use super::*;
 use crate::lessons::index;
 use crate::ring::scene::Scene;
 use crate::session::selection::Selection;
-use crate::session::{Action, Stage};
+use crate::session::{Action, PageSession};
 use ringscope_engine::sim::{ClusterConfig, World};
 
 fn text(path: &str) -> String {
@@ -10,22 +10,22 @@ fn text(path: &str) -> String {
     std::fs::read_to_string(format!("{folder}/{path}")).unwrap()
 }
 
-fn open(path: &str) -> (Play, Stage) {
+fn open(path: &str) -> (Play, PageSession) {
     let Ok(File::Game(challenge)) = File::parse(&text(path)) else { panic!("{path} is no game") };
     let play = Play::new(challenge).unwrap();
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
-    stage.show_on_board(play.game.world(), play.board()).unwrap();
-    (play, stage)
+    let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+    session.show_on_board(play.game.world(), play.board()).unwrap();
+    (play, session)
 }
 
 /// Makes a choice that the board offers, and plays its result.
-fn choose(play: &mut Play, stage: &mut Stage, id: &str) {
-    assert!(stage.board().unwrap().choices.iter().any(|it| it.id == id && it.is_enabled), "{id}");
+fn choose(play: &mut Play, session: &mut PageSession, id: &str) {
+    assert!(session.board().unwrap().choices.iter().any(|it| it.id == id && it.is_enabled), "{id}");
     play.choose(id);
-    stage.show_on_board(play.game.world(), play.board()).unwrap();
-    (0..200).for_each(|_| _ = stage.frame(16.0, &mut || true));
-    assert!(!stage.is_animating(), "{id} in turn {}", play.game.turn);
-    assert_eq!(stage.world().trace().digest(), play.game.world().trace().digest(), "{id}");
+    session.show_on_board(play.game.world(), play.board()).unwrap();
+    (0..200).for_each(|_| _ = session.frame(16.0, &mut || true));
+    assert!(!session.is_animating(), "{id} in turn {}", play.game.turn);
+    assert_eq!(session.world().trace().digest(), play.game.world().trace().digest(), "{id}");
 }
 
 #[test]
@@ -33,16 +33,16 @@ fn each_solution_can_be_chosen_undone_and_chosen_again() {
     for listed in
         index::read(&text("list.txt")).iter().filter(|it| text(&it.path).contains("```clients"))
     {
-        let (mut play, mut stage) = open(&listed.path);
+        let (mut play, mut session) = open(&listed.path);
         let solution = notation(&play.challenge().solution, &play.challenge().program.clients);
         while play.game.is_won.is_none() {
             let turn = format!("{} ", play.game.turn);
             for id in solution.rsplit(", ").filter(|it| it.starts_with(&turn)).chain(["next"]) {
-                [id, "undo", id].iter().for_each(|id| choose(&mut play, &mut stage, id));
+                [id, "undo", id].iter().for_each(|id| choose(&mut play, &mut session, id));
             }
         }
         assert_eq!(play.record().map(Record::count), Some(2), "{}", listed.title);
-        assert_eq!(stage.history().branches().len(), 2, "the player's own, and the game's");
+        assert_eq!(session.history().branches().len(), 2, "the player's own, and the game's");
     }
 }
 
@@ -58,25 +58,25 @@ fn a_watched_solution_wins_no_star() {
 
 #[test]
 fn the_board_takes_no_commands_and_its_time_stands_still() {
-    let (play, mut stage) = open("yesterdays-news.md");
+    let (play, mut session) = open("yesterdays-news.md");
     for line in ["crash C", "run 1s", "put Flights LH9", "forward 3"] {
-        assert!(stage.act(line).unwrap_err().message.contains("only its own moves"), "{line}");
+        assert!(session.act(line).unwrap_err().message.contains("only its own moves"), "{line}");
     }
-    stage.perform(Action::Step);
-    assert_eq!(stage.take_choice().as_deref(), Some("next"));
-    stage.perform(Action::SetPlaying(true));
-    stage.frame(1_000.0, &mut || true);
-    assert_eq!(stage.world().now(), play.game.world().now());
+    session.perform(Action::Step);
+    assert_eq!(session.take_choice().as_deref(), Some("next"));
+    session.perform(Action::SetPlaying(true));
+    session.frame(1_000.0, &mut || true);
+    assert_eq!(session.world().now(), play.game.world().now());
 }
 
-fn show(path: &str, choices: &str) -> (Playing, Stage) {
+fn show(path: &str, choices: &str) -> (Playing, PageSession) {
     let mut playing = Playing::new(File::parse(&text(path)).unwrap()).unwrap();
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+    let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
     for id in choices.split_terminator(", ") {
         playing.choose(id);
-        playing.show(&mut stage).unwrap();
+        playing.show(&mut session).unwrap();
     }
-    (playing, stage)
+    (playing, session)
 }
 
 #[test]
@@ -84,7 +84,7 @@ fn each_puzzle_gives_three_stars_and_its_link_gives_none() {
     for listed in index::read(&text("list.txt")) {
         let Ok(File::Puzzle(puzzle)) = File::parse(&text(&listed.path)) else { continue };
         let [first, second] = [0, 1].map(|at| &puzzle.tasks[at].solution);
-        let (playing, stage) = show(&listed.path, &format!("{first}undo, second, {second}"));
+        let (playing, session) = show(&listed.path, &format!("{first}undo, second, {second}"));
         assert_eq!(playing.record().count(), 3, "{}", listed.title);
 
         let (mut reader, _) = show(&listed.path, "");
@@ -94,7 +94,7 @@ fn each_puzzle_gives_three_stars_and_its_link_gives_none() {
         let Playing::Puzzle(reader) = reader else { panic!() };
         assert!(reader.attempt.is_solved());
         assert_eq!(
-            stage.world().trace().digest(),
+            session.world().trace().digest(),
             reader.attempt.world().trace().digest(),
             "{}",
             listed.title
@@ -104,17 +104,17 @@ fn each_puzzle_gives_three_stars_and_its_link_gives_none() {
 
 #[test]
 fn the_ring_shows_only_the_replicas_that_were_found() {
-    let (playing, mut stage) = show("find-the-replicas.md", "B, C");
-    let focus = Scene::of(&stage).focus.unwrap();
+    let (playing, mut session) = show("find-the-replicas.md", "B, C");
+    let focus = Scene::of(&session).focus.unwrap();
     assert_eq!((focus.walk.len(), focus.replicas.len(), playing.record().count()), (1, 1, 0));
-    stage.perform(Action::Select(Some(Selection::Node("D".parse().unwrap()))));
-    assert_eq!(stage.take_choice().as_deref(), Some("D"));
+    session.perform(Action::Select(Some(Selection::Node("D".parse().unwrap()))));
+    assert_eq!(session.take_choice().as_deref(), Some("D"));
     assert_eq!(show("find-the-replicas.md", "B, C, D, A").0.record().count(), 1, "not par");
 }
 
 #[test]
 fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
-    let (_, stage) = show("hand-it-over.md", "remove C");
-    let board = stage.board().unwrap();
+    let (_, session) = show("hand-it-over.md", "remove C");
+    let board = session.board().unwrap();
     assert!(board.moves == 0 && board.status.detail.contains("add a node first"), "{board:?}");
 }

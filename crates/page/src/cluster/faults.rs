@@ -240,13 +240,13 @@ pub fn judges(node: NodeId, nodes: &[NodeStatus]) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::Stage;
+    use crate::session::PageSession;
     use ringscope_engine::base::ClientId;
     use ringscope_engine::sim::ClusterConfig;
 
     #[test]
     fn every_fault_is_listed_with_the_command_that_ends_it() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
         for line in [
             "split A B oneway=true",
             "link A C loss=10 oneway=true",
@@ -258,19 +258,19 @@ mod tests {
             "clock E skew='-5s' drift=20",
             "in 5s 'crash A'",
         ] {
-            stage.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+            session.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
         }
-        let in_force = |stage: &Stage| {
-            let world = stage.world();
+        let in_force = |session: &PageSession| {
+            let world = session.world();
             Faults::of(world).in_force(&world.node_statuses())
         };
-        assert_eq!(Faults::of(stage.world()).scheduled.len(), 1);
-        let faults = in_force(&stage);
+        assert_eq!(Faults::of(session.world()).scheduled.len(), 1);
+        let faults = in_force(&session);
         assert_eq!(faults.len(), 8, "{faults:?}");
         for fault in faults.iter().rev() {
             let end = fault.end.as_ref().expect("it can be ended");
-            stage.run(end, ClientId(0)).unwrap_or_else(|error| panic!("{end}: {error}"));
+            session.run(end, ClientId(0)).unwrap_or_else(|error| panic!("{end}: {error}"));
         }
-        assert_eq!(in_force(&stage), []);
+        assert_eq!(in_force(&session), []);
     }
 }

@@ -3,7 +3,7 @@
 
 use crate::item::stored_items;
 use crate::session::forecast::{Plan, requested_change};
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts::names;
 use ringscope_engine::base::{ClientId, NodeId, Result, heap_sort};
@@ -182,12 +182,12 @@ pub struct PlanOf<'a>(pub &'a Line);
 impl Query for PlanOf<'_> {
     type View = Result<Option<Plan>>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        let commands = cluster_commands(stage.history(), self.0, ClientId(0))?;
+    fn view(self, session: &PageSession) -> Self::View {
+        let commands = cluster_commands(session.history(), self.0, ClientId(0))?;
         let change = commands
             .iter()
             .find_map(requested_change)
-            .filter(|_| stage.world().config().modes.has(Capability::Tokens));
-        change.map(|change| Plan::in_world(stage.world(), change)).transpose()
+            .filter(|_| session.world().config().modes.has(Capability::Tokens));
+        change.map(|change| Plan::in_world(session.world(), change)).transpose()
     }
 }

@@ -1,7 +1,7 @@
 //! How many items and index entries a node stores.
 
 use crate::item::count_on;
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::data::TableName;
 
@@ -17,8 +17,8 @@ pub struct Stored {
 impl Query for StoredOn {
     type View = Stored;
 
-    fn view(self, stage: &Stage) -> Stored {
-        let world = stage.world();
+    fn view(self, session: &PageSession) -> Stored {
+        let world = session.world();
         let count =
             |name: &TableName| world.store(self.0).map_or(0, |it| it.extent(name).0 as usize);
         let indexes = world.tables().flat_map(|table| {
@@ -35,8 +35,8 @@ mod tests {
 
     #[test]
     fn index_entries_are_no_items() {
-        let stage = opening::stage();
-        let nodes = [0, 1, 2, 3, 4].map(|node| StoredOn(NodeId(node)).view(&stage));
+        let session = opening::session();
+        let nodes = [0, 1, 2, 3, 4].map(|node| StoredOn(NodeId(node)).view(&session));
         assert_eq!(nodes.iter().map(|it| it.items).sum::<usize>(), 40 * 3);
         assert_eq!(nodes.iter().map(|it| it.index_entries).sum::<usize>(), 40 * 2 * 3);
     }

@@ -1,18 +1,18 @@
 //! Tests of the status and the events that the page shows for each fault of a node.
 
 use crate::ring::tests::played;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::session::transcript::Outcome;
 
 /// Plays a script in a cluster with the item `T/k`, of which B is a replica.
-fn after(script: &str) -> Stage {
+fn after(script: &str) -> PageSession {
     played(&format!("cluster\nput T k '{{}}'\n{script}"))
 }
 
 /// Asserts that the status of the last request has these pieces, the first one at its beginning.
 #[track_caller]
-fn assert_says(stage: &Stage, pieces: &[&str]) {
-    let words = stage.story().unwrap().words();
+fn assert_says(session: &PageSession, pieces: &[&str]) {
+    let words = session.story().unwrap().words();
     assert!(words.starts_with(pieces[0]) && pieces.iter().all(|it| words.contains(it)), "{words}");
 }
 
@@ -33,8 +33,8 @@ fn a_paused_node_lets_a_write_time_out_until_it_resumes() {
 
 #[test]
 fn a_node_with_a_wiped_disk_is_rebuilt_before_it_votes() {
-    let stage = after("wipe B\nrestart B\nrun 10s\nrun 10s");
-    let happened = stage.transcript.entries().filter_map(|entry| match &entry.outcome {
+    let session = after("wipe B\nrestart B\nrun 10s\nrun 10s");
+    let happened = session.transcript.entries().filter_map(|entry| match &entry.outcome {
         Outcome::Happened(events, _) => Some(events.join("\n")),
         _ => None,
     });
@@ -42,6 +42,6 @@ fn a_node_with_a_wiped_disk_is_rebuilt_before_it_votes() {
     for event in ["B has lost its disk: rebuilds", "B is rebuilt and votes again"] {
         assert!(happened.contains(event), "{happened}");
     }
-    let status = &stage.world().node_statuses()[1];
+    let status = &session.world().node_statuses()[1];
     assert!(status.up && status.whole && status.items == 1, "{status:?}");
 }

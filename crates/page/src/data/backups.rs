@@ -1,6 +1,6 @@
 //! Backups, the jobs that write and restore them, and the past of a table.
 
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::backup::{Backup, Job};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::TableHistory;
@@ -11,8 +11,8 @@ pub struct Backups;
 impl Query for Backups {
     type View = Vec<Backup>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        stage.world().backups().cloned().collect()
+    fn view(self, session: &PageSession) -> Self::View {
+        session.world().backups().cloned().collect()
     }
 }
 
@@ -22,8 +22,8 @@ pub struct BackupCount;
 impl Query for BackupCount {
     type View = usize;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        stage.world().archive().backups().len()
+    fn view(self, session: &PageSession) -> Self::View {
+        session.world().archive().backups().len()
     }
 }
 
@@ -33,8 +33,8 @@ pub struct Jobs;
 impl Query for Jobs {
     type View = Vec<Job>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        stage.world().archive().jobs().to_vec()
+    fn view(self, session: &PageSession) -> Self::View {
+        session.world().archive().jobs().to_vec()
     }
 }
 
@@ -44,7 +44,7 @@ pub struct PastOf<'a>(pub &'a TableSchema);
 impl Query for PastOf<'_> {
     type View = Option<TableHistory>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        stage.world().past_of(self.0)
+    fn view(self, session: &PageSession) -> Self::View {
+        session.world().past_of(self.0)
     }
 }

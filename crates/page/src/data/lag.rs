@@ -1,6 +1,6 @@
 //! How far indexes and the regions of global tables are behind, in words.
 
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use crate::text;
 use ringscope_engine::base::{NodeId, Region};
 use ringscope_engine::data::TableName;
@@ -11,9 +11,9 @@ pub struct RegionLag<'a>(pub &'a TableName);
 impl Query for RegionLag<'_> {
     type View = Option<String>;
 
-    fn view(self, stage: &Stage) -> Self::View {
+    fn view(self, session: &PageSession) -> Self::View {
         let table = self.0;
-        let replication = stage.world().replication()?;
+        let replication = session.world().replication()?;
         let global = replication.table(table)?;
         let regions = global.voters().map(Region::name).collect::<Vec<_>>().join(", ");
         let about = match global.is_strong() {
@@ -35,9 +35,9 @@ pub struct IndexLag<'a>(pub &'a TableName);
 impl Query for IndexLag<'_> {
     type View = String;
 
-    fn view(self, stage: &Stage) -> Self::View {
+    fn view(self, session: &PageSession) -> Self::View {
         let index = self.0;
-        let world = stage.world();
+        let world = session.world();
         let queued = world.index_updates().filter(|(.., key, _)| key.table() == index).count();
         let is_filling = |node: &NodeId| {
             let filled = world.store(*node).and_then(|store| store.indexes().get(index));

@@ -3,9 +3,9 @@
 use std::collections::VecDeque;
 
 use super::controls::possible;
-use super::script::{Entry, about};
+use super::script::ScriptStep;
 use super::{Control, Figure, Play, Setting, Subject};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{ClusterConfig, World};
@@ -33,7 +33,7 @@ pub struct Player {
     pub position_ms: f64,
     /// The duration of the script, if the figure has a slider for time.
     pub length_ms: f64,
-    queue: VecDeque<Entry>,
+    queue: VecDeque<ScriptStep>,
     /// The time until the next caption may appear.
     reading_ms: f64,
     /// Whether the reader has pressed a button since the script began.
@@ -45,7 +45,7 @@ pub struct Player {
 impl Player {
     /// # Errors
     /// If the cluster of the figure is impossible.
-    pub fn new(figure: Figure) -> Result<(Self, Stage)> {
+    pub fn new(figure: Figure) -> Result<(Self, PageSession)> {
         let wanted = figure.script.cluster;
         let key = figure.item.as_ref().map_or("SEA", |(_, key)| key).to_owned();
         let (caption, problem, queue) = Default::default();
@@ -63,69 +63,69 @@ impl Player {
             has_pressed: false,
             counter: 0,
         };
-        let mut stage = Stage::new(World::new(player.config())?);
-        player.restart(&mut stage);
-        Ok((player, stage))
+        let mut session = PageSession::new(World::new(player.config())?);
+        player.restart(&mut session);
+        Ok((player, session))
     }
 
     pub fn config(&self) -> ClusterConfig {
         possible(self.wanted)
     }
 
-    pub fn set(&mut self, setting: Setting, value: u16, stage: &mut Stage) {
+    pub fn set(&mut self, setting: Setting, value: u16, session: &mut PageSession) {
         setting.set(&mut self.wanted, value);
-        self.restart(stage);
+        self.restart(session);
     }
 
     /// While the field is empty, the picture stays.
-    pub fn set_key(&mut self, key: &str, stage: &mut Stage) {
+    pub fn set_key(&mut self, key: &str, session: &mut PageSession) {
         if !key.is_empty() {
             key.clone_into(&mut self.key);
-            self.restart(stage);
+            self.restart(session);
         }
     }
 
-    pub fn restart(&mut self, stage: &mut Stage) {
-        self.rewind(stage);
+    pub fn restart(&mut self, session: &mut PageSession) {
+        self.rewind(session);
         if self.figure.controls.contains(&Control::Time) {
-            self.seek(LONGEST_MS, stage);
+            self.seek(LONGEST_MS, session);
             self.length_ms = self.position_ms;
-            self.rewind(stage);
+            self.rewind(session);
         }
         self.is_playing = self.figure.play != Play::Off;
         if !self.is_playing {
-            self.finish(stage);
+            self.finish(session);
         }
     }
 
     /// Pauses, continues, or plays the script again.
-    pub fn toggle(&mut self, stage: &mut Stage) {
-        if !self.is_playing && self.is_over(stage) {
-            self.rewind(stage);
+    pub fn toggle(&mut self, session: &mut PageSession) {
+        if !self.is_playing && self.is_over(session) {
+            self.rewind(session);
         }
         self.is_playing ^= true;
     }
 
     /// Plays the commands of a button, after those that are still running. If earlier buttons have made
     /// that impossible, as with a second crash of one node, it begins without their effects.
-    pub fn press(&mut self, button: usize, stage: &mut Stage) {
-        self.finish(stage);
+    pub fn press(&mut self, button: usize, session: &mut PageSession) {
+        self.finish(session);
         self.queue.extend(self.figure.script.buttons[button].1.clone());
         (self.caption, self.problem, self.is_playing) = (String::new(), None, true);
-        self.begin_next(stage);
+        self.begin_next(session);
         if std::mem::replace(&mut self.has_pressed, true) && self.problem.is_some() {
-            self.rewind(stage);
-            self.press(button, stage);
+            self.rewind(session);
+            self.press(button, session);
         }
     }
 
     /// Goes to a time of the script, and pauses.
-    pub fn seek(&mut self, to_ms: f64, stage: &mut Stage) {
+    pub fn seek(&mut self, to_ms: f64, session: &mut PageSession) {
         if to_ms < self.position_ms || self.has_pressed {
-            self.rewind(stage);
+            self.rewind(session);
         }
-        while self.position_ms < to_ms && !self.is_over(stage) {
-            self.pass(SEEK_MS, stage, &mut || true);
+        while self.position_ms < to_ms && !self.is_over(session) {
+            self.pass(SEEK_MS, session, &mut || true);
         }
         self.is_playing = false;
     }
@@ -134,47 +134,47 @@ impl Player {
     pub fn frame(
         &mut self,
         elapsed_ms: f64,
-        stage: &mut Stage,
+        session: &mut PageSession,
         time_left: &mut dyn FnMut() -> bool,
     ) -> bool {
-        let has_changed = self.pass(elapsed_ms, stage, time_left);
+        let has_changed = self.pass(elapsed_ms, session, time_left);
         let loops = self.figure.play == Play::Loop && !self.has_pressed && self.problem.is_none();
-        match (self.is_over(stage), loops) {
+        match (self.is_over(session), loops) {
             (true, false) => self.is_playing = false,
-            (true, true) if self.reading_ms < -LOOP_MS => self.rewind(stage),
+            (true, true) if self.reading_ms < -LOOP_MS => self.rewind(session),
             _ => return has_changed,
         }
         true
     }
 
-    fn is_over(&self, stage: &Stage) -> bool {
-        self.queue.is_empty() && stage.is_line_over() && self.reading_ms <= 0.0
+    fn is_over(&self, session: &PageSession) -> bool {
+        self.queue.is_empty() && session.is_line_over() && self.reading_ms <= 0.0
     }
 
-    fn rewind(&mut self, stage: &mut Stage) {
+    fn rewind(&mut self, session: &mut PageSession) {
         (self.caption, self.problem, self.has_pressed, self.counter) = Default::default();
         self.queue = self.figure.script.setup.clone().into();
         match World::new(self.config()) {
-            Ok(world) => *stage = Stage::new(world),
+            Ok(world) => *session = PageSession::new(world),
             Err(error) => self.fail(error),
         }
-        self.finish(stage);
-        stage.pace.speed = self.figure.speed;
-        stage.shows_waiting =
+        self.finish(session);
+        session.pace.speed = self.figure.speed;
+        session.shows_waiting =
             matches!(self.figure.subject, Subject::View(kind) if kind.shows_waiting());
         if self.problem.is_none() {
             self.queue = self.figure.script.shown.clone().into();
         }
         self.position_ms = 0.0;
-        self.begin_next(stage);
+        self.begin_next(session);
     }
 
     /// Runs all waiting commands at once.
-    pub(super) fn finish(&mut self, stage: &mut Stage) {
-        while !self.is_over(stage) {
-            stage.finish_line();
+    pub(super) fn finish(&mut self, session: &mut PageSession) {
+        while !self.is_over(session) {
+            session.finish_line();
             self.reading_ms = 0.0;
-            self.begin_next(stage);
+            self.begin_next(session);
         }
         self.position_ms = self.length_ms;
     }
@@ -182,43 +182,43 @@ impl Player {
     fn pass(
         &mut self,
         elapsed_ms: f64,
-        stage: &mut Stage,
+        session: &mut PageSession,
         time_left: &mut dyn FnMut() -> bool,
     ) -> bool {
-        let (waiting, is_running) = (self.queue.len(), !stage.is_line_over());
+        let (waiting, is_running) = (self.queue.len(), !session.is_line_over());
         self.position_ms += elapsed_ms;
         self.reading_ms -= elapsed_ms;
         if is_running {
             self.reading_ms = self.reading_ms.max(RESULT_MS);
         }
         let has_changed =
-            is_running && (stage.frame(elapsed_ms, time_left) || stage.is_line_over());
-        self.begin_next(stage);
+            is_running && (session.frame(elapsed_ms, time_left) || session.is_line_over());
+        self.begin_next(session);
         has_changed || self.queue.len() != waiting
     }
 
-    fn begin_next(&mut self, stage: &mut Stage) {
-        while stage.is_line_over()
+    fn begin_next(&mut self, session: &mut PageSession) {
+        while session.is_line_over()
             && let Some(entry) = self
                 .queue
-                .pop_front_if(|it| matches!(it, Entry::Command(_)) || self.reading_ms <= 0.0)
+                .pop_front_if(|it| matches!(it, ScriptStep::Command(_)) || self.reading_ms <= 0.0)
         {
             match entry {
-                Entry::Caption(words) => {
-                    self.caption = self.filled(&words, self.key.clone(), stage.world());
+                ScriptStep::Caption(words) => {
+                    self.caption = self.filled(&words, self.key.clone(), session.world());
                     self.reading_ms = RESULT_MS + LETTER_MS * words.chars().count() as f64;
                 }
-                Entry::Command(command) => {
-                    let command = self.filled(&command, quoted(&self.key), stage.world());
-                    let begun = stage.begin_line(&playable(&command, stage.world()));
+                ScriptStep::Command(command) => {
+                    let command = self.filled(&command, quoted(&self.key), session.world());
+                    let begun = session.begin_line(&playable(&command, session.world()));
                     let begun = begun.map_err(|error| match command.contains("{replica") {
                         true => Error::invalid(text!(
                             "with N = {n}, there is no such replica",
-                            n = stage.world().config().n
+                            n = session.world().config().n
                         )),
                         false => error,
                     });
-                    begun.unwrap_or_else(|error| self.fail(about(&command, &error)));
+                    begun.unwrap_or_else(|error| self.fail(error.about(&command)));
                 }
             }
         }
@@ -226,11 +226,11 @@ impl Player {
             || self.figure.controls.contains(&Control::Key)
             || self.figure.subject == Subject::Quorum;
         if is_wanted
-            && stage.is_line_over()
-            && let Some(key) = self.item(stage.world())
-            && stage.focused_item() != Some(&key)
+            && session.is_line_over()
+            && let Some(key) = self.item(session.world())
+            && session.focused_item() != Some(&key)
         {
-            stage.focus(key);
+            session.focus(key);
         }
     }
 
@@ -270,7 +270,7 @@ impl Player {
     }
 }
 
-/// The stage plays a `run` with a duration, but skips to the end of one with a time.
+/// The session plays a `run` with a duration, but skips to the end of one with a time.
 fn playable(command: &str, world: &World) -> String {
     match parse(command) {
         Ok((Line::Run { until: Some(at), after: None, .. }, _)) => {

@@ -13,13 +13,13 @@ const LONGEST: usize = 20_000;
 pub struct Script {
     pub(super) cluster: ClusterConfig,
     /// The commands above the first caption, which are not shown.
-    pub(super) setup: Vec<Entry>,
-    pub(super) shown: Vec<Entry>,
-    pub(super) buttons: Vec<(String, Vec<Entry>)>,
+    pub(super) setup: Vec<ScriptStep>,
+    pub(super) shown: Vec<ScriptStep>,
+    pub(super) buttons: Vec<(String, Vec<ScriptStep>)>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq)]
-pub(super) enum Entry {
+pub(super) enum ScriptStep {
     /// With an empty one, the figure shows the status of the page.
     Caption(String),
     Command(String),
@@ -37,20 +37,20 @@ impl Script {
             let label =
                 line.split_once(':').filter(|(mark, _)| mark.eq_ignore_ascii_case("button"));
             match (line.strip_prefix('#').map(str::trim), entries.last_mut(), label) {
-                (Some(more), Some(Entry::Caption(words)), _) if follows_comment => {
+                (Some(more), Some(ScriptStep::Caption(words)), _) if follows_comment => {
                     words.extend([" ", more])
                 }
-                (Some(words), ..) => entries.push(Entry::Caption(words.to_owned())),
+                (Some(words), ..) => entries.push(ScriptStep::Caption(words.to_owned())),
                 (.., Some((_, label))) => buttons.push((label.trim().to_owned(), Vec::new())),
                 _ if line.is_empty() => {}
                 _ if std::mem::take(&mut is_first) && line.starts_with("cluster") => {
-                    cluster = cluster_config(&parse(line).map_err(|error| about(line, &error))?.0);
+                    cluster = cluster_config(&parse(line).map_err(|error| error.about(line))?.0);
                 }
-                _ => entries.push(Entry::Command(line.to_owned())),
+                _ => entries.push(ScriptStep::Command(line.to_owned())),
             }
             follows_comment = line.starts_with('#');
         }
-        let first = shown.iter().position(|it| matches!(it, Entry::Caption(_))).unwrap_or(0);
+        let first = shown.iter().position(|it| matches!(it, ScriptStep::Caption(_))).unwrap_or(0);
         let setup = shown.drain(..first).collect();
         Ok(Self { cluster: cluster.unwrap_or_else(opening::cluster), setup, shown, buttons })
     }
@@ -61,23 +61,20 @@ impl Script {
 
     pub fn captions(&self) -> impl Iterator<Item = &str> {
         self.entries().filter_map(|it| {
-            if let Entry::Caption(words) = it { Some(words.as_str()) } else { None }
+            if let ScriptStep::Caption(words) = it { Some(words.as_str()) } else { None }
         })
     }
 
     pub fn commands(&self) -> impl Iterator<Item = &str> {
-        self.entries()
-            .filter_map(|it| if let Entry::Command(line) = it { Some(line.as_str()) } else { None })
+        self.entries().filter_map(|it| {
+            if let ScriptStep::Command(line) = it { Some(line.as_str()) } else { None }
+        })
     }
 
-    fn entries(&self) -> impl Iterator<Item = &Entry> {
+    fn entries(&self) -> impl Iterator<Item = &ScriptStep> {
         self.setup
             .iter()
             .chain(&self.shown)
             .chain(self.buttons.iter().flat_map(|(_, entries)| entries))
     }
-}
-
-pub(super) fn about(command: &str, error: &Error) -> Error {
-    Error::invalid(format!("{command}: {}", error.message))
 }

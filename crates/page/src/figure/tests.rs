@@ -5,7 +5,7 @@ use super::*;
 use crate::address::encoded;
 use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
-use crate::session::{Query, Stage, opening};
+use crate::session::{PageSession, Query, opening};
 use ringscope_engine::base::NodeId;
 
 const SCRIPT: &str = "crash E
@@ -17,21 +17,21 @@ crash {replica1}
 button: Read
 get Airports {key}";
 
-fn open(attributes: &str, script: &str) -> (Player, Stage) {
+fn open(attributes: &str, script: &str) -> (Player, PageSession) {
     Player::new(Figure::parse(&format!("{attributes}&scenario={}", encoded(script))).unwrap())
         .unwrap()
 }
 
-fn status(stage: &Stage) -> String {
-    Headline::of(stage, &Scene::of(stage)).status.title
+fn status(session: &PageSession) -> String {
+    Headline::of(session, &Scene::of(session)).status.title
 }
 
 /// Plays for a minute, and returns the captions.
-fn watch(player: &mut Player, stage: &mut Stage) -> Vec<String> {
+fn watch(player: &mut Player, session: &mut PageSession) -> Vec<String> {
     let mut captions = Vec::new();
     while player.is_playing && captions.len() < 1_200 {
         captions.push(player.caption.clone());
-        player.frame(50.0, stage, &mut || true);
+        player.frame(50.0, session, &mut || true);
     }
     captions.dedup();
     captions
@@ -39,22 +39,22 @@ fn watch(player: &mut Player, stage: &mut Stage) -> Vec<String> {
 
 #[test]
 fn captions_follow_the_setup_once_or_in_a_loop() {
-    let (player, stage) = &mut open("", SCRIPT);
-    assert!(!stage.world().is_up(NodeId(4)));
-    assert_eq!(watch(player, stage), ["SEA has 3 replicas.", "A fails."]);
-    let (player, stage) = &mut open("play=loop", SCRIPT);
-    assert_eq!(watch(player, stage)[2], "SEA has 3 replicas.");
-    player.press(0, stage);
-    assert_eq!(watch(player, stage), [""], "a button ends the loop");
-    assert!(status(stage).starts_with("Read succeeded"));
+    let (player, session) = &mut open("", SCRIPT);
+    assert!(!session.world().is_up(NodeId(4)));
+    assert_eq!(watch(player, session), ["SEA has 3 replicas.", "A fails."]);
+    let (player, session) = &mut open("play=loop", SCRIPT);
+    assert_eq!(watch(player, session)[2], "SEA has 3 replicas.");
+    player.press(0, session);
+    assert_eq!(watch(player, session), [""], "a button ends the loop");
+    assert!(status(session).starts_with("Read succeeded"));
 }
 
 #[test]
 fn the_slider_for_time_goes_both_ways() {
-    let (player, stage) = &mut open("controls=time", SCRIPT);
+    let (player, session) = &mut open("controls=time", SCRIPT);
     let [early, end, again] = [1_000.0, player.length_ms, 1_000.0].map(|ms| {
-        player.seek(ms, stage);
-        (player.caption.clone(), stage.world().state_digest())
+        player.seek(ms, session);
+        (player.caption.clone(), session.world().state_digest())
     });
     assert_eq!(early, again);
     assert_eq!(end, ("A fails.".to_owned(), open("play=off", SCRIPT).1.world().state_digest()));
@@ -62,19 +62,19 @@ fn the_slider_for_time_goes_both_ways() {
 
 #[test]
 fn quorums_shrink_with_the_cluster_and_return() {
-    let (player, stage) = &mut open("", "");
+    let (player, session) = &mut open("", "");
     for (nodes, expected) in [(1, (1, 1)), (6, (3, 2))] {
-        player.set(Setting::Nodes, nodes, stage);
-        assert_eq!((stage.world().config().n, stage.world().config().w), expected);
+        player.set(Setting::Nodes, nodes, session);
+        assert_eq!((session.world().config().n, session.world().config().w), expected);
     }
 }
 
 #[test]
 fn a_typed_key_stays_a_key() {
-    let (player, stage) = &mut open("play=off", "put Airports {key} '{}'");
-    player.set_key("a' {n} w=9", stage);
+    let (player, session) = &mut open("play=off", "put Airports {key} '{}'");
+    player.set_key("a' {n} w=9", session);
     assert_eq!(player.problem, None);
-    assert!(stage.focused_item().unwrap().to_string().contains("{n} w=9"));
+    assert!(session.focused_item().unwrap().to_string().contains("{n} w=9"));
 }
 
 #[test]
@@ -94,7 +94,7 @@ fn mistakes_are_named() {
 
 #[test]
 fn a_figure_of_the_screen_ends_in_the_same_state() {
-    let mut stage = opening::stage();
+    let mut session = opening::session();
     for line in [
         "run",
         "crash A",
@@ -104,27 +104,28 @@ fn a_figure_of_the_screen_ends_in_the_same_state() {
         "get Airports SEA r=3",
         "run 5s",
     ] {
-        stage.act_and_wait(line).unwrap();
+        session.act_and_wait(line).unwrap();
     }
     let (player, shown) =
-        &mut Player::new(Figure::parse(&OfScreen.view(&stage).unwrap().query()).unwrap()).unwrap();
+        &mut Player::new(Figure::parse(&OfScreen.view(&session).unwrap().query()).unwrap())
+            .unwrap();
     player.finish(shown);
     assert_eq!(
         (&player.problem, shown.world().state_digest()),
-        (&None, stage.world().state_digest())
+        (&None, session.world().state_digest())
     );
 }
 
 #[test]
 fn a_figure_of_the_screen_follows_another_key() {
-    let query = OfScreen.view(&opening::stage()).unwrap().query();
-    let (player, stage) = &mut Player::new(Figure::parse(&query).unwrap()).unwrap();
-    player.set_key("NEW", stage);
-    assert_eq!(status(stage), "Writing Airports/NEW");
+    let query = OfScreen.view(&opening::session()).unwrap().query();
+    let (player, session) = &mut Player::new(Figure::parse(&query).unwrap()).unwrap();
+    player.set_key("NEW", session);
+    assert_eq!(status(session), "Writing Airports/NEW");
 }
 
 /// Returns the figures of the essay by their ids.
-fn essay() -> impl Iterator<Item = (&'static str, (Player, Stage))> {
+fn essay() -> impl Iterator<Item = (&'static str, (Player, PageSession))> {
     include_str!("../../../../www/essay/index.html").split("<ring-figure id=\"").skip(1).map(
         |html| {
             let (tag, script) =
@@ -142,10 +143,10 @@ fn essay() -> impl Iterator<Item = (&'static str, (Player, Stage))> {
 #[test]
 fn every_control_of_the_essay_works() {
     assert_eq!(essay().count(), 12);
-    for (id, (mut player, mut stage)) in essay() {
-        let mut check = |act: &dyn Fn(&mut Player, &mut Stage)| {
-            act(&mut player, &mut stage);
-            player.finish(&mut stage);
+    for (id, (mut player, mut session)) in essay() {
+        let mut check = |act: &dyn Fn(&mut Player, &mut PageSession)| {
+            act(&mut player, &mut session);
+            player.finish(&mut session);
             assert_eq!(player.problem, None, "{id}");
             player.figure.clone()
         };
@@ -153,12 +154,12 @@ fn every_control_of_the_essay_works() {
         for control in &figure.controls {
             if let Control::Slider(setting, [least, most]) = *control {
                 (least..=most)
-                    .for_each(|value| drop(check(&|it, stage| it.set(setting, value, stage))));
+                    .for_each(|value| drop(check(&|it, session| it.set(setting, value, session))));
             }
         }
         (0..figure.script.buttons.len())
             .flat_map(|button| [button; 2])
-            .for_each(|button| drop(check(&|it, stage| it.press(button, stage))));
+            .for_each(|button| drop(check(&|it, session| it.press(button, session))));
     }
 }
 
@@ -174,15 +175,15 @@ fn the_figures_of_the_essay_show_what_its_text_says() {
         ("hints", None, "Hinted handoff repaired"),
         ("trees", None, "Anti-entropy repaired"),
     ] {
-        let (_, (mut player, mut stage)) = essay().find(|it| it.0 == id).unwrap();
-        setting.into_iter().for_each(|(setting, value)| player.set(setting, value, &mut stage));
-        watch(&mut player, &mut stage);
-        assert!(status(&stage).starts_with(expected), "{id}: {}", status(&stage));
+        let (_, (mut player, mut session)) = essay().find(|it| it.0 == id).unwrap();
+        setting.into_iter().for_each(|(setting, value)| player.set(setting, value, &mut session));
+        watch(&mut player, &mut session);
+        assert!(status(&session).starts_with(expected), "{id}: {}", status(&session));
     }
-    let (_, (mut player, mut stage)) = essay().find(|it| it.0 == "heals").unwrap();
+    let (_, (mut player, mut session)) = essay().find(|it| it.0 == "heals").unwrap();
     for button in 0..3 {
-        player.press(button, &mut stage);
-        player.finish(&mut stage);
-        assert!(stage.world().replicas_agree(), "button {button}");
+        player.press(button, &mut session);
+        player.finish(&mut session);
+        assert!(session.world().replicas_agree(), "button {button}");
     }
 }

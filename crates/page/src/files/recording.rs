@@ -3,7 +3,7 @@
 //! Its run is carried out in a history of its own, in slices, while the page's cluster stays as it
 //! is. Then the page adopts that history as a branch.
 
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{Limits, World};
@@ -90,8 +90,8 @@ impl Recording {
 
     /// Shows the run on a branch of its own, with the cursor at its end. Returns a notice if the run
     /// may differ from the recorded one.
-    pub fn show(self, stage: &mut Stage) -> Option<&'static str> {
-        stage.adopt(self.history);
+    pub fn show(self, session: &mut PageSession) -> Option<&'static str> {
+        session.adopt(self.history);
         (!self.is_same).then(|| {
             text!(
                 "Another version of Ringscope made this recording, so the run may differ from it."
@@ -103,12 +103,11 @@ impl Recording {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::FollowUp;
-    use crate::session::FollowedCluster;
+    use crate::session::{FollowUp, FollowedCluster};
     use ringscope_engine::sim::ClusterConfig;
 
     /// Opens a recording in the smallest slices. Returns the notice.
-    fn open(stage: &mut Stage, bytes: &[u8]) -> Result<Option<&'static str>> {
+    fn open(session: &mut PageSession, bytes: &[u8]) -> Result<Option<&'static str>> {
         let mut recording = Recording::read(bytes)?;
         let mut calls = 0;
         let mut every_other = || {
@@ -117,7 +116,7 @@ mod tests {
         };
         while !recording.go_on(&mut every_other) {}
         assert_eq!(recording.progress().0, recording.progress().1);
-        Ok(recording.show(stage))
+        Ok(recording.show(session))
     }
 
     #[test]
@@ -129,19 +128,20 @@ mod tests {
         for line in ["put T k '{}'", "crash A", "put T l '{}'"] {
             cluster.run(line).into_iter().for_each(|entry| Message::Entry(entry).write(&mut bytes));
         }
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
-        assert_eq!(open(&mut stage, &bytes), Ok(None));
-        assert_eq!(stage.world().now(), cluster.0.now());
-        assert_eq!(stage.world().summary().items, 2);
+        let mut session =
+            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        assert_eq!(open(&mut session, &bytes), Ok(None));
+        assert_eq!(session.world().now(), cluster.0.now());
+        assert_eq!(session.world().summary().items, 2);
         let asked: Vec<_> =
-            stage.transcript.entries().filter(|entry| entry.request.is_some()).collect();
+            session.transcript.entries().filter(|entry| entry.request.is_some()).collect();
         assert_eq!(asked.len(), 2);
-        assert!(stage.story().is_some_and(|story| story.words().starts_with("Write succeeded")));
-        stage.act("undo").expect("the past is there");
-        assert_eq!((stage.live(), stage.act("crash B")), (None, Ok(FollowUp::Done)));
-        assert!(open(&mut stage, &bytes[..200]).is_err());
-        stage.bring_back();
-        assert_eq!(stage.world().summary().items, 0, "the page's own cluster is still there");
+        assert!(session.story().is_some_and(|story| story.words().starts_with("Write succeeded")));
+        session.act("undo").expect("the past is there");
+        assert_eq!((session.live(), session.act("crash B")), (None, Ok(FollowUp::Done)));
+        assert!(open(&mut session, &bytes[..200]).is_err());
+        session.bring_back();
+        assert_eq!(session.world().summary().items, 0, "the page's own cluster is still there");
 
         // As another version would find it: the steps of the run are not the same.
         let mut entries = FeedReader::default().read(&bytes[RECORDING.len()..]).expect("a feed");
@@ -152,7 +152,7 @@ mod tests {
         }
         bytes.truncate(RECORDING.len());
         entries.iter().for_each(|message| message.write(&mut bytes));
-        assert!(open(&mut stage, &bytes).is_ok_and(|notice| notice.is_some()));
-        assert_eq!(stage.world().summary().items, 2);
+        assert!(open(&mut session, &bytes).is_ok_and(|notice| notice.is_some()));
+        assert_eq!(session.world().summary().items, 2);
     }
 }

@@ -5,7 +5,7 @@
 //! the ends of long pauses. The width of a part grows with the logarithm of its number of events,
 //! and time is linear within a part.
 
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{EventSeq, VirtualTime};
 use ringscope_engine::sim::{Command, Origin};
@@ -76,8 +76,8 @@ pub struct HistoryBar {
 }
 
 impl HistoryBar {
-    pub fn of(stage: &Stage) -> Self {
-        let history = stage.history();
+    pub fn of(session: &PageSession) -> Self {
+        let history = session.history();
         let (branch, moment) = (history.branch(), history.moment());
         let start = history.start();
         let knots = knots(branch, (start.events, start.at), history.is_at_end());
@@ -202,19 +202,19 @@ mod tests {
     use super::*;
     use ringscope_engine::sim::{ClusterConfig, World};
 
-    fn stage(lines: &[&str]) -> Stage {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+    fn session(lines: &[&str]) -> PageSession {
+        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
         for line in lines {
-            stage.act(line).unwrap();
+            session.act(line).unwrap();
         }
-        stage
+        session
     }
 
     #[test]
     fn a_long_pause_leaves_room_for_activity() {
-        let stage =
-            stage(&["put T k '{}'", "run", "run 600s", "crash B", "run 5s", "get T k", "run"]);
-        let HistoryBar { knots, ticks, .. } = HistoryBar::of(&stage);
+        let session =
+            session(&["put T k '{}'", "run", "run 600s", "crash B", "run 5s", "get T k", "run"]);
+        let HistoryBar { knots, ticks, .. } = HistoryBar::of(&session);
         assert!(knots.windows(2).all(|pair| pair[0].share < pair[1].share), "{knots:?}");
         assert_eq!((knots[0].share, knots[knots.len() - 1].share), (0.0, 1.0));
         let quiet = ticks.iter().find(|tick| tick.words == "crash B").unwrap();
@@ -226,8 +226,8 @@ mod tests {
 
     #[test]
     fn positions_and_times_convert_into_each_other() {
-        let stage = stage(&["put T k '{}'", "run", "mark here", "run 3s", "get T k", "run"]);
-        let HistoryBar { knots, .. } = HistoryBar::of(&stage);
+        let session = session(&["put T k '{}'", "run", "mark here", "run 3s", "get T k", "run"]);
+        let HistoryBar { knots, .. } = HistoryBar::of(&session);
         for hundredth in 0..=100 {
             let share = f64::from(hundredth) / 100.0;
             let there = share_of(&knots, instant_of(&knots, share));
@@ -237,19 +237,20 @@ mod tests {
 
     #[test]
     fn the_end_of_a_run_is_on_the_right_even_if_no_time_has_passed() {
-        let mut stage = stage(&["crash B", "workload 10s"]);
-        let share = |stage: &Stage| share_of(&HistoryBar::of(stage).knots, stage.cursor_us());
-        assert_eq!((stage.cursor_us(), share(&stage)), (0.0, 1.0));
-        stage.act("undo").unwrap();
-        assert_eq!(share(&stage), 0.0);
+        let mut session = session(&["crash B", "workload 10s"]);
+        let share =
+            |session: &PageSession| share_of(&HistoryBar::of(session).knots, session.cursor_us());
+        assert_eq!((session.cursor_us(), share(&session)), (0.0, 1.0));
+        session.act("undo").unwrap();
+        assert_eq!(share(&session), 0.0);
     }
 
     #[test]
     fn the_command_to_undo_is_known() {
-        let mut stage = stage(&["put T k '{}'", "run", "crash B"]);
-        assert_eq!(HistoryBar::of(&stage).undoes.as_deref(), Some("crash B"));
-        stage.act("undo").unwrap();
-        let course = HistoryBar::of(&stage);
+        let mut session = session(&["put T k '{}'", "run", "crash B"]);
+        assert_eq!(HistoryBar::of(&session).undoes.as_deref(), Some("crash B"));
+        session.act("undo").unwrap();
+        let course = HistoryBar::of(&session);
         assert!(course.undoes.unwrap().starts_with("put T k"), "not the table that it declared");
         assert!(!course.is_at_end);
         assert_eq!(course.ticks.iter().filter(|tick| tick.is_past).count(), 1);

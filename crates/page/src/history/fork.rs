@@ -1,6 +1,6 @@
 //! The branch that a change in the past has started.
 
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::travel::{Beginning, BranchId};
 
 /// The current branch, if it is the newest one and was started from another.
@@ -17,8 +17,8 @@ pub struct Fork {
 impl Query for NewestFork {
     type View = Option<Fork>;
 
-    fn view(self, stage: &Stage) -> Option<Fork> {
-        let history = stage.history();
+    fn view(self, session: &PageSession) -> Option<Fork> {
+        let history = session.history();
         let branch = history.branches().last().filter(|it| it.id == history.branch().id)?;
         let Beginning::Fork { from, .. } = &branch.beginning else { return None };
         let parent = history.branches().iter().find(|it| it.name == *from)?;
@@ -33,17 +33,17 @@ mod tests {
 
     #[test]
     fn a_change_in_the_past_is_a_fork_and_a_new_cluster_is_none() {
-        let mut stage = opening::stage();
+        let mut session = opening::session();
         for line in ["run", "crash B", "undo"] {
-            stage.act(line).unwrap();
+            session.act(line).unwrap();
         }
-        assert_eq!(NewestFork.view(&stage), None);
-        stage.act("crash C").unwrap();
-        let fork = NewestFork.view(&stage).expect("the past was changed");
+        assert_eq!(NewestFork.view(&session), None);
+        session.act("crash C").unwrap();
+        let fork = NewestFork.view(&session).expect("the past was changed");
         assert_eq!((&*fork.name, &*fork.from.1), ("b2", "main"));
-        stage.perform(Action::SwitchBranch(fork.from.0));
-        assert_eq!(NewestFork.view(&stage), None);
-        stage.perform(Action::Reset);
-        assert_eq!(NewestFork.view(&stage), None);
+        session.perform(Action::SwitchBranch(fork.from.0));
+        assert_eq!(NewestFork.view(&session), None);
+        session.perform(Action::Reset);
+        assert_eq!(NewestFork.view(&session), None);
     }
 }

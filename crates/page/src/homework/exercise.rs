@@ -6,7 +6,7 @@ use crate::challenges::Playing;
 use crate::lessons::Check;
 use crate::lessons::progress::set_up;
 use crate::load::defence::RUNS;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::share::{Run, continue_on, record_since};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -35,8 +35,8 @@ const FIX: usize = 2;
 ///
 /// # Errors
 /// If the run does not continue the setup, or is too long.
-pub fn proof_of_run(stage: &Stage, start: Moment) -> Result<String> {
-    record_since(stage, start)?.to_text()
+pub fn proof_of_run(session: &PageSession, start: Moment) -> Result<String> {
+    record_since(session, start)?.to_text()
 }
 
 /// Returns the place of a listed fix, or the student's own settings.
@@ -124,18 +124,23 @@ impl Exercise {
         }
     }
 
-    /// Runs a lesson's setup and then a proof, in a new cluster of a stage. Returns whether that reaches the goal.
+    /// Runs a lesson's setup and then a proof, in a new cluster of a session. Returns whether that reaches the goal.
     ///
     /// # Errors
     /// If the proof is damaged, or has an impossible command.
-    pub fn replay(lesson: &Lesson, goal: usize, proof: &str, stage: &mut Stage) -> Result<bool> {
+    pub fn replay(
+        lesson: &Lesson,
+        goal: usize,
+        proof: &str,
+        session: &mut PageSession,
+    ) -> Result<bool> {
         let run = Run::parse(proof).map_err(|_| super::file::damaged())?;
         if run.has_sample() {
             return Err(Error::refused(text!("a run that loads sample data cannot be handed in")));
         }
-        set_up(lesson, stage)?;
-        let mut watch = Watch::new(vec![lesson.goals[goal].clone()], stage.history());
-        continue_on(stage, run, &mut |stage| watch.look(stage.history()))?;
+        set_up(lesson, session)?;
+        let mut watch = Watch::new(vec![lesson.goals[goal].clone()], session.history());
+        continue_on(session, run, &mut |session| watch.look(session.history()))?;
         Ok(watch.is_over())
     }
 
@@ -153,8 +158,8 @@ impl Exercise {
     }
 }
 
-fn spare_stage() -> Result<Stage> {
-    Ok(Stage::new(World::new(ClusterConfig { vnodes: 1, ..ClusterConfig::default() })?))
+fn spare_stage() -> Result<PageSession> {
+    Ok(PageSession::new(World::new(ClusterConfig { vnodes: 1, ..ClusterConfig::default() })?))
 }
 
 fn remedy(proof: &str) -> Remedy {

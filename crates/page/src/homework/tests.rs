@@ -47,19 +47,19 @@ fn solutions(exercise: Exercise) -> Vec<String> {
             return vec![first.clone(), first, third];
         }
     };
-    let stage = &mut opening::stage();
+    let session = &mut opening::session();
     let mut open = LessonProgress::begin(
         Origin::Task { name: String::new(), address: String::new() },
         lesson,
         StoredProgress::default(),
-        stage,
+        session,
     )
     .unwrap();
     open.recorder = Some(proof_of_run);
     // The buttons of a task return to its cluster.
-    opening::begin_again(stage);
-    open.queue(open.solution(), 0..open.lesson.solution.len(), stage);
-    open.finish_all(stage);
+    opening::begin_again(session);
+    open.queue(open.solution(), 0..open.lesson.solution.len(), session);
+    open.finish_all(session);
     open.proofs.sort_by_key(|(goal, _)| *goal);
     let answers = open.solutions.iter().map(|it| it.split(' ').next().unwrap().to_owned());
     answers.chain(open.proofs.into_iter().map(|(_, proof)| proof.unwrap())).collect()

@@ -1,6 +1,6 @@
 //! The items that a node stores.
 
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::storage::{Held, ItemKey};
 
@@ -16,8 +16,8 @@ pub struct ItemsOf<'a> {
 impl Query for ItemsOf<'_> {
     type View = Vec<ItemKey>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        let Some(store) = stage.world().store(self.node) else { return Vec::new() };
+    fn view(self, session: &PageSession) -> Self::View {
+        let Some(store) = session.world().store(self.node) else { return Vec::new() };
         let query = self.search.to_ascii_lowercase();
         let matches = |key: &&ItemKey| {
             query.is_empty() || key.to_string().to_ascii_lowercase().contains(&query)

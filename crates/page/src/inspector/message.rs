@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::nearby;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{Duration, MessageId, RequestId, VirtualTime};
@@ -38,12 +38,12 @@ pub struct MessageFacts {
 
 impl MessageFacts {
     /// Searches for a message near the cursor.
-    pub fn find(stage: &Stage, message: MessageId) -> Option<Self> {
-        let world = stage.world();
-        let mut facts = nearby(stage).rev().find_map(|event| Self::sent(event, message))?;
+    pub fn find(session: &PageSession, message: MessageId) -> Option<Self> {
+        let world = session.world();
+        let mut facts = nearby(session).rev().find_map(|event| Self::sent(event, message))?;
         facts.is_to_come = facts.sent_at > world.now();
         let until = if facts.is_to_come { u64::MAX } else { world.trace().end().0 };
-        for event in nearby(stage).filter(|event| event.seq.0 < until) {
+        for event in nearby(session).filter(|event| event.seq.0 < until) {
             facts.observe(event);
         }
         if let Some(in_flight) = world.message(message) {

@@ -27,7 +27,7 @@ pub use request::{Moment, RequestFacts};
 
 use crate::cluster::node_state::{HintLine, phis_of};
 use crate::session::selection::Selection;
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::protocol::Phi;
 use ringscope_engine::sim::{Event, World};
@@ -63,20 +63,20 @@ pub struct Inspect;
 impl Query for Inspect {
     type View = Option<Inspected>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        Inspected::of(stage, stage.selected())
+    fn view(self, session: &PageSession) -> Self::View {
+        Inspected::of(session, session.selected())
     }
 }
 
 impl Inspected {
     /// Returns the facts about the selection, or none if nothing is selected.
-    pub fn of(stage: &Stage, selected: Option<&Selection>) -> Option<Self> {
+    pub fn of(session: &PageSession, selected: Option<&Selection>) -> Option<Self> {
         Some(match selected? {
-            Selection::Node(node) => Self::Node(NodeFacts::of(stage.world(), *node)),
+            Selection::Node(node) => Self::Node(NodeFacts::of(session.world(), *node)),
             Selection::Item(_) => Self::Item,
-            Selection::Message(message) => MessageFacts::find(stage, *message)
+            Selection::Message(message) => MessageFacts::find(session, *message)
                 .map_or(Self::OutOfReach, |facts| Self::Message(Box::new(facts))),
-            Selection::Request(request) => RequestFacts::find(stage, *request)
+            Selection::Request(request) => RequestFacts::find(session, *request)
                 .map_or(Self::OutOfReach, |facts| Self::Request(Box::new(facts))),
         })
     }
@@ -102,9 +102,9 @@ impl NodeFacts {
 }
 
 /// The events near the cursor, oldest first.
-fn nearby(stage: &Stage) -> impl DoubleEndedIterator<Item = &Event> {
-    let cursor = stage.world().trace().end().0;
+fn nearby(session: &PageSession) -> impl DoubleEndedIterator<Item = &Event> {
+    let cursor = session.world().trace().end().0;
     let reach = cursor.saturating_sub(SEARCHED_EVENTS)..cursor + SEARCHED_EVENTS;
-    let since = stage.events().since(EventSeq(reach.start));
+    let since = session.events().since(EventSeq(reach.start));
     since.filter(move |event| event.seq.0 < reach.end)
 }

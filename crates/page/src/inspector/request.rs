@@ -2,7 +2,7 @@
 
 use super::latency::{Leg, legs};
 use super::nearby;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::story::Story;
 use ringscope_engine::base::{EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::protocol::{Address, MessageKind};
@@ -35,12 +35,12 @@ pub struct Moment {
 
 impl RequestFacts {
     /// Searches for a request near the cursor.
-    pub fn find(stage: &Stage, request: RequestId) -> Option<Self> {
+    pub fn find(session: &PageSession, request: RequestId) -> Option<Self> {
         let is_relevant = |event: &&Event| {
             event.kind.request() == Some(request) || matches!(event.kind, EventKind::Crashed { .. })
         };
-        let events: Vec<&Event> = nearby(stage).filter(is_relevant).collect();
-        let end = stage.world().trace().end();
+        let events: Vec<&Event> = nearby(session).filter(is_relevant).collect();
+        let end = session.world().trace().end();
         Self::of(&events, request, end)
     }
 

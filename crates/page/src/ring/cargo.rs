@@ -3,7 +3,7 @@
 use super::messages::flights;
 use crate::drawing::labels::shortened;
 use crate::item::{ItemState, Value, items_in};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::story::Tone;
 use ringscope_engine::base::MessageId;
 use ringscope_engine::protocol::{Answer, Body, Message};
@@ -24,13 +24,14 @@ pub enum Cargo {
 }
 
 /// Returns the cargo of the messages on the ring.
-pub fn cargo(stage: &Stage) -> Vec<(MessageId, Cargo)> {
-    let flights: Vec<Flight> = flights(stage).map(|it| it.flight).take(MOST_MESSAGES + 1).collect();
+pub fn cargo(session: &PageSession) -> Vec<(MessageId, Cargo)> {
+    let flights: Vec<Flight> =
+        flights(session).map(|it| it.flight).take(MOST_MESSAGES + 1).collect();
     if flights.is_empty() || flights.len() > MOST_MESSAGES {
         return Vec::new();
     }
-    let world = stage.world();
-    let item = stage.focused_item().map(|key| stage.item_state(key, &world.replicas(key)));
+    let world = session.world();
+    let item = session.focused_item().map(|key| session.item_state(key, &world.replicas(key)));
     let of = |flight: &Flight| {
         let message = world.message(flight.message)?;
         let value = item.as_ref().and_then(|item| value_in(message, item));

@@ -5,7 +5,7 @@ use super::scene::Scene;
 use crate::cluster::faults::split_words;
 use crate::item::ItemState;
 use crate::load::activity;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::session::forecast::title;
 use crate::story::{Status, Story, Tone, sentence};
 use crate::text;
@@ -26,9 +26,9 @@ pub struct Headline {
 }
 
 impl Headline {
-    pub fn of(stage: &Stage, scene: &Scene) -> Self {
+    pub fn of(session: &PageSession, scene: &Scene) -> Self {
         if let Some(mut status) = scene.board.as_ref().map(|board| board.status.clone()) {
-            if !stage.playing && !stage.history().is_at_end() {
+            if !session.playing && !session.history().is_at_end() {
                 status = plain(
                     text!("Viewing an earlier time"),
                     text!("Play returns to the current turn. Undo takes back a move."),
@@ -37,16 +37,16 @@ impl Headline {
             return Self { words: format!("{}. {}", status.title, status.detail), status };
         }
         let story = scene.story.as_deref();
-        let mut status = match (stage.act_shown(), story) {
+        let mut status = match (session.act_shown(), story) {
             (Some((act, number, count)), _) => {
                 plain(format!("{number}/{count} {}", act.title), &act.caption)
             }
-            (None, Some(story)) => of_request(stage, scene, story),
-            (None, None) => of_work(stage, scene)
-                .or_else(|| of_news(stage, scene, stage.news()?))
-                .unwrap_or_else(|| at_rest(stage, scene)),
+            (None, Some(story)) => of_request(session, scene, story),
+            (None, None) => of_work(session, scene)
+                .or_else(|| of_news(session, scene, session.news()?))
+                .unwrap_or_else(|| at_rest(session, scene)),
         };
-        if stage.waits_for_play() && story.is_some_and(|story| story.answer.is_none()) {
+        if session.waits_for_play() && story.is_some_and(|story| story.answer.is_none()) {
             status.detail = text!("Paused. {detail}", detail = status.detail);
         }
         let words =
@@ -67,8 +67,8 @@ fn names(nodes: impl Iterator<Item = NodeId>) -> String {
     }
 }
 
-fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Status {
-    let is_stale = stage.history().metrics().is_stale(story.request);
+fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
+    let is_stale = session.history().metrics().is_stale(story.request);
     let with_values = |item: &ItemState| {
         let value = item.read_in(&story.answer.as_ref()?.0)?.long;
         let (newest, r) = (item.value_of(item.newest.as_ref()?).long, story.needed);
@@ -94,8 +94,8 @@ fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Status {
 }
 
 /// The status of work that goes on: a change of ownership, a workload, a load.
-fn of_work(stage: &Stage, scene: &Scene) -> Option<Status> {
-    let world = stage.world();
+fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
+    let world = session.world();
     if let Some(elastic) = &scene.elastic {
         let change = elastic.moving.as_ref().map(|moving| title(&moving.change));
         return Some(plain(
@@ -104,10 +104,10 @@ fn of_work(stage: &Stage, scene: &Scene) -> Option<Status> {
         ));
     }
     if world.has_workload() {
-        let summary = activity::words(stage.history().metrics().activity(), world.now());
+        let summary = activity::words(session.history().metrics().activity(), world.now());
         return Some(plain(text!("Workload is running"), summary));
     }
-    let loader = stage.loader_here().filter(|_| stage.loads())?;
+    let loader = session.loader_here().filter(|_| session.loads())?;
     let written = counts::items(loader.progress().0);
     Some(plain(
         text!("Loading {table}", table = loader.table),
@@ -115,10 +115,10 @@ fn of_work(stage: &Stage, scene: &Scene) -> Option<Status> {
     ))
 }
 
-fn of_news(stage: &Stage, scene: &Scene, event: &Event) -> Option<Status> {
+fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status> {
     // One command can crash several nodes.
     let together = |node_of: fn(&EventKind) -> Option<NodeId>| {
-        let events = stage.events();
+        let events = session.events();
         let before = (0..=event.seq.0).rev().map_while(|seq| events.get(EventSeq(seq)));
         let same_time = before.take_while(|it| it.at == event.at);
         let mut nodes: Vec<NodeId> = same_time.filter_map(|it| node_of(&it.kind)).collect();
@@ -255,7 +255,7 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
 }
 
 /// The status when nothing has happened since the item came into focus, or at all.
-fn at_rest(stage: &Stage, scene: &Scene) -> Status {
+fn at_rest(session: &PageSession, scene: &Scene) -> Status {
     let mut status = match (&scene.focus, item_words(scene)) {
         (Some(focus), Some(words)) => plain(focus.key.to_string(), words),
         _ => plain(
@@ -263,7 +263,7 @@ fn at_rest(stage: &Stage, scene: &Scene) -> Status {
             text!("Write or read an item to see how the request is processed."),
         ),
     };
-    if !stage.playing && !stage.history().is_at_end() {
+    if !session.playing && !session.history().is_at_end() {
         status.detail = text!("Paused. Press Play to see what happens next.").into();
     }
     status

@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use crate::item::{count_on, stored_items};
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base::{NodeId, heap_sort};
 use ringscope_engine::expiry::is_expired;
 use ringscope_engine::ring::Token;
@@ -109,14 +109,14 @@ fn state_of(world: &World, copies: &[(NodeId, &ItemKey, &Held)]) -> State {
 }
 
 /// Returns the items that get many of a workload's requests, with their shares in percent.
-pub fn hot(stage: &Stage) -> Vec<(ItemKey, u8)> {
-    let world = stage.world();
+pub fn hot(session: &PageSession) -> Vec<(ItemKey, u8)> {
+    let world = session.world();
     if !world.has_workload() {
         return Vec::new();
     }
     let mean = 100.0 * world.preference_lists().n() as f64 / copies(world).max(1) as f64;
     let least = HOT_PERCENT.max((HOT_TIMES * mean).min(30.0));
-    let hottest = stage.history().metrics().activity().hottest().into_iter();
+    let hottest = session.history().metrics().activity().hottest().into_iter();
     let hot = hottest.filter(|(_, share)| *share >= least);
     hot.map(|(key, share)| (key.clone(), share.round() as u8)).collect()
 }
@@ -127,9 +127,9 @@ pub struct Density;
 impl Query for Density {
     type View = Vec<u32>;
 
-    fn view(self, stage: &Stage) -> Vec<u32> {
+    fn view(self, session: &PageSession) -> Vec<u32> {
         let mut sectors = vec![0; SECTORS];
-        for (_, key, _) in stored_items(stage.world()) {
+        for (_, key, _) in stored_items(session.world()) {
             sectors[((key.position.turn() * SECTORS as f64) as usize).min(SECTORS - 1)] += 1;
         }
         sectors
@@ -147,12 +147,12 @@ pub enum ItemNear {
 impl Query for ItemNear {
     type View = Option<ItemKey>;
 
-    fn view(self, stage: &Stage) -> Self::View {
+    fn view(self, session: &PageSession) -> Self::View {
         let distance = |key: &&ItemKey| match self {
             Self::Nearest(at) => at.distance_to(key.position).min(key.position.distance_to(at)),
             Self::After(at) => at.distance_to(key.position).wrapping_sub(1),
             Self::Before(at) => key.position.distance_to(at).wrapping_sub(1),
         };
-        stored_items(stage.world()).map(|(_, key, _)| key).min_by_key(distance).cloned()
+        stored_items(session.world()).map(|(_, key, _)| key).min_by_key(distance).cloned()
     }
 }

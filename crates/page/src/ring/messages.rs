@@ -1,7 +1,7 @@
 //! The messages on the ring in one frame.
 
 use crate::session::motion::Motion;
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base::{MessageId, RequestId, VirtualTime};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::Flight;
@@ -9,18 +9,19 @@ use ringscope_engine::sim::Flight;
 /// Returns the messages to draw between nodes: those in flight, and lost ones, which end half
 /// way. While playback is on but time stands still, none are drawn. Background traffic and the
 /// loader's messages are drawn only on request.
-pub fn flights(stage: &Stage) -> impl Iterator<Item = Motion> {
-    let under_way = stage.world().flights().map(|flight| stage.altered_messages().motion(flight));
-    let is_still = stage.is_at_rest() && stage.playing && stage.is_line_over();
-    let now = VirtualTime(stage.cursor_us() as u64);
-    let lost = stage.altered_messages().lost().filter(move |lost| lost.flight.arrives_at >= now);
-    let loads = stage.loads();
+pub fn flights(session: &PageSession) -> impl Iterator<Item = Motion> {
+    let under_way =
+        session.world().flights().map(|flight| session.altered_messages().motion(flight));
+    let is_still = session.is_at_rest() && session.playing && session.is_line_over();
+    let now = VirtualTime(session.cursor_us() as u64);
+    let lost = session.altered_messages().lost().filter(move |lost| lost.flight.arrives_at >= now);
+    let loads = session.loads();
     let is_own =
-        move |request: Option<RequestId>| request.is_some_and(|request| stage.is_own(request));
+        move |request: Option<RequestId>| request.is_some_and(|request| session.is_own(request));
     under_way.chain(lost).filter(move |motion| {
         !is_still
-            && (stage.shows_gossip
-                || (motion.flight.kind == MessageKind::Index && stage.board().is_some())
+            && (session.shows_gossip
+                || (motion.flight.kind == MessageKind::Index && session.board().is_some())
                 || (!is_quiet(motion.flight.kind) && (!loads || is_own(motion.flight.request))))
     })
 }
@@ -51,7 +52,7 @@ pub struct FlightOf(pub MessageId);
 impl Query for FlightOf {
     type View = Option<Flight>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        stage.world().flight(self.0)
+    fn view(self, session: &PageSession) -> Self::View {
+        session.world().flight(self.0)
     }
 }

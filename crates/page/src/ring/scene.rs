@@ -11,7 +11,7 @@ use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
 use crate::session::selection::Selection;
-use crate::session::{Board, Shows, Stage};
+use crate::session::{Board, PageSession, Shows};
 use crate::story::Story;
 use crate::text;
 use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
@@ -180,39 +180,39 @@ impl Scene {
     }
 
     /// Returns the scene to draw until the next event.
-    pub fn of(stage: &Stage) -> Self {
-        let mut focus = stage.focused_item().map(|key| Focus::of(stage.world(), key));
+    pub fn of(session: &PageSession) -> Self {
+        let mut focus = session.focused_item().map(|key| Focus::of(session.world(), key));
         if let (Some(focus), Some(Shows::Replicas(count))) =
-            (&mut focus, stage.board().map(|it| &it.shows))
+            (&mut focus, session.board().map(|it| &it.shows))
         {
             focus.keep_replicas(*count);
         }
-        let item = focus.as_ref().map(|it| Rc::new(stage.item_state(&it.key, &it.replicas)));
+        let item = focus.as_ref().map(|it| Rc::new(session.item_state(&it.key, &it.replicas)));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
-        let is_stale = |request: &RequestId| stage.history().metrics().is_stale(*request);
-        let nodes = stage.world().node_statuses();
+        let is_stale = |request: &RequestId| session.history().metrics().is_stale(*request);
+        let nodes = session.world().node_statuses();
         Self {
             stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
-            clients: clients(stage, requests),
-            board: stage.board().cloned(),
-            items: Items::of(stage.world()),
-            hot: hot(stage),
-            item_counts: nodes.iter().map(|it| count_on(stage.world(), it.node)).collect(),
+            clients: clients(session, requests),
+            board: session.board().cloned(),
+            items: Items::of(session.world()),
+            hot: hot(session),
+            item_counts: nodes.iter().map(|it| count_on(session.world(), it.node)).collect(),
             item,
-            cluster: stage.cluster(),
-            lists: stage.ranges(),
-            partitions: stage.partitions(),
-            protocol: stage.world().config().modes.replication,
+            cluster: session.cluster(),
+            lists: session.ranges(),
+            partitions: session.partitions(),
+            protocol: session.world().config().modes.replication,
             nodes,
-            trouble: Faults::of(stage.world()),
-            hints: hints(stage.world()),
-            served: served(stage),
-            weighs_bytes: stage.world().config().modes.balancer == Policy::Storage,
+            trouble: Faults::of(session.world()),
+            hints: hints(session.world()),
+            served: served(session),
+            weighs_bytes: session.world().config().modes.balancer == Policy::Storage,
             focus,
-            story: stage.story().cloned().map(Rc::new),
-            selected: stage.selected().cloned(),
-            elastic: OwnershipChanges::of(stage.world())
-                .filter(|_| stage.world().config().modes.has(Capability::Tokens))
+            story: session.story().cloned().map(Rc::new),
+            selected: session.selected().cloned(),
+            elastic: OwnershipChanges::of(session.world())
+                .filter(|_| session.world().config().modes.has(Capability::Tokens))
                 .map(Rc::new),
         }
     }
@@ -279,14 +279,15 @@ impl Scene {
 
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest
 /// requests about the item in focus.
-fn clients(stage: &Stage, requests: &[Story]) -> Clients {
-    if let Some(board) = stage.board().filter(|it| it.shows == Shows::Turns) {
+fn clients(session: &PageSession, requests: &[Story]) -> Clients {
+    if let Some(board) = session.board().filter(|it| it.shows == Shows::Turns) {
         return Clients::of((1..=board.clients.len() as u16).map(ClientId));
     }
     let of = |story: &Story| story.client_request.client;
-    let workload = stage.world().has_workload().then_some(ClientId::of_workload(WorkloadId(0), 0));
+    let workload =
+        session.world().has_workload().then_some(ClientId::of_workload(WorkloadId(0), 0));
     let earlier = requests.iter().rev().map(of).filter(|it| !it.is_service() && !is_load(*it));
-    Clients::of(stage.story().map(of).into_iter().chain(workload).chain(earlier))
+    Clients::of(session.story().map(of).into_iter().chain(workload).chain(earlier))
 }
 
 /// Counts the hints by the node that stores them and the replica that they are for.
@@ -302,12 +303,12 @@ pub fn hints(world: &World) -> Vec<(NodeId, NodeId, usize)> {
 }
 
 /// Recent requests per second of each node, while a workload is running.
-fn served(stage: &Stage) -> Vec<u32> {
-    let world = stage.world();
+fn served(session: &PageSession) -> Vec<u32> {
+    let world = session.world();
     if !world.has_workload() {
         return Vec::new();
     }
-    let (slot, span) = stage.history().metrics().activity().of_late(world.now());
+    let (slot, span) = session.history().metrics().activity().of_late(world.now());
     let mut served = slot.served;
     // An empty list would mean that no workload is running.
     served.resize(served.len().max(1), 0);

@@ -13,7 +13,7 @@ use super::shift::{Shift, boundaries};
 use super::suggestions::{Suggestion, TOUR, suggestions, tour};
 use crate::item::stored_items;
 use crate::session::pace::Speed;
-use crate::session::{Action, Query, Stage, opening};
+use crate::session::{Action, PageSession, Query, opening};
 use crate::story::Tone;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::protocol::MessageKind;
@@ -32,41 +32,41 @@ pub const STALE_READ: &str = r#"cluster nodes=5 vnodes=4 r=1 w=1 seed=7 routing=
     get Airports SEA"#;
 
 /// Plays until nothing moves, as the page does. Calls `look` after each frame, and returns the seconds.
-fn watch(stage: &mut Stage, mut look: impl FnMut(&Stage)) -> f64 {
+fn watch(session: &mut PageSession, mut look: impl FnMut(&PageSession)) -> f64 {
     let mut frames = 0;
-    while stage.is_animating() {
-        for line in stage.take_due_lines() {
-            stage.run(&line, ClientId(0)).unwrap();
+    while session.is_animating() {
+        for line in session.take_due_lines() {
+            session.run(&line, ClientId(0)).unwrap();
         }
-        stage.frame(16.0, &mut || true);
-        look(stage);
+        session.frame(16.0, &mut || true);
+        look(session);
         frames += 1;
         assert!(frames < 10_000, "the stage never comes to rest");
     }
     f64::from(frames) * 0.016
 }
 
-fn play(stage: &mut Stage, script: &str) {
+fn play(session: &mut PageSession, script: &str) {
     for line in script.lines().filter(|line| !line.trim().is_empty()) {
-        stage.act(line.trim()).unwrap_or_else(|error| panic!("{line}: {error}"));
-        stage.set_playing(true);
-        watch(stage, |_| {});
+        session.act(line.trim()).unwrap_or_else(|error| panic!("{line}: {error}"));
+        session.set_playing(true);
+        watch(session, |_| {});
     }
 }
 
-pub fn played(script: &str) -> Stage {
-    let mut stage = opening::stage();
-    play(&mut stage, script);
-    stage
+pub fn played(script: &str) -> PageSession {
+    let mut session = opening::session();
+    play(&mut session, script);
+    session
 }
 
-fn title(stage: &Stage) -> String {
-    Headline::of(stage, &Scene::of(stage)).status.title
+fn title(session: &PageSession) -> String {
+    Headline::of(session, &Scene::of(session)).status.title
 }
 
 /// The rows of each replica's card, as text.
-fn cards(stage: &Stage) -> Vec<Vec<(String, Kind, Tone)>> {
-    let Scene { focus: Some(focus), item: Some(item), .. } = Scene::of(stage) else {
+fn cards(session: &PageSession) -> Vec<Vec<(String, Kind, Tone)>> {
+    let Scene { focus: Some(focus), item: Some(item), .. } = Scene::of(session) else {
         return Vec::new();
     };
     let text = |row: rows::Row| {
@@ -81,52 +81,52 @@ fn row(text: &str, kind: Kind, tone: Tone) -> (String, Kind, Tone) {
 
 #[test]
 fn a_stale_read_shows_in_cards_client_and_status() {
-    let stage = played(STALE_READ);
+    let session = played(STALE_READ);
     let new = vec![row("v2 runways 4", Kind::Version, Tone::Good)];
     assert_eq!(
-        cards(&stage),
+        cards(&session),
         [new.clone(), new, vec![row("v1 runways 3", Kind::Version, Tone::Warn)]]
     );
-    let scene = Scene::of(&stage);
+    let scene = Scene::of(&session);
     let notes = rows::notes(&scene, scene.item.as_ref().unwrap(), ClientId(0));
     let notes: Vec<_> = notes.iter().map(|it| (it.tag.as_str(), it.texts[0].as_str())).collect();
     assert_eq!(notes, [("wrote", "4"), ("stale read:", "3")]);
-    assert_eq!(title(&stage), "Stale read: runways 3");
+    assert_eq!(title(&session), "Stale read: runways 3");
     assert_eq!(scene.items.dots()[0].state, State::Differs);
 }
 
 #[test]
 fn sample_data_is_version_one() {
-    let mut stage = opening::stage();
-    assert_eq!(cards(&stage)[0], [row("v1 no runways", Kind::Version, Tone::Good)]);
-    watch(&mut stage, |_| {});
-    assert_eq!(cards(&stage)[0], [row("v2 runways 6", Kind::Version, Tone::Good)]);
+    let mut session = opening::session();
+    assert_eq!(cards(&session)[0], [row("v1 no runways", Kind::Version, Tone::Good)]);
+    watch(&mut session, |_| {});
+    assert_eq!(cards(&session)[0], [row("v2 runways 6", Kind::Version, Tone::Good)]);
 }
 
 #[test]
 fn siblings_are_stacked_and_their_clients_drawn() {
-    let stage = played(
+    let session = played(
         "cluster\ntable T k resolve=siblings\nput T k '{\"n\":1}'\nclient2: put T k '{\"n\":2}'",
     );
     let versions = ["v1 n 1", "v2 n 2"].map(|it| row(it, Kind::Version, Tone::Good));
     assert_eq!(
-        cards(&stage)[0],
+        cards(&session)[0],
         [&[row("2 siblings", Kind::Note, Tone::Warn)], &versions[..]].concat()
     );
-    assert_eq!(Scene::of(&stage).clients.all(), [ClientId(0), ClientId(1)]);
+    assert_eq!(Scene::of(&session).clients.all(), [ClientId(0), ClientId(1)]);
 }
 
 #[test]
 fn a_ttl_counts_down_and_ends_in_a_tombstone() {
-    let mut stage = played("cluster\ntable T k\nexpire T until");
-    let until = ringscope_engine::expiry::unix_s(stage.world().date()) + 30;
-    play(&mut stage, &format!("put T k '{{\"n\":1,\"until\":{until}}}'\nrun 10s"));
-    assert_eq!(cards(&stage)[0][1], row("20\u{a0}s", Kind::TimeToLive, Tone::Plain));
-    let skip = suggestions(&Scene::of(&stage)).remove(2);
-    stage.run(&skip.lines[0], ClientId(0)).unwrap();
-    assert_eq!(title(&stage), "k has expired");
-    assert_eq!(cards(&stage)[0], [row("v2 deleted k", Kind::Tombstone, Tone::Good)]);
-    assert_eq!(Scene::of(&stage).items.dots()[0].state, State::Deleted);
+    let mut session = played("cluster\ntable T k\nexpire T until");
+    let until = ringscope_engine::expiry::unix_s(session.world().date()) + 30;
+    play(&mut session, &format!("put T k '{{\"n\":1,\"until\":{until}}}'\nrun 10s"));
+    assert_eq!(cards(&session)[0][1], row("20\u{a0}s", Kind::TimeToLive, Tone::Plain));
+    let skip = suggestions(&Scene::of(&session)).remove(2);
+    session.run(&skip.lines[0], ClientId(0)).unwrap();
+    assert_eq!(title(&session), "k has expired");
+    assert_eq!(cards(&session)[0], [row("v2 deleted k", Kind::Tombstone, Tone::Good)]);
+    assert_eq!(Scene::of(&session).items.dots()[0].state, State::Deleted);
 }
 
 #[test]
@@ -138,23 +138,23 @@ fn news_replaces_the_request_also_after_travel() {
         ("add", "Adding node F: complete", false),
         ("backup Airports as=old\nrestore old as=Copy", "Restored Copy", false),
     ] {
-        let mut stage = played(&format!("{AIRPORTS}\nput Airports DEN '{{}}'\n{line}"));
+        let mut session = played(&format!("{AIRPORTS}\nput Airports DEN '{{}}'\n{line}"));
         for _ in 0..2 {
-            let scene = Scene::of(&stage);
-            assert_eq!((title(&stage).as_str(), scene.focus.is_some()), (expected, keeps_item));
+            let scene = Scene::of(&session);
+            assert_eq!((title(&session).as_str(), scene.focus.is_some()), (expected, keeps_item));
             assert!(scene.story.is_none(), "{line}: the votes of the put are still drawn");
-            stage.act("goto start").unwrap();
-            stage.act("goto end").unwrap();
+            session.act("goto start").unwrap();
+            session.act("goto end").unwrap();
         }
     }
 }
 
 #[test]
 fn a_workload_takes_the_focus_off_the_last_item_and_its_hot_key_glows() {
-    let mut stage = opening::stage();
-    stage.act("workload 5s rate=500 items=100 keys=zipf").unwrap();
-    stage.act("run 2s").unwrap();
-    let scene = Scene::of(&stage);
+    let mut session = opening::session();
+    session.act("workload 5s rate=500 items=100 keys=zipf").unwrap();
+    session.act("run 2s").unwrap();
+    let scene = Scene::of(&session);
     assert!(scene.focus.is_none() && scene.story.is_none());
     assert!((1..8).contains(&scene.hot.len()), "{:?}", scene.hot);
 }
@@ -168,24 +168,24 @@ fn index_entries_are_no_items() {
 
 #[test]
 fn many_items_are_drawn_as_density() {
-    let mut stage = played("cluster");
-    stage.act("workload 1s rate=2000 reads=0 items=1000").unwrap();
-    stage.act("run 2s").unwrap();
-    assert!(matches!(Scene::of(&stage).items, Items::Many(_)));
+    let mut session = played("cluster");
+    session.act("workload 1s rate=2000 reads=0 items=1000").unwrap();
+    session.act("run 2s").unwrap();
+    assert!(matches!(Scene::of(&session).items, Items::Many(_)));
     assert_eq!(
-        Density.view(&stage).iter().sum::<u32>() as usize,
-        stored_items(stage.world()).count()
+        Density.view(&session).iter().sum::<u32>() as usize,
+        stored_items(session.world()).count()
     );
 }
 
 /// Follows a suggestion, and returns the titles of the status one after the other.
-fn follow(stage: &mut Stage, step: Suggestion) -> Vec<String> {
+fn follow(session: &mut PageSession, step: Suggestion) -> Vec<String> {
     match step.acts.is_empty() {
-        true => drop(stage.run(&step.lines[0], ClientId(0)).unwrap()),
-        false => stage.begin_demo(step.acts),
+        true => drop(session.run(&step.lines[0], ClientId(0)).unwrap()),
+        false => session.begin_demo(step.acts),
     }
     let mut titles = Vec::new();
-    watch(stage, |stage| titles.push(title(stage)));
+    watch(session, |session| titles.push(title(session)));
     titles.dedup();
     titles
 }
@@ -193,52 +193,52 @@ fn follow(stage: &mut Stage, step: Suggestion) -> Vec<String> {
 #[test]
 fn the_tour_ends_in_a_stale_read_which_is_played_in_captioned_steps() {
     for before in ["", "split A B", "crash A B C D E\nrestart A B"] {
-        let mut stage = played(before);
-        watch(&mut stage, |_| {});
+        let mut session = played(before);
+        watch(&mut session, |_| {});
         let mut titles = Vec::new();
         for (at, key) in TOUR.into_iter().enumerate() {
-            let step = tour(&Scene::of(&stage))[at].clone().unwrap();
+            let step = tour(&Scene::of(&session))[at].clone().unwrap();
             assert_eq!(step.key, key);
-            titles = follow(&mut stage, step);
+            titles = follow(&mut session, step);
         }
         let [crash, write, swap, read, result] = &titles[..] else { panic!("{titles:?}") };
         assert!(crash.starts_with("1/4 Crash ") && swap.starts_with("3/4 Crash "));
         assert_eq!([write, read], ["2/4 Write with W = 1", "4/4 Read with R = 1"]);
         assert!(result.starts_with("Stale read: "), "after {before:?}: {result}");
-        let next = suggestions(&Scene::of(&stage));
+        let next = suggestions(&Scene::of(&session));
         assert!(next[1].title.starts_with("Restart ") && next[2].key == "r", "{next:?}");
     }
 }
 
 #[test]
 fn another_command_ends_a_demonstration() {
-    let mut stage = played(AIRPORTS);
-    stage.begin_demo(tour(&Scene::of(&stage))[2].clone().unwrap().acts);
-    let first = stage.take_due_lines();
-    stage.run(&first[0], ClientId(0)).unwrap();
-    assert!(stage.act_shown().is_some());
-    stage.act("get Airports JFK").unwrap();
-    assert!(stage.act_shown().is_none());
+    let mut session = played(AIRPORTS);
+    session.begin_demo(tour(&Scene::of(&session))[2].clone().unwrap().acts);
+    let first = session.take_due_lines();
+    session.run(&first[0], ClientId(0)).unwrap();
+    assert!(session.act_shown().is_some());
+    session.act("get Airports JFK").unwrap();
+    assert!(session.act_shown().is_none());
 }
 
 #[test]
 fn a_message_can_be_caught_half_way_with_its_value() {
-    let mut stage = opening::stage();
-    stage.perform(Action::CatchMessage);
-    let message = stage.selected().and_then(|it| it.message()).expect("it is selected");
-    assert_eq!(stage.world().flight(message).unwrap().kind, MessageKind::Write);
-    assert!(cargo(&stage).contains(&(message, Cargo::Value("6".into(), Tone::Good))));
+    let mut session = opening::session();
+    session.perform(Action::CatchMessage);
+    let message = session.selected().and_then(|it| it.message()).expect("it is selected");
+    assert_eq!(session.world().flight(message).unwrap().kind, MessageKind::Write);
+    assert!(cargo(&session).contains(&(message, Cargo::Value("6".into(), Tone::Good))));
 }
 
 #[test]
 fn a_join_is_played_in_some_ten_seconds_with_items_on_their_way() {
-    let mut stage = played(AIRPORTS);
-    stage.act("add").unwrap();
+    let mut session = played(AIRPORTS);
+    session.act("add").unwrap();
     let (mut travelling, mut arrived) = (0.0, Vec::new());
-    let seconds = watch(&mut stage, |stage| {
-        let has_items = cargo(stage).iter().any(|(_, it)| matches!(it, Cargo::Items(_)));
+    let seconds = watch(&mut session, |session| {
+        let has_items = cargo(session).iter().any(|(_, it)| matches!(it, Cargo::Items(_)));
         travelling += if has_items { 0.016 } else { 0.0 };
-        let scene = Scene::of(stage);
+        let scene = Scene::of(session);
         if scene.moving().is_some() {
             let load = Load::of(&scene)(&scene.nodes[5]);
             arrived.push([load.items, load.after]);
@@ -246,22 +246,26 @@ fn a_join_is_played_in_some_ten_seconds_with_items_on_their_way() {
     });
     assert!((6.0..15.0).contains(&seconds) && travelling > 4.0, "{travelling} of {seconds} s");
     arrived.dedup();
-    let all = Scene::of(&stage).item_counts[5];
+    let all = Scene::of(&session).item_counts[5];
     assert!(arrived.len() > 3 && arrived.iter().all(|[_, after]| *after == all), "{arrived:?}");
-    stage.act("run 10s").unwrap();
-    assert_eq!(Scene::of(&stage).item_counts.iter().sum::<usize>(), 3 * 40, "old copies are left");
+    session.act("run 10s").unwrap();
+    assert_eq!(
+        Scene::of(&session).item_counts.iter().sum::<usize>(),
+        3 * 40,
+        "old copies are left"
+    );
 }
 
 #[test]
 fn items_are_seen_to_travel_when_the_balancer_acts_under_load() {
-    let mut stage =
+    let mut session =
         played("cluster nodes=6 vnodes=1 seed=7 data=airports\nset balancer=throughput");
-    stage.act("workload 44s rate=500 items=200").unwrap();
-    stage.act("run 39s").unwrap();
-    stage.perform(Action::SetSpeed(Speed::Real));
+    session.act("workload 44s rate=500 items=200").unwrap();
+    session.act("run 39s").unwrap();
+    session.perform(Action::SetSpeed(Speed::Real));
     let mut frames = 0;
-    watch(&mut stage, |stage| {
-        frames += usize::from(cargo(stage).iter().any(|(_, it)| matches!(it, Cargo::Items(_))));
+    watch(&mut session, |session| {
+        frames += usize::from(cargo(session).iter().any(|(_, it)| matches!(it, Cargo::Items(_))));
     });
     assert!(frames > 30, "{frames} frames");
 }
@@ -277,8 +281,9 @@ fn a_long_run_in_a_lesson_plays_the_repair_and_ends_as_without_it() {
     let [mut watched, mut skipped] = [script; 2].map(played);
     watched.begin_line("run 3s").unwrap();
     let mut frames = 0;
-    let seconds = watch(&mut watched, |stage| {
-        frames += usize::from(flights(stage).any(|it| it.flight.kind == MessageKind::SyncEntries));
+    let seconds = watch(&mut watched, |session| {
+        frames +=
+            usize::from(flights(session).any(|it| it.flight.kind == MessageKind::SyncEntries));
     });
     assert!(frames > 30 && seconds < 8.0, "{frames} frames in {seconds} s");
     assert_eq!(title(&watched), "Anti-entropy repaired C");
@@ -289,23 +294,23 @@ fn a_long_run_in_a_lesson_plays_the_repair_and_ends_as_without_it() {
 #[test]
 fn a_dragged_token_moves_exactly_the_items_that_lit_up() {
     let tokens: Vec<Token> =
-        boundaries(opening::stage().world().preference_lists().ring()).collect();
+        boundaries(opening::session().world().preference_lists().ring()).collect();
     let mut moved = 0;
     for (token, way) in
         tokens.into_iter().step_by(3).zip([1 << 123, u128::MAX << 123].into_iter().cycle())
     {
-        let mut stage = played(AIRPORTS);
-        let before = stage.world().shared_preference_lists();
+        let mut session = played(AIRPORTS);
+        let before = session.world().shared_preference_lists();
         let shift = Shift::towards(before.ring(), token, Token(token.0.wrapping_add(way)));
         for line in shift.lines(before.ring()) {
-            stage.run(&line, ClientId(0)).unwrap();
+            session.run(&line, ClientId(0)).unwrap();
         }
-        stage.perform(Action::SetSpeed(Speed::Max));
-        watch(&mut stage, |_| {});
-        let (after, lit) = (stage.world().preference_lists(), shift.moved(&before));
+        session.perform(Action::SetSpeed(Speed::Max));
+        watch(&mut session, |_| {});
+        let (after, lit) = (session.world().preference_lists(), shift.moved(&before));
         assert!(boundaries(after.ring()).any(|it| it == shift.to));
         assert!(boundaries(after.ring()).all(|it| it != token));
-        for (_, key, _) in stored_items(stage.world()) {
+        for (_, key, _) in stored_items(session.world()) {
             let has_moved =
                 after.at(key.position).iter().any(|it| !before.at(key.position).contains(it));
             assert_eq!(lit.iter().any(|span| span.contains(key.position)), has_moved, "{key}");
@@ -318,10 +323,10 @@ fn a_dragged_token_moves_exactly_the_items_that_lit_up() {
 #[test]
 fn every_replica_has_its_card_at_every_size() {
     for nodes in [3, 5, 8, 12, 30, 100] {
-        let mut stage = played(&format!("cluster nodes={nodes} vnodes=8 data=airports"));
+        let mut session = played(&format!("cluster nodes={nodes} vnodes=8 data=airports"));
         for key in ["DEN", "SEA", "JFK", "LAX", "ATL", "BOS", "MIA", "ORD"] {
-            play(&mut stage, &format!("put Airports {key} '{{\"runways\":4}}'"));
-            let scene = Scene::of(&stage);
+            play(&mut session, &format!("put Airports {key} '{{\"runways\":4}}'"));
+            let scene = Scene::of(&session);
             for px in [240, 340, 440, 560] {
                 let Labels { labels, .. } = Labels::of(&scene, Layout::of(scene.seats(), px, px));
                 let cards =
@@ -343,15 +348,15 @@ fn each_node_has_its_letter_on_the_small_ring_above_a_question() {
 
 #[test]
 fn siblings_have_cards_on_a_small_ring() {
-    let mut stage = played(&format!("{AIRPORTS}\ntable Carts id resolve=siblings"));
+    let mut session = played(&format!("{AIRPORTS}\ntable Carts id resolve=siblings"));
     for key in ["alice", "bob", "carol", "dave"] {
         let put =
             |client: &str, what: &str| format!("{client}: put Carts {key} '{{\"{what}\":1}}'\n");
         play(
-            &mut stage,
+            &mut session,
             &[put("client", "jam"), put("client2", "tea"), format!("get Carts {key}")].concat(),
         );
-        let scene = Scene::of(&stage);
+        let scene = Scene::of(&session);
         for (px, rows) in [(240, 3), (320, 6), (440, 6)] {
             let Labels { labels, .. } = Labels::of(&scene, Layout::of(scene.seats(), px, px));
             let versions =
@@ -374,23 +379,23 @@ fn a_phone_shows_a_stale_read_and_each_tombstone() {
 
 #[test]
 fn a_suggested_write_counts_runways_only_in_an_airport() {
-    let stage = played("cluster replication=leader\ntable Seats seat\nput Seats 12A '{}'");
-    let write = suggestions(&Scene::of(&stage))[1].lines[0].to_string();
+    let session = played("cluster replication=leader\ntable Seats seat\nput Seats 12A '{}'");
+    let write = suggestions(&Scene::of(&session))[1].lines[0].to_string();
     assert_eq!(write, r#"put Seats 12A '{"edits":1}'"#);
 }
 
 #[test]
 fn no_crash_is_suggested_before_the_item_has_a_leader() {
-    let stage = played("cluster replication=leader");
-    assert!(suggestions(&Scene::of(&stage)).iter().all(|it| it.key != "c"));
+    let session = played("cluster replication=leader");
+    assert!(suggestions(&Scene::of(&session)).iter().all(|it| it.key != "c"));
 }
 
 #[test]
 fn a_stale_read_does_not_break_the_write_that_is_under_way() {
-    let mut stage = opening::stage();
-    let [.., stale] = tour(&Scene::of(&stage));
-    stage.begin_demo(stale.unwrap().acts);
-    watch(&mut stage, |_| {});
-    let metrics = stage.history().metrics();
+    let mut session = opening::session();
+    let [.., stale] = tour(&Scene::of(&session));
+    session.begin_demo(stale.unwrap().acts);
+    watch(&mut session, |_| {});
+    let metrics = session.history().metrics();
     assert_eq!((metrics.stale, metrics.writes.failed), (1, 0));
 }

@@ -6,7 +6,7 @@ use super::shift::{Shift, boundary_near};
 use crate::drawing::geometry::{BAND_INNER, BAND_OUTER, CENTRE, Point, turn_of};
 use crate::drawing::labels::shortened;
 use crate::item::{count_on, stored_items};
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, tenths};
@@ -89,13 +89,13 @@ pub struct Highlight {
 impl Query for Touch {
     type View = Highlight;
 
-    fn view(self, stage: &Stage) -> Highlight {
-        let (world, lists) = (stage.world(), stage.ranges());
+    fn view(self, session: &PageSession) -> Highlight {
+        let (world, lists) = (session.world(), session.ranges());
         let ring = lists.ring();
         let owner = |token: Token| ring.vnodes()[ring.successor(token)].node;
         match self {
             _ if world.config().modes.has(Capability::Partitions)
-                && stage.partition().is_none() =>
+                && session.partition().is_none() =>
             {
                 Highlight::default()
             }
@@ -105,7 +105,8 @@ impl Query for Touch {
                 let arcs = vec![Span::of(ring, at, node)];
                 let items = items_in(world, &arcs);
                 let words =
-                    match stage.partition().and_then(|it| world.directory().at(&it.table, token)) {
+                    match session.partition().and_then(|it| world.directory().at(&it.table, token))
+                    {
                         Some(it) => text!(
                             "Partition {id} of {table}. Leader: {node}. Replicas: {nodes}",
                             id = it.id,

@@ -1,8 +1,8 @@
-//! Actions: everything that the user does to the stage, apart from commands.
+//! Actions: everything that the user does to the session, apart from commands.
 
 use super::pace::Speed;
 use super::selection::Selection;
-use super::{Stage, opening};
+use super::{PageSession, opening};
 use ringscope_engine::base::{EventSeq, RequestId, VirtualTime};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::BranchId;
@@ -57,7 +57,7 @@ pub enum Cue {
     Answer,
 }
 
-impl Stage {
+impl PageSession {
     pub fn perform(&mut self, action: Action) {
         let is_turn = self.board().is_some() && self.history.is_at_end();
         let has_secret = self.board().is_some_and(|board| board.has_secret());
@@ -112,25 +112,25 @@ mod tests {
 
     #[test]
     fn play_replays_the_request_in_focus_once_nothing_moves() {
-        let mut stage = opening::stage();
-        stage.perform(Action::PlayOrPause);
-        assert!(!Cursor.view(&stage).is_playing);
-        stage.perform(Action::PlayOrPause);
-        while stage.is_animating() {
-            stage.frame(16.0, &mut || true);
+        let mut session = opening::session();
+        session.perform(Action::PlayOrPause);
+        assert!(!Cursor.view(&session).is_playing);
+        session.perform(Action::PlayOrPause);
+        while session.is_animating() {
+            session.frame(16.0, &mut || true);
         }
-        let end = Cursor.view(&stage).now;
-        stage.perform(Action::PlayOrPause);
-        assert!(stage.is_animating() && Cursor.view(&stage).now < end);
+        let end = Cursor.view(&session).now;
+        session.perform(Action::PlayOrPause);
+        assert!(session.is_animating() && Cursor.view(&session).now < end);
     }
 
     #[test]
     fn a_reset_can_be_undone() {
-        let mut stage = opening::stage();
-        let own = stage.cluster();
-        stage.perform(Action::Reset);
-        assert!(stage.offers_undo() && stage.cluster() != own);
-        stage.perform(Action::BringBack);
-        assert!(!stage.offers_undo() && stage.cluster() == own);
+        let mut session = opening::session();
+        let own = session.cluster();
+        session.perform(Action::Reset);
+        assert!(session.offers_undo() && session.cluster() != own);
+        session.perform(Action::BringBack);
+        assert!(!session.offers_undo() && session.cluster() == own);
     }
 }

@@ -1,10 +1,10 @@
-//! The stage as the board of a game. It shows a run that is computed elsewhere, takes no commands, and
+//! The session as the board of a game. It shows a run that is computed elsewhere, takes no commands, and
 //! offers the game's choices on the ring.
 
 use std::rc::Rc;
 
 use super::selection::Selection;
-use super::{Query, Stage};
+use super::{PageSession, Query};
 use crate::story::Status;
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
@@ -79,19 +79,19 @@ impl Board {
     }
 }
 
-/// Whether the stage shows a game.
+/// Whether the session shows a game.
 pub struct IsGame;
 
 impl Query for IsGame {
     type View = bool;
 
-    fn view(self, stage: &Stage) -> bool {
-        stage.board().is_some()
+    fn view(self, session: &PageSession) -> bool {
+        session.board().is_some()
     }
 }
 
-impl Stage {
-    /// The board, while the stage shows the branch of a game.
+impl PageSession {
+    /// The board, while the session shows the branch of a game.
     pub fn board(&self) -> Option<&Rc<Board>> {
         let (branch, board) = self.table.board.as_ref()?;
         (*branch == self.history.branch().id && !self.loads()).then_some(board)

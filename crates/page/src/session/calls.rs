@@ -1,7 +1,7 @@
 //! DynamoDB API requests sent from this page. One request may need several requests to nodes, whose
 //! answers are combined into one response.
 
-use super::Stage;
+use super::PageSession;
 use ringscope_dynamodb::{Call, Output};
 use ringscope_engine::base::{ClientId, Error, RequestId, Result};
 use ringscope_engine::protocol::Answer;
@@ -30,7 +30,7 @@ impl Response {
 #[derive(Default)]
 pub(super) struct Calls {
     pending: Vec<PendingCall>,
-    /// Responses not yet collected by [`Stage::take_responses`], by line number in the command
+    /// Responses not yet collected by [`PageSession::take_responses`], by line number in the command
     /// history.
     responses: Vec<(u64, Response)>,
     /// The response of the current request, if it needed no node.
@@ -51,7 +51,7 @@ struct PendingCall {
     requests: Vec<(RequestId, Option<Answer>)>,
 }
 
-impl Stage {
+impl PageSession {
     /// Sends an API request. Returns the last request to a node that it needs, or none if the
     /// response is known at once.
     ///
@@ -126,37 +126,38 @@ mod tests {
 
     #[test]
     fn an_api_response_is_shown_once_all_its_requests_are_answered() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
-        let newest =
-            |stage: &Stage| stage.transcript.entries().next().expect("there is one").clone();
-        stage.act("call CreateTable '{\"TableName\":\"Trips\",\"AttributeDefinitions\":[{\"AttributeName\":\"id\",\"AttributeType\":\"S\"}],\"KeySchema\":[{\"AttributeName\":\"id\",\"KeyType\":\"HASH\"}],\"BillingMode\":\"PAY_PER_REQUEST\"}'").unwrap();
+        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        let newest = |session: &PageSession| {
+            session.transcript.entries().next().expect("there is one").clone()
+        };
+        session.act("call CreateTable '{\"TableName\":\"Trips\",\"AttributeDefinitions\":[{\"AttributeName\":\"id\",\"AttributeType\":\"S\"}],\"KeySchema\":[{\"AttributeName\":\"id\",\"KeyType\":\"HASH\"}],\"BillingMode\":\"PAY_PER_REQUEST\"}'").unwrap();
         assert!(
-            newest(&stage)
+            newest(&session)
                 .response
                 .expect("it is known at once")
                 .contains("\"TableName\":\"Trips\"")
         );
-        stage
+        session
             .act("call PutItem '{\"TableName\":\"Trips\",\"Item\":{\"id\":{\"S\":\"1\"}}}'")
             .unwrap();
-        assert_eq!(newest(&stage).response, None);
-        while stage.is_animating() {
-            stage.frame(16.0, &mut || true);
+        assert_eq!(newest(&session).response, None);
+        while session.is_animating() {
+            session.frame(16.0, &mut || true);
         }
-        assert_eq!(newest(&stage).response.as_deref(), Some("{}"));
-        stage.act("call BatchGetItem '{\"RequestItems\":{\"Trips\":{\"Keys\":[{\"id\":{\"S\":\"1\"}},{\"id\":{\"S\":\"2\"}}]}}}'").unwrap();
-        while stage.is_animating() {
-            stage.frame(16.0, &mut || true);
+        assert_eq!(newest(&session).response.as_deref(), Some("{}"));
+        session.act("call BatchGetItem '{\"RequestItems\":{\"Trips\":{\"Keys\":[{\"id\":{\"S\":\"1\"}},{\"id\":{\"S\":\"2\"}}]}}}'").unwrap();
+        while session.is_animating() {
+            session.frame(16.0, &mut || true);
         }
-        assert!(newest(&stage).response.unwrap().contains("\"Trips\":[{\"id\":{\"S\":\"1\"}}]"));
-        let responses = stage.take_responses();
+        assert!(newest(&session).response.unwrap().contains("\"Trips\":[{\"id\":{\"S\":\"1\"}}]"));
+        let responses = session.take_responses();
         assert_eq!(responses.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 2, 3]);
         assert_eq!(responses[1].1, Response { status: 200, body: "{}".to_owned() });
 
-        let before = stage.world().state_digest();
+        let before = session.world().state_digest();
         let refused =
-            stage.act("call GetItem '{\"TableName\":\"Nowhere\",\"Key\":{}}'").unwrap_err();
+            session.act("call GetItem '{\"TableName\":\"Nowhere\",\"Key\":{}}'").unwrap_err();
         assert!(refused.message.contains("ResourceNotFoundException"), "{}", refused.message);
-        assert_eq!(stage.world().state_digest(), before);
+        assert_eq!(session.world().state_digest(), before);
     }
 }

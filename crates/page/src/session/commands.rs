@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::Stage;
+use super::PageSession;
 use super::on_demand::{Code, LANGUAGE};
 use super::selection::Selection;
 use crate::text;
@@ -22,14 +22,14 @@ pub enum FollowUp {
     RestoreSnapshot(String),
     /// Take snapshots on this schedule; none turns scheduled snapshots off.
     Schedule(Option<Schedule>),
-    /// The command goes to the cluster that the stage follows.
+    /// The command goes to the cluster that the session follows.
     Send(String),
 }
 
 /// The result of a line: what remains to be done, its output, and the request that it began.
 pub type Done = (FollowUp, String, Option<RequestId>);
 
-impl Stage {
+impl PageSession {
     /// Runs a typed command, and adds it to the command history with its result.
     ///
     /// # Errors
@@ -46,10 +46,10 @@ impl Stage {
         scenario::parse(text).inspect_err(|error| self.transcript.refuse(text, error))
     }
 
-    /// Runs a command that the page itself issues, as [`Stage::act`] does.
+    /// Runs a command that the page itself issues, as [`PageSession::act`] does.
     ///
     /// # Errors
-    /// As [`Stage::act`].
+    /// As [`PageSession::act`].
     pub fn run(&mut self, line: &Line, client: ClientId) -> Result<FollowUp> {
         let text = if client.0 == 0 { line.to_string() } else { format!("{client}: {line}") };
         self.run_and_log(&text, line, client)
@@ -147,7 +147,7 @@ impl Stage {
         self.apply_or_send(scenario::cluster_commands(&self.history, line, client)?)
     }
 
-    /// Applies the commands of one line, unless the line is for the cluster that the stage follows.
+    /// Applies the commands of one line, unless the line is for the cluster that the session follows.
     pub(super) fn apply_or_send(&mut self, commands: Vec<Command>) -> Result<Done> {
         if self.history.is_live() {
             return Ok(sent());

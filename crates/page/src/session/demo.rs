@@ -1,9 +1,9 @@
 //! Demonstrations: commands that are played in steps, each with a caption and with time to read it.
 //!
-//! The stage only says which commands are due. The caller runs them like any other, so they can go to
+//! The session only says which commands are due. The caller runs them like any other, so they can go to
 //! the cluster of a server as well. Any other command, and any jump of the cursor, ends a demonstration.
 
-use super::Stage;
+use super::PageSession;
 use super::pace::Speed;
 use super::selection::Selection;
 use ringscope_engine::base::VirtualTime;
@@ -30,7 +30,7 @@ pub(super) struct Demo {
     reading_ms: f64,
 }
 
-impl Stage {
+impl PageSession {
     pub fn begin_demo(&mut self, acts: Vec<Act>) {
         if acts.iter().flat_map(|act| &act.lines).any(|line| matches!(line, Line::Put { .. })) {
             self.finish_write();

@@ -1,7 +1,7 @@
 //! Processes the events of the simulation: updates the requests' [`Story`], writes answers and
 //! background events into the command history, and announces important ones to screen readers.
 
-use super::Stage;
+use super::PageSession;
 use super::motion::departure;
 use super::news::is_notable;
 use super::transcript::Outcome;
@@ -18,7 +18,7 @@ use ringscope_engine::sim::{ArchiveProgress, Command, Event, EventKind};
 /// has to grow again and again.
 const COPIED_AT_ONCE: usize = 256;
 
-impl Stage {
+impl PageSession {
     /// Processes new events. Returns true if one of them is not routine.
     pub(super) fn catch_up_with_events(&mut self) -> bool {
         let followed = self.history.take_followed();

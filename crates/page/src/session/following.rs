@@ -1,10 +1,10 @@
 //! A stage that follows the cluster of `ringscope serve`.
 //!
-//! Requests are played like all others, at a speed at which messages can be watched. So the stage is
+//! Requests are played like all others, at a speed at which messages can be watched. So the session is
 //! behind the cluster, and may fall back further if requests come quickly. Then it hurries, up to
 //! the latest request.
 
-use super::Stage;
+use super::PageSession;
 use super::pace::Speed;
 use ringscope_engine::sim::{EventKind, World};
 use ringscope_engine::travel::feed::Entry;
@@ -22,12 +22,12 @@ pub enum Live {
     Here,
     /// In the past, or on another branch: commands stay in the page.
     Elsewhere,
-    /// The stage must load the present state again, because the connection was lost or the cluster
+    /// The session must load the present state again, because the connection was lost or the cluster
     /// is too far ahead.
     Lost,
 }
 
-/// The stage's side of the connection with a cluster elsewhere.
+/// The session's side of the connection with a cluster elsewhere.
 #[derive(Default)]
 pub(super) struct Following {
     /// Branches that follow the cluster or did so, oldest first.
@@ -37,14 +37,14 @@ pub(super) struct Following {
     pub sent: Option<String>,
 }
 
-impl Stage {
+impl PageSession {
     /// A stage whose first run follows a cluster. `steps_before` counts the cluster's steps before
     /// this state.
     pub fn following(world: World, steps_before: u64) -> Self {
-        let mut stage = Self::new(world);
-        stage.history.follow(steps_before);
-        stage.following.branches.push(stage.history.branch().id);
-        stage
+        let mut session = Self::new(world);
+        session.history.follow(steps_before);
+        session.following.branches.push(session.history.branch().id);
+        session
     }
 
     /// Replaces the followed cluster by another state of it.
@@ -148,12 +148,12 @@ impl Stage {
     /// Plays the known part of the cluster's run for one frame.
     pub(super) fn advance_live(&mut self, elapsed_ms: f64, time_left: &mut dyn FnMut() -> bool) {
         // The user waits for the effect of a command.
-        let is_behind = |stage: &Self| {
-            stage.pace.speed == Speed::Max
-                || (stage.following.sent.is_some() && stage.history.has_feed())
-                || stage.history.requests_ahead() > MAX_WAITING
+        let is_behind = |session: &Self| {
+            session.pace.speed == Speed::Max
+                || (session.following.sent.is_some() && session.history.has_feed())
+                || session.history.requests_ahead() > MAX_WAITING
         };
-        let is_silent = |stage: &Self| stage.world().next_motion_at().is_none();
+        let is_silent = |session: &Self| session.world().next_motion_at().is_none();
         if is_behind(self) || is_silent(self) {
             let mut steps =
                 || (0..64).all(|_| (is_behind(self) || is_silent(self)) && self.history.step());
@@ -195,13 +195,13 @@ pub(crate) mod tests {
     pub struct Cluster(pub World);
 
     impl Cluster {
-        pub fn begin() -> (Self, Stage) {
+        pub fn begin() -> (Self, PageSession) {
             let world = World::with_trace(ClusterConfig::default(), TraceMode::Answers);
             let mut world = world.expect("a cluster");
             world.run_for(Duration::from_ms(20));
             let copy = World::restore(&world.snapshot()).expect("it was just written");
-            let stage = Stage::following(copy, world.happenings());
-            (Self(world), stage)
+            let session = PageSession::following(copy, world.happenings());
+            (Self(world), session)
         }
 
         /// Carries out a line, and lets some time pass.
@@ -225,10 +225,10 @@ pub(crate) mod tests {
         }
     }
 
-    fn frames(stage: &mut Stage) -> usize {
+    fn frames(session: &mut PageSession) -> usize {
         let mut frames = 0;
-        while stage.is_animating() {
-            stage.frame(16.0, &mut || true);
+        while session.is_animating() {
+            session.frame(16.0, &mut || true);
             frames += 1;
             assert!(frames < 10_000, "the stage never comes to rest");
         }
@@ -237,53 +237,53 @@ pub(crate) mod tests {
 
     #[test]
     fn a_request_of_the_cluster_is_played_like_one_of_the_page() {
-        let (mut cluster, mut stage) = Cluster::begin();
-        assert_eq!(frames(&mut stage), 0);
-        stage.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut stage) > 60, "a write passes too fast to watch");
-        let story = stage.story().expect("it is in focus");
+        let (mut cluster, mut session) = Cluster::begin();
+        assert_eq!(frames(&mut session), 0);
+        session.feed(cluster.run("put T k '{}'"));
+        assert!(frames(&mut session) > 60, "a write passes too fast to watch");
+        let story = session.story().expect("it is in focus");
         assert!(story.is_over() && story.words().starts_with("Write succeeded"));
-        assert_eq!(stage.transcript.entries().next().expect("an entry").line, "put T k '{}'");
-        assert_eq!(stage.live(), Some(Live::Here));
+        assert_eq!(session.transcript.entries().next().expect("an entry").line, "put T k '{}'");
+        assert_eq!(session.live(), Some(Live::Here));
     }
 
     #[test]
     fn the_stage_hurries_to_the_latest_requests() {
-        let (mut cluster, mut stage) = Cluster::begin();
+        let (mut cluster, mut session) = Cluster::begin();
         for number in 0..200 {
-            stage.feed(cluster.run(&format!("put T k{number} '{{}}'")));
+            session.feed(cluster.run(&format!("put T k{number} '{{}}'")));
         }
-        assert!(frames(&mut stage) < 2_000);
-        assert_eq!(stage.world().now(), cluster.0.now());
-        assert_eq!(stage.world().summary().items, 200);
+        assert!(frames(&mut session) < 2_000);
+        assert_eq!(session.world().now(), cluster.0.now());
+        assert_eq!(session.world().summary().items, 200);
     }
 
     #[test]
     fn the_stage_hurries_only_until_a_command_was_answered() {
-        let (mut cluster, mut stage) = Cluster::begin();
-        assert_eq!(stage.act("run 1s"), Ok(FollowUp::Send("run 1s".to_owned())));
-        stage.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut stage) < 10, "the user waits");
-        stage.forget_sent("run 1s");
-        stage.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut stage) > 60, "a write passes too fast to watch");
+        let (mut cluster, mut session) = Cluster::begin();
+        assert_eq!(session.act("run 1s"), Ok(FollowUp::Send("run 1s".to_owned())));
+        session.feed(cluster.run("put T k '{}'"));
+        assert!(frames(&mut session) < 10, "the user waits");
+        session.forget_sent("run 1s");
+        session.feed(cluster.run("put T k '{}'"));
+        assert!(frames(&mut session) > 60, "a write passes too fast to watch");
     }
 
     #[test]
     fn commands_go_to_the_cluster_unless_the_past_is_shown() {
-        let (mut cluster, mut stage) = Cluster::begin();
-        assert_eq!(stage.act("crash B"), Ok(FollowUp::Send("crash B".to_owned())));
-        assert!(stage.world().node(NodeId(1)).is_some(), "the cluster has not done it yet");
-        stage.feed(cluster.run("crash B"));
-        frames(&mut stage);
-        assert!(stage.world().node(NodeId(1)).is_none());
-        stage.act("undo").expect("there is a command");
-        assert_eq!(stage.live(), Some(Live::Elsewhere));
-        assert_eq!(stage.act("crash C"), Ok(FollowUp::Done));
-        stage.feed(cluster.run("restart B"));
-        stage.go_live();
-        frames(&mut stage);
-        assert_eq!(stage.live(), Some(Live::Here));
-        assert!([1, 2].iter().all(|node| stage.world().node(NodeId(*node)).is_some()));
+        let (mut cluster, mut session) = Cluster::begin();
+        assert_eq!(session.act("crash B"), Ok(FollowUp::Send("crash B".to_owned())));
+        assert!(session.world().node(NodeId(1)).is_some(), "the cluster has not done it yet");
+        session.feed(cluster.run("crash B"));
+        frames(&mut session);
+        assert!(session.world().node(NodeId(1)).is_none());
+        session.act("undo").expect("there is a command");
+        assert_eq!(session.live(), Some(Live::Elsewhere));
+        assert_eq!(session.act("crash C"), Ok(FollowUp::Done));
+        session.feed(cluster.run("restart B"));
+        session.go_live();
+        frames(&mut session);
+        assert_eq!(session.live(), Some(Live::Here));
+        assert!([1, 2].iter().all(|node| session.world().node(NodeId(*node)).is_some()));
     }
 }

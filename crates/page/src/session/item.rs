@@ -4,7 +4,7 @@
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::Stage;
+use super::PageSession;
 use crate::item::{EventIndex, ItemLog, ItemState, copies, keep_last};
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::sim::Replica;
@@ -27,7 +27,7 @@ pub(super) struct Items {
     first_versions: Vec<(u64, ItemKey, Vec<Version>)>,
 }
 
-impl Stage {
+impl PageSession {
     /// Remembers the versions of an item that a write is about to replace.
     pub(super) fn remember_versions(&mut self, key: &ItemKey) {
         if self.first_versions(key).is_none() {
@@ -82,22 +82,23 @@ mod tests {
 
     #[test]
     fn after_a_jump_the_index_gives_the_same_log_as_all_events() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut session =
+            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
         let script = "put T a;put T b;crash A B;put T a;restart A B;run 20s;wipe C;restart C;\
             delete T a;run 2m;put T a;get T a";
-        script.split(';').for_each(|line| stage.act_and_wait(line).expect("it is possible"));
-        let key = stage.focused_item().expect("it was read").clone();
-        let log = |stage: &Stage| {
-            stage.items.log.take();
-            stage.item_state(&key, &stage.world().replicas(&key)).log
+        script.split(';').for_each(|line| session.act_and_wait(line).expect("it is possible"));
+        let key = session.focused_item().expect("it was read").clone();
+        let log = |session: &PageSession| {
+            session.items.log.take();
+            session.item_state(&key, &session.world().replicas(&key)).log
         };
-        assert_eq!(log(&stage).requests.len(), 5);
-        let end = stage.history.moment().events.0;
+        assert_eq!(log(&session).requests.len(), 5);
+        let end = session.history.moment().events.0;
         for jump in 1..60 {
-            stage.go_before(EventSeq(jump * 389 % if jump % 2 == 0 { end } else { 100 }));
-            let (indexed, indexes) = (log(&stage), stage.items.indexes.take());
-            assert_eq!(indexed, log(&stage), "jump {jump}");
-            stage.items.indexes.replace(indexes);
+            session.go_before(EventSeq(jump * 389 % if jump % 2 == 0 { end } else { 100 }));
+            let (indexed, indexes) = (log(&session), session.items.indexes.take());
+            assert_eq!(indexed, log(&session), "jump {jump}");
+            session.items.indexes.replace(indexes);
         }
     }
 }

@@ -7,7 +7,7 @@ use std::any::Any;
 use std::cell::RefCell;
 use std::rc::Rc;
 
-use super::Stage;
+use super::PageSession;
 use ringscope_engine::base::EventSeq;
 use ringscope_engine::sim::Event;
 use ringscope_engine::travel::BranchId;
@@ -19,7 +19,7 @@ pub(crate) trait Journal: Any {
 /// Each journal with its branch, and the first event that it lacks.
 pub(super) type Journals = RefCell<Vec<(Rc<dyn Journal>, BranchId, EventSeq)>>;
 
-impl Stage {
+impl PageSession {
     /// Returns a journal of the events up to the cursor. The caller must not keep it.
     pub(crate) fn journal<J: Journal + Default>(&self) -> Rc<J> {
         let journal: Rc<dyn Any> = self.updated(|it| it.is::<J>(), || Rc::new(J::default()));

@@ -1,10 +1,10 @@
-//! The loader's work on the stage. A link stores the work of the sample-data loader as a few numbers.
+//! The loader's work in the session. A link stores the work of the sample-data loader as a few numbers.
 //!
 //! The loader is a function of the run and of its rows. So its thousands of puts need no record of
 //! their own: the position where it began and its number of turns determine them all.
 
-use super::Stage;
-use crate::loader::Loader;
+use super::PageSession;
+use crate::item_loader::Loader;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{RunLog, RunStep};
@@ -50,8 +50,8 @@ impl LoadSpans {
         self.begins = Some(keeps);
     }
 
-    fn record(&mut self, turns: u64, stage: (Moment, bool), after: Moment, run: &RunLog) {
-        let (before, mid_instant) = stage;
+    fn record(&mut self, turns: u64, session: (Moment, bool), after: Moment, run: &RunLog) {
+        let (before, mid_instant) = session;
         // Turns that follow each other without a gap extend the last span.
         let last =
             self.spans.last_mut().filter(|last| last.after == before && self.begins.is_none());
@@ -104,7 +104,7 @@ impl Default for Loading {
     }
 }
 
-impl Stage {
+impl PageSession {
     /// Whether the loader has work to do at the cursor.
     pub fn loads(&self) -> bool {
         self.loading.loader.as_ref().is_some_and(|loader| !loader.is_over())

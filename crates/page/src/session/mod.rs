@@ -1,8 +1,8 @@
-//! The stage: the simulated cluster of this page, the cursor in virtual time, and the selection.
+//! The session: the simulated cluster of this page, the cursor in virtual time, and the selection.
 //!
-//! Three things change it. A command of the scenario language changes the cluster ([`Stage::run`]), so
+//! Three things change it. A command of the scenario language changes the cluster ([`PageSession::run`]), so
 //! every change has a command. An [`Action`] changes how the cluster is viewed. An animation frame
-//! moves the cursor, and the simulation catches up with it ([`Stage::frame`]): a frame is a number of
+//! moves the cursor, and the simulation catches up with it ([`PageSession::frame`]): a frame is a number of
 //! elapsed milliseconds, and a callback says whether it has time left.
 //!
 //! | module | state that it owns |
@@ -19,7 +19,7 @@
 //! | `ownership` | the progress of a change of ownership |
 //! | [`motion`] | messages that are lost, delayed or redirected |
 //!
-//! Must not depend on: any feature. Features read the stage through a [`Query`].
+//! Must not depend on: any feature. Features read the session through a [`Query`].
 
 mod action;
 mod board;
@@ -78,7 +78,7 @@ use selection::Selection;
 use transcript::Transcript;
 
 /// The simulated cluster of this page, and how it is viewed.
-pub struct Stage {
+pub struct PageSession {
     history: History,
     /// The branch that a new cluster or a restored snapshot replaced.
     replaced: Option<BranchId>,
@@ -127,9 +127,9 @@ pub struct Stage {
     pub shows_gossip: bool,
 }
 
-impl Stage {
+impl PageSession {
     pub fn new(world: World) -> Self {
-        let mut stage = Self {
+        let mut session = Self {
             pace: Pace::new(world.network()),
             replaced: None,
             offers_undo: false,
@@ -159,8 +159,8 @@ impl Stage {
             calls: calls::Calls::default(),
             shows_gossip: false,
         };
-        stage.catch_up_with_events();
-        stage
+        session.catch_up_with_events();
+        session
     }
 
     /// The world at the cursor.

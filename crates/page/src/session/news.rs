@@ -1,7 +1,7 @@
 //! News: an event that takes the place of the request in focus, such as a crash, a join or a repair.
 //! So the status and the ring are always about the latest thing that matters.
 
-use super::Stage;
+use super::PageSession;
 use super::selection::Selection;
 use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
@@ -23,7 +23,7 @@ enum Reach {
     Cluster,
 }
 
-impl Stage {
+impl PageSession {
     /// The latest news, unless a request or an item came into focus after it.
     pub(crate) fn news(&self) -> Option<&Event> {
         let seq = self.requests.news?;

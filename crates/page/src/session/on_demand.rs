@@ -1,13 +1,13 @@
 //! Commands whose code is large, and that few visits need.
 //!
-//! The built page is cut into files by which function can call which. So the stage calls this code only
+//! The built page is cut into files by which function can call which. So the session calls this code only
 //! through a pointer, which the page installs once the file has loaded. Without the feature `parts`,
 //! all of it is there from the start.
 
 use std::cell::Cell;
 use std::rc::Rc;
 
-use super::{Done, FollowUp, Stage};
+use super::{Done, FollowUp, PageSession};
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::protocol::ReplicationMode;
@@ -27,33 +27,33 @@ pub enum Code {
 }
 
 /// Carries out the commands of one [`Code`].
-pub type Interpreter = fn(&mut Stage, &Line, ClientId) -> Result<Done>;
+pub type Interpreter = fn(&mut PageSession, &Line, ClientId) -> Result<Done>;
 
-pub const API: Interpreter = |stage, line, client| match line {
+pub const API: Interpreter = |session, line, client| match line {
     Line::Call { operation, input, .. } => {
-        let request = stage.call(operation, input.as_deref().unwrap_or("{}"), client)?;
+        let request = session.call(operation, input.as_deref().unwrap_or("{}"), client)?;
         Ok((FollowUp::Done, String::new(), request))
     }
-    scheduled => stage.apply_or_send(scenario::commands(&stage.history, scheduled, client)?),
+    scheduled => session.apply_or_send(scenario::commands(&session.history, scheduled, client)?),
 };
 
-pub const LANGUAGE: Interpreter = |stage, line, client| {
+pub const LANGUAGE: Interpreter = |session, line, client| {
     match line {
-        _ if scenario::calls_api(line) => return Code::Api.interpret(stage, line, client),
+        _ if scenario::calls_api(line) => return Code::Api.interpret(session, line, client),
         Line::Check { table, key } => {
-            let check = scenario::check_run(&stage.history, table.as_deref(), key.as_deref())?;
+            let check = scenario::check_run(&session.history, table.as_deref(), key.as_deref())?;
             let report = check.to_string();
-            stage.checked = Some(Rc::new(check));
+            session.checked = Some(Rc::new(check));
             return Ok((FollowUp::Done, report, None));
         }
         Line::Replicas { table, key } | Line::Locate { table, key } | Line::Log { table, key } => {
-            stage.focus(scenario::item_key(stage.world(), table, key)?);
+            session.focus(scenario::item_key(session.world(), table, key)?);
         }
         _ => {}
     }
-    match scenario::report(&stage.history, line)? {
+    match scenario::report(&session.history, line)? {
         Some(report) => Ok((FollowUp::Done, report, None)),
-        None => stage.apply_or_send(scenario::script_commands(&stage.history, line, client)?),
+        None => session.apply_or_send(scenario::script_commands(&session.history, line, client)?),
     }
 };
 
@@ -104,12 +104,12 @@ impl Code {
 
     pub(super) fn interpret(
         self,
-        stage: &mut Stage,
+        session: &mut PageSession,
         line: &Line,
         client: ClientId,
     ) -> Result<Done> {
         match INSTALLED.get().get(self as usize).copied().flatten() {
-            Some(interpret) => interpret(stage, line, client),
+            Some(interpret) => interpret(session, line, client),
             None => Ok((FollowUp::CodeNotLoaded, String::new(), None)),
         }
     }
@@ -130,28 +130,28 @@ mod tests {
     #[test]
     fn a_command_waits_for_its_code_and_leaves_no_trace_meanwhile() {
         INSTALLED.set([None; 2]);
-        let mut stage = opening::stage();
-        let number = stage.transcript.next_number();
-        assert_eq!(stage.run(&Line::Nodes, ClientId(0)), Ok(FollowUp::CodeNotLoaded));
+        let mut session = opening::session();
+        let number = session.transcript.next_number();
+        assert_eq!(session.run(&Line::Nodes, ClientId(0)), Ok(FollowUp::CodeNotLoaded));
         let put = r#"call PutItem '{"TableName":"Airports","Item":{"iata":{"S":"X"}}}'"#;
         let scheduled = format!("in 1s {}", scenario::quoted(put));
         for command in [put, &scheduled] {
             assert_eq!(Code::missing(["nodes", command]), [Code::Api]);
-            assert_eq!(stage.act(command), Ok(FollowUp::CodeNotLoaded));
-            assert_eq!(stage.act_and_wait(command), Err(not_loaded()));
+            assert_eq!(session.act(command), Ok(FollowUp::CodeNotLoaded));
+            assert_eq!(session.act_and_wait(command), Err(not_loaded()));
         }
-        assert_eq!(stage.transcript.next_number(), number);
+        assert_eq!(session.transcript.next_number(), number);
 
         for command in ["nodes", "check", "in 1s 'crash B'"] {
             assert_eq!(Code::missing([command]), []);
-            assert_eq!(stage.act(command), Ok(FollowUp::Done));
+            assert_eq!(session.act(command), Ok(FollowUp::Done));
         }
         Code::Api.install(API);
         assert_eq!(Code::missing([put]), []);
         assert_eq!(
-            [stage.act(put), stage.act(&scheduled)],
+            [session.act(put), session.act(&scheduled)],
             [Ok(FollowUp::Done), Ok(FollowUp::Done)]
         );
-        assert_eq!(stage.world().scheduled().len(), 2);
+        assert_eq!(session.world().scheduled().len(), 2);
     }
 }

@@ -14,7 +14,7 @@
 //!
 //! Both tests fail if the stored files are out of date. `cargo xtask opening` writes them again.
 
-use super::{Stage, lines};
+use super::{PageSession, lines};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::sim::{ClusterConfig, SampleData, World};
 
@@ -27,26 +27,27 @@ pub fn cluster() -> ClusterConfig {
     ClusterConfig { vnodes: 8, seed: 7, data: SampleData::Airports, ..ClusterConfig::default() }
 }
 
-/// The stage that the page opens with, at the start of a quorum write.
-pub fn stage() -> Stage {
-    stage_of(cluster())
+/// The session that the page opens with, at the start of a quorum write.
+pub fn session() -> PageSession {
+    session_of(cluster())
 }
 
 /// As [`stage`], with another cluster. Its configuration must be valid.
-pub fn stage_of(config: ClusterConfig) -> Stage {
-    let mut stage = Stage::new(World::new(config).expect("the opening cluster makes sense"));
-    write_first(&mut stage);
-    stage
+pub fn session_of(config: ClusterConfig) -> PageSession {
+    let mut session =
+        PageSession::new(World::new(config).expect("the opening cluster makes sense"));
+    write_first(&mut session);
+    session
 }
 
-/// Replaces the cluster on the stage with the one that the page opens with.
-pub fn begin_again(stage: &mut Stage) {
-    stage.replace(World::new(cluster()).expect("the opening cluster makes sense"));
-    write_first(stage);
-    stage.set_playing(true);
+/// Replaces the cluster in the session with the one that the page opens with.
+pub fn begin_again(session: &mut PageSession) {
+    session.replace(World::new(cluster()).expect("the opening cluster makes sense"));
+    write_first(session);
+    session.set_playing(true);
 }
 
-fn write_first(stage: &mut Stage) {
+fn write_first(session: &mut PageSession) {
     let put = lines::put("Airports", "DEN", ITEM, None);
-    stage.run(&put, ClientId(0)).expect("the first write makes sense");
+    session.run(&put, ClientId(0)).expect("the first write makes sense");
 }

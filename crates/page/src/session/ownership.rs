@@ -1,6 +1,6 @@
 //! Changes of ownership: the forecast of a change, and the progress messages of those under way.
 
-use super::Stage;
+use super::PageSession;
 use super::forecast::{Plan, begin_words, done_words, requested_change};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{MessageKind, Note};
@@ -23,7 +23,7 @@ pub(super) struct Changes {
     pub outcome: Option<String>,
 }
 
-impl Stage {
+impl PageSession {
     /// Stores the forecast of a change before it starts, to compare it with the result later.
     pub(super) fn store_forecast(&mut self, command: &Command) {
         if let Some(change) = requested_change(command)

@@ -6,9 +6,9 @@ use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::PreferenceLists;
 
-use super::Stage;
+use super::PageSession;
 
-impl Stage {
+impl PageSession {
     /// Returns the partition of the item in focus, or else that of the most requested item, or any.
     pub(crate) fn partition(&self) -> Option<&Partition> {
         let (world, directory) = (self.world(), self.world().directory());

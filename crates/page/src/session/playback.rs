@@ -1,7 +1,7 @@
 //! Playback. Each animation frame advances virtual time: first along the recorded part of the
 //! branch, then beyond its end.
 
-use super::Stage;
+use super::PageSession;
 use super::pace::Speed;
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::sim::World;
@@ -14,7 +14,7 @@ const LARGEST_ANIMATED: u32 = 50;
 /// milliseconds.
 const HOP_MS: f64 = 700.0;
 
-impl Stage {
+impl PageSession {
     /// Advances virtual time to `us` microseconds without showing the events in between.
     pub fn begin_at(&mut self, us: u64) {
         self.history.run_until(VirtualTime(us));
@@ -154,7 +154,7 @@ impl Stage {
         self.catch_up_until(|_| false, time_left);
     }
 
-    /// As [`Stage::catch_up`], but ends the frame as soon as there is something to watch.
+    /// As [`PageSession::catch_up`], but ends the frame as soon as there is something to watch.
     fn catch_up_until(&mut self, stops: fn(&Self) -> bool, time_left: &mut dyn FnMut() -> bool) {
         let end = VirtualTime(self.cursor_us as u64);
         let mut steps = 0u32;

@@ -1,16 +1,16 @@
 //! Views that are made on request.
 
-use super::Stage;
+use super::PageSession;
 use super::pace::Pace;
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_engine::travel::BranchId;
 
-/// A request for a view that only one feature shows. Components read the stage in no other way.
+/// A request for a view that only one feature shows. Components read the session in no other way.
 pub trait Query {
     type View;
 
-    fn view(self, stage: &Stage) -> Self::View;
+    fn view(self, session: &PageSession) -> Self::View;
 }
 
 /// The position of the cursor in this frame. The view of the components may be some frames older.
@@ -18,7 +18,7 @@ pub struct Cursor;
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
-    /// The number of the cluster: see [`Stage::cluster`].
+    /// The number of the cluster: see [`PageSession::cluster`].
     pub cluster: u64,
     pub config: ClusterConfig,
     pub branch: BranchId,
@@ -37,17 +37,17 @@ pub struct Position {
 impl Query for Cursor {
     type View = Position;
 
-    fn view(self, stage: &Stage) -> Position {
+    fn view(self, session: &PageSession) -> Position {
         Position {
-            cluster: stage.cluster(),
-            config: *stage.world().config(),
-            branch: stage.history.branch().id,
-            now: stage.world().now(),
-            shown_us: stage.cursor_us,
-            is_playing: stage.playing,
-            pace: stage.pace,
-            is_loading: stage.loads(),
-            next_command: stage.transcript.next_number(),
+            cluster: session.cluster(),
+            config: *session.world().config(),
+            branch: session.history.branch().id,
+            now: session.world().now(),
+            shown_us: session.cursor_us,
+            is_playing: session.playing,
+            pace: session.pace,
+            is_loading: session.loads(),
+            next_command: session.transcript.next_number(),
         }
     }
 }

@@ -1,7 +1,7 @@
 //! Steps from which the replay of a link is made. Each works in slices.
 
-use super::Stage;
-use crate::loader::Loader;
+use super::PageSession;
+use crate::item_loader::Loader;
 use ringscope_engine::base::VirtualTime;
 use ringscope_engine::travel::Target;
 
@@ -14,7 +14,7 @@ pub enum Until {
     Happenings(u64),
 }
 
-impl Stage {
+impl PageSession {
     /// Number of simulation steps between two checks of the time left.
     pub const AT_ONCE: u64 = 64;
 

@@ -1,7 +1,7 @@
 //! Scripts: several commands in one text.
 
 use super::on_demand::not_loaded;
-use super::{FollowUp, Stage};
+use super::{FollowUp, PageSession};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::travel::{Goal, Wait};
@@ -23,11 +23,11 @@ pub fn commands(text: &str) -> Vec<(usize, &str)> {
     found
 }
 
-impl Stage {
-    /// Runs a command as [`Stage::act`] does, and waits until its request has completed.
+impl PageSession {
+    /// Runs a command as [`PageSession::act`] does, and waits until its request has completed.
     ///
     /// # Errors
-    /// As [`Stage::act`], and for commands of a script that a page cannot run.
+    /// As [`PageSession::act`], and for commands of a script that a page cannot run.
     pub fn act_and_wait(&mut self, text: &str) -> Result<()> {
         // As in golden scripts, a line that begins with "!" must fail.
         if let Some(refused) = text.strip_prefix('!') {
@@ -56,9 +56,9 @@ impl Stage {
         }
         if line.waits() {
             // Other requests may end first. A call can send several, one after the other.
-            let entry = self.transcript.entries().find(|entry| entry.number == number);
-            let own = entry
-                .and_then(|entry| entry.request)
+            let own = self
+                .transcript
+                .request_of(number)
                 .filter(|it| self.is_own(*it) && !matches!(line, Line::Call { .. }));
             let goal = own.map_or(Goal::Outstanding(count), Goal::Completed);
             let report = Wait::new(goal, self.world()).finish(&mut self.history);
@@ -78,9 +78,9 @@ mod tests {
 
     #[test]
     fn a_command_waits_for_its_own_response_while_others_arrive() {
-        let mut stage = crate::session::opening::stage();
-        stage.act_and_wait("put Airports NEW '{}' if=absent").unwrap();
-        assert!(stage.story().unwrap().answer.is_some());
+        let mut session = crate::session::opening::session();
+        session.act_and_wait("put Airports NEW '{}' if=absent").unwrap();
+        assert!(session.story().unwrap().answer.is_some());
     }
 
     #[test]

@@ -1,7 +1,7 @@
 //! The pace of playback by what matters: items that travel are slow enough to follow, and the
 //! agreement on a new ring, the way to another region and waiting are quick.
 
-use super::Stage;
+use super::PageSession;
 use super::pace::Speed;
 use crate::item::items_in;
 use ringscope_engine::protocol::{Address, Capability, MessageKind};
@@ -20,7 +20,7 @@ const PART: f64 = 32.0;
 const CROSSING_MS: f64 = 2_500.0;
 const LAPSE_MS: [u64; 2] = [2_000, 8_000];
 
-impl Stage {
+impl PageSession {
     /// Returns the virtual time that passes in a frame, in microseconds.
     pub(super) fn frame_us(&self, elapsed_ms: f64) -> f64 {
         let chosen = self.pace.virtual_us(elapsed_ms);

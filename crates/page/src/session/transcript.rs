@@ -158,6 +158,11 @@ impl Transcript {
         };
     }
 
+    /// Returns the request that the command with this number began.
+    pub(super) fn request_of(&self, number: u64) -> Option<RequestId> {
+        self.entries().find(|entry| entry.number == number)?.request
+    }
+
     /// The entries, newest first.
     pub fn entries(&self) -> impl Iterator<Item = &Entry> {
         self.entries.iter().rev()

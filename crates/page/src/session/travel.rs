@@ -1,6 +1,6 @@
 //! Travel in the run, and the page state that has to follow the cursor.
 
-use super::Stage;
+use super::PageSession;
 use super::motion::{AlteredMessages, departure};
 use super::requests::STORIES_KEPT;
 use super::selection::selection;
@@ -15,7 +15,7 @@ use ringscope_scenario::{self as scenario, Line};
 /// showing.
 const STEPS_AT_ONCE: u32 = 100_000;
 
-impl Stage {
+impl PageSession {
     /// The commands of the current branch from number `from` on, for the copy that survives a
     /// panic.
     pub fn run_since(&self, from: usize) -> impl Iterator<Item = RunStep> {
@@ -77,7 +77,7 @@ impl Stage {
         self.arrive();
     }
 
-    /// As [`Stage::scrub`], but leaves the cursor exactly where the pointer holds it. The world
+    /// As [`PageSession::scrub`], but leaves the cursor exactly where the pointer holds it. The world
     /// stays at its last event, and the time shown may be later.
     pub fn scrub_exactly(&mut self, instant: VirtualTime) {
         self.scrub(instant);
@@ -158,7 +158,7 @@ impl Stage {
         Ok(output)
     }
 
-    /// Shows another cluster, on a branch of its own. [`Stage::bring_back`] returns to the one
+    /// Shows another cluster, on a branch of its own. [`PageSession::bring_back`] returns to the one
     /// before.
     pub fn replace(&mut self, world: World) {
         self.replaced = Some(self.history.branch().id);

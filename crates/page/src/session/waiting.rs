@@ -3,7 +3,7 @@
 //! there, however fast the user reads.
 
 use super::on_demand::not_loaded;
-use super::{FollowUp, Stage};
+use super::{FollowUp, PageSession};
 use crate::text;
 use ringscope_engine::base::{Duration, Error, RequestId, Result, VirtualTime};
 use ringscope_engine::sim::TraceMode;
@@ -37,7 +37,7 @@ impl From<Until> for Goal {
     }
 }
 
-impl Stage {
+impl PageSession {
     /// Starts a line of a lesson. A line that is still running finishes first.
     ///
     /// # Errors
@@ -69,8 +69,7 @@ impl Stage {
         let number = self.transcript.next_number();
         match is_allowed.then(|| self.run_and_log(text, &line, client)).transpose()? {
             Some(FollowUp::Done) => {
-                let entry = self.transcript.entries().find(|entry| entry.number == number);
-                let request = entry.and_then(|entry| entry.request);
+                let request = self.transcript.request_of(number);
                 return Ok(request.filter(|_| line.waits()).map(Until::Answered));
             }
             Some(FollowUp::CodeNotLoaded) => return Err(not_loaded()),

@@ -16,11 +16,11 @@
 //!
 //! | module | contents |
 //! |---|---|
-//! | `record` | writes the run on the stage as steps |
+//! | `record` | writes the run in the session as steps |
 //! | `packed` | encodes steps as text for an address, and decodes it within size limits |
 //! | `results` | the digest of the responses that the clients got |
 //! | `replay` | replays the steps in slices, and compares the digests |
-//! | `queries` | the run on the stage as a link, a script, or the work of a tab |
+//! | `queries` | the run in the session as a link, a script, or the work of a tab |
 //! | `copies` | the addresses and markup that contain a link |
 //!
 //! A run that continues a snapshot has the snapshot in its link, and the first line of its steps is
@@ -39,11 +39,13 @@ mod record;
 mod replay;
 mod results;
 
+pub(crate) use copies::escaped;
 pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
 pub use queries::{LinkText, Script, TabWork};
+pub(crate) use record::{line, record_since};
 pub use record::{record, record_exactly};
+pub(crate) use replay::continue_on;
 pub use replay::{Replay, Shown, replay_on};
-pub(crate) use {copies::escaped, record::line, record::record_since, replay::continue_on};
 
 use ringscope_engine::base::Digest;
 use ringscope_engine::travel::History;

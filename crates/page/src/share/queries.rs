@@ -1,7 +1,7 @@
-//! The run on the stage, as texts to take along.
+//! The run in the session, as texts to take along.
 
 use super::{record, record_exactly};
-use crate::session::{Query, Stage, opening};
+use crate::session::{PageSession, Query, opening};
 use ringscope_engine::base::Result;
 use ringscope_scenario::session_log;
 
@@ -11,8 +11,8 @@ pub struct LinkText;
 impl Query for LinkText {
     type View = Result<String>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        record(stage)?.to_text()
+    fn view(self, session: &PageSession) -> Self::View {
+        record(session)?.to_text()
     }
 }
 
@@ -22,8 +22,8 @@ pub struct Script;
 impl Query for Script {
     type View = String;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        session_log(stage.world())
+    fn view(self, session: &PageSession) -> Self::View {
+        session_log(session.world())
     }
 }
 
@@ -33,10 +33,10 @@ pub struct TabWork;
 impl Query for TabWork {
     type View = Option<Result<String>>;
 
-    fn view(self, stage: &Stage) -> Self::View {
+    fn view(self, session: &PageSession) -> Self::View {
         // The first command is the page's own write.
-        let is_untouched = stage.history().branch().run().len() < 2
-            && *stage.world().config() == opening::cluster();
-        (stage.live().is_none() && !is_untouched).then(|| record_exactly(stage)?.to_text())
+        let is_untouched = session.history().branch().run().len() < 2
+            && *session.world().config() == opening::cluster();
+        (session.live().is_none() && !is_untouched).then(|| record_exactly(session)?.to_text())
     }
 }

@@ -1,7 +1,7 @@
-//! Writes the run on the stage as the steps of a link.
+//! Writes the run in the session as the steps of a link.
 
 use super::{Action, Digests, Gap, Origin, Run, Step};
-use crate::session::{LoadAction, LoadSpan, Stage};
+use crate::session::{LoadAction, LoadSpan, PageSession};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::Item;
@@ -14,52 +14,52 @@ use ringscope_scenario::{command_line, log_head, quoted};
 ///
 /// # Errors
 /// If the cursor is in the middle of loading sample data.
-pub fn record(stage: &Stage) -> Result<Run> {
-    record_with(stage, Digests::of_results)
+pub fn record(session: &PageSession) -> Result<Run> {
+    record_with(session, Digests::of_results)
 }
 
 /// As [`record`], for a replay in the same version. It never has to repeat a part of the run.
 ///
 /// # Errors
 /// As [`record`].
-pub fn record_exactly(stage: &Stage) -> Result<Run> {
-    record_with(stage, Digests::exact)
+pub fn record_exactly(session: &PageSession) -> Result<Run> {
+    record_with(session, Digests::exact)
 }
 
 /// Records the run after a position only, for [`super::continue_on`]. It has no origin of its own.
-pub(crate) fn record_since(stage: &Stage, start: Moment) -> Result<Run> {
-    let (cursor, run) = (Moment::of(stage.world()), stage.history().branch().run());
+pub(crate) fn record_since(session: &PageSession, start: Moment) -> Result<Run> {
+    let (cursor, run) = (Moment::of(session.world()), session.history().branch().run());
     let (at, happenings) =
         run.get(start.commands).map_or((cursor.at, cursor.happenings), |it| (it.at, it.happenings));
     if cursor.commands < start.commands || at < start.at || happenings < start.happenings {
         return Err(Error::refused(text!("this branch begins before the lesson does")));
     }
-    record_from(stage, Origin::Cluster(String::new()), start, start.commands, Digests::exact)
+    record_from(session, Origin::Cluster(String::new()), start, start.commands, Digests::exact)
 }
 
-fn record_with(stage: &Stage, digests: fn(&History) -> Digests) -> Result<Run> {
-    let world = stage.world();
+fn record_with(session: &PageSession, digests: fn(&History) -> Digests) -> Result<Run> {
+    let world = session.world();
     let (origin, start) = match world.origin() {
         sim::Origin::Fresh => (Origin::Cluster(log_head(world)), Moment::default()),
         _ => {
-            let history = stage.history();
+            let history = session.history();
             (Origin::Snapshot(history.origin_snapshot()), history.start())
         }
     };
-    record_from(stage, origin, start, 0, digests)
+    record_from(session, origin, start, 0, digests)
 }
 
 /// `first` is the number of the first command to write.
 fn record_from(
-    stage: &Stage,
+    session: &PageSession,
     origin: Origin,
     start: Moment,
     first: usize,
     digests: fn(&History) -> Digests,
 ) -> Result<Run> {
-    let (world, branch) = (stage.world(), stage.history().branch());
+    let (world, branch) = (session.world(), session.history().branch());
     let cursor = Moment::of(world);
-    let loads = stage.pieces_of(branch.run())?;
+    let loads = session.pieces_of(branch.run())?;
     if loads.iter().any(|load| is_within(&cursor, load)) {
         return Err(Error::refused(text!(
             "sample data is still loading at this time: go to a time before or after that"
@@ -68,12 +68,12 @@ fn record_from(
     let here = Position { moment: cursor, mid_instant: world.is_mid_instant() };
     let mut steps = Steps { done: Vec::new(), last: start };
     steps.write(branch.run(), first, &loads, here);
-    if !stage.history().is_at_end() {
+    if !session.history().is_at_end() {
         steps.end(branch.end);
     }
     Ok(Run {
         version: env!("CARGO_PKG_VERSION").to_owned(),
-        digests: digests(stage.history()),
+        digests: digests(session.history()),
         origin,
         steps: steps.done,
     })

@@ -3,8 +3,8 @@
 use std::collections::VecDeque;
 
 use super::{Action, Digests, Gap, Origin, Run, Step};
-use crate::loader::Loader;
-use crate::session::{Stage, Until};
+use crate::item_loader::Loader;
+use crate::session::{PageSession, Until};
 use crate::text;
 use ringscope_engine::base::{Error, ErrorKind, Result, VirtualTime};
 use ringscope_engine::sim::{Limits, World};
@@ -39,13 +39,13 @@ enum Task {
 
 /// The replay of a linked run.
 pub struct Replay {
-    stage: Stage,
+    session: PageSession,
     pub(super) player: Player,
 }
 
 /// A replayed run.
 pub struct Shown {
-    pub stage: Stage,
+    pub stage: PageSession,
     /// A warning that the results differ from those on the page where the link was made.
     pub difference: Option<String>,
     /// A remark that the link is from an earlier version, whose results it does not contain.
@@ -59,9 +59,9 @@ impl Replay {
     /// If the link does not begin with a valid cluster command.
     pub fn new(run: Run, sample: Option<String>) -> Result<Self> {
         let (world, player) = Player::new(run, sample)?;
-        let mut stage = Stage::new(world);
-        stage.set_playback(false);
-        Ok(Self { stage, player })
+        let mut session = PageSession::new(world);
+        session.set_playback(false);
+        Ok(Self { session, player })
     }
 
     /// The finished part, from 0 to 1.
@@ -74,53 +74,57 @@ impl Replay {
     /// # Errors
     /// If the run contains a command that no link may contain, or is too long to replay.
     pub fn go_on(&mut self, time_left: &mut dyn FnMut() -> bool) -> Result<bool> {
-        self.player.go_on(&mut self.stage, time_left)
+        self.player.go_on(&mut self.session, time_left)
     }
 
-    /// Returns the stage at the shared position, with the whole run around it.
+    /// Returns the session at the shared position, with the whole run around it.
     pub fn end(self) -> Shown {
-        let Self { mut stage, player } = self;
-        go_to_cursor(&mut stage);
+        let Self { mut session, player } = self;
+        go_to_cursor(&mut session);
         let is_old = player.differs && matches!(player.expected, Digests::Exact { .. });
-        let difference = player.difference(stage.world().now());
+        let difference = player.difference(session.world().now());
         let remark = (is_old && difference.is_none()).then(|| {
             text!("This link was created with an earlier version of Ringscope.").to_owned()
         });
-        Shown { stage, difference, remark }
+        Shown { stage: session, difference, remark }
     }
 }
 
-/// Replays a run at once, in a new cluster of a stage. The previous cluster stays as a branch.
+/// Replays a run at once, in a new cluster of a session. The previous cluster stays as a branch.
 ///
 /// # Errors
-/// As [`Replay::new`] and [`Replay::go_on`]. The stage then shows the previous cluster.
-pub fn replay_on(stage: &mut Stage, run: Run, sample: Option<String>) -> Result<()> {
+/// As [`Replay::new`] and [`Replay::go_on`]. The session then shows the previous cluster.
+pub fn replay_on(session: &mut PageSession, run: Run, sample: Option<String>) -> Result<()> {
     let (world, mut player) = Player::new(run, sample)?;
-    stage.replace(world);
-    player.go_on(stage, &mut || true).inspect_err(|_| stage.bring_back())?;
-    go_to_cursor(stage);
+    session.replace(world);
+    player.go_on(session, &mut || true).inspect_err(|_| session.bring_back())?;
+    go_to_cursor(session);
     Ok(())
 }
 
-/// Replays the steps of a run in the cluster that is on the stage. `look` is called at the end, and often enough
+/// Replays the steps of a run in the cluster that is in the session. `look` is called at the end, and often enough
 /// before that to see each event.
-pub(crate) fn continue_on(stage: &mut Stage, run: Run, look: &mut dyn FnMut(&Stage)) -> Result<()> {
+pub(crate) fn continue_on(
+    session: &mut PageSession,
+    run: Run,
+    look: &mut dyn FnMut(&PageSession),
+) -> Result<()> {
     let (mut player, mut calls) = (Player::of_steps(run, None), 0_u32);
     let mut time_left = || {
         calls += 1;
         !calls.is_multiple_of(8)
     };
-    while !player.go_on(stage, &mut time_left)? {
-        look(stage);
+    while !player.go_on(session, &mut time_left)? {
+        look(session);
     }
-    look(stage);
-    stage.set_playback(false);
+    look(session);
+    session.set_playback(false);
     Ok(())
 }
 
-fn go_to_cursor(stage: &mut Stage) {
-    stage.return_to_mark(text!("shared link"));
-    stage.set_playback(false);
+fn go_to_cursor(session: &mut PageSession) {
+    session.return_to_mark(text!("shared link"));
+    session.set_playback(false);
 }
 
 /// The remaining work of a replay, and what it has found.
@@ -178,9 +182,13 @@ impl Player {
         }
     }
 
-    fn go_on(&mut self, stage: &mut Stage, time_left: &mut dyn FnMut() -> bool) -> Result<bool> {
+    fn go_on(
+        &mut self,
+        session: &mut PageSession,
+        time_left: &mut dyn FnMut() -> bool,
+    ) -> Result<bool> {
         while let Some(task) = self.tasks.pop_front() {
-            match self.carry_out(stage, task, time_left) {
+            match self.carry_out(session, task, time_left) {
                 Ok(None) => {}
                 Ok(Some(_)) if self.budget == 0 => {
                     return Err(Error::refused(text!(
@@ -210,7 +218,7 @@ impl Player {
     /// Runs one task. Returns its remaining part if the time was up.
     fn carry_out(
         &mut self,
-        stage: &mut Stage,
+        session: &mut PageSession,
         task: Task,
         time_left: &mut dyn FnMut() -> bool,
     ) -> Result<Option<Task>> {
@@ -220,18 +228,18 @@ impl Player {
             *budget = budget.saturating_sub(if has_time { cost } else { 0 });
             has_time
         };
-        let now = stage.world().now();
+        let now = session.world().now();
         match task {
             Task::Pass(Gap::Us(us)) => {
                 let until = VirtualTime(now.0.saturating_add(us).min(Limits::END.0));
                 return Ok(Some(Task::PassUntil(Until::Instant(until))));
             }
             Task::Pass(Gap::Happenings(count)) => {
-                let until = stage.world().happenings().saturating_add(count);
+                let until = session.world().happenings().saturating_add(count);
                 return Ok(Some(Task::PassUntil(Until::Happenings(until))));
             }
             Task::PassUntil(until) => {
-                let is_reached = stage.pass(until, &mut || may_continue(Stage::AT_ONCE));
+                let is_reached = session.pass(until, &mut || may_continue(PageSession::AT_ONCE));
                 return Ok((!is_reached).then_some(Task::PassUntil(until)));
             }
             Task::Wait(instant) if now < instant => {
@@ -239,24 +247,24 @@ impl Player {
                 return Ok(Some(Task::PassUntil(until)));
             }
             Task::Wait(_) => {}
-            Task::Command(line) => run_command(stage, &line)?,
+            Task::Command(line) => run_command(session, &line)?,
             Task::Load { keeps } => {
                 let loader = Loader::parse(self.sample.as_deref().unwrap_or_default())?;
-                stage.load(if keeps { loader.keeping_existing_items() } else { loader });
+                session.load(if keeps { loader.keeping_existing_items() } else { loader });
             }
             Task::TakeTurns(turns) => {
-                let left = stage.load_again(turns, &mut || may_continue(1));
+                let left = session.load_again(turns, &mut || may_continue(1));
                 return Ok((left > 0).then_some(Task::TakeTurns(left)));
             }
             Task::LoadRows(rows) => {
-                let is_done = stage.load_rows(rows, &mut || may_continue(1));
+                let is_done = session.load_rows(rows, &mut || may_continue(1));
                 return Ok((!is_done).then_some(Task::LoadRows(rows)));
             }
-            Task::StopLoading => stage.stop_loading(),
+            Task::StopLoading => session.stop_loading(),
             Task::AtCursor => {
-                self.differs = !self.expected.matches(stage.history());
+                self.differs = !self.expected.matches(session.history());
                 if !self.tasks.is_empty() {
-                    stage.mark(text!("shared link"));
+                    session.mark(text!("shared link"));
                 }
             }
         }
@@ -334,16 +342,16 @@ fn tasks(step: Step) -> Vec<Task> {
 }
 
 /// Runs a command of a link. Only commands that act on the cluster are allowed.
-fn run_command(stage: &mut Stage, line: &str) -> Result<()> {
+fn run_command(session: &mut PageSession, line: &str) -> Result<()> {
     let (read, client) = scenario::parse(line)?;
     let is_command = scenario::calls_api(&read)
         || (scenario::cluster_config(&read).is_none()
-            && !scenario::script_commands(stage.history(), &read, client)?.is_empty());
+            && !scenario::script_commands(session.history(), &read, client)?.is_empty());
     if !is_command {
         return Err(Error::invalid(text!(
             "the link contains an unsupported command: “{line}”",
             line
         )));
     }
-    stage.act(line).map(drop)
+    session.act(line).map(drop)
 }

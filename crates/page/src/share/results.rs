@@ -16,7 +16,7 @@
 use std::sync::Arc;
 
 use super::{DigestPrefix, prefix};
-use crate::loader::Loader;
+use crate::item_loader::Loader;
 use ringscope_engine::base::{Digest, EventSeq, RequestId};
 use ringscope_engine::data::{AttributeValue, Item};
 use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure, Transacted, Verdict};

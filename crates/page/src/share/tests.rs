@@ -1,24 +1,24 @@
 //! Tests of runs that are shared as links and replayed.
 
 use super::*;
-use crate::loader::Loader;
+use crate::item_loader::Loader;
 use crate::session::pace::Speed;
 use crate::session::transcript::Outcome;
-use crate::session::{Stage, opening};
+use crate::session::{PageSession, opening};
 use ringscope_engine::base::ErrorKind;
 
 const SAMPLE: &str = include_str!("../../../../www/data/airports.json");
 
 /// Plays frame by frame until nothing moves.
-fn play_out(stage: &mut Stage) {
+fn play_out(session: &mut PageSession) {
     for frame in 0.. {
         assert!(frame < 100_000, "it does not come to rest");
         let mut slices = 0;
-        stage.frame(16.7, &mut || {
+        session.frame(16.7, &mut || {
             slices += 1;
             slices < 400
         });
-        if !stage.is_animating() {
+        if !session.is_animating() {
             return;
         }
     }
@@ -32,11 +32,11 @@ fn rows(count: usize) -> String {
 }
 
 /// The page's opening run, played until nothing moves, with sample data about to load.
-fn before_loading(sample: &str) -> Stage {
-    let mut stage = opening::stage();
-    play_out(&mut stage);
-    stage.load(Loader::parse(sample).expect("it is whole"));
-    stage
+fn before_loading(sample: &str) -> PageSession {
+    let mut session = opening::session();
+    play_out(&mut session);
+    session.load(Loader::parse(sample).expect("it is whole"));
+    session
 }
 
 fn opened(text: &str, sample: &str) -> Shown {
@@ -55,17 +55,17 @@ fn opened(text: &str, sample: &str) -> Shown {
 }
 
 #[track_caller]
-fn assert_same_after_replay(stage: &Stage, sample: &str) -> (usize, Stage) {
-    let text = record(stage).and_then(|run| run.to_text()).expect("it can be shared");
+fn assert_same_after_replay(session: &PageSession, sample: &str) -> (usize, PageSession) {
+    let text = record(session).and_then(|run| run.to_text()).expect("it can be shared");
     let shown = opened(&text, sample);
     assert_eq!((&shown.difference, &shown.remark), (&None, &None));
-    let (original, replayed) = (stage.world(), shown.stage.world());
+    let (original, replayed) = (session.world(), shown.stage.world());
     assert_eq!(replayed.now(), original.now());
     assert_eq!(replayed.trace().end(), original.trace().end());
     assert_eq!(replayed.trace().digest(), original.trace().digest());
     assert_eq!(replayed.state_digest(), original.state_digest());
     assert!(!shown.stage.playing);
-    let ends = [stage, &shown.stage].map(|stage| stage.history().branch().end);
+    let ends = [session, &shown.stage].map(|session| session.history().branch().end);
     assert_eq!(ends[0], ends[1], "the run beyond the cursor is there too");
     (text.len(), shown.stage)
 }
@@ -96,67 +96,67 @@ const ORDINARY: [&str; 20] = [
 
 #[test]
 fn twenty_commands_with_the_airports_are_a_short_link() {
-    let mut stage = before_loading(SAMPLE);
-    play_out(&mut stage);
+    let mut session = before_loading(SAMPLE);
+    play_out(&mut session);
     for line in ORDINARY {
-        stage.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-        play_out(&mut stage);
+        session.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+        play_out(&mut session);
     }
-    let (length, mut opened) = assert_same_after_replay(&stage, SAMPLE);
+    let (length, mut opened) = assert_same_after_replay(&session, SAMPLE);
     let address = "https://somebody.github.io/ringscope/#run=".len() + length;
     assert!(address < 500, "the link has {address} characters");
     // The replayed run continues exactly as the original.
-    for stage in [&mut stage, &mut opened] {
-        stage.act("put Airports SEA '{}'").unwrap();
-        stage.act("run 1s").unwrap();
+    for session in [&mut session, &mut opened] {
+        session.act("put Airports SEA '{}'").unwrap();
+        session.act("run 1s").unwrap();
     }
-    assert_eq!(stage.world().trace().digest(), opened.world().trace().digest());
-    let results = results::text(stage.history());
+    assert_eq!(session.world().trace().digest(), opened.world().trace().digest());
+    let results = results::text(session.history());
     assert!(results.starts_with("put Airports {\"S\":\"DEN\"} => written\nget "), "{results}");
     assert!(results.lines().count() == 14 && results.lines().all(|it| it.contains(" => ")));
-    stage.act("goto event=3000").unwrap();
-    assert!(record(&stage).is_err_and(|error| error.message.contains("still loading")));
+    session.act("goto event=3000").unwrap();
+    assert!(record(&session).is_err_and(|error| error.message.contains("still loading")));
 }
 
 #[test]
 fn runs_with_a_cursor_in_the_past_and_interrupted_loading_can_be_shared() {
     let sample = rows(1_000);
-    let mut stage = before_loading(&sample);
-    stage.pace.speed = Speed::Sixteen;
+    let mut session = before_loading(&sample);
+    session.pace.speed = Speed::Sixteen;
     for pause in 0..3 {
-        stage.act("put Airports SEA '{\"n\":1}'").unwrap();
+        session.act("put Airports SEA '{\"n\":1}'").unwrap();
         for _ in 0..60 {
             let mut slices = 0;
-            stage.frame(16.7, &mut || {
+            session.frame(16.7, &mut || {
                 slices += 1;
                 slices < 20
             });
         }
-        assert!(stage.loads(), "it is done after {pause} pauses");
-        assert!(stage.loader_here().unwrap().progress().0 > 0, "it has not gone on");
+        assert!(session.loads(), "it is done after {pause} pauses");
+        assert!(session.loader_here().unwrap().progress().0 > 0, "it has not gone on");
     }
-    assert_same_after_replay(&stage, &sample);
-    stage.stop_loading();
-    play_out(&mut stage);
-    let (_, opened) = assert_same_after_replay(&stage, &sample);
+    assert_same_after_replay(&session, &sample);
+    session.stop_loading();
+    play_out(&mut session);
+    let (_, opened) = assert_same_after_replay(&session, &sample);
     assert!(!opened.loads());
     assert_same_after_replay(&opened, &sample);
-    stage.act("crash A").unwrap();
-    play_out(&mut stage);
-    stage.act("undo").unwrap();
-    assert_same_after_replay(&stage, &sample);
-    stage.act("goto 500us").unwrap();
-    assert_same_after_replay(&stage, &sample);
+    session.act("crash A").unwrap();
+    play_out(&mut session);
+    session.act("undo").unwrap();
+    assert_same_after_replay(&session, &sample);
+    session.act("goto 500us").unwrap();
+    assert_same_after_replay(&session, &sample);
 }
 
 #[test]
 fn a_replayed_load_keeps_existing_items() {
-    let mut stage = opening::stage();
-    stage.act("put Airports SEA '{\"mine\":true}'").unwrap();
-    play_out(&mut stage);
-    stage.load(Loader::parse(SAMPLE).expect("it is whole").keeping_existing_items());
-    play_out(&mut stage);
-    let (_, mut opened) = assert_same_after_replay(&stage, SAMPLE);
+    let mut session = opening::session();
+    session.act("put Airports SEA '{\"mine\":true}'").unwrap();
+    play_out(&mut session);
+    session.load(Loader::parse(SAMPLE).expect("it is whole").keeping_existing_items());
+    play_out(&mut session);
+    let (_, mut opened) = assert_same_after_replay(&session, SAMPLE);
     opened.act("get Airports SEA").unwrap();
     play_out(&mut opened);
     let newest = opened.transcript.entries().next().expect("it was asked").clone();
@@ -165,14 +165,14 @@ fn a_replayed_load_keeps_existing_items() {
 
 #[test]
 fn a_run_that_continues_a_snapshot_contains_it() {
-    let mut stage = opening::stage();
-    play_out(&mut stage);
-    let snapshot = ringscope_engine::sim::World::restore(&stage.world().snapshot()).unwrap();
-    stage.replace(snapshot);
-    let (empty, _) = assert_same_after_replay(&stage, SAMPLE);
-    ORDINARY.iter().for_each(|line| stage.act_and_wait(line).unwrap());
-    (0..3).for_each(|_| drop(stage.act("undo").unwrap()));
-    let (all, _) = assert_same_after_replay(&stage, SAMPLE);
+    let mut session = opening::session();
+    play_out(&mut session);
+    let snapshot = ringscope_engine::sim::World::restore(&session.world().snapshot()).unwrap();
+    session.replace(snapshot);
+    let (empty, _) = assert_same_after_replay(&session, SAMPLE);
+    ORDINARY.iter().for_each(|line| session.act_and_wait(line).unwrap());
+    (0..3).for_each(|_| drop(session.act("undo").unwrap()));
+    let (all, _) = assert_same_after_replay(&session, SAMPLE);
     assert!(empty < 20_000 && all < empty + 2_000, "{empty} and {all} characters");
 }
 
@@ -239,11 +239,11 @@ fn a_link_of_another_version_is_replayed_and_differences_are_reported() {
     assert!(difference.ends_with("has a different result."), "{difference}");
 }
 
-fn stage_after(cluster: &str, lines: &[&str]) -> Stage {
-    let mut stage = opening::stage();
-    stage.act(cluster).unwrap();
-    lines.iter().for_each(|line| stage.act_and_wait(line).unwrap());
-    stage
+fn stage_after(cluster: &str, lines: &[&str]) -> PageSession {
+    let mut session = opening::session();
+    session.act(cluster).unwrap();
+    lines.iter().for_each(|line| session.act_and_wait(line).unwrap());
+    session
 }
 
 /// The text is part of the link format: if it changes, links warn of results that are the same.
@@ -272,13 +272,13 @@ get T {"S":"j"} => read null
 
 #[test]
 fn only_other_results_cause_a_warning_and_old_links_get_a_remark() {
-    let stage = stage_after("cluster nodes=3 seed=1", &["put T k '{}'", "run 1s", "get T k"]);
+    let session = stage_after("cluster nodes=3 seed=1", &["put T k '{}'", "run 1s", "get T k"]);
     let changed = |mut run: Run, cluster: &str| {
         run.origin = Origin::Cluster(cluster.to_owned());
         let Shown { difference, remark, .. } = opened(&run.to_text().unwrap(), "");
         (difference.is_some(), remark.is_some())
     };
-    let (new, old) = (record(&stage).unwrap(), record_exactly(&stage).unwrap());
+    let (new, old) = (record(&session).unwrap(), record_exactly(&session).unwrap());
     let Origin::Cluster(same) = old.origin.clone() else { panic!("it has no snapshot") };
     // Another seed gives other times, as another version does.
     assert_eq!(changed(new.clone(), "cluster nodes=3 seed=2"), (false, false));
@@ -301,28 +301,28 @@ fn results_are_the_same_after_the_history_has_dropped_their_events() {
     let mut world = World::new(ClusterConfig::default()).unwrap();
     world.run_for(ringscope_engine::base::Duration(1_000_000));
     let origin = || World::restore(&world.snapshot()).unwrap();
-    let mut stage = Stage::new(origin());
-    ORDINARY.iter().for_each(|line| stage.act_and_wait(line).unwrap());
+    let mut session = PageSession::new(origin());
+    ORDINARY.iter().for_each(|line| session.act_and_wait(line).unwrap());
     let mut small = History::new(origin(), Keep { events: 50, stretch: 10, ..Keep::PAGE });
-    for step in stage.world().run().iter() {
+    for step in session.world().run().iter() {
         small.run_while(|world| world.happenings() < step.happenings);
         if small.world().now() < step.at {
             small.run_until(step.at);
         }
         small.apply(step.command).unwrap();
     }
-    assert!(small.events().len() < stage.events().len() / 2);
-    assert_eq!(results::text(&small), results::text(stage.history()));
+    assert!(small.events().len() < session.events().len() / 2);
+    assert_eq!(results::text(&small), results::text(session.history()));
 }
 
 #[test]
 fn links_and_stored_commands_keep_the_node_of_a_request() {
-    let mut stage = opening::stage();
+    let mut session = opening::session();
     for line in ["split A", "put T a via=A", "in 1ms 'update T b \\'SET n = 1\\' via=E'"] {
-        stage.act(line).expect(line);
-        let command = stage.world().run().last().expect("it is logged").command;
+        session.act(line).expect(line);
+        let command = session.world().run().last().expect("it is logged").command;
         assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&command).unwrap()), Ok(command));
-        play_out(&mut stage);
+        play_out(&mut session);
     }
-    assert_same_after_replay(&stage, "");
+    assert_same_after_replay(&session, "");
 }

@@ -1,4 +1,4 @@
-//! The data that components show, taken from the stage after each event.
+//! The data that components show, taken from the session after each event.
 
 use std::rc::Rc;
 use std::sync::Arc;
@@ -9,7 +9,7 @@ use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
 use crate::session::pace::Pace;
 use crate::session::transcript::Entry;
-use crate::session::{Live, Stage};
+use crate::session::{Live, PageSession};
 use ringscope_engine::base::{RequestId, VirtualTime};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::protocol::{Answer, MessageKind, Phi};
@@ -46,7 +46,7 @@ pub struct Loading {
 /// The state that all components share.
 #[derive(Clone, Debug, PartialEq)]
 pub struct View {
-    /// Changes with the state of features that the stage does not know, such as the open lesson.
+    /// Changes with the state of features that the session does not know, such as the open lesson.
     pub revision: u32,
     pub scene: Rc<Scene>,
     /// The status above the ring.
@@ -97,11 +97,11 @@ pub struct View {
 }
 
 impl View {
-    pub fn of(stage: &Stage) -> Self {
-        let world = stage.world();
-        let scene = Rc::new(Scene::of(stage));
-        let focused = stage.story().map(|story| story.request);
-        let stories = stage.stories().map(|story| StoryLine {
+    pub fn of(session: &PageSession) -> Self {
+        let world = session.world();
+        let scene = Rc::new(Scene::of(session));
+        let focused = session.story().map(|story| story.request);
+        let stories = session.stories().map(|story| StoryLine {
             request: story.request,
             title: story.title(),
             words: story.words(),
@@ -110,7 +110,7 @@ impl View {
             refused: matches!(story.answer, Some((Answer::ConditionFailed { .. }, _))),
             focused: focused == Some(story.request),
         });
-        let sample = stage.loader_here().filter(|loader| !loader.is_import());
+        let sample = session.loader_here().filter(|loader| !loader.is_import());
         let loading = sample.map(|loader| {
             let (written, given_up, total) = loader.progress();
             let table = loader.table.to_string();
@@ -118,25 +118,25 @@ impl View {
         });
         Self {
             revision: 0,
-            headline: Headline::of(stage, &scene),
-            is_demonstrating: stage.act_shown().is_some(),
+            headline: Headline::of(session, &scene),
+            is_demonstrating: session.act_shown().is_some(),
             scene,
             config: *world.config(),
             network: world.network(),
-            playing: stage.playing,
-            moves: stage.is_animating(),
-            history_bar: Rc::new(HistoryBar::of(stage)),
-            comparison: stage.comparison().cloned(),
-            checked: stage.checked().cloned(),
-            live: stage.live(),
-            shows_gossip: stage.shows_gossip,
-            pace: stage.pace,
-            transcript: stage.transcript.entries().take(30).cloned().collect(),
+            playing: session.playing,
+            moves: session.is_animating(),
+            history_bar: Rc::new(HistoryBar::of(session)),
+            comparison: session.comparison().cloned(),
+            checked: session.checked().cloned(),
+            live: session.live(),
+            shows_gossip: session.shows_gossip,
+            pace: session.pace,
+            transcript: session.transcript.entries().take(30).cloned().collect(),
             stories: stories.take(12).collect(),
             loading,
-            announcement: stage.announcement().to_owned(),
-            offers_undo: stage.offers_undo(),
-            replaced: stage.replaced_name(),
+            announcement: session.announcement().to_owned(),
+            offers_undo: session.offers_undo(),
+            replaced: session.replaced_name(),
             tables: world.tables().cloned().collect(),
             hints: hints(world),
             traffic: MessageKind::all()
@@ -145,11 +145,11 @@ impl View {
                 .collect(),
             phis: phis(world),
             events: world.trace().end().0,
-            metrics: Arc::clone(stage.history().metrics()),
+            metrics: Arc::clone(session.history().metrics()),
             now: world.now(),
             balancing: world.balancing(),
             workloads: world.workloads().into_iter().cloned().collect(),
-            outcome: stage.outcome().cloned(),
+            outcome: session.outcome().cloned(),
         }
     }
 }

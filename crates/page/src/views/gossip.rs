@@ -6,7 +6,7 @@ use super::offer::Offer;
 use super::picture::{Ink, Picture, Sheet, around, band, width_of};
 use crate::cluster::node_state::phis;
 use crate::drawing::geometry::Point;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId, heap_sort, tenths};
 use ringscope_engine::protocol::{Phi, THRESHOLD};
@@ -62,8 +62,8 @@ fn is_running(node: &NodeStatus) -> bool {
     node.up && !node.paused
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, mut nodes) = (stage.world(), frame.scene.seated().collect::<Vec<_>>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, mut nodes) = (session.world(), frame.scene.seated().collect::<Vec<_>>());
     let about = text!(
         "Nodes pass on each other's heartbeats. A node whose heartbeat stops is suspected after a while."
     );

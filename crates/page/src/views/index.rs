@@ -7,7 +7,7 @@ use super::offer::{Offer, new_table, running_replicas, via};
 use super::picture::{Anchor, End, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
 use crate::item::{keep_last, keys_of, newest};
-use crate::session::{Journal, Stage};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, heap_sort};
@@ -55,7 +55,7 @@ enum Lack {
     Change,
 }
 
-struct Entry {
+struct FocusedEntry {
     key: ItemKey,
     item: ItemKey,
     /// The values of the index's key.
@@ -79,7 +79,7 @@ impl Index<'_> {
     }
 
     /// Compares an entry on its replicas with its item. None if it is rightly absent everywhere.
-    fn entry(&self, key: &ItemKey) -> Option<Entry> {
+    fn entry(&self, key: &ItemKey) -> Option<FocusedEntry> {
         let item = base_of(self.table, key)?;
         let wanted = self.wanted(&item).filter(|it| it.key == *key).and_then(|it| it.version.item);
         let stored = |node: NodeId| self.world.store(node)?.get(key)?.newest().item.as_ref();
@@ -95,7 +95,7 @@ impl Index<'_> {
         let decoded = decode_key(self.table, self.schema, key.key())?;
         let values: Vec<_> =
             decoded.partition.iter().chain(&decoded.sort).map(ToString::to_string).collect();
-        Some(Entry { key: key.clone(), item, value: values.join("/"), lack, behind })
+        Some(FocusedEntry { key: key.clone(), item, value: values.join("/"), lack, behind })
     }
 
     fn queued(&self) -> impl Iterator<Item = &ItemKey> {
@@ -108,17 +108,17 @@ impl Index<'_> {
         focus: Option<&ItemKey>,
         updated: &[ItemKey],
         most: usize,
-    ) -> (Vec<ItemKey>, Vec<Entry>) {
+    ) -> (Vec<ItemKey>, Vec<FocusedEntry>) {
         let updated = updated.iter().rev().filter(|key| *key.table() == self.name);
         let searched =
             self.queued().take(SEARCHED).chain(keys_of(self.world, &self.name).take(SEARCHED));
         let outdated = updated.clone().chain(searched).filter_map(|key| self.entry(key));
-        let outdated: Vec<Entry> = outdated.filter(|it| it.lack.is_some()).collect();
+        let outdated: Vec<FocusedEntry> = outdated.filter(|it| it.lack.is_some()).collect();
         let focus = focus
             .filter(|key| *key.table() == self.table.name && newest(self.world, key).is_some());
         let candidates = focus.into_iter().chain(outdated.iter().map(|it| &it.item)).cloned();
         let candidates = candidates.chain(updated.filter_map(|key| base_of(self.table, key)));
-        let (mut items, mut entries) = (Vec::<ItemKey>::new(), Vec::<Entry>::new());
+        let (mut items, mut entries) = (Vec::<ItemKey>::new(), Vec::<FocusedEntry>::new());
         for item in candidates.chain(keys_of(self.world, &self.table.name).cloned()) {
             if items.len() + 1 >= most || entries.len() + 1 >= most {
                 break;
@@ -139,8 +139,8 @@ impl Index<'_> {
     }
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, updates) = (stage.world(), stage.journal::<Updates>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, updates) = (session.world(), session.journal::<Updates>());
     let focus = frame.scene.focus.as_ref().map(|it| &it.key);
     // Among equals, the last one is chosen: the first index of a table.
     let indexes = world.tables().flat_map(|table| {
@@ -180,7 +180,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
         let (queued, lag) = (counts::grouped(queued), counts::span(world.now().since(since)));
         sheet.paragraph(&text!("Queued updates: {queued} · lag {lag}", queued, lag), Ink::Warn);
     }
-    if let Some(Entry { value, behind, .. }) = outdated {
+    if let Some(FocusedEntry { value, behind, .. }) = outdated {
         let nodes = counts::names(behind);
         sheet.paragraph(
             &text!("The entry {value} is out of date on {nodes}.", value, nodes),
@@ -222,7 +222,7 @@ fn columns(
     sheet: &mut Sheet,
     index: &Index,
     items: &[ItemKey],
-    entries: &[Entry],
+    entries: &[FocusedEntry],
     focus: Option<&ItemKey>,
 ) {
     let card = (sheet.width * 0.37).min(190.0);
@@ -254,7 +254,7 @@ fn columns(
         sheet.spot(area, format!("{item}: {value}"), Some(item));
     }
     let mut arrows = Vec::new();
-    for (row, Entry { item, value, lack, behind, .. }) in entries.iter().enumerate() {
+    for (row, FocusedEntry { item, value, lack, behind, .. }) in entries.iter().enumerate() {
         let nodes = counts::names(behind);
         let (ink, verb, state) = match lack {
             None => (

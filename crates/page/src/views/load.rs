@@ -7,7 +7,7 @@ use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
 use crate::item::keep_last;
 use crate::load::activity::per_second;
-use crate::session::{Journal, Stage};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
@@ -78,11 +78,11 @@ fn latest(rates: &[f64]) -> f64 {
     last.iter().sum::<f64>() / last.len().max(1) as f64
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     if frame.scene.has(Capability::Partitions) {
-        return super::partitions::draw(stage, frame);
+        return super::partitions::draw(session, frame);
     }
-    let (world, activity) = (stage.world(), stage.history().metrics().activity());
+    let (world, activity) = (session.world(), session.history().metrics().activity());
     let has_begun = activity.has_begun() || world.has_workload();
     let Some(mut rates) = has_begun.then(|| Rates::of(activity, world)).flatten() else {
         let mut picture = Picture::empty(
@@ -105,7 +105,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
         (Sheet::new(frame.size, &[text!("Node or key"), text!("Load")]), world.balancing());
     heat_map(&mut sheet, world, &rates, &frame.scene.served, balancing.as_ref());
     hottest(&mut sheet, activity, balancing.as_ref());
-    balancer(&mut sheet, world, balancing.as_ref(), &stage.journal::<Moves>());
+    balancer(&mut sheet, world, balancing.as_ref(), &session.journal::<Moves>());
     let time = match world.has_workload() {
         true => Offer::to_wait(Duration::from_ms(30_000)),
         false => start_workload(world),

@@ -2,7 +2,7 @@
 
 use ringscope_engine::base::Duration;
 use ringscope_engine::data::Item;
-use ringscope_engine::partition::{Content, Entry, Partition, ReplicaRole, ReplicaStatus};
+use ringscope_engine::partition::{Content, LogEntry, Partition, ReplicaRole, ReplicaStatus};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
@@ -12,7 +12,7 @@ use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use super::{Frame, partitions};
 use crate::drawing::geometry::Point;
 use crate::item::Values;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 
@@ -20,9 +20,9 @@ use crate::text::counts;
 const CELL: f64 = 80.0;
 const MARGIN: f64 = 8.0;
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, focus) = (stage.world(), frame.scene.focus.as_ref().map(|it| &it.key));
-    let Some(partition) = stage.partition() else { return without_partitions(stage) };
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, focus) = (session.world(), frame.scene.focus.as_ref().map(|it| &it.key));
+    let Some(partition) = session.partition() else { return without_partitions(session) };
     let mut picture = of_partition(world, partition, focus, frame.size);
     let node = partition.leader;
     picture.offers = match Offer::to_wake(world, &partition.nodes, "run 1s") {
@@ -35,8 +35,8 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
     picture
 }
 
-fn without_partitions(stage: &Stage) -> Picture {
-    let world = stage.world();
+fn without_partitions(session: &PageSession) -> Picture {
+    let world = session.world();
     let (cluster, title) = match world.config().modes.has(Capability::Log) {
         true => ("", text!("Write an item")),
         false => ("cluster replication=leader", text!("Create a cluster with leaders")),
@@ -55,7 +55,7 @@ fn without_partitions(stage: &Stage) -> Picture {
         Offer::new(title, &script),
     );
     // The cluster of a server is not replaced.
-    picture.offers.retain(|_| cluster.is_empty() || stage.live().is_none());
+    picture.offers.retain(|_| cluster.is_empty() || session.live().is_none());
     picture
 }
 
@@ -228,7 +228,7 @@ impl Lanes<'_> {
         &self,
         sheet: &mut Sheet,
         at: Point,
-        (index, entry): (u64, &Entry),
+        (index, entry): (u64, &LogEntry),
         is_committed: bool,
     ) {
         let first = entry.content.versions().first();

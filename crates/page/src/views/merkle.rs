@@ -11,7 +11,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{End, Ink, Picture, Sheet, around, band};
 use crate::drawing::geometry::Point;
 use crate::item::{Values, keep_last, newest, stored_items};
-use crate::session::{Journal, Stage};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, EventSeq, NodeId, VirtualTime};
@@ -169,8 +169,8 @@ impl Trees {
     }
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, exchanges) = (stage.world(), stage.journal::<Exchanges>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, exchanges) = (session.world(), session.journal::<Exchanges>());
     let focus = frame.scene.focus.as_ref().map(|it| &it.key);
     let now = |must_differ| {
         let stored = focus.filter(|key| !key.is_entry() && newest(world, key).is_some());
@@ -179,9 +179,9 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
     };
     let exchanged = || {
         exchanges.latest.iter().rev().find_map(|it| {
-            let trees = it
-                .trees
-                .get_or_init(|| Trees::of(&stage.history().world_after(it.sent)?, it.nodes, None));
+            let trees = it.trees.get_or_init(|| {
+                Trees::of(&session.history().world_after(it.sent)?, it.nodes, None)
+            });
             Some((trees.clone()?, Some(it.at)))
         })
     };
@@ -198,7 +198,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
             example(world),
         );
         // With N = 1 the example starts a new cluster, which would delete a server's data.
-        picture.offers.retain(|_| world.config().n > 1 || !stage.history().is_live());
+        picture.offers.retain(|_| world.config().n > 1 || !session.history().is_live());
         return picture;
     };
     let [one, other] = trees.nodes;

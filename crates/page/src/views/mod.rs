@@ -33,7 +33,7 @@ pub mod versions;
 
 use crate::address::{ignored, pairs};
 use crate::ring::scene::Scene;
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use crate::story::Story;
 use crate::text;
 use picture::Picture;
@@ -119,9 +119,9 @@ macro_rules! kinds {
 with_views!(kinds);
 
 /// A view.
-pub type Draw = fn(&Stage, &Frame) -> Picture;
+pub type Draw = fn(&PageSession, &Frame) -> Picture;
 
-/// The input of a view, apart from the stage.
+/// The input of a view, apart from the session.
 pub struct Frame<'a> {
     pub scene: &'a Scene,
     /// The width and the height of its room, in CSS pixels.
@@ -136,21 +136,21 @@ pub struct Drawn<'a>(pub Draw, pub Frame<'a>);
 impl Query for Drawn<'_> {
     type View = Picture;
 
-    fn view(self, stage: &Stage) -> Picture {
+    fn view(self, session: &PageSession) -> Picture {
         let Self(draw, frame) = self;
         // The scene of the components can be some frames old, and lack a node.
-        match frame.scene.nodes.len() == stage.world().standings().count() {
-            true => draw(stage, &frame),
-            false => draw(stage, &Frame { scene: &Scene::of(stage), ..frame }),
+        match frame.scene.nodes.len() == session.world().standings().count() {
+            true => draw(session, &frame),
+            false => draw(session, &Frame { scene: &Scene::of(session), ..frame }),
         }
     }
 }
 
 /// Draws any view that is a list of shapes. The page does not call this: it loads each view by itself.
-pub fn picture_of(kind: Kind, stage: &Stage, size: [f64; 2]) -> Option<Picture> {
-    let scene = &Scene::of(stage);
+pub fn picture_of(kind: Kind, session: &PageSession, size: [f64; 2]) -> Option<Picture> {
+    let scene = &Scene::of(session);
     let draw = kind.in_protocol(scene).draw()?;
-    Some(draw(stage, &Frame { scene, size, instant: None }))
+    Some(draw(session, &Frame { scene, size, instant: None }))
 }
 
 impl Kind {
@@ -197,13 +197,13 @@ pub struct Fitting<'a>(pub &'a Scene);
 impl Query for Fitting<'_> {
     type View = Kind;
 
-    fn view(self, stage: &Stage) -> Kind {
+    fn view(self, session: &PageSession) -> Kind {
         let scene = self.0;
         match &scene.story {
-            Some(story) => of_request(stage, scene, story),
-            None if stage.world().has_workload() && !is_by_operator(scene) => Kind::Load,
+            Some(story) => of_request(session, scene, story),
+            None if session.world().has_workload() && !is_by_operator(scene) => Kind::Load,
             None if scene.is_elastic() && scene.has(Capability::Tokens) => Kind::Movement,
-            None => match stage.news().and_then(|news| of_news(&news.kind, scene)) {
+            None => match session.news().and_then(|news| of_news(&news.kind, scene)) {
                 Some(kind) => kind,
                 None if scene.focus.is_some() => Kind::Item,
                 None if scene.has(Capability::Log) => Kind::Log,
@@ -219,17 +219,17 @@ fn is_by_operator(scene: &Scene) -> bool {
     scene.moving().is_some_and(|it| !matches!(it.change, Move { .. } | Split { .. }))
 }
 
-fn of_request(stage: &Stage, scene: &Scene, story: &Story) -> Kind {
+fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Kind {
     let request = &*story.client_request;
     let has_siblings =
         matches!(&story.answer, Some((Answer::Siblings { items, .. }, _)) if items.len() > 1);
     match &request.action {
-        _ if stage.act_shown().is_some() && scene.has(Capability::Log) => Kind::Log,
-        _ if stage.act_shown().is_some() => Kind::Item,
+        _ if session.act_shown().is_some() && scene.has(Capability::Log) => Kind::Log,
+        _ if session.act_shown().is_some() => Kind::Item,
         Action::Transact(transaction) if transaction.is_write() => Kind::Transaction,
         Action::Page(page) if page.source.as_index().is_some() => Kind::Index,
         Action::Page(_) | Action::Transact(_) => Kind::Request,
-        _ if stage.world().global_table(request.key.table()).is_some() => Kind::Regions,
+        _ if session.world().global_table(request.key.table()).is_some() => Kind::Regions,
         _ if scene.stale_reads.contains(&story.request) => Kind::Item,
         _ if has_siblings => Kind::Versions,
         Action::Write(..) if scene.has(Capability::Log) => Kind::Log,

@@ -9,7 +9,7 @@ use super::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::drawing::geometry::Point;
 use crate::item::stored_items;
 use crate::session::forecast::title;
-use crate::session::{Journal, Stage};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{EventSeq, NodeId, heap_sort, tenths};
@@ -118,18 +118,18 @@ impl Copies {
     }
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, changes) = (stage.world(), stage.journal::<Changes>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, changes) = (session.world(), session.journal::<Changes>());
     let ring_of = |world: &World| world.preference_lists().topology().ring();
     let underway = world.preference_lists().topology().underway.as_ref();
     let latest = changes.latest.as_ref();
     let Some(change) = underway.map(|it| &it.change).or(latest.map(|it| &it.0)) else {
-        return at_rest(stage, frame);
+        return at_rest(session, frame);
     };
     let copies = changes.copies.get_or_init(|| {
         let before = changes.before.get_or_init(|| match underway {
             Some(underway) if underway.steps_done == 0 => Some(ring_of(world)),
-            _ => Some(ring_of(&stage.history().world_after(latest?.1)?)),
+            _ => Some(ring_of(&session.history().world_after(latest?.1)?)),
         });
         Copies::since(before.clone().unwrap_or_else(|| ring_of(world)), world)
     });
@@ -174,7 +174,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
         (false, false) => offers(world),
     };
     let [moved, all] = [copies.moved, copies.all].map(grouped);
-    let sentence = obstacle(stage, frame, &mut sheet).unwrap_or_else(|| {
+    let sentence = obstacle(session, frame, &mut sheet).unwrap_or_else(|| {
         text!("Copies that go to another node: {moved} of {all}. The rest stay.", moved, all)
     });
     match underway.is_none() && changes.is_done {
@@ -184,8 +184,9 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
 }
 
 /// Says what a change waits for, if it does, and offers to end that.
-fn obstacle(stage: &Stage, frame: &Frame, sheet: &mut Sheet) -> Option<String> {
-    let world = Some(stage.world()).filter(|world| world.is_changing() && stage.change_waits())?;
+fn obstacle(session: &PageSession, frame: &Frame, sheet: &mut Sheet) -> Option<String> {
+    let world =
+        Some(session.world()).filter(|world| world.is_changing() && session.change_waits())?;
     let down: Vec<NodeId> =
         frame.scene.seated().filter(|it| !it.up || it.paused).map(|it| it.node).collect();
     sheet.offers.push(
@@ -198,8 +199,8 @@ fn obstacle(stage: &Stage, frame: &Frame, sheet: &mut Sheet) -> Option<String> {
 }
 
 /// The items and the ring share of each node.
-fn at_rest(stage: &Stage, frame: &Frame) -> Picture {
-    let world = stage.world();
+fn at_rest(session: &PageSession, frame: &Frame) -> Picture {
+    let world = session.world();
     let mut sheet = Sheet::new(frame.size, &[text!("Node"), text!("Items"), text!("Ring share")]);
     let (mut items, mut shares) = (Vec::new(), Vec::new());
     let lists = world.preference_lists();
@@ -223,7 +224,7 @@ fn at_rest(stage: &Stage, frame: &Frame) -> Picture {
         bars(&mut sheet, world, &shares, 1.0 / count, 0.0);
     }
     if world.is_changing() {
-        let sentence = obstacle(stage, frame, &mut sheet)
+        let sentence = obstacle(session, frame, &mut sheet)
             .unwrap_or_else(|| text!("Nodes are agreeing on the new ring.").into());
         return sheet.finish(text!("The ring is changing"), sentence);
     }

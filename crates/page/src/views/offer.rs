@@ -3,7 +3,7 @@
 //! An example never overwrites a user's item: it creates a table of its own.
 
 use crate::data::recovery::free_name;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, Result};
@@ -38,16 +38,16 @@ impl Offer {
         })
     }
 
-    /// Runs the commands on a stage that has its own cluster.
+    /// Runs the commands on a session that has its own cluster.
     ///
     /// # Errors
     /// That of the first command that fails.
-    pub fn take(&self, stage: &mut Stage) -> Result<()> {
+    pub fn take(&self, session: &mut PageSession) -> Result<()> {
         let Some((played, first)) = self.commands.split_last() else { return Ok(()) };
-        first.iter().try_for_each(|command| stage.act_and_wait(command))?;
+        first.iter().try_for_each(|command| session.act_and_wait(command))?;
         match played.starts_with("run ") {
-            true => stage.begin_line(played),
-            false => stage.act(played).map(drop),
+            true => session.begin_line(played),
+            false => session.act(played).map(drop),
         }
     }
 }

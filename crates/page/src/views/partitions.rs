@@ -8,16 +8,16 @@ use super::Frame;
 use super::offer::{Offer, new_table};
 use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 
 /// The room for a partition's name and its leader.
 const NAMES: f64 = 66.0;
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let world = stage.world();
-    let Some(chosen) = stage.partition() else {
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let world = session.world();
+    let Some(chosen) = session.partition() else {
         return Picture::empty(
             text!("No partition yet"),
             text!("A partition serves only so many requests, whatever capacity its table has."),

@@ -5,7 +5,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{Anchor, Ink, Picture, Shape, Sheet, around};
 use crate::drawing::geometry::Point;
 use crate::item::{Values, keep_last, keys_of, newest};
-use crate::session::{Journal, Stage};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::Region;
@@ -37,8 +37,8 @@ impl Journal for Arrivals {
     }
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, arrivals) = (stage.world(), stage.journal::<Arrivals>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, arrivals) = (session.world(), session.journal::<Arrivals>());
     let Some((replication, last)) =
         world.replication().and_then(|it| Some((it, it.tables().last()?)))
     else {
@@ -90,7 +90,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
     for write in &writes {
         let (value, waits) =
             (values.of_item(write.item).short, !links.connects(write.from, write.to));
-        let left = (write.due.0 as f64 - stage.cursor_us())
+        let left = (write.due.0 as f64 - session.cursor_us())
             / links.latency(write.from, write.to).0.max(1) as f64;
         map.write(
             &mut sheet,

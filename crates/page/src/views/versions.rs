@@ -8,7 +8,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{Anchor, End, Ink, Picture, Sheet, around};
 use crate::drawing::geometry::Point;
 use crate::item::ItemState;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, heap_sort};
@@ -62,17 +62,18 @@ fn clock(version: &Version, world: &World) -> String {
         };
     };
     context.insert(version.dot());
-    let entry = |entry: &str| {
-        let (actor, counter) = entry.split_once(':')?;
-        let (node, starts) = actor.split_at(actor.find(|it: char| it.is_ascii_digit())?);
-        let primes = "′".repeat(starts.parse::<usize>().ok()?.clamp(1, 5) - 1);
-        Some(format!("{node}{primes} {counter}"))
-    };
-    context.to_string().split(',').filter_map(entry).collect::<Vec<_>>().join(" · ")
+    let entries = context.spans().map(|(node, starts, first, last)| {
+        let primes = "′".repeat(starts.0.clamp(1, 5) as usize - 1);
+        match first {
+            1 => format!("{node}{primes} {last}"),
+            _ => format!("{node}{primes} {first}-{last}"),
+        }
+    });
+    entries.collect::<Vec<_>>().join(" · ")
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let world = stage.world();
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let world = session.world();
     let known = frame.scene.focus.as_ref().zip(frame.scene.item.as_deref());
     let Some((focus, item, newest)) =
         known.and_then(|(focus, item)| Some((focus, item, item.newest.as_ref()?)))
@@ -82,7 +83,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
             text!(
                 "Each write creates a version. Vector clocks show whether it replaces another one, or is concurrent with it."
             ),
-            example(stage),
+            example(session),
         );
     };
     let mut versions: Vec<&Version> = item.log.versions().take(COMPARED).collect();
@@ -122,7 +123,7 @@ pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
         sheet.y = y + CARD / 2.0 + 1.0;
     }
     let (key, count) = (focus.key.in_table(), newest.versions().len());
-    sheet.offers.push(if count > 1 { merge(item, newest) } else { example(stage) });
+    sheet.offers.push(if count > 1 { merge(item, newest) } else { example(session) });
     let winner = item.name(newest.stamp());
     let (title, sentence) = match newest.keeps_siblings() {
         true if count > 1 => (
@@ -238,10 +239,10 @@ fn merge(item: &ItemState, siblings: &Held) -> Offer {
     )
 }
 
-fn example(stage: &Stage) -> Offer {
-    let table = new_table(stage.world(), "Carts");
+fn example(session: &PageSession) -> Offer {
+    let table = new_table(session.world(), "Carts");
     // A server does not remember a client's last read. Then the first version stays a sibling.
-    let context = if stage.history().is_live() { "nothing" } else { "last" };
+    let context = if session.history().is_live() { "nothing" } else { "last" };
     let script = format!(
         r#"table {table} id resolve=siblings
         put {table} cart '{{"milk":1}}'

@@ -30,7 +30,7 @@ const TORN: usize = 16;
 const REQUEST: u8 = 1;
 
 /// One entry.
-pub struct Entry<'a> {
+pub struct LoggedCommand<'a> {
     /// Simulation steps since the last entry.
     pub happenings: u64,
     pub at: VirtualTime,
@@ -106,7 +106,7 @@ impl Log {
 ///
 /// # Errors
 /// If any other entry is damaged.
-pub fn read(mut bytes: &[u8]) -> Result<Vec<Entry<'_>>> {
+pub fn read(mut bytes: &[u8]) -> Result<Vec<LoggedCommand<'_>>> {
     let number = |bytes: &[u8]| u32::from_le_bytes(bytes.try_into().expect("four bytes"));
     let zeros = bytes.iter().rev().take_while(|byte| **byte == 0).count();
     let zeros = if zeros < TORN { 0 } else { zeros };
@@ -132,7 +132,7 @@ pub fn read(mut bytes: &[u8]) -> Result<Vec<Entry<'_>>> {
     Ok(entries)
 }
 
-fn entry(body: &[u8]) -> Option<Entry<'_>> {
+fn entry(body: &[u8]) -> Option<LoggedCommand<'_>> {
     let ((happenings, at, kind), content) =
         postcard::take_from_bytes::<(u64, VirtualTime, u8)>(body).ok()?;
     let content = match kind {
@@ -141,7 +141,7 @@ fn entry(body: &[u8]) -> Option<Entry<'_>> {
         WRITES => Content::Writes(content),
         _ => return None,
     };
-    Some(Entry { happenings, at, content })
+    Some(LoggedCommand { happenings, at, content })
 }
 
 #[cfg(test)]

@@ -15,7 +15,7 @@
 
 use super::super::pace;
 use super::damaged;
-use super::log::{Content, Entry};
+use super::log::{Content, LoggedCommand};
 use crate::api::awaits_any;
 use crate::base::{Date, Duration, RequestId, Result, VirtualTime};
 use crate::cli::serve::pace::without_gossip;
@@ -39,7 +39,7 @@ pub struct Replayed {
 ///
 /// # Errors
 /// If either is damaged.
-pub fn replay(snapshot: &[u8], log: &[Entry<'_>], has_results: bool) -> Result<Replayed> {
+pub fn replay(snapshot: &[u8], log: &[LoggedCommand<'_>], has_results: bool) -> Result<Replayed> {
     let opened = World::open(snapshot)?;
     if opened.is_exact
         && let Some(world) = exactly(opened.world, log)
@@ -74,11 +74,11 @@ fn replace_former_defaults(world: &mut World) -> Result<()> {
 }
 
 /// Repeats the run. Returns `None` if it differs from the log.
-fn exactly(mut world: World, log: &[Entry<'_>]) -> Option<World> {
+fn exactly(mut world: World, log: &[LoggedCommand<'_>]) -> Option<World> {
     world.trace_from_here(TraceMode::Answers);
     world.collect_acknowledged();
     let (mut begun, mut taken) = (Vec::new(), Vec::new());
-    for Entry { happenings, at, content } in log {
+    for LoggedCommand { happenings, at, content } in log {
         world.run_steps(*happenings);
         if world.now() > *at || world.next_at().is_some_and(|next| next < *at) {
             return None;
@@ -113,11 +113,11 @@ fn finish(world: &mut World, requests: &[RequestId]) {
 
 /// Runs the commands that define the cluster and its tables, and takes the tables' contents from
 /// the results.
-fn by_results(mut world: World, log: &[Entry<'_>]) -> Result<World> {
+fn by_results(mut world: World, log: &[LoggedCommand<'_>]) -> Result<World> {
     let (mut writes, mut now) = (Vec::new(), world.date());
     let mut dates = Dates::of(log);
     let mut scheduled: Vec<(VirtualTime, Command)> = Vec::new();
-    for Entry { at, content, .. } in log {
+    for LoggedCommand { at, content, .. } in log {
         let due = scheduled.extract_if(.., |(due, _)| *due <= *at);
         let mut commands: Vec<_> =
             due.map(|(due, command)| (dates.date(due, now), command)).collect();
@@ -172,8 +172,8 @@ struct Dates {
 }
 
 impl Dates {
-    fn of(log: &[Entry<'_>]) -> Self {
-        let sets = |entry: &Entry<'_>| match &entry.content {
+    fn of(log: &[LoggedCommand<'_>]) -> Self {
+        let sets = |entry: &LoggedCommand<'_>| match &entry.content {
             Content::Command(command) if !command.is_request() => {
                 matches!(command.decode(), Ok(Command::SetDate { .. }))
             }
@@ -214,12 +214,12 @@ fn without_items(world: &World, command: Command) -> Command {
 }
 
 /// Runs one command after the other on a healthy cluster.
-fn in_order(mut world: World, log: &[Entry<'_>]) -> Result<World> {
+fn in_order(mut world: World, log: &[LoggedCommand<'_>]) -> Result<World> {
     let mut modes = world.config().modes;
     world.apply(Command::SetModes(quiet(modes)))?;
     // Lets transactions finish that were in progress.
     world.run_until_idle();
-    for Entry { at, content, .. } in log {
+    for LoggedCommand { at, content, .. } in log {
         if world.now() < *at {
             world.run_until(*at);
         }

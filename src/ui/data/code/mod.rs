@@ -18,7 +18,7 @@ use crate::browser::widgets::fields::{chosen_value, options};
 use crate::browser::widgets::hooks::use_flag;
 use ringscope_page::data::code::SAMPLES;
 use ringscope_page::text;
-use run::{Denied, OutputLine, Run, Runs, State};
+use run::{CodeRun, Denied, OutputLine, Run, Runs};
 
 /// Storage key of the reader's code.
 const KEPT: &str = "ringscope/code";
@@ -118,15 +118,15 @@ fn samples(code: &str) -> Html {
     }
 }
 
-fn state(state: &State, stands: bool) -> Html {
-    let class = if matches!(state, State::Denied(_)) { "problem" } else { "hint" };
+fn state(state: &CodeRun, stands: bool) -> Html {
+    let class = if matches!(state, CodeRun::Denied(_)) { "problem" } else { "hint" };
     // There is a full version beside the single file if a host serves it under its own name.
     let address = platform::page_address();
     let beside = address.starts_with("http") && !address.ends_with('/');
     html! {
         <p id="code-state" role="status" {class}>
             { state.words(stands) }
-            if *state == State::Denied(Denied::OneFile) && beside {
+            if *state == CodeRun::Denied(Denied::OneFile) && beside {
                 { " " }<a href="./#panel=code">{ text!("Open the full version") }</a>
             }
         </p>

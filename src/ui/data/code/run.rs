@@ -18,7 +18,7 @@ const SHOW_AFTER_MS: i32 = 50;
 
 /// State of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
-pub enum State {
+pub enum CodeRun {
     #[default]
     Idle,
     /// The SDK is loading.
@@ -56,7 +56,7 @@ pub struct OutputLine {
 /// The latest run and its output.
 #[derive(Default)]
 pub struct Run {
-    pub state: State,
+    pub state: CodeRun,
     pub output: Vec<OutputLine>,
     /// Number of the run. It changes when the run ends, so that the SDK is not started for a run
     /// that is over.
@@ -70,10 +70,10 @@ pub struct Run {
 
 impl Run {
     pub fn is_going(&self) -> bool {
-        matches!(self.state, State::Fetching | State::Running)
+        matches!(self.state, CodeRun::Fetching | CodeRun::Running)
     }
 
-    fn end(&mut self, state: State) {
+    fn end(&mut self, state: CodeRun) {
         self.number += 1;
         self.program = None;
         self.state = state;
@@ -91,7 +91,7 @@ pub struct Runs {
 
 impl Runs {
     pub fn stop(&self) {
-        self.run.borrow_mut().end(State::Stopped);
+        self.run.borrow_mut().end(CodeRun::Stopped);
         self.update.emit(());
     }
 
@@ -99,7 +99,7 @@ impl Runs {
     pub fn start(&self, code: &str) {
         let number = {
             let mut run = self.run.borrow_mut();
-            run.end(State::Fetching);
+            run.end(CodeRun::Fetching);
             run.output.clear();
             run.has_failed = false;
             code.clone_into(&mut run.code);
@@ -114,7 +114,7 @@ impl Runs {
             if runs.run.borrow().number == number {
                 match sdk {
                     Ok(sdk) => runs.launch(&sdk),
-                    Err(denied) => runs.run.borrow_mut().end(State::Denied(denied)),
+                    Err(denied) => runs.run.borrow_mut().end(CodeRun::Denied(denied)),
                 }
                 runs.update.emit(());
             }
@@ -141,8 +141,8 @@ impl Runs {
     fn begin(&self, program: Option<Program>) {
         let mut run = self.run.borrow_mut();
         match program {
-            Some(program) => (run.program, run.state) = (Some(program), State::Running),
-            None => run.end(State::Denied(Denied::Policy)),
+            Some(program) => (run.program, run.state) = (Some(program), CodeRun::Running),
+            None => run.end(CodeRun::Denied(Denied::Policy)),
         }
     }
 
@@ -163,7 +163,7 @@ impl Runs {
                 }
                 WorkerMessage::Ended => {
                     let mut run = runs.run.borrow_mut();
-                    let state = if run.has_failed { State::Failed } else { State::Ended };
+                    let state = if run.has_failed { CodeRun::Failed } else { CodeRun::Ended };
                     run.end(state);
                 }
                 WorkerMessage::Unread(Some((message, line))) => {
@@ -173,7 +173,7 @@ impl Runs {
                 // forbids the worker. If the second worker, which only checks the code, does not
                 // start either, it is the policy.
                 WorkerMessage::Unread(None) if checks_syntax => {
-                    runs.run.borrow_mut().end(State::Denied(Denied::Policy));
+                    runs.run.borrow_mut().end(CodeRun::Denied(Denied::Policy));
                 }
                 WorkerMessage::Unread(None) => {
                     let code = code::imports_to_require(&runs.run.borrow().code);
@@ -188,7 +188,7 @@ impl Runs {
     fn report_syntax_error(&self, message: &str, line: u32) {
         let (text, line) = code::mistake(message, line, &self.run.borrow().code);
         self.print(text, true, line);
-        self.run.borrow_mut().end(State::Failed);
+        self.run.borrow_mut().end(CodeRun::Failed);
     }
 
     fn print(&self, text: String, is_bad: bool, line: u32) {
@@ -207,7 +207,7 @@ impl Runs {
     }
 }
 
-impl State {
+impl CodeRun {
     /// Describes the state. `is_paused`: whether the simulation is paused.
     pub fn words(&self, is_paused: bool) -> &'static str {
         match self {

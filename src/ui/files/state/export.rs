@@ -28,8 +28,8 @@ impl Files {
     /// Returns what a CSV file cannot represent of a table, and the number of texts that a spreadsheet
     /// would take for formulas.
     pub fn csv_losses(&self, table: &str) -> (Vec<Loss>, usize) {
-        let stage = self.driver.stage();
-        let world = stage.world();
+        let session = self.driver.session();
+        let world = session.world();
         let schema = TableName::new(table).ok().and_then(|name| world.table(&name));
         schema.map_or((Vec::new(), 0), |schema| {
             let items = newest_items(world, &schema.name);
@@ -50,8 +50,8 @@ impl Files {
         marks_formulas: bool,
     ) -> Result<()> {
         let export = {
-            let stage = self.driver.stage();
-            let (world, name) = (stage.world(), TableName::new(table)?);
+            let session = self.driver.session();
+            let (world, name) = (session.world(), TableName::new(table)?);
             let schema = world
                 .table(&name)
                 .ok_or_else(|| Error::not_found(text!("table {name} no longer exists", name)))?;
@@ -110,8 +110,8 @@ impl Files {
     /// Saves the commands of the current branch up to the cursor, as SDK calls or as a script.
     pub fn save_session(self: &Rc<Self>, program: Option<Program>) {
         let (name, text) = {
-            let stage = self.driver.stage();
-            let world = stage.world();
+            let session = self.driver.session();
+            let world = session.world();
             match program {
                 None => ("session.scenario", scenario::session_log(world)),
                 Some(program) => {

@@ -29,7 +29,7 @@ use crate::data::{KeyAttribute, Resolution, TableName, TableSchema};
 use crate::files::{Batch, ReadOptions};
 pub use export::Exporting;
 pub use opening::{Chosen, Looking};
-use ringscope_page::loader::{Loader, Refusal};
+use ringscope_page::item_loader::{Loader, Refusal};
 use ringscope_page::text;
 use source::Source;
 pub use source::{Rows, open_rows};
@@ -169,8 +169,8 @@ impl Files {
 
     fn schema_for(&self, choice: &Choice) -> Result<TableSchema> {
         let name = TableName::new(choice.table.trim())?;
-        let stage = self.driver.stage();
-        if let Some(schema) = stage.world().table(&name) {
+        let session = self.driver.session();
+        if let Some(schema) = session.world().table(&name) {
             return Ok(schema.clone());
         }
         let partition = choice.partition.clone().ok_or_else(|| {
@@ -195,7 +195,7 @@ impl Files {
             importing.source = Source::Gone;
             match importing.loader.take() {
                 Some(_) => {}
-                None => self.driver.stage_mut().stop_loading(),
+                None => self.driver.session_mut().stop_loading(),
             }
         }
         drop(files);
@@ -207,20 +207,20 @@ impl Files {
         let mut files = self.state.borrow_mut();
         let Some(importing) = files.importing.as_mut().filter(|it| !it.is_over) else { return };
         self.driver.redraw_soon();
-        let mut stage = self.driver.stage_mut();
+        let mut session = self.driver.session_mut();
         if let Some(loader) = importing.loader.take() {
-            if stage.loads() {
+            if session.loads() {
                 // The sample data loads first.
                 importing.loader = Some(loader);
                 return;
             }
-            importing.mark = stage.import(loader, &importing.name);
+            importing.mark = session.import(loader, &importing.name);
         }
-        let Some(loader) = stage.importer() else {
+        let Some(loader) = session.importer() else {
             // Another load has replaced this one's loader, for example that of a new cluster.
             (importing.is_over, importing.was_stopped) = (true, true);
             importing.source = Source::Gone;
-            drop((stage, files));
+            drop((session, files));
             return self.driver.redraw();
         };
         (importing.progress, importing.replaced) = (loader.progress(), loader.replaced());
@@ -231,7 +231,7 @@ impl Files {
         if loader.is_over() {
             (importing.is_over, importing.was_stopped) = (true, was_stopped);
             importing.source = Source::Gone;
-            drop((stage, files));
+            drop((session, files));
             // Playback may stop now, so no later frame would show the result.
             self.driver.redraw();
         } else if loader.wants_rows() && !std::mem::replace(&mut importing.waits, true) {
@@ -254,8 +254,8 @@ impl Files {
         let Some(importing) = importing else { return };
         importing.waits = false;
         importing.read = importing.read_before + batch.read;
-        let mut stage = self.driver.stage_mut();
-        let Some(loader) = stage.importer() else { return };
+        let mut session = self.driver.session_mut();
+        let Some(loader) = session.importer() else { return };
         loader.feed(batch.rows);
         let next = importing.files.get(importing.at + 1).filter(|_| batch.is_last).cloned();
         if let Some(next) = next.filter(|_| batch.fault.is_none()) {
@@ -271,7 +271,7 @@ impl Files {
             importing.waits = true;
             importing.source.ask(self, number);
         }
-        drop((stage, files));
+        drop((session, files));
         self.driver.wake();
     }
 

@@ -6,8 +6,7 @@ use gloo::file::Blob;
 
 use super::{Files, bytes_of};
 use crate::base::{Error, Result};
-use crate::browser::driver::Driver;
-use crate::browser::driver::Feature;
+use crate::browser::driver::{Driver, Feature};
 use crate::browser::files::folder::{Dropped, Given, files_in};
 use crate::browser::files::script::Scripts;
 use crate::browser::history::snapshots::Snapshots;
@@ -211,7 +210,7 @@ impl Files {
             platform::breathe().await;
         }
         self.state.borrow_mut().looking = None;
-        let notice = recording.show(&mut self.driver.stage_mut()).unwrap_or_default();
+        let notice = recording.show(&mut self.driver.session_mut()).unwrap_or_default();
         self.driver.redraw();
         Ok(text!("Opened the recording {name}. {notice}", name, notice))
     }

@@ -1,4 +1,4 @@
-//! Snapshots: taken from the stage, saved in the browser's storage, and restored.
+//! Snapshots: taken from the session, saved in the browser's storage, and restored.
 //!
 //! No snapshot is lost when another step fails:
 //!
@@ -182,9 +182,9 @@ impl Snapshots {
     }
 
     fn capture(&self, name: &str) -> Taken {
-        let stage = self.driver.stage();
-        let (bytes, summary) = stage.world().snapshot_and_summary();
-        self.with_entry(name, bytes, About::of(stage.history(), summary))
+        let session = self.driver.session();
+        let (bytes, summary) = session.world().snapshot_and_summary();
+        self.with_entry(name, bytes, About::of(session.history(), summary))
     }
 
     fn with_entry(&self, name: &str, bytes: Vec<u8>, about: About) -> Taken {
@@ -251,7 +251,7 @@ impl Snapshots {
             )));
         }
         let notice = opened.notice();
-        self.driver.stage_mut().replace(opened.world);
+        self.driver.session_mut().replace(opened.world);
         self.driver.redraw();
         Ok(notice)
     }
@@ -386,8 +386,8 @@ impl Snapshots {
 
     /// Takes snapshots on this schedule, or stops. When a schedule ends, its snapshots stay.
     fn schedule(self: &Rc<Self>, schedule: Option<Schedule>) {
-        let active =
-            schedule.map(|schedule| ActiveSchedule::begin(schedule, self.driver.stage().history()));
+        let active = schedule
+            .map(|schedule| ActiveSchedule::begin(schedule, self.driver.session().history()));
         if active.is_none() {
             self.scheduled.borrow_mut().clear();
         }
@@ -403,13 +403,13 @@ impl Snapshots {
             return;
         }
         let due = {
-            let (stage, listed) = (self.driver.stage(), self.listed.borrow());
+            let (session, listed) = (self.driver.session(), self.listed.borrow());
             let exists = |name: &str| listed.entries.iter().any(|entry| entry.name == name);
             let mut schedule = self.schedule.borrow_mut();
             let active = schedule.as_mut();
             active
-                .and_then(|active| active.due(stage.history()))
-                .map(|due| scheduled_name(due, stage.history(), exists))
+                .and_then(|active| active.due(session.history()))
+                .map(|due| scheduled_name(due, session.history(), exists))
         };
         let Some(name) = due else { return };
         let (mut entry, bytes) = self.capture(&name);

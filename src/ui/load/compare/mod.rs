@@ -29,7 +29,7 @@ use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
-use running::{Runs, State, use_runs};
+use running::{ComparisonRun, Runs, use_runs};
 
 #[component]
 pub fn ComparePanel(props: &PanelProps) -> Html {
@@ -61,20 +61,23 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
         }
     };
     let state = runs.state();
-    use_effect_with(matches!(*state, State::Done(_) | State::Failed(_)), |is_over| {
-        if *is_over {
-            reveal(".comparison > form + *, #compare-problem:not([hidden])");
-        }
-    });
+    use_effect_with(
+        matches!(*state, ComparisonRun::Done(_) | ComparisonRun::Failed(_)),
+        |is_over| {
+            if *is_over {
+                reveal(".comparison > form + *, #compare-problem:not([hidden])");
+            }
+        },
+    );
     if *is_hidden {
         return Html::default();
     }
     let error = match &*state {
-        State::Failed(why) => Some(why),
+        ComparisonRun::Failed(why) => Some(why),
         _ => link_mistake.as_ref(),
     };
     let action = match *state {
-        State::Running(share) => html! {
+        ComparisonRun::Running(share) => html! {
             <div class="row">
                 <progress id="compare-progress" max="1" value={share.to_string()}
                     aria-label={text!("Progress of the comparison")} />
@@ -98,7 +101,7 @@ pub fn ComparePanel(props: &PanelProps) -> Html {
                 { form::form(&draft, &shows_all, &runs, action) }
                 { problem("compare-problem", error) }
             </form>
-            if let State::Done(finished) = &*state {
+            if let ComparisonRun::Done(finished) = &*state {
                 <results::Results finished={Rc::clone(finished)} driver={driver.clone()}
                     is_current={finished.draft == *draft} />
             }

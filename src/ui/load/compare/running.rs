@@ -17,7 +17,7 @@ const STEPS: u64 = 512;
 
 /// The comparison that was started last.
 #[derive(Clone, Default)]
-pub enum State {
+pub enum ComparisonRun {
     #[default]
     Idle,
     /// The finished part, from 0 to 1.
@@ -43,37 +43,37 @@ impl PartialEq for Finished {
 /// Starts and cancels comparisons.
 #[derive(Clone)]
 pub struct Runs {
-    state: UseStateHandle<Rc<State>>,
+    state: UseStateHandle<Rc<ComparisonRun>>,
     /// The number of the last comparison. An earlier one ends when it finds another number.
     last: Rc<Cell<u32>>,
 }
 
 #[hook]
 pub fn use_runs() -> Runs {
-    let state = use_state(Rc::<State>::default);
+    let state = use_state(Rc::<ComparisonRun>::default);
     let last = use_memo((), |()| Rc::new(Cell::new(0)));
     Runs { state, last: Rc::clone(&last) }
 }
 
 impl Runs {
-    pub fn state(&self) -> Rc<State> {
+    pub fn state(&self) -> Rc<ComparisonRun> {
         Rc::clone(&self.state)
     }
 
-    fn set(&self, state: State) {
+    fn set(&self, state: ComparisonRun) {
         self.state.set(Rc::new(state));
     }
 
     pub fn refuse(&self, why: String) {
         self.last.set(self.last.get() + 1);
-        self.set(State::Failed(why));
+        self.set(ComparisonRun::Failed(why));
     }
 
     pub fn on_cancel(&self) -> Callback<MouseEvent> {
         let runs = self.clone();
         Callback::from(move |_| {
             runs.last.set(runs.last.get() + 1);
-            runs.set(State::Idle);
+            runs.set(ComparisonRun::Idle);
         })
     }
 
@@ -81,17 +81,17 @@ impl Runs {
     pub fn begin(&self, draft: &Draft) {
         let number = self.last.get() + 1;
         self.last.set(number);
-        self.set(State::Running(0.0));
+        self.set(ComparisonRun::Running(0.0));
         let (runs, draft) = (self.clone(), draft.clone());
         wasm_bindgen_futures::spawn_local(async move {
             let done = runs.compare(&draft, number).await;
             if runs.last.get() == number {
                 runs.set(match done {
                     Ok(Some((configurations, compared))) => {
-                        State::Done(Rc::new(Finished { draft, configurations, compared }))
+                        ComparisonRun::Done(Rc::new(Finished { draft, configurations, compared }))
                     }
-                    Ok(None) => State::Idle,
-                    Err(error) => State::Failed(error.message),
+                    Ok(None) => ComparisonRun::Idle,
+                    Err(error) => ComparisonRun::Failed(error.message),
                 });
             }
         });
@@ -109,7 +109,7 @@ impl Runs {
             let mut comparing = Comparing::new(configuration)?;
             while run_slice(&mut |steps| comparing.advance(steps))? {
                 let done = compared.len() as f64 + comparing.progress();
-                self.set(State::Running(done / configurations.len() as f64));
+                self.set(ComparisonRun::Running(done / configurations.len() as f64));
                 platform::breathe().await;
                 if self.last.get() != number {
                     return Ok(None);

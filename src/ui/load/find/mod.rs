@@ -39,7 +39,7 @@ impl Feature for FoundRun {
 
 impl FoundRun {
     fn show(&self, finding: &Finding, name: &str) -> Result<()> {
-        let shown = find::show(&mut self.0.stage_mut(), finding, name);
+        let shown = find::show(&mut self.0.session_mut(), finding, name);
         self.0.redraw();
         shown
     }

@@ -18,7 +18,7 @@ use crate::protocol::Address;
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
 use ringscope_page::drawing::geometry::Point;
-use ringscope_page::session::Stage;
+use ringscope_page::session::PageSession;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::views::trace::drawing::{Looks, Window, draw};
 use ringscope_page::views::trace::filter::Filter;
@@ -71,8 +71,8 @@ impl Feature for Screen {
         Self { driver, shown: RefCell::new(None) }
     }
 
-    fn paint(&self, stage: &Stage) {
-        self.change(|shown| shown.paint(stage));
+    fn paint(&self, session: &PageSession) {
+        self.change(|shown| shown.paint(session));
     }
 
     fn resized(&self) {
@@ -187,12 +187,12 @@ impl Screen {
 
     /// Repaints the window.
     pub fn repaint(&self) {
-        self.paint(&self.driver.stage());
+        self.paint(&self.driver.session());
     }
 
     /// Returns an event of the trace.
     pub fn event(&self, seq: EventSeq) -> Option<Event> {
-        self.driver.stage().events().get(seq).cloned()
+        self.driver.session().events().get(seq).cloned()
     }
 
     /// Finds the drawn object at a point of the canvas.
@@ -225,16 +225,16 @@ impl Screen {
 
     /// Describes an event. For a sent message, that is its outcome.
     pub fn describe(&self, seq: EventSeq) -> Option<String> {
-        let stage = self.driver.stage();
-        let events = &stage.events();
+        let session = self.driver.session();
+        let events = &session.events();
         let shown = self.shown.borrow();
         words::describe(seq, &shown.as_ref()?.layout, events)
     }
 
     /// Describes the events in the window.
     pub fn list(&self) -> Vec<(EventSeq, String)> {
-        let stage = self.driver.stage();
-        let events = &stage.events();
+        let session = self.driver.session();
+        let events = &session.events();
         let shown = self.shown.borrow();
         let Some(shown) = shown.as_ref() else { return Vec::new() };
         let (top, bottom) = (shown.top(), shown.top() + shown.height);
@@ -264,20 +264,20 @@ impl Shown {
         f64::from(self.scroller.scroll_top()) * self.step
     }
 
-    fn paint(&mut self, stage: &Stage) {
+    fn paint(&mut self, session: &PageSession) {
         if self.height <= 0.0 {
             return;
         }
-        let events = stage.events();
-        let moves = self.now_us != stage.cursor_us();
-        self.now_us = stage.cursor_us();
-        self.lay_out(stage, &events);
-        let nodes = usize::from(stage.world().config().nodes);
+        let events = session.events();
+        let moves = self.now_us != session.cursor_us();
+        self.now_us = session.cursor_us();
+        self.lay_out(session, &events);
+        let nodes = usize::from(session.world().config().nodes);
         self.frame.lanes = Lanes::fit(self.layout.clients(), nodes, self.width);
         self.fit();
         if self.frame.follows {
             let still = platform::wants_less_motion;
-            self.go_to_cursor(moves && stage.is_animating() && !still());
+            self.go_to_cursor(moves && session.is_animating() && !still());
         }
         if self.frame != self.sent_frame {
             self.sent_frame = self.frame.clone();
@@ -303,9 +303,9 @@ impl Shown {
 
     /// Adds new events, or creates a new layout if the filter, the scale or the past changed. The
     /// events in the middle of the window stay there.
-    fn lay_out(&mut self, stage: &Stage, events: &Events) {
-        let per_us = TYPICAL_HEIGHT * self.stretch / stage.world().network().typical_us() as f64;
-        let branch = std::mem::replace(&mut self.branch, stage.history().branch().id);
+    fn lay_out(&mut self, session: &PageSession, events: &Events) {
+        let per_us = TYPICAL_HEIGHT * self.stretch / session.world().network().typical_us() as f64;
+        let branch = std::mem::replace(&mut self.branch, session.history().branch().id);
         let same = self.layout.per_us() == per_us
             && *self.layout.filter() == self.filter
             && self.branch == branch;

@@ -7,7 +7,7 @@ use crate::base::{RequestId, VirtualTime};
 use crate::leader::context::Context;
 use crate::leader::disk::Before;
 use crate::leader::message::{Ack, Append, Peer};
-use crate::partition::{Content, Entry, LogPosition, News, Seat};
+use crate::partition::{Content, LogEntry, LogPosition, News, Seat};
 use crate::protocol::{Note, Vote};
 
 /// Heartbeats without a majority's response, after which a leader steps down. Followers that still hear
@@ -27,7 +27,7 @@ impl Replica {
         for (key, version) in content.versions() {
             leader.uncommitted.insert(key.clone(), (after.index + 1, version.clone()));
         }
-        self.log.push(Entry { term: self.term, content: Arc::new(content) });
+        self.log.push(LogEntry { term: self.term, content: Arc::new(content) });
         self.persist(Before::Log { after: after.index, entries: Vec::new() }, cx);
         let append = self.append_after(after, cx);
         self.broadcast(request, &Peer::Append(append), cx);

@@ -10,7 +10,7 @@ use crate::data::TableName;
 use crate::leader::context::Host;
 use crate::leader::message::{Append, Call, IndexUpdate, Lease};
 use crate::partition::{
-    Content, Entry, KeyRange, Log, PartitionId, ReplicaRole, ReplicaStatus, Seat,
+    Content, KeyRange, Log, LogEntry, PartitionId, ReplicaRole, ReplicaStatus, Seat,
 };
 use crate::protocol::{Answer, Reading};
 use crate::storage::{ItemKey, Version};
@@ -236,7 +236,7 @@ impl Replica {
     pub fn weight(&self) -> usize {
         let entries = (self.log.last().index - self.log.base()) as usize;
         size_of::<Self>()
-            + entries * (size_of::<Entry>() + size_of::<Content>())
+            + entries * (size_of::<LogEntry>() + size_of::<Content>())
             + self.applied.outbox.len() * size_of::<(ItemKey, IndexUpdate)>()
             + self.applied.tombstones.len() * size_of::<Tombstone>()
     }

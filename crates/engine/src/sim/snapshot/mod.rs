@@ -86,7 +86,7 @@ use serde::{Deserialize, Serialize};
 use self::data::Data;
 use self::format::Format;
 use self::pool::Pool;
-use self::state::{State, held};
+use self::state::{GatheredState, held};
 use super::World;
 use super::wire::bytes::{Reader, Writer, read_length, write_length};
 use crate::base::{Digest, Error, Result, VirtualTime};
@@ -156,7 +156,7 @@ impl World {
     /// Returns the digest of the state. Equal worlds have equal digests, and so has a restored
     /// world.
     pub fn state_digest(&self) -> Digest {
-        State::with(self, |world, state| state.digest(world))
+        GatheredState::with(self, |world, state| state.digest(world))
     }
 
     /// Returns the summary of a snapshot taken now.
@@ -231,7 +231,7 @@ impl World {
 
     /// Returns the body of a snapshot, and the digest of the state.
     fn body(&self) -> (Vec<u8>, Digest) {
-        State::with(self, |world, state| {
+        GatheredState::with(self, |world, state| {
             let digest = state.digest(world);
             let mut writer = Writer::default();
             writer.text(env!("CARGO_PKG_VERSION"));

@@ -27,13 +27,13 @@ pub(in crate::sim) fn empty_stamp() -> Stamp {
 
 /// A version in one place.
 #[derive(Clone, Copy)]
-struct Entry<'a> {
+struct PlacedVersion<'a> {
     key: &'a ItemKey,
     version: &'a Version,
     place: u32,
 }
 
-impl Entry<'_> {
+impl PlacedVersion<'_> {
     fn order(&self, other: &Self) -> Ordering {
         self.key.cmp(other.key).then_with(|| other.version.stamp.cmp(&self.version.stamp))
     }
@@ -42,7 +42,7 @@ impl Entry<'_> {
 /// The versions of all places.
 #[derive(Default)]
 pub(super) struct Pool<'a> {
-    places: Vec<Vec<Entry<'a>>>,
+    places: Vec<Vec<PlacedVersion<'a>>>,
 }
 
 /// All versions, each once, by key and the newest first; and for each place its version numbers,
@@ -53,7 +53,7 @@ impl<'a> Pool<'a> {
     /// Adds the versions of the next place: by key, and of each key the newest first.
     pub fn add(&mut self, versions: impl Iterator<Item = (&'a ItemKey, &'a Version)>) {
         let place = self.places.len() as u32;
-        let entries = versions.map(|(key, version)| Entry { key, version, place });
+        let entries = versions.map(|(key, version)| PlacedVersion { key, version, place });
         self.places.push(entries.collect());
     }
 
@@ -90,7 +90,7 @@ impl<'a> Pool<'a> {
 }
 
 /// Merges the entries of places, each of which is in order.
-fn merged(mut places: Vec<Vec<Entry<'_>>>) -> Vec<Entry<'_>> {
+fn merged(mut places: Vec<Vec<PlacedVersion<'_>>>) -> Vec<PlacedVersion<'_>> {
     while places.len() > 1 {
         let mut rest = places.into_iter();
         let mut next = Vec::with_capacity(rest.len() / 2 + 1);
@@ -105,7 +105,7 @@ fn merged(mut places: Vec<Vec<Entry<'_>>>) -> Vec<Entry<'_>> {
     places.pop().unwrap_or_default()
 }
 
-fn merge<'a>(one: Vec<Entry<'a>>, other: Vec<Entry<'a>>) -> Vec<Entry<'a>> {
+fn merge<'a>(one: Vec<PlacedVersion<'a>>, other: Vec<PlacedVersion<'a>>) -> Vec<PlacedVersion<'a>> {
     if one.is_empty() || other.is_empty() {
         return if one.is_empty() { other } else { one };
     }

@@ -15,7 +15,7 @@ use crate::sim::wire::bytes::steps;
 use crate::sim::{ClusterConfig, SampleData, World};
 use crate::storage::{Held, ItemKey, Record, Version};
 
-pub(super) struct State<'a> {
+pub(super) struct GatheredState<'a> {
     /// All versions, each once.
     pub versions: &'a [(&'a ItemKey, &'a Version)],
     /// The version numbers of each backup's rows.
@@ -24,9 +24,9 @@ pub(super) struct State<'a> {
     pub exact: &'a [u8],
 }
 
-impl State<'_> {
+impl GatheredState<'_> {
     /// Gathers the state of a world, and passes it to `take`.
-    pub fn with<T>(world: &World, take: fn(&World, &State<'_>) -> T) -> T {
+    pub fn with<T>(world: &World, take: fn(&World, &GatheredState<'_>) -> T) -> T {
         let archive = &world.archive;
         let rows = archive.backups().iter().map(|backup| {
             let rows = backup.content.iter().flat_map(|content| content.rows.iter());
@@ -45,7 +45,7 @@ impl State<'_> {
         let (backups, others) = places.split_at(archive.backups().len());
         let exact = postcard::to_allocvec(&world.exact(others.iter().cloned()));
         let exact = exact.expect("a world can be encoded");
-        take(world, &State { versions: &versions, backups, exact: &exact })
+        take(world, &GatheredState { versions: &versions, backups, exact: &exact })
     }
 
     /// Returns the digest of the state. It is computed from the live types, so the encoding of

@@ -4,10 +4,10 @@
 use super::{CommitPhase, Job, Next};
 use crate::base::Date;
 use crate::protocol::{Answer, ClientRequest, Failure, Transacted, Verdict};
-use crate::transaction::ledger::{self, State};
+use crate::transaction::ledger::{self, TransactionState};
 
 impl Job {
-    pub(super) fn write_down(&self, state: State, ended: Option<Date>) -> ClientRequest {
+    pub(super) fn write_down(&self, state: TransactionState, ended: Option<Date>) -> ClientRequest {
         let record = ledger::record(self.transaction_id, &self.transaction, state, ended);
         ledger::put(ledger::key(self.transaction_id, &self.transaction), record, self.record)
     }
@@ -22,14 +22,14 @@ impl Job {
                 let is_over = found.get("gone").is_some();
                 let outcome = match (ledger::state(&found), ledger::request_and_keys(&found)) {
                     _ if !ledger::is_about(&found, &self.transaction) => Transacted::OtherRequest,
-                    (Some(State::Committed), Some((first, _))) if !is_over => {
+                    (Some(TransactionState::Committed), Some((first, _))) if !is_over => {
                         // Finish the earlier transaction before answering that it was done: the
                         // client must then find all its changes.
                         (self.transaction_id, self.record) = (first, stamp);
                         self.unlock(stamp);
                         return Next::GoOn;
                     }
-                    (Some(State::Committed), _) => Transacted::Repeated,
+                    (Some(TransactionState::Committed), _) => Transacted::Repeated,
                     _ => Transacted::UnderWay,
                 };
                 return self.end_with(outcome);
@@ -54,8 +54,11 @@ impl Job {
 
     /// Handles the response to the write that commits or aborts. Its outcome may still be unknown.
     pub(super) fn decided(&mut self, answer: Answer) -> Next {
-        let transaction =
-            if self.stage == CommitPhase::Committing { State::Committed } else { State::Aborted };
+        let transaction = if self.stage == CommitPhase::Committing {
+            TransactionState::Committed
+        } else {
+            TransactionState::Aborted
+        };
         let (state, stamp) = match answer {
             Answer::Written { stamp } => (transaction, Some(stamp)),
             Answer::ConditionFailed { item, stamp } => {
@@ -63,7 +66,7 @@ impl Job {
                     item.as_deref().filter(|record| ledger::is_of(record, self.transaction_id));
                 // The record of another transaction must not be changed.
                 let stamp = stamp.filter(|_| own.is_some());
-                (own.and_then(ledger::state).unwrap_or(State::Aborted), stamp)
+                (own.and_then(ledger::state).unwrap_or(TransactionState::Aborted), stamp)
             }
             _ => {
                 self.todo.push(0);
@@ -74,10 +77,10 @@ impl Job {
         match state {
             // A consistent read has written the record again, which gave it a new version: repeat
             // the write.
-            State::Open => self.todo.push(0),
-            State::Committed => self.unlock(stamp),
-            State::Aborted => {
-                if transaction == State::Committed {
+            TransactionState::Open => self.todo.push(0),
+            TransactionState::Committed => self.unlock(stamp),
+            TransactionState::Aborted => {
+                if transaction == TransactionState::Committed {
                     self.verdicts.fill(Verdict::Failed(Failure::Overtaken));
                 }
                 self.unlock(None);

@@ -39,7 +39,7 @@ fn the_record_of_a_later_request_is_not_deleted() {
     job.on_response(locks, Answer::Failed(Failure::Locked));
     let (ends, action) = ask(&mut job);
     assert_eq!(action, deletes_if(Condition::VersionIs(record)));
-    let others = ledger::record(RequestId(2), &transaction, State::Open, None);
+    let others = ledger::record(RequestId(2), &transaction, TransactionState::Open, None);
     let refused = Answer::ConditionFailed { item: Some(others), stamp: Some(record) };
     assert_eq!(job.on_response(ends, refused), Next::Over);
 }
@@ -49,8 +49,8 @@ fn the_record_of_a_later_request_is_not_deleted() {
 fn recovery_keeps_the_record_of_a_later_request() {
     let dot = Dot { node: NodeId(0), incarnation: Incarnation(0), counter: 1 };
     let (transaction, stamp) = (deletion(), Stamp { time: HybridTime::default(), dot });
-    let left = ledger::record(RequestId(1), &transaction, State::Open, None);
-    let others = ledger::record(RequestId(2), &transaction, State::Committed, None);
+    let left = ledger::record(RequestId(1), &transaction, TransactionState::Open, None);
+    let others = ledger::record(RequestId(2), &transaction, TransactionState::Committed, None);
     let mut job = Job::recovered(&left, stamp).expect("it is to be aborted");
     let aborts = job.next_request(RequestId(100), VirtualTime::ZERO, VirtualTime(9));
     aborts.expect("that it is aborted is written down");
@@ -79,7 +79,7 @@ fn a_first_write_with_unknown_outcome_is_repeated() {
     let nothing_written = Answer::Failed(Failure::Throttled);
     assert_eq!(hear(&mut job, 101, nothing_written.clone()), Next::Wait);
     assert_eq!(job.take_answer(), None);
-    let own = ledger::record(RequestId(1), &transaction, State::Open, None);
+    let own = ledger::record(RequestId(1), &transaction, TransactionState::Open, None);
     let found = Answer::ConditionFailed { item: Some(own), stamp: Some(stamp) };
     assert_eq!(hear(&mut job, 102, found), Next::GoOn);
     assert_eq!(job.stage, CommitPhase::Locking);

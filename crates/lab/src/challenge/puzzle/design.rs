@@ -1,7 +1,7 @@
 //! A task in which the player changes the commands: controls fill their gaps, and actions add more.
 
 use super::Task;
-use crate::challenge::setup::{Setup, about, config};
+use crate::challenge::setup::{Setup, config};
 use ringscope_engine::base::{NodeId, Result};
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::World;
@@ -120,7 +120,7 @@ impl Design {
         let mut setup = Setup::new(config(&first, "")?, MOST_STEPS)?;
         for command in &task.setup[1..] {
             if let Some(command) = self.filled(task, command, Some(setup.history.world())) {
-                setup.run(&command).map_err(|error| about(&command, &error))?;
+                setup.run(&command).map_err(|error| error.about(&command))?;
                 observe(setup.history.world());
             }
         }

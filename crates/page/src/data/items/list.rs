@@ -7,7 +7,7 @@ use std::rc::Rc;
 
 use super::catalog::{Catalog, Filter};
 use super::row::Row;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::data::TableSchema;
@@ -39,9 +39,9 @@ pub struct Page {
 /// the time.
 type Revision = (u64, [u64; 3]);
 
-fn revision(stage: &Stage) -> Revision {
-    let world = stage.world();
-    let branch = stage.history().branch().id.0.into();
+fn revision(session: &PageSession) -> Revision {
+    let world = session.world();
+    let branch = session.history().branch().id.0.into();
     (branch, [world.happenings(), world.trace().end().0, world.now().0])
 }
 
@@ -54,11 +54,11 @@ struct Reading {
 }
 
 impl Reading {
-    fn is_fresh(&self, stage: &Stage, schema: &TableSchema, clock_ms: f64) -> bool {
-        let now = revision(stage);
+    fn is_fresh(&self, session: &PageSession, schema: &TableSchema, clock_ms: f64) -> bool {
+        let now = revision(session);
         let wait_ms = (self.catalog.copies / COPIES_PER_MS).min(LONGEST_WAIT_MS) as f64;
         // Playback refreshes the list again when it stops.
-        let can_wait = stage.is_animating() && clock_ms - self.clock_ms < wait_ms;
+        let can_wait = session.is_animating() && clock_ms - self.clock_ms < wait_ms;
         self.schema == *schema && self.revision.0 == now.0 && (self.revision == now || can_wait)
     }
 }
@@ -107,27 +107,32 @@ impl List {
 
     pub(super) fn page(
         &mut self,
-        stage: &Stage,
+        session: &PageSession,
         schema: &TableSchema,
         rows: usize,
         clock_ms: f64,
     ) -> Rc<Page> {
-        let revision = revision(stage);
-        self.reading.take_if(|reading| !reading.is_fresh(stage, schema, clock_ms));
+        let revision = revision(session);
+        self.reading.take_if(|reading| !reading.is_fresh(session, schema, clock_ms));
         let reading = self.reading.get_or_insert_with(|| {
             self.page = None;
-            let catalog = Catalog::of(stage.world(), schema, &self.filter);
+            let catalog = Catalog::of(session.world(), schema, &self.filter);
             Reading { catalog, schema: schema.clone(), revision, clock_ms }
         });
         self.page.take_if(|page| (page.1, page.2) != (revision, rows));
         let (page, ..) = self.page.get_or_insert_with(|| {
-            (Rc::new(page_of(stage, reading, self.anchor.as_ref(), rows)), revision, rows)
+            (Rc::new(page_of(session, reading, self.anchor.as_ref(), rows)), revision, rows)
         });
         Rc::clone(page)
     }
 }
 
-fn page_of(stage: &Stage, reading: &Reading, anchor: Option<&ItemKey>, rows: usize) -> Page {
+fn page_of(
+    session: &PageSession,
+    reading: &Reading,
+    anchor: Option<&ItemKey>,
+    rows: usize,
+) -> Page {
     let Reading { catalog, schema, .. } = reading;
     let Catalog { keys, columns, found, items, .. } = catalog;
     let at = anchor.map_or(0, |anchor| keys.partition_point(|key| key.key() < anchor.key()));
@@ -137,7 +142,7 @@ fn page_of(stage: &Stage, reading: &Reading, anchor: Option<&ItemKey>, rows: usi
     Page {
         key_name: names.join("/"),
         columns: columns.clone(),
-        rows: visible.map(|key| Row::of(stage, schema, columns, key)).collect(),
+        rows: visible.map(|key| Row::of(session, schema, columns, key)).collect(),
         number: [first / rows + 1, keys.len().div_ceil(rows).max(1)],
         neighbours: [first.checked_sub(rows), Some(first + rows)].map(|at| keys.get(at?).cloned()),
         count: match found == items {

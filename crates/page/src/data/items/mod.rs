@@ -24,7 +24,7 @@ pub use row::{Note, Row, RowReplica};
 use std::rc::Rc;
 
 use crate::session::transcript::Outcome;
-use crate::session::{Query, Stage};
+use crate::session::{PageSession, Query};
 use ringscope_engine::base;
 use ringscope_engine::storage::ItemKey;
 
@@ -45,14 +45,14 @@ impl ItemsTab {
 
     /// Shows the item in focus, if that has changed. Unsent text stays in the form, and so does the
     /// table that it is meant for.
-    fn follow_focus(&mut self, stage: &Stage) {
-        let focus = stage.focused_item().filter(|key| !key.is_entry());
+    fn follow_focus(&mut self, session: &PageSession) {
+        let focus = session.focused_item().filter(|key| !key.is_entry());
         let focus = focus.map(|key| key.in_region(None));
         if focus == self.focus {
             return;
         }
         self.focus.clone_from(&focus);
-        let world = stage.world();
+        let world = session.world();
         let Some(key) = focus.filter(|key| world.table(key.table()).is_some()) else { return };
         if self.draft.accepts(world, &key) {
             self.draft.fill(key.clone());
@@ -75,12 +75,12 @@ pub struct Refresh<'a> {
 impl Query for Refresh<'_> {
     type View = Option<Rc<Page>>;
 
-    fn view(self, stage: &Stage) -> Self::View {
+    fn view(self, session: &PageSession) -> Self::View {
         let Self { tab, rows, clock_ms } = self;
-        tab.follow_focus(stage);
-        let schema = tab.draft.schema(stage.world())?;
-        tab.draft.follow_item(stage.world(), schema);
-        Some(tab.list.page(stage, schema, rows.max(1), clock_ms))
+        tab.follow_focus(session);
+        let schema = tab.draft.schema(session.world())?;
+        tab.draft.follow_item(session.world(), schema);
+        Some(tab.list.page(session, schema, rows.max(1), clock_ms))
     }
 }
 
@@ -90,8 +90,8 @@ pub struct KeyOf<'a>(pub &'a Draft);
 impl Query for KeyOf<'_> {
     type View = Option<ItemKey>;
 
-    fn view(self, stage: &Stage) -> Self::View {
-        self.0.item_key(stage.world())
+    fn view(self, session: &PageSession) -> Self::View {
+        self.0.item_key(session.world())
     }
 }
 
@@ -101,8 +101,8 @@ pub struct Date;
 impl Query for Date {
     type View = base::Date;
 
-    fn view(self, stage: &Stage) -> base::Date {
-        stage.world().date()
+    fn view(self, session: &PageSession) -> base::Date {
+        session.world().date()
     }
 }
 
@@ -112,8 +112,8 @@ pub struct WasRefused;
 impl Query for WasRefused {
     type View = bool;
 
-    fn view(self, stage: &Stage) -> bool {
-        let mut entries = stage.transcript.entries();
+    fn view(self, session: &PageSession) -> bool {
+        let mut entries = session.transcript.entries();
         let newest = entries.find(|entry| !matches!(entry.outcome, Outcome::Happened(..)));
         newest.is_some_and(|it| it.request.is_none() && matches!(it.outcome, Outcome::Failed(_)))
     }

@@ -1,6 +1,6 @@
 //! One row of the list: the newest content of an item, and the state of its replicas.
 
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Date, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, TableSchema};
@@ -66,19 +66,21 @@ fn span(seconds: u64) -> String {
 
 impl Row {
     pub(super) fn of(
-        stage: &Stage,
+        session: &PageSession,
         schema: &TableSchema,
         columns: &[String],
         key: &ItemKey,
     ) -> Self {
-        let replicas = stage.world().replicas(key);
+        let replicas = session.world().replicas(key);
         let held = merged(&replicas);
         let item = held.as_ref().and_then(|held| held.live().last());
         let owners = replicas.iter().filter(|replica| replica.place.is_some());
         Self {
             key: key.clone(),
             cells: item.map_or_else(Vec::new, |(_, item)| cells(item, schema, columns)),
-            note: held.as_ref().map_or(Some(Note::Deleted), |held| note(stage, schema, key, held)),
+            note: held
+                .as_ref()
+                .map_or(Some(Note::Deleted), |held| note(session, schema, key, held)),
             replicas: owners
                 .map(|it| RowReplica { node: it.node, is_up: it.up, is_stale: it.stale })
                 .collect(),
@@ -127,15 +129,15 @@ fn cells(item: &Item, schema: &TableSchema, columns: &[String]) -> Vec<String> {
     columns.iter().map(cell).collect()
 }
 
-fn note(stage: &Stage, schema: &TableSchema, key: &ItemKey, held: &Held) -> Option<Note> {
+fn note(session: &PageSession, schema: &TableSchema, key: &ItemKey, held: &Held) -> Option<Note> {
     let Some((_, item)) = held.live().last() else {
-        let has_expired = schema.expiry.is_some() && is_swept(stage, key, held);
+        let has_expired = schema.expiry.is_some() && is_swept(session, key, held);
         return Some(if has_expired { Note::Expired } else { Note::Deleted });
     };
     if let count @ 2.. = held.live().count() {
         return Some(Note::Siblings(count));
     }
-    let (expiry, date) = (schema.expiry.as_ref()?, stage.world().date());
+    let (expiry, date) = (schema.expiry.as_ref()?, session.world().date());
     if is_expired(expiry, item, date) {
         return Some(Note::Expired);
     }
@@ -145,8 +147,8 @@ fn note(stage: &Stage, schema: &TableSchema, key: &ItemKey, held: &Held) -> Opti
 
 /// Whether a tombstone is that of an expired item. These have odd counters (see the engine's
 /// `expiry`), but so may a delete from before TTL was enabled.
-fn is_swept(stage: &Stage, key: &ItemKey, held: &Held) -> bool {
-    let mut requests = stage.stories().map(|story| &story.client_request);
+fn is_swept(session: &PageSession, key: &ItemKey, held: &Held) -> bool {
+    let mut requests = session.stories().map(|story| &story.client_request);
     let last_write = requests.find(|request| request.key == *key && request.action.is_write());
     !held.stamp().dot.counter.is_multiple_of(2)
         && !last_write.is_some_and(|it| matches!(it.action, Action::Write(Write::Delete, _)))

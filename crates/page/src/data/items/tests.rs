@@ -6,14 +6,14 @@ use ringscope_engine::data::TableSchema;
 use ringscope_scenario::item_key;
 
 struct Tab {
-    stage: Stage,
+    session: PageSession,
     tab: ItemsTab,
 }
 
 impl Tab {
     /// The opening cluster after its first write and these commands.
     fn after(lines: &[&str]) -> Self {
-        let mut tab = Self { stage: opening::stage(), tab: ItemsTab::default() };
+        let mut tab = Self { session: opening::session(), tab: ItemsTab::default() };
         tab.run(&["run 100ms"]);
         tab.run(lines);
         tab
@@ -21,14 +21,16 @@ impl Tab {
 
     fn run(&mut self, lines: &[&str]) {
         for line in lines {
-            self.stage.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
-            self.stage.act("run 20ms").expect("time can pass");
+            self.session.act(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+            self.session.act("run 20ms").expect("time can pass");
         }
-        self.stage.set_playing(false);
+        self.session.set_playing(false);
     }
 
     fn page_at(&mut self, clock_ms: f64) -> Rc<Page> {
-        Refresh { tab: &mut self.tab, rows: 8, clock_ms }.view(&self.stage).expect("it has a table")
+        Refresh { tab: &mut self.tab, rows: 8, clock_ms }
+            .view(&self.session)
+            .expect("it has a table")
     }
 
     fn page(&mut self) -> Rc<Page> {
@@ -45,13 +47,13 @@ impl Tab {
     }
 
     fn focus(&mut self, table: &str, key: &str) {
-        let key = item_key(self.stage.world(), table, key).expect("the key is valid");
-        self.stage.perform(Action::Focus(key));
+        let key = item_key(self.session.world(), table, key).expect("the key is valid");
+        self.session.perform(Action::Focus(key));
         self.page();
     }
 
     fn schema(&self) -> TableSchema {
-        self.tab.draft.schema(self.stage.world()).expect("it has a table").clone()
+        self.tab.draft.schema(self.session.world()).expect("it has a table").clone()
     }
 }
 
@@ -120,10 +122,10 @@ fn a_chosen_ttl_counts_from_the_put_and_ends_as_expired() {
     let mut tab = Tab::after(&["set collection=off", "delete Airports DCA", "expire Airports ttl"]);
     tab.focus("Airports", "DEN");
     let schema = tab.schema();
-    tab.tab.draft.choose_expiry("30".to_owned(), &schema, Date.view(&tab.stage));
+    tab.tab.draft.choose_expiry("30".to_owned(), &schema, Date.view(&tab.session));
     assert!(tab.tab.draft.item().contains(r#""ttl": 1767225630"#), "{}", tab.tab.draft.item());
     tab.run(&["run 10s"]);
-    tab.tab.draft.renew_expiry(&schema, Date.view(&tab.stage));
+    tab.tab.draft.renew_expiry(&schema, Date.view(&tab.session));
     tab.run(&[&format!("put Airports DEN '{}'", tab.tab.draft.item())]);
     assert_eq!(tab.row("DEN").note, Some(Note::Expires(30)));
     tab.run(&["run 35s"]);
@@ -135,7 +137,7 @@ fn a_chosen_ttl_counts_from_the_put_and_ends_as_expired() {
 #[test]
 fn a_ttl_that_is_typed_replaces_the_chosen_one() {
     let mut tab = Tab::after(&["expire Airports ttl"]);
-    let (schema, date) = (tab.schema(), Date.view(&tab.stage));
+    let (schema, date) = (tab.schema(), Date.view(&tab.session));
     let draft = &mut tab.tab.draft;
     draft.choose_expiry("30".to_owned(), &schema, date);
     draft.type_item(r#"{"ttl": 7}"#.to_owned(), &schema);
@@ -174,10 +176,10 @@ fn the_table_is_not_read_again_without_a_change_or_too_soon_while_time_passes() 
     let mut tab = Tab::after(&[]);
     assert!(Rc::ptr_eq(&tab.page(), &tab.page_at(9_000.0)));
     tab.run(&["put Airports NEW"]);
-    tab.stage.act("workload rate=1").expect("it starts");
+    tab.session.act("workload rate=1").expect("it starts");
     tab.focus("Airports", "NEW");
     tab.run(&["put Airports NEX"]);
-    tab.stage.set_playing(true);
+    tab.session.set_playing(true);
     assert_eq!(tab.page_at(1.0).count, "41 items");
     assert_eq!(tab.page_at(100.0).count, "42 items");
 }

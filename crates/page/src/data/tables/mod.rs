@@ -10,10 +10,10 @@
 
 mod answer;
 mod clause;
+mod fields_of_request;
 mod form;
 mod json;
 mod parts;
-mod understand;
 
 pub use answer::Reply;
 pub use clause::{Clause, PlaceholderWriter, TESTS};

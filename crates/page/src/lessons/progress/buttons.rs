@@ -2,7 +2,7 @@
 
 use super::{LessonProgress, LineState};
 use crate::lessons::Part;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::session::transcript::Outcome;
 use ringscope_scenario::lesson::Button;
 
@@ -38,12 +38,12 @@ impl LessonProgress {
 
     /// Checks whether the reader's latest command is a turn of the current step. If so, queues the
     /// commands of the turn that the reader has not given, and returns true.
-    pub fn notice_turn(&mut self, stage: &mut Stage) -> bool {
-        let from = std::mem::replace(&mut self.next_entry, stage.transcript.next_number());
-        if self.is_solution || !self.is_here(stage) {
+    pub fn notice_turn(&mut self, session: &mut PageSession) -> bool {
+        let from = std::mem::replace(&mut self.next_entry, session.transcript.next_number());
+        if self.is_solution || !self.is_here(session) {
             return false;
         }
-        let new = stage.transcript.entries().take_while(|entry| entry.number >= from);
+        let new = session.transcript.entries().take_while(|entry| entry.number >= from);
         let given: Vec<&str> = new
             .filter(|entry| matches!(entry.outcome, Outcome::Pending | Outcome::Done(_)))
             .map(|entry| entry.line.as_str())
@@ -55,10 +55,10 @@ impl LessonProgress {
         let is_given = |line: &usize| given.contains(&self.groups[group][*line].text.as_str());
         let rest = (first + 1..end).find(|line| !is_given(line)).unwrap_or(end);
         // A button of a view can give all commands of a turn. Then its last one is still playing.
-        if rest < end || stage.is_line_over() {
-            self.queue(group, rest..end, stage);
+        if rest < end || session.is_line_over() {
+            self.queue(group, rest..end, session);
             // Time stands still, as after the lesson's own commands.
-            stage.set_playback(false);
+            session.set_playback(false);
         }
         (first..rest).for_each(|line| self.set((group, line), LineState::Done(String::new())));
         true

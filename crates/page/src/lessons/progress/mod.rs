@@ -19,7 +19,7 @@ pub use answers::Asking;
 pub use saved::SavedPlace;
 
 use super::{LessonView, Origin, StoredProgress};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::session::transcript::Outcome;
 use crate::text;
 use ringscope_engine::base::{Error, EventSeq, NodeId, Result, VirtualTime};
@@ -84,8 +84,8 @@ pub struct GoalNews {
     pub is_reached: bool,
 }
 
-/// Writes the run on the stage, from a position on.
-pub type Recorder = fn(&Stage, Moment) -> Result<String>;
+/// Writes the run in the session, from a position on.
+pub type Recorder = fn(&PageSession, Moment) -> Result<String>;
 
 /// Position of a command: its group, and its index in the group.
 type LinePosition = (usize, usize);
@@ -151,9 +151,9 @@ impl LessonProgress {
         origin: Origin,
         lesson: Rc<Lesson>,
         mut kept: StoredProgress,
-        stage: &mut Stage,
+        session: &mut PageSession,
     ) -> Result<Self> {
-        let solutions = set_up(&lesson, stage)?;
+        let solutions = set_up(&lesson, session)?;
         let groups = lesson.blocks.iter().filter_map(|block| match block {
             Block::Try(lines) => Some(lines),
             _ => None,
@@ -177,31 +177,31 @@ impl LessonProgress {
         let mut progress = Self {
             groups: groups.chain([&lesson.solution]).enumerate().map(group).collect(),
             goals: vec![Shown::Open; sheet.goals.len()],
-            watch: Watch::new(lesson.goals.clone(), stage.history()),
-            cluster: stage.cluster(),
-            branch: stage.history().branch().id,
+            watch: Watch::new(lesson.goals.clone(), session.history()),
+            cluster: session.cluster(),
+            branch: session.history().branch().id,
             sheet: Rc::new(sheet),
             step: 0,
             is_solution: false,
             is_presented: false,
             asking: Asking::default(),
             solutions,
-            nodes: stage.world().preference_lists().members().to_vec(),
+            nodes: session.world().preference_lists().members().to_vec(),
             recorder: None,
             cued: Vec::new(),
             proofs: Vec::new(),
-            start: stage.history().moment(),
+            start: session.history().moment(),
             judged_at: None,
             visiting: None,
             queue: VecDeque::new(),
             running: None,
-            next_entry: stage.transcript.next_number(),
+            next_entry: session.transcript.next_number(),
             reports: Vec::new(),
             origin,
             lesson,
             kept,
         };
-        progress.go_to_step(0, stage);
+        progress.go_to_step(0, session);
         Ok(progress)
     }
 
@@ -210,9 +210,9 @@ impl LessonProgress {
         self.groups.len() - 1
     }
 
-    /// Whether the stage shows the lesson's cluster, and not another one.
-    pub fn is_here(&self, stage: &Stage) -> bool {
-        stage.cluster() == self.cluster
+    /// Whether the session shows the lesson's cluster, and not another one.
+    pub fn is_here(&self, session: &PageSession) -> bool {
+        session.cluster() == self.cluster
     }
 
     /// Whether a command is running or waiting.
@@ -221,17 +221,22 @@ impl LessonProgress {
     }
 
     /// Queues commands of a group. Commands from before finish at once.
-    pub fn queue(&mut self, group: usize, lines: std::ops::Range<usize>, stage: &mut Stage) {
-        self.finish_all(stage);
-        if self.origin.is_task() && !self.is_here(stage) {
+    pub fn queue(
+        &mut self,
+        group: usize,
+        lines: std::ops::Range<usize>,
+        session: &mut PageSession,
+    ) {
+        self.finish_all(session);
+        if self.origin.is_task() && !self.is_here(session) {
             // In another cluster, as after Reset, the commands would earn no point.
-            stage.go_to_end(self.branch);
+            session.go_to_end(self.branch);
         }
         if let Some((_, from)) =
-            self.visiting.take().filter(|(position, _)| *position == cursor(stage))
+            self.visiting.take().filter(|(position, _)| *position == cursor(session))
         {
             // The reader only looked at a past event: the commands belong at the end of the branch.
-            stage.go_to_end(from);
+            session.go_to_end(from);
         }
         for line in lines {
             self.set((group, line), LineState::Waits);
@@ -240,37 +245,37 @@ impl LessonProgress {
     }
 
     /// Jumps to the time of an event.
-    pub fn visit(&mut self, point: &Point, stage: &mut Stage) {
-        self.finish_all(stage);
+    pub fn visit(&mut self, point: &Point, session: &mut PageSession) {
+        self.finish_all(session);
         let from = match self.visiting.take() {
-            Some((position, from)) if position == cursor(stage) => from,
-            _ => stage.history().branch().id,
+            Some((position, from)) if position == cursor(session) => from,
+            _ => session.history().branch().id,
         };
-        if stage.go_after(point.branch, point.event) {
-            self.visiting = Some((cursor(stage), from));
+        if session.go_after(point.branch, point.event) {
+            self.visiting = Some((cursor(session), from));
         }
     }
 
     /// Starts the next command once the previous one has finished. Returns whether there was
     /// anything to do.
-    pub fn start_next(&mut self, stage: &mut Stage) -> bool {
-        if !stage.is_line_over() {
+    pub fn start_next(&mut self, session: &mut PageSession) -> bool {
+        if !session.is_line_over() {
             return false;
         }
         if let Some(running) = self.running.take() {
-            self.settle(&running, stage);
+            self.settle(&running, session);
             // Judge now: what is true after this command can be false after the next one.
-            self.judge(stage);
+            self.judge(session);
             return true;
         }
         let Some(position) = self.queue.pop_front() else { return false };
         let text = self.groups[position.0][position.1].text.clone();
-        let number = stage.transcript.next_number();
-        let begun = stage.begin_line(&text);
-        self.next_entry = stage.transcript.next_number();
+        let number = session.transcript.next_number();
+        let begun = session.begin_line(&text);
+        self.next_entry = session.transcript.next_number();
         match begun {
             Ok(()) => {
-                self.running = Some(RunningLine { position, number, from: cursor(stage) });
+                self.running = Some(RunningLine { position, number, from: cursor(session) });
                 self.set(position, LineState::Going);
             }
             Err(error) => {
@@ -282,16 +287,16 @@ impl LessonProgress {
     }
 
     /// Finishes all running and waiting commands at once.
-    pub fn finish_all(&mut self, stage: &mut Stage) {
-        stage.finish_line();
-        while self.start_next(stage) {
-            stage.finish_line();
+    pub fn finish_all(&mut self, session: &mut PageSession) {
+        session.finish_line();
+        while self.start_next(session) {
+            session.finish_line();
         }
     }
 
     /// Records the outcome of a finished command.
-    fn settle(&mut self, running: &RunningLine, stage: &Stage) {
-        let mut entries = stage.transcript.entries();
+    fn settle(&mut self, running: &RunningLine, session: &PageSession) {
+        let mut entries = session.transcript.entries();
         let state = match entries.find(|entry| entry.number == running.number).map(|it| &it.outcome)
         {
             Some(Outcome::Done(output)) => LineState::Done(output.clone()),
@@ -299,7 +304,7 @@ impl LessonProgress {
             _ => LineState::Done(String::new()),
         };
         self.set(running.position, state);
-        let (branch, events) = cursor(stage);
+        let (branch, events) = cursor(session);
         if branch != running.from.0 || events < running.from.1 {
             // The reader has jumped elsewhere, but the waiting commands were meant for the old
             // place.
@@ -319,24 +324,24 @@ impl LessonProgress {
 
     /// Judges the goals, and returns those that were reached or spoiled since the last call. Costs
     /// nothing if there are no new events.
-    pub fn judge_goals(&mut self, stage: &Stage) -> Vec<GoalNews> {
-        self.judge(stage);
+    pub fn judge_goals(&mut self, session: &PageSession) -> Vec<GoalNews> {
+        self.judge(session);
         std::mem::take(&mut self.reports)
     }
 
     /// Updates the goals, but only at the end of the history: a reader who goes back looks at
     /// events that were judged before.
-    fn judge(&mut self, stage: &Stage) {
-        if !self.is_here(stage) {
+    fn judge(&mut self, session: &PageSession) {
+        if !self.is_here(session) {
             return;
         }
-        let now = Some(cursor(stage));
-        self.branch = stage.history().branch().id;
-        if self.judged_at == now || !stage.history().is_at_end() {
+        let now = Some(cursor(session));
+        self.branch = session.history().branch().id;
+        if self.judged_at == now || !session.history().is_at_end() {
             return;
         }
         self.judged_at = now;
-        self.watch.look(stage.history());
+        self.watch.look(session.history());
         for (at, (_, standing)) in self.watch.standings().enumerate() {
             let is_reached = match (standing, &self.goals[at]) {
                 (_, Shown::Reached(_)) | (Standing::Spoiled(..), Shown::Spoiled(..)) => continue,
@@ -345,14 +350,15 @@ impl LessonProgress {
                     continue;
                 }
                 (Standing::Reached(events), _) => {
-                    let points = events.iter().map(|event| point(*event, stage));
+                    let points = events.iter().map(|event| point(*event, session));
                     self.goals[at] = Shown::Reached(points.collect());
                     self.kept.goals[at] |= !self.is_solution;
-                    self.proofs.extend(self.recorder.map(|record| (at, record(stage, self.start))));
+                    self.proofs
+                        .extend(self.recorder.map(|record| (at, record(session, self.start))));
                     true
                 }
                 (Standing::Spoiled(spoil, event), _) => {
-                    self.goals[at] = Shown::Spoiled(*spoil, point(*event, stage));
+                    self.goals[at] = Shown::Spoiled(*spoil, point(*event, session));
                     false
                 }
             };
@@ -378,7 +384,7 @@ impl LessonProgress {
 }
 
 /// Runs the setup of a lesson in a new cluster. Returns the right answers to its questions.
-pub(crate) fn set_up(lesson: &Lesson, stage: &mut Stage) -> Result<Vec<String>> {
+pub(crate) fn set_up(lesson: &Lesson, session: &mut PageSession) -> Result<Vec<String>> {
     let first = lesson.setup.first().and_then(|line| scenario::parse(line).ok());
     if first.and_then(|(line, _)| scenario::cluster_config(&line)).is_none() {
         return Err(Error::invalid(text!(
@@ -386,28 +392,28 @@ pub(crate) fn set_up(lesson: &Lesson, stage: &mut Stage) -> Result<Vec<String>> 
         )));
     }
     for (at, line) in lesson.setup.iter().enumerate() {
-        if let Err(error) = stage.begin_line(line) {
+        if let Err(error) = session.begin_line(line) {
             if at > 0 {
                 // The first command, `cluster`, has already replaced the world.
-                stage.bring_back();
+                session.bring_back();
             }
             return Err(Error { message: format!("{line}: {}", error.message), ..error });
         }
-        stage.finish_line();
+        session.finish_line();
     }
-    let solutions: Result<_> = lesson.questions().map(|it| it.solution(stage.world())).collect();
-    solutions.inspect_err(|_| stage.bring_back())
+    let solutions: Result<_> = lesson.questions().map(|it| it.solution(session.world())).collect();
+    solutions.inspect_err(|_| session.bring_back())
 }
 
 /// Returns the current branch and event.
-fn cursor(stage: &Stage) -> (BranchId, EventSeq) {
-    (stage.history().branch().id, stage.history().moment().events)
+fn cursor(session: &PageSession) -> (BranchId, EventSeq) {
+    (session.history().branch().id, session.history().moment().events)
 }
 
-fn point(event: EventSeq, stage: &Stage) -> Point {
-    let found = stage.events().get(event);
+fn point(event: EventSeq, session: &PageSession) -> Point {
+    let found = session.events().get(event);
     Point {
-        branch: stage.history().branch().id,
+        branch: session.history().branch().id,
         event,
         at: found.map_or(VirtualTime::default(), |event| event.at),
         words: found.map(|event| event.kind.to_string()).unwrap_or_default(),

@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::{LessonProgress, LineState, Point, Shown};
 use crate::lessons::{Origin, StoredProgress};
-use crate::session::Stage;
+use crate::session::PageSession;
 use ringscope_engine::base::{EventSeq, Result, VirtualTime};
 use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::travel::BranchId;
@@ -61,20 +61,20 @@ impl LessonProgress {
     /// as a link.
     pub fn save(
         &mut self,
-        stage: &mut Stage,
-        record: &dyn Fn(&Stage) -> Result<String>,
+        session: &mut PageSession,
+        record: &dyn Fn(&PageSession) -> Result<String>,
     ) -> SavedPlace {
-        let (was_here, shown) = (self.is_here(stage), stage.history().branch().id);
+        let (was_here, shown) = (self.is_here(session), session.history().branch().id);
         if was_here {
-            self.finish_all(stage);
-            self.judge(stage);
+            self.finish_all(session);
+            self.judge(session);
         }
-        let run = match was_here || stage.change_over_to(self.branch) {
-            true => record(stage).map_err(|error| error.message),
+        let run = match was_here || session.change_over_to(self.branch) {
+            true => record(session).map_err(|error| error.message),
             false => Err(crate::text!("its branch was deleted").to_owned()),
         };
         if !was_here {
-            stage.change_over_to(shown);
+            session.change_over_to(shown);
         }
         let point = |point: &Point| (point.event.0, point.at.0, point.words.clone());
         let goals = self.goals.iter().map(|goal| match goal {
@@ -105,32 +105,32 @@ impl LessonProgress {
     pub fn resume(
         (origin, lesson, mut kept): (Origin, Rc<Lesson>, StoredProgress),
         place: &SavedPlace,
-        stage: &mut Stage,
-        replay: &dyn Fn(&mut Stage) -> Result<()>,
+        session: &mut PageSession,
+        replay: &dyn Fn(&mut PageSession) -> Result<()>,
     ) -> Result<(Self, Option<String>)> {
         kept.answers.clone_from(&place.answers);
-        let lost = replay(stage).err().map(|error| error.message);
+        let lost = replay(session).err().map(|error| error.message);
         let mut progress = match lost {
-            Some(_) => Self::begin(origin, lesson, kept, stage)?,
+            Some(_) => Self::begin(origin, lesson, kept, session)?,
             None => {
                 // The run contains the setup. A spare stage shows after which event the goals count.
-                let mut spare = Stage::new(World::new(ClusterConfig::default())?);
+                let mut spare = PageSession::new(World::new(ClusterConfig::default())?);
                 let mut progress = Self::begin(origin, lesson, kept, &mut spare)?;
-                progress.adopt(place, stage);
+                progress.adopt(place, session);
                 progress
             }
         };
-        progress.go_to_step(place.step, stage);
-        progress.next_entry = stage.transcript.next_number();
+        progress.go_to_step(place.step, session);
+        progress.next_entry = session.transcript.next_number();
         progress.is_solution = place.is_solution;
-        progress.judge(stage);
+        progress.judge(session);
         progress.reports.clear();
         Ok((progress, lost))
     }
 
-    /// Takes over the replayed run on the stage, with its results.
-    fn adopt(&mut self, place: &SavedPlace, stage: &Stage) {
-        (self.cluster, self.branch) = (stage.cluster(), stage.history().branch().id);
+    /// Takes over the replayed run in the session, with its results.
+    fn adopt(&mut self, place: &SavedPlace, session: &PageSession) {
+        (self.cluster, self.branch) = (session.cluster(), session.history().branch().id);
         for (group, saved) in self.groups.iter_mut().zip(&place.lines) {
             for (line, (text, state)) in group.iter_mut().zip(saved) {
                 if line.text == *text && matches!(state, LineState::Done(_) | LineState::Failed(_))
@@ -141,16 +141,16 @@ impl LessonProgress {
         }
         for (goal, saved) in self.goals.iter_mut().zip(&place.goals) {
             if let Some(points) = saved {
-                *goal = Shown::Reached(points.iter().map(|it| restored(it, stage)).collect());
+                *goal = Shown::Reached(points.iter().map(|it| restored(it, session)).collect());
             }
         }
     }
 }
 
 /// Returns a saved event. If its goal was reached on another branch, the run does not have it.
-fn restored((event, at, words): &SavedPoint, stage: &Stage) -> Point {
-    let (event, at, branch) = (EventSeq(*event), VirtualTime(*at), stage.history().branch());
-    let is_in_run = stage.events().get(event).map_or(event < branch.end.events, |it| it.at == at);
+fn restored((event, at, words): &SavedPoint, session: &PageSession) -> Point {
+    let (event, at, branch) = (EventSeq(*event), VirtualTime(*at), session.history().branch());
+    let is_in_run = session.events().get(event).map_or(event < branch.end.events, |it| it.at == at);
     Point {
         branch: if is_in_run { branch.id } else { LOST_BRANCH },
         event,

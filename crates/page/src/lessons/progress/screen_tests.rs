@@ -2,8 +2,7 @@
 
 use super::tests::begin_lesson;
 use super::*;
-use crate::lessons::Part;
-use crate::lessons::index;
+use crate::lessons::{Part, index};
 use crate::ring::headline::Headline;
 use crate::ring::labels::Labels;
 use crate::ring::layout::Layout;
@@ -18,21 +17,21 @@ const VIEW_PX: [f64; 2] = [340.0, 420.0];
 const RING_PX: u32 = 460;
 
 /// Returns the texts of a view, or none if it has nothing to show. Those of the timeline are its arrows.
-fn view_texts(kind: Kind, stage: &Stage) -> Vec<String> {
-    match picture_of(kind, stage, VIEW_PX) {
+fn view_texts(kind: Kind, session: &PageSession) -> Vec<String> {
+    match picture_of(kind, session, VIEW_PX) {
         Some(picture) if picture.is_empty() => Vec::new(),
         Some(picture) => picture.texts().map(String::from).collect(),
         None => {
-            let arrows = stage.story().into_iter().flat_map(|story| &story.arrows);
+            let arrows = session.story().into_iter().flat_map(|story| &story.arrows);
             arrows.map(|it| format!("{} → {}: {}", it.from, it.to, message_name(it.kind))).collect()
         }
     }
 }
 
 /// Returns the status, and the labels that have room on the ring, each after its node.
-fn ring_texts(stage: &Stage) -> Vec<String> {
-    let scene = Scene::of(stage);
-    let status = Headline::of(stage, &scene).status;
+fn ring_texts(session: &PageSession) -> Vec<String> {
+    let scene = Scene::of(session);
+    let status = Headline::of(session, &scene).status;
     let mut texts = vec![status.title, status.detail];
     for label in Labels::of(&scene, Layout::of(scene.seats(), RING_PX, RING_PX)).labels {
         let node = label.node.map(|node| format!("{node}:")).unwrap_or_default();
@@ -45,30 +44,30 @@ fn ring_texts(stage: &Stage) -> Vec<String> {
 }
 
 /// Uses the buttons of a step, and takes its turns as a reader does. Returns the number of turns.
-fn do_step(lesson: &mut LessonProgress, stage: &mut Stage) -> usize {
+fn do_step(lesson: &mut LessonProgress, session: &mut PageSession) -> usize {
     let mut turns = 0;
     while let Some((group, button)) = lesson.next_button().map(|(at, it)| (at, it.clone())) {
         if button.is_turn {
             let command = lesson.groups[group][button.lines.start].text.clone();
             let (line, client) = scenario::parse(&command).unwrap();
-            stage.run(&line, client).unwrap_or_else(|error| panic!("{command}: {error}"));
-            assert!(lesson.notice_turn(stage), "{command} is not recognised");
+            session.run(&line, client).unwrap_or_else(|error| panic!("{command}: {error}"));
+            assert!(lesson.notice_turn(session), "{command} is not recognised");
             turns += 1;
         } else {
-            lesson.queue(group, button.lines, stage);
+            lesson.queue(group, button.lines, session);
         }
-        lesson.finish_all(stage);
-        lesson.judge(stage);
+        lesson.finish_all(session);
+        lesson.judge(session);
     }
     turns
 }
 
 /// Returns what is wrong with a step whose commands have run.
-fn flaws(lesson: &LessonProgress, stage: &Stage) -> Vec<String> {
+fn flaws(lesson: &LessonProgress, session: &PageSession) -> Vec<String> {
     let Some((view, kind)) = lesson.step_view().zip(lesson.view()) else {
         return vec!["it has no view".to_owned()];
     };
-    let (in_view, on_ring) = (view_texts(kind, stage), ring_texts(stage));
+    let (in_view, on_ring) = (view_texts(kind, session), ring_texts(session));
     // Shown if the test fails.
     println!(
         "{} {} {kind:?} {in_view:?}\n  ring {on_ring:?}",
@@ -109,12 +108,12 @@ fn flaws(lesson: &LessonProgress, stage: &Stage) -> Vec<String> {
 fn each_step_shows_what_it_says_and_each_lesson_has_a_turn() {
     let mut found = Vec::new();
     for listed in index::read(include_str!("../../../../../lessons/index.txt")) {
-        let (name, mut stage, mut turns) = (listed.name(), opening::stage(), 0);
-        let mut lesson = begin_lesson(name, &mut stage);
+        let (name, mut session, mut turns) = (listed.name(), opening::session(), 0);
+        let mut lesson = begin_lesson(name, &mut session);
         for step in 0..lesson.sheet.steps.len() {
-            lesson.go_to_step(step, &mut stage);
-            turns += do_step(&mut lesson, &mut stage);
-            let flaws = flaws(&lesson, &stage);
+            lesson.go_to_step(step, &mut session);
+            turns += do_step(&mut lesson, &mut session);
+            let flaws = flaws(&lesson, &session);
             found.extend(flaws.iter().map(|flaw| format!("{name}, step {}: {flaw}", step + 1)));
         }
         found.extend((turns == 0).then(|| format!("{name} has no turn")));
@@ -130,33 +129,34 @@ fn lessons_can_name_every_view() {
 
 #[test]
 fn a_turn_does_not_repeat_what_the_button_of_a_view_has_run() {
-    let mut stage = opening::stage();
-    let mut lesson = begin_lesson("leader-failover", &mut stage);
-    lesson.finish_all(&mut stage);
-    lesson.go_to_step(2, &mut stage);
-    let log = |stage: &Stage| picture_of(Kind::named("log").unwrap(), stage, VIEW_PX).unwrap();
-    log(&stage).offers[0].take(&mut stage).unwrap();
-    assert!(lesson.notice_turn(&mut stage));
-    lesson.finish_all(&mut stage);
-    assert!(log(&stage).texts().any(|it| it.starts_with("old lease: ")));
+    let mut session = opening::session();
+    let mut lesson = begin_lesson("leader-failover", &mut session);
+    lesson.finish_all(&mut session);
+    lesson.go_to_step(2, &mut session);
+    let log =
+        |session: &PageSession| picture_of(Kind::named("log").unwrap(), session, VIEW_PX).unwrap();
+    log(&session).offers[0].take(&mut session).unwrap();
+    assert!(lesson.notice_turn(&mut session));
+    lesson.finish_all(&mut session);
+    assert!(log(&session).texts().any(|it| it.starts_with("old lease: ")));
     assert!(lesson.next_button().is_none());
 }
 
 #[test]
 fn only_the_readers_own_command_in_the_current_step_takes_a_turn() {
-    let mut stage = opening::stage();
-    let mut lesson = begin_lesson("05-stale-read", &mut stage);
+    let mut session = opening::session();
+    let mut lesson = begin_lesson("05-stale-read", &mut session);
     let mut takes_turn = |step: usize, command: &str| {
-        lesson.go_to_step(step, &mut stage);
-        let _ = stage.act(command);
-        lesson.notice_turn(&mut stage)
+        lesson.go_to_step(step, &mut session);
+        let _ = session.act(command);
+        lesson.notice_turn(&mut session)
     };
     assert!(!takes_turn(0, "crash A"), "it belongs to a later step");
     assert!(!takes_turn(1, "crash A"), "it is refused");
     assert!(!takes_turn(1, "restart A") && !takes_turn(1, "crash B"));
     assert!(takes_turn(1, "crash A"));
-    stage.act("restart A").unwrap();
-    lesson.queue(0, 0..1, &mut stage);
-    lesson.finish_all(&mut stage);
-    assert!(!lesson.notice_turn(&mut stage));
+    session.act("restart A").unwrap();
+    lesson.queue(0, 0..1, &mut session);
+    lesson.finish_all(&mut session);
+    assert!(!lesson.notice_turn(&mut session));
 }

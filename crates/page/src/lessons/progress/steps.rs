@@ -2,7 +2,7 @@
 
 use super::{Asking, LessonProgress};
 use crate::lessons::Part;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::views::Kind;
 use ringscope_scenario::item_key;
 use ringscope_scenario::lesson::StepView;
@@ -14,14 +14,14 @@ impl LessonProgress {
     }
 
     /// Goes to a step, and selects its item.
-    pub fn go_to_step(&mut self, step: usize, stage: &mut Stage) {
+    pub fn go_to_step(&mut self, step: usize, session: &mut PageSession) {
         self.step = step.min(self.sheet.steps.len().saturating_sub(1));
         self.asking = Asking::default();
         if let Some((table, key)) = self.step_view().and_then(|view| view.item.as_ref())
-            && self.is_here(stage)
-            && let Ok(key) = item_key(stage.world(), table, key)
+            && self.is_here(session)
+            && let Ok(key) = item_key(session.world(), table, key)
         {
-            stage.focus(key);
+            session.focus(key);
         }
     }
 

@@ -1,6 +1,6 @@
 //! Opens a run that the search for an anomaly has found.
 
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::session::selection::Selection;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -12,23 +12,23 @@ use ringscope_scenario as scenario;
 ///
 /// # Errors
 /// If a command of the run is refused, which only another version of the page can cause.
-pub fn show(stage: &mut Stage, finding: &Finding, name: &str) -> Result<()> {
+pub fn show(session: &mut PageSession, finding: &Finding, name: &str) -> Result<()> {
     let mut lines = finding.scenario.lines();
     let first = scenario::parse(lines.next().unwrap_or_default())?.0;
     let config = scenario::cluster_config(&first)
         .ok_or_else(|| Error::invalid(text!("the run has no cluster")))?;
-    stage.replace(World::new(config)?);
+    session.replace(World::new(config)?);
     // If the name is taken, the branch keeps the one that it has.
-    let _ = stage.rename_branch(name);
-    lines.try_for_each(|line| stage.act_and_wait(line))?;
-    stage.set_playback(false);
+    let _ = session.rename_branch(name);
+    lines.try_for_each(|line| session.act_and_wait(line))?;
+    session.set_playback(false);
     let request = match finding.incident {
         Incident::StaleRead { read, .. } | Incident::OlderRead { read, .. } => Some(read),
         Incident::LostWrite { write, .. } => Some(write),
         Incident::LostUpdate { writes: [one, _] } => Some(one),
         Incident::Divergence { .. } => None,
     };
-    stage.select(request.map(Selection::Request));
+    session.select(request.map(Selection::Request));
     Ok(())
 }
 
@@ -49,23 +49,25 @@ mod tests {
 
     #[test]
     fn a_found_run_opens_at_the_decisive_read() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
-        let own = stage.history().branch().id;
+        let mut session =
+            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let own = session.history().branch().id;
         let finding = found(Anomaly::StaleRead);
-        show(&mut stage, &finding, "Stale read").expect("the run is possible");
-        assert_eq!(stage.history().branch().name, "Stale read");
+        show(&mut session, &finding, "Stale read").expect("the run is possible");
+        assert_eq!(session.history().branch().name, "Stale read");
         let last = finding.requests.last().expect("it has requests");
-        let story = stage.story().expect("the read is in focus");
-        assert_eq!((story.request, stage.world().now()), (last.request, last.ended));
-        assert!(stage.history().metrics().is_stale(last.request));
-        assert!(!stage.is_animating());
-        assert!(stage.change_over_to(own), "the reader's own cluster is still there");
+        let story = session.story().expect("the read is in focus");
+        assert_eq!((story.request, session.world().now()), (last.request, last.ended));
+        assert!(session.history().metrics().is_stale(last.request));
+        assert!(!session.is_animating());
+        assert!(session.change_over_to(own), "the reader's own cluster is still there");
     }
 
     #[test]
     fn replicas_of_a_found_run_differ_on_the_page_too() {
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
-        show(&mut stage, &found(Anomaly::Divergence), "Divergence").expect("it is possible");
-        assert!(!stage.world().replicas_agree());
+        let mut session =
+            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        show(&mut session, &found(Anomaly::Divergence), "Divergence").expect("it is possible");
+        assert!(!session.world().replicas_agree());
     }
 }

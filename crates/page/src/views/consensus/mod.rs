@@ -8,7 +8,7 @@ use super::offer::{Offer, new_table, running_replicas, via};
 use super::picture::{Anchor, Ink, Picture, Shape, Sheet};
 use crate::drawing::geometry::Point;
 use crate::item::Values;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use phases::{Outcome, Phase, Phases, Reply};
 use ringscope_engine::data::{Item, TableName};
@@ -17,8 +17,8 @@ use ringscope_engine::sim::World;
 
 const ROW: f64 = 44.0;
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, journal) = (stage.world(), stage.journal::<Phases>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, journal) = (session.world(), session.journal::<Phases>());
     let focus = frame.scene.focus.as_ref().map(|it| &it.key);
     let in_focus = journal.all.iter().rfind(|it| Some(&it.request.key) == focus);
     let of_user =

@@ -9,7 +9,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{Anchor, Ink, Picture, Shape, Sheet, Slider, band, width_of};
 use crate::drawing::geometry::Point;
 use crate::item::{Values, keys_of, newest};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use axis::Axis;
@@ -107,8 +107,8 @@ fn lanes(world: &World, schema: &TableSchema, lives: &[ItemHistory], most: usize
     lanes
 }
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, writes) = (stage.world(), stage.journal::<Writes>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, writes) = (session.world(), session.journal::<Writes>());
     let restored = writes.restore.as_ref().map(|(_, name)| name);
     let focus =
         frame.scene.focus.as_ref().map(|it| it.key.table()).filter(|it| Some(*it) != restored);

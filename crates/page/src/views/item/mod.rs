@@ -13,7 +13,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::labels::{Placer, shortened, text_width};
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::story::{Arrow, Fate, Story, Tone};
 use crate::text;
 use crate::text::counts;
@@ -34,7 +34,7 @@ const FIRST_Y: f64 = TOP + 14.0;
 /// Half the width of a lane.
 const BAR: f64 = 5.0;
 
-pub fn draw(_: &Stage, frame: &Frame) -> Picture {
+pub fn draw(_: &PageSession, frame: &Frame) -> Picture {
     picture(frame.scene, frame.size)
 }
 

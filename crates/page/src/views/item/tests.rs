@@ -42,12 +42,12 @@ fn a_stale_read_comes_from_an_amber_lane() {
 
 #[test]
 fn the_picture_is_the_same_after_travelling_back_and_forth() {
-    let mut stage = played(STALE_READ);
-    let before = picture(&Scene::of(&stage), SIZE);
-    stage.act("undo").unwrap();
-    assert_ne!(picture(&Scene::of(&stage), SIZE), before);
-    stage.act("goto end").unwrap();
-    assert_eq!(picture(&Scene::of(&stage), SIZE), before);
+    let mut session = played(STALE_READ);
+    let before = picture(&Scene::of(&session), SIZE);
+    session.act("undo").unwrap();
+    assert_ne!(picture(&Scene::of(&session), SIZE), before);
+    session.act("goto end").unwrap();
+    assert_eq!(picture(&Scene::of(&session), SIZE), before);
 }
 
 #[test]

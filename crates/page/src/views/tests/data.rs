@@ -6,25 +6,25 @@ use crate::views::{Frame, history};
 use ringscope_engine::base::{NodeId, VirtualTime};
 use ringscope_scenario::item_key;
 
-fn counts(stage: &Stage) -> Vec<usize> {
-    let nodes = 0..stage.world().standings().count() as u16;
-    nodes.map(|node| count_on(stage.world(), NodeId(node))).collect()
+fn counts(session: &PageSession) -> Vec<usize> {
+    let nodes = 0..session.world().standings().count() as u16;
+    nodes.map(|node| count_on(session.world(), NodeId(node))).collect()
 }
 
 #[test]
 fn movement_predicts_the_counts_that_the_stores_end_with() {
     for (offer, node) in [("Add node", 5), ("Remove E", 4)] {
-        let mut stage = staged("cluster data=airports vnodes=8 seed=7");
-        let mut before = counts(&stage);
+        let mut session = staged("cluster data=airports vnodes=8 seed=7");
+        let mut before = counts(&session);
         before.push(0);
-        take(&mut stage, Kind::Movement, offer);
-        let pictures = watch(&mut stage, Kind::Movement);
+        take(&mut session, Kind::Movement, offer);
+        let pictures = watch(&mut session, Kind::Movement);
         let copying =
             pictures.iter().find(|it| inks(it, "Copy the token ranges") == [Ink::Accent]).unwrap();
-        run(&mut stage, "run 1m\ngoto start");
-        assert_eq!(drawn(Kind::Movement, &stage).title, "Data on 5 nodes");
-        run(&mut stage, "goto end");
-        let (after, done) = (counts(&stage), drawn(Kind::Movement, &stage));
+        run(&mut session, "run 1m\ngoto start");
+        assert_eq!(drawn(Kind::Movement, &session).title, "Data on 5 nodes");
+        run(&mut session, "goto end");
+        let (after, done) = (counts(&session), drawn(Kind::Movement, &session));
         for picture in [copying, &done] {
             for (at, after) in after.iter().enumerate() {
                 let row = facts(picture, NodeId(at as u16));
@@ -41,29 +41,29 @@ fn movement_predicts_the_counts_that_the_stores_end_with() {
 
 #[test]
 fn load_has_the_rates_of_the_ring_and_the_moves_of_the_balancer() {
-    let mut stage = staged("cluster nodes=6 vnodes=4 n=2 r=1 w=1 seed=1 gossip=500ms");
-    take(&mut stage, Kind::Load, "Turn balancer on");
+    let mut session = staged("cluster nodes=6 vnodes=4 n=2 r=1 w=1 seed=1 gossip=500ms");
+    take(&mut session, Kind::Load, "Turn balancer on");
     run(
-        &mut stage,
+        &mut session,
         "workload 80s rate=300 reads=90 items=2000 keys=zipf exponent=0.8 size=100\nrun 22s",
     );
-    let picture = drawn(Kind::Load, &stage);
-    for (node, rate) in Scene::of(&stage).served.into_iter().enumerate() {
+    let picture = drawn(Kind::Load, &session);
+    for (node, rate) in Scene::of(&session).served.into_iter().enumerate() {
         let shown: u32 =
             facts(&picture, NodeId(node as u16))[0].trim_end_matches("/s").parse().unwrap();
         assert_eq!(shown, rate);
     }
     let is_marker = |it: &&Shape| matches!(it, Shape::Line { ink: Ink::Accent, .. });
-    let moves = stage.world().balancing().unwrap().done;
+    let moves = session.world().balancing().unwrap().done;
     assert_eq!(picture.shapes.iter().filter(is_marker).count(), moves.len());
     let (to, from) = moves[0].1.rsplit_once(" to ").unwrap().1.split_once(": ").unwrap();
     assert_shows(&picture, &format!("moved to {to}, because {} was at", &from[..1]));
-    assert_shows(&picture, &stage.history().metrics().activity().hottest()[0].0.in_table());
+    assert_shows(&picture, &session.history().metrics().activity().hottest()[0].0.in_table());
 }
 
 #[test]
 fn index_marks_the_entries_that_the_world_finds_wrong() {
-    let mut stage = staged(
+    let mut session = staged(
         r#"cluster nodes=5 vnodes=4 n=1 r=1 w=1 seed=7 network=ideal gossip=off routing=token-aware
         table Airports iata
         index Airports by-state state
@@ -73,58 +73,59 @@ fn index_marks_the_entries_that_the_world_finds_wrong() {
         link latency=40ms
         put Airports SEA '{"state":"OR"}'"#,
     );
-    let (picture, status) = (drawn(Kind::Index, &stage), stage.world().index_statuses().remove(0));
+    let (picture, status) =
+        (drawn(Kind::Index, &session), session.world().index_statuses().remove(0));
     assert_eq!(picture.facts.rows.iter().filter(|it| it[2] != "Up to date").count(), status.behind);
     assert_shows(&picture, &format!("Queued updates: {}", status.queued));
     assert_eq!(picture.sentence, "A query for WA can still return SEA.");
     assert_eq!([inks(&picture, "add"), inks(&picture, "remove")], [[Ink::Accent]; 2]);
-    take(&mut stage, Kind::Index, "Play");
-    let picture = watch(&mut stage, Kind::Index).pop().unwrap();
+    take(&mut session, Kind::Index, "Play");
+    let picture = watch(&mut session, Kind::Index).pop().unwrap();
     assert_eq!(picture.facts.rows, [["CO", "DEN", "Up to date"], ["OR", "SEA", "Up to date"]]);
 }
 
 #[test]
 fn the_example_of_an_index_lags_until_its_replica_resumes() {
     for nodes in [3, 5, 12] {
-        let mut stage = staged(&format!("cluster nodes={nodes}"));
+        let mut session = staged(&format!("cluster nodes={nodes}"));
         for (offer, state) in [("Show an index", "is out of date"), ("Resume", "is up to date")] {
-            take(&mut stage, Kind::Index, offer);
-            assert_shows(&watch(&mut stage, Kind::Index).pop().unwrap(), state);
+            take(&mut session, Kind::Index, offer);
+            assert_shows(&watch(&mut session, Kind::Index).pop().unwrap(), state);
         }
     }
 }
 
 #[test]
 fn history_shows_at_its_cursor_what_a_restore_from_there_gives() {
-    let mut stage = staged("cluster");
-    take(&mut stage, Kind::History, "Show a bad deploy");
-    let now = watch(&mut stage, Kind::History).pop().unwrap();
+    let mut session = staged("cluster");
+    take(&mut session, Kind::History, "Show a bad deploy");
+    let now = watch(&mut session, Kind::History).pop().unwrap();
     assert_shows(&now, "backup daily");
     assert_eq!(facts(&now, "jam"), ["deleted"; 2]);
     for (instant, table, tea) in [(2_500_000, "Prices2", "3"), (3_500_000, "Prices3", "0")] {
         let frame = Frame {
-            scene: &Scene::of(&stage),
+            scene: &Scene::of(&session),
             size: SIZES[0],
             instant: Some(VirtualTime(instant)),
         };
-        let then = history::draw(&stage, &frame);
+        let then = history::draw(&session, &frame);
         assert_eq!(facts(&then, "jam"), ["price 5", "deleted"]);
         assert_eq!(facts(&then, "tea")[0], format!("price {tea}"));
-        then.offers[0].take(&mut stage).unwrap();
-        run(&mut stage, "run");
+        then.offers[0].take(&mut session).unwrap();
+        run(&mut session, "run");
         for (key, price) in [("tea", tea), ("jam", "5")] {
             let restored =
-                newest(stage.world(), &item_key(stage.world(), table, key).unwrap()).unwrap();
+                newest(session.world(), &item_key(session.world(), table, key).unwrap()).unwrap();
             assert_eq!(restored.item.as_ref().unwrap().get("price").unwrap().to_json(), price);
         }
-        assert_shows(&drawn(Kind::History, &stage), &format!("Restored {table} as of"));
+        assert_shows(&drawn(Kind::History, &session), &format!("Restored {table} as of"));
     }
 }
 
 #[test]
 fn history_tells_an_expired_item_from_a_deleted_one() {
     for recovery in ["pitr Logins on", "nodes"] {
-        let mut stage = staged(&format!(
+        let mut session = staged(&format!(
             r#"cluster nodes=3
             table Logins id
             expire Logins ends
@@ -132,34 +133,35 @@ fn history_tells_an_expired_item_from_a_deleted_one() {
             put Logins ann '{{"n":1,"ends":1767225605}}'
             run 1s"#
         ));
-        let state = |stage: &Stage| facts(&drawn(Kind::History, stage), "ann")[1].clone();
-        assert!(state(&stage).starts_with("n 1 · TTL"), "{}", state(&stage));
-        run(&mut stage, "pause A B C\nrun 10s");
-        assert_eq!(state(&stage), "expired, still stored");
-        run(&mut stage, "resume A B C\nrun 2m");
-        assert_eq!(state(&stage), "deleted by TTL");
+        let state = |session: &PageSession| facts(&drawn(Kind::History, session), "ann")[1].clone();
+        assert!(state(&session).starts_with("n 1 · TTL"), "{}", state(&session));
+        run(&mut session, "pause A B C\nrun 10s");
+        assert_eq!(state(&session), "expired, still stored");
+        run(&mut session, "resume A B C\nrun 2m");
+        assert_eq!(state(&session), "deleted by TTL");
     }
 }
 
 #[test]
 fn regions_differ_during_an_isolation_and_end_with_the_announced_winner() {
-    let mut stage = staged("cluster");
-    take(&mut stage, Kind::Regions, "Write in two regions");
-    take(&mut stage, Kind::Regions, "Isolate eu-west-1");
-    let picture = watch(&mut stage, Kind::Regions).pop().unwrap();
+    let mut session = staged("cluster");
+    take(&mut session, Kind::Regions, "Write in two regions");
+    take(&mut session, Kind::Regions, "Isolate eu-west-1");
+    let picture = watch(&mut session, Kind::Regions).pop().unwrap();
     assert_eq!([inks(&picture, "Ann"), inks(&picture, "Bob")], [[Ink::Warn], [Ink::Good]]);
     assert_eq!(facts(&picture, "eu-west-1 → us-east-1"), ["Bob", "waiting"]);
     assert_shows(&picture, "Ann → ← Bob");
-    take(&mut stage, Kind::Regions, "Heal");
-    let pictures = watch(&mut stage, Kind::Regions);
+    take(&mut session, Kind::Regions, "Heal");
+    let pictures = watch(&mut session, Kind::Regions);
     assert!((20..200).contains(&pictures.len()), "{} frames", pictures.len());
     assert_eq!(inks(pictures.last().unwrap(), "Bob"), [Ink::Good; 2]);
-    let home = newest(stage.world(), &item_key(stage.world(), "Flights", "12A").unwrap()).unwrap();
+    let home =
+        newest(session.world(), &item_key(session.world(), "Flights", "12A").unwrap()).unwrap();
     assert!(home.item.as_ref().unwrap().to_json().contains("Bob"));
 }
 
 #[test]
 fn history_tells_seconds_apart_on_a_late_date() {
-    let stage = staged("cluster\ndate 30d\nput T k '{}'\nrun 65s");
-    assert_shows(&drawn(Kind::History, &stage), "◂ 30 d 00:01:05 ▸");
+    let session = staged("cluster\ndate 30d\nput T k '{}'\nrun 65s");
+    assert_shows(&drawn(Kind::History, &session), "◂ 30 d 00:01:05 ▸");
 }

@@ -7,7 +7,7 @@ use super::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, svg, w
 use super::{Fitting, Kind, picture_of};
 use crate::ring::scene::Scene;
 use crate::session::pace::Speed;
-use crate::session::{Query, Stage, opening};
+use crate::session::{PageSession, Query, opening};
 
 /// The room of a view at 1280 × 720, on a phone, and on a tablet.
 const SIZES: [[f64; 2]; 3] = [[320.0, 400.0], [340.0, 160.0], [740.0, 300.0]];
@@ -16,22 +16,22 @@ fn mechanisms() -> impl Iterator<Item = Kind> {
     Kind::ALL.into_iter().filter(|it| !matches!(it, Kind::Request | Kind::Item | Kind::Events))
 }
 
-fn staged(script: &str) -> Stage {
-    let mut stage = opening::stage();
-    run(&mut stage, script);
-    stage
+fn staged(script: &str) -> PageSession {
+    let mut session = opening::session();
+    run(&mut session, script);
+    session
 }
 
-fn run(stage: &mut Stage, script: &str) {
+fn run(session: &mut PageSession, script: &str) {
     for line in script.lines().map(str::trim) {
-        stage.act_and_wait(line).unwrap_or_else(|error| panic!("{line}: {error}"));
+        session.act_and_wait(line).unwrap_or_else(|error| panic!("{line}: {error}"));
     }
 }
 
 /// Draws a view in each size, checks that its texts are inside and apart, and returns the first.
-fn drawn(kind: Kind, stage: &Stage) -> Picture {
+fn drawn(kind: Kind, session: &PageSession) -> Picture {
     let [first, ..] = SIZES.map(|size| {
-        let picture = picture_of(kind, stage, size).unwrap();
+        let picture = picture_of(kind, session, size).unwrap();
         let boxes: Vec<_> = picture.shapes.iter().filter_map(text_box).collect();
         for (at, (text, [left, top, right, bottom])) in boxes.iter().enumerate() {
             let is_inside = *left > -0.5
@@ -97,20 +97,20 @@ fn facts(picture: &Picture, name: impl ToString) -> &[String] {
 
 /// Clicks the offer whose title begins so.
 #[track_caller]
-fn take(stage: &mut Stage, kind: Kind, title: &str) {
-    let offers = drawn(kind, stage).offers;
+fn take(session: &mut PageSession, kind: Kind, title: &str) {
+    let offers = drawn(kind, session).offers;
     let offer = offers.iter().find(|it| it.title.starts_with(title));
-    stage.shows_waiting = kind.shows_waiting();
-    let taken = offer.unwrap_or_else(|| panic!("{title} is not among {offers:?}")).take(stage);
+    session.shows_waiting = kind.shows_waiting();
+    let taken = offer.unwrap_or_else(|| panic!("{title} is not among {offers:?}")).take(session);
     taken.unwrap_or_else(|error| panic!("{offer:?}: {error}"));
 }
 
 /// Plays ten frames a second until nothing moves. Returns the picture of each frame.
-fn watch(stage: &mut Stage, kind: Kind) -> Vec<Picture> {
-    let mut pictures = vec![drawn(kind, stage)];
-    while stage.is_animating() {
-        stage.frame(100.0, &mut || true);
-        pictures.push(drawn(kind, stage));
+fn watch(session: &mut PageSession, kind: Kind) -> Vec<Picture> {
+    let mut pictures = vec![drawn(kind, session)];
+    while session.is_animating() {
+        session.frame(100.0, &mut || true);
+        pictures.push(drawn(kind, session));
         assert!(pictures.len() < 900, "{kind:?} never comes to rest");
     }
     pictures
@@ -127,10 +127,10 @@ fn each_view_explains_itself_and_offers_what_fills_it() {
         for kind in mechanisms() {
             let first = drawn(kind, &staged(cluster));
             assert!(first.sentence.ends_with('.') && !first.offers.is_empty(), "{first:?}");
-            let mut stage = staged(cluster);
-            stage.pace.speed = Speed::Sixteen;
-            take(&mut stage, kind, "");
-            let last = watch(&mut stage, kind).pop().unwrap();
+            let mut session = staged(cluster);
+            session.pace.speed = Speed::Sixteen;
+            take(&mut session, kind, "");
+            let last = watch(&mut session, kind).pop().unwrap();
             assert!(!last.is_empty() && last != first, "{kind:?} in {cluster}: {last:?}");
         }
     }
@@ -140,21 +140,21 @@ fn each_view_explains_itself_and_offers_what_fills_it() {
 fn each_view_goes_back_with_the_cursor() {
     for kind in mechanisms() {
         let settings = if kind == Kind::Log { "replication=leader" } else { "vnodes=4" };
-        let mut stage = staged(&format!("cluster {settings}\nmark empty"));
-        let first = drawn(kind, &stage);
-        stage.pace.speed = Speed::Sixteen;
-        take(&mut stage, kind, "");
-        let last = watch(&mut stage, kind).pop().unwrap();
-        run(&mut stage, "goto mark=empty");
-        assert_eq!(drawn(kind, &stage), first, "{kind:?}");
-        run(&mut stage, "goto end");
-        assert_eq!(drawn(kind, &stage), last, "{kind:?}");
+        let mut session = staged(&format!("cluster {settings}\nmark empty"));
+        let first = drawn(kind, &session);
+        session.pace.speed = Speed::Sixteen;
+        take(&mut session, kind, "");
+        let last = watch(&mut session, kind).pop().unwrap();
+        run(&mut session, "goto mark=empty");
+        assert_eq!(drawn(kind, &session), first, "{kind:?}");
+        run(&mut session, "goto end");
+        assert_eq!(drawn(kind, &session), last, "{kind:?}");
     }
 }
 
 #[test]
 fn the_view_follows_what_happens() {
-    let mut stage = staged("cluster data=airports vnodes=4 handoff=off");
+    let mut session = staged("cluster data=airports vnodes=4 handoff=off");
     for (script, kind) in [
         ("table Empty id\npause B", Kind::Gossip),
         ("resume B\nput Airports SEA '{}' n=2 w=2", Kind::Request),
@@ -170,8 +170,8 @@ fn the_view_follows_what_happens() {
         ("table Seats id\nreplicate Seats us-east-1 eu-west-1\nput Seats 1 '{}'", Kind::Regions),
         ("workload 1s", Kind::Load),
     ] {
-        run(&mut stage, script);
-        assert_eq!(Fitting(&Scene::of(&stage)).view(&stage), kind, "{script}");
+        run(&mut session, script);
+        assert_eq!(Fitting(&Scene::of(&session)).view(&session), kind, "{script}");
     }
 }
 
@@ -184,8 +184,8 @@ fn an_address_names_a_view_or_gets_the_list() {
 
 #[test]
 fn a_saved_picture_has_values_as_text() {
-    let stage = staged(r#"put Airports '<b>' '{"a":"<i>&\u0001"}'"#);
-    let file = svg::file(&drawn(Kind::Versions, &stage), 320.0, &|_| "#000".to_owned());
+    let session = staged(r#"put Airports '<b>' '{"a":"<i>&\u0001"}'"#);
+    let file = svg::file(&drawn(Kind::Versions, &session), 320.0, &|_| "#000".to_owned());
     assert!(
         file.contains("&lt;b&gt;: the last writer wins") && file.contains("a &lt;i&gt;&amp; <"),
         "{file}"
@@ -200,17 +200,17 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
         [folder.to_owned(), format!("{folder}/api")].map(|it| std::fs::read_dir(it).unwrap());
     let mut filled = Vec::new();
     for file in files.into_iter().flatten().map(|it| it.unwrap().path()).filter(|it| it.is_file()) {
-        let (script, mut stage) = (std::fs::read_to_string(&file).unwrap(), opening::stage());
+        let (script, mut session) = (std::fs::read_to_string(&file).unwrap(), opening::session());
         println!("{}", file.display());
         for (_, line) in crate::session::script::commands(&script) {
             // The page refuses a few commands, such as those for snapshots.
-            if stage
+            if session
                 .act_and_wait(
                     line.strip_prefix('(').and_then(|it| it.strip_suffix(')')).unwrap_or(line),
                 )
                 .is_ok()
             {
-                filled.extend(mechanisms().filter(|kind| !drawn(*kind, &stage).is_empty()));
+                filled.extend(mechanisms().filter(|kind| !drawn(*kind, &session).is_empty()));
             }
         }
     }
@@ -219,9 +219,9 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
 
 #[test]
 fn no_offer_replaces_the_cluster_of_a_server_or_needs_a_last_read() {
-    let stage = Stage::following(staged("cluster n=1 r=1 w=1").world().clone(), 0);
+    let session = PageSession::following(staged("cluster n=1 r=1 w=1").world().clone(), 0);
     for command in
-        mechanisms().flat_map(|kind| drawn(kind, &stage).offers).flat_map(|it| it.commands)
+        mechanisms().flat_map(|kind| drawn(kind, &session).offers).flat_map(|it| it.commands)
     {
         assert!(!command.starts_with("cluster") && !command.contains("=last"), "{command}");
     }

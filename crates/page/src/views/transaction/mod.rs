@@ -8,7 +8,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::drawing::geometry::Point;
 use crate::item::{Values, newest};
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use course::{Course, Courses, Part, Refusal};
@@ -25,10 +25,10 @@ const LOCK: f64 = 0.19;
 const COMMIT: f64 = 0.69;
 const UNLOCK: f64 = 0.79;
 
-pub fn draw(stage: &Stage, frame: &Frame) -> Picture {
-    let (world, courses) = (stage.world(), stage.journal::<Courses>());
+pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
+    let (world, courses) = (session.world(), session.journal::<Courses>());
     let in_focus =
-        stage.story().and_then(|story| courses.0.iter().find(|it| it.id == story.request));
+        session.story().and_then(|story| courses.0.iter().find(|it| it.id == story.request));
     let Some(course) = in_focus.or(courses.0.last()) else {
         return Picture::empty(
             text!("No transaction yet"),

@@ -25,7 +25,7 @@ fn world() -> World {
 }
 
 /// Adds the commands of a request to the log, and carries them out.
-fn ask(world: &mut World, state: &mut State, operation: &str, body: &str) {
+fn ask(world: &mut World, state: &mut StateFile, operation: &str, body: &str) {
     let call = Call::parse(operation, body, world).expect(body);
     for command in call.commands(ClientId(0)) {
         state.note(world.happenings(), world.now(), Some(&command));
@@ -52,7 +52,7 @@ fn response(world: &mut World, operation: &str, body: &str) -> String {
 /// Returns a world with writes in progress. Its file is as a killed process leaves it.
 fn killed(path: &Path) -> World {
     let mut world = world();
-    let mut state = State::create(path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(path, &mut world).expect("it can be written");
     ask(&mut world, &mut state, "CreateTable", TABLE);
     for number in 0..200 {
         let add = format!(
@@ -83,7 +83,7 @@ fn write_parts(path: &Path, magic: &[u8], snapshot: &[u8], log: &[u8]) {
 }
 
 fn opened(path: &Path) -> World {
-    let (world, _) = State::open(path).expect("it is whole").expect("it is there");
+    let (world, _) = StateFile::open(path).expect("it is whole").expect("it is there");
     world
 }
 
@@ -117,12 +117,12 @@ fn an_incomplete_entry_is_ignored_and_damage_is_reported() {
     killed(&path);
     let whole = fs::read(&path).expect("it is there");
     fs::write(&path, &whole[..whole.len() - 5]).expect("it can be written");
-    assert!(State::open(&path).is_ok());
+    assert!(StateFile::open(&path).is_ok());
     for at in [3, 12, HEAD + 100, whole.len() - 30] {
         let mut damaged = whole.clone();
         damaged[at] ^= 0x10;
         fs::write(&path, &damaged).expect("it can be written");
-        let error = State::open(&path).err().expect("it was changed");
+        let error = StateFile::open(&path).err().expect("it was changed");
         assert!(error.message.contains("Nothing was changed"), "{at}: {error}");
         assert_eq!(fs::read(&path).expect("it is there"), damaged, "it stays as it is");
     }
@@ -132,11 +132,11 @@ fn an_incomplete_entry_is_ignored_and_damage_is_reported() {
 #[test]
 fn a_file_belongs_to_one_process() {
     let path = file("locked");
-    let state = State::create(&path, &mut world()).expect("it can be written");
-    let error = State::open(&path).err().expect("it is in use");
+    let state = StateFile::create(&path, &mut world()).expect("it can be written");
+    let error = StateFile::open(&path).err().expect("it is in use");
     assert!(error.message.contains("another ringscope"), "{error}");
     drop(state);
-    assert!(State::open(&path).is_ok_and(|found| found.is_some()));
+    assert!(StateFile::open(&path).is_ok_and(|found| found.is_some()));
     fs::remove_file(&path).expect("it is there");
 }
 
@@ -144,11 +144,11 @@ fn a_file_belongs_to_one_process() {
 fn an_empty_file_is_a_new_one_and_a_cut_one_says_so() {
     let path = file("empty");
     fs::write(&path, b"").expect("it can be written");
-    assert!(State::open(&path).is_ok_and(|found| found.is_none()));
-    drop(State::create(&path, &mut world()).expect("nobody needs what was there"));
+    assert!(StateFile::open(&path).is_ok_and(|found| found.is_none()));
+    drop(StateFile::create(&path, &mut world()).expect("nobody needs what was there"));
     let whole = fs::read(&path).expect("it is there");
     fs::write(&path, &whole[..whole.len() / 2]).expect("it can be written");
-    let error = State::open(&path).err().expect("it was cut");
+    let error = StateFile::open(&path).err().expect("it was cut");
     assert!(error.message.contains("it was cut"), "{error}");
     fs::remove_file(&path).expect("it is there");
 }
@@ -160,7 +160,7 @@ fn a_failed_write_is_tried_again_later_with_the_whole_state() {
     fs::create_dir(&folder).expect("it can be made");
     let path = folder.join("state");
     let mut world = world();
-    let mut state = State::create(&path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     ask(&mut world, &mut state, "CreateTable", TABLE);
     fs::remove_dir_all(&folder).expect("it is there");
     state.is_torn = true;
@@ -179,7 +179,7 @@ fn a_failed_write_is_tried_again_later_with_the_whole_state() {
 fn a_file_that_is_replaced_in_the_background_has_all_later_writes() {
     let path = file("beside");
     let mut world = world();
-    let mut state = State::create(&path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     state.most_bytes = 20_000;
     ask(&mut world, &mut state, "CreateTable", TABLE);
     let mut replaced = 0;
@@ -190,7 +190,8 @@ fn a_file_that_is_replaced_in_the_background_has_all_later_writes() {
         let happened = world.happenings();
         state.note_acknowledged(happened, &mut world);
         state.flush(&mut world, happened).expect("it can be written");
-        let is_busy = |state: &State| state.rewriting.as_ref().is_some_and(|it| !it.is_written());
+        let is_busy =
+            |state: &StateFile| state.rewriting.as_ref().is_some_and(|it| !it.is_written());
         while number % 100 == 99 && is_busy(&state) {
             std::thread::yield_now();
         }

@@ -118,7 +118,7 @@ fn a_log_without_results_is_carried_out_again() {
 }
 
 /// Flushes the log as before a kill, and opens the file with another engine's tag.
-fn reopened_by_another_engine(path: &Path, mut state: State, world: &mut World) -> World {
+fn reopened_by_another_engine(path: &Path, mut state: StateFile, world: &mut World) -> World {
     let happened = world.happenings();
     state.flush(world, happened).expect("it can be written");
     drop(state);
@@ -149,7 +149,7 @@ fn a_file_of_the_first_format_has_the_same_items_in_another_engine() {
 fn another_engine_restores_the_changes_of_tables() {
     let path = file("tables");
     let mut world = world();
-    let mut state = State::create(&path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     let put = |table: &str, id: &str| {
         format!(r#"{{"TableName":"{table}","Item":{{"id":{{"S":"{id}"}}}}}}"#)
     };
@@ -209,7 +209,7 @@ fn records(world: &mut World) -> Vec<String> {
 fn another_engine_has_the_stream_and_the_past_of_a_table() {
     let path = file("past");
     let mut world = world();
-    let mut state = State::create(&path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     let begin = world.now();
     let stream =
         r#""StreamSpecification":{"StreamEnabled":true,"StreamViewType":"NEW_AND_OLD_IMAGES"},"#;
@@ -259,7 +259,7 @@ fn another_engine_has_the_stream_and_the_past_of_a_table() {
 fn another_engine_replicates_the_last_write_of_a_global_table() {
     let path = file("global");
     let mut world = world();
-    let mut state = State::create(&path, &mut world).expect("it can be written");
+    let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     ask(&mut world, &mut state, "CreateTable", TABLE);
     let replica =
         r#"{"TableName":"Plain","ReplicaUpdates":[{"Create":{"RegionName":"eu-west-1"}}]}"#;

@@ -1,14 +1,14 @@
 use super::*;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::views::trace::filter::Filter;
 use crate::views::trace::svg::to_svg;
 use ringscope_engine::sim::{ClusterConfig, World};
 
 /// Runs some commands, and draws the whole trace in one window.
 fn drawn(lines: &[&str], looks: &Looks) -> Sheet {
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
-    lines.iter().for_each(|line| drop(stage.act(line).unwrap()));
-    let events = stage.events();
+    let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+    lines.iter().for_each(|line| drop(session.act(line).unwrap()));
+    let events = session.events();
     let mut layout = Layout::new(Filter::default(), 0.15);
     layout.take_in(&events);
     let lanes = Lanes::fit(layout.clients(), 5, 700.0);
@@ -21,7 +21,7 @@ fn drawn(lines: &[&str], looks: &Looks) -> Sheet {
         top: 0.0,
         width: 700.0,
         height: layout.height() + 50.0,
-        now_us: stage.cursor_us(),
+        now_us: session.cursor_us(),
     };
     let mut sheet = Sheet::default();
     draw(&window, &mut sheet);

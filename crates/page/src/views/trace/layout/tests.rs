@@ -1,5 +1,5 @@
 use super::*;
-use crate::session::Stage;
+use crate::session::PageSession;
 use crate::views::trace::filter::Topic;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::sim::{ClusterConfig, World};
@@ -8,8 +8,8 @@ const PER_US: f64 = 0.15;
 
 /// A stage with writes, a crash, a partition, long periods without events, and many requests at one
 /// instant.
-fn stage() -> Stage {
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).unwrap());
+fn session() -> PageSession {
+    let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
     let mut lines = vec![
         "table Airports iata",
         "put Airports SEA '{}'",
@@ -28,9 +28,9 @@ fn stage() -> Stage {
     lines.extend(["put Airports SEA '{}'"; 9]);
     lines.push("run 30s");
     for line in lines {
-        stage.act(line).unwrap();
+        session.act(line).unwrap();
     }
-    stage
+    session
 }
 
 fn laid_out(events: &Events, filter: &Filter) -> Layout {
@@ -55,8 +55,8 @@ fn filters() -> Vec<Filter> {
 
 #[test]
 fn time_runs_down_and_labels_do_not_overlap() {
-    let stage = stage();
-    let events = stage.events();
+    let session = session();
+    let events = session.events();
     for filter in filters() {
         let layout = laid_out(&events, &filter);
         assert!(layout.rows().is_sorted_by(|a, b| (a.at, a.y) <= (b.at, b.y)));
@@ -86,8 +86,8 @@ fn time_runs_down_and_labels_do_not_overlap() {
 
 #[test]
 fn adding_events_in_pieces_gives_the_same_layout() {
-    let stage = stage();
-    let all: Vec<_> = stage.events().iter().cloned().collect();
+    let session = session();
+    let all: Vec<_> = session.events().iter().cloned().collect();
     for filter in filters() {
         let at_once = laid_out(&Events::of([all.as_slice()]), &filter);
         let mut in_pieces = Layout::new(filter, PER_US);
@@ -104,8 +104,8 @@ fn adding_events_in_pieces_gives_the_same_layout() {
 
 #[test]
 fn a_long_period_without_events_is_compressed() {
-    let stage = stage();
-    let layout = laid_out(&stage.events(), &Filter::default());
+    let session = session();
+    let layout = laid_out(&session.events(), &Filter::default());
     let cuts: Vec<_> =
         layout.rows().windows(2).filter(|pair| layout.is_cut(&pair[0], &pair[1])).collect();
     assert!(cuts.len() > 5);
@@ -117,8 +117,8 @@ fn a_long_period_without_events_is_compressed() {
 
 #[test]
 fn heights_and_times_convert_into_each_other() {
-    let stage = stage();
-    let layout = laid_out(&stage.events(), &Filter::default());
+    let session = session();
+    let layout = laid_out(&session.events(), &Filter::default());
     let (first, last) = (layout.rows()[0].at.0, layout.rows().last().unwrap().at.0);
     for step in 0..=500 {
         let us = first as f64 + (last - first) as f64 * f64::from(step) / 500.0;
@@ -131,8 +131,8 @@ fn heights_and_times_convert_into_each_other() {
 
 #[test]
 fn every_message_in_flight_is_found() {
-    let stage = stage();
-    let events = stage.events();
+    let session = session();
+    let events = session.events();
     let layout = laid_out(&events, &Filter::default());
     let mut seen = 0;
     for row in layout.rows().iter().step_by(5) {
@@ -154,7 +154,7 @@ fn every_message_in_flight_is_found() {
 
 #[test]
 fn a_changed_past_is_detected() {
-    let (mut one, mut other) = (stage(), stage());
+    let (mut one, mut other) = (session(), session());
     let mut layout = laid_out(&one.events(), &Filter::default());
     one.act("put Airports AAA '{}'").unwrap();
     one.act("run 1s").unwrap();
@@ -166,8 +166,8 @@ fn a_changed_past_is_detected() {
 
 #[test]
 fn a_request_filter_shows_only_its_events() {
-    let stage = stage();
-    let events = stage.events();
+    let session = session();
+    let events = session.events();
     let mut filter = Filter::default();
     filter.toggle_request(RequestId(1));
     let layout = laid_out(&events, &filter);
