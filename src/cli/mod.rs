@@ -103,7 +103,7 @@ fn arguments() -> Arguments {
     Arguments::try_parse().unwrap_or_else(|error| {
         let words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
         let advice: Vec<String> =
-            serve::local_flags::advice(words.take_while(|it| it != "--")).collect();
+            serve::advice_on_local_flags(words.take_while(|it| it != "--")).collect();
         if advice.is_empty() || !error.use_stderr() {
             error.exit();
         }

@@ -23,8 +23,7 @@ pub mod address {
 pub mod background {
     #[cfg(target_arch = "wasm32")]
     pub use crate::browser::platform::background::{Background, open_task};
-    pub use ringscope_page::load::background::{Task, begin};
-    pub use ringscope_page::load::work::Work;
+    pub use ringscope_page::load::background::{Task, Work, begin};
 
     pub mod search {
         pub use ringscope_page::load::find::{Report, Searching};
@@ -219,7 +218,7 @@ pub mod ring {
     pub use crate::browser::ring::{
         Look, Mark, MessageLegend, MessagePainter, PARTITION, RingPicture, RingProps, mark, picture,
     };
-    pub use crate::browser::widgets::size::use_size;
+    pub use crate::browser::widgets::hooks::use_size;
 }
 
 pub mod run_options {
@@ -385,7 +384,7 @@ pub mod timeline {
 
         pub mod words {
             pub use ringscope_page::session::selection::selection;
-            pub use ringscope_page::views::trace::words::describe;
+            pub use ringscope_page::views::trace::labels::describe;
         }
     }
 }

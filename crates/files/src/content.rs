@@ -8,9 +8,8 @@
 //! notes.txt              cluster nodes=3     a scenario
 //! ```
 
-use crate::binary::{HEAD, no_text};
 use crate::csv::Dialect;
-use crate::encoding::Decoder;
+use crate::encoding::{Decoder, HEAD, no_text};
 use crate::json::{Shape, unwrapped};
 use crate::unpack::beginning;
 use ringscope_syntax::is_command;

@@ -1,7 +1,7 @@
 //! The keys and indexes of a table, from the response of DescribeTable. dynamodump saves that as
 //! `schema.json`.
 
-use crate::json::tree::{elements, member, text, text_of};
+use crate::json::{elements, member, text, text_of};
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{
     IndexKind, IndexName, IndexSchema, Json, KeyAttribute, KeyKind, Projected, Resolution,

@@ -33,7 +33,7 @@
 //!
 //! | module | what it does |
 //! |---|---|
-//! | `content`, `binary` | what a file is: items, a scenario, a lesson, a snapshot, or nothing that is read |
+//! | `content` | what a file is: items, a scenario, a lesson, a snapshot, or nothing that is read |
 //! | `unpack`, `gzip`, `zstd` | compress and decompress, in pieces |
 //! | `encoding` | converts text to UTF-8 |
 //! | `csv`, `json` | the rows of a file, in all their forms |
@@ -54,7 +54,6 @@
 //! file have the same key, the later one is written later; DynamoDB's own import keeps either of
 //! them.
 
-mod binary;
 mod calls;
 mod content;
 mod csv;
@@ -76,12 +75,11 @@ mod survey;
 mod unpack;
 mod zstd;
 
-pub use binary::HEAD;
 pub use calls::{Call, Entry, LOADER, calls};
 pub use content::Content;
 #[doc(hidden)]
 pub use description::described_table;
-pub use encoding::{Encoding, text_of};
+pub use encoding::{Encoding, HEAD, text_of};
 pub use export::{
     Export, Loss, formulas, losses, newest_items, typed_attributes, write_for_spreadsheet,
 };

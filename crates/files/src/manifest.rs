@@ -20,7 +20,7 @@
 //! ```
 
 use crate::description::described_table;
-use crate::json::tree::{elements, member, text_of};
+use crate::json::{elements, member, text_of};
 use ringscope_engine::data::{Json, TableSchema};
 
 /// A manifest: the summary of an export, or the list of its data files.

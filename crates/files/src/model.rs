@@ -17,8 +17,7 @@
 use std::collections::BTreeMap;
 
 use crate::description::{Keys, key_attribute, schema};
-use crate::json::tree::{member, text_of};
-use crate::json::{Notation, unwrapped};
+use crate::json::{Notation, member, text_of, unwrapped};
 use crate::lines::{put_line, table_lines};
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{Item, Json, TableName, TableSchema};

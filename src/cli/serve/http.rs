@@ -27,7 +27,7 @@ use axum::serve::ListenerExt;
 use http_body_util::{BodyExt, Empty, Limited};
 use tokio::sync::{mpsc, oneshot, watch};
 
-use super::clusters::{Cluster, Clusters};
+use super::clusters::{Cluster, Clusters, Scope};
 use super::engine::Ask;
 use super::followers::Stream;
 use super::listen::Listening;
@@ -35,7 +35,6 @@ use super::origin::{host_name, is_from_here};
 use super::packing::Packing;
 use super::page::{self, MISSING};
 use super::request_log::{self, Logged};
-use super::scope::Scope;
 use super::signature;
 use crate::api::{ApiError, Call, ENDPOINT, ErrorName, REGION, check_region};
 use crate::base::{Error, RandomStream, Region, Result};

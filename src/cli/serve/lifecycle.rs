@@ -10,7 +10,6 @@
 //!
 //! Without this option, only a table that is being imported is CREATING.
 
-mod throughput;
 mod vector_indexes;
 mod waiting_times;
 
@@ -226,7 +225,7 @@ impl Stages {
                     if let Some((table, before)) =
                         member(response, "Table").zip(transition.before.as_ref())
                     {
-                        throughput::show_former(table, before);
+                        show_former(table, before);
                     }
                 }
                 self.new_indexes.show(table, response, date);
@@ -243,7 +242,7 @@ impl Stages {
         let described = member(response, "TableDescription");
         let before = match (status, described, &request.before) {
             (Status::Updating, Some(described), Some(before)) => {
-                throughput::show_former(described, before);
+                show_former(described, before);
                 Some(before.clone())
             }
             (Status::Deleting, Some(described), _) => Some(described.clone()),
@@ -302,6 +301,39 @@ fn show(response: &mut Output, status: Status) {
                 indexes.iter_mut().for_each(|index| show(index, status));
             }
             _ => {}
+        }
+    }
+}
+
+// The throughput of a table that is UPDATING: the new units take effect when it is ACTIVE again
+// (Developer Guide, "Updating a table").
+
+const UNITS: [&str; 2] = ["ReadCapacityUnits", "WriteCapacityUnits"];
+
+/// Replaces the units in the description of a table, and in those of its global indexes, by those
+/// in an earlier description.
+fn show_former(table: &mut Output, former: &Output) {
+    copy_units(table, former);
+    let name = "GlobalSecondaryIndexes";
+    let (Some(Output::List(indexes)), Some(Output::List(formers))) =
+        (member(table, name), former.get(name))
+    else {
+        return;
+    };
+    for index in indexes {
+        let is_same = |former: &&Output| former.get("IndexName") == index.get("IndexName");
+        if let Some(former) = formers.iter().find(is_same) {
+            copy_units(index, former);
+        }
+    }
+}
+
+fn copy_units(to: &mut Output, from: &Output) {
+    let name = "ProvisionedThroughput";
+    let Some((to, from)) = member(to, name).zip(from.get(name)) else { return };
+    for name in UNITS {
+        if let Some((to, from)) = member(to, name).zip(from.get(name)) {
+            to.clone_from(from);
         }
     }
 }

@@ -16,8 +16,7 @@
 //! | `http` | DynamoDB's protocol around its JSON: headers, checksums, status codes |
 //! | `origin` | which hosts and web pages may send commands |
 //! | `packing` | compresses and decompresses bodies |
-//! | `clusters`, `scope` | start one cluster for all, or one for each region and access key |
-//! | `local_flags` | names our flags for those of DynamoDB Local |
+//! | `clusters` | start one cluster for all, or one for each region and access key |
 //! | `watch` | the server inside `ringscope shake` |
 //! | `request_log` | writes the lines of `--log` |
 //! | `signature` | checks whether requests are signed |
@@ -51,7 +50,6 @@ mod kinesis;
 mod lifecycle;
 mod lines;
 pub mod listen;
-pub mod local_flags;
 mod mailbox;
 mod origin;
 mod pace;
@@ -59,7 +57,6 @@ mod packing;
 pub mod page;
 mod request_log;
 mod s3;
-mod scope;
 mod signature;
 mod state;
 mod tell;
@@ -287,4 +284,29 @@ fn run(options: &Serve) -> Result<()> {
     };
     let served = http::serve(listening, options.settings(page), clusters, end);
     served.and(threads.join())
+}
+
+const FLAGS: [(&str, &str); 10] = [
+    ("-sharedDb", "leave it out, as all clients share their tables unless --keys apart is given"),
+    ("-inMemory", "leave it out, as the data stays in memory unless --state FILE is given"),
+    ("-dbPath", "use --state FILE"),
+    ("-port", "use --port"),
+    ("-delayTransientStatuses", "use --lifecycle aws"),
+    ("-cors", "leave it out, as pages of any origin may send requests"),
+    ("-optimizeDbBeforeStartup", "leave it out, as --state rewrites its file at each start"),
+    ("-disableTelemetry", "leave it out, as nothing is sent anywhere"),
+    ("-jar", "leave it out, with its file"),
+    ("-version", "use ringscope --version"),
+];
+
+/// Returns a message for each of these flags among the arguments.
+pub(super) fn advice_on_local_flags(
+    arguments: impl Iterator<Item = String>,
+) -> impl Iterator<Item = String> {
+    arguments.filter_map(|argument| {
+        let is_it =
+            |flag: &str| argument == flag || flag != "-port" && argument == format!("-{flag}");
+        let (flag, ours) = FLAGS.into_iter().find(|(flag, _)| is_it(flag))?;
+        Some(format!("{flag} is a flag of DynamoDB Local: {ours}"))
+    })
 }

@@ -5,7 +5,7 @@
 
 use std::path::{Path, PathBuf};
 
-use super::scope::Scope;
+use super::clusters::Scope;
 use crate::base::{Error, Result};
 use ringscope_page::homework::package::FOLLOWS;
 

@@ -8,7 +8,7 @@ use std::borrow::Cow;
 use axum::http::HeaderMap;
 use percent_encoding::percent_decode_str;
 
-use super::scope::Scope;
+use super::clusters::Scope;
 
 /// The name and the message of the error for a request without a valid signature.
 pub type Refusal = (&'static str, String);

@@ -9,8 +9,8 @@ use std::time::Duration;
 use clap::Args;
 
 use super::PORT;
+use super::clusters::Scope;
 use super::http::{LINES, MAX_REQUEST_BYTES};
-use super::scope::Scope;
 use crate::api::is_region;
 use crate::base::{Error, Result};
 use crate::cli::reading::{MAX_BYTES, advice, read_text};

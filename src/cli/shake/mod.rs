@@ -13,7 +13,6 @@
 //! | `runner` | runs the command once, against a new server |
 //! | `credentials` | keeps those of AWS from the command |
 //! | `search` | decides which runs follow |
-//! | `reduce` | finds the fewest faults that fail |
 //! | `report`, `words` | the result as text, as JSON and in files; a fault in a sentence |
 
 #![expect(clippy::disallowed_types, reason = "the command runs in real time")]
@@ -21,7 +20,6 @@
 mod credentials;
 mod journal;
 mod plan;
-mod reduce;
 mod report;
 mod runner;
 mod search;

@@ -6,14 +6,18 @@ mod modes;
 mod node_tables;
 mod nodes;
 pub mod ownership;
-mod result;
 mod settings;
 
 use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
-use ringscope_page::cluster;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::result_strip::strip;
+use ringscope_page::session::forecast::title;
+use ringscope_page::shell::view::View;
+use ringscope_page::story::{Status, Tone};
+use ringscope_page::{cluster, text};
 
 pub static PANELS: PlacePanels = PlacePanels {
     tabs: &[
@@ -21,7 +25,7 @@ pub static PANELS: PlacePanels = PlacePanels {
         TabPanel::new(cluster::FAULTS, &FAULTS),
         TabPanel::new(cluster::SETTINGS, &SETTINGS),
     ],
-    result: result::result,
+    result,
 };
 
 part!(
@@ -34,3 +38,35 @@ part!(
     in cluster
 );
 part!(pub MENU: Draw = |props| html! { <menu::ClusterMenu ..props.clone() /> }, in cluster);
+
+/// Number of faults that are named. The Faults tab lists all of them.
+const MAX_NAMED: usize = 3;
+
+fn result(props: &PanelProps) -> Html {
+    strip(&cluster(&props.view), None, Html::default())
+}
+
+/// Describes a change of the ring in progress, or else the active faults.
+fn cluster(view: &View) -> Status {
+    let scene = &view.scene;
+    if let Some(elastic) = &scene.elastic {
+        let change = elastic.moving.as_ref().map(|moving| title(&moving.change));
+        let change = change.unwrap_or_else(|| text!("The ring is changing").to_owned());
+        return Status::new(Tone::Plain, format!("{change}:"), elastic.words());
+    }
+    let faults = scene.trouble.in_force(&scene.nodes);
+    if faults.is_empty() {
+        return match &view.outcome {
+            Some(outcome) => Status::new(Tone::Good, text!("Done:"), outcome.clone()),
+            None => Status::new(Tone::Good, text!("Active faults:"), text!("none")),
+        };
+    }
+    let names: Vec<&str> =
+        faults.iter().take(MAX_NAMED).map(|fault| fault.words.as_str()).collect();
+    let names = names.join(" · ");
+    let text = match faults.len().saturating_sub(MAX_NAMED) {
+        0 => names,
+        more => text!("{names} and {more} more", names, more),
+    };
+    Status::new(Tone::Warn, text!("Active faults:"), text)
+}

@@ -10,7 +10,7 @@ use super::state::Playback;
 use crate::base::hundredths;
 use crate::browser::driver::{Feature, Handle, Shell};
 use crate::browser::ring::{RingCanvas, RingPicture};
-use crate::browser::widgets::size::use_size;
+use crate::browser::widgets::hooks::use_size;
 use crate::browser::widgets::{PanelProps, tone_class};
 use crate::browser::{platform, views};
 use ringscope_page::figure::{Player, Subject};

@@ -4,7 +4,7 @@
 use yew::prelude::*;
 
 use super::snapshots::Snapshots;
-use crate::base::Result;
+use crate::base::{RequestId, Result};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
@@ -12,7 +12,11 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{problem, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use ringscope_page::session::on_demand::Code;
+use ringscope_page::session::selection::Selection;
+use ringscope_page::session::transcript::{Entry, Outcome};
+use ringscope_page::shell::view::View;
 use ringscope_page::text;
+use ringscope_page::text::counts::grouped;
 
 /// Receives the result of a command.
 type Report = Box<dyn FnOnce(Result<()>)>;
@@ -63,5 +67,52 @@ pub fn CommandBar(props: &PanelProps) -> Html {
             <button id="send" type="submit">{ text!("Run") }</button>
             { problem("command-problem", error.as_ref()) }
         </form>
+    }
+}
+
+pub fn transcript(props: &PanelProps) -> Html {
+    let PanelProps { view, driver, .. } = props;
+    html! {
+        <ol class="transcript" reversed=true aria-label={text!("Command history")}>
+            { for view.transcript.iter().map(|entry| entry_html(entry, view, driver)) }
+        </ol>
+    }
+}
+
+fn happened(events: &[String], more: usize) -> String {
+    match more {
+        0 => events.join("\n"),
+        more => {
+            format!("{}\n{}", events.join("\n"), text!("and {more} more", more = grouped(more)))
+        }
+    }
+}
+
+fn entry_html(entry: &Entry, view: &View, driver: &Handle) -> Html {
+    let (class, text) = match &entry.outcome {
+        Outcome::Pending => ("pending", text!("Waiting for the response…").to_owned()),
+        Outcome::Done(text) => ("done", text.clone()),
+        Outcome::Failed(text) => ("failed", text.clone()),
+        Outcome::Happened(events, more) => ("happened", happened(events, *more)),
+    };
+    let line = match &entry.outcome {
+        Outcome::Happened(..) => html! { <b>{ text!("Cluster events") }</b> },
+        _ => html! { <code>{ entry.line.clone() }</code> },
+    };
+    let is_listed =
+        |request: &RequestId| view.stories.iter().any(|story| story.request == *request);
+    let line = match entry.request.filter(is_listed) {
+        Some(request) => {
+            let driver = driver.clone();
+            let look = move |_| driver.select(Some(Selection::Request(request)));
+            html! { <button type="button" class="quiet" onclick={look} title={text!("Show request details")}>{ line }</button> }
+        }
+        None => line,
+    };
+    html! {
+        <li key={entry.number} class={class}>
+            { line }
+            if !text.is_empty() { <pre>{ text }</pre> }
+        </li>
     }
 }

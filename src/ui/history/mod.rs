@@ -4,9 +4,7 @@ mod branches;
 mod command_bar;
 mod events;
 mod linearizable;
-mod result;
 pub mod snapshots;
-mod transcript;
 
 use yew::prelude::*;
 
@@ -15,8 +13,14 @@ pub use command_bar::CommandBar;
 use super::driver::Handle;
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
+use crate::base::Duration;
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::result_strip::strip;
 use crate::scenario::Line;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::{Cursor, lines};
+use ringscope_page::shell::view::View;
+use ringscope_page::story::{Status, Tone};
+use ringscope_page::text::counts::span;
 use ringscope_page::{history, text};
 
 pub static PANELS: PlacePanels = PlacePanels {
@@ -25,7 +29,7 @@ pub static PANELS: PlacePanels = PlacePanels {
         TabPanel::new(history::BRANCHES, &BRANCHES),
         TabPanel::new(history::SNAPSHOTS, &SNAPSHOTS),
     ],
-    result: result::result,
+    result,
 };
 
 part!(
@@ -38,10 +42,35 @@ part!(
     SNAPSHOTS: Draw = |props| html! { <snapshots::SnapshotsPanel ..props.clone() /> },
     in history
 );
-part!(pub TRANSCRIPT: Draw = transcript::transcript, in history);
+part!(pub TRANSCRIPT: Draw = command_bar::transcript, in history);
 
 /// Sets a bookmark at the cursor, named by its time.
 pub fn mark_here(driver: &Handle) {
     // There may be a bookmark at this time already: the command history says so.
     let _ = driver.run(&Line::Mark(text!("at {now}", now = driver.ask(Cursor).now)));
+}
+
+fn result(props: &PanelProps) -> Html {
+    strip(&history(&props.view), None, to_end(props))
+}
+
+fn history(view: &View) -> Status {
+    let (at, name) = (span(Duration(view.now.0)), &view.history_bar.name);
+    match view.history_bar.is_at_end {
+        true => Status::new(Tone::Plain, text!("At {at} on {name}.", at, name), ""),
+        false => Status::new(
+            Tone::Warn,
+            text!("Viewing the past: {at} on {name}.", at, name),
+            text!("Any change starts a new branch."),
+        ),
+    }
+}
+
+fn to_end(props: &PanelProps) -> Html {
+    if props.view.history_bar.is_at_end {
+        return Html::default();
+    }
+    // The command cannot fail, since every branch has an end.
+    let onclick = props.driver.on_click(|driver| drop(driver.run(&lines::go_to_end())));
+    html! { <button type="button" id="result-end" {onclick}>{ text!("Go to end") }</button> }
 }

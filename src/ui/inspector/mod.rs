@@ -9,8 +9,8 @@ mod request;
 use yew::prelude::*;
 
 use crate::browser::platform::parts::part;
+use crate::browser::widgets::hooks::reveal;
 use crate::browser::widgets::links::{node_link, request_link};
-use crate::browser::widgets::reveal::reveal;
 use crate::browser::widgets::{Draw, PanelProps};
 use item::ItemDetails;
 use message::MessageDetails;

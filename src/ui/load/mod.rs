@@ -3,15 +3,24 @@
 mod charts;
 mod compare;
 mod find;
-mod result;
-pub mod wanted;
 mod workload;
+
+use std::cell::Cell;
 
 use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
+use crate::browser::driver::{Access, Feature};
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::result_strip::strip;
+use crate::lab::Anomaly;
 use crate::protocol::Capability;
+use crate::scenario::Term;
+use ringscope_page::load::activity;
+use ringscope_page::session::lines;
+use ringscope_page::shell::view::View;
+use ringscope_page::story::{Status, Tone};
 use ringscope_page::{load, text};
 
 pub static PANELS: PlacePanels = PlacePanels {
@@ -21,7 +30,7 @@ pub static PANELS: PlacePanels = PlacePanels {
         TabPanel::new(load::COMPARE, &COMPARE).on_demand(),
         TabPanel::new(load::FIND, &FIND).on_demand(),
     ],
-    result: result::result,
+    result,
 };
 
 part!(WORKLOAD: Draw = |props| html! { <workload::WorkloadPanel ..props.clone() /> }, in load);
@@ -34,3 +43,47 @@ part!(
     },
     in find
 );
+
+fn result(props: &PanelProps) -> Html {
+    strip(&load(&props.view), None, stop(props))
+}
+
+fn load(view: &View) -> Status {
+    match view.workloads.is_empty() {
+        true => Status::new(Tone::Plain, text!("No workload is running."), ""),
+        false => {
+            let summary = activity::words(view.metrics.activity(), view.now);
+            Status::new(Tone::Good, text!("Running:"), summary)
+        }
+    }
+}
+
+fn stop(props: &PanelProps) -> Html {
+    if props.view.workloads.is_empty() {
+        return Html::default();
+    }
+    let onclick = props.driver.on_click(|driver| driver.begin(&lines::workload(Term::Stop, None)));
+    html! { <button type="button" id="stop-load" {onclick}>{ text!("Stop") }</button> }
+}
+
+pub struct WantedAnomaly {
+    driver: Access,
+    anomaly: Cell<Option<Anomaly>>,
+}
+
+impl Feature for WantedAnomaly {
+    fn new(driver: Access) -> Self {
+        Self { driver, anomaly: Cell::new(None) }
+    }
+}
+
+impl WantedAnomaly {
+    pub fn set(&self, anomaly: Anomaly) {
+        self.anomaly.set(Some(anomaly));
+        self.driver.redraw();
+    }
+
+    pub fn take(&self) -> Option<Anomaly> {
+        self.anomaly.take()
+    }
+}

@@ -10,8 +10,7 @@ use yew::Callback;
 use crate::base::{Error, Result};
 use crate::browser::platform::parts::part;
 use crate::browser::platform::{self, PageWorker};
-use ringscope_page::load::background::{Task, begin};
-use ringscope_page::load::work::Work;
+use ringscope_page::load::background::{Task, Work, begin};
 use ringscope_page::session::on_demand::not_loaded;
 use ringscope_page::text;
 

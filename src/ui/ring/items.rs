@@ -10,11 +10,14 @@ use crate::base::{NodeId, tenths};
 use crate::browser::driver::Handle;
 use crate::ring::PreferenceLists;
 use crate::storage::ItemKey;
-use ringscope_page::drawing::geometry::{BAND_OUTER, ITEM_RADIUS, NAME_RADIUS, at_turn};
+use ringscope_page::drawing::geometry::{
+    BAND_INNER, BAND_MIDDLE, BAND_OUTER, ITEM_RADIUS, NAME_RADIUS, at_turn,
+};
 use ringscope_page::drawing::palette::{self, COLOURS};
 use ringscope_page::drawing::paths::{font_size, push_sector};
 use ringscope_page::ring::items::{Density, Dot, Items, SECTORS, State};
 use ringscope_page::ring::names::{Name, Names};
+use ringscope_page::ring::scene::EntryMark;
 use ringscope_page::ring::touch::{Span, token_at};
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
@@ -192,6 +195,33 @@ pub(super) fn DensityBand(props: &DensityProps) -> Html {
         <g class="item-density">
             <title>{ text!("Items: the higher a bar, the more. Click to select one.") }</title>
             { for bars }
+        </g>
+    }
+}
+
+// The index entries of the item in focus. Each has its own key, and so its own place on the ring. Its
+// diamond is hollow while some of its replicas are behind.
+
+/// Half the width of a diamond, in turns.
+const HALF: f64 = 0.006;
+
+pub(super) fn mark(entry: &EntryMark, driver: &Handle) -> Html {
+    let turn = entry.key.position.turn();
+    let [a, b, c, d] = [
+        at_turn(turn, BAND_OUTER + 7.0),
+        at_turn(turn + HALF, BAND_MIDDLE),
+        at_turn(turn, BAND_INNER - 7.0),
+        at_turn(turn - HALF, BAND_MIDDLE),
+    ];
+    let onclick = {
+        let (driver, key) = (driver.clone(), entry.key.clone());
+        move |_: MouseEvent| driver.perform(Action::Focus(key.clone()))
+    };
+    let class = classes!("entry-mark", (entry.in_step < entry.owners).then_some("is-behind"));
+    html! {
+        <g {class} {onclick}>
+            <title>{ entry.words() }</title>
+            <path d={format!("M{a}L{b}L{c}L{d}Z")} />
         </g>
     }
 }

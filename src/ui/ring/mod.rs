@@ -12,14 +12,12 @@
 
 pub mod board;
 mod canvas;
-mod entries;
 mod ground;
 mod handover;
 mod items;
 mod keys;
 mod labels;
 mod legend;
-mod load;
 mod marks;
 mod menu;
 mod messages;
@@ -53,7 +51,7 @@ use yew::prelude::*;
 use crate::base::{MessageId, NodeId};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
-use crate::browser::widgets::size::use_size;
+use crate::browser::widgets::hooks::use_size;
 use ground::Ground;
 use items::{DensityBand, ItemMarks};
 use keys::{KEYS, Keys};
@@ -183,7 +181,7 @@ fn on_band(scene: &Scene, layout: Layout, driver: &Handle) -> Html {
                 <DensityBand revision={(scene.cluster, count)} lists={Arc::clone(&scene.lists)} driver={driver.clone()} />
             }
             if let Some(focus) = &scene.focus { { walk(focus, layout) } }
-            { for scene.shown_entries().iter().map(|entry| entries::mark(entry, driver)) }
+            { for scene.shown_entries().iter().map(|entry| items::mark(entry, driver)) }
         </>
     }
 }

@@ -6,13 +6,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::Layout;
-use super::load;
 use super::marks::{Mark, mark};
 use crate::base::{Duration, NodeId, tenths};
 use crate::ring::Change;
 use crate::sim::{NodeRole, NodeStatus, Replica};
 use ringscope_page::cluster::faults::suspicion_words;
-use ringscope_page::drawing::geometry::{self};
+use ringscope_page::drawing::geometry::{self, WALK_RADIUS};
 use ringscope_page::drawing::palette;
 use ringscope_page::drawing::paths::{font_size, translate};
 use ringscope_page::ring::counts::Load;
@@ -53,7 +52,7 @@ pub(super) fn Nodes(props: &NodesProps) -> Html {
     });
     html! {
         <g class="ring-nodes">
-            if has_bars { { load::mean_of_all(props.layout) } }
+            if has_bars { { mean_of_all(props.layout) } }
             // A separate list with keys, so that each node keeps its element when others are added
             // or removed.
             { discs.collect::<Html>() }
@@ -184,7 +183,7 @@ fn Disc(props: &DiscProps) -> Html {
             if let Some(size) = layout.letter(*node) {
                 <text class="node-letter" dy=".35em" style={font_size(size)}>{ node.to_string() }</text>
             }
-            if let Some(load) = props.load { { load::outwards(load, layout.seat(*node), *layout, radius) } }
+            if let Some(load) = props.load { { outwards(load, layout.seat(*node), *layout, radius) } }
             if let Some(vote) = props.vote { { vote_sign(vote, *layout) } }
         </g>
     }
@@ -240,5 +239,34 @@ fn vote_sign(vote: Mark, layout: Layout) -> Html {
             <circle r={tenths(r)} />
             { mark(vote, 0.0, 0.0, r * 0.5) }
         </g>
+    }
+}
+
+/// The length that stands for the mean, for bars that point outwards from small nodes.
+fn mean_length(layout: Layout) -> f64 {
+    let free = WALK_RADIUS - 6.0 - geometry::node_radius(layout.count) - layout.disc();
+    (free / 2.0).clamp(5.0, 15.0)
+}
+
+/// Draws a bar that points outwards from a small node.
+pub(super) fn outwards(load: Load, node: usize, layout: Layout, radius: f64) -> Html {
+    let width = (radius * 0.7).min(9.0);
+    let length = 2.0 * mean_length(layout) * load.share();
+    let degrees = geometry::node_turn(node, layout.count) * 360.0;
+    html! {
+        <rect class="load-bar" x={tenths(-width / 2.0)} y={tenths(-radius - 5.0 - length)}
+            width={tenths(width)} height={tenths(length)}
+            transform={format!("rotate({})", tenths(degrees))} />
+    }
+}
+
+/// Draws a circle for the mean of the bars that point outwards.
+pub(super) fn mean_of_all(layout: Layout) -> Html {
+    let radius = geometry::node_radius(layout.count) + layout.disc() + 5.0 + mean_length(layout);
+    html! {
+        <circle class="load-mean-of-all" cx="500" cy="500" r={tenths(radius)}>
+            <title>{ text!("Bars: data stored by each node, or its load while a workload is \
+               running. Dotted line: the mean.") }</title>
+        </circle>
     }
 }

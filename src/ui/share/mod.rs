@@ -4,17 +4,20 @@
 mod dialog;
 mod figure;
 mod opening;
-mod runs;
 mod tab_work;
 
+use opening::load_for;
 use yew::prelude::*;
 
 pub use opening::{InitialRun, LinkRemark};
-pub use runs::Replayer;
 
 use super::driver::Handle;
 use super::platform::parts::part;
 use super::widgets::Draw;
+use crate::base::Result;
+use crate::browser::platform::parts::Later;
+use ringscope_page::session::PageSession;
+use ringscope_page::share::{Run, record_exactly, replay_on};
 
 part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
 part!(pub FIGURE_DIALOG: Draw = |props| html! { <figure::FigurePanel ..props.clone() /> }, in embed);
@@ -22,4 +25,31 @@ part!(
     /// Saves the work of this tab.
     pub KEEP_WORK: fn(&Handle) = tab_work::keep_at_close, in run
 );
-part!(pub RUNS: runs::Runs = runs::Runs::ALL, in run);
+part!(pub RUNS: Runs = Runs::ALL, in run);
+
+/// Replays a run in a new cluster of the session.
+pub type Replayer = Box<dyn Fn(&mut PageSession) -> Result<()>>;
+
+#[derive(Clone, Copy)]
+struct Runs {
+    /// Saves the current branch as the work of this tab.
+    pub keep: fn(&Handle),
+    /// Writes the current branch as a text.
+    pub record: fn(&PageSession) -> Result<String>,
+    /// Fetches all that the replay of such a text needs.
+    pub prepare: fn(String) -> Later<Result<Replayer>>,
+}
+
+impl Runs {
+    const ALL: Self = Self {
+        keep: tab_work::keep,
+        record: |session| record_exactly(session)?.to_text(),
+        prepare: |text| Box::pin(prepare(text)),
+    };
+}
+
+async fn prepare(text: String) -> Result<Replayer> {
+    let run = Run::parse(&text)?;
+    let sample = load_for(&run).await?;
+    Ok(Box::new(move |session| replay_on(session, run.clone(), sample.clone())))
+}

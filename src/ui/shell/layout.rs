@@ -9,7 +9,7 @@ use yew::prelude::*;
 
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::GUIDE_SEEN;
-use crate::browser::load::wanted::WantedAnomaly;
+use crate::browser::load::WantedAnomaly;
 use crate::browser::widgets::hooks::use_flag;
 use crate::browser::{homework, platform};
 use ringscope_page::address::{

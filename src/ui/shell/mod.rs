@@ -3,7 +3,6 @@
 mod app;
 mod dialogs;
 mod header;
-mod help;
 mod keys;
 mod languages;
 mod layout;
@@ -14,6 +13,5 @@ mod parts;
 mod places;
 mod playback;
 mod start;
-mod version;
 
 pub use start::mount;

@@ -9,10 +9,10 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use super::page::Page;
-use super::version::NewVersion;
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::share::LinkRemark;
+use crate::browser::widgets::hooks::use_flag;
 use crate::travel::BranchId;
 use ringscope_page::history::fork::NewestFork;
 use ringscope_page::session::Action;
@@ -172,4 +172,34 @@ fn on(event: &'static str, close: &Callback<()>) -> EventListener {
             _ => close.emit(()),
         }
     })
+}
+
+// The notice that a new version of the page is available. The version is used only after the user
+// agrees. `www/offline.js` fetches it and reloads the page.
+
+#[component]
+pub fn NewVersion() -> Html {
+    let is_available = use_flag(false);
+    {
+        let is_available = is_available.clone();
+        use_effect_with((), move |()| {
+            let listener = EventListener::new(&platform::window(), "new-version", move |_| {
+                is_available.set(true)
+            });
+            move || drop(listener)
+        });
+    }
+    if !*is_available {
+        return Html::default();
+    }
+    let dismiss = move |_| is_available.set(false);
+    html! {
+        <div class="note" role="status" id="new-version">
+            <p>
+                { text!("A new version of Ringscope is available. Updating reloads the page.") }
+            </p>
+            <button onclick={|_| platform::tell("take-version")}>{ text!("Update") }</button>
+            <button class="icon" aria-label={text!("Not now")} onclick={dismiss}>{ "✕" }</button>
+        </div>
+    }
 }

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::layout::{Drawer, Layout, Overlay};
 use super::page::Page;
-use super::{help, menu};
+use super::{dialogs, menu};
 use crate::browser::driver::{Driver, Feature, Handle};
 use crate::browser::platform::parts::{Part, part};
 use crate::browser::views::{self, Views};
@@ -36,7 +36,7 @@ static LEARN: PlacePanels = PlacePanels {
     result: |_| Html::default(),
 };
 
-part!(HELP: Draw = help::help, in share);
+part!(HELP: Draw = dialogs::help, in share);
 part!(pub MENU: fn(&Page) -> Html = menu::page_menu, in share);
 
 /// Longest time that a visible panel has the line to itself, in milliseconds.

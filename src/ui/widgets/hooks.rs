@@ -1,7 +1,11 @@
 //! Common component state. Each hook is compiled once. A direct call of `use_state` would be
 //! compiled again for every closure that gives an initial value.
 
+use web_sys::Element;
 use yew::prelude::*;
+
+use crate::browser::platform;
+use crate::browser::platform::on_resize;
 
 /// State for text, such as the value of a field.
 #[hook]
@@ -19,4 +23,74 @@ pub fn use_message() -> UseStateHandle<Option<String>> {
 #[hook]
 pub fn use_flag(initial: bool) -> UseStateHandle<bool> {
     use_state(|| initial)
+}
+
+/// The size is reported in steps of this many CSS pixels, so that resizing the window does not
+/// redraw everything for every pixel.
+const STEP_PX: u32 = 20;
+
+/// Returns the width and height of an element in CSS pixels, rounded down to multiples of 20. Both
+/// are 0 until they are known.
+#[hook]
+pub fn use_size(element: &NodeRef) -> [u32; 2] {
+    let size = use_state_eq(|| [0, 0]);
+    let setter = size.setter();
+    use_effect_with(element.clone(), move |element| {
+        let measured = element.clone();
+        let measure = move || {
+            let element = measured.cast::<web_sys::Element>();
+            let size = element.map_or([0, 0], |it| [it.client_width(), it.client_height()]);
+            setter.set(size.map(|side| side.max(0) as u32 / STEP_PX * STEP_PX));
+        };
+        measure();
+        let watcher = on_resize(element, measure);
+        move || drop(watcher)
+    });
+    *size
+}
+
+// Scrolls a panel to the result of an action.
+//
+// Only the panel scrolls. `scrollIntoView` would also scroll a page that embeds this one.
+
+/// Room that stays free below the element, for pinned buttons, in CSS pixels.
+const MARGIN_PX: f64 = 52.0;
+/// Room above the element, in CSS pixels.
+const GAP_PX: f64 = 12.0;
+
+/// Brings the first element that matches into view, once the page has been drawn again.
+pub fn reveal(selector: &str) {
+    let selector = selector.to_owned();
+    platform::after(0, move || {
+        if let Ok(Some(element)) = platform::document().query_selector(&selector) {
+            scroll_to(&element);
+        }
+    });
+}
+
+/// Handles the clicks in a panel: brings a disclosure into view that was opened.
+pub fn reveal_opened(event: MouseEvent) {
+    let summary = event.target_dyn_into::<Element>().and_then(|it| it.closest("summary").ok()?);
+    let Some(details) = summary.and_then(|summary| summary.parent_element()) else { return };
+    platform::after(0, move || {
+        if details.has_attribute("open") {
+            scroll_to(&details);
+        }
+    });
+}
+
+/// Scrolls down as little as possible, or up to the start if the element is in view there.
+/// Of an element that is higher than the panel, the top is shown.
+fn scroll_to(element: &Element) {
+    let Ok(Some(panel)) = element.closest(".panel") else { return };
+    let (inner, outer) = (element.get_bounding_client_rect(), panel.get_bounding_client_rect());
+    let [above, below] = [inner.top() - outer.top(), inner.bottom() - outer.bottom()]
+        .map(|it| it / platform::scale_of(&panel));
+    let top = f64::from(panel.scroll_top());
+    let to = match above < 0.0 {
+        true if top + below + MARGIN_PX < 0.0 => 0.0,
+        true => top + above - GAP_PX,
+        false => top + (below + MARGIN_PX).min(above - GAP_PX).max(0.0),
+    };
+    panel.set_scroll_top(to as i32);
 }

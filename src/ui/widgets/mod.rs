@@ -7,15 +7,27 @@ pub mod links;
 mod panel;
 pub mod popovers;
 pub mod result_strip;
-pub mod reveal;
 pub mod roving;
-pub mod size;
-mod text_nodes;
 
 pub use panel::{Draw, PanelProps, PlacePanels, TabPanel, draw, fetch, missing};
 pub use result_strip::tone_class;
-pub use text_nodes::with_nodes;
+
+use yew::prelude::*;
 
 /// The paths of the icons on a button that plays and pauses.
 pub const PLAY: &str = "M6.5 4l9 6-9 6z";
 pub const PAUSE: &str = "M6 4.5h3v11H6zM11 4.5h3v11h-3z";
+
+/// Fills the gaps of a text with HTML:
+/// `with_nodes(text!("Back on branch {name}."), &[("name", html! { <b>{ name }</b> })])`.
+pub fn with_nodes(text: &str, values: &[(&str, Html)]) -> Html {
+    let mut parts = Vec::new();
+    let mut rest = text;
+    while let Some((before, name, after)) = ringscope_page::text::next_placeholder(rest) {
+        parts.push(html! { before.to_owned() });
+        parts.extend(values.iter().find(|(other, _)| *other == name).map(|(_, node)| node.clone()));
+        rest = after;
+    }
+    parts.push(html! { rest.to_owned() });
+    parts.into_iter().collect()
+}

@@ -9,7 +9,7 @@
 
 use std::sync::Arc;
 
-use super::cost::consumed;
+use super::consumed;
 use ringscope_engine::data::ordered::decode_all;
 use ringscope_engine::data::{
     HalfUnits, IndexSchema, Item, KeyAttribute, KeyValue, TableName, TableSchema, read_units,

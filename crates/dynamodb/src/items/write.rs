@@ -11,9 +11,8 @@ use super::super::expressions::{
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Output, Work, table, vectors};
-use super::cost::{consumed, metrics_of};
 use super::keys::{check_key_values, check_scalars, key_item, key_of, key_of_item};
-use super::request;
+use super::{consumed, metrics_of, request};
 use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, MAX_ITEM_SIZE, TableName, TableSchema};

@@ -14,9 +14,8 @@
 //! statement takes memory, not stack.
 
 use super::parser::{Parser, malformed};
-use super::token::{SourceSpan, Token};
+use super::token::{Class, SourceSpan, Token};
 use super::tree::{Kind, NodeId, Numeral};
-use super::words::Class;
 use crate::error::Result;
 use ringscope_engine::expression::Comparator;
 

@@ -51,7 +51,6 @@ mod tree;
 mod types;
 mod update;
 mod value;
-mod words;
 mod write;
 
 pub(super) use batch::batch;

@@ -1,8 +1,7 @@
 //! The parts that the whole grammar uses: tokens, names, nodes and syntax errors.
 
-use super::token::{SourceSpan, Token, tokens};
+use super::token::{Class, SourceSpan, Token, tokens};
 use super::tree::{Kind, Node, NodeId};
-use super::words::Class;
 use crate::error::{ApiError, Result};
 
 pub(super) struct Parser {

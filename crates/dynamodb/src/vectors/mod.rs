@@ -12,7 +12,6 @@
 //! |---|---|
 //! | `define` | the rules for indexes in CreateTable, UpdateTable and restores |
 //! | `describe` | indexes in responses |
-//! | `entry` | the attributes that an index has of an item, and their size |
 //! | `writes` | the values that writes may give to indexed attributes, and the cost of writes |
 //! | `search` | SearchVectors |
 //! | `condition` | `SearchConditionExpression` |
@@ -25,7 +24,6 @@
 mod condition;
 mod define;
 mod describe;
-mod entry;
 mod search;
 mod writes;
 
@@ -34,3 +32,49 @@ pub(super) use define::{change, check_billing, create, restore, updates};
 pub(super) use describe::{descriptions, details, table_bytes, update_request};
 pub(super) use search::search;
 pub(super) use writes::{billed_bytes, check_item, check_update, written_bytes};
+
+use ringscope_engine::data::{Item, Projected, TableSchema};
+use ringscope_engine::vector::floats::to_list;
+
+/// The size of each number in a vector.
+const DIMENSION_BYTES: usize = size_of::<f32>();
+
+/// An item as an index has it.
+#[derive(PartialEq)]
+struct VectorEntry<'a> {
+    /// The name of the vector attribute.
+    name: &'a str,
+    vector: Vec<f32>,
+    /// The projected attributes, without the vector.
+    pub attributes: Item,
+}
+
+impl VectorEntry<'_> {
+    pub fn bytes(&self) -> usize {
+        self.attributes.size() + self.name.len() + DIMENSION_BYTES * self.vector.len()
+    }
+
+    /// Returns all attributes, with the vector in the precision of the index.
+    pub fn into_item(mut self) -> Item {
+        self.attributes.insert(self.name, to_list(&self.vector));
+        self.attributes
+    }
+}
+
+impl VectorIndex {
+    /// Returns the entry of an item, if the item is in this index.
+    fn entry(&self, schema: &TableSchema, item: &Item) -> Option<VectorEntry<'_>> {
+        let vector = self.field.vector_of(item)?;
+        let is_key =
+            |name: &str| schema.key_attributes().chain(self.keys()).any(|it| *it.name == *name);
+        let is_projected = |name: &str| match &self.projection {
+            Projected::All => true,
+            Projected::KeysOnly => is_key(name),
+            Projected::Include(names) => is_key(name) || names.iter().any(|it| **it == *name),
+        };
+        let attributes =
+            item.iter().filter(|(name, _)| **name != *self.field.attribute && is_projected(name));
+        let attributes = attributes.map(|(name, value)| (name, value.clone())).collect();
+        Some(VectorEntry { name: &self.field.attribute, vector, attributes })
+    }
+}

@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::condition::{self, SearchCondition};
-use super::entry::{DIMENSION_BYTES, VectorEntry};
+use super::{DIMENSION_BYTES, VectorEntry};
 use crate::capacity::CapacityDetail;
 use crate::error::{ApiError, Result, unexpected};
 use crate::expressions::{check_mixture, parsed, placeholders};

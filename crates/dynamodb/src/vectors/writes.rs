@@ -1,6 +1,6 @@
 //! Writes to a table with vector indexes: the values that they may store, and their cost.
 
-use super::entry::{DIMENSION_BYTES, VectorEntry};
+use super::{DIMENSION_BYTES, VectorEntry};
 use crate::error::{ApiError, Result, empty_index_key};
 use crate::schema::{VectorIndex, indexes};
 use ringscope_engine::data::{AttributeValue, Item, KeyFault, TableSchema};

@@ -67,12 +67,10 @@
 //! - Tables that keep siblings have no backups.
 
 mod archive;
-mod closed_stream;
 mod job;
 pub mod window;
 
-pub use archive::{Archive, Backup, BackupId, Content, Row, restored};
-pub use closed_stream::ClosedStream;
+pub use archive::{Archive, Backup, BackupId, ClosedStream, Content, Row, restored};
 pub use job::{Job, JobRequest, NextStep, Response, Task};
 
 #[doc(hidden)]

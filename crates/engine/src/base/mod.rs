@@ -9,7 +9,6 @@ mod decimal;
 mod digest;
 mod error;
 mod growth;
-mod hash;
 mod ids;
 mod mutation;
 mod quoted;
@@ -25,9 +24,9 @@ pub use checksum::{crc32, crc32c};
 pub use date::Date;
 pub use decimal::{hundredths, tenths};
 pub use digest::{Digest, DigestChain};
+pub(crate) use digest::{hash_bytes, hash_word};
 pub use error::{Error, ErrorKind, Result};
 pub(crate) use growth::insert_tightly;
-pub(crate) use hash::{hash_bytes, hash_word};
 pub use ids::{ClientId, EventSeq, Incarnation, MessageId, NodeId, RequestId, WorkloadId};
 #[cfg(any(test, feature = "mutations"))]
 pub use mutation::with_mutation;

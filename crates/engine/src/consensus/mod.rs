@@ -48,7 +48,6 @@
 
 mod acceptor;
 mod lineage;
-mod proposal;
 mod round;
 
 #[cfg(test)]
@@ -57,5 +56,4 @@ mod tests;
 pub use acceptor::Acceptor;
 pub use lineage::Lineage;
 pub(crate) use lineage::LineageParts;
-pub use proposal::Proposal;
-pub use round::{Ballot, Outcome, Round};
+pub use round::{Ballot, Outcome, Proposal, Round};

@@ -1,13 +1,12 @@
-//! The access of routers and replicas to their node, during one step.
+//! A step's access to the network, and to the records that are not durable yet.
 
 use std::collections::VecDeque;
 
 use serde::{Deserialize, Serialize};
 
-use super::disk::{Letter, Record};
 use super::message::{Call, Message, Outcome};
-use crate::base::{Date, Duration, NodeId, RandomStream, VirtualTime};
-use crate::partition::{Directory, News, PartitionId};
+use crate::base::{Date, Duration, NodeId, RandomStream, RequestId, VirtualTime};
+use crate::partition::{Directory, LogEntry, LogPosition, News, PartitionId, Seat};
 use crate::protocol::{
     Address, Body, Effect, Effects, NodeSettings, Note, OpaqueMessage, Reader, Reading, Stamps,
 };
@@ -93,3 +92,29 @@ impl Context<'_> {
         self.effects.note(|| Note::Partition { partition, news });
     }
 }
+
+// The records that are not durable yet.
+//
+// A replica changes its term, its vote and its log at once, and notes here how to take that back. A
+// crash does so for the records that it loses. So the state exists once, and not again for the disk.
+
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) struct Record {
+    pub partition: PartitionId,
+    pub seat: Seat,
+    pub before: Before,
+    /// The end of the replica's log with this record.
+    pub end: LogPosition,
+    /// The messages that wait until it is durable.
+    pub messages: Vec<Letter>,
+}
+
+/// The state that a record replaces.
+#[derive(Clone, Serialize, Deserialize)]
+pub(super) enum Before {
+    Vote { term: u64, vote: Option<Seat> },
+    Log { after: u64, entries: Vec<LogEntry> },
+}
+
+/// A message with its receiver, and the request in whose timeline it appears.
+pub(super) type Letter = (NodeId, Option<RequestId>, Message);

@@ -14,7 +14,7 @@
 //! ```
 //!
 //! **Four rules** keep it linearizable:
-//! 1. *Disk first.* No vote and no acknowledgement leaves a node before it is durable (`disk`).
+//! 1. *Disk first.* No vote and no acknowledgement leaves a node before it is durable (`context`).
 //! 2. *A leader has all committed entries*, because no replica votes for a log that is behind its own.
 //!    It commits the entries of earlier terms only together with one of its own (`replica::election`).
 //! 3. *A response that adds no entry needs the lease*, and a new leader serves only when all earlier
@@ -26,7 +26,7 @@
 //! | `node` | a node: its inputs, and the replicas that it has |
 //! | `router` | the way of a request to its partitions, and retries |
 //! | `replica` | one replica of one partition |
-//! | `message`, `disk`, `context` | messages; records that are not durable yet; a step's access to both |
+//! | `message`, `context` | messages; a step's access to them, and to the records that are not durable yet |
 //! | `process` | the node as the simulator holds and saves it |
 //!
 //! Must not depend on: how long a message takes, what other nodes' clocks show.
@@ -34,7 +34,6 @@
 //! `docs/model.md` lists what differs from the paper.
 
 mod context;
-mod disk;
 mod message;
 mod node;
 mod process;

@@ -15,7 +15,7 @@
 //! | `placement` | which nodes get the replicas |
 //! | `load` | the throughput limit of a partition, and where to split a hot one |
 //! | `log` | the entries on which the replicas of a partition agree |
-//! | `news`, `status` | the decisions of a replica, for the trace; its state, for views |
+//! | `news` | the decisions of a replica, for the trace; its state, for views |
 //!
 //! Must not depend on: messages between nodes, which nodes are up.
 
@@ -24,10 +24,8 @@ mod load;
 mod log;
 mod news;
 mod placement;
-mod status;
 
 pub use directory::{Directory, Handover, KeyRange, Partition, PartitionId, Seat};
 pub use load::{Load, Usage};
 pub use log::{Content, Log, LogEntry, LogPosition};
-pub use news::{News, SplitCause};
-pub use status::{ReplicaRole, ReplicaStatus};
+pub use news::{News, ReplicaRole, ReplicaStatus, SplitCause};

@@ -57,8 +57,7 @@
 //! | `step` | the inputs, and what each of them leads to |
 //! | `state` | the state of a node |
 //! | `process` | the node as the simulator holds it |
-//! | `optional_work` | the state of work that only some clusters need |
-//! | `saved`, `forget` | a node in a snapshot; dropping a table |
+//! | `saved` | a node in a snapshot |
 //!
 //! Must not depend on: how long a message takes, what other nodes' clocks show, what its notes are
 //! used for.
@@ -71,10 +70,8 @@ pub mod anti_entropy;
 mod background;
 pub mod balancer;
 pub mod coordinator;
-mod forget;
 mod indexes;
 pub mod membership;
-mod optional_work;
 mod ownership;
 mod pages;
 mod process;

@@ -5,14 +5,15 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::background::Background;
-use super::optional_work::OptionalWork;
-use super::ownership::{Ownership, nodes_known};
+use super::background::{Background, Sweeps};
+use super::indexes::IndexWork;
+use super::ownership::{Balance, Ownership, nodes_known};
 use super::replica::{LogTail, ReplicaStore};
 use super::request::{Operation, Relay};
 use super::rounds::LastVote;
 use super::{background, indexes};
-use crate::base::{Incarnation, NodeId, VirtualTime};
+use crate::base::{Incarnation, NodeId, VirtualTime, earliest};
+use crate::data::TableName;
 use crate::protocol::{Deadlines, Effects, NodeSettings, Pending, Reading, Stamps};
 use crate::ring::PreferenceLists;
 use crate::storage::{ItemKey, Record, Store};
@@ -146,5 +147,69 @@ impl Node {
     /// The log records that are not durable yet, oldest first.
     pub fn appended(&self) -> impl Iterator<Item = &Record> {
         self.state.log.records()
+    }
+}
+
+impl Node {
+    /// Forgets a table and its indexes. Pending requests about them end without an answer.
+    pub(super) fn forget(&mut self, table: &TableName) {
+        let gone = |key: &ItemKey| key.table().belongs_to(table);
+        self.store.forget(&self.lists, table);
+        let state = &mut self.state;
+        for (request, relay) in state.relays.take_out(|relay| gone(&relay.client_request().key)) {
+            self.deadlines.clear(relay.deadline(), request);
+        }
+        for (request, operation) in state.operations.take_out(|one| gone(&one.client_request.key)) {
+            self.deadlines.clear(operation.deadline, request);
+        }
+        state.log.forget(table);
+        state.last_votes.retain(|key, _| !gone(key));
+        state.background.handoffs.forget(gone);
+        state.background.tombstones.forget(gone);
+        if let Some(upkeep) = &mut state.optional_work.upkeep {
+            upkeep.indexes.stop();
+        }
+    }
+}
+
+/// The state of background work that only some clusters need.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct OptionalWork {
+    /// Load balancing; `None` while the balancer is off.
+    pub balance: Option<Balance>,
+    /// Upkeep of indexes and expiry; `None` in a cluster that never had either.
+    pub upkeep: Option<Upkeep>,
+}
+
+/// Work that goes through all items of a node, a few at a time.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+pub(super) struct Upkeep {
+    pub indexes: IndexWork,
+    pub sweeps: Sweeps,
+    /// Whether the next collection is about index entries, not about tombstones.
+    pub is_entries_turn: bool,
+}
+
+impl OptionalWork {
+    /// Returns when the next task is due.
+    pub fn next(&self) -> Option<VirtualTime> {
+        let balance = self.balance.as_ref().map(Balance::next);
+        earliest([balance, self.upkeep.as_ref().and_then(Upkeep::next)])
+    }
+
+    /// Whether this can be genuine: a snapshot may be damaged or forged.
+    pub fn is_sound(&self) -> bool {
+        self.balance.as_ref().is_none_or(Balance::is_sound)
+    }
+
+    /// The nodes named here, which a snapshot is checked for.
+    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.balance.iter().flat_map(Balance::nodes)
+    }
+}
+
+impl Upkeep {
+    pub fn next(&self) -> Option<VirtualTime> {
+        earliest([self.indexes.next(), self.sweeps.next])
     }
 }

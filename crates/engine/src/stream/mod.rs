@@ -27,7 +27,6 @@
 //! | `log` | the changes of one table |
 //! | `undecided` | the versions of one item that are not decided yet |
 //! | `change` | a change, and the changes between given versions |
-//! | `position` | the order of changes, from which sequence numbers are made |
 //!
 //! Must not depend on: the ring, messages, the protocol that replicates.
 //!
@@ -35,10 +34,8 @@
 
 mod change;
 mod log;
-mod position;
 mod undecided;
 
-pub use change::{Change, changes_between};
+pub use change::{Change, Position, changes_between};
 pub use log::Log;
-pub use position::Position;
 pub use undecided::Undecided;

@@ -26,12 +26,8 @@
 //! - One replica answers for each token range, so a search is eventually consistent.
 
 mod distance;
-mod field;
 pub mod floats;
-mod ranking;
 mod search;
 
 pub use distance::Distance;
-pub use field::{Element, VectorField};
-pub use ranking::Ranking;
-pub use search::{Vector, VectorSearch};
+pub use search::{Element, Ranking, Vector, VectorField, VectorSearch};

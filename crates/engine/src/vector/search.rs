@@ -1,14 +1,16 @@
-//! A search for the nearest vectors.
+//! A search for the nearest vectors: the attribute that has them, and their ranking.
 
 use std::fmt;
 use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
+use super::Distance;
 use super::floats::{component, rounded, to_list};
-use super::{Distance, Ranking, VectorField};
 use crate::base::{Error, Result};
-use crate::data::{AttributeValue, Item, KeyValue};
+use crate::data::{
+    AttributeValue, Item, KeyAttribute, KeyFault, KeyValue, MAX_PARTITION_KEY_BYTES,
+};
 use crate::expression::Condition;
 
 /// A search for the items whose vectors are nearest to a given one.
@@ -96,6 +98,81 @@ impl fmt::Display for Vector {
     }
 }
 
+/// Maximum size of the value of an inline filter (Developer Guide, "Quotas", "Vector indexes").
+const MAX_FILTER_BYTES: usize = 10_240;
+
+/// The vectors of a table's items.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct VectorField {
+    pub attribute: Box<str>,
+    pub dimensions: usize,
+    /// The attributes that the condition of a search can use.
+    pub search_schema: Vec<Element>,
+}
+
+/// An attribute in a search schema.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub struct Element {
+    pub key: KeyAttribute,
+    /// Whether every search gives its value (`HASH`). Otherwise it is an inline filter.
+    pub is_partition_key: bool,
+}
+
+impl Element {
+    /// Returns why this attribute cannot have a value, if it cannot.
+    pub fn fault(&self, value: &AttributeValue) -> Option<KeyFault> {
+        if self.is_partition_key {
+            return KeyFault::of(&self.key, value, MAX_PARTITION_KEY_BYTES);
+        }
+        let fault = KeyFault::of(&self.key, value, MAX_FILTER_BYTES);
+        fault.filter(|fault| matches!(fault, KeyFault::Type | KeyFault::TooLong(_)))
+    }
+}
+
+impl VectorField {
+    /// Returns the vector of an item, if the item can be searched. For that it needs a valid vector
+    /// and the partition key, but no inline filter.
+    pub fn vector_of(&self, item: &Item) -> Option<Vec<f32>> {
+        let is_valid = |element: &Element| match item.get(&element.key.name) {
+            Some(value) => element.fault(value).is_none(),
+            None => !element.is_partition_key,
+        };
+        let AttributeValue::L(list) = item.get(&self.attribute)? else { return None };
+        let fits = list.len() == self.dimensions && self.search_schema.iter().all(is_valid);
+        fits.then(|| list.iter().map(component).collect())?
+    }
+}
+
+/// The values with the best scores so far. Of equal ones, the first that was offered is the better.
+#[derive(Debug)]
+pub struct Ranking<T> {
+    distance: Distance,
+    count: usize,
+    /// The best one first.
+    best: Vec<(f32, T)>,
+}
+
+impl<T> Ranking<T> {
+    /// Returns a ranking that keeps `count` values.
+    pub fn new(distance: Distance, count: usize) -> Self {
+        Self { distance, count, best: Vec::new() }
+    }
+
+    /// Adds a value if its score is among the best. Most are not, and are never made.
+    pub fn offer(&mut self, score: f32, value: impl FnOnce() -> T) {
+        let place = self.best.partition_point(|(it, _)| self.distance.order(*it, score).is_le());
+        if place < self.count {
+            self.best.truncate(self.count - 1);
+            self.best.insert(place, (score, value()));
+        }
+    }
+
+    /// Returns the values, the best one first.
+    pub fn into_best(self) -> impl Iterator<Item = T> {
+        self.best.into_iter().map(|(_, value)| value)
+    }
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -108,5 +185,21 @@ mod tests {
         for text in ["", "[]", "[1,]", "[1 2]", "[1e39]", "[NaN]", "[1"] {
             assert!(text.parse::<Vector>().is_err(), "{text}");
         }
+    }
+
+    fn best(distance: Distance, count: usize) -> String {
+        let mut ranking = Ranking::new(distance, count);
+        for (score, name) in [(2.0, 'a'), (1.0, 'b'), (3.0, 'c'), (2.0, 'd'), (1.0, 'e')] {
+            ranking.offer(score, || name);
+        }
+        ranking.into_best().collect()
+    }
+
+    #[test]
+    fn the_best_values_stay_and_equal_ones_keep_their_order() {
+        assert_eq!(best(Distance::Euclidean, 3), "bea");
+        assert_eq!(best(Distance::DotProduct, 2), "ca");
+        assert_eq!(best(Distance::Cosine, 9), "beadc");
+        assert_eq!(best(Distance::Cosine, 0), "");
     }
 }

@@ -1,7 +1,6 @@
 //! The text of a file that arrives in pieces, decompressed and decoded.
 
-use crate::binary::{HEAD, no_text};
-use crate::encoding::{Decoder, Encoding};
+use crate::encoding::{Decoder, Encoding, HEAD, no_text};
 use crate::unpack::Packing;
 use ringscope_engine::base::{Error, Result};
 

@@ -19,7 +19,6 @@ mod pages;
 mod past;
 mod rest;
 mod rounds;
-mod survivors;
 
 use super::{Coverage, Invariant, Plan, Situation, Violation};
 use known::{Known, KnownItem};

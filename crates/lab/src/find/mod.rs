@@ -17,7 +17,6 @@ mod anomaly;
 mod evidence;
 mod reduction;
 mod runs;
-mod script;
 mod theory;
 mod trial;
 

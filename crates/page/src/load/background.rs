@@ -11,7 +11,6 @@
 
 use serde::{Deserialize, Serialize};
 
-use super::work::Work;
 use super::{defence, find};
 use ringscope_lab::Search;
 use ringscope_lab::challenge::Remedy;
@@ -36,4 +35,11 @@ pub fn begin(task: &[u8]) -> Option<Box<dyn Work>> {
             Some(Box::new(defence::Defending::new(&challenge, &remedy)?))
         }
     }
+}
+
+/// A task in progress.
+pub trait Work {
+    /// Works while there is time left. Returns a report, encoded with [`postcard`].
+    fn go_on(&mut self, time_left: &mut dyn FnMut() -> bool) -> Vec<u8>;
+    fn is_over(&self) -> bool;
 }

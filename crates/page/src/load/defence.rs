@@ -1,6 +1,6 @@
 //! The tasks of challenges in the background: the adversary's attempts against a fix, and the review of a file.
 
-use super::work::Work;
+use super::background::Work;
 use ringscope_lab::challenge::{Arena, Claim, Defence, File, Remedy, Review, Verdict, review};
 
 /// The runs that a fix has to survive. A number, not a time, so that all devices give one verdict.

@@ -6,7 +6,6 @@ pub mod background;
 pub mod comparison;
 pub mod defence;
 pub mod find;
-pub mod work;
 
 use crate::address::{Panel, Place, Tab};
 use crate::later;

@@ -9,7 +9,6 @@
 //! |---|---|
 //! | `requests` | the user's latest requests, the focus and the selection |
 //! | `item` | the log of the item in focus |
-//! | `journal` | what each view remembers of the events |
 //! | `board` | the run and the choices of a game |
 //! | `demo` | commands that are played in captioned steps |
 //! | [`transcript`] | the command history |
@@ -30,7 +29,6 @@ mod events;
 mod following;
 pub mod forecast;
 mod item;
-mod journal;
 pub mod lines;
 mod loading;
 pub mod motion;
@@ -61,8 +59,8 @@ pub use demo::Act;
 pub use following::Live;
 #[cfg(test)]
 pub(crate) use following::tests::Cluster as FollowedCluster;
-pub(crate) use journal::Journal;
 pub use loading::{LoadAction, LoadSpan};
+pub(crate) use query::Journal;
 pub use query::{Cursor, Position, Query};
 pub use replaying::Until;
 
@@ -104,7 +102,7 @@ pub struct PageSession {
     next_event: EventSeq,
     requests: requests::Requests,
     items: item::Items,
-    journals: journal::Journals,
+    journals: query::Journals,
     demo: Option<demo::Demo>,
     table: board::Table,
     pub transcript: Transcript,
@@ -146,7 +144,7 @@ impl PageSession {
             next_event: EventSeq(0),
             requests: requests::Requests::default(),
             items: item::Items::default(),
-            journals: journal::Journals::default(),
+            journals: query::Journals::default(),
             demo: None,
             table: board::Table::default(),
             transcript: Transcript::default(),

@@ -1,17 +1,15 @@
 //! The story of one request, built from the events of the trace. The ring and the timeline draw it,
 //! and the page describes it in words.
 
-mod pages;
-mod rounds;
 mod status;
 pub(crate) mod transactions;
 mod words;
 
 use std::sync::Arc;
 
-pub use rounds::RoundPhase;
 pub(crate) use status::sentence;
 pub use status::{Status, Tone};
+pub use words::RoundPhase;
 
 use crate::text;
 use crate::text::protocol::message_name;

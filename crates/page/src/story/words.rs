@@ -1,11 +1,11 @@
 //! Describes a request in sentences.
 
-use super::{QuorumState, ReplicaVote, RoundPhase, Story};
+use super::{QuorumState, ReplicaVote, Story};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
-use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Page, Vote, Write};
+use ringscope_engine::base::{Duration, NodeId, RequestId, VirtualTime};
+use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Note, Page, Vote, Write};
 use ringscope_engine::ring::Swap;
 
 /// Names the results of a vector search, the nearest one first.
@@ -303,5 +303,76 @@ fn push_about(
     let names: Vec<String> = nodes.map(|node| node.to_string()).collect();
     if !names.is_empty() {
         push(text, &sentence(names.join(", "), names.len() == 1));
+    }
+}
+
+impl Story {
+    /// Adds a note about a page of a query or scan, or about a consensus round.
+    pub(super) fn note_page(&mut self, at: VirtualTime, node: NodeId, note: &Note) {
+        match note {
+            Note::AsksForParts { owners, .. } => {
+                (self.coordinator, self.have, self.needed) = (Some(node), 0, owners.len() as u8);
+                self.ballots = owners.iter().copied().map(ReplicaVote::new).collect();
+            }
+            Note::ToldPart { replica, have, needed, .. } => {
+                (self.have, self.needed) = (*have, *needed);
+                if let Some(ballot) = self.ballots.iter_mut().find(|b| b.replica == *replica) {
+                    (ballot.vote, ballot.at) = (Some(Vote::Counted), Some(at));
+                }
+            }
+            Note::ConditionFalse { .. } | Note::CannotChange { .. } => {
+                self.is_condition_false = true;
+            }
+            note => self.note_round(at, note),
+        }
+    }
+}
+
+/// Phase of a consensus round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoundPhase {
+    /// Not begun: the coordinator still holds a round for the same item, for the request `ahead`.
+    Queued {
+        ahead: RequestId,
+    },
+    Preparing,
+    /// `is_found`: the coordinator proposes the version that it found while preparing, not the one
+    /// that the request writes.
+    Accepting {
+        is_found: bool,
+    },
+}
+
+impl Story {
+    pub(super) fn note_round(&mut self, at: VirtualTime, note: &Note) {
+        match note {
+            Note::Prepares { needed, .. } => {
+                (self.needed, self.round) = (*needed, Some(RoundPhase::Preparing));
+                self.clear_votes();
+                // Only owners vote in a round, never fallbacks.
+                self.ballots.iter_mut().for_each(|ballot| ballot.replica = ballot.owner);
+            }
+            Note::Proposes { found, .. } => {
+                self.round = Some(RoundPhase::Accepting { is_found: found.is_some() });
+                self.clear_votes();
+            }
+            Note::Queued { ahead, .. } => self.round = Some(RoundPhase::Queued { ahead: *ahead }),
+            Note::TriesAgain { .. } => {
+                self.preempted = self.preempted.saturating_add(1);
+                self.round = Some(RoundPhase::Preparing);
+                self.clear_votes();
+            }
+            Note::FoundChosen { .. } => self.standing = QuorumState::Reached { at },
+            _ => {}
+        }
+    }
+
+    /// Clears the votes for the next phase or the next attempt.
+    pub(super) fn clear_votes(&mut self) {
+        self.have = 0;
+        self.standing = QuorumState::Open;
+        for ballot in &mut self.ballots {
+            (ballot.vote, ballot.stamp, ballot.at) = (None, None, None);
+        }
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::requests::{Begun, Requests};
+use super::{Begun, Requests};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, Resolution};

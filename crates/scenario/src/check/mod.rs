@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   events ──▶ requests with their responses ──▶ operations on each item ──▶ an order, or a conflict
-//!              (`requests`)                      (`item`)                    (`ringscope-linearizability`)
+//!                                                (`item`)                    (`ringscope-linearizability`)
 //! ```
 //!
 //! A write without a response, or with a failure that leaves it unknown, may have taken effect at
@@ -14,10 +14,11 @@
 //! each item is checked on its own. Tables that keep siblings are not checked.
 
 mod item;
-mod requests;
 mod sessions;
 
+use std::collections::BTreeMap;
 use std::fmt;
+use std::sync::Arc;
 
 use item::ItemHistory;
 use ringscope_engine::base::{ClientId, Error, EventSeq, RequestId, Result};
@@ -30,6 +31,8 @@ use ringscope_linearizability::{
 use crate::keys::item_key;
 use crate::schema::schema_of;
 use crate::text::counted;
+use ringscope_engine::protocol::{Answer, ClientRequest};
+use ringscope_engine::sim::{Command, EventKind};
 pub use sessions::{SessionFault, SessionStep, session_faults};
 
 /// Search steps for one check: about a second.
@@ -91,7 +94,7 @@ pub fn check_run(history: &History, table: Option<&str>, key: Option<&str>) -> R
         }
         found => found.map(|(schema, _)| schema.name),
     };
-    let requests = requests::of_run(history);
+    let requests = of_run(history);
     let is_wanted = |key: &ItemKey| {
         only.as_ref().is_none_or(|only| only == key)
             && table.as_ref().is_none_or(|table| table == key.table())
@@ -131,12 +134,7 @@ impl ItemHistory {
     }
 
     /// Names the requests that cannot be put in order.
-    fn conflict(
-        &self,
-        key: ItemKey,
-        requests: &requests::Requests,
-        budget: &mut Budget,
-    ) -> ItemConflict {
+    fn conflict(&self, key: ItemKey, requests: &Requests, budget: &mut Budget) -> ItemConflict {
         let operations = &self.operations;
         let found = find_conflict(operations, self.start, &mut Plain, budget);
         let number = |at: usize| self.requests[at].map_or(0, |request| request.0 as usize);
@@ -213,4 +211,42 @@ impl fmt::Display for ItemConflict {
         };
         writeln!(f, "{}", self.reason.sentence(name, is_read))
     }
+}
+
+/// A request, and its response if it has one.
+struct Begun {
+    pub client_request: Arc<ClientRequest>,
+    pub began: EventSeq,
+    pub answer: Option<(EventSeq, Answer)>,
+}
+
+type Requests = BTreeMap<RequestId, Begun>;
+
+/// Returns the requests of clients up to the cursor, without those about tables that were dropped
+/// later. An item of a global table is one item, in whichever region.
+fn of_run(history: &History) -> Requests {
+    let mut requests = Requests::new();
+    history.visit_events(|event| match &event.kind {
+        // The parts of a transaction belong to the request for it, and so does replication.
+        EventKind::Asked { request, client_request }
+            if !matches!(client_request.client, ClientId::TRANSACTIONS | ClientId::REPLICATION) =>
+        {
+            let key = client_request.key.in_region(None);
+            let client_request = Arc::new(ClientRequest { key, ..(**client_request).clone() });
+            let begun = Begun { client_request, began: event.seq, answer: None };
+            requests.insert(*request, begun);
+        }
+        EventKind::Answered { request, answer, .. } => {
+            if let Some(begun) = requests.get_mut(request) {
+                begun.answer = Some((event.seq, answer.clone()));
+            }
+        }
+        EventKind::Commanded(command) => {
+            if let Command::DropTable(name) = &**command {
+                requests.retain(|_, begun| begun.client_request.key.table() != name);
+            }
+        }
+        _ => {}
+    });
+    requests
 }

@@ -4,7 +4,7 @@
 use std::collections::BTreeMap;
 use std::fmt;
 
-use super::requests::Requests;
+use super::Requests;
 use ringscope_engine::base::{ClientId, EventSeq, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Resolution;

@@ -11,8 +11,6 @@ mod faults;
 mod indexes;
 mod pages;
 mod requests;
-mod scheduled;
-mod search;
 mod settings;
 mod topology;
 mod workloads;
@@ -29,13 +27,12 @@ use faults::faults;
 use indexes::alterations;
 use pages::pages;
 use requests::{by_owners, read, request, write};
-use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
 use ringscope_engine::global::Regions;
 use ringscope_engine::protocol::{Action, Overrides};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, asked_as_logged, parse, table_as_logged};
-use scheduled::with_scheduling;
 use settings::{settings, suspension};
 use workloads::workload;
 
@@ -144,7 +141,7 @@ fn translate(history: &History, line: &Line, client: ClientId) -> Result<Vec<Com
             })
         }
         Line::Query { .. } | Line::Scan { .. } => pages(history.world(), line, client),
-        Line::Search { .. } => search::commands(history.world(), line, client),
+        Line::Search { .. } => pages::commands(history.world(), line, client),
         Line::Call { .. } => Err(Error::refused("call needs DynamoDB's API, which is not loaded")),
         _ if needs_parser(line) => {
             Err(Error::refused("this command needs the parser of commands, which is not loaded"))
@@ -169,6 +166,44 @@ fn table_commands(world: &World, line: &Line, client: ClientId) -> Result<Option
         None => archiving(world, line, client),
         commands => Ok(commands),
     }
+}
+
+/// Translates every line but `at` and `in`.
+type Interpreter = fn(&History, &Line, ClientId) -> Result<Vec<Command>>;
+
+/// Returns the commands of any line, without checking them against the cluster. A client named
+/// inside a scheduled line takes precedence over the one outside.
+///
+/// If a scheduled request needs a table that is not declared yet, that is done at once. If it were
+/// scheduled as well, replaying the session log would declare the table twice.
+fn with_scheduling(
+    history: &History,
+    line: &Line,
+    client: ClientId,
+    interpret: Interpreter,
+) -> Result<Vec<Command>> {
+    let (at, line) = match line {
+        Line::At { instant, line } => (VirtualTime::ZERO + *instant, line),
+        Line::In { span, line } => (history.world().now() + *span, line),
+        line => return interpret(history, line, client),
+    };
+    let (line, inside) = parse(line)?;
+    let client = if inside == ClientId(0) { client } else { inside };
+    let commands = with_scheduling(history, &line, client, interpret)?;
+    if commands.is_empty() {
+        return Err(Error::invalid(
+            "only commands that change the cluster can be scheduled, such as: at 2s 'crash B'",
+        ));
+    }
+    let asks = matches!(
+        commands.last(),
+        Some(Command::Request(_) | Command::RequestVia(..) | Command::StartWorkload(_))
+    );
+    let when = |command| match command {
+        Command::DefineTable(_) if asks => command,
+        command => Command::Schedule { at, command: Box::new(command) },
+    };
+    Ok(commands.into_iter().map(when).collect())
 }
 
 #[cfg(test)]

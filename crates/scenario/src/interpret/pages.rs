@@ -1,4 +1,4 @@
-//! The requests of `query` and `scan` lines.
+//! The requests of `query`, `scan` and `search` lines.
 
 use std::sync::Arc;
 
@@ -15,7 +15,7 @@ use ringscope_engine::protocol::{ClientRequest, Freshness, LocalOrder, PageReque
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_syntax::expression::{PARTITION, SORT, condition, projection, with_placeholders};
-use ringscope_syntax::{Line, Segment};
+use ringscope_syntax::{Line, Segment, search_of};
 
 /// Returns the engine's commands for a `query` or `scan` line.
 pub(super) fn pages(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
@@ -184,4 +184,19 @@ pub(crate) fn shown(line: &Line) -> Result<Shown> {
         filter: filter.as_deref().map(condition).transpose()?,
         project: project.as_deref().map(projection).transpose()?,
     })
+}
+
+/// Returns the engine's commands for a `search` line.
+pub(super) fn commands(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    let (Line::Search { table, project, .. }, Some(search)) = (line, search_of(line)) else {
+        return Ok(Vec::new());
+    };
+    // Only checked here: a wrong projection is reported before the request is sent.
+    project.as_deref().map(projection).transpose()?;
+    let table = TableName::new(table)?;
+    if world.table(&table).is_none() {
+        return Err(Error::not_found(format!("there is no table {table}")));
+    }
+    let request = ClientRequest::of_page(client, PageRequest::of_search(table, search))?;
+    Ok(vec![Command::Request(Arc::new(request))])
 }

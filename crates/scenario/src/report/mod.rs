@@ -5,25 +5,21 @@ mod balancer;
 mod faults;
 mod indexes;
 mod items;
-mod messages;
 mod nodes;
 mod partitions;
 mod regions;
 mod replicas;
 mod ring;
-mod topology;
-mod workloads;
 
 pub(crate) use items::results;
 
 use crate::check::check_run;
 use crate::keys::item_key;
 use backups::backups;
-use balancer::balancer;
+use balancer::{balancer, workloads};
 use faults::network;
 use indexes::indexes;
-use messages::{messages, traffic};
-use nodes::{nodes, views};
+use nodes::{messages, nodes, topology, traffic, views};
 use regions::regions;
 use replicas::{hints, locate, replicas};
 use ring::{placements, plan, ring};
@@ -32,8 +28,6 @@ use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, LineKind, help};
-use topology::topology;
-use workloads::workloads;
 
 /// Whether a line asks for a [`report`]. A page asks this before it loads the code of the reports.
 pub fn is_report(line: &Line) -> bool {

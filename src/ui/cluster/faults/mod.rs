@@ -3,7 +3,6 @@
 
 mod network;
 mod node;
-mod region;
 mod request;
 
 use yew::prelude::*;
@@ -15,9 +14,8 @@ use crate::browser::widgets::hooks::use_text;
 use crate::browser::widgets::{PanelProps, with_nodes};
 use crate::data::{TableName, TableSchema};
 use crate::scenario::Line;
-use network::{LinkForm, SplitForm};
+use network::{LinkForm, RegionForm, SplitForm};
 use node::NodeForm;
-use region::RegionForm;
 use request::RequestForm;
 use ringscope_page::cluster::faults::ActiveFault;
 use ringscope_page::drawing::seats::Seats;

@@ -5,7 +5,7 @@ use yew::prelude::*;
 
 use super::Context;
 use crate::browser::platform;
-use crate::browser::widgets::reveal::reveal;
+use crate::browser::widgets::hooks::reveal;
 use crate::browser::widgets::roving::rove;
 use crate::storage::ItemKey;
 use ringscope_page::data::items::{Note, Page, Row, RowReplica};

@@ -9,7 +9,6 @@
 //! ```
 
 mod form;
-mod link;
 mod results;
 mod running;
 mod side_by_side;
@@ -22,8 +21,7 @@ use yew::prelude::*;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::problem;
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::reveal::reveal;
+use crate::browser::widgets::hooks::{reveal, use_flag};
 use crate::sim::ClusterConfig;
 use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;
@@ -148,4 +146,41 @@ fn use_link(
 /// The settings of the page's cluster, with the network preset that is chosen now.
 fn cluster_of(view: &View) -> ClusterConfig {
     ClusterConfig { network: view.network, ..view.config }
+}
+
+#[derive(Properties, PartialEq)]
+struct CopyLinkProps {
+    pub id: &'static str,
+    pub fragment: String,
+}
+
+#[component]
+fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
+    let copied = use_state(|| None::<bool>);
+    let onclick = {
+        let (fragment, copied) = (fragment.clone(), copied.clone());
+        move |_: MouseEvent| {
+            let (fragment, copied) = (fragment.clone(), copied.clone());
+            wasm_bindgen_futures::spawn_local(async move {
+                let is_copied = platform::copied(&(platform::page_address() + &fragment)).await;
+                copied.set(Some(is_copied));
+                if !is_copied {
+                    platform::set_fragment(|_| fragment);
+                }
+            });
+        }
+    };
+    let message = match *copied {
+        None => "",
+        Some(true) => text!("Copied."),
+        Some(false) => {
+            text!("The browser blocked access to the clipboard. The link is in the address bar.")
+        }
+    };
+    html! {
+        <>
+            <button type="button" id={*id} {onclick}>{ text!("Copy link") }</button>
+            <span class="hint" role="status">{ message }</span>
+        </>
+    }
 }

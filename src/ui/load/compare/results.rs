@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew::virtual_dom::VNode;
 
-use super::link::CopyLink;
+use super::CopyLink;
 use super::running::Finished;
 use crate::base::{Duration, Error, tenths};
 use crate::browser::driver::{Feature, Handle};

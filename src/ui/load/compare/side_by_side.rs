@@ -13,14 +13,13 @@ use ringscope_page::views::side_by_side::{Side, SideBySide};
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
-use super::link::CopyLink;
+use super::CopyLink;
 use super::running::run_slice;
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::views::picture::still;
 use crate::browser::widgets::fields::{chosen_value, options};
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::size::use_size;
+use crate::browser::widgets::hooks::{use_flag, use_size};
 
 /// The time on screen of a frame, in milliseconds.
 const FRAME_MS: i32 = 100;

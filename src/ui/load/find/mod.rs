@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::wanted::WantedAnomaly;
+use super::WantedAnomaly;
 use crate::base::Result;
 use crate::browser::driver::{Access, Feature, Handle};
 use crate::browser::platform;

@@ -8,7 +8,7 @@ use yew::prelude::*;
 
 use crate::base::{ClientId, Duration, NodeId, VirtualTime, hundredths, tenths};
 use crate::browser::ring::{Mark, mark};
-use crate::browser::widgets::size::use_size;
+use crate::browser::widgets::hooks::use_size;
 use crate::protocol::{Address, Answer};
 use arrows::{arrow, arrow_label};
 use ringscope_page::drawing::geometry::Point;

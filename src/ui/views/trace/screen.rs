@@ -26,7 +26,7 @@ use ringscope_page::views::trace::layout::Layout;
 use ringscope_page::views::trace::sheet::{
     Anchor, HEAD, Hit, Ink, Lanes, Look, Shape, Sheet, lane_name,
 };
-use ringscope_page::views::trace::{svg, words};
+use ringscope_page::views::trace::{labels, svg};
 
 /// Height of a message with typical latency, in pixels.
 const TYPICAL_HEIGHT: f64 = 46.0;
@@ -228,7 +228,7 @@ impl Screen {
         let session = self.driver.session();
         let events = &session.events();
         let shown = self.shown.borrow();
-        words::describe(seq, &shown.as_ref()?.layout, events)
+        labels::describe(seq, &shown.as_ref()?.layout, events)
     }
 
     /// Describes the events in the window.

@@ -5,8 +5,7 @@
 
 use super::state::{Leader, Replica, Role};
 use crate::base::{Duration, Mutation, VirtualTime, mutated};
-use crate::leader::context::Context;
-use crate::leader::disk::Before;
+use crate::leader::context::{Before, Context};
 use crate::leader::message::{Message, Peer};
 use crate::partition::{Content, LogPosition, News, Seat};
 

@@ -2,8 +2,7 @@
 
 use super::state::{Replica, Role};
 use crate::base::{Mutation, RequestId, mutated};
-use crate::leader::context::Context;
-use crate::leader::disk::Before;
+use crate::leader::context::{Before, Context};
 use crate::leader::message::{Ack, Append, Peer};
 use crate::partition::{News, Seat};
 

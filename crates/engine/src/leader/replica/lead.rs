@@ -4,8 +4,7 @@ use std::sync::Arc;
 
 use super::state::{Progress, Replica, Role};
 use crate::base::{RequestId, VirtualTime};
-use crate::leader::context::Context;
-use crate::leader::disk::Before;
+use crate::leader::context::{Before, Context};
 use crate::leader::message::{Ack, Append, Peer};
 use crate::partition::{Content, LogEntry, LogPosition, News, Seat};
 use crate::protocol::{Note, Vote};

@@ -6,8 +6,7 @@
 
 use super::state::{Applied, Leader, Memory, Replica, Role};
 use crate::base::{Mutation, mutated};
-use crate::leader::context::Context;
-use crate::leader::disk::Before;
+use crate::leader::context::{Before, Context};
 use crate::partition::{Log, LogPosition, Partition, Seat};
 
 impl Replica {

@@ -36,8 +36,7 @@ mod upkeep;
 pub(super) use state::Replica;
 use state::Role;
 
-use super::context::Context;
-use super::disk::{Before, Letter, Record};
+use super::context::{Before, Context, Letter, Record};
 use super::message::{Message, Peer};
 use crate::base::RequestId;
 use crate::partition::Seat;

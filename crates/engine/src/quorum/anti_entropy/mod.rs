@@ -32,10 +32,8 @@
 //! entry on, and 48 before. If one entry of a leaf differs, all entries of the leaf are sent.
 //! Random tokens make some ranges much wider than others, and their leaves coarser.
 
-mod entry;
 mod forest;
 mod tree;
 
-pub use entry::entry_hash;
 pub use forest::Forest;
-pub use tree::{Difference, LEAVES, MerkleTree};
+pub use tree::{Difference, LEAVES, MerkleTree, entry_hash};

@@ -3,14 +3,18 @@
 use std::sync::Arc;
 
 use super::Backups;
-use super::backup_requests::{heard, page, page_of, put};
-use crate::backup::{Content, Job, JobRequest, NextStep, Row, Task, restored};
+use crate::backup::{
+    Backup, ClosedStream, Content, Job, JobRequest, NextStep, Response, Row, Task, restored,
+};
 use crate::base::{ClientId, Duration, Mutation, RequestId, VirtualTime, mutated};
 use crate::causality::HybridTime;
-use crate::data::{IndexSchema, TableName, TableSchema, VersionRetention};
-use crate::protocol::{Action, Answer, ClientRequest, Failure};
+use crate::data::{IndexSchema, Item, Key, TableName, TableSchema, VersionRetention};
+use crate::protocol::{
+    Action, Answer, ClientRequest, Failure, Freshness, Overrides, Page, PageRequest, Span, Write,
+};
 use crate::sim::time::ScheduledStep;
 use crate::sim::{ArchiveProgress, Archiving, EventKind, Source};
+use crate::storage::{ItemKey, Version};
 
 /// Pause of a job before it tries again.
 const AGAIN: Duration = Duration::from_ms(1_000);
@@ -284,5 +288,78 @@ impl Backups<'_> {
             }
             Task::Restore(_) => {}
         }
+    }
+}
+
+/// Returns a request for a page of a table as of a time.
+pub(super) fn page_of(table: &TableName, at: HybridTime, after: Option<ItemKey>) -> ClientRequest {
+    let page = PageRequest {
+        source: table.clone(),
+        span: Span::Segment { number: 0, of: 1 },
+        reverse: false,
+        after,
+        limit: u32::MAX,
+        bytes: PageRequest::MOST_BYTES,
+        freshness: Freshness::AsOf(at),
+        local: None,
+    };
+    ClientRequest::of_page(ClientId::ARCHIVE, page).expect("a scan of a table makes sense")
+}
+
+/// Returns a request for one write of a restore.
+pub(super) fn put(table: TableName, key: Key, item: Arc<Item>) -> ClientRequest {
+    ClientRequest {
+        client: ClientId::ARCHIVE,
+        key: ItemKey::new(table, key),
+        action: Action::Write(Write::Put(item), None),
+        overrides: Overrides::default(),
+        context: None,
+    }
+}
+
+/// Converts a response for the job that waits for it.
+pub(super) fn heard(answer: Answer) -> Response {
+    match answer {
+        Answer::Page(page) => {
+            let rows = page.items.iter();
+            let rows = rows.map(|(key, item)| (key.key().clone(), Arc::clone(item))).collect();
+            Response::Page(rows, page.last.clone())
+        }
+        Answer::Failed(_) => Response::Failed,
+        _ => Response::Stored,
+    }
+}
+
+/// Converts the rows that a job has read to a response.
+pub(super) fn page(table: &TableName, rows: &[Row]) -> Answer {
+    let one = |(key, item): &Row| (ItemKey::new(table.clone(), key.clone()), Arc::clone(item));
+    let size = rows.iter().map(|(_, item)| item.size() as u64).sum();
+    let items = rows.iter().map(one).collect();
+    Answer::Page(Arc::new(Page { items, stamps: Vec::new(), last: None, size }))
+}
+
+// Archives the items and the stream of a table that is about to be dropped. The items are copied
+// from the stores of all nodes at once, because the next command deletes them.
+
+impl Backups<'_> {
+    /// Backs up the newest items of a table.
+    pub(super) fn back_up_dropped(&mut self, table: &TableName) {
+        let schema = self.port.tables.get(table).expect("it was checked").clone();
+        let row = |(key, newest): (ItemKey, Version)| Some((key.key().clone(), newest.item?));
+        let rows: Vec<Row> = self.port.machines.newest_of(table).filter_map(row).collect();
+        let (name, date) = (Backup::name_of_dropped(table), self.port.date());
+        let id = self.port.archive_mut().begin_backup(name, schema, date);
+        self.port.archive_mut().fill(id, Content::new(rows));
+    }
+
+    /// Archives the stream of a table.
+    pub(super) fn keep_stream(&mut self, table: &TableName) {
+        let date = self.port.date();
+        let schema = self.port.tables.get(table).expect("it was checked").clone();
+        let Some(stream) = schema.stream(date) else { return };
+        let mut log = self.port.changes_of(table).cloned().unwrap_or_default();
+        log.close(schema.open_shard(date));
+        let (end, changes) = (date.max(log.end().date), log.changes().cloned().collect());
+        self.port.archive_mut().add_stream(ClosedStream::of_changes(schema, stream, end, changes));
     }
 }

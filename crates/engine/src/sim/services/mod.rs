@@ -12,9 +12,7 @@
 //!
 //! [`Streams`] sends no requests: it feeds [`crate::stream`] with what passes.
 
-mod backup_requests;
 mod backups;
-mod dropped;
 mod global_tables;
 mod streams;
 mod transactions;

@@ -1,13 +1,11 @@
 //! Read-only views of a world.
 
 mod about;
-mod extent;
 mod indexes;
 mod partitions;
 mod past;
 
-pub use extent::Extent;
-pub use indexes::{IndexError, IndexStatus};
+pub use indexes::{Extent, IndexError, IndexStatus};
 pub use past::{ItemHistory, ItemState, TableHistory};
 
 use super::machines::{Machine, Retired};

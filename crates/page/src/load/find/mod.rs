@@ -6,7 +6,7 @@ pub use opening::show;
 
 use serde::{Deserialize, Serialize};
 
-use super::work::Work;
+use super::background::Work;
 use ringscope_lab::{Finding, Reduction, Rules, Runs, Search};
 
 /// The state of a search.

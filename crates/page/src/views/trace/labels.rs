@@ -1,10 +1,12 @@
 //! Labels beside the lanes, and their tones. Events without a label have a sign on the lane or an
 //! arrow, and a description when the pointer is over them.
 
-use ringscope_engine::base::{Duration, NodeId};
+use super::layout::Layout;
+use ringscope_engine::base::{Duration, EventSeq, NodeId};
 use ringscope_engine::protocol::{Answer, Note, Vote};
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::storage::Applied;
+use ringscope_engine::travel::Events;
 
 /// A column of labels: beside the axis, or beside a node's lane.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -182,6 +184,19 @@ pub fn sign(kind: &EventKind) -> Option<Sign> {
 pub fn brief(us: u64) -> String {
     let unit = 10u64.pow(us.max(1).ilog10().saturating_sub(1));
     format!("{:#}", Duration((us + unit / 2) / unit * unit))
+}
+
+/// Describes an event. For a sent message, that is its outcome.
+pub fn describe(seq: EventSeq, layout: &Layout, events: &Events) -> Option<String> {
+    let event = events.get(seq)?;
+    let sent = match event.kind {
+        EventKind::Sent { message, .. } => layout.arrows.of(message),
+        EventKind::Duplicated { copy, .. } => layout.arrows.of(copy),
+        _ => None,
+    };
+    let end = sent.and_then(|arrow| layout.row(arrow.end()?));
+    let end = end.and_then(|row| events.get(layout.seq(row))).unwrap_or(event);
+    Some(end.to_string().trim().to_owned())
 }
 
 #[cfg(test)]

@@ -20,4 +20,3 @@ pub mod layout;
 pub mod sheet;
 mod strokes;
 pub mod svg;
-pub mod words;
