@@ -23,9 +23,9 @@ export async function take(page, title) {
   await rests(page);
 }
 
-/** Fills the view that is shown. */
+/** Fills the view that is shown: by its buttons in `MECHANISMS`, or else by its first one. */
 export async function fill(page, name) {
-  const [buttons, title] = MECHANISMS[name];
+  const [buttons, title] = MECHANISMS[name] ?? [[await page.locator(".figure-offers button").first().innerText()], /\S/];
   for (const button of buttons) await take(page, button);
   await page.locator(`#view-${name} figcaption b`, { hasText: title }).waitFor();
 }

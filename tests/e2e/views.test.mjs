@@ -21,7 +21,9 @@ for (const [viewport, colorScheme, sized] of [[LAPTOP, "light", test.main], [NAR
     const page = await newPage(browser, { viewport, colorScheme });
     await openLoaded(page, "?view=gossip");
     await page.evaluate(axe.source);
-    for (const name of Object.keys(MECHANISMS)) {
+    const offered = await page.locator("#choose-view option").evaluateAll((all) => all.map((it) => it.value));
+    const names = new Set([...Object.keys(MECHANISMS), ...offered.filter((name) => !["", "auto", "events"].includes(name))]);
+    for (const name of names) {
       await command(page, "cluster data=airports vnodes=8 seed=7");
       await page.click("#close-drawer");
       await chooseSpeed(page, "max");

@@ -16,7 +16,7 @@ fn runs_have_their_digests() {
 
 /// The engine's behaviour under each exact tag: a digest of the digests of all runs. Rows are only
 /// ever added.
-const BEHAVIOURS: [(u32, &str); 11] = [
+const BEHAVIOURS: [(u32, &str); 12] = [
     (5, "795b8da6"),
     (6, "3e013c55"),
     (7, "0522af42"),
@@ -28,6 +28,7 @@ const BEHAVIOURS: [(u32, &str); 11] = [
     (13, "3f6de574"),
     (14, "bd0e3bfa"),
     (15, "df8e9404"),
+    (16, "df8e9404"),
 ];
 
 /// An engine that behaves differently must not continue the snapshots of this one bit for bit.

@@ -12,8 +12,8 @@
 //!
 //! ```text
 //! base ← {data, ring, causality, consensus} ← {expression, storage} ←
-//!   {index, expiry, vector, partition} ← protocol ← {quorum, leader, stream, transaction, global} ←
-//!   backup ← sim ← travel
+//!   {index, expiry, vector, partition} ← stream ← backup ← protocol ←
+//!   {quorum, leader, transaction, global} ← sim ← travel
 //! ```
 //!
 //! | module | contents |
@@ -29,13 +29,13 @@
 //! | [`expiry`] | TTL: finding expired items, and deleting exactly the version that expired |
 //! | [`vector`] | vector search: distances, and the nearest items |
 //! | `partition` | the partitions of tables, their logs, and their directory |
+//! | `stream` | the changes of tables, in the order in which they were decided |
+//! | [`backup`] | table backups and point-in-time recovery |
 //! | [`protocol`] | the seam between the simulator and any protocol: requests, messages, effects, one trait |
 //! | [`quorum`] | Dynamo (2007): quorums, hints, gossip, Merkle trees, changes of ownership |
 //! | `leader` | DynamoDB (2022): routers, elections, leases, splits |
-//! | `stream` | the changes of tables, in the order in which they were decided |
 //! | [`transaction`] | changes and reads of several items, all or none: protocol and ledger |
 //! | [`global`] | global tables: replication between regions, and their faults |
-//! | [`backup`] | table backups and point-in-time recovery |
 //! | [`sim`] | the world: queue, network, disks, clients, trace, snapshots |
 //! | [`travel`] | history of a run: bookmarks, jumps and branches |
 //!

@@ -2,7 +2,7 @@
 
 use ringscope_engine::base::{Error, Result};
 
-use crate::line::USAGE;
+use crate::line::{USAGE, name_in};
 
 /// Whether there is a command of this name.
 pub fn is_command(name: &str) -> bool {
@@ -11,12 +11,6 @@ pub fn is_command(name: &str) -> bool {
 
 pub(crate) fn usage(name: &str) -> Option<&'static str> {
     USAGE.iter().copied().find(|usage| name_in(usage) == name)
-}
-
-/// Returns the name of a command, with which its usage begins.
-pub(crate) fn name_in(usage: &str) -> &str {
-    let end = usage.bytes().position(|byte| !byte.is_ascii_lowercase());
-    &usage[..end.unwrap_or(usage.len())]
 }
 
 /// Returns how one command is written, or all of them, one per line.

@@ -31,7 +31,7 @@ part!(pub RUNS: Runs = Runs::ALL, in run);
 pub type Replayer = Box<dyn Fn(&mut PageSession) -> Result<()>>;
 
 #[derive(Clone, Copy)]
-struct Runs {
+pub struct Runs {
     /// Saves the current branch as the work of this tab.
     pub keep: fn(&Handle),
     /// Writes the current branch as a text.

@@ -15,9 +15,10 @@ const LAYERS: &[&[&str]] = &[
     &["data", "ring", "causality", "consensus"],
     &["expression", "storage"],
     &["index", "expiry", "vector", "partition"],
-    &["protocol"],
-    &["quorum", "leader", "stream", "transaction", "global"],
+    &["stream"],
     &["backup"],
+    &["protocol"],
+    &["quorum", "leader", "transaction", "global"],
     &["sim"],
     &["travel"],
 ];

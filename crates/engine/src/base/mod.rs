@@ -28,9 +28,10 @@ pub(crate) use digest::{hash_bytes, hash_word};
 pub use error::{Error, ErrorKind, Result};
 pub(crate) use growth::insert_tightly;
 pub use ids::{ClientId, EventSeq, Incarnation, MessageId, NodeId, RequestId, WorkloadId};
-#[cfg(any(test, feature = "mutations"))]
-pub use mutation::with_mutation;
 pub use mutation::{Mutation, mutated};
+pub(crate) use mutation::{invariant, is_excused};
+#[cfg(any(test, feature = "mutations"))]
+pub use mutation::{with_asserted_mutation, with_mutation};
 #[doc(hidden)]
 pub use quoted::quoted;
 pub use random::{Distribution, RandomStream};

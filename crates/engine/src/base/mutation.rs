@@ -268,6 +268,7 @@ pub const fn mutated(_: Mutation) -> bool {
 #[cfg(any(test, feature = "mutations"))]
 thread_local! {
     static MUTATION: std::cell::Cell<Option<Mutation>> = const { std::cell::Cell::new(None) };
+    static IS_EXCUSED: std::cell::Cell<bool> = const { std::cell::Cell::new(false) };
 }
 
 /// Whether the engine has this bug on this thread.
@@ -276,11 +277,38 @@ pub fn mutated(mutation: Mutation) -> bool {
     MUTATION.get() == Some(mutation)
 }
 
-/// Runs `something` on this thread while the engine has this bug.
+/// Runs `something` on this thread while the engine has this bug. Invariants do not stop it: a
+/// checker has to find the bug by what clients see.
 #[cfg(any(test, feature = "mutations"))]
 pub fn with_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T {
+    IS_EXCUSED.set(true);
+    let outcome = with_asserted_mutation(mutation, something);
+    IS_EXCUSED.set(false);
+    outcome
+}
+
+/// Does the same, but a broken invariant panics.
+#[cfg(any(test, feature = "mutations"))]
+#[doc(hidden)]
+pub fn with_asserted_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T {
     MUTATION.set(Some(mutation));
     let outcome = something();
     MUTATION.set(None);
     outcome
 }
+
+pub(crate) fn is_excused() -> bool {
+    #[cfg(any(test, feature = "mutations"))]
+    return IS_EXCUSED.get();
+    #[cfg(not(any(test, feature = "mutations")))]
+    false
+}
+
+/// Asserts a rule of a protocol where it must hold, so that a campaign fails at the cause. These lie on
+/// hot paths, so only builds with debug assertions check them, as those of all tests do.
+macro_rules! invariant {
+    ($holds:expr, $($broken:tt)+) => {
+        debug_assert!($holds || $crate::base::is_excused(), $($broken)+)
+    };
+}
+pub(crate) use invariant;

@@ -7,7 +7,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{PartitionId, Seat, SplitCause};
-use crate::base::{NodeId, RequestId};
+use crate::base::{NodeId, RequestId, invariant};
 use crate::data::TableName;
 use crate::ring::Token;
 use crate::storage::{ItemKey, Version};
@@ -122,6 +122,7 @@ impl Log {
     }
 
     pub(crate) fn push(&mut self, entry: LogEntry) {
+        invariant!(entry.term >= self.last().term, "the terms of a log go back");
         self.entries.push_back(entry);
     }
 

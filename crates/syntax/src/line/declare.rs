@@ -48,7 +48,7 @@ macro_rules! lines {
             fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
                 match self {$(
                     Self::$variant $(($only))? $({ $($field,)* $($($named,)+)? })? => {
-                        f.write_str(crate::usage::name_in($usage))?;
+                        f.write_str(name_in($usage))?;
                         $(argument!(f, "", $only_type, $only);)?
                         $(
                             $(argument!(f, "", $type, $field);)*
@@ -76,6 +76,12 @@ macro_rules! argument {
     ($f:ident, $name:expr, $other:ident, $value:ident) => {
         declare::write_value($f, $name, $value)?
     };
+}
+
+/// Returns the name of a command, with which its usage begins.
+pub(crate) fn name_in(usage: &str) -> &str {
+    let end = usage.bytes().position(|byte| !byte.is_ascii_lowercase());
+    &usage[..end.unwrap_or(usage.len())]
 }
 
 /// Writes a value after a space. `name` is empty if its position says what it is.

@@ -5,6 +5,7 @@ mod arguments;
 mod declare;
 
 pub use arguments::{NodeNames, Segment, Term, WriteCondition};
+pub(crate) use declare::name_in;
 
 use ringscope_engine::base::{Duration, MessageId, NodeId, Region, WorkloadId};
 use ringscope_engine::data::Resolution;

@@ -1,7 +1,7 @@
 //! The effect of committed entries, which is the same on every replica.
 
 use super::state::{Replica, Role, Tombstone};
-use crate::base::RequestId;
+use crate::base::{RequestId, invariant};
 use crate::leader::context::Context;
 use crate::partition::{Content, News};
 use crate::protocol::{Cause, Note};
@@ -74,6 +74,11 @@ impl Replica {
             }
         }
         cx.effects.note(|| Note::Applied { request, stamp, outcome, cause });
+        invariant!(
+            outcome == Applied::Stored || cause != Cause::Write,
+            "the log of {} and the stamps of {key} have different orders",
+            self.id
+        );
         if outcome != Applied::Stored {
             return Vec::new();
         }

@@ -4,7 +4,7 @@
 //! leader (Elhemali et al. 2022, section 6.2).
 
 use super::state::{Leader, Replica, Role};
-use crate::base::{Duration, Mutation, VirtualTime, mutated};
+use crate::base::{Duration, Mutation, VirtualTime, invariant, mutated};
 use crate::leader::context::{Before, Context};
 use crate::leader::message::{Message, Peer};
 use crate::partition::{Content, LogPosition, News, Seat};
@@ -93,6 +93,12 @@ impl Replica {
     }
 
     fn set_vote(&mut self, term: u64, vote: Option<Seat>, cx: &mut Context<'_>) {
+        invariant!(term >= self.term, "the term of {} goes back", self.id);
+        invariant!(
+            term > self.term || self.vote.is_none(),
+            "{} votes twice in term {term}",
+            self.id
+        );
         self.persist(Before::Vote { term: self.term, vote: self.vote }, cx);
         (self.term, self.vote) = (term, vote);
     }
@@ -128,6 +134,13 @@ impl Replica {
         if !self.is_majority(&votes) {
             return;
         }
+        invariant!(self.vote == Some(self.seat), "a leader of {} has voted for another", self.id);
+        invariant!(
+            self.log.last().term < self.term,
+            "{} had a leader in term {}",
+            self.id,
+            self.term
+        );
         let old_lease_ends = match is_handover || mutated(Mutation::OldLeaseIgnored) {
             true => cx.time.steady,
             false => self.memory.granted_until,

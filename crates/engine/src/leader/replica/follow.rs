@@ -1,16 +1,17 @@
 //! The follower's side of replication: it makes its log equal to the leader's.
 
 use super::state::{Replica, Role};
-use crate::base::{Mutation, RequestId, mutated};
+use crate::base::{Mutation, RequestId, invariant, mutated};
 use crate::leader::context::{Before, Context};
 use crate::leader::message::{Ack, Append, Peer};
-use crate::partition::{News, Seat};
+use crate::partition::{LogEntry, News, Seat};
 
 /// Limit on the messages that wait for an earlier one.
 const MOST_EARLY: usize = 4_096;
 
 impl Replica {
     pub(super) fn hear_leader(&mut self, leader: Seat, cx: &mut Context<'_>) {
+        invariant!(!self.leads(), "{} has two leaders in term {}", self.id, self.term);
         self.wake(cx);
         (self.memory.role, self.memory.has_woken_alone) = (Role::Follower, false);
         (self.memory.leader, self.memory.heard) = (Some(leader.node), cx.now());
@@ -62,6 +63,14 @@ impl Replica {
         cx: &mut Context<'_>,
     ) {
         let numbered = (append.after.index + 1..).zip(&append.entries);
+        let is_kept = |(index, entry): (u64, &LogEntry)| {
+            index > self.applied.index || self.log.get(index).is_none_or(|it| it.term == entry.term)
+        };
+        invariant!(
+            numbered.clone().all(is_kept),
+            "the leader of {} lacks a committed entry",
+            self.id
+        );
         let known = numbered.take_while(|(index, entry)| {
             *index <= self.applied.index
                 || self.log.get(*index).is_some_and(|it| it.term == entry.term)
@@ -79,6 +88,11 @@ impl Replica {
         let memory = &mut self.memory;
         memory.matched = memory.matched.max(append.after.index + append.entries.len() as u64);
         memory.everywhere = memory.everywhere.max(append.everywhere);
+        invariant!(
+            self.memory.matched <= self.log.last().index,
+            "{} confirms more than it has",
+            self.id
+        );
         self.on_commit(append.committed, cx);
         self.forget_index_updates(append.indexed);
         if append.is_last && append.after == self.log.last() && !cx.directory.has_orders(self.id) {

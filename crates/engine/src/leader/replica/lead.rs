@@ -3,7 +3,7 @@
 use std::sync::Arc;
 
 use super::state::{Progress, Replica, Role};
-use crate::base::{RequestId, VirtualTime};
+use crate::base::{RequestId, VirtualTime, invariant};
 use crate::leader::context::{Before, Context};
 use crate::leader::message::{Ack, Append, Peer};
 use crate::partition::{Content, LogEntry, LogPosition, News, Seat};
@@ -21,6 +21,11 @@ impl Replica {
         let Role::Leader(leader) = &mut self.memory.role else { return };
         let (after, request) = (self.log.last(), content.request());
         if content.versions().is_empty() && !matches!(content, Content::IndexEntries(_)) {
+            invariant!(
+                leader.reshaped_at <= self.applied.index,
+                "{} changes its shape twice at once",
+                self.id
+            );
             leader.reshaped_at = after.index + 1;
         }
         for (key, version) in content.versions() {
@@ -95,6 +100,11 @@ impl Replica {
     pub(super) fn note_durable(&mut self, seat: Seat, index: u64) -> Option<u64> {
         let Role::Leader(leader) = &mut self.memory.role else { return None };
         let replica = leader.progress(seat)?;
+        invariant!(
+            index <= self.log.last().index,
+            "a follower of {} is ahead of its leader",
+            self.id
+        );
         let before = replica.matched;
         replica.matched = before.max(index);
         Some(before)

@@ -11,7 +11,7 @@
 //! a leader that is slow by `margin` while the others are fast by as much.
 
 use super::state::{Leader, Replica, Role};
-use crate::base::{Duration, Mutation, VirtualTime, mutated};
+use crate::base::{Duration, Mutation, VirtualTime, invariant, mutated};
 use crate::leader::context::{Context, Host};
 use crate::leader::message::Lease;
 use crate::partition::News;
@@ -84,6 +84,11 @@ impl Replica {
             && !leader.is_serving
             && self.applied.index >= leader.reshaped_at
         {
+            invariant!(
+                cx.time.steady >= leader.old_lease_ends,
+                "{} serves in an old lease",
+                self.id
+            );
             leader.is_serving = true;
             cx.note(self.id, News::Serves { term: self.term });
         }

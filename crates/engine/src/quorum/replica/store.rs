@@ -6,7 +6,7 @@
 //! ```
 
 use super::log::{Appended, OnceDurable};
-use crate::base::{Mutation, NodeId, RequestId, mutated};
+use crate::base::{Mutation, NodeId, RequestId, invariant, mutated};
 use crate::protocol::{Address, Body, Cause, Effect, Effects, Note};
 use crate::quorum::Node;
 use crate::storage::{Applied, Held, ItemKey, Record, Version};
@@ -264,6 +264,12 @@ impl Node {
         let metered = self.metered(key, &version);
         effects.store(&self.store, key, &version);
         let (outcome, is_tombstone) = self.store.apply(&self.lists, key, version);
+        invariant!(
+            outcome != Applied::Stored
+                || self.store.get(key).is_some_and(|held| held.covers(stamp)),
+            "{} lacks the version of {key} that it has stored",
+            self.id
+        );
         self.meter_write(key, cause, metered);
         effects.note(|| Note::Applied { request, stamp, outcome, cause });
         // Otherwise nothing has changed: the node holds this version already, or a newer one.

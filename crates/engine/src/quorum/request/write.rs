@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::coordinate::VotingStage;
 use super::electorate::Electorate;
-use crate::base::{Mutation, NodeId, RequestId, mutated};
+use crate::base::{Mutation, NodeId, RequestId, invariant, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::protocol::{Answer, ClientRequest, Effects, Note, Timestamps};
 use crate::quorum::Node;
@@ -129,6 +129,7 @@ impl Node {
         // owner that sends none gets a hint.
         if reached {
             effects.note(|| Note::Reached { request, have, needed, stale: Vec::new() });
+            invariant!(have >= needed, "{request} succeeds with {have} of {needed} votes");
             self.answer(request, Answer::Written { stamp }, effects);
         }
         if is_settled {

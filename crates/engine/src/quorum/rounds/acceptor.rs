@@ -15,7 +15,7 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Mutation, NodeId, RequestId, mutated};
+use crate::base::{Mutation, NodeId, RequestId, invariant, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::{Acceptor, Lineage};
 use crate::protocol::{Address, Body, Cause, Effects, Note, PromiseContent, Vote};
@@ -197,6 +197,11 @@ impl Node {
         {
             return self.refuse(Box::new(vote_request.clone()), highest, effects);
         }
+        invariant!(
+            self.store.promised(key) >= Some(ballot),
+            "{} promises before it is durable",
+            self.id
+        );
         effects.note(|| Note::Promised { request, ballot });
         let accepted = self.store.ballots().get(key).and_then(|ballots| ballots.accepted);
         let lineage = last_vote.filter(|it| it.ballot == accepted).map(|it| it.lineage.clone());
@@ -232,6 +237,7 @@ impl Node {
     ) {
         let VoteRequest { proposer, request, key, ballot } = vote_request;
         let (request, ballot) = (*request, *ballot);
+        invariant!(highest >= ballot, "{} refuses {ballot} for the lower {highest}", self.id);
         let never = self.store.ballots().get(key).unwrap_or_default().never_accepted(ballot);
         if *proposer == self.id {
             let refusal = Refusal { ballot, highest, never };

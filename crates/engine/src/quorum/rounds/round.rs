@@ -13,7 +13,7 @@ use std::sync::Arc;
 use super::acceptor::Refusal;
 use super::attempt::{Attempt, Phase};
 use super::fate::{Fate, LastVotes, PendingWrite};
-use crate::base::{Duration, Mutation, NodeId, RequestId, mutated};
+use crate::base::{Duration, Mutation, NodeId, RequestId, invariant, mutated};
 use crate::causality::Stamp;
 use crate::consensus::Proposal;
 use crate::data::Item;
@@ -221,6 +221,14 @@ impl Node {
         let VotingStage::Round(attempt) = stage else { return };
         assert!(attempt.phase == Phase::Preparing, "{request} proposes twice at one ballot");
         let (key, ballot, is_own) = (&client_request.key, version.stamp, own.is_some());
+        invariant!(
+            ballot == attempt.proposal.ballot(),
+            "{request} proposes at a ballot without promises"
+        );
+        invariant!(
+            attempt.proposal.found().is_none_or(|(found, _)| *found <= ballot),
+            "{request} proposes below the version that it found"
+        );
         let made_as = own.as_ref().map(|own| own.made_as);
         let mark = RoundMark {
             transaction: version.transaction().cloned(),
@@ -230,6 +238,10 @@ impl Node {
         let version = Version { mark: mark.stored(), ..version };
         // The owners vote anew in this phase.
         let tally = self.round_tally(key);
+        invariant!(
+            2 * usize::from(tally.quorum().needed()) > self.lists.n(),
+            "{request} lets a minority decide"
+        );
         let VotingStage::Round(attempt) = &mut self.operation_mut(request).stage else { return };
         if let Some(OwnWrite { made_as, before }) = own {
             // From now on the write may survive, even if this attempt fails.
