@@ -5,8 +5,8 @@ use std::sync::Arc;
 
 use crate::base::VirtualTime;
 use crate::data::TableSchema;
+use crate::protocol::load::Balancing;
 use crate::protocol::{MessageKind, Phi};
-use crate::quorum::Balancing;
 use crate::scenario::RunCheck;
 use crate::sim::{ClusterConfig, Count, NetworkPreset, Running};
 use crate::travel::{Comparison, Metrics};

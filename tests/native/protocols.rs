@@ -3,6 +3,8 @@
 #[path = "../../examples/primary_backup/protocol.rs"]
 mod primary_backup;
 
+use std::path::{Path, PathBuf};
+
 use ringscope::base::{Duration, NodeId};
 use ringscope::protocol::{Context, Input, MessageKind, Payload, Protocol};
 use ringscope::scenario::{Session, parse};
@@ -194,4 +196,42 @@ fn a_disk_keeps_its_durable_records_and_perhaps_the_others() {
         counts.insert(count);
     }
     assert_eq!(counts, [1, 2].into(), "the first record was not durable at the crash");
+}
+
+/// Returns the source files below a folder, without tests.
+fn sources(folder: &Path) -> Vec<PathBuf> {
+    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
+    let entries = entries.filter(|path| path.file_stem().is_some_and(|name| name != "tests"));
+    entries.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] }).collect()
+}
+
+#[test]
+fn few_lines_outside_the_protocols_name_one() {
+    let names = [
+        "ReplicationMode::Quorum",
+        "ReplicationMode::Leader",
+        "Self::Quorum",
+        "Self::Leader ",
+        "replication=quorum",
+        "replication=leader",
+        "crate::quorum",
+        "crate::leader",
+        "engine::quorum",
+        "has_leaders",
+    ];
+    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
+    let homes =
+        ["quorum", "leader", "sim/protocols"].map(|it| root.join("crates/engine/src").join(it));
+    let mut found = Vec::new();
+    for file in [sources(&root.join("src")), sources(&root.join("crates"))].concat() {
+        if file.extension().is_some_and(|it| it == "rs")
+            && !homes.iter().any(|it| file.starts_with(it))
+        {
+            let text = std::fs::read_to_string(&file).unwrap();
+            let code = text.lines().map(str::trim).filter(|line| !line.starts_with("//"));
+            let naming = code.filter(|line| names.iter().any(|name| line.contains(name)));
+            found.extend(naming.map(|line| format!("{}: {line}", file.display())));
+        }
+    }
+    assert!((1..=30).contains(&found.len()), "ask for a Capability instead: {found:#?}");
 }

@@ -46,6 +46,7 @@ pub mod membership {
 
 pub mod node {
     pub use crate::index::index_definition;
+    pub use crate::protocol::load::Balancing;
     pub use crate::protocol::{
         Action, Address, Answer, BallotStep, BeforeAndAfter, Body, Cause, Change, ClientRequest,
         Condition, Coordinators, Deadlines, Effect, Effects, EpochBallot, Failure, Freshness,
@@ -55,7 +56,7 @@ pub mod node {
         QuorumMode, ReadRepair, Reading, ReplicationMode, SortRange, Span, Strays, Stream, Switch,
         Sync, Tables, Timestamps, Token, Transacted, Transaction, Verdict, Write,
     };
-    pub use crate::quorum::{Balancing, Node, SavedNode};
+    pub use crate::quorum::{Node, SavedNode};
 }
 
 pub mod ring {

@@ -10,7 +10,7 @@ mod exports {
     use js_sys::Array;
     use ringscope_dynamodb::{ApiError, Call, Output};
     use ringscope_engine::base::{Duration, Error};
-    use ringscope_engine::sim::{LeaderCode, World};
+    use ringscope_engine::sim::{ProtocolCode, World};
     use ringscope_js::{
         Cluster, EventObject, ImportOptions, api_error_to_js, config, error_to_js, requests, to_js,
         value,
@@ -32,7 +32,7 @@ mod exports {
     #[wasm_bindgen(start)]
     pub fn start() {
         // Tests share the page's build of the engine, which has the feature `parts`.
-        LeaderCode::install();
+        ProtocolCode::install();
         std::panic::set_hook(Box::new(|panic| LAST_WORDS.set(panic.to_string())));
     }
 

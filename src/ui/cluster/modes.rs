@@ -5,9 +5,8 @@ use yew::prelude::*;
 use super::settings::set;
 use crate::browser::driver::Handle;
 use crate::browser::widgets::fields::options;
-use crate::protocol::load::Policy;
+use crate::protocol::load::{Balancing, Policy};
 use crate::protocol::{Capability, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
-use crate::quorum::Balancing;
 use ringscope_page::{later, text};
 
 /// A setting: its label, its name in the command, and its explanation.

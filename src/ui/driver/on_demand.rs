@@ -7,12 +7,12 @@ use std::rc::Rc;
 use super::Driver;
 use crate::browser::platform::parts::part;
 use ringscope_engine::base::Result;
-use ringscope_engine::sim::LeaderCode;
+use ringscope_engine::sim::ProtocolCode;
 use ringscope_page::session::on_demand::{self, Code, Interpreter};
 
 part!(pub API: Interpreter = on_demand::API, in api);
 part!(LANGUAGE: Interpreter = on_demand::LANGUAGE, in history);
-part!(LEADERS: fn() = LeaderCode::install, in leaders);
+part!(PROTOCOLS: fn() = ProtocolCode::install, in leaders);
 
 /// Calls that wait for code, oldest first.
 pub(super) type Waiting = RefCell<VecDeque<(Vec<Code>, Box<dyn FnOnce()>)>>;
@@ -24,8 +24,8 @@ impl Driver {
             let part = match code {
                 Code::Api => &API,
                 Code::Language => &LANGUAGE,
-                Code::Leaders => {
-                    LEADERS.load().await.iter().for_each(|install| install());
+                Code::Protocols => {
+                    PROTOCOLS.load().await.iter().for_each(|install| install());
                     continue;
                 }
             };
@@ -35,15 +35,15 @@ impl Driver {
         }
     }
 
-    /// Opens a cluster whose protocol only its bytes show. If it has leaders, their code is fetched for a
-    /// second attempt.
+    /// Opens a cluster whose protocol only its bytes show. If its code is missing, that is fetched
+    /// for a second attempt.
     ///
     /// # Errors
     /// Those of `open`.
     pub async fn with_protocol<T>(mut open: impl FnMut() -> Result<T>) -> Result<T> {
         match open() {
-            Err(_) if LeaderCode::is_missed() => {
-                Self::fetch_code(&[Code::Leaders]).await;
+            Err(_) if ProtocolCode::is_missed() => {
+                Self::fetch_code(&[Code::Protocols]).await;
                 open()
             }
             result => result,

@@ -38,7 +38,7 @@ impl Homework {
 
     pub async fn grade(&self) -> Result<()> {
         // Any run can have calls of DynamoDB's API.
-        Driver::fetch_code(&[Code::Api, Code::Leaders]).await;
+        Driver::fetch_code(&[Code::Api, Code::Protocols]).await;
         Code::Api.is_installed().then_some(()).ok_or_else(not_loaded)?;
         let mut began_ms = platform::clock_ms();
         while self.state.borrow_mut().grade_next() {

@@ -123,7 +123,7 @@ fn preload(driver: &Handle) {
     fetch_once(&share::KEEP_WORK, driver);
     fetch_once(&MENU, driver);
     // A stored snapshot may have leaders, and is restored without waiting.
-    wasm_bindgen_futures::spawn_local(Driver::fetch_code(&[Code::Language, Code::Leaders]));
+    wasm_bindgen_futures::spawn_local(Driver::fetch_code(&[Code::Language, Code::Protocols]));
     preloaded().for_each(|panel| fetch_once(panel, driver));
 }
 

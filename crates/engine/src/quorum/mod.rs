@@ -82,7 +82,6 @@ mod saved;
 mod state;
 mod step;
 
-pub use ownership::Balancing;
 pub(crate) use process::Process;
 pub(crate) use replica::build_trees;
 pub use saved::SavedNode;

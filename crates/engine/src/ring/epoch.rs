@@ -32,7 +32,7 @@
 //!    there.
 //! 4. When the old owners stop taking writes, no coordinator can read from them any longer.
 //!
-//! Must not depend on: how nodes agree on the next epoch (`node`), and which nodes are up.
+//! Must not depend on: how nodes agree on the next epoch (`quorum`), and which nodes are up.
 //!
 //! Caveats: a change can be cancelled until reads have moved, unless it replaces a dead node. Steps
 //! that were completed before the cancellation are not undone.

@@ -56,7 +56,7 @@ pub use config::{ClusterConfig, Limits, Routing};
 pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
 pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
 #[doc(hidden)]
-pub use protocols::LeaderCode;
+pub use protocols::ProtocolCode;
 pub use sample::SampleData;
 pub use snapshot::{
     Acknowledged, EXACT_TAG, Opened, SNAPSHOT_VERSION, Summary, read_acknowledged, seal, unseal,

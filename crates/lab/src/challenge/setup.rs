@@ -1,7 +1,7 @@
 //! Runs the commands of a file. Their work is limited, because the page runs them after each move.
 
 use ringscope_engine::base::{Error, Result, VirtualTime};
-use ringscope_engine::sim::{ClusterConfig, LeaderCode, World};
+use ringscope_engine::sim::{ClusterConfig, ProtocolCode, World};
 use ringscope_engine::travel::{Budget, Goal, History, Keep, Wait};
 use ringscope_scenario::{Line, cluster_commands, cluster_config, parse};
 
@@ -9,7 +9,7 @@ const MOST_NODES: u16 = 12;
 
 /// Reads the first command. `settings` replace its arguments.
 pub fn config(first: &str, settings: &str) -> Result<ClusterConfig> {
-    LeaderCode::install();
+    ProtocolCode::install();
     let name = |word: &str| word.split('=').next().map(str::to_owned);
     let stays = |word: &&str| settings.split_whitespace().all(|it| name(it) != name(word));
     let words: Vec<&str> = first.split_whitespace().filter(stays).chain([settings]).collect();

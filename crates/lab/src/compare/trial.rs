@@ -7,7 +7,7 @@ use super::outage::OutageWatch;
 use super::{Configuration, Film, Results};
 use ringscope_engine::base::{ClientId, Duration, Error, RequestId, Result, VirtualTime};
 use ringscope_engine::protocol::MessageKind;
-use ringscope_engine::sim::{Command, Count, Event, LeaderCode, Limits, TraceMode, World};
+use ringscope_engine::sim::{Command, Count, Event, Limits, ProtocolCode, TraceMode, World};
 use ringscope_engine::travel::{History, Keep, Metrics};
 use ringscope_scenario::{Line, commands, parse};
 
@@ -58,7 +58,7 @@ impl Trial {
     /// # Errors
     /// If the configuration is not valid, or a line cannot be understood.
     pub fn new(configuration: &Configuration) -> Result<Self> {
-        LeaderCode::install();
+        ProtocolCode::install();
         let lines = configuration.lines().map(parse);
         Ok(Self {
             world: World::with_trace(configuration.cluster, TraceMode::Watched)?,

@@ -37,8 +37,8 @@ fn campaigns_catch_each_mistake_of_leaders() {
 #[cfg_attr(not(debug_assertions), ignore = "the invariants are not checked")]
 fn invariants_stop_a_mistake_at_its_cause() {
     let of_quorums = |seed| Plan::of_seed(seed, &BOUNDS);
-    let mistakes: [(_, fn(u64) -> Plan, _); 3] = [
-        (Mutation::StaleLogElected, plan_of, "leader"),
+    let mistakes = [
+        (Mutation::StaleLogElected, plan_of as fn(u64) -> Plan, "leader"),
         (Mutation::MinorityDecides, of_quorums, "lets a minority decide"),
         (Mutation::AckBeforeDurable, of_quorums, "promises before it is durable"),
     ];

@@ -11,7 +11,7 @@ use super::{Done, FollowUp, PageSession};
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::protocol::ReplicationMode;
-use ringscope_engine::sim::LeaderCode;
+use ringscope_engine::sim::ProtocolCode;
 use ringscope_scenario::{self as scenario, Line};
 
 /// Code that loads when it is first used.
@@ -22,8 +22,8 @@ pub enum Code {
     /// The rest of the language: reports with the linearizability checker, and scheduled commands with the
     /// parser.
     Language,
-    /// The leader protocol.
-    Leaders,
+    /// The protocols that the main file lacks.
+    Protocols,
 }
 
 /// Carries out the commands of one [`Code`].
@@ -69,8 +69,8 @@ impl Code {
     pub fn of(line: &Line) -> Option<Self> {
         match line {
             Line::Call { .. } => Some(Self::Api),
-            Line::Cluster { replication: Some(ReplicationMode::Leader), .. } => {
-                Some(Self::Leaders).filter(|code| !code.is_installed())
+            Line::Cluster { replication: Some(protocol), .. } => {
+                ProtocolCode::is_awaited_by(*protocol).then_some(Self::Protocols)
             }
             _ => (scenario::needs_parser(line) || scenario::is_report(line))
                 .then_some(Self::Language),
@@ -86,14 +86,19 @@ impl Code {
             parsed.is_ok_and(|(line, _)| scenario::calls_api(&line))
         };
         let commands: Vec<&str> = commands.into_iter().collect();
-        let has_leaders = |it: &&str| it.contains("replication") && it.contains("leader");
+        let mut awaited =
+            ReplicationMode::ALL.iter().filter(|it| ProtocolCode::is_awaited_by(**it));
         let api = !Self::Api.is_installed() && commands.iter().any(|it| calls_api(it));
-        let leaders = !Self::Leaders.is_installed() && commands.iter().any(has_leaders);
-        api.then_some(Self::Api).into_iter().chain(leaders.then_some(Self::Leaders)).collect()
+        let protocols = awaited.any(|protocol| {
+            commands
+                .iter()
+                .any(|it| it.contains("replication") && it.contains(&protocol.to_string()))
+        });
+        api.then_some(Self::Api).into_iter().chain(protocols.then_some(Self::Protocols)).collect()
     }
 
     pub fn is_installed(self) -> bool {
-        INSTALLED.get().get(self as usize).map_or_else(LeaderCode::is_installed, Option::is_some)
+        INSTALLED.get().get(self as usize).map_or_else(ProtocolCode::is_installed, Option::is_some)
     }
 
     pub fn install(self, interpreter: Interpreter) {

@@ -11,9 +11,8 @@ use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
-use ringscope_engine::protocol::load::{Change, OfMean, Policy, Reason, Step};
+use ringscope_engine::protocol::load::{Balancing, Change, OfMean, Policy, Reason, Step};
 use ringscope_engine::protocol::{Capability, Note};
-use ringscope_engine::quorum::Balancing;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::travel::Activity;
 

@@ -5,7 +5,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::OfMean;
-use crate::base::NodeId;
+use crate::base::{NodeId, VirtualTime};
 use crate::ring::{self, Token};
 use crate::storage::ItemKey;
 
@@ -75,6 +75,18 @@ pub struct HotKey {
     pub load: OfMean,
     /// Whether this key alone would overload any owner.
     pub overloads_any_owner: bool,
+}
+
+/// The conductor's findings about the load, and its latest steps.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Balancing {
+    pub by: NodeId,
+    /// Its latest finding.
+    pub finding: Option<Finding>,
+    /// The keys that overload their owners by themselves.
+    pub hot: Vec<HotKey>,
+    /// The latest steps, oldest first: when they were agreed upon, and why.
+    pub done: Vec<(VirtualTime, String)>,
 }
 
 /// The first digits of a token.

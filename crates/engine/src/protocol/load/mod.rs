@@ -2,7 +2,7 @@
 
 mod findings;
 
-pub use findings::{Change, Finding, HotKey, Reason, Step};
+pub use findings::{Balancing, Change, Finding, HotKey, Reason, Step};
 
 use std::fmt;
 use std::iter::Sum;

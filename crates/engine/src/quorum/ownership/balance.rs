@@ -24,7 +24,9 @@ use serde::{Deserialize, Serialize};
 
 use super::nodes_known;
 use crate::base::{Duration, NodeId, VirtualTime};
-use crate::protocol::load::{Change, Finding, HotKey, Load, OfMean, Policy, Reason, Report, Step};
+use crate::protocol::load::{
+    Balancing, Change, Finding, HotKey, Load, OfMean, Policy, Reason, Report, Step,
+};
 use crate::protocol::{Body, Cause, Effects, NodeSettings, Note};
 use crate::quorum::Node;
 use crate::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, by_node};
@@ -104,18 +106,6 @@ impl Balance {
     pub fn is_sound(&self) -> bool {
         self.meter.is_sound() && self.reports.is_sound() && self.balancer.is_sound()
     }
-}
-
-/// The conductor's findings about the load, and its latest steps.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Balancing {
-    pub by: NodeId,
-    /// Its latest finding.
-    pub finding: Option<Finding>,
-    /// The keys that overload their owners by themselves.
-    pub hot: Vec<HotKey>,
-    /// The latest steps, oldest first: when they were agreed upon, and why.
-    pub done: Vec<(VirtualTime, String)>,
 }
 
 impl NodeSettings {

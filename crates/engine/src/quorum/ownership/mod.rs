@@ -23,7 +23,6 @@ mod topology;
 use serde::{Deserialize, Serialize};
 
 pub(super) use self::balance::Balance;
-pub use self::balance::Balancing;
 use self::conduct::Conduct;
 use self::stream::Streaming;
 pub(super) use self::topology::nodes_known;

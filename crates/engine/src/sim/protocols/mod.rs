@@ -2,7 +2,7 @@
 //! them. Everywhere else it knows a node by [`protocol::Node`], and a cluster by its [`Capability`]s.
 //!
 //! The page is cut into files by which function can call which. So the world calls the code of leaders
-//! only through [`LeaderCode`], which the page installs once that file has loaded. Without the feature
+//! only through [`ProtocolCode`], which the page installs once that file has loaded. Without the feature
 //! `parts`, it is there from the start.
 
 mod partitions;
@@ -17,12 +17,13 @@ use crate::base::{Error, Incarnation, NodeId, RequestId, Result, VirtualTime};
 use crate::data::{Resolution, TableName};
 use crate::leader;
 use crate::partition::Directory;
+use crate::protocol::load::Balancing;
 use crate::protocol::{
     self, Action, Address, Capability, ClientRequest, CustomNode, Modes, NodeSettings,
     OpaqueMessage, Protocol, ReplicationMode, Tables,
 };
 use crate::quorum::anti_entropy::MerkleTree;
-use crate::quorum::{self, Balancing, Process};
+use crate::quorum::{self, Process};
 use crate::ring::{PreferenceLists, Token};
 use crate::storage::{Record, Store};
 
@@ -32,8 +33,8 @@ type Possible<'a> = &'a dyn Fn(&ClientRequest) -> bool;
 type Resumed = (Box<dyn protocol::Node>, bool, usize);
 type Resume = fn(&[u8], (NodeId, Store, NodeSettings), Possible<'_>) -> Option<Resumed>;
 
-/// The entrances to the code of the leader protocol.
-pub struct LeaderCode {
+/// The entrances to the code of a protocol that loads on demand: that of leaders.
+pub struct ProtocolCode {
     node: NewNode,
     resume_node: Resume,
     resume_message: fn(OpaqueMessage) -> Option<OpaqueMessage>,
@@ -43,10 +44,10 @@ pub struct LeaderCode {
     carry_out: fn(&mut World, &Command),
 }
 
-static INSTALLED: OnceLock<LeaderCode> = OnceLock::new();
+static INSTALLED: OnceLock<ProtocolCode> = OnceLock::new();
 static WAS_MISSED: AtomicBool = AtomicBool::new(false);
 
-impl LeaderCode {
+impl ProtocolCode {
     const ALL: Self = Self {
         node: |id, store, settings| leader::Node::down(id, store, settings.clone()),
         resume_node: leader::Node::resume,
@@ -70,6 +71,11 @@ impl LeaderCode {
         WAS_MISSED.load(Ordering::Relaxed) && !Self::is_installed()
     }
 
+    /// Whether a cluster with this protocol has to wait for this code.
+    pub fn is_awaited_by(protocol: ReplicationMode) -> bool {
+        protocol == ReplicationMode::Leader && !Self::is_installed()
+    }
+
     pub fn is_installed() -> bool {
         Self::installed().is_some()
     }
@@ -83,7 +89,7 @@ impl LeaderCode {
 
 /// Refuses modes whose code is not installed.
 pub(super) fn require_code(modes: &Modes) -> Result<()> {
-    if modes.replication == ReplicationMode::Leader && !LeaderCode::is_installed() {
+    if ProtocolCode::is_awaited_by(modes.replication) {
         WAS_MISSED.store(true, Ordering::Relaxed);
         return Err(Error::refused(
             "the leader protocol is not loaded: check the connection and try again",
@@ -98,7 +104,7 @@ pub(super) fn new_node(
     store: Store,
     settings: &NodeSettings,
 ) -> Box<dyn protocol::Node> {
-    match LeaderCode::of(&settings.modes) {
+    match ProtocolCode::of(&settings.modes) {
         Some(code) => (code.node)(id, store, settings),
         None => Process::down(store),
     }
@@ -110,13 +116,13 @@ pub(super) fn first_directory(
     lists: &Arc<PreferenceLists>,
     tables: &Tables,
 ) -> Directory {
-    LeaderCode::of(modes)
+    ProtocolCode::of(modes)
         .map_or_else(Directory::default, |code| (code.directory)(modes, lists, tables))
 }
 
 /// Gives a message from a snapshot its type. `None` if the protocol has no such message.
 pub(super) fn resume_message(modes: &Modes, message: OpaqueMessage) -> Option<OpaqueMessage> {
-    (LeaderCode::of(modes)?.resume_message)(message)
+    (ProtocolCode::of(modes)?.resume_message)(message)
 }
 
 /// The memory of a node in a snapshot.
@@ -147,7 +153,7 @@ impl SavedMemory {
         possible: Possible<'_>,
     ) -> Option<Resumed> {
         let unsynced = pending.len();
-        match (LeaderCode::of(&settings.modes), self.quorum) {
+        match (ProtocolCode::of(&settings.modes), self.quorum) {
             (Some(code), _) => (code.resume_node)(&self.encoded, (id, store, settings), possible),
             _ if !self.encoded.is_empty() => None,
             (None, None) => Some((Process::down(store), false, unsynced)),
@@ -177,7 +183,7 @@ impl World {
 
     /// Refuses a command that the cluster's protocol cannot carry out.
     pub(super) fn check_in_protocol(&self, command: &Command) -> Result<()> {
-        match LeaderCode::of(&self.config.modes) {
+        match ProtocolCode::of(&self.config.modes) {
             Some(code) => (code.check)(self, command),
             None if self.is_built_in => Ok(()),
             None => check_for_custom(command),
@@ -187,7 +193,7 @@ impl World {
     /// Carries out a command, with what it means for the protocol: before a request, and after any other command.
     #[inline]
     pub(super) fn carry_out_in_protocol(&mut self, command: Command) -> Option<RequestId> {
-        let Some(code) = LeaderCode::of(&self.config.modes) else {
+        let Some(code) = ProtocolCode::of(&self.config.modes) else {
             return self.carry_out_in_simulator(command);
         };
         if command.request().is_some() {
@@ -201,7 +207,7 @@ impl World {
 
     /// Lets the protocol place a table that was defined, changed or dropped.
     pub(super) fn place_table(&mut self, table: &TableName) {
-        if let Some(code) = LeaderCode::of(&self.config.modes) {
+        if let Some(code) = ProtocolCode::of(&self.config.modes) {
             (code.table_changed)(self, table);
         }
     }

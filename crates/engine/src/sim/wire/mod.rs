@@ -5,7 +5,7 @@
 //! | encoding | used by | changes |
 //! |---|---|---|
 //! | wire | part 1 of snapshots; commands in state files, recordings and links | only as below |
-//! | live ([`super::live_encoding`], derived `serde`) | digests; part 2 of snapshots | with the types; then raise [`EXACT_TAG`](super::EXACT_TAG) |
+//! | live ([`live_encoding`](super::command::live_encoding), derived `serde`) | digests; part 2 of snapshots | with the types; then raise [`EXACT_TAG`](super::EXACT_TAG) |
 //!
 //! # Adding to a format
 //!
@@ -14,8 +14,8 @@
 //! | mode of replication | none: its row in `modes!` stores it by name |
 //! | other setting of the cluster | write and read its name in `snapshot/settings.rs` |
 //! | field of a table, an index, or their settings | add `field = default` to the end of its `record!` in [`table`] |
-//! | command | add a row with the next number in [`command`] |
-//! | action of a request | add a variant to the end in `node/client/wire.rs` |
+//! | command | give its row in `command/mod.rs` the next number |
+//! | action of a request | add a variant to the end in `protocol/client/wire.rs` |
 //! | optional part of a version | give it the next bit in `snapshot/values.rs` |
 //! | field of another type in a command | make the type a `record!`, give the command a new number, and copy the old layout to [`legacy`] |
 //!
