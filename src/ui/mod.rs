@@ -2,7 +2,7 @@
 //! crate `ringscope-page`, with the same folders for features.
 //!
 //! ```text
-//!   component ── action or command ──▶ Driver ──▶ Stage
+//!   component ── action or command ──▶ Driver ──▶ PageSession
 //!       ▲                                │ each animation frame advances virtual time
 //!       ├────────── View, Query ◀────────┤ after an event: virtual DOM, SVG
 //!       └─ a feature's own state ◀───────┘ in each frame: a Feature paints, or proceeds

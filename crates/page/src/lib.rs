@@ -28,7 +28,7 @@
 //!
 //! | below the features | contents |
 //! |---|---|
-//! | [`session`] | the session, its actions, playback and the command history |
+//! | [`session`] | the page's cluster with its cursor, actions, playback and the command history |
 //! | [`story`] | the course of one request, assembled from its events |
 //! | [`item`] | the versions of one item, and the requests about it |
 //! | [`item_loader`] | writes sample data and the rows of files by quorum puts |

@@ -174,9 +174,8 @@ fn on(event: &'static str, close: &Callback<()>) -> EventListener {
     })
 }
 
-// The notice that a new version of the page is available. The version is used only after the user
-// agrees. `www/offline.js` fetches it and reloads the page.
-
+/// The notice that a new version of the page is available. The version is used only after the user
+/// agrees. `www/offline.js` fetches it and reloads the page.
 #[component]
 pub fn NewVersion() -> Html {
     let is_available = use_flag(false);

@@ -93,11 +93,10 @@ impl Context<'_> {
     }
 }
 
-// The records that are not durable yet.
-//
-// A replica changes its term, its vote and its log at once, and notes here how to take that back. A
-// crash does so for the records that it loses. So the state exists once, and not again for the disk.
-
+/// A record that is not durable yet.
+///
+/// A replica changes its term, its vote and its log at once, and notes here how to take that back. A
+/// crash does so for the records that it loses. So the state exists once, and not again for the disk.
 #[derive(Clone, Serialize, Deserialize)]
 pub(super) struct Record {
     pub partition: PartitionId,

@@ -1,7 +1,7 @@
 //! Challenges on the page: the player's turns, their words, and the stars.
 //!
 //! ```text
-//!   a choice on the ring ──▶ Play: the moves and the turn ──▶ Game (lab) ──▶ Board ──▶ Stage
+//!   a choice on the ring ──▶ Play: the moves and the turn ──▶ Game (lab) ──▶ Board ──▶ PageSession
 //!                        └─▶ Solving: a puzzle's task ──▶ Attempt (lab) ──┘
 //! ```
 //!

@@ -1,7 +1,7 @@
 //! Figures: one picture in another page, which plays a short script. `docs/figures.md` describes them.
 //!
 //! ```text
-//!   attributes, text ──▶ Figure: subject, controls, script ──▶ Player ──commands──▶ Stage
+//!   attributes, text ──▶ Figure: subject, controls, script ──▶ Player ──commands──▶ PageSession
 //!                                           a slider or a button ──┘
 //! ```
 //!

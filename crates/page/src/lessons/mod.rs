@@ -3,7 +3,7 @@
 //! ```text
 //!   ?lesson=…, a card, a file ──▶ Origin ──text──▶ Lesson ──▶ LessonView      content for display
 //!                                                    └──────▶ LessonProgress  commands, answers, goals
-//!                                                                ├─ commands, in order ──▶ Stage
+//!                                                                ├─ commands, in order ──▶ PageSession
 //!                                                                └─ StoredProgress ──▶ storage
 //! ```
 //!

@@ -1,4 +1,4 @@
-//! A stage that follows the cluster of `ringscope serve`.
+//! A session that follows the cluster of `ringscope serve`.
 //!
 //! Requests are played like all others, at a speed at which messages can be watched. So the session is
 //! behind the cluster, and may fall back further if requests come quickly. Then it hurries, up to
@@ -38,7 +38,7 @@ pub(super) struct Following {
 }
 
 impl PageSession {
-    /// A stage whose first run follows a cluster. `steps_before` counts the cluster's steps before
+    /// A session whose first run follows a cluster. `steps_before` counts the cluster's steps before
     /// this state.
     pub fn following(world: World, steps_before: u64) -> Self {
         let mut session = Self::new(world);

@@ -32,7 +32,7 @@ pub fn session() -> PageSession {
     session_of(cluster())
 }
 
-/// As [`stage`], with another cluster. Its configuration must be valid.
+/// As [`session`], with another cluster. Its configuration must be valid.
 pub fn session_of(config: ClusterConfig) -> PageSession {
     let mut session =
         PageSession::new(World::new(config).expect("the opening cluster makes sense"));

@@ -56,11 +56,10 @@ impl Query for Cursor {
     }
 }
 
-// Journals: what a view remembers of the events up to the cursor.
-//
-// A journal costs nothing until a view asks for it. Then it gets the events since it was last used, or
-// begins again if the cursor has gone back. Of a long run, it sees only the events that the history keeps.
-
+/// What a view remembers of the events up to the cursor.
+///
+/// A journal costs nothing until a view asks for it. Then it gets the events since it was last used, or
+/// begins again if the cursor has gone back. Of a long run, it sees only the events that the history keeps.
 pub(crate) trait Journal: Any {
     fn add(&mut self, event: &Event);
 }

@@ -24,7 +24,7 @@ pub struct RunStep {
     pub at: VirtualTime,
     /// Number of events in the trace before the command.
     pub after: EventSeq,
-    /// Number of steps since the run's origin ([`World::step`](super::World::step)). Not every step
+    /// Number of steps since the run's origin ([`World::step`](crate::sim::World::step)). Not every step
     /// leaves an event.
     pub happenings: u64,
     /// Whether more steps were due at the same time.

@@ -146,7 +146,7 @@ impl LessonProgress {
     ///
     /// # Errors
     /// If a setup command fails; the message names it. The previous history is then back on the
-    /// stage.
+    /// session.
     pub fn begin(
         origin: Origin,
         lesson: Rc<Lesson>,

@@ -113,7 +113,7 @@ impl LessonProgress {
         let mut progress = match lost {
             Some(_) => Self::begin(origin, lesson, kept, session)?,
             None => {
-                // The run contains the setup. A spare stage shows after which event the goals count.
+                // The run contains the setup. A spare session shows after which event the goals count.
                 let mut spare = PageSession::new(World::new(ClusterConfig::default())?);
                 let mut progress = Self::begin(origin, lesson, kept, &mut spare)?;
                 progress.adopt(place, session);

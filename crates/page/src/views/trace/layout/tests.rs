@@ -6,7 +6,7 @@ use ringscope_engine::sim::{ClusterConfig, World};
 
 const PER_US: f64 = 0.15;
 
-/// A stage with writes, a crash, a partition, long periods without events, and many requests at one
+/// A session with writes, a crash, a partition, long periods without events, and many requests at one
 /// instant.
 fn session() -> PageSession {
     let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
