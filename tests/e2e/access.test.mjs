@@ -3,18 +3,11 @@
 // includes every tab, the drawers and the dialogs.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import axe from "axe-core";
 import { STATES } from "./shots.mjs";
-import { NARROW, closePages, launch, newPage, open, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { NARROW, newPage, open, test } from "./support.mjs";
 import { PLACES, closeDialog, inspect, openCommands, openDialog, openLoaded, put, says, show } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 const CONTROLS =
   'a[href], button, input, select, textarea, summary, [role="button"], [role="tab"], [tabindex="0"]';

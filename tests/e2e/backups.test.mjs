@@ -2,16 +2,9 @@
 // cluster.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { command, digests, disclose, loadAirports, newest, openCommands, openLoaded, refused, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { command, commands, digests, disclose, loadAirports, newest, openCommands, refused, rests, show } from "./page.mjs";
+import { loaded } from "./suite.mjs";
+import { NARROW, test } from "./support.mjs";
 
 /** Opens the section about recovery in the Tables tab. */
 async function showBackups(page) {
@@ -39,31 +32,24 @@ async function story(page) {
     "pitr Music on",
     "run 1s",
   ]) {
-    await command(page, line);
-    await rests(page);
+    await commands(page, line);
   }
-  await command(page, `put Music a '{"title": "Oops"}'`);
-  await rests(page);
+  await commands(page, `put Music a '{"title": "Oops"}'`);
   await command(page, "run 1s");
-  await command(page, "delete Music b");
-  await rests(page);
+  await commands(page, "delete Music b");
   await command(page, "run 1s");
   await showBackups(page);
   await page.selectOption("#backups-table", "Music");
 }
 
 test.long("a table's past can be previewed without changes, and a faulty deployment undone", async () => {
-  const page = await newPage(browser, { sample: "whole" });
-  await openLoaded(page);
+  const page = await loaded({ sample: "whole" });
   await loadAirports(page);
   await showBackups(page);
   await page.click("#pitr-on");
   assert.match(await textOf(page, "pitr-words"), /No changes between .* and now \(3,376 items\)/);
   await command(page, "run 2s");
-  for (const line of [`put Airports SEA '{"city": "Oops"}'`, "delete Airports JFK", `put Airports XYZ '{}'`]) {
-    await command(page, line);
-    await rests(page);
-  }
+  await commands(page, `put Airports SEA '{"city": "Oops"}'`, "delete Airports JFK", `put Airports XYZ '{}'`);
   const untouched = await digests(page);
   await showBackups(page);
   await page.focus("#pitr-slider");
@@ -87,16 +73,14 @@ test.long("a table's past can be previewed without changes, and a faulty deploym
   await reports(page, /Saved is restored and ready/);
   await rests(page);
   for (const [key, expected] of [["JFK", /"New York"/], ["SEA", /"Seattle"/], ["XYZ", /^Item not found/]]) {
-    await command(page, `get Saved ${key}`);
-    await rests(page);
+    await commands(page, `get Saved ${key}`);
     assert.match(await newest(page), expected);
   }
   assert.deepEqual(page.complaints, []);
 });
 
 test.main("a backup outlives its table, and a deleted backup can be restored with Undo", async () => {
-  const page = await newPage(browser, { viewport: NARROW });
-  await openLoaded(page);
+  const page = await loaded({ viewport: NARROW });
   await story(page);
   assert.match(await textOf(page, "recovery"), /No backups yet/);
   await page.fill("#backup-name", "x");
@@ -106,8 +90,7 @@ test.main("a backup outlives its table, and a deleted backup can be restored wit
   await page.fill("#backup-name", "before-lunch");
   await page.click("#back-up");
   await page.waitForFunction(() => /before-lunch.*1 item,/s.test(document.querySelector("#backups")?.textContent));
-  await command(page, `call DeleteTable '{"TableName": "Music"}'`);
-  await rests(page);
+  await commands(page, `call DeleteTable '{"TableName": "Music"}'`);
   await showBackups(page);
   assert.match(await textOf(page, "backups"), /before-lunch \(b1\)Music at/);
   // The deleted table has left a backup of its own.
@@ -118,8 +101,7 @@ test.main("a backup outlives its table, and a deleted backup can be restored wit
   await page.click("#b1-restore");
   await reports(page, /Music is restored and ready/);
   await rests(page);
-  await command(page, "get Music a");
-  await rests(page);
+  await commands(page, "get Music a");
   assert.match(await newest(page), /"Oops"/);
   await showBackups(page);
   await lunch.getByRole("button", { name: "Delete" }).click();
@@ -133,8 +115,7 @@ test.main("a backup outlives its table, and a deleted backup can be restored wit
 });
 
 test.long("a restore continues while a node is down, and explains why it waits without a read quorum", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await story(page);
   await page.click("#pitr-before");
   await page.click("#pitr-before");
@@ -163,8 +144,7 @@ test.long("a restore continues while a node is down, and explains why it waits w
 });
 
 test("point-in-time recovery is unavailable for a table that keeps siblings, and can be switched off", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "table Carts id resolve=siblings");
   await showBackups(page);
   await page.selectOption("#backups-table", "Carts");

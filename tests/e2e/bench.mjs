@@ -8,6 +8,7 @@ import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
 import {
   PLACES,
   command,
+  commands,
   inspect,
   loadAirports,
   newest,
@@ -220,8 +221,7 @@ const ROWS = {
     await openLoaded(page);
     await loadAirports(page);
     for (let number = 0; number < 12; number += 1) {
-      await command(page, `put Airports DEN '{"visit": ${number}}'`);
-      await rests(page);
+      await commands(page, `put Airports DEN '{"visit": ${number}}'`);
       await command(page, "run 60s");
     }
     await show(page, "branches");

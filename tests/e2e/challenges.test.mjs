@@ -2,16 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
-import { after, afterEach, before } from "node:test";
 import { openLoaded } from "./page.mjs";
-import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { newPage, open, sharedPage, test } from "./support.mjs";
 
 const file = (name) => readFileSync(new URL(`../../lessons/challenges/${name}`, import.meta.url), "utf8");
 const NAMES = file("list.txt").match(/^[\w-]+(?=\.md)/gm);

@@ -1,16 +1,9 @@
 // Whether the run is linearizable: the verdict in History, and the way to the requests that it names.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { closePages, launch, sharedPage, test } from "./support.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { sharedPage, test } from "./support.mjs";
 import { openLoaded, says, show } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 // A write that has reached one replica of three: one read returns it, and the next one does not.
 const STALE = `cluster nodes=3 vnodes=4 n=3 r=2 w=2 seed=7 network=ideal repair=async timestamps=quorum handoff=off
@@ -35,8 +28,7 @@ link A C latency=20ms
 client3: get Airports SEA`;
 
 test("a run with one write is linearizable", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "events");
   await page.click("#check-run");
   assert.match(await page.locator("#verdict").textContent(), /^Linearizable/);

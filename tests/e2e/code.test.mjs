@@ -3,17 +3,10 @@
 
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
-import { address, closePages, launch, newPage, open, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { address, newPage, open, test } from "./support.mjs";
 import { chooseSpeed, command, openCommands, says, show } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 const output = (page) => page.locator("#code-output pre").allTextContents();
 const state = (page, words) => page.locator("#code-state", { hasText: words }).waitFor();

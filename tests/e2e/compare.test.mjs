@@ -2,16 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
-import { openLoaded, refused, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser.close());
-afterEach(closePages);
+import { refused, show } from "./page.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, newPage, open, test } from "./support.mjs";
 
 const summary = (page) => page.locator("#compare-summary").textContent();
 
@@ -22,8 +15,7 @@ const figures = (page, label) =>
 const SLOW_DISKS = "workload 2s rate=1000 reads=80 items=5\ncluster r=1 w=1 network=lnkd-disk\ncluster r=2 w=2 network=lnkd-disk\n";
 
 test.main("a comparison shows that a smaller quorum is faster, and opens its first stale read on the ring", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "compare");
   assert.equal(await page.inputValue("#compare-r-1"), "1");
   assert.equal(await page.inputValue("#compare-w-2"), "2");
@@ -64,8 +56,7 @@ test("a link reopens a comparison, on a phone too", async () => {
 });
 
 test("a comparison can be cancelled, and errors are explained", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "compare");
   await page.locator("#panel-compare summary").first().click();
   await page.fill("#compare-lines", "workload 900s rate=1000");

@@ -1,16 +1,9 @@
 // Conditional writes from the page: one round of consensus decides, and the later writer gets an error.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { disclose, newest, openLoaded, put, rests, says, show } from "./page.mjs";
-import { closePages, launch, newPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { disclose, endsWith, newest, openLoaded, put, show } from "./page.mjs";
+import { browser } from "./suite.mjs";
+import { newPage, test } from "./support.mjs";
 
 /** Puts an item on a condition, for a client. */
 async function putIf(page, condition, fields, client = "0") {
@@ -25,30 +18,25 @@ test.main("conditional writes: only if the item is absent, and only if it is the
   const page = await newPage(browser);
   await openLoaded(page);
   await putIf(page, "absent", { key: "XYZ", item: '{"city": "Nowhere"}' });
-  await says(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
   // The trace has both phases of the round.
   const trace = await page.locator(".time-pane").last().textContent();
   for (const half of ["prepare", "promise", "accept"]) assert.match(trace, new RegExp(half));
 
   await putIf(page, "absent", { key: "XYZ", item: '{"city": "Elsewhere"}' }, "1");
-  await says(page, /^Condition failed: the item already exists/);
-  await rests(page);
+  await endsWith(page, /^Condition failed: the item already exists/);
   assert.match(await newest(page), /Nowhere[\s\S]*Condition failed/, "the error contains the present version");
   assert.equal(await page.inputValue("#item"), '{"city": "Elsewhere"}', "the input stays");
 
   // The error contained the present version, so the second client can write; then the first client is behind.
   await putIf(page, "last", { key: "XYZ", item: '{"city": "Elsewhere"}' }, "1");
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await putIf(page, "last", { key: "XYZ", item: '{"city": "Nowhere"}' });
-  await says(page, /^Condition failed: the stored item does not match/);
-  await rests(page);
+  await endsWith(page, /^Condition failed: the stored item does not match/);
 
   await page.check("#consistent");
   await page.click("#get");
-  await says(page, /^Read succeeded/);
-  await rests(page);
+  await endsWith(page, /^Read succeeded/);
   assert.match(await newest(page), /"Elsewhere"/);
   assert.deepEqual(page.complaints, []);
 });

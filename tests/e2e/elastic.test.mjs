@@ -1,16 +1,9 @@
 // A cluster that grows and shrinks: plans, stages, and how the ring shows them.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { command, countFrames, newest, node, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser.close());
-afterEach(closePages);
+import { browser, loaded } from "./suite.mjs";
+import { newPage, test } from "./support.mjs";
 
 /** Waits until the last change is done, and returns the page's report on it. */
 async function outcome(page, pattern) {
@@ -23,8 +16,7 @@ async function outcome(page, pattern) {
 }
 
 test.main("a node joins in stages and gets its share of the data, and another one leaves", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "nodes");
   await page.click("#add-node");
   const plan = await page.locator(".elastic-plan p").textContent();
@@ -66,8 +58,7 @@ test.main("a node joins in stages and gets its share of the data, and another on
 });
 
 test("a disabled action explains why beside its button", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "nodes");
   await page.getByText("Remove, replace and resize").click();
   await page.fill("#vnodes", "a few");

@@ -2,13 +2,13 @@
 
 import assert from "node:assert/strict";
 import { createServer } from "node:http";
-import { after, afterEach, before } from "node:test";
-import { address, closePages, launch, newPage, test } from "./support.mjs";
+import { after, before } from "node:test";
+import { browser } from "./suite.mjs";
+import { address, launch, newPage, test } from "./support.mjs";
 
-let browser, server, site;
+let server, site;
 
 before(async () => {
-  browser = await launch();
   // Another port is another origin.
   server = createServer((request, response) => {
     response.writeHead(200, { "content-type": "text/html; charset=utf-8" }).end(lecture);
@@ -16,11 +16,7 @@ before(async () => {
   await new Promise((listening) => server.listen(0, "127.0.0.1", listening));
   site = `http://127.0.0.1:${server.address().port}/`;
 });
-after(async () => {
-  await browser?.close();
-  server?.close();
-});
-afterEach(closePages);
+after(() => server?.close());
 
 const lecture = `<!doctype html>
 <title>A lecture</title>

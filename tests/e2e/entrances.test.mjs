@@ -3,16 +3,9 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { after, afterEach, before } from "node:test";
 import { openDialog } from "./page.mjs";
-import { NARROW, WIDE, address, closePages, fromXtask, launch, newPage, open, ready, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { NARROW, WIDE, address, fromXtask, newPage, open, ready, test } from "./support.mjs";
 
 const EMBED = { width: 800, height: 640 };
 const MAIN_FILE = /_bg\.wasm(\.gz)?$/;

@@ -2,14 +2,15 @@
 // crates/page/src/cluster/tests.rs.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, newPage, test } from "./support.mjs";
 import {
   breakNode,
   command,
-  inspect,
   countFrames,
+  endsWith,
   happened,
+  inspect,
   node,
   openCommands,
   openLoaded,
@@ -21,19 +22,6 @@ import {
   says,
   show,
 } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
-
-async function loaded(options) {
-  const page = await (options ? newPage(browser, options) : sharedPage(browser));
-  await openLoaded(page);
-  return page;
-}
 
 test.main("a crashed node is suspected once time passes, and trusted again when it is back", async () => {
   const page = await loaded();
@@ -64,8 +52,7 @@ test("a write with a sloppy quorum leaves hints, which are delivered when their 
   await breakNode(page, "crash", second);
   await breakNode(page, "crash", third);
   await put(page, { item: '{"sloppy": true}', votes: "3" });
-  await says(page, new RegExp(`^Write succeeded .*3 of 3.* for ${second}.*stores a hint for ${second}\\. The hint counts`));
-  await rests(page);
+  await endsWith(page, new RegExp(`^Write succeeded .*3 of 3.* for ${second}.*stores a hint for ${second}\\. The hint counts`));
   await show(page, "nodes");
   assert.equal(await page.locator("#hints tbody tr").count(), 2);
   assert.ok((await page.locator(".chip.is-hints").count()) >= 1);
@@ -90,8 +77,7 @@ test.main("a partition set in the form prevents a write quorum, and can be heale
   assert.match(await page.locator("#in-force").textContent(), new RegExp(`${third}.* cannot communicate with`));
   assert.match(await page.locator("#result").textContent(), /Network partition/);
   await put(page, { item: '{"split": true}', votes: "3" });
-  await says(page, /^Request failed after .*\d of 3 votes/);
-  await rests(page);
+  await endsWith(page, /^Request failed after .*\d of 3 votes/);
   assert.ok((await page.locator(".timeline-refused").count()) >= 1, "no lost message is drawn");
   await show(page, "faults");
   await page.click("#heal");
@@ -156,15 +142,13 @@ test("a read detects a stale replica, and repairs it after the response", async 
   await command(page, "set handoff=off anti_entropy=off");
   await breakNode(page, "crash", second);
   await put(page, { item: '{"fresh": true}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await breakNode(page, "restart", second);
   await inspect(page);
   const stale = page.locator(".replicas tr.stale");
   assert.match(await stale.textContent(), new RegExp(`^${second}`));
   await command(page, "get Airports DEN r=3");
-  await says(page, new RegExp(`^Read succeeded.* ${second} returned a stale version\\. Read repair updated ${second} after the response`));
-  await rests(page);
+  await endsWith(page, new RegExp(`^Read succeeded.* ${second} returned a stale version\\. Read repair updated ${second} after the response`));
   assert.equal(await stale.count(), 0);
   assert.ok((await page.locator(".is-repair").count()) >= 1, "no repair is drawn");
   assert.deepEqual(page.complaints, []);
@@ -182,8 +166,7 @@ test("the shopping cart: two clients' writes are siblings until one has seen bot
   await page.selectOption("#client", "1");
   await page.fill("#item", '{"items": ["bread"]}');
   await page.click("#put");
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await page.selectOption("#client", "0");
   await page.click("#get");
   await says(page, /^2 siblings \(.*\)\. 2 of 2 votes/);
@@ -197,8 +180,7 @@ test("the shopping cart: two clients' writes are siblings until one has seen bot
   await page.check("#with-context");
   await page.fill("#item", '{"items": ["milk", "bread"]}');
   await page.click("#put");
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await page.click("#get");
   await says(page, /^Read succeeded/);
   assert.match(await page.locator("#result-item").textContent(), /"milk","bread"/);
@@ -248,8 +230,7 @@ test("no animation frame is requested while only background work happens", async
   await command(page, "split A");
   await pass(page, "10s");
   await put(page, { item: "{}" });
-  await says(page, /^(Write succeeded|Request failed after)/);
-  await rests(page);
+  await endsWith(page, /^(Write succeeded|Request failed after)/);
   await page.waitForTimeout(300);
   const before = await requested();
   await page.waitForTimeout(700);

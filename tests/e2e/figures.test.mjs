@@ -3,17 +3,14 @@
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
 import { mkdirSync, readFileSync } from "node:fs";
-import { after, afterEach, before } from "node:test";
+import { after } from "node:test";
 import { command, openLoaded } from "./page.mjs";
 import { startSite } from "./site.mjs";
-import { NARROW, closePages, fromXtask, launch, launchFirefox, newPage, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { NARROW, fromXtask, launchFirefox, newPage, test } from "./support.mjs";
 
-let browser, site;
-before(async () => {
-  [browser, site] = await Promise.all([launch(), startSite()]);
-});
-after(() => Promise.all([browser?.close(), site?.close()]));
-afterEach(closePages);
+const site = await startSite();
+after(site.close);
 
 const MANUAL = readFileSync(new URL("../../docs/figures.md", import.meta.url), "utf8");
 const SCRIPT = '<!doctype html><script src="/ringscope/ring-figure.js" defer></script>';

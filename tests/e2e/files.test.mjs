@@ -5,23 +5,15 @@ import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
-import { after, afterEach, before } from "node:test";
+import { after } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import axe from "axe-core";
-import { command, digests, loadAirports, newest, openDialog, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, launchFirefox, newPage, open, sharedPage, test } from "./support.mjs";
+import { command, commands, digests, loadAirports, newest, openDialog, openLoaded, show } from "./page.mjs";
+import { browser } from "./suite.mjs";
+import { launchFirefox, newPage, open, sharedPage, test } from "./support.mjs";
 
-let browser;
-let folder;
-before(async () => {
-  browser = await launch();
-  folder = mkdtempSync(join(tmpdir(), "ringscope-files-"));
-});
-after(async () => {
-  await browser?.close();
-  rmSync(folder, { recursive: true });
-});
-afterEach(closePages);
+const folder = mkdtempSync(join(tmpdir(), "ringscope-files-"));
+after(() => rmSync(folder, { recursive: true }));
 
 /** Clicks, and returns the file that is offered. */
 async function saved(page, selector) {
@@ -232,8 +224,7 @@ test.long("a session is exported as API calls that other clusters accept", async
   const page = await newPage(browser, { sample: "whole" });
   await openLoaded(page);
   await loadAirports(page);
-  await command(page, String.raw`put Airports SEA '{"name":{"S":"It\'s \\\\ here"},"raw":{"B":"AAH/"}}'`);
-  await rests(page);
+  await commands(page, String.raw`put Airports SEA '{"name":{"S":"It\'s \\\\ here"},"raw":{"B":"AAH/"}}'`);
   await openDialog(page, "export");
   for (const [id, ending, check] of [
     ["save-cli", "sh", ["bash", "-n"]],

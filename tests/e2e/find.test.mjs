@@ -1,16 +1,9 @@
 // Load → Find: the search for a run in which something surprising happens.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { command, openLoaded, says, show } from "./page.mjs";
-import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { newPage, open, sharedPage, test } from "./support.mjs";
 
 const text = async (page, id) => (await page.locator(`#${id}`).textContent()).replaceAll("\u00a0", " ");
 const settings = (page) => page.locator("#cluster-chip > summary").textContent();

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { closePages, launch, launchFirefox, newPage, open, ready, test } from "./support.mjs";
-import { command, digests, newest, owners, put, rests, says, show } from "./page.mjs";
+import { command, digests, endsWith, newest, owners, put, rests, says, show } from "./page.mjs";
 
 let firefox;
 before(async () => {
@@ -27,8 +27,7 @@ test.long("in Firefox: write, crash, restart, snapshot, reload, restore", async 
   await show(page, "nodes");
   await page.click(`#restart-${second}`);
   await put(page, { item: '{"try": 33}', votes: "3" });
-  await says(page, /^Write succeeded \(.*\)\. 3 of 3 votes/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded \(.*\)\. 3 of 3 votes/);
   const kept = await digests(page);
   await command(page, "snapshot 'before the reload'");
   await page.reload();

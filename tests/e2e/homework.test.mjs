@@ -4,18 +4,15 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import { readFileSync } from "node:fs";
-import { after, afterEach, before } from "node:test";
+import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import { command } from "./page.mjs";
 import { startSite } from "./site.mjs";
-import { closePages, fromXtask, launch, launchFirefox, newPage, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { fromXtask, launchFirefox, newPage, test } from "./support.mjs";
 
-let browser, site;
-before(async () => {
-  [browser, site] = await Promise.all([launch(), startSite()]);
-});
-after(() => Promise.all([browser?.close(), site?.close()]));
-afterEach(closePages);
+const site = await startSite();
+after(site.close);
 
 const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 const read = (name) => readFileSync(site.path(name), "utf8");

@@ -5,11 +5,12 @@ import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { createServer } from "node:http";
 import { extname, join } from "node:path";
-import { after, afterEach, before } from "node:test";
+import { afterEach } from "node:test";
 import { pathToFileURL } from "node:url";
 import { crc32 } from "node:zlib";
 import { openDialog, show } from "./page.mjs";
-import { closePages, fromXtask, launch, launchOwned, newPage, ready, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { fromXtask, launchOwned, newPage, ready, test } from "./support.mjs";
 
 const DIST = fromXtask("RINGSCOPE_DIST");
 
@@ -23,14 +24,8 @@ const TYPES = {
   ".wasm": "application/wasm",
 };
 
-let browser;
 const hosts = [];
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
 afterEach(async () => {
-  await closePages();
   for (const { server } of hosts.splice(0)) {
     server.closeAllConnections();
     server.close();

@@ -1,21 +1,13 @@
 // A form's button, and what comes of it, are in view without scrolling: on a small laptop, and on a phone.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { LAPTOP, inView, press } from "./in-view.mjs";
-import { PLACES, chooseSpeed, command, openCommands, openLoaded, pass, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { PLACES, chooseSpeed, command, openCommands, pass, rests, show } from "./page.mjs";
+import { loaded } from "./suite.mjs";
+import { NARROW, test } from "./support.mjs";
 
 async function opened(tab, viewport = LAPTOP) {
-  const page = await newPage(browser, { viewport });
-  await openLoaded(page);
+  const page = await loaded({ viewport });
   await chooseSpeed(page, "max");
   await show(page, tab);
   return page;

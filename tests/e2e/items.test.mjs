@@ -1,16 +1,9 @@
 // The tab Items: the list of a table's items, and the form that it fills.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { chooseSpeed, command, digests, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { chooseSpeed, commands, digests, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
+import { browser } from "./suite.mjs";
+import { newPage, sharedPage, test } from "./support.mjs";
 
 async function opened(options) {
   const page = await (options ? newPage(browser, options) : sharedPage(browser));
@@ -22,10 +15,7 @@ async function opened(options) {
 
 /** Runs commands, and returns to the tab. */
 async function run(page, ...lines) {
-  for (const line of lines) {
-    await command(page, line);
-    await rests(page);
-  }
+  await commands(page, ...lines);
   await show(page, "item");
 }
 

@@ -2,16 +2,9 @@
 // a user without a pointer.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
-import { PLACES, rests, says } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { newPage, open, test } from "./support.mjs";
+import { PLACES, endsWith, rests, says } from "./page.mjs";
 
 const FAR = 200;
 
@@ -55,8 +48,7 @@ test.main("put, crash, get, restart and snapshot by keyboard alone", async () =>
   await type(page, "#key", "DEN");
   await type(page, "#item", '{"by": "keyboard"}');
   await press(page, "#put");
-  await says(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
 
   // The ring is one stop. Its arrows lead to a node, and Enter opens that.
   await reach(page, '.ring [data-node="0"]');
@@ -70,8 +62,7 @@ test.main("put, crash, get, restart and snapshot by keyboard alone", async () =>
 
   await panel(page, "item");
   await press(page, "#get");
-  await says(page, /^Read succeeded \(.*\)\. 2 of 2 votes/);
-  await rests(page);
+  await endsWith(page, /^Read succeeded \(.*\)\. 2 of 2 votes/);
 
   await panel(page, "nodes");
   await press(page, "#restart-C");

@@ -1,16 +1,9 @@
 // Languages: how the page chooses one, whether all its texts are translated, and right-to-left layout.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { PLACES, command, openCommands, show } from "./page.mjs";
-import { NARROW, WIDE, address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { NARROW, WIDE, address, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
 const language = (page) => page.evaluate(() => document.documentElement.lang);
 const tabs = (page) => page.locator(".places [role=tab]").allTextContents();

@@ -1,16 +1,9 @@
 // Clusters with leaders: the cluster chip, a reload, and both protocols side by side.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { chooseSpeed, command, openLoaded, rests, show } from "./page.mjs";
-import { closePages, launch, newPage, ready, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser.close());
-afterEach(closePages);
+import { chooseSpeed, commands, openLoaded, show } from "./page.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { newPage, ready, test } from "./support.mjs";
 
 test.main("the cluster chip creates a cluster with leaders, whose log shows a write", async () => {
   const page = await newPage(browser);
@@ -20,8 +13,7 @@ test.main("the cluster chip creates a cluster with leaders, whose log shows a wr
   await page.selectOption("#new-replication", "leader");
   await page.click("#new-cluster");
   await page.locator("#cluster-chip > summary", { hasText: "Leaders" }).waitFor();
-  await command(page, `put Seats 12A '{"name":"Ann"}'`);
-  await rests(page);
+  await commands(page, `put Seats 12A '{"name":"Ann"}'`);
   await page.selectOption("#choose-view", "log");
   await page.locator("#view-log", { hasText: "Ann" }).waitFor();
   assert.equal(await page.locator(".ring .arc-letter", { hasText: /^P\d+$/ }).count(), 4);
@@ -29,8 +21,7 @@ test.main("the cluster chip creates a cluster with leaders, whose log shows a wr
 });
 
 test("after the same crash, writes go on without a leader, and wait for the lease with one", async () => {
-  const page = await newPage(browser, { permissions: ["clipboard-read", "clipboard-write"] });
-  await openLoaded(page);
+  const page = await loaded({ permissions: ["clipboard-read", "clipboard-write"] });
   await show(page, "compare");
   await page.click("#both-protocols");
   const [dynamo, dynamodb] = [0, 1].map((side) => page.locator(".sides section").nth(side));

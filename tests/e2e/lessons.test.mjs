@@ -3,16 +3,9 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
 import { chooseSpeed, doStep, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { NARROW, newPage, open, sharedPage, test } from "./support.mjs";
 
 const text = async (page, selector) => (await page.locator(selector).textContent()).replace(/\s+/g, " ").trim();
 

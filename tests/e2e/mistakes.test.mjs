@@ -2,20 +2,12 @@
 // snapshots are in snapshots.test.mjs.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { newPage, sharedPage, test } from "./support.mjs";
 import { command, digests, openLoaded, problem, put, refused, show } from "./page.mjs";
 
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
-
 test("invalid input is reported beside its field, and stays there", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const before = (await digests(page)).state;
   const cases = [
     [{ key: "" }, /empty/],
@@ -63,8 +55,7 @@ test("invalid input is reported beside its field, and stays there", async () => 
 });
 
 test("if the page crashes, it says so and offers the session log", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "crash B");
   await page.evaluate(() => {
     try {

@@ -5,19 +5,12 @@
 
 import assert from "node:assert/strict";
 import { readFile, writeFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
-import { NARROW, WIDE, address, closePages, launch, newPage, ready, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { NARROW, WIDE, address, newPage, ready, test } from "./support.mjs";
 import { openPaused } from "./moments.mjs";
 import { command, says } from "./page.mjs";
 
 const FOLDER = new URL("../../www/opening/", import.meta.url);
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 test("the stored picture equals what the page draws", async () => {
   const drawn = (await recorded("wide", WIDE)) + (await recorded("narrow", NARROW));

@@ -36,6 +36,11 @@ export async function rests(page) {
   await page.locator('#play[data-plays="false"]').waitFor({ state: "attached" });
 }
 
+/** Waits until the status matches, and then until nothing moves. */
+export const endsWith = (page, pattern) => says(page, pattern).then(() => rests(page));
+
+export const clock = (page) => page.locator("#clock").textContent();
+
 /** The place of each tab. */
 export const PLACES = {
   lessons: "learn",
@@ -81,6 +86,14 @@ export async function command(page, line) {
   await openCommands(page);
   await page.fill("#command", line);
   await page.click("#send");
+}
+
+/** Enters each line when nothing moves any more after the one before it, and waits for the last. */
+export async function commands(page, ...lines) {
+  for (const line of lines) {
+    await command(page, line);
+    await rests(page);
+  }
 }
 
 /** Returns the result of the newest line in the command history. */

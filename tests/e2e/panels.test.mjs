@@ -1,17 +1,10 @@
 // Panels: where they are, how to reach them, and what they show.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { openPaused } from "./moments.mjs";
-import { command, inspect, openLoaded, owners, put, rests, says, show } from "./page.mjs";
-import { NARROW, address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser.close());
-afterEach(closePages);
+import { command, endsWith, inspect, owners, put, says, show } from "./page.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, address, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
 const places = (page) => page.locator(".places [role=tab]").allTextContents();
 const tabs = (page) => page.locator(".segments [role=tab]").allTextContents();
@@ -126,8 +119,7 @@ test("a narrow page shows either the ring or the timeline", async () => {
 });
 
 test("projector mode shows only the picture, until Escape", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "item");
   await page.fill("#key", "p");
   await page.locator("#key").press("p");
@@ -154,8 +146,7 @@ test("in a frame there is no header, and its menu is in the playback row", async
 });
 
 test.main("the inspector links a node to an item, its replicas, its request and its messages", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const [first] = await owners(page, "JFK");
   await page.locator(`.ring [aria-label^="Node ${first},"]`).click();
   await page.fill("#item-search", "jfk");
@@ -165,8 +156,7 @@ test.main("the inspector links a node to an item, its replicas, its request and 
   await page.locator(".replicas .link").nth(1).click();
   assert.match(await inspector(page).textContent(), /Vnodes: \d+ \(\d+\.\d% of the ring\)/);
   await put(page, { key: "JFK", item: "{}" });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await page.click("#inspect-result");
   assert.match(await inspector(page).textContent(), /Votes: 2 required, 3 received/);
   await inspector(page).getByText(/^Messages \(\d+\)/).click();
@@ -190,11 +180,9 @@ test("a message in flight can be opened in the inspector", async () => {
 });
 
 test("the suggested steps run, and the third one causes a stale read", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await page.getByRole("button", { name: "Cause a stale read" }).click();
-  await says(page, /^Read succeeded \(.*\)\. Response from /);
-  await rests(page);
+  await endsWith(page, /^Read succeeded \(.*\)\. Response from /);
   assert.match(await page.locator("#status .told").textContent(), /stale/i);
   await show(page, "results");
   assert.equal(await page.locator("#stale-rate").textContent(), "1 of 1 reads were stale (100.0%).");
@@ -203,16 +191,14 @@ test("the suggested steps run, and the third one causes a stale read", async () 
 });
 
 test("charts follow the run, and can be reset", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "results");
   const done = (column) => page.locator("#latency tbody tr").first().locator("td").nth(column).textContent();
   assert.equal(await done(1), "1", "the first write");
   await page.click("#count-anew");
   assert.equal(await done(1), "0");
   await command(page, "get Airports JFK");
-  await says(page, /^Read succeeded/);
-  await rests(page);
+  await endsWith(page, /^Read succeeded/);
   await show(page, "results");
   assert.equal(await done(0), "1");
   assert.equal(await page.locator("#work tbody tr").count(), 5);

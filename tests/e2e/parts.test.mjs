@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
-import { command, newest, openLoaded, rests, says, show } from "./page.mjs";
+import { command, endsWith, newest, openLoaded, rests, says, show } from "./page.mjs";
 import { PARTS, closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
 
 const browsers = {};
@@ -83,8 +83,7 @@ for (const name of ["chromium", "firefox"]) {
     await page.fill("#key", "K");
     for (const [button, words] of [["put", /^Write succeeded/], ["get", /^Read succeeded/]]) {
       await page.click(`#${button}`);
-      await says(page, words);
-      await rests(page);
+      await endsWith(page, words);
     }
     await page.click('[data-step="c"]');
     await page.locator('.ring [aria-label*="down"]').first().waitFor();

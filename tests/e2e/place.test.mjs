@@ -2,16 +2,9 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
 import { command, digests, doStep, node, openLoaded, show } from "./page.mjs";
-import { address, closePages, launch, newPage, ready, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { address, newPage, ready, test } from "./support.mjs";
 
 const lessonInAddress = (page) => new URL(page.url()).searchParams.get("lesson");
 const showsLesson = (page, title) => page.locator("#lesson-title", { hasText: title }).waitFor();

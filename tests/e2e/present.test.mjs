@@ -1,16 +1,9 @@
 // Present mode on a projector: lessons and challenges by the keys of a clicker, and text that the last row can read.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
 import { openLoaded } from "./page.mjs";
-import { closePages, launch, newPage, open, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { newPage, open, test } from "./support.mjs";
 
 const projector = () => newPage(browser, { viewport: { width: 1920, height: 1080 } });
 

@@ -2,17 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, sharedPage, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { newPage, sharedPage, test } from "./support.mjs";
 import { pauseWhen } from "./moments.mjs";
 import { command, newest, openDialog, openLoaded, put, says, show } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 /** Returns a page with a paused write that has one of its votes. */
 async function standing(options) {

@@ -2,18 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
-import { address, closePages, launch, newPage, open, ready, sharedPage, test } from "./support.mjs";
-import { command, digests, openDialog, openLoaded, put, rests, says, show } from "./page.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { address, newPage, open, ready, sharedPage, test } from "./support.mjs";
+import { clock, command, commands, digests, endsWith, openDialog, put, says, show } from "./page.mjs";
 
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
-
-const clock = (page) => page.locator("#clock").textContent();
 const mistakes = (page) => page.locator("#address-mistakes").textContent();
 
 /** Returns the text that the panel offers to copy. */
@@ -31,15 +23,12 @@ async function follow(link) {
 }
 
 test.main("a link opens the same run at the same time, with its airports and its past", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "crash B");
   await put(page, { key: "SEA", item: '{"price": 12}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await command(page, "get Airports SEA");
-  await says(page, /^Read succeeded/);
-  await rests(page);
+  await endsWith(page, /^Read succeeded/);
   const link = await shared(page, "link");
   assert.ok(link.length < 500, `${link.length} characters: ${link}`);
   await page.click("#close-dialog");
@@ -114,12 +103,10 @@ test("a URL can contain a scenario, and invalid parameters are named and ignored
 });
 
 test("a tab's run continues after a reload, unless the URL asks for something else", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "crash B");
   await put(page, { key: "SEA", item: '{"price": 12}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   const there = await digests(page);
   await page.reload();
   await ready(page);
@@ -134,8 +121,7 @@ test("a tab's run continues after a reload, unless the URL asks for something el
   await open(page, "?theme=light");
   await command(page, "snapshot kept");
   await command(page, "restore kept");
-  await command(page, "crash C");
-  await rests(page);
+  await commands(page, "crash C");
   const restored = await digests(page);
   await page.reload();
   await ready(page);

@@ -6,8 +6,10 @@ import { fileURLToPath } from "node:url";
 import {
   chooseSpeed,
   command,
+  commands,
   disclose,
   doStep,
+  endsWith,
   indexed,
   inspect,
   openCommands,
@@ -36,8 +38,7 @@ export const STATES = {
   item: async (page) => {
     await openLoaded(page);
     await put(page, { key: "SEA", item: '{"city": "Seattle"}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
   },
   // A replica is down: W=3 fails.
   failed: async (page) => {
@@ -45,8 +46,7 @@ export const STATES = {
     const [, second] = await owners(page, "DEN");
     await command(page, `crash ${second}`);
     await put(page, { item: '{"try": 3}', votes: "3" });
-    await says(page, /^Request failed after/);
-    await rests(page);
+    await endsWith(page, /^Request failed after/);
   },
   // A replica that was down is back, and stale.
   stale: async (page) => {
@@ -54,12 +54,10 @@ export const STATES = {
     const [first, second] = await owners(page, "DEN");
     await command(page, `crash ${second}`);
     await put(page, { item: '{"city": "Denver", "visits": 2}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
     await command(page, `restart ${second}`);
     await command(page, "get Airports DEN r=3");
-    await says(page, /^Read succeeded/);
-    await rests(page);
+    await endsWith(page, /^Read succeeded/);
     await inspect(page);
   },
   // The panels.
@@ -89,8 +87,7 @@ export const STATES = {
   request: async (page) => {
     await openLoaded(page);
     await put(page, { item: '{"city": "Denver"}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
     await page.click("#inspect-result");
   },
   message: async (page) => {
@@ -105,8 +102,7 @@ export const STATES = {
   charts: async (page) => {
     await openLoaded(page);
     await page.getByRole("button", { name: "Cause a stale read" }).click();
-    await says(page, /^Read succeeded/);
-    await rests(page);
+    await endsWith(page, /^Read succeeded/);
     await show(page, "results");
   },
   projector: async (page) => {
@@ -121,10 +117,7 @@ export const STATES = {
     await disclose(page, "recovery");
     await page.click("#pitr-on");
     await command(page, "run 2s");
-    for (const line of [`put Airports SEA '{"city": "Oops"}'`, "run 1s", "delete Airports JFK", "run 1s"]) {
-      await command(page, line);
-      await rests(page);
-    }
+    await commands(page, `put Airports SEA '{"city": "Oops"}'`, "run 1s", "delete Airports JFK", "run 1s");
     await show(page, "tables");
     await disclose(page, "recovery");
     await page.click("#back-up");
@@ -169,21 +162,18 @@ export const STATES = {
   past: async (page) => {
     await openLoaded(page);
     await put(page, { item: '{"price": 1}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
     for (let step = 0; step < 9; step += 1) await page.click("#back");
   },
   branches: async (page) => {
     await openLoaded(page);
     await command(page, "crash C");
     await put(page, { item: '{"price": 1}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
     await command(page, "undo");
     await command(page, "undo");
     await put(page, { item: '{"price": 2}' });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
     await command(page, "compare main b2");
     await show(page, "branches");
   },
@@ -238,8 +228,7 @@ export const STATES = {
     await command(page, "run 10s");
     await command(page, `split ${[..."ABCDE"].findLast((node) => ![first, second, third].includes(node))}`);
     await put(page, { item: '{"city": "Denver", "sloppy": true}', votes: "3" });
-    await says(page, /^Write succeeded/);
-    await rests(page);
+    await endsWith(page, /^Write succeeded/);
   },
   // A write during a network partition: a message is lost on its way.
   split: async (page) => {
@@ -258,11 +247,9 @@ export const STATES = {
     await command(page, "crash C");
     await command(page, "run 10s");
     await command(page, "put Carts c1 '{\"items\":[\"milk\"]}'");
-    await command(page, "client2: put Carts c1 '{\"items\":[\"bread\"]}'");
-    await rests(page);
+    await commands(page, "client2: put Carts c1 '{\"items\":[\"bread\"]}'");
     await command(page, "get Carts c1");
-    await says(page, /^2 siblings/);
-    await rests(page);
+    await endsWith(page, /^2 siblings/);
     await inspect(page);
   },
   siblingform: async (page) => {
@@ -364,8 +351,7 @@ export const STATES = {
     await openLoaded(page);
     await indexed(page);
     await command(page, "get Airports SEA");
-    await says(page, /^Read succeeded/);
-    await rests(page);
+    await endsWith(page, /^Read succeeded/);
     await inspect(page);
   },
   // Other clusters.
@@ -373,8 +359,7 @@ export const STATES = {
     await openLoaded(page);
     await command(page, "cluster nodes=3 vnodes=1 n=3 data=airports");
     await command(page, "get Airports SEA");
-    await says(page, /^Read succeeded/);
-    await rests(page);
+    await endsWith(page, /^Read succeeded/);
   },
   wan: async (page) => {
     await openLoaded(page);
@@ -388,8 +373,7 @@ export const STATES = {
     await openLoaded(page);
     await command(page, "cluster nodes=100 vnodes=256 n=3 data=airports");
     await command(page, "get Airports SEA");
-    await says(page, /^Read succeeded/);
-    await rests(page);
+    await endsWith(page, /^Read succeeded/);
   },
   ...Object.fromEntries(Object.keys(MECHANISMS).map((name) => [`view-${name}`, (page) => openView(page, name)])),
 };

@@ -4,15 +4,8 @@
 import assert from "node:assert/strict";
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
-import { after, afterEach, before } from "node:test";
-import { closePages, fromXtask, launch, newPage, open, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { fromXtask, newPage, open, test } from "./support.mjs";
 
 test.main("the page loads without errors", async () => {
   const page = await newPage(browser);

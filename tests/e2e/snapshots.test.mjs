@@ -4,25 +4,11 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
-import { address, closePages, launch, launchWithoutStorage, newPage, ready, sharedPage, test } from "./support.mjs";
-import { command, digests, newest, loadAirports, openLoaded, put, refused, rests, says, show } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser, loaded } from "./suite.mjs";
+import { address, launchWithoutStorage, newPage, ready, test } from "./support.mjs";
+import { command, commands, digests, endsWith, loadAirports, newest, openLoaded, put, refused, says, show } from "./page.mjs";
 
 const QUOTA = 5 * 2 ** 20;
-
-/** With options, also empty ones, the page is the test's own. */
-async function loaded(options) {
-  const page = await (options ? newPage(browser, options) : sharedPage(browser));
-  await openLoaded(page);
-  return page;
-}
 
 async function take(page, name = "") {
   await show(page, "snapshots");
@@ -51,8 +37,7 @@ async function restore(page, name) {
 
 async function writeOn(page) {
   await put(page, { item: '{"later": 1}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
 }
 
 /** Fills the storage with other data, except for `leave` units. Returns how much it holds then. */
@@ -89,8 +74,7 @@ test.main("snapshot, reload, restore: the digests are equal, and the run continu
   await show(page, "snapshots");
   assert.match(await page.locator("#no-snapshots").textContent(), /No snapshots yet/);
   await put(page, { item: '{"kept": true}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   const kept = await digests(page);
   await take(page, "before the reload");
   await lists(page, ["before the reload"]);
@@ -208,8 +192,7 @@ test("one click restores a run that was replaced", async () => {
 
 test.long("scheduled snapshots: only the newest are kept, others stay, and the run is not affected", async () => {
   const page = await loaded();
-  await command(page, "set gossip=1s");
-  await rests(page);
+  await commands(page, "set gossip=1s");
   await take(page, "by hand");
   const start = await newestTime(page);
   await page.click("#schedule summary");

@@ -2,7 +2,7 @@
 // has a description; the test runs the steps, and takes a picture after each.
 
 import assert from "node:assert/strict";
-import { rests, says } from "./page.mjs";
+import { endsWith, rests } from "./page.mjs";
 
 const inspector = (page) => page.locator("#inspector");
 const click = (page, name) => page.getByRole("button", { name }).first().click();
@@ -34,8 +34,7 @@ export const STEPS = [
     what: "an item is written; which replicas have it, and why",
     act: async (page) => {
       await click(page, "Write an item");
-      await says(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-      await rests(page);
+      await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
       // The item's marker on the ring leads to its replicas.
       await page.locator(".ring .walk-key text").click();
       replicas = await owners(page);
@@ -59,8 +58,7 @@ export const STEPS = [
     act: async (page) => {
       // The only owner that has stored the write restarts, and a read updates the others.
       await click(page, /^Restart [A-Z]$/);
-      await says(page, /^Read succeeded/);
-      await rests(page);
+      await endsWith(page, /^Read succeeded/);
       await page.waitForFunction(() => !document.querySelector("#inspector tr.stale"));
     },
   },
@@ -71,8 +69,7 @@ export const STEPS = [
       await page.click("#place-cluster");
       for (const name of replicas.slice(0, 2)) await page.click(`#crash-${name}`);
       await click(page, "Write an item");
-      await says(page, /^Request failed after/);
-      await rests(page);
+      await endsWith(page, /^Request failed after/);
     },
   },
   {
@@ -90,8 +87,7 @@ export const STEPS = [
     what: "something else is chosen there, and both branches are compared",
     act: async (page) => {
       await click(page, "Write an item");
-      await says(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-      await rests(page);
+      await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
       await page.click("#tab-branches");
       await click(page, "Compare with main");
       await page.waitForSelector("#comparison");

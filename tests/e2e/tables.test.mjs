@@ -1,16 +1,9 @@
 // The tab Tables: a table with two indexes, queries, conditions, expiry, and its deletion.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { command, indexed, loadAirports, newest, openLoaded, owners, pass, refused, rests, says, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { command, commands, indexed, loadAirports, newest, owners, pass, refused, rests, says, show } from "./page.mjs";
+import { loaded } from "./suite.mjs";
+import { NARROW, test } from "./support.mjs";
 
 // Operations on a table itself have a tab of their own.
 const OF_TABLES = ["Create table", "Add index", "Delete index", "Set expiry", "Delete table"];
@@ -52,8 +45,7 @@ const fill = async (page, fields) => {
 };
 
 test("a table is scanned page by page, and a filter reads more items than it returns", async () => {
-  const page = await newPage(browser, { sample: "whole" });
-  await openLoaded(page);
+  const page = await loaded({ sample: "whole" });
   await loadAirports(page);
   await choose(page, "Scan", "Airports");
   const first = await run(page);
@@ -72,8 +64,7 @@ test("a table is scanned page by page, and a filter reads more items than it ret
 });
 
 test("form, request and command agree, and an edited request is sent as edited", async () => {
-  const page = await newPage(browser, { viewport: NARROW });
-  await openLoaded(page);
+  const page = await loaded({ viewport: NARROW });
   await choose(page, "Get item", "Airports");
   await page.fill("#key-1", "JFK");
   assert.deepEqual(JSON.parse(await page.inputValue("#tables-request")), {
@@ -90,8 +81,7 @@ test("form, request and command agree, and an edited request is sent as edited",
   await page.click("#tables-form");
   assert.equal((await run(page)).Item.iata.S, "JFK");
 
-  await command(page, line.replace("JFK", "SEA"));
-  await rests(page);
+  await commands(page, line.replace("JFK", "SEA"));
   assert.match(await newest(page), /"Seattle"/);
   const overflow = await page.evaluate(() => document.documentElement.scrollWidth - innerWidth);
   assert.ok(overflow <= 0, `${overflow} pixels too wide`);
@@ -99,8 +89,7 @@ test("form, request and command agree, and an edited request is sent as edited",
 });
 
 test.main("a table with two indexes: put, query them while a node is down, update on a condition, expire, delete", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await choose(page, "Create table");
   await fill(page, { "new-table": "Flights", "new-partition": "code", "new-sort": "day N", expiry: "gone_at" });
   await page.click("#add-index");
@@ -161,8 +150,7 @@ test.main("a table with two indexes: put, query them while a node is down, updat
 });
 
 test.long("the airports are indexed, and five queries are answered while a node is down", async () => {
-  const page = await newPage(browser, { sample: "whole" });
-  await openLoaded(page);
+  const page = await loaded({ sample: "whole" });
   await loadAirports(page);
   const { columns, rows } = await page.evaluate(async () => (await fetch("data/airports.json")).json());
   const airports = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at]])));
@@ -203,11 +191,9 @@ test.long("the airports are indexed, and five queries are answered while a node 
 });
 
 test("a vector search shows the replicas whose nearest items it merges", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   for (const [key, vector] of Object.entries({ east: [1, 0], north: [0, 1], west: [-1, 0] })) {
-    await command(page, `put Docs ${key} '{"v": [${vector}]}' w=3`);
-    await rests(page);
+    await commands(page, `put Docs ${key} '{"v": [${vector}]}' w=3`);
   }
   await command(page, "search Docs v '[0.6,0.8]' top=2");
   await says(page, /^Nearest: north and east /);

@@ -1,19 +1,11 @@
 // The space-time diagram of all events: what it shows, how it is read, and where it leads.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-import { command, openLoaded, put, rests, says, showAllEvents } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { browser } from "./suite.mjs";
+import { NARROW, newPage, sharedPage, test } from "./support.mjs";
+import { clock, command, endsWith, openLoaded, put, showAllEvents } from "./page.mjs";
 
 const chip = (page, name) => page.locator(".trace-chip", { hasText: name });
-const clock = (page) => page.locator("#clock").textContent();
 
 // Returns how many events are shown, and how many there are.
 async function counts(page) {
@@ -36,8 +28,7 @@ async function loaded(options) {
   await openLoaded(page);
   await command(page, "run 2s");
   await put(page, { item: '{"city": "Denver"}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   // A narrow page shows either ring or timeline.
   if (options) await page.click("#show-timeline");
   await showAllEvents(page);

@@ -1,25 +1,14 @@
 // Moving through the run, by the slider, by single events and by keys; and branches.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
-import { command, digests, newest, openLoaded, put, rests, says, show, words } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
-
-const clock = (page) => page.locator("#clock").textContent();
+import { browser, loaded } from "./suite.mjs";
+import { newPage, open, test } from "./support.mjs";
+import { clock, command, digests, endsWith, newest, put, rests, show, words } from "./page.mjs";
 
 test("stepping back and forward by single events shows the same text", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await put(page, { item: '{"n": 1}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   const written = await words(page);
   let steps = 0;
   while (!/Waiting for a coordinator|Put or get/.test(await words(page))) {
@@ -35,8 +24,7 @@ test("stepping back and forward by single events shows the same text", async () 
 });
 
 test("the time slider reaches any time, by keyboard too, and Play replays the recorded events", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const end = await digests(page);
   const branches = () => page.evaluate(() => document.querySelectorAll(".branch").length);
   await page.focus("#scrubber");
@@ -58,19 +46,16 @@ test("the time slider reaches any time, by keyboard too, and Play replays the re
 });
 
 test.main("undo, create a branch, compare, switch branches, discard", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "crash C");
   await put(page, { item: '{"price": 1}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await show(page, "events");
   await page.click("#undo");
   await page.click("#undo");
   assert.match(await page.locator("#result").textContent(), /Viewing the past: .* on main/);
   await put(page, { item: '{"price": 2}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await show(page, "branches");
   await page.fill("#run-name", "no crash");
   await page.click("#rename-branch");
@@ -84,8 +69,7 @@ test.main("undo, create a branch, compare, switch branches, discard", async () =
 });
 
 test("a new cluster is a branch too, and the old one is kept", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const kept = await digests(page);
   await command(page, "cluster nodes=3");
   await page.waitForFunction(() => document.querySelectorAll(".ring [aria-label^='Node ']").length === 3);
@@ -95,11 +79,9 @@ test("a new cluster is a branch too, and the old one is kept", async () => {
 });
 
 test("single keys play, step, mark and undo, and can be switched off", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await put(page, { item: '{"n": 1}' });
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   await page.locator("#item").blur();
   const end = await clock(page);
   await page.keyboard.press(",");
@@ -120,8 +102,7 @@ test("single keys play, step, mark and undo, and can be switched off", async () 
 });
 
 test("going back in time pauses the loading of sample data, and it continues at the present", async () => {
-  const page = await newPage(browser, { sample: "whole" });
-  await openLoaded(page);
+  const page = await loaded({ sample: "whole" });
   await show(page, "tables");
   // Loading takes a few seconds: it is stopped from within the page, at the first number above 100.
   await page.evaluate(
@@ -160,8 +141,7 @@ test("the slider is at the right at the end of a script, also if no time has pas
 });
 
 test("a change in the past says that it has started a branch, and offers the way back", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "crash B");
   await command(page, "undo");
   const before = await digests(page);

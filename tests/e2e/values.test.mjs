@@ -1,17 +1,10 @@
 // The data on the ring: items, the values at their replicas, what the pointer lights up, and the first minute.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { NARROW, WIDE, closePages, launch, newPage, open, test } from "./support.mjs";
+import { browser } from "./suite.mjs";
+import { NARROW, WIDE, newPage, open, test } from "./support.mjs";
 import { LAPTOP, inView, misplaced } from "./in-view.mjs";
-import { chooseSpeed, command, loadAirports, openLoaded, rests, says } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
+import { chooseSpeed, commands, endsWith, loadAirports, openLoaded, rests, says } from "./page.mjs";
 
 async function loaded(options, rest) {
   const page = await newPage(browser, { viewport: LAPTOP, ...options });
@@ -20,13 +13,6 @@ async function loaded(options, rest) {
 }
 
 /** Runs commands, and waits for each. */
-async function run(page, ...lines) {
-  for (const line of lines) {
-    await command(page, line);
-    await rests(page);
-  }
-}
-
 const texts = (page, selector) => page.locator(selector).allTextContents();
 const title = (page) => page.locator("#status b").textContent();
 
@@ -58,14 +44,14 @@ for (const nodes of [3, 5, 12, 100]) {
     await chooseSpeed(page, "max");
     await page.click("#choose-item");
     const put = (key, runways) => `put Airports ${key} '{"runways":${runways}}'`;
-    await run(page, `cluster nodes=${nodes} vnodes=8`, put("SEA", 3));
+    await commands(page, `cluster nodes=${nodes} vnodes=8`, put("SEA", 3));
     assert.deepEqual(await misplacedAtEverySize(page), [], "1 item");
-    await run(page, `cluster nodes=${nodes} vnodes=8 data=airports`, "crash B", put("DEN", 7), "get Airports DEN");
+    await commands(page, `cluster nodes=${nodes} vnodes=8 data=airports`, "crash B", put("DEN", 7), "get Airports DEN");
     assert.equal(await page.locator(".ring .item").count(), 40);
     assert.deepEqual(await misplacedAtEverySize(page), [], "40 items");
-    await run(page, "restart B");
+    await commands(page, "restart B");
     await loadAirports(page);
-    await run(page, put("JFK", 4));
+    await commands(page, put("JFK", 4));
     assert.equal(await page.locator(".ring .item-density").count(), 1);
     assert.deepEqual(await misplacedAtEverySize(page), [], "3,376 items");
     assert.deepEqual(page.complaints, []);
@@ -108,8 +94,7 @@ test("the guide catches a message, and offers to partition the network", async (
   await page.click("#guide-catch");
   assert.match(await page.locator(".message-menu").textContent(), /^write [A-E] → [A-E]/);
   await page.locator(".message-menu").getByText("Drop").click();
-  await says(page, /^Write succeeded/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded/);
   assert.equal(await page.locator(".ring .value-card.is-warning").count(), 1, "the replica that missed the write");
   await page.click("#guide-partition");
   assert.match(await page.locator(".ring-told").textContent(), /^Drag a line across the ring/);
@@ -125,7 +110,7 @@ test("a click on an item shows its values, and the last request leaves the ring"
   await page.locator('[data-node="0"]').focus();
   await page.keyboard.press("PageDown");
   assert.equal(await title(page), "Airports/DEN");
-  await run(page, "delete Airports DEN");
+  await commands(page, "delete Airports DEN");
   assert.match(await title(page), /^Delete succeeded/);
   assert.deepEqual(await texts(page, ".ring .is-tombstone"), Array(3).fill("v3 deleted DEN"));
 });
@@ -166,7 +151,7 @@ test("a dragged token moves the items that light up; the keyboard can take one a
 
 test("in German, the reason of a failure and the arrows are German", async () => {
   const page = await loaded({ viewport: WIDE }, "?lang=de");
-  await run(page, "crash D", "put Airports DEN '{}' w=3");
+  await commands(page, "crash D", "put Airports DEN '{}' w=3");
   assert.match(await page.locator("#status").textContent(), /von 3 Stimmen; zu wenige Replikate sind verfügbar/);
   const arrows = await texts(page, ".timeline-arrow title");
   assert.ok(arrows.some((arrow) => arrow.startsWith("Schreiben")), String(arrows));

@@ -2,24 +2,16 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { after, afterEach, before } from "node:test";
 import axe from "axe-core";
 import { LAPTOP, inView, misplaced } from "./in-view.mjs";
-import { chooseSpeed, command, newest, openLoaded, rests } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, test } from "./support.mjs";
+import { chooseSpeed, command, commands, newest, openLoaded } from "./page.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, newPage, test } from "./support.mjs";
 import { MECHANISMS, fill, openView, take } from "./views.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 for (const [viewport, colorScheme, sized] of [[LAPTOP, "light", test.main], [NARROW, "dark", test]]) {
   sized(`at ${viewport.width} px each view fills by its own buttons, and is whole and accessible`, async () => {
-    const page = await newPage(browser, { viewport, colorScheme });
-    await openLoaded(page, "?view=gossip");
+    const page = await loaded({ viewport, colorScheme }, "?view=gossip");
     await page.evaluate(axe.source);
     const offered = await page.locator("#choose-view option").evaluateAll((all) => all.map((it) => it.value));
     const names = new Set([...Object.keys(MECHANISMS), ...offered.filter((name) => !["", "auto", "events"].includes(name))]);
@@ -51,8 +43,7 @@ test("a view loads when it is first shown, and follows what happens until one is
   await page.locator("#view-consensus").waitFor();
   assert.match(fetched.join(), /_consensus/);
   await page.selectOption("#choose-view", "versions");
-  await command(page, "add");
-  await rests(page);
+  await commands(page, "add");
   await page.locator("#view-versions").waitFor();
   await page.selectOption("#choose-view", "auto");
   await page.locator("#view-movement").waitFor();

@@ -1,14 +1,16 @@
 // A user's first minutes: sees a quorum write, crashes a replica, learns about W.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { NARROW, closePages, launch, newPage, open, sharedPage, test } from "./support.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, newPage, open, test } from "./support.mjs";
 import { openAtStart, pauseWhen } from "./moments.mjs";
 import {
+  PLACES,
   chooseSpeed,
   command,
   countFrames,
   digests,
+  endsWith,
   inspect,
   loadAirports,
   newest,
@@ -19,15 +21,7 @@ import {
   says,
   show,
   words,
-  PLACES,
 } from "./page.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser?.close());
-afterEach(closePages);
 
 test.main("an animated quorum write starts as soon as the page has loaded", async () => {
   const page = await newPage(browser);
@@ -56,16 +50,14 @@ test("no animation frame is requested while nothing moves", async () => {
 });
 
 test.main("crash a replica: W=3 fails, W=2 succeeds; restart: W=3 succeeds", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const [, second] = await owners(page, "DEN");
   await show(page, "nodes");
   await page.click(`#crash-${second}`);
   await put(page, { item: '{"try": 3}', votes: "3" });
   await says(page, /^Request failed after .*: \d of 3 votes; .*It is unknown whether the write was applied/);
   await put(page, { item: '{"try": 2}', votes: "2" });
-  await says(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-  await rests(page);
+  await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
   await show(page, "nodes");
   await page.click(`#restart-${second}`);
   await put(page, { item: '{"try": 33}', votes: "3" });
@@ -77,8 +69,7 @@ test.main("crash a replica: W=3 fails, W=2 succeeds; restart: W=3 succeeds", asy
 });
 
 test.main("every airport can be looked up", async () => {
-  const page = await newPage(browser, { sample: "whole" });
-  await openLoaded(page);
+  const page = await loaded({ sample: "whole" });
   await loadAirports(page);
   assert.match(await page.locator("#sample-loaded").textContent(), /3,376 items/);
   await show(page, "item");
@@ -91,8 +82,7 @@ test.main("every airport can be looked up", async () => {
 });
 
 test("a new cluster replaces the old one, which can be restored", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   const before = await digests(page);
   await page.click("#cluster-chip > summary");
   await page.fill("#new-nodes", "7");
@@ -105,8 +95,7 @@ test("a new cluster replaces the old one, which can be restored", async () => {
 });
 
 test("pause, step, and play again", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await chooseSpeed(page, "¼×");
   await pauseWhen(page, /acknowledged by 0 of 2/, () => put(page));
   const clock = () => page.locator("#clock").textContent();
@@ -150,8 +139,7 @@ async function firstWrite(reducedMotion) {
 }
 
 test("on a phone nothing scrolls sideways, in any panel", async () => {
-  const page = await newPage(browser, { viewport: NARROW, hasTouch: true });
-  await openLoaded(page);
+  const page = await loaded({ viewport: NARROW, hasTouch: true });
   for (const panel of Object.keys(PLACES)) {
     await show(page, panel);
     const { scrolled, shown } = await page.evaluate(() => ({

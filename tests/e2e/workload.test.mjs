@@ -1,16 +1,9 @@
 // Workloads: automatic requests, and what the page shows of them.
 
 import assert from "node:assert/strict";
-import { after, afterEach, before } from "node:test";
-import { command, openLoaded, rests, show } from "./page.mjs";
-import { NARROW, closePages, launch, newPage, sharedPage, test } from "./support.mjs";
-
-let browser;
-before(async () => {
-  browser = await launch();
-});
-after(() => browser.close());
-afterEach(closePages);
+import { command, rests, show } from "./page.mjs";
+import { loaded } from "./suite.mjs";
+import { NARROW, test } from "./support.mjs";
 
 /** Returns the figures of the last second: sent, completed, failed. */
 const tiles = (page) =>
@@ -29,8 +22,7 @@ async function asked(page, count) {
 }
 
 test.main("a skewed workload puts more load on some nodes, until it is stopped", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await show(page, "workload");
   assert.equal(await page.locator("#of-late").count(), 0, "no figures before the first request");
   await page.getByRole("button", { name: "Hot key" }).click();
@@ -61,8 +53,7 @@ test.main("a skewed workload puts more load on some nodes, until it is stopped",
 });
 
 test("failed requests are counted, and screen readers do not announce each of them", async () => {
-  const page = await sharedPage(browser);
-  await openLoaded(page);
+  const page = await loaded();
   await command(page, "set w=3");
   await command(page, "crash B");
   await command(page, "workload rate=300 reads=0");
@@ -77,8 +68,7 @@ test("failed requests are counted, and screen readers do not announce each of th
 });
 
 test("errors are shown beside the form, and the input stays", async () => {
-  const page = await newPage(browser, { viewport: NARROW });
-  await openLoaded(page);
+  const page = await loaded({ viewport: NARROW });
   await show(page, "workload");
   await page.fill("#load-rate", "a lot");
   await page.keyboard.press("Enter");
