@@ -23,12 +23,14 @@ impl Piece<'_> {
     fn is_shared(&self, line: &str) -> bool {
         let begins = |words: &[&str]| words.iter().any(|word| line.starts_with(word));
         match self.kind() {
+            "" => begins(&["Source:", "Lesson:"]),
             "solution" | "rules" => true,
             "setup" => !begins(&["#"]),
             "try" => !begins(&["button:", "turn:"]),
             "goal" => begins(&["see ", "spoil ", "hold ", "lack "]),
             "task" => begins(&["find:", "item:", "view:"]),
             "fix" => begins(&["set:", "attack:"]),
+            "control" => line.contains(" | ") && !line.contains(" => "),
             "clients" => begins(&[" "]),
             "action" => !self.entries[0].contains(&line),
             _ => false,
@@ -46,7 +48,8 @@ impl Piece<'_> {
         let is_open = |last: &Vec<&str>| !self.is_shared(last[0]) && !last[0].contains(" => ");
         self.entries.last().is_some_and(|last| match self.kind() {
             "goal" | "task" | "fix" => is_open(last) && !begins(line),
-            "" | "predict" | "tips" | "control" => true,
+            "" => !self.is_shared(last[0]) && !self.is_shared(line),
+            "predict" | "tips" => true,
             _ => false,
         })
     }
