@@ -1,4 +1,4 @@
-// Optimises wasm files in place: `node optimise.mjs GOAL KEPT FILE…`, as src/page/optimise.rs starts it.
+// Optimises wasm files in place: `node optimise.mjs GOAL KEPT FILE…`, as src/page/mod.rs starts it.
 //
 // One process takes all files, because starting `wasm-opt` in Node takes longer than most of them need. The results of
 // the last build stay in the folder KEPT, so the next build optimises only the files that have changed.

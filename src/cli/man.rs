@@ -1,10 +1,11 @@
-//! `ringscope man`: writes man pages with the same texts as `--help`.
+//! `ringscope man` and `ringscope completions`: the texts of `--help` as man pages, and for a shell.
 
 use std::fs;
 use std::path::PathBuf;
 use std::process::ExitCode;
 
 use clap::{Args, Command};
+use clap_complete::{Shell, generate};
 
 /// Write the man pages into a folder: one for the program, and one for each command.
 #[derive(Args)]
@@ -21,4 +22,20 @@ pub fn write(Options { folder }: &Options, program: Command) -> ExitCode {
             ExitCode::from(2)
         }
     }
+}
+
+/// Print the completion script for a shell.
+#[derive(Args)]
+pub struct Completions {
+    /// The shell that loads the script.
+    shell: Shell,
+}
+
+pub fn print(options: &Completions, mut program: Command) -> ExitCode {
+    // `generate` panics if it cannot write, so it writes into memory.
+    let mut script = Vec::new();
+    let name = program.get_name().to_owned();
+    generate(options.shell, &mut program, name, &mut script);
+    out!("{}", String::from_utf8_lossy(&script));
+    ExitCode::SUCCESS
 }

@@ -9,7 +9,6 @@ mod assign;
 mod campaign;
 mod check;
 mod compare;
-mod completions;
 mod files;
 mod find;
 mod grade;
@@ -71,7 +70,7 @@ enum Command {
     /// Check that a server responds.
     Health(serve::Address),
     Shake(shake::Options),
-    Completions(completions::Options),
+    Completions(man::Completions),
     Man(man::Options),
 }
 
@@ -93,7 +92,7 @@ pub fn main() -> ExitCode {
         Command::Tell(options) => serve::tell(&options),
         Command::Health(address) => exit(serve::health(&address)),
         Command::Shake(options) => shake::shake(&options),
-        Command::Completions(options) => completions::print(&options, Arguments::command()),
+        Command::Completions(options) => man::print(&options, Arguments::command()),
         Command::Man(options) => man::write(&options, Arguments::command()),
     }
 }

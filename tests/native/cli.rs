@@ -1,5 +1,6 @@
-//! The command line: its messages about files that it cannot run, and its exit codes.
+//! The command line: its messages about files that it cannot run, its exit codes, and its help.
 
+use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
 
@@ -98,19 +99,10 @@ fn exported_files_can_be_imported() {
     assert!(complaint.contains("there is no table Nowhere"), "{complaint}");
 }
 
-/// Runs the program with these arguments, and returns the exit code, the output and the error
-/// output.
-fn program(arguments: &[&str]) -> (i32, String, String) {
-    let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
-    let output = command.args(arguments).output().expect("the program starts");
-    let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("what it writes is text");
-    (output.status.code().expect("it ends by itself"), text(output.stdout), text(output.stderr))
-}
-
 #[test]
 fn staleness_is_observed_and_predicted() {
     let arguments = ["staleness", "--network", "lnkd-disk", "--at", "10ms,0", "--writes", "4000"];
-    let (code, output, complaint) = program(&arguments);
+    let (code, output, complaint) = crate::program::run(&arguments);
     assert_eq!((code, &*complaint), (0, ""));
     let rows: Vec<Vec<&str>> =
         output.lines().map(|line| line.split_whitespace().collect()).collect();
@@ -119,7 +111,7 @@ fn staleness_is_observed_and_predicted() {
         let percent: f64 = percent.trim_end_matches('%').parse().expect("a number");
         assert!((percent - 43.5).abs() < 3.0, "{output}");
     }
-    let (_, json, _) = program(&[&arguments[..], &["--json"]].concat());
+    let (_, json, _) = crate::program::run(&[&arguments[..], &["--json"]].concat());
     let json: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
     assert_eq!(
         (&json["fresh"][1]["after_us"], &json["fresh"][1]["reads"]),
@@ -130,7 +122,7 @@ fn staleness_is_observed_and_predicted() {
         (["--at", "20s"], "at most 10s"),
         (["--r", "4"], "lower R"),
     ] {
-        let (code, _, complaint) = program(&["staleness", wrong[0], wrong[1]]);
+        let (code, _, complaint) = crate::program::run(&["staleness", wrong[0], wrong[1]]);
         assert!(code == 2 && complaint.contains(words), "{complaint}");
     }
 }
@@ -140,7 +132,7 @@ fn configurations_are_compared() {
     let workload = "workload 1s rate=500 reads=50 items=5";
     let clusters = ["network=lnkd-disk r=1 w=1", "network=lnkd-disk r=2 w=2"];
     let (code, output, complaint) =
-        program(&["compare", clusters[0], clusters[1], "--line", workload]);
+        crate::program::run(&["compare", clusters[0], clusters[1], "--line", workload]);
     assert_eq!((code, &*complaint), (0, ""));
     assert!(output.starts_with(workload) && output.contains("none with r=2 w=2."), "{output}");
     let text = format!("{workload}\r\ncluster {}\r\ncluster {}\r\n", clusters[0], clusters[1]);
@@ -148,13 +140,17 @@ fn configurations_are_compared() {
         [0xfeff].into_iter().chain(text.encode_utf16()).flat_map(u16::to_le_bytes).collect();
     let path = file("comparison.txt", &utf16);
     let path = path.to_str().expect("a name in UTF-8");
-    assert_eq!(program(&["compare", path]).1, output, "an ordinary file of another system");
-    let (_, csv, _) = program(&["compare", path, "--csv"]);
+    assert_eq!(
+        crate::program::run(&["compare", path]).1,
+        output,
+        "an ordinary file of another system"
+    );
+    let (_, csv, _) = crate::program::run(&["compare", path, "--csv"]);
     assert!(
         csv.lines().count() == 3
             && csv.lines().last().is_some_and(|row| row.starts_with("\"r=2 w=2\","))
     );
-    let (_, json, _) = program(&["compare", path, "--json"]);
+    let (_, json, _) = crate::program::run(&["compare", path, "--json"]);
     let json: serde_json::Value = serde_json::from_str(&json).expect("it is JSON");
     assert_eq!(json["configurations"][1]["reads_stale"], 0);
     for (arguments, words) in [
@@ -165,7 +161,7 @@ fn configurations_are_compared() {
             "at most 1000000: use a shorter",
         ),
     ] {
-        let (code, _, complaint) = program(arguments);
+        let (code, _, complaint) = crate::program::run(arguments);
         assert!(code == 2 && complaint.contains(words), "{complaint}");
     }
 }
@@ -182,4 +178,48 @@ fn a_closed_output_is_no_error() {
         let output = command.args(arguments).stdout(writer).output().expect("the program starts");
         assert!(output.status.success() && output.stderr.is_empty(), "{arguments:?}: {output:?}");
     }
+}
+
+fn printed(arguments: &[&str]) -> String {
+    let (code, output, errors) = crate::program::run(arguments);
+    assert_eq!(code, 0, "{arguments:?}: {errors}");
+    output
+}
+
+/// Returns the commands that `--help` lists.
+fn commands() -> Vec<String> {
+    let help = printed(&["--help"]);
+    let rows = help.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let names = rows.map_while(|row| row.split_whitespace().next());
+    let names: Vec<String> = names.filter(|name| *name != "help").map(str::to_owned).collect();
+    assert!(names.iter().any(|name| name == "serve"), "{help}");
+    names
+}
+
+#[test]
+fn each_shell_completes_commands_and_options() {
+    let words = [commands(), vec!["allow-host".to_owned()]].concat();
+    for shell in ["bash", "elvish", "fish", "powershell", "zsh"] {
+        let script = printed(&["completions", shell]);
+        assert!(words.iter().all(|word| script.contains(word)), "{shell}");
+    }
+    assert_eq!(crate::program::run(&["completions", "ksh"]).0, 2);
+}
+
+#[test]
+fn each_command_has_a_man_page() {
+    let folder = Path::new(env!("CARGO_TARGET_TMPDIR")).join(format!("man-{}", std::process::id()));
+    let name = folder.to_str().expect("a name in UTF-8");
+    printed(&["man", name]);
+    let read = |page: &str| fs::read_to_string(folder.join(page)).expect(page).replace("\\-", "-");
+    for command in commands() {
+        assert!(read("ringscope.1").contains(&format!("ringscope-{command}(1)")), "{command}");
+        assert!(read(&format!("ringscope-{command}.1")).contains(".SH SYNOPSIS"), "{command}");
+    }
+    assert!(read("ringscope-serve.1").contains("--allow-host"));
+
+    let (code, _, errors) = crate::program::run(&["man", &format!("{name}/ringscope.1")]);
+    assert_eq!(code, 2);
+    assert!(errors.contains("cannot write into"));
+    fs::remove_dir_all(&folder).expect("it is there");
 }

@@ -9,7 +9,7 @@ use ringscope::travel::Budget;
 const DAY: u64 = 86_400_000_000;
 const TRANSACTION: &str = r#"call TransactWriteItems '{"TransactItems":[{"Put":{"TableName":"Tab","Item":{"id":{"S":"k"}}}}]}'"#;
 
-fn try_to_say(session: &mut Session, text: &str) -> Result<String> {
+pub fn try_to_say(session: &mut Session, text: &str) -> Result<String> {
     let (line, client) = parse(text)?;
     session.execute(&line, client)
 }

@@ -2,7 +2,6 @@
 //! one message that names the cause.
 
 use std::path::{Path, PathBuf};
-use std::process::Command;
 
 /// A folder of its own for the files of one test.
 struct Folder(PathBuf);
@@ -28,11 +27,7 @@ impl Folder {
 
     /// Runs the command line in this folder.
     fn run(&self, arguments: &[&str]) -> Done {
-        let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
-        let output = command.args(arguments).current_dir(&self.0).output().expect("it starts");
-        let text = |bytes: Vec<u8>| String::from_utf8(bytes).expect("what it writes is text");
-        let code = output.status.code().expect("it ends by itself");
-        (code, text(output.stdout), text(output.stderr))
+        crate::program::run_in(&self.0, arguments)
     }
 
     /// Imports one file, and returns the lines.

@@ -1,14 +1,9 @@
 //! Inputs that are too large to be readable as scenario files. Each must be refused with a reason,
 //! and change nothing.
 
+use crate::endings::try_to_say as say;
 use ringscope::base::ErrorKind;
-use ringscope::scenario::{Session, parse, quoted};
-
-/// Runs one line, and returns its output.
-fn say(session: &mut Session, line: &str) -> Result<String, ringscope::base::Error> {
-    let (line, client) = parse(line)?;
-    session.execute(&line, client)
-}
+use ringscope::scenario::{Session, quoted};
 
 /// Asserts that a line is refused, and that the digests are the same afterwards.
 fn assert_refused(session: &mut Session, line: &str, words: &str) {

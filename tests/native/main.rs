@@ -9,7 +9,6 @@ mod airports;
 mod allocation;
 mod campaign;
 mod cli;
-mod completions_and_man;
 mod determinism;
 mod dockerfile;
 mod endings;

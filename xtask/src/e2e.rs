@@ -2,10 +2,12 @@
 //! the page. The scripts get its address in `RINGSCOPE_URL`, the folder in `RINGSCOPE_DIST` and the
 //! browsers in the variables of [`setup::browsers`].
 
-use crate::project::Project;
+use crate::page::Build;
+use crate::project::{Project, run as run_command};
 use crate::server::Server;
-use crate::setup;
+use crate::{page, setup};
 use anyhow::{Result, bail};
+use std::fs;
 use std::path::Path;
 use std::process::Command;
 
@@ -25,4 +27,31 @@ pub fn node(project: &Project, dist: &Path) -> Result<Command> {
     command.envs(setup::browsers());
     server.serve_beside();
     Ok(command)
+}
+
+/// `cargo xtask opening`: regenerates the messages and pictures that the page shows until the
+/// engine has loaded. The tests that compare them with the real engine also write them; see
+/// `crates/page/src/session/opening.rs`.
+pub fn opening(project: &Project) -> Result<()> {
+    setup::for_chromium(project, Build::Release)?;
+    let mut messages = project.cargo(["test", "--quiet", "--test", "native", "opening"]);
+    run_command(messages.env("UPDATE_GOLDENFILES", "1"))?;
+    let dist = page::build(project, Build::Release)?;
+    let mut pictures = node(project, &dist)?;
+    pictures.args(["--test", "--test-name-pattern=stored picture", "tests/e2e/opening.test.mjs"]);
+    run_command(pictures.env("UPDATE_GOLDENFILES", "1"))?;
+    println!("www/opening is up to date: check the page, then commit it");
+    Ok(())
+}
+
+/// `cargo xtask shots`: pictures of named states of the page, to look at before calling a screen
+/// done. The states and how to reach them are in `tests/e2e/shots.mjs`.
+pub fn shots(project: &Project, states: &[String]) -> Result<()> {
+    setup::for_chromium(project, Build::Release)?;
+    let dist = page::build(project, Build::Release)?;
+    let folder = project.at("target/shots");
+    fs::create_dir_all(&folder)?;
+    let mut script = node(project, &dist)?;
+    script.arg("tests/e2e/shots.mjs").arg(&folder).args(states);
+    run_command(&mut script)
 }

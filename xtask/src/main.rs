@@ -17,7 +17,6 @@ mod dist;
 mod e2e;
 mod hosts;
 mod include;
-mod opening;
 mod package;
 mod page;
 mod play;
@@ -25,7 +24,6 @@ mod project;
 mod publish;
 mod server;
 mod setup;
-mod shots;
 mod table;
 mod test;
 mod tidy;
@@ -119,11 +117,11 @@ fn run(project: &Project, task: Task) -> anyhow::Result<()> {
         Task::Package { keep_dist } => package::run(project, keep_dist),
         Task::Include { folder } => include::run(project, &folder),
         Task::Publish { folder } => publish::run(project, &folder),
-        Task::Shots { states } => shots::run(project, &states),
+        Task::Shots { states } => e2e::shots(project, &states),
         Task::Bench(options) => bench::run(project, &options),
         Task::Tidy => tidy::run(project),
         Task::Text => tidy::write_texts(project),
-        Task::Opening => opening::run(project),
+        Task::Opening => e2e::opening(project),
         Task::Trunk { compare: true } => trunk::compare(project),
         Task::Trunk { compare: false } => trunk::build(project),
         Task::Data => data::run(project),

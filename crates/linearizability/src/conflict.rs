@@ -5,8 +5,7 @@
 //! 2. Every other operation is relaxed if that leaves a contradiction: a read is removed, and a write
 //!    may take effect at any time, or never. The rest is a set from which no operation can be missing.
 
-use crate::budget::Budget;
-use crate::operation::{Kind, Model, Operation, State};
+use crate::operation::{Budget, Kind, Model, Operation, State};
 use crate::search::{Verdict, find_order};
 
 /// Operations that no order explains.

@@ -17,7 +17,7 @@
 //! | module | contents |
 //! |---|---|
 //! | `operation` | operations in terms of states, and models of other operations |
-//! | `search`, `seen`, `budget` | the search for an order, its cache and its limits |
+//! | `search`, `seen` | the search for an order, and its cache |
 //! | `conflict`, `reason` | the few operations that contradict each other, and a sentence about them |
 //! | `diagram` | a picture of operations in time, as text or SVG |
 //! | `call` | operations of clients on registers and texts |
@@ -27,7 +27,6 @@
 //!
 //! Must not depend on: clocks, the cluster, the page.
 
-mod budget;
 mod call;
 mod conflict;
 mod diagram;
@@ -41,9 +40,8 @@ mod seen;
 #[cfg(test)]
 mod tests;
 
-pub use budget::Budget;
 pub use conflict::{Conflict, find_conflict};
 pub use diagram::{Row, diagram};
-pub use operation::{Kind, Model, Operation, Plain, State};
+pub use operation::{Budget, Kind, Model, Operation, Plain, State};
 pub use reason::Reason;
 pub use search::{Verdict, find_order};

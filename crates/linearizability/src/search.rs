@@ -26,8 +26,7 @@
 //! Caveat: the cache has hashes of 128 bits. Two configurations with the same hash could hide an
 //! order, but that is less likely than a fault in the machine's memory.
 
-use crate::budget::Budget;
-use crate::operation::{Kind, Model, Operation, State};
+use crate::operation::{Budget, Kind, Model, Operation, State};
 use crate::seen::Seen;
 
 /// The outcome of a search.

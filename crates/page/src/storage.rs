@@ -13,7 +13,9 @@ pub trait TextStorage {
     fn read(&self, key: &str) -> Option<String>;
 
     /// Returns the length of the text under a key, in UTF-16 units; 0 if there is none.
-    fn units(&self, key: &str) -> usize;
+    fn units(&self, key: &str) -> usize {
+        self.read(key).map_or(0, |text| text.encode_utf16().count())
+    }
 
     /// # Errors
     /// If there is no room. Then the key still has its old text.
@@ -39,10 +41,6 @@ impl TextStorage for MemoryTexts {
 
     fn read(&self, key: &str) -> Option<String> {
         self.0.get(&key.to_owned()).cloned()
-    }
-
-    fn units(&self, key: &str) -> usize {
-        self.read(key).map_or(0, |text| text.encode_utf16().count())
     }
 
     fn write(&mut self, key: &str, text: &str) -> Result<()> {

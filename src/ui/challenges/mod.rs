@@ -2,12 +2,9 @@
 
 mod diagram;
 mod fix;
-mod game;
 mod list;
 mod open;
 mod puzzle;
-mod settings;
-mod shared;
 mod state;
 
 use yew::prelude::*;
@@ -16,8 +13,11 @@ use super::driver::{Feature, Handle};
 use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::{Draw, PanelProps};
+use crate::browser::ring::board::buttons;
 use ringscope_page::address::Destination;
+use ringscope_page::text;
 pub use state::Challenges;
+use state::Open;
 
 part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in challenges);
 part!(pub DIAGRAM: Draw = |props| html! { <diagram::Diagram ..props.clone() /> }, in challenges);
@@ -71,4 +71,53 @@ fn Panel(props: &PanelProps) -> Html {
 fn on(driver: &Handle, act: impl Fn(&std::rc::Rc<Challenges>) + 'static) -> Callback<MouseEvent> {
     let driver = driver.clone();
     Callback::from(move |_| act(&Challenges::of(&driver)))
+}
+
+/// `is_judged`: whether a goal that does not hold is missed.
+fn goal(words: &str, holds: bool, is_judged: bool) -> Html {
+    html! {
+        <li class={holds.then_some("is-reached")}>
+            <span aria-hidden="true">{ if holds { "✓" } else if is_judged { "✗" } else { "○" } }</span>
+            { words.to_owned() }
+            if holds { <span class="aloud">{ text!("done") }</span> }
+        </li>
+    }
+}
+
+/// The moves of the ring's menus as a list, for keyboards and small screens.
+fn moves(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+    let Some(board) = &view.scene.board else {
+        return html! {
+            <button type="button" class="primary" id="continue-challenge" onclick={on(driver, |it| it.change(|_| Ok(())))}>
+                { text!("Show the challenge on the ring") }
+            </button>
+        };
+    };
+    let rows = board.titles.iter().map(|(subject, title)| {
+        html! {
+            <div class="challenge-move" role="group" aria-label={title.clone()}>
+                <span>{ title.clone() }</span>{ buttons(board, Some(subject), driver) }
+            </div>
+        }
+    });
+    rows.collect()
+}
+
+fn tips(tips: &[String], task: usize, open: &Open, driver: &Handle) -> Html {
+    let more = on(driver, move |challenges| {
+        challenges.change(|open| {
+            open.tips[task] += 1;
+            Ok(())
+        });
+    });
+    // The last tip gives the solution away.
+    let offered = tips.len().saturating_sub(open.origin.is_task().into());
+    html! {
+        <div class="challenge-tips" aria-live="polite">
+            { for tips.iter().take(open.tips[task]).map(|tip| html! { <p class="hint">{ tip.clone() }</p> }) }
+            if open.tips[task] < offered {
+                <button type="button" class="link" id="challenge-tip" onclick={more}>{ text!("Show a tip") }</button>
+            }
+        </div>
+    }
 }

@@ -3,8 +3,8 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use super::shared::{goal, moves, tips};
 use super::state::Open;
+use super::{goal, moves, tips};
 use crate::browser::driver::Handle;
 use crate::browser::lessons::markdown;
 use crate::browser::ring::board::button;

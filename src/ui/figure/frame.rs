@@ -4,18 +4,21 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::controls::controls;
-use super::quorum;
-use super::state::Playback;
+use super::Playback;
 use crate::base::hundredths;
 use crate::browser::driver::{Feature, Handle, Shell};
 use crate::browser::ring::{RingCanvas, RingPicture};
 use crate::browser::widgets::hooks::use_size;
-use crate::browser::widgets::{PanelProps, tone_class};
+use crate::browser::widgets::{PAUSE, PLAY, PanelProps, tone_class};
 use crate::browser::{platform, views};
-use ringscope_page::figure::{Player, Subject};
+use crate::sim::ClusterConfig;
+use ringscope_page::drawing::palette;
+use ringscope_page::figure::{Control, Player, Subject};
 use ringscope_page::shell::view::View;
+use ringscope_page::story::{Status, Tone};
+use ringscope_page::text;
 use ringscope_page::views::Kind;
+use web_sys::HtmlInputElement;
 
 /// The heights below which the ring and a view are drawn at a smaller scale, in CSS pixels.
 const LOWEST_RING: f64 = 240.0;
@@ -46,7 +49,7 @@ pub fn Frame(FrameProps { driver }: &FrameProps) -> Html {
         Subject::Ring | Subject::Nodes => {
             (html! { <Ring key={player.config().to_string()} ..props /> }, LOWEST_RING)
         }
-        Subject::Quorum => (quorum::picture(&view), 1.0),
+        Subject::Quorum => (picture(&view), 1.0),
         Subject::View(kind) => (views::body(&props, kind, &Callback::noop()), LOWEST_VIEW),
     };
     let scale = if height == 0 { 1.0 } else { (f64::from(height) / lowest).min(1.0) };
@@ -91,7 +94,7 @@ fn caption(player: &Player, view: &View) -> Html {
         Subject::Ring | Subject::Nodes | Subject::View(Kind::Request | Kind::Item) => {
             Some(view.headline.status.clone())
         }
-        Subject::Quorum => Some(quorum::status(&view.config)),
+        Subject::Quorum => Some(status(&view.config)),
         // The other views have their own.
         Subject::View(_) => None,
     };
@@ -107,4 +110,109 @@ fn caption(player: &Player, view: &View) -> Html {
     // The longest caption keeps its room, so that the picture does not jump.
     let longest = player.figure.script.captions().max_by_key(|it| it.len()).unwrap_or_default();
     html! { <div class="embedded-caption" data-longest={longest.to_owned()}>{ shown }</div> }
+}
+
+fn controls(player: &Player, playback: &Rc<Playback>) -> Html {
+    let buttons = player.figure.script.labels().enumerate().map(|(at, label)| {
+        let playback = Rc::clone(playback);
+        html! { <button type="button" onclick={move |_| playback.change(&|it, session| it.press(at, session))}>{ label }</button> }
+    });
+    let others = player.figure.controls.iter().map(|it| control(*it, player, Rc::clone(playback)));
+    html! { <div class="embedded-controls">{ for buttons.chain(others) }</div> }
+}
+
+fn control(control: Control, player: &Player, playback: Rc<Playback>) -> Html {
+    let field = |event: &InputEvent| event.target_unchecked_into::<HtmlInputElement>();
+    match control {
+        Control::Slider(setting, [least, most]) => {
+            let config = &player.config();
+            let oninput = move |event| {
+                playback.change(&|it, session| {
+                    it.set(setting, field(&event).value_as_number() as u16, session)
+                })
+            };
+            html! {
+                <label><b>{ setting.label(config) }</b>
+                    <input type="range" name={setting.name()} min={least.to_string()} max={most.min(setting.limit(config)).to_string()}
+                        value={setting.get(config).to_string()} {oninput} />
+                </label>
+            }
+        }
+        Control::Key => {
+            let oninput = move |event| {
+                playback.change(&|it, session| it.set_key(field(&event).value().trim(), session))
+            };
+            html! {
+                <label><b>{ text!("Key") }</b>
+                    <input name="key" placeholder={player.key.clone()} maxlength="40" spellcheck="false" autocomplete="off" {oninput} />
+                </label>
+            }
+        }
+        Control::Time => {
+            let (play, slider) = (
+                self::control(Control::Play, player, Rc::clone(&playback)),
+                playback.slider.clone(),
+            );
+            let oninput = move |event| {
+                playback.change(&|it, session| it.seek(field(&event).value_as_number(), session))
+            };
+            html! {
+                <div class="embedded-time">
+                    if !player.figure.controls.contains(&Control::Play) { { play } }
+                    <input type="range" name="time" ref={slider} max={(player.length_ms as u32).to_string()} step="50"
+                        aria-label={text!("Time")} {oninput} />
+                </div>
+            }
+        }
+        Control::Play => {
+            let (label, d) =
+                if player.is_playing { (text!("Pause"), PAUSE) } else { (text!("Play"), PLAY) };
+            html! {
+                <button type="button" name="play" aria-label={label} onclick={move |_| playback.change(&Player::toggle)}>
+                    <svg viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg>
+                </button>
+            }
+        }
+        Control::Reset => html! {
+            <button type="button" class="ghost" name="reset" onclick={move |_| playback.change(&Player::restart)}>{ text!("Reset") }</button>
+        },
+    }
+}
+
+/// The width for each replica.
+const STEP: usize = 80;
+
+fn status(&ClusterConfig { n, r, w, .. }: &ClusterConfig) -> Status {
+    let (tone, title, sign) = match r.saturating_add(w) > n {
+        true => (Tone::Good, text!("Every read sees the write"), '>'),
+        false => (Tone::Warn, text!("A read can miss the write"), '≤'),
+    };
+    Status::new(tone, title, format!("R + W {sign} N: {r} + {w} {sign} {n}"))
+}
+
+fn picture(View { scene, config, .. }: &View) -> Html {
+    let [n, r, w] = [config.n, config.r, config.w].map(usize::from);
+    let replicas = scene.focus.iter().flat_map(|focus| &focus.replicas).take(n).enumerate().map(|(at, replica)| {
+        html! {
+            <g class={if at < w { "is-new" } else { "is-old" }} style={palette::style(replica.node)}
+                transform={format!("translate({} 0)", at * STEP + STEP / 2)}>
+                <circle cy="66" r="23" /><text class="overlap-name" y="72">{ replica.node.to_string() }</text>
+                <rect x="-26" y="96" width="52" height="24" rx="6" />
+                <text y="113">{ if at < w { text!("new") } else { text!("old") } }</text>
+            </g>
+        }
+    });
+    let [written, read, left, right] =
+        [w * STEP - 6, r * STEP - 6, (n - r) * STEP + 5, n * STEP - 10].map(|it| it.to_string());
+    html! {
+        <svg class="overlap" viewBox={format!("-8 0 {} 164", n * STEP + 16)} role="img" aria-label={status(config).title}>
+            { for replicas }
+            <g class="overlap-write">
+                <rect x="1" y="25" width={written} height="104" rx="13" /><text x="10" y="17">{ text!("written to W = {w}", w) }</text>
+            </g>
+            <g class="overlap-read">
+                <rect x={left} y="34" width={read} height="104" rx="13" /><text x={right} y="156">{ text!("read from R = {r}", r) }</text>
+            </g>
+        </svg>
+    }
 }

@@ -24,7 +24,6 @@
 //!
 //! In a frame, the page moves only while it is visible, and never takes the focus. It leaves the
 //! mo
-mod visibility;
 
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
@@ -38,9 +37,12 @@ use crate::base::Error;
 use crate::browser::driver::{Clients, Feature, Handle};
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
+use js_sys::{Array, Function};
 use ringscope_page::host as message;
 use ringscope_page::lessons::GoalNews;
 use ringscope_page::session::Response;
+use wasm_bindgen::closure::Closure;
+use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Delay between a change and the state message, in milliseconds. Changes in between share one
 /// message.
@@ -84,8 +86,8 @@ impl Host {
         .forget();
         driver.set_seen(false);
         let handle = driver.clone();
-        visibility::on_change(move |is_seen| handle.set_seen(is_seen));
-        visibility::leave_wheel_to_others();
+        on_change(move |is_seen| handle.set_seen(is_seen));
+        leave_wheel_to_others();
         if platform::is_root_marked("data-embed") {
             platform::on_frame_height(|height| post(&message::resize(height)));
         }
@@ -200,4 +202,51 @@ fn post(message: &str) {
     if let (Some(parent), Ok(message)) = (platform::parent(), JSON::parse(message)) {
         let _ = parent.post_message(&message, "*");
     }
+}
+
+#[wasm_bindgen]
+extern "C" {
+    type IntersectionObserver;
+
+    #[wasm_bindgen(constructor, catch)]
+    fn new(callback: &JsValue) -> Result<IntersectionObserver, JsValue>;
+
+    #[wasm_bindgen(method)]
+    fn observe(this: &IntersectionObserver, element: &web_sys::Element);
+}
+
+/// Calls back with whether the page is visible: shortly after the start, and whenever the frame is
+/// scrolled into or out of view, or its tab is shown or hidden.
+fn on_change(callback: impl Fn(bool) + 'static) {
+    let callback = Rc::new(callback);
+    let is_in_view = Rc::new(Cell::new(false));
+    let report = move |is_in_view: bool| callback(is_in_view && !platform::document().hidden());
+    {
+        let (report, is_in_view) = (report.clone(), Rc::clone(&is_in_view));
+        EventListener::new(&platform::document(), "visibilitychange", move |_| {
+            report(is_in_view.get());
+        })
+        .forget();
+    }
+    let closure = Closure::<dyn Fn(Array)>::new(move |entries: Array| {
+        // The last entry is the current state.
+        let entry = entries.get(entries.length().saturating_sub(1));
+        let is_seen = Reflect::get(&entry, &"isIntersecting".into());
+        is_in_view.set(is_seen.is_ok_and(|it| it.is_truthy()));
+        report(is_in_view.get());
+    });
+    let callback: Function = closure.into_js_value().into();
+    let observer = IntersectionObserver::new(&callback);
+    if let (Ok(observer), Some(root)) = (observer, platform::document().document_element()) {
+        observer.observe(&root);
+    }
+}
+
+/// Sets a mark on the page while the frame does not have the focus. The style sheet then disables
+/// scrolling in the page, so that the mouse wheel scrolls the host page.
+fn leave_wheel_to_others() {
+    let mark = |is_left: bool| platform::mark_root("data-left", is_left);
+    mark(!platform::document().has_focus().unwrap_or(true));
+    EventListener::new(&platform::window(), "focus", move |_| mark(false)).forget();
+    EventListener::new(&platform::window(), "blur", move |_| mark(true)).forget();
 }

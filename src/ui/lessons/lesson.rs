@@ -2,18 +2,21 @@
 
 use yew::prelude::*;
 
-use super::buttons::buttons;
+use super::focus;
 use super::goal::goal;
-use super::lines::lines;
+use super::lines::{buttons, lines};
 use super::list::back;
 use super::prose::{live_passages, words};
 use super::question::question;
 use super::state::{Lessons, LessonsState};
-use super::step_view;
 use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
+use crate::browser::views::Views;
+use ringscope_page::address::Destination;
 use ringscope_page::lessons::{LessonProgress, Part};
 use ringscope_page::session::Action;
 use ringscope_page::text;
+use ringscope_page::views::Kind;
 
 pub fn lesson(
     lessons: &LessonsState,
@@ -138,7 +141,7 @@ fn navigation(open: &LessonProgress, driver: &Handle) -> Html {
         <div class="outcome lesson-foot" id="lesson-navigation">
             <p>
                 <span>{ status }</span>
-                if let Some(kind) = open.view().filter(|_| !is_open) { { step_view::link(kind, driver) } }
+                if let Some(kind) = open.view().filter(|_| !is_open) { { link(kind, driver) } }
             </p>
             if step > 0 { <button type="button" id="step-back" onclick={go(step - 1)}>{ text!("Back") }</button> }
             if step + 1 < steps {
@@ -229,5 +232,58 @@ fn end(open: &LessonProgress, next: Option<(&str, &str)>, driver: &Handle) -> Ht
                 </button>
             }
         </footer>
+    }
+}
+
+/// Time for the page to exchange ring and view, in milliseconds.
+const LAYOUT_MS: i32 = 30;
+
+/// What a lesson has asked the page to show.
+#[derive(Clone, Copy, PartialEq)]
+pub(super) struct Wanted {
+    cluster: u64,
+    step: usize,
+    kind: Kind,
+    needs_ring: bool,
+}
+
+impl Lessons {
+    /// Chooses the view of a new step. Within a step, the reader can choose another.
+    pub(super) fn show_step_view(&self) {
+        let wanted = self.state(|lessons| {
+            let session = self.driver.session();
+            let open = lessons.open.as_ref().filter(|open| open.is_here(&session))?;
+            let (cluster, needs_ring) = (session.cluster(), open.needs_ring());
+            Some(Wanted { cluster, step: open.step, kind: open.view()?, needs_ring })
+        });
+        let before = self.wanted.replace(wanted);
+        if before.zip(wanted).is_some_and(|(before, now)| before.needs_ring != now.needs_ring) {
+            // On a phone, the panel has another height beside a view than beside the ring.
+            platform::after(LAYOUT_MS, || {
+                focus::reveal_step();
+                focus::reveal_next_button();
+            });
+        }
+        if before != wanted {
+            Views::of(&self.driver).choose(wanted.map(|it| it.kind));
+            self.driver.open(match wanted.is_none_or(|it| it.needs_ring) {
+                true => Destination::Ring,
+                false => Destination::Timeline,
+            });
+        }
+    }
+}
+
+/// The name of a step's view, as a link that shows it.
+fn link(kind: Kind, driver: &Handle) -> Html {
+    let driver = driver.clone();
+    let onclick = move |_: MouseEvent| {
+        Views::of(&driver).choose(Some(kind));
+        driver.open(Destination::Timeline);
+    };
+    html! {
+        <button type="button" class="link" id="step-view" title={text!("Show the view of this step")} {onclick}>
+            { kind.label() }
+        </button>
     }
 }

@@ -2,13 +2,11 @@
 
 mod answering;
 mod authoring;
-mod buttons;
 mod claims;
 mod editor;
 mod endpoint;
 mod fetching;
 mod focus;
-mod formula;
 mod goal;
 mod guide;
 mod lesson;
@@ -20,18 +18,21 @@ mod preview;
 mod prose;
 mod question;
 mod state;
-mod step_view;
-mod task;
 
 use yew::prelude::*;
 
 pub use prose::markdown;
 pub use state::Lessons;
-pub use task::OpenTask;
 
 use super::driver::{Feature, Handle};
 use super::platform::parts::{Later, part};
 use super::widgets::Draw;
+use crate::base::Result;
+use ringscope_page::address::Tab;
+use ringscope_page::lessons::progress::Recorder;
+use ringscope_page::lessons::{Origin, StoredProgress};
+use std::rc::Rc;
+use yew::Callback;
 
 /// The storage key that says that the user has finished or skipped the guide.
 pub const GUIDE_SEEN: &str = "ringscope/guide";
@@ -50,5 +51,28 @@ pub async fn enter(driver: &Handle) {
         && let Ok(open) = OPEN.load().await
     {
         open(driver).await;
+    }
+}
+
+pub struct OpenTask {
+    pub origin: Origin,
+    /// The tab that the task was opened from.
+    pub home: Tab,
+    /// Returns the student's answers, and the goals or stars that count.
+    pub progress: Box<dyn Fn() -> StoredProgress>,
+    pub recorder: Recorder,
+    /// Receives the number of a question, and the answer.
+    pub on_answer: Callback<(usize, String)>,
+    /// Receives the number of a goal or star, and the run that reaches it.
+    pub on_proof: Callback<(usize, Result<String>)>,
+}
+
+impl Lessons {
+    pub async fn open_task(self: &Rc<Self>, task: OpenTask, text: &str) {
+        let origin = task.origin.clone();
+        self.put_aside();
+        self.state.borrow_mut().task = Some(task);
+        self.begin_lesson(origin, text).await;
+        self.change(|lessons| lessons.focus = Some("lesson-title".to_owned()));
     }
 }

@@ -5,9 +5,8 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
-use super::place;
-use super::step_view::Wanted;
-use super::task::OpenTask;
+use super::lesson::Wanted;
+use super::{OpenTask, place};
 use crate::base::{Error, NodeId};
 use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::{host, platform, share};

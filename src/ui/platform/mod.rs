@@ -3,7 +3,6 @@
 pub mod background;
 mod blobs;
 mod editor;
-mod navigation;
 pub mod parts;
 mod storage;
 mod timers;
@@ -22,10 +21,11 @@ use yew::NodeRef;
 
 use crate::base::{Error, Result};
 use ringscope_page::text;
+use wasm_bindgen::JsValue;
+use web_sys::Storage;
 
 pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
 pub use editor::{load_editor, replace_text, select_line, type_text};
-pub use navigation::{entry_note, push_entry, set_fragment, tab_entry};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
 pub use timers::{after, breathe, every, pause, when_idle};
 pub use workers::PageWorker;
@@ -348,4 +348,39 @@ impl Drop for Watcher {
     fn drop(&mut self) {
         self.observer.disconnect();
     }
+}
+
+/// Adds an entry with another query, without loading a page. `note` is kept with the entry.
+pub fn push_entry(query: &str, note: Option<&str>) {
+    if let Ok(history) = window().history() {
+        let address = format!("{}{query}{}", page_address(), fragment());
+        let state = note.map_or(JsValue::NULL, JsValue::from_str);
+        // A page that may not do this keeps its address.
+        let _ = history.push_state_with_url(&state, "", Some(&address));
+    }
+}
+
+/// The note of the current entry: the name of a lesson from a file, which no address can name.
+pub fn entry_note() -> Option<String> {
+    window().history().ok()?.state().ok()?.as_string()
+}
+
+/// Replaces the fragment of the address without adding an entry. Frames that may not do that keep their
+/// address.
+pub fn set_fragment(change: impl FnOnce(&str) -> String) {
+    if let Ok(history) = window().history() {
+        let (state, changed) = (history.state().unwrap_or(JsValue::NULL), change(&fragment()));
+        let _ = history.replace_state_with_url(&state, "", Some(&changed));
+    }
+}
+
+/// Returns the storage of the tab, and a key with the page's path between `prefix` and `suffix`. Frames
+/// have none, since several frames with the same address would share it.
+pub fn tab_entry(prefix: &str, suffix: &str) -> Option<(Storage, String)> {
+    if parent().is_some() {
+        return None;
+    }
+    let storage = window().session_storage().ok()??;
+    let path = window().location().pathname().ok()?;
+    Some((storage, format!("{prefix}{path}{suffix}")))
 }

@@ -11,7 +11,6 @@ use super::header::header;
 use super::keys::use_keys;
 use super::layout::{Layout, use_layout};
 use super::notices::notices;
-use super::page::Page;
 use super::parts::use_parts;
 use super::places::side;
 use super::playback::playback;
@@ -23,6 +22,7 @@ use crate::browser::ring::status::status;
 use crate::browser::ring::suggestions::{next_steps, present_steps};
 use crate::browser::ring::{RingCanvas, RingPicture, board};
 use crate::browser::views::timeline;
+use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::popovers::use_popovers;
 use crate::browser::{challenges, platform, share, widgets};
 use ringscope_page::address::Panel;
@@ -173,5 +173,26 @@ fn view_switch(page: &Page) -> Html {
         <button type="button" {id} class="view-switch" onclick={move |_| shows_timeline.set(!is_shown)}>
             <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>{ label }
         </button>
+    }
+}
+
+/// The state from which every part of the page is drawn.
+#[derive(Clone)]
+pub struct Page {
+    pub view: Rc<View>,
+    pub driver: Handle,
+    pub layout: Layout,
+    /// The click handler of nodes.
+    pub on_node: Callback<NodeId>,
+}
+
+impl Page {
+    pub fn panel(&self, is_hidden: bool) -> PanelProps {
+        PanelProps { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
+    }
+
+    /// Whether the page has no header: in a frame, and in present mode.
+    pub fn is_bare(&self) -> bool {
+        self.layout.address.embed || *self.layout.presents
     }
 }

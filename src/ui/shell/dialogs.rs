@@ -3,9 +3,9 @@
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 
+use super::app::Page;
 use super::keys::{KEYS_OFF, LIST};
 use super::layout::Overlay;
-use super::page::Page;
 use super::parts;
 use crate::browser::ring::MessageLegend;
 use crate::browser::widgets::PanelProps;

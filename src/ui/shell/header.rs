@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use super::app::Page;
 use super::layout::{Layout, Overlay};
 use super::menu::{present, reset};
-use super::page::Page;
 use super::parts::MENU;
 use crate::browser::platform::parts::Part;
 use crate::browser::{cluster, widgets};

@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
+use super::app::Page;
 use super::languages::LanguageChoice;
 use super::layout::{Layout, Overlay};
-use super::page::Page;
 use crate::browser::driver::Feature;
 use crate::browser::platform;
 use crate::browser::ring::suggestions::Suggestions;

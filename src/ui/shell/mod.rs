@@ -8,7 +8,6 @@ mod languages;
 mod layout;
 mod menu;
 mod notices;
-mod page;
 mod parts;
 mod places;
 mod playback;

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::page::Page;
+use super::app::Page;
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::share::LinkRemark;

@@ -3,8 +3,8 @@
 
 use yew::prelude::*;
 
+use super::app::Page;
 use super::layout::{Drawer, Layout, Overlay};
-use super::page::Page;
 use super::{dialogs, menu};
 use crate::browser::driver::{Driver, Feature, Handle};
 use crate::browser::platform::parts::{Part, part};

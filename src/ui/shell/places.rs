@@ -5,8 +5,8 @@
 
 use yew::prelude::*;
 
+use super::app::Page;
 use super::layout::Drawer;
-use super::page::Page;
 use super::parts;
 use crate::browser::history::CommandBar;
 use crate::browser::widgets::hooks::reveal_opened;

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
+use super::app::Page;
 use super::header::page_menu;
-use super::page::Page;
 use crate::base::{Duration, VirtualTime, hundredths};
 use crate::browser::driver::{Access, Feature, Handle};
 use crate::browser::widgets::{PAUSE, PLAY, popovers};

@@ -10,19 +10,17 @@
 //! [`Build::Quick`] leaves out what only saves bytes: parts, Binaryen and compression.
 
 mod assets;
-mod editor;
 mod groups;
 mod imports;
-mod optimise;
 mod parts;
 mod sdk;
 mod translation;
 
 use crate::compress::small_gzip;
 use crate::hosts;
-use crate::project::{Project, WASM_TARGET, copy, output};
+use crate::hosts::read_text;
+use crate::project::{Project, WASM_TARGET, copy, output, prepare, prepare_without};
 use anyhow::{Context, Result, anyhow};
-use optimise::Goal;
 use serde_json::Value;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -90,7 +88,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
-            optimise::engine(project, folder, Goal::Small)?;
+            engine(project, folder, Goal::Small)?;
             groups::join(folder, &pieces)?;
         }
         Build::Quick => build_quickly(project, "ringscope", folder)?,
@@ -102,7 +100,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
     let pack = (how == Build::Release).then_some(small_gzip as assets::Pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
-    editor::write_into(project, folder)?;
+    write_into(project, folder)?;
     sdk::write_into(project, &folder.join("sdk"))?;
     hosts::finish(project, folder)
 }
@@ -149,7 +147,7 @@ fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
             ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
             folder,
         )?;
-        optimise::engine(project, folder, Goal::Fast)?;
+        engine(project, folder, Goal::Fast)?;
     } else {
         build_quickly(project, "ringscope-js", folder)?;
     }
@@ -214,6 +212,46 @@ const ENGINE_PAGE: &str = r#"<!doctype html>
   window.engine = { prepare, run };
 </script>
 "#;
+
+const LICENCE: &str = "node_modules/prism-code-editor/LICENSE";
+
+fn write_into(project: &Project, folder: &Path) -> Result<()> {
+    let licence = read_text(&project.at(LICENCE))?;
+    let mut esbuild = project.command("esbuild");
+    esbuild.args([
+        "www/editor/editor.js",
+        "--bundle",
+        "--minify",
+        "--format=iife",
+        "--charset=utf8",
+    ]);
+    esbuild.args(["--legal-comments=none", "--log-level=warning"]);
+    esbuild.arg(format!("--banner:js=/* prism-code-editor\n{licence}*/"));
+    esbuild.arg(format!("--outfile={}", folder.join("editor.js").display()));
+    prepare(&mut esbuild).context("esbuild failed on the code editor")?;
+    let mut esbuild = project.command("esbuild");
+    esbuild.args(["www/editor/editor.css", "--bundle", "--minify", "--log-level=warning"]);
+    esbuild.arg(format!("--outfile={}", folder.join("editor.css").display()));
+    prepare(&mut esbuild).context("esbuild failed on the code editor's style")
+}
+
+#[derive(Clone, Copy, Debug)]
+enum Goal {
+    /// For the page, whose bytes a reader waits for.
+    Small,
+    /// For the JavaScript API, whose speed matters more than its size.
+    Fast,
+}
+
+/// Optimises all of the engine's wasm files in place.
+fn engine(project: &Project, folder: &Path, goal: Goal) -> Result<()> {
+    let files = engine_files(folder)?.into_iter().filter(|file| file.ends_with(".wasm"));
+    let mut node = project.command("node");
+    node.arg(project.at("xtask/optimise.mjs")).arg(format!("{goal:?}"));
+    node.arg(project.at(&format!("target/optimised/{goal:?}"))).args(files).current_dir(folder);
+    // Binaryen warns about the names of labels in each part, and drops them.
+    prepare_without("unknown name subsection", &mut node).context("Binaryen failed on the engine")
+}
 
 #[cfg(test)]
 mod tests {

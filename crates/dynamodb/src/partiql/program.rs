@@ -3,8 +3,7 @@
 
 use super::parser::refuse;
 use super::translator::Translator;
-use super::tree::{Kind, Node, NodeId};
-use super::types::Type;
+use super::tree::{Kind, Node, NodeId, Type};
 use crate::error::{ApiError, Result};
 use ringscope_engine::data::AttributeValue;
 use ringscope_engine::expression::{Comparator, Function, Step};

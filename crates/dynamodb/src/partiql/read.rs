@@ -13,8 +13,8 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
+use super::Next;
 use super::keys::{check_key_types, conjuncts, named_key};
-use super::next::Next;
 use super::plan::plan;
 use super::statement::{Column, Statement, Verb};
 use super::write::{Options, text, typed_item};

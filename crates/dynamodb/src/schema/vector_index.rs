@@ -2,8 +2,8 @@
 //! request that creates it, together with the `AttributeDefinitions` of its search schema.
 
 use super::declared::{Definitions, projected};
-use super::describe::{definition, projection};
 use super::stored_settings::{Subject, of_indexes, store_setting, stored_setting};
+use super::{definition, projection};
 use crate::Output;
 use crate::error::{ApiError, Result};
 use crate::input::Input;

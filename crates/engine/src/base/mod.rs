@@ -11,7 +11,6 @@ mod error;
 mod growth;
 mod ids;
 mod mutation;
-mod quoted;
 mod random;
 mod region;
 mod sort;
@@ -32,12 +31,12 @@ pub use mutation::{Mutation, mutated};
 pub(crate) use mutation::{invariant, is_excused};
 #[cfg(any(test, feature = "mutations"))]
 pub use mutation::{with_asserted_mutation, with_mutation};
-#[doc(hidden)]
-pub use quoted::quoted;
 pub use random::{Distribution, RandomStream};
 pub use region::Region;
 pub use sort::heap_sort;
 pub use sorted_map::SortedMap;
 pub(crate) use time::earliest;
 pub use time::{Duration, UNIX_EPOCH_S, VirtualTime, format_us};
+#[doc(hidden)]
+pub use words::quoted;
 pub(crate) use words::words;

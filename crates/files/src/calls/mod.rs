@@ -7,7 +7,6 @@
 mod pages;
 #[cfg(test)]
 mod tests;
-mod transactions;
 
 use std::borrow::Cow;
 use std::sync::Arc;
@@ -19,7 +18,9 @@ use ringscope_dynamodb::{
 use ringscope_engine::base::{ClientId, SortedMap, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key, Resolution, TableName, TableSchema};
 use ringscope_engine::expression::{self, PlaceholderWriter};
-use ringscope_engine::protocol::{Action, ClientRequest, Condition, Guard, Write};
+use ringscope_engine::protocol::{
+    Action, ClientRequest, Condition, Guard, Part, Transaction, Write,
+};
 use ringscope_engine::sim::{Alteration, Archiving, Command, RunLog, Source, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_syntax::command_line;
@@ -292,6 +293,37 @@ impl Writer {
         };
         members.extend(placeholders(&named));
         Some((operation, of_table(table, members)))
+    }
+
+    /// Returns the request for a transaction, or `None` if DynamoDB has no such request.
+    fn transaction_request(&self, transaction: &Transaction) -> Option<(&'static str, Output)> {
+        let is_write = transaction.is_write();
+        let parts = transaction.parts.iter().map(|part| self.part(part, is_write));
+        let parts = Output::List(parts.collect::<Option<_>>()?);
+        let token = transaction.token.as_ref().map(|token| Output::text(&*token.name));
+        let token = token.map(|token| ("ClientRequestToken", token));
+        let operation = if is_write { "TransactWriteItems" } else { "TransactGetItems" };
+        Some((operation, object([("TransactItems", parts)].into_iter().chain(token))))
+    }
+
+    fn part(&self, Part { key, change }: &Part, is_write: bool) -> Option<Output> {
+        let schema = self.tables.get(key.table())?;
+        let name = match &change.write {
+            _ if !is_write => "Get",
+            Write::Put(_) => "Put",
+            Write::Delete => "Delete",
+            Write::Update { .. } => "Update",
+            Write::Keep => "ConditionCheck",
+            Write::Lock { .. } | Write::Confirm { .. } | Write::Unlock { .. } => return None,
+        };
+        let mut members = vec![match &change.write {
+            Write::Put(item) => ("Item", Output::Item(Arc::clone(item))),
+            _ => ("Key", key_output(schema, key.key())?),
+        }];
+        let mut named = PlaceholderWriter::default();
+        expressions(&change.write, change.condition.as_ref(), &mut named, &mut members);
+        members.extend(placeholders(&named));
+        Some(object([(name, of_table(key.table(), members))]))
     }
 }
 

@@ -5,8 +5,7 @@ use std::rc::Rc;
 
 use super::condition::{NOTHING, stored_value};
 use super::program::{Position, response};
-use super::setup::{Setup, config};
-use super::{Challenge, Condition, Program, Remedy};
+use super::{Challenge, Condition, Program, Remedy, Setup, config};
 use crate::adversary::{Label, Next, Run, Target};
 use ringscope_engine::base::{ClientId, Duration, Error, NodeId, Result, SortedMap};
 use ringscope_engine::protocol::{Action, Change, ClientRequest, Guard, Part, Transaction};

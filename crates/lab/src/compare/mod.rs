@@ -22,7 +22,6 @@ mod difference;
 mod figures;
 mod film;
 mod freshness;
-mod outage;
 mod remark;
 mod script;
 mod trial;
@@ -35,10 +34,9 @@ pub use figures::{csv, figures};
 #[doc(hidden)] // For the page.
 pub use film::{Fate, Film, Sent};
 pub use freshness::{Freshness, FreshnessTest};
-pub use outage::Outage;
 pub use remark::{Operation, Remark, factor, one_in, percent, remarks};
 pub use script::{Configuration, MOST_CONFIGURATIONS, configurations, usual_workload};
-pub use trial::Trial;
+pub use trial::{Outage, Trial};
 
 /// One configuration with its results.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

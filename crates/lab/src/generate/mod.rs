@@ -3,16 +3,15 @@
 //! Each part has its own random stream, so that, for example, another number of requests does not
 //! change the faults.
 
-mod backups;
 mod bank;
 mod cluster;
 mod faults;
-mod indexes;
 mod leaders;
 mod topology;
 mod workload;
 
 use super::{Bounds, Plan, Step};
+use crate::PlannedRequest;
 use ringscope_engine::base::{Duration, RandomStream, VirtualTime};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::protocol::{Capability, Interval, QuorumMode};
@@ -57,12 +56,12 @@ impl Plan {
         let is_indexed =
             resolution == Resolution::LastWriterWins && is_drawn(seed, "indexes", bounds.indexes);
         if is_indexed {
-            steps.extend(indexes::draw(seed, layout));
+            steps.extend(index_changes(seed, layout));
         }
         let keeps_past = resolution == Resolution::LastWriterWins
             && (has_log || is_drawn(seed, "backups", bounds.backups));
         if keeps_past {
-            backups::look_back(seed, &mut steps);
+            look_back(seed, &mut steps);
         }
         let has_transfers = is_drawn(seed, "transfers", bounds.transfers);
         if has_transfers {
@@ -90,7 +89,7 @@ impl Plan {
             has_collections,
             has_transfers,
             steps,
-            restores_to: keeps_past.then(|| backups::instant(seed)),
+            restores_to: keeps_past.then(|| restored_instant(seed)),
             heal_at,
             losses,
             waits_for_collection: one_in_hundred(&mut stream, 25),
@@ -158,3 +157,50 @@ fn pick<T: Copy>(stream: &mut RandomStream, all: &[T]) -> T {
 
 /// The steps of a plan, with their times.
 type Steps = Vec<(VirtualTime, Step)>;
+
+/// Turns some reads into reads as of an earlier time, mostly a recent one.
+fn look_back(seed: u64, steps: &mut Steps) {
+    let mut stream = RandomStream::new(seed, "looks");
+    let looks = 10 + stream.below(50);
+    for (_, step) in steps {
+        let Step::Ask { planned, .. } = step else { continue };
+        let (is_chosen, share) = (one_in_hundred(&mut stream, looks), thousandths(&mut stream));
+        if is_chosen && matches!(planned, PlannedRequest::Get | PlannedRequest::GetConsistent) {
+            *planned = PlannedRequest::Past { share };
+        }
+    }
+}
+
+/// The time to which the table is restored at the end, in thousandths of the run.
+fn restored_instant(seed: u64) -> u16 {
+    // In the last part of a run the cluster comes to rest, and no item changes.
+    RandomStream::new(seed, "restore").below(600) as u16
+}
+
+fn thousandths(stream: &mut RandomStream) -> u16 {
+    match stream.below(3) {
+        0 => stream.below(1_001) as u16,
+        _ => 1_000 - stream.below(100) as u16,
+    }
+}
+
+/// Each index exists from the beginning, or is added during the run. Some are dropped and added
+/// again.
+fn index_changes(seed: u64, layout: Layout) -> Steps {
+    let mut stream = RandomStream::new(seed, "indexes over time");
+    let mut steps = Steps::new();
+    for index in 0..Plan::indexes().len() {
+        let mut at = VirtualTime::ZERO;
+        if one_in_hundred(&mut stream, 30) {
+            at.0 += stream.below(layout.span.0);
+        }
+        steps.push((at, Step::Fault(Plan::alteration(index, true))));
+        if one_in_hundred(&mut stream, 15) {
+            at.0 += stream.below(layout.span.0);
+            steps.push((at, Step::Fault(Plan::alteration(index, false))));
+            at.0 += stream.below(layout.span.0 / 4);
+            steps.push((at, Step::Fault(Plan::alteration(index, true))));
+        }
+    }
+    steps
+}

@@ -13,7 +13,6 @@
 //! are `start` and `end`. Keys come from a field `key`, or from values `[key value]` of Jepsen's
 //! independent registers.
 
-mod log;
 mod maps;
 mod pairs;
 #[cfg(test)]
@@ -22,6 +21,8 @@ mod tests;
 use std::fmt;
 
 use crate::history::Call;
+use clojure_reader::edn;
+use maps::datum;
 
 /// Why a file is no history, with the line on which that was found.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -46,7 +47,7 @@ pub fn read(text: &str) -> Result<Vec<Call>> {
     let text = text.trim_start_matches('\u{feff}');
     let events = match maps::Notation::of(text) {
         Some(notation) => maps::events(text, notation)?,
-        None => log::events(text)?,
+        None => events(text)?,
     };
     if events.is_empty() {
         let what = "there is no operation in this file. A history has lines such as: 3 :invoke \
@@ -118,3 +119,34 @@ impl EventKind {
 
 /// A time in billionths of whatever unit the file has.
 type Time = i128;
+
+/// Returns the events in a log. Lines about anything else are skipped.
+fn events(text: &str) -> Result<Vec<Event>> {
+    Ok((1..).zip(text.lines()).filter_map(|(line, text)| event(line, text)).collect())
+}
+
+fn event(line: usize, text: &str) -> Option<Event> {
+    let types = [":invoke", ":ok", ":fail", ":info"];
+    let is_apart = |at: usize, word: &str| {
+        text[..at].ends_with(char::is_whitespace)
+            && text[at + word.len()..].starts_with(char::is_whitespace)
+    };
+    let found = types.iter().filter_map(|word| {
+        let mut places = text.match_indices(word).map(|(at, _)| at);
+        Some((places.find(|at| is_apart(*at, word))?, word))
+    });
+    let (at, word) = found.min()?;
+    let process = text[..at].split_whitespace().next_back()?;
+    let rest = text[at + word.len()..].trim_start();
+    let (f, value) = rest.split_once(char::is_whitespace).unwrap_or((rest, ""));
+    Some(Event {
+        line,
+        process: process.to_owned(),
+        kind: EventKind::of(&word[1..])?,
+        f: f.trim_start_matches(':').to_owned(),
+        value: edn::read(value).map_or(Datum::Nil, |(value, _)| datum(value)),
+        key: None,
+        span: None,
+        compares: true,
+    })
+}

@@ -3,8 +3,7 @@
 use std::collections::VecDeque;
 
 use super::controls::possible;
-use super::script::ScriptStep;
-use super::{Control, Figure, Play, Setting, Subject};
+use super::{Control, Figure, Play, ScriptStep, Setting, Subject};
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Error, Result};

@@ -134,7 +134,7 @@ impl Exercise {
         proof: &str,
         session: &mut PageSession,
     ) -> Result<bool> {
-        let run = Run::parse(proof).map_err(|_| super::file::damaged())?;
+        let run = Run::parse(proof).map_err(|_| super::damaged())?;
         if run.has_sample() {
             return Err(Error::refused(text!("a run that loads sample data cannot be handed in")));
         }

@@ -15,7 +15,6 @@
 
 mod assignment;
 mod exercise;
-mod file;
 mod gradebook;
 mod grader;
 pub mod package;
@@ -25,7 +24,71 @@ mod tests;
 
 pub use assignment::{Assignment, Task};
 pub use exercise::{Exercise, Point, proof_of_fix, proof_of_run};
-pub use file::{Kind, LARGEST};
 pub use gradebook::{Gradebook, Row, WrongAnswer};
 pub use grader::{Grader, Mark, Marks, score};
 pub use submission::{Submission, Work};
+
+use crate::text;
+use ringscope_engine::base::{Error, Result};
+use serde::de::DeserializeOwned;
+use serde::{Deserialize, Serialize};
+
+/// The largest file in bytes. That is room for a page with its assignment.
+pub const LARGEST: u64 = 32 << 20;
+const FORMAT: u32 = 1;
+/// Stands before the submission in a link.
+const IN_LINK: &str = "#submission=";
+
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum Kind {
+    Assignment,
+    Submission,
+}
+
+#[derive(Serialize, Deserialize)]
+struct File<T> {
+    kind: String,
+    format: u32,
+    content: T,
+}
+
+impl Kind {
+    /// Recognises a file by its text, or by the start of that.
+    pub fn of(text: &str) -> Option<Self> {
+        let is_named = |kind: &Self| text.contains(&format!("\"{}\"", kind.name()));
+        let named = [Self::Assignment, Self::Submission].into_iter().find(is_named);
+        // With the header of zlib, since the items of a table can have links of other sites.
+        named.or(text.contains(&format!("{IN_LINK}eN")).then_some(Self::Submission))
+    }
+
+    fn name(self) -> &'static str {
+        match self {
+            Self::Assignment => "ringscope-assignment",
+            Self::Submission => "ringscope-submission",
+        }
+    }
+
+    fn write(self, content: &impl Serialize) -> String {
+        let file = File { kind: self.name().to_owned(), format: FORMAT, content };
+        serde_json::to_string(&file).expect("all keys are names")
+    }
+
+    fn read<T: DeserializeOwned>(self, text: &str) -> Result<T> {
+        if Self::of(text) != Some(self) {
+            return Err(Error::invalid(match self {
+                Self::Assignment => text!("this is not an assignment"),
+                Self::Submission => text!("this is not a submission"),
+            }));
+        }
+        let file: File<&serde_json::value::RawValue> =
+            serde_json::from_str(text).map_err(|_| damaged())?;
+        if file.format > FORMAT {
+            return Err(Error::invalid(text!("this needs a newer version of Ringscope")));
+        }
+        serde_json::from_str(file.content.get()).map_err(|_| damaged())
+    }
+}
+
+fn damaged() -> Error {
+    Error::invalid(text!("this is incomplete or damaged"))
+}

@@ -7,8 +7,7 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use serde::{Deserialize, Serialize};
 
 use super::assignment::identity;
-use super::file::{IN_LINK, damaged};
-use super::{Assignment, Kind, Point};
+use super::{Assignment, IN_LINK, Kind, Point, damaged};
 use crate::lessons::StoredProgress;
 use ringscope_engine::base::Result;
 

@@ -11,7 +11,6 @@
 //! Caveat: only a bounded part of the trace around the cursor is searched. For anything further
 //! away, the inspector says that nothing was found.
 
-mod items;
 mod latency;
 mod meaning;
 mod message;
@@ -19,7 +18,6 @@ mod request;
 #[cfg(test)]
 mod tests;
 
-pub use items::{ItemsOf, MAX_ITEMS};
 pub use latency::{Leg, Part};
 pub use meaning::meaning;
 pub use message::MessageFacts;
@@ -31,6 +29,7 @@ use crate::session::{PageSession, Query};
 use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::protocol::Phi;
 use ringscope_engine::sim::{Event, World};
+use ringscope_engine::storage::{Held, ItemKey};
 
 /// Number of events searched before and after the cursor.
 const SEARCHED_EVENTS: u64 = 40_000;
@@ -107,4 +106,29 @@ fn nearby(session: &PageSession) -> impl DoubleEndedIterator<Item = &Event> {
     let reach = cursor.saturating_sub(SEARCHED_EVENTS)..cursor + SEARCHED_EVENTS;
     let since = session.events().since(EventSeq(reach.start));
     since.filter(move |event| event.seq.0 < reach.end)
+}
+
+/// At most this many items are listed.
+pub const MAX_ITEMS: usize = 20;
+
+/// The first items of a node whose keys contain a text.
+pub struct ItemsOf<'a> {
+    pub node: NodeId,
+    pub search: &'a str,
+}
+
+impl Query for ItemsOf<'_> {
+    type View = Vec<ItemKey>;
+
+    fn view(self, session: &PageSession) -> Self::View {
+        let Some(store) = session.world().store(self.node) else { return Vec::new() };
+        let query = self.search.to_ascii_lowercase();
+        let matches = |key: &&ItemKey| {
+            query.is_empty() || key.to_string().to_ascii_lowercase().contains(&query)
+        };
+        let is_item =
+            |(key, held): &(&ItemKey, &Held)| !key.is_entry() && held.live().next().is_some();
+        let live = store.iter().filter(is_item);
+        live.map(|(key, _)| key).filter(matches).take(MAX_ITEMS).cloned().collect()
+    }
 }

@@ -1,26 +1,27 @@
 //! One item over time: its versions, the requests about it, and what each replica holds. The ring's
 //! cards and the view Item draw it.
 
-mod index;
 mod log;
 mod values;
 
 use std::rc::Rc;
 
-pub(crate) use index::EventIndex;
 pub(crate) use log::keep_last;
 pub use log::{Change, ChangeKind, ItemLog};
 pub use values::{Value, Values};
 
 use crate::story::{Story, Tone};
 use crate::text;
-use ringscope_engine::base::{Date, Duration, NodeId};
+use ringscope_engine::base::{Date, Duration, EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
-use ringscope_engine::protocol::{Answer, Body, Stream, Sync};
-use ringscope_engine::sim::{Replica, World};
+use ringscope_engine::protocol::{Answer, Body, Note, Stream, Sync};
+use ringscope_engine::sim::{EventKind, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
+use ringscope_engine::travel::Events;
+use std::collections::VecDeque;
+use std::ops::Range;
 
 /// An item at the cursor.
 #[derive(Clone, Debug, PartialEq)]
@@ -162,4 +163,55 @@ pub fn keys_of<'a>(world: &'a World, table: &'a TableName) -> impl Iterator<Item
     let stores = world.preference_lists().members().iter().filter_map(|node| world.store(*node));
     let stored = stores.flat_map(|store| store.of_table(table));
     stored.filter(|(_, held)| held.live().next().is_some()).map(|(key, _)| key)
+}
+
+/// The events that concern one item on one branch. After a jump its log is built again, and reading
+/// all kept events for that would take most of a frame.
+#[derive(Default)]
+pub(crate) struct EventIndex {
+    /// The events that were read.
+    read: Range<EventSeq>,
+    /// Those among them that concern the item.
+    found: VecDeque<EventSeq>,
+    /// The versions that the log began with. Events name a version by its stamp alone.
+    earlier: Vec<Stamp>,
+}
+
+impl EventIndex {
+    /// Prepares for a new log. The index is cleared if it may lack events that this log needs.
+    pub fn begin(&mut self, events: &Events<'_>, log: &ItemLog) {
+        let first = events.first().unwrap_or_default();
+        let earlier: Vec<Stamp> = log.earlier().iter().map(|version| version.stamp).collect();
+        if first < self.read.start || !earlier.iter().all(|stamp| self.knows(*stamp, events)) {
+            *self = Self { read: first..first, found: VecDeque::new(), earlier };
+        }
+    }
+
+    fn knows(&self, wanted: Stamp, events: &Events<'_>) -> bool {
+        let mut found = self.found.iter().filter_map(|seq| events.get(*seq));
+        self.earlier.contains(&wanted)
+            || found.any(|event| match event.kind {
+                EventKind::Noted { note: Note::Applied { stamp, .. }, .. } => stamp == wanted,
+                _ => false,
+            })
+    }
+
+    /// Adds the events of a span to a log that has those before it.
+    pub fn extend(&mut self, events: &Events<'_>, span: Range<EventSeq>, log: &mut Rc<ItemLog>) {
+        self.read.start = self.read.start.max(events.first().unwrap_or_default());
+        self.found.drain(..self.found.partition_point(|seq| *seq < self.read.start));
+        let known = self.found.range(self.found.partition_point(|seq| *seq < span.start)..);
+        for event in known.take_while(|seq| **seq < span.end).filter_map(|seq| events.get(*seq)) {
+            if log.concerns(event) {
+                Rc::make_mut(log).add_event(event);
+            }
+        }
+        for event in events.since(self.read.end).take_while(|event| event.seq < span.end) {
+            if log.concerns(event) {
+                Rc::make_mut(log).add_event(event);
+                self.found.push_back(event.seq);
+            }
+        }
+        self.read.end = self.read.end.max(span.end);
+    }
 }

@@ -191,8 +191,7 @@ impl PageSession {
     pub(super) fn step_on_board(&mut self) {
         self.set_playing(false);
         self.history.step();
-        self.cursor_us = self.world().now().0 as f64;
-        self.catch_up_with_events();
+        self.catch_up_with_world();
     }
 
     /// Refuses to change the run of a game.

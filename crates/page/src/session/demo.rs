@@ -46,8 +46,7 @@ impl PageSession {
             && self.world().next_motion_at().is_some()
             && self.history.step()
         {
-            self.cursor_us = self.world().now().0 as f64;
-            self.catch_up_with_events();
+            self.catch_up_with_world();
         }
     }
 
@@ -116,7 +115,6 @@ impl PageSession {
             }
             self.catch_up_with_events();
         }
-        self.cursor_us = self.world().now().0 as f64;
-        self.catch_up_with_events();
+        self.catch_up_with_world();
     }
 }

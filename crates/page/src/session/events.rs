@@ -19,6 +19,12 @@ use ringscope_engine::sim::{ArchiveProgress, Command, Event, EventKind};
 const COPIED_AT_ONCE: usize = 256;
 
 impl PageSession {
+    /// Moves the cursor to the world's time, after the world has run ahead of it.
+    pub(super) fn catch_up_with_world(&mut self) {
+        self.cursor_us = self.world().now().0 as f64;
+        self.catch_up_with_events();
+    }
+
     /// Processes new events. Returns true if one of them is not routine.
     pub(super) fn catch_up_with_events(&mut self) -> bool {
         let followed = self.history.take_followed();

@@ -183,6 +183,7 @@ impl PageSession {
 
 #[cfg(test)]
 pub(crate) mod tests {
+    use super::super::tests::play_out;
     use super::*;
     use crate::session::FollowUp;
     use ringscope_engine::base::{ClientId, Duration, NodeId};
@@ -225,22 +226,12 @@ pub(crate) mod tests {
         }
     }
 
-    fn frames(session: &mut PageSession) -> usize {
-        let mut frames = 0;
-        while session.is_animating() {
-            session.frame(16.0, &mut || true);
-            frames += 1;
-            assert!(frames < 10_000, "the stage never comes to rest");
-        }
-        frames
-    }
-
     #[test]
     fn a_request_of_the_cluster_is_played_like_one_of_the_page() {
         let (mut cluster, mut session) = Cluster::begin();
-        assert_eq!(frames(&mut session), 0);
+        assert_eq!(play_out(&mut session), 0);
         session.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut session) > 60, "a write passes too fast to watch");
+        assert!(play_out(&mut session) > 60, "a write passes too fast to watch");
         let story = session.story().expect("it is in focus");
         assert!(story.is_over() && story.words().starts_with("Write succeeded"));
         assert_eq!(session.transcript.entries().next().expect("an entry").line, "put T k '{}'");
@@ -253,7 +244,7 @@ pub(crate) mod tests {
         for number in 0..200 {
             session.feed(cluster.run(&format!("put T k{number} '{{}}'")));
         }
-        assert!(frames(&mut session) < 2_000);
+        assert!(play_out(&mut session) < 2_000);
         assert_eq!(session.world().now(), cluster.0.now());
         assert_eq!(session.world().summary().items, 200);
     }
@@ -263,10 +254,10 @@ pub(crate) mod tests {
         let (mut cluster, mut session) = Cluster::begin();
         assert_eq!(session.act("run 1s"), Ok(FollowUp::Send("run 1s".to_owned())));
         session.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut session) < 10, "the user waits");
+        assert!(play_out(&mut session) < 10, "the user waits");
         session.forget_sent("run 1s");
         session.feed(cluster.run("put T k '{}'"));
-        assert!(frames(&mut session) > 60, "a write passes too fast to watch");
+        assert!(play_out(&mut session) > 60, "a write passes too fast to watch");
     }
 
     #[test]
@@ -275,14 +266,14 @@ pub(crate) mod tests {
         assert_eq!(session.act("crash B"), Ok(FollowUp::Send("crash B".to_owned())));
         assert!(session.world().node(NodeId(1)).is_some(), "the cluster has not done it yet");
         session.feed(cluster.run("crash B"));
-        frames(&mut session);
+        play_out(&mut session);
         assert!(session.world().node(NodeId(1)).is_none());
         session.act("undo").expect("there is a command");
         assert_eq!(session.live(), Some(Live::Elsewhere));
         assert_eq!(session.act("crash C"), Ok(FollowUp::Done));
         session.feed(cluster.run("restart B"));
         session.go_live();
-        frames(&mut session);
+        play_out(&mut session);
         assert_eq!(session.live(), Some(Live::Here));
         assert!([1, 2].iter().all(|node| session.world().node(NodeId(*node)).is_some()));
     }

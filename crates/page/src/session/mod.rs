@@ -37,7 +37,6 @@ pub mod on_demand;
 pub mod opening;
 mod ownership;
 pub mod pace;
-mod partitions;
 mod playback;
 mod query;
 mod replaying;
@@ -68,11 +67,15 @@ use crate::story::Story;
 use motion::AlteredMessages;
 use pace::Pace;
 use ringscope_engine::base::{Duration, EventSeq, RequestId};
+use ringscope_engine::partition::{Partition, PartitionId};
+use ringscope_engine::protocol::Capability;
+use ringscope_engine::ring::PreferenceLists;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::{BranchId, Comparison, Events, History, Keep};
 use ringscope_scenario::RunCheck;
 use selection::Selection;
+use std::sync::Arc;
 use transcript::Transcript;
 
 /// The simulated cluster of this page, and how it is viewed.
@@ -237,6 +240,29 @@ impl PageSession {
     /// Events around the cursor that are available without replaying the run.
     pub fn events(&self) -> Events<'_> {
         self.history.events()
+    }
+
+    /// Returns the partition of the item in focus, or else that of the most requested item, or any.
+    pub(crate) fn partition(&self) -> Option<&Partition> {
+        let (world, directory) = (self.world(), self.world().directory());
+        if !world.config().modes.has(Capability::Partitions) {
+            return None;
+        }
+        let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);
+        let any = || directory.of_table(&world.tables().next()?.name).next();
+        self.focused_item().and_then(|key| directory.of_item(key)).or_else(hottest).or_else(any)
+    }
+
+    /// Returns the partitions that the ring shows, in its order.
+    pub(crate) fn partitions(&self) -> Vec<PartitionId> {
+        let all = self.partition().map(|it| self.world().directory().of_table(&it.table));
+        all.into_iter().flatten().map(|it| it.id).collect()
+    }
+
+    /// Returns the ranges that the ring shows: token ranges, or the partitions of one table.
+    pub(crate) fn ranges(&self) -> Arc<PreferenceLists> {
+        let partitions = self.partition().and_then(|it| self.world().ring_of_partitions(&it.table));
+        partitions.map_or_else(|| self.world().shared_preference_lists(), Arc::new)
     }
 }
 

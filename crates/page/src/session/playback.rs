@@ -109,8 +109,7 @@ impl PageSession {
             if !self.history.step() {
                 break;
             }
-            self.cursor_us = self.world().now().0 as f64;
-            self.catch_up_with_events();
+            self.catch_up_with_world();
         }
     }
 

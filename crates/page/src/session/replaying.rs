@@ -33,8 +33,7 @@ impl PageSession {
         if let (true, Until::Instant(at)) = (is_reached, until) {
             self.history.run_until(at);
         }
-        self.cursor_us = self.world().now().0 as f64;
-        self.catch_up_with_events();
+        self.catch_up_with_world();
         is_reached
     }
 

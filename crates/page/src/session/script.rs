@@ -62,8 +62,7 @@ impl PageSession {
                 .filter(|it| self.is_own(*it) && !matches!(line, Line::Call { .. }));
             let goal = own.map_or(Goal::Outstanding(count), Goal::Completed);
             let report = Wait::new(goal, self.world()).finish(&mut self.history);
-            self.cursor_us = self.world().now().0 as f64;
-            self.catch_up_with_events();
+            self.catch_up_with_world();
             if let Some(report) = report {
                 return Err(Error::refused(report.trim_end().to_owned()));
             }

@@ -11,12 +11,12 @@ fn session() -> PageSession {
     PageSession::new(World::new(ClusterConfig::default()).unwrap())
 }
 
-fn play_out(session: &mut PageSession) -> usize {
+pub(super) fn play_out(session: &mut PageSession) -> usize {
     let mut frames = 0;
     while session.is_animating() {
         session.frame(16.0, &mut || true);
         frames += 1;
-        assert!(frames < 10_000, "the stage never comes to rest");
+        assert!(frames < 10_000, "the session never comes to rest");
     }
     frames
 }

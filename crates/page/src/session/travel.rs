@@ -52,8 +52,7 @@ impl PageSession {
     pub fn step(&mut self) {
         self.set_playing(false);
         self.history.forward(STEPS_AT_ONCE);
-        self.cursor_us = self.world().now().0 as f64;
-        self.catch_up_with_events();
+        self.catch_up_with_world();
     }
 
     /// Goes back to before the last event worth showing, then pauses.

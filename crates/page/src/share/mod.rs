@@ -20,7 +20,6 @@
 //! | `packed` | encodes steps as text for an address, and decodes it within size limits |
 //! | `results` | the digest of the responses that the clients got |
 //! | `replay` | replays the steps in slices, and compares the digests |
-//! | `queries` | the run in the session as a link, a script, or the work of a tab |
 //! | `copies` | the addresses and markup that contain a link |
 //!
 //! A run that continues a snapshot has the snapshot in its link, and the first line of its steps is
@@ -34,21 +33,21 @@
 
 mod copies;
 mod packed;
-mod queries;
 mod record;
 mod replay;
 mod results;
 
 pub(crate) use copies::escaped;
 pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
-pub use queries::{LinkText, Script, TabWork};
 pub(crate) use record::{line, record_since};
 pub use record::{record, record_exactly};
 pub(crate) use replay::continue_on;
 pub use replay::{Replay, Shown, replay_on};
 
-use ringscope_engine::base::Digest;
+use crate::session::{PageSession, Query, opening};
+use ringscope_engine::base::{Digest, Result};
 use ringscope_engine::travel::History;
+use ringscope_scenario::session_log;
 
 /// The part of a digest that a link contains.
 type DigestPrefix = [u8; 8];
@@ -163,3 +162,39 @@ impl Run {
 
 #[cfg(test)]
 mod tests;
+
+/// The run as the text after `#run=`, or the reason why it has no link.
+pub struct LinkText;
+
+impl Query for LinkText {
+    type View = Result<String>;
+
+    fn view(self, session: &PageSession) -> Self::View {
+        record(session)?.to_text()
+    }
+}
+
+/// The commands up to the cursor, as a script that replays them.
+pub struct Script;
+
+impl Query for Script {
+    type View = String;
+
+    fn view(self, session: &PageSession) -> Self::View {
+        session_log(session.world())
+    }
+}
+
+/// The run in the format of a link, if a reload would lose any work. A server's cluster needs no saving.
+pub struct TabWork;
+
+impl Query for TabWork {
+    type View = Option<Result<String>>;
+
+    fn view(self, session: &PageSession) -> Self::View {
+        // The first command is the page's own write.
+        let is_untouched = session.history().branch().run().len() < 2
+            && *session.world().config() == opening::cluster();
+        (session.live().is_none() && !is_untouched).then(|| record_exactly(session)?.to_text())
+    }
+}

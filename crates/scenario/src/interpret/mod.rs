@@ -4,9 +4,7 @@
 //! than the one before: [`cluster_commands`], [`script_commands`] and [`commands`].
 
 mod backups;
-mod call;
 mod conditions;
-mod contexts;
 mod faults;
 mod indexes;
 mod pages;
@@ -15,7 +13,6 @@ mod settings;
 mod topology;
 mod workloads;
 
-pub(crate) use call::NO_INPUT;
 pub(crate) use pages::{Shown, shown};
 pub use settings::cluster_config;
 pub(crate) use topology::changes;
@@ -27,6 +24,7 @@ use faults::faults;
 use indexes::alterations;
 use pages::pages;
 use requests::{by_owners, read, request, write};
+use ringscope_dynamodb::Call;
 use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
 use ringscope_engine::global::Regions;
 use ringscope_engine::protocol::{Action, Overrides};
@@ -86,7 +84,7 @@ fn checked(history: &History, commands: Vec<Command>) -> Result<Vec<Command>> {
 fn with_api(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
     match line {
         Line::Call { operation, input, .. } => {
-            call::commands(history.world(), (operation, input.as_deref()), client)
+            commands_of_call(history.world(), (operation, input.as_deref()), client)
         }
         line => with_logged(history, line, client),
     }
@@ -204,6 +202,23 @@ fn with_scheduling(
         command => Command::Schedule { at, command: Box::new(command) },
     };
     Ok(commands.into_iter().map(when).collect())
+}
+
+/// The input of a request for which none is given.
+pub(crate) const NO_INPUT: &str = "{}";
+
+/// Returns the engine's commands for a DynamoDB request, if the caller does not need its response.
+///
+/// # Errors
+/// If DynamoDB would refuse the request.
+fn commands_of_call(
+    world: &World,
+    (operation, input): (&str, Option<&str>),
+    client: ClientId,
+) -> Result<Vec<Command>> {
+    let call = Call::parse_for(client, operation, input.unwrap_or(NO_INPUT), world);
+    let call = call.map_err(|error| Error::invalid(error.to_json()))?;
+    Ok(call.commands(client))
 }
 
 #[cfg(test)]

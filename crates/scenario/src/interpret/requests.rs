@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::contexts::context_of;
+use super::conditions::context_of;
 use crate::keys::key_from_text;
 use crate::schema::schema_of;
 use ringscope_engine::base::{ClientId, Error, Result};

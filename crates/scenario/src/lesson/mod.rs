@@ -59,19 +59,16 @@
 //! | `pieces`, `format` | parse a [`Lesson`], or report its mistakes line by line |
 //! | `variation` | values that differ from student to student |
 //! | `question` | the kinds of questions, and their right answers |
-//! | `button`, `view` | the buttons and the view of a step |
-//! | `goal`, `pattern`, `gaps` | goals, and patterns that recognise events |
+//! | `pattern`, `gaps` | patterns that recognise the events of goals |
 //! | `former` | former texts of events and reports, which older lessons contain |
 //! | `watch` | tracks which goals the reader has reached |
 //! | `rehearsal` | runs a lesson automatically, as its test |
 //!
 //! Must not depend on: the page, the file system.
 
-mod button;
 mod format;
 mod former;
 mod gaps;
-mod goal;
 mod pattern;
 mod pieces;
 mod question;
@@ -79,17 +76,13 @@ mod rehearsal;
 #[cfg(all(test, not(target_arch = "wasm32")))]
 mod tests;
 mod variation;
-mod view;
 mod watch;
 
-pub use button::Button;
 pub use format::{Block, Lesson};
-pub use goal::{Condition, ExpectedEvent, Goal};
 pub use pattern::{Pattern, event_pattern};
 pub use pieces::Mistake;
 pub use question::Question;
 pub use rehearsal::{Rehearsal, rehearse};
-pub use view::StepView;
 pub use watch::{Standing, Watch};
 
 // For the page, and for challenges, whose files have the same form.
@@ -98,3 +91,130 @@ pub use {pieces::Numbered, pieces::pieces, question::Expected, variation::varied
 
 #[doc(hidden)]
 pub use crate::compat::lesson::*;
+
+use crate::report::report;
+use former::texts_of_line;
+use gaps::Bound;
+use ringscope_engine::base::{Error, Result};
+use ringscope_engine::travel::History;
+use ringscope_syntax::Line;
+use std::ops::Range;
+
+/// Commands that run together.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Button {
+    /// The label; of a turn, the instruction.
+    pub words: String,
+    /// The indexes of its commands in their block. Never empty.
+    pub lines: Range<usize>,
+    /// Whether the reader is to give the first command in the picture. The others follow by
+    /// themselves.
+    pub is_turn: bool,
+    /// Other commands that count as that first one.
+    pub alternatives: Vec<Pattern>,
+}
+
+impl Button {
+    /// Whether a command of the reader is one of the alternatives.
+    pub fn accepts(&self, command: &str) -> bool {
+        self.alternatives.iter().any(|it| it.matches(command, &Bound::new()).is_some())
+    }
+}
+
+/// A goal that the reader is to reach.
+#[derive(Clone, Debug)]
+pub struct Goal {
+    /// Number of the line at which it begins.
+    pub line: usize,
+    /// The goal in words.
+    pub words: String,
+    /// Events that must happen, in this order.
+    pub sights: Vec<ExpectedEvent>,
+    /// Conditions that must hold after them.
+    pub conditions: Vec<Condition>,
+    /// Events that make the goal unreachable.
+    pub spoilers: Vec<ExpectedEvent>,
+    /// Explanation that is shown when the goal is reached. `{name}` refers to an event.
+    pub because: String,
+    /// Explanation that is shown when the goal has been spoiled.
+    pub instead: String,
+}
+
+/// An event, recognised by its fields or by its text in the trace.
+#[derive(Clone, Debug)]
+pub struct ExpectedEvent {
+    /// Name of the event in the explanations.
+    pub name: String,
+    pub pattern: Pattern,
+}
+
+/// A condition on a report about the cluster.
+#[derive(Clone, Debug)]
+pub struct Condition {
+    pub look: Line,
+    pub pattern: Pattern,
+    /// Whether the report must contain a line that matches, or must not.
+    pub wanted: bool,
+}
+
+impl Condition {
+    /// Whether the condition holds at the cursor. It does not if the report is impossible.
+    pub fn holds(&self, history: &History, bound: &gaps::Bound) -> bool {
+        let Ok(Some(printed)) = report(history, &self.look) else { return false };
+        let mut texts = printed.lines().flat_map(texts_of_line);
+        texts.any(|text| self.pattern.matches(&text, bound).is_some()) == self.wanted
+    }
+}
+
+/// The content of a `view` block.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct StepView {
+    /// The index of the block after it. The view is for that block's step.
+    pub block: usize,
+    /// One of [`StepView::NAMES`].
+    pub name: String,
+    /// The table and the key of the item that the step selects.
+    pub item: Option<(String, String)>,
+    /// Texts in the view, once the step's commands have run.
+    pub shows: Vec<Pattern>,
+    /// Texts on the ring or in the status, at the same time.
+    pub ring: Vec<Pattern>,
+}
+
+impl StepView {
+    /// The names of the page's views.
+    pub const NAMES: [&str; 14] = [
+        "request",
+        "item",
+        "movement",
+        "load",
+        "index",
+        "history",
+        "merkle",
+        "versions",
+        "consensus",
+        "transaction",
+        "regions",
+        "gossip",
+        "log",
+        "events",
+    ];
+
+    /// Parses what follows the word `view`, such as `item Airports/SEA`.
+    fn parse(block: usize, text: &str) -> Result<Self> {
+        let (name, item) = text.split_once(char::is_whitespace).unwrap_or((text, ""));
+        let name = name.to_lowercase();
+        if !Self::NAMES.contains(&name.as_str()) {
+            let names = Self::NAMES.join(", ");
+            return Err(Error::invalid(format!("unknown view {name:?}: choose one of {names}")));
+        }
+        let item = match item.trim().split_once('/') {
+            Some((table, key)) => Some((table.to_owned(), key.to_owned())),
+            None if item.is_empty() => None,
+            None => {
+                return Err(Error::invalid("name the item with its table, such as Airports/SEA"));
+            }
+        };
+        Ok(Self { block, name, item, ..Self::default() })
+    }
+}

@@ -5,7 +5,7 @@ use std::sync::Arc;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
-use super::backup::archiving_line;
+use super::archiving_line;
 use crate::quoted;
 use ringscope_engine::base::{ClientId, Error, Result};
 use ringscope_engine::data::{TableSchema, TableSettings};

@@ -1,18 +1,16 @@
 //! Writes the commands of the engine as lines that replay them.
 
-mod backup;
 mod encoded;
-mod page;
 mod request;
 
 pub use encoded::{asked_as_logged, table_as_logged};
 
 use crate::quoted;
-use backup::archiving_line;
 use encoded::table_line;
 use request::request_line;
+use ringscope_engine::base::ClientId;
 use ringscope_engine::data::Resolution;
-use ringscope_engine::sim::Command;
+use ringscope_engine::sim::{Archiving, Command, Source};
 
 /// Writes one command of a run as a line.
 pub fn command_line(command: &Command) -> String {
@@ -49,4 +47,27 @@ pub fn command_line(command: &Command) -> String {
         }
         command => command.to_string(),
     }
+}
+
+/// Writes an archive command as a line, or returns `None` if the language has no line for it.
+fn archiving_line(archiving: &Archiving) -> Option<String> {
+    let (client, line) = match archiving {
+        Archiving::CreateBackup { client, table, name } => {
+            (*client, format!("backup {} as={}", quoted(table.as_str()), quoted(name)))
+        }
+        Archiving::DeleteBackup(backup) => (ClientId(0), format!("backup drop {backup}")),
+        Archiving::Restore { schema: Some(_), .. }
+        | Archiving::BackUpDropped(_)
+        | Archiving::KeepStream(_) => return None,
+        Archiving::Restore { client, from, name, .. } => {
+            let from = match from {
+                Source::Backup(backup) => backup.to_string(),
+                Source::Instant(table, at) => format!("{} at={}us", quoted(table.as_str()), at.0),
+            };
+            (*client, format!("restore {from} as={}", quoted(name.as_str())))
+        }
+    };
+    let prefix = if client.0 > 0 { format!("{client}: ") } else { String::new() };
+    let wait = if matches!(archiving, Archiving::DeleteBackup(_)) { "" } else { " wait=false" };
+    Some(prefix + &line + wait)
 }

@@ -74,7 +74,6 @@ mod format;
 mod fresh;
 mod global;
 mod pool;
-mod record_names;
 mod settings;
 mod state;
 mod streams;

@@ -2,7 +2,6 @@
 
 mod about;
 mod indexes;
-mod partitions;
 mod past;
 
 pub use indexes::{Extent, IndexError, IndexStatus};
@@ -17,8 +16,9 @@ use crate::base::{
 };
 use crate::causality::Stamp;
 use crate::data::{TableName, TableSchema};
+use crate::partition::{Directory, Partition, PartitionId, ReplicaStatus};
 use crate::protocol::{Address, Message, MessageKind};
-use crate::ring::{Basis, SearchStep, Zone};
+use crate::ring::{Basis, PreferenceLists, SearchStep, Zone};
 use crate::storage::{Held, ItemKey, Store};
 
 /// A message in flight.
@@ -329,6 +329,46 @@ impl World {
     /// count.
     pub fn next_motion_at(&self) -> Option<VirtualTime> {
         self.agenda.next_motion_at()
+    }
+
+    #[doc(hidden)]
+    pub fn directory(&self) -> &Directory {
+        &self.directory
+    }
+
+    /// Returns the nodes that store an item: its preference list, or the nodes of its partition with the
+    /// leader first.
+    #[doc(hidden)]
+    pub fn owners(&self, key: &ItemKey) -> &[NodeId] {
+        self.directory.owners(&self.lists, key)
+    }
+
+    /// Returns the partitions of a table as a ring, to draw it: each is a range of its leader.
+    #[doc(hidden)]
+    pub fn ring_of_partitions(&self, table: &TableName) -> Option<PreferenceLists> {
+        let ranges: Vec<_> =
+            self.directory.of_table(table).map(|it| (it.range.last, &it.nodes[..])).collect();
+        let is_ring = !ranges.is_empty() && ranges.is_sorted_by(|one, next| one.0 < next.0);
+        is_ring.then(|| self.lists.with_ranges(&ranges))
+    }
+
+    /// Returns the replicas of a partition, by node.
+    #[doc(hidden)]
+    pub fn partition_replicas(&self, id: PartitionId) -> Vec<ReplicaStatus<'_>> {
+        self.machines.iter().filter_map(|it| it.node.replica(id, self.reading(it.id))).collect()
+    }
+
+    /// Returns the replica of a partition that the directory names as its leader.
+    #[doc(hidden)]
+    pub fn leader_of(&self, partition: &Partition) -> Option<ReplicaStatus<'_>> {
+        self.machines[partition.leader.index()]
+            .node
+            .replica(partition.id, self.reading(partition.leader))
+    }
+
+    /// Returns the partitions with orders, but not those that wait for the restart of a new replica.
+    pub(in crate::sim) fn changing_partitions(&self) -> impl Iterator<Item = &Partition> {
+        self.directory.unsettled().filter(|it| it.joining.is_none_or(|seat| self.is_up(seat.node)))
     }
 }
 

@@ -1,7 +1,7 @@
 //! A task in which the player changes the commands: controls fill their gaps, and actions add more.
 
 use super::Task;
-use crate::challenge::setup::{Setup, config};
+use crate::challenge::{Setup, config};
 use ringscope_engine::base::{NodeId, Result};
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::World;

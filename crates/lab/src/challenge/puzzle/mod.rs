@@ -3,10 +3,10 @@
 //! | file | the player |
 //! |---|---|
 //! | `design`, `measures` | sets controls or takes actions, until the cluster meets the goals |
-//! | `replicas` | names the replicas of an item |
 //! | `hashes` | searches two Merkle trees for the items that differ |
 //! | `clocks` | gives the versions of an item their vector clocks |
 //!
+//! Here, the player names the replicas of an item.
 //! `format` reads the files, and `review` checks them. A move is a few words, so a solution is a text.
 
 mod clocks;
@@ -14,18 +14,16 @@ mod design;
 mod format;
 mod hashes;
 mod measures;
-mod replicas;
 mod review;
 
 pub use clocks::Clocks;
 pub use design::{Action, Control, Design, Value};
 pub use hashes::Hashes;
-pub use replicas::Replicas;
 
 use std::rc::Rc;
 
 use super::{Condition, Texts};
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, NodeId, Result};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
@@ -172,5 +170,28 @@ impl Task {
         let (table, key) =
             self.item.as_ref().ok_or_else(|| Error::invalid("the task needs an item:"))?;
         item_key(world, table, key)
+    }
+}
+
+#[derive(Clone)]
+pub struct Replicas {
+    pub all: Vec<NodeId>,
+    /// The number of those that were named.
+    pub found: usize,
+    /// The node of the last move, if that was wrong.
+    pub mistake: Option<NodeId>,
+}
+
+impl Replicas {
+    fn new(world: &World, key: &ItemKey) -> Self {
+        Self { all: world.owners(key).to_vec(), found: 0, mistake: None }
+    }
+
+    fn make(&mut self, words: &[&str]) -> Option<()> {
+        let [node] = words else { return None };
+        let (node, next) = (node.parse().ok()?, *self.all.get(self.found)?);
+        self.mistake = (node != next).then_some(node);
+        self.found += usize::from(node == next);
+        Some(())
     }
 }

@@ -46,10 +46,6 @@ impl TextStorage for Small {
         self.texts.borrow().get(key).cloned()
     }
 
-    fn units(&self, key: &str) -> usize {
-        self.read(key).map_or(0, |text| text.encode_utf16().count())
-    }
-
     fn write(&mut self, key: &str, text: &str) -> Result<()> {
         let others: usize = self.keys().iter().filter(|k| *k != key).map(|k| self.units(k)).sum();
         if others + text.encode_utf16().count() > self.room {

@@ -4,9 +4,7 @@
 //! one who watches. A reached goal stays reached when the reader goes to another time or branch.
 //! Its explanation refers to events of the branch on which it was reached.
 
-mod answers;
 mod buttons;
-mod cues;
 mod saved;
 mod steps;
 
@@ -15,8 +13,8 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
-pub use answers::Asking;
 pub use saved::SavedPlace;
+pub use steps::Asking;
 
 use super::{LessonView, Origin, StoredProgress};
 use crate::session::PageSession;

@@ -1,11 +1,12 @@
-//! The current step of a lesson, and the view and the item that it shows.
+//! The current step of a lesson: what it shows, its question, and the key that leads on in a lecture.
 
-use super::{Asking, LessonProgress};
+use super::{LessonProgress, LineState};
 use crate::lessons::Part;
-use crate::session::PageSession;
+use crate::session::{Cue, PageSession};
 use crate::views::Kind;
 use ringscope_scenario::item_key;
 use ringscope_scenario::lesson::StepView;
+use std::ops::Range;
 
 impl LessonProgress {
     /// Returns the parts of the current step.
@@ -67,4 +68,116 @@ impl LessonProgress {
             Some(_) => self.next_button().is_some_and(|(_, button)| button.is_turn),
         }
     }
+
+    /// Returns the number of the current step's question.
+    pub fn question(&self) -> Option<usize> {
+        match self.parts().last()? {
+            Part::Question(number) => Some(*number),
+            _ => None,
+        }
+    }
+
+    /// Returns the answer to that question. A lecture does not show one that was given before.
+    pub fn answer(&self) -> Option<String> {
+        let is_shown = !self.is_presented || self.asking.is_confirmed || self.origin.is_task();
+        self.kept.answer(self.question()?).filter(|_| is_shown)
+    }
+
+    /// Whether the current step has an unanswered question, which blocks the next step.
+    pub fn has_open_question(&self) -> bool {
+        !self.asking.is_revealed && self.question().is_some() && self.answer().is_none()
+    }
+
+    /// Whether the question takes an answer. In an assignment, the first one stays.
+    pub fn takes_answer(&self) -> bool {
+        self.has_open_question() || !self.origin.is_task()
+    }
+
+    /// Chooses one of the question's answers or nodes, or takes it back.
+    pub fn pick(&mut self, choice: &str) {
+        let Some(at) = self.question() else { return };
+        let before = self.answer().unwrap_or_else(|| self.asking.draft.clone());
+        self.enter(&self.sheet.questions[at].expected.after_click(&before, choice));
+    }
+
+    /// Changes the draft. Once the result is shown, another answer needs no confirmation.
+    pub fn enter(&mut self, answer: &str) {
+        answer.clone_into(&mut self.asking.draft);
+        if !self.has_open_question() {
+            self.confirm();
+        }
+    }
+
+    /// Makes the draft the answer. Returns it with the number of its question, if it counts.
+    pub fn confirm(&mut self) -> Option<(usize, String)> {
+        let answer: String = self.asking.draft.split_whitespace().collect();
+        let counts =
+            |at: &usize| self.takes_answer() && self.sheet.questions[*at].expected.takes(&answer);
+        let at = self.question().filter(counts)?;
+        self.kept.set_answer(at, &answer);
+        self.asking.is_confirmed = true;
+        Some((at, answer))
+    }
+
+    pub fn follow(&mut self, cue: Cue, session: &mut PageSession) {
+        let may_reveal = !self.origin.is_task();
+        match cue {
+            Cue::Back if may_reveal && self.cued.last().is_some_and(|it| it.0 == self.step) => {
+                self.take_back(session)
+            }
+            Cue::Back => self.go_to_step(self.step.saturating_sub(1), session),
+            Cue::Answer => self.asking.is_revealed ^= may_reveal,
+            Cue::Next if self.is_busy() => self.finish_all(session),
+            Cue::Next if self.has_open_question() => self.asking.is_revealed = may_reveal,
+            Cue::Next => match self.next_commands() {
+                Some((group, lines)) => {
+                    self.cued.push((self.step, group, lines.clone()));
+                    self.queue(group, lines, session);
+                }
+                None if self.step + 1 < self.sheet.steps.len() => {
+                    self.go_to_step(self.step + 1, session)
+                }
+                None => {}
+            },
+        }
+    }
+
+    /// Takes back the last commands: begins again, and repeats those before them at once.
+    fn take_back(&mut self, session: &mut PageSession) {
+        let Ok(again) =
+            Self::begin(self.origin.clone(), self.lesson.clone(), self.kept.clone(), session)
+        else {
+            return;
+        };
+        let Self { step, mut cued, is_presented, .. } = std::mem::replace(self, again);
+        cued.pop();
+        cued.iter().for_each(|(_, group, lines)| self.queue(*group, lines.clone(), session));
+        self.finish_all(session);
+        self.go_to_step(step, session);
+        self.reports.clear();
+        (self.cued, self.is_presented) = (cued, is_presented);
+    }
+
+    /// Returns the commands of the step's next button, or its next command.
+    fn next_commands(&self) -> Option<(usize, Range<usize>)> {
+        let plain = |part: &Part| match *part {
+            Part::Lines(group) if self.buttons(group).is_empty() => {
+                let at = self.groups[group].iter().position(|it| it.state == LineState::Open)?;
+                Some((group, at..at + 1))
+            }
+            _ => None,
+        };
+        let button = self.next_button().map(|(group, button)| (group, button.lines.clone()));
+        button.or_else(|| self.parts().iter().find_map(plain))
+    }
+}
+
+/// The state of the current step's question, apart from a given answer.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Asking {
+    /// The answer that the reader has not confirmed yet.
+    pub draft: String,
+    /// Whether a lecturer shows the right answer.
+    pub is_revealed: bool,
+    is_confirmed: bool,
 }

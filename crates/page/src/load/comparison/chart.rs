@@ -3,6 +3,7 @@
 //! Colours are the page's variables, such as `var(--text)`. A file has their values instead
 //! ([`with_colours`]).
 
+use crate::share::escaped;
 use crate::text;
 use crate::text::number;
 use ringscope_engine::base::{Duration, tenths};
@@ -224,11 +225,6 @@ fn shortened(text: &str, most: usize) -> String {
         Some((end, _)) => format!("{}…", text[..end].trim_end()),
         None => text.to_owned(),
     }
-}
-
-/// Escapes a text for an element or an attribute.
-fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('"', "&quot;")
 }
 
 #[cfg(test)]
