@@ -237,12 +237,19 @@ impl Clients {
     }
 
     /// Returns a client. Its first request creates it.
+    #[inline]
     pub fn get(&mut self, id: ClientId) -> &mut Client {
-        let at = self.0.binary_search_by_key(&id, |client| client.id).unwrap_or_else(|at| {
-            self.0.insert(at, Client::new(id));
-            at
-        });
+        let at = self
+            .0
+            .binary_search_by_key(&id, |client| client.id)
+            .unwrap_or_else(|at| self.add(at, id));
         &mut self.0[at]
+    }
+
+    #[cold]
+    fn add(&mut self, at: usize, id: ClientId) -> usize {
+        self.0.insert(at, Client::new(id));
+        at
     }
 
     /// Returns the client that waits for a request.

@@ -34,7 +34,8 @@ pub(super) struct Agenda {
 
 /// The next thing to do.
 pub(super) enum Due {
-    Step(ScheduledStep),
+    /// [`Agenda::take_step`] returns it. A step is large, and wrapping it here would copy it.
+    Step,
     Alarm(Address),
     Timer(Address),
 }
@@ -67,27 +68,29 @@ impl Agenda {
         self.queue.iter().map(|(_, step)| step)
     }
 
-    /// Removes what is due at `next`, the time of [`Agenda::next_at`]. Scheduled steps come before
-    /// alarms, and these before timers. `None` if it has to wait for the end of a suspension.
+    /// Returns what is due at `next`, the time of [`Agenda::next_at`], and removes it if it is an alarm
+    /// or a timer. Scheduled steps come before alarms, and these before timers. `None` if a timer has
+    /// to wait for the end of a suspension.
     #[inline]
     pub fn take_due(&mut self, next: VirtualTime) -> Option<Due> {
         if self.queue.next_at() == Some(next) {
-            let (_, step) = self.queue.pop()?;
-            self.foreground -= usize::from(!step.is_background());
-            match self.suspended_until {
-                Some(until) if step.is_retry() => self.schedule(until, step),
-                _ => return Some(Due::Step(step)),
-            }
-        } else if self.alarms.next_at() == Some(next) {
-            return self.alarms.pop().map(|(_, who)| Due::Alarm(who));
-        } else {
-            let (_, who) = self.timers.pop()?;
-            match self.suspended_until {
-                Some(until) => self.timers.set(who, Some(until)),
-                None => return Some(Due::Timer(who)),
-            }
+            return Some(Due::Step);
         }
+        if self.alarms.next_at() == Some(next) {
+            return self.alarms.pop().map(|(_, who)| Due::Alarm(who));
+        }
+        let (_, who) = self.timers.pop()?;
+        let Some(until) = self.suspended_until else { return Some(Due::Timer(who)) };
+        self.timers.set(who, Some(until));
         None
+    }
+
+    /// Removes the step that is due.
+    #[inline]
+    pub fn take_step(&mut self) -> ScheduledStep {
+        let (_, step) = self.queue.pop().expect("a step is due");
+        self.foreground -= usize::from(!step.is_background());
+        step
     }
 
     /// Removes a step before it is due.

@@ -263,7 +263,13 @@ impl World {
         self.happenings += 1;
         self.move_to(next);
         match self.agenda.take_due(next) {
-            Some(Due::Step(step)) => self.happen(step),
+            Some(Due::Step) => {
+                let step = self.agenda.take_step();
+                match self.agenda.suspended_until {
+                    Some(until) if step.is_retry() => self.agenda.schedule(until, step),
+                    _ => self.happen(step),
+                }
+            }
             Some(Due::Alarm(who)) => self.wake(who),
             Some(Due::Timer(who)) => self.tick(who),
             None => {}
