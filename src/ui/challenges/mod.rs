@@ -1,4 +1,5 @@
-//! The challenges of the place Learn: their list, and the open one.
+//! The challenges of the place Learn: their list, the open one, and the parts that games and puzzles
+//! share.
 
 mod diagram;
 mod fix;

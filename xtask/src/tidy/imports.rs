@@ -117,10 +117,10 @@ mod tests {
     #[test]
     fn imports_from_higher_layers_are_refused() {
         let found =
-            complaints("crates/engine/src/ring/token.rs", "\nfn f() -> crate::sim::World {}");
+            complaints("crates/engine/src/ring/walk.rs", "\nfn f() -> crate::sim::World {}");
         assert_eq!(found.len(), 1);
         assert!(
-            found[0].starts_with("crates/engine/src/ring/token.rs:2: `ring` imports `sim`"),
+            found[0].starts_with("crates/engine/src/ring/walk.rs:2: `ring` imports `sim`"),
             "{found:?}"
         );
         assert!(found[0].contains("of a higher layer"), "{found:?}");

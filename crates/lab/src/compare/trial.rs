@@ -1,4 +1,4 @@
-//! The run of one configuration.
+//! The run of one configuration, and what became of its requests while nodes were out of reach.
 
 use std::collections::VecDeque;
 

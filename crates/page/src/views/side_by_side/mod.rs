@@ -1,8 +1,7 @@
 //! Side by side: two configurations of a comparison, at the same time of their runs.
 //!
-//! | file | draws |
-//! |---|---|
-//! | `strip` | the results of all requests over time |
+//! `strip` draws the results of all requests over time. With leaders, the view Replicated log draws
+//! the replicas of the item.
 
 mod strip;
 
