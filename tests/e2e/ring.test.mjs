@@ -2,10 +2,10 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { browser } from "./suite.mjs";
+import { browser, loaded } from "./suite.mjs";
 import { newPage, sharedPage, test } from "./support.mjs";
 import { pauseWhen } from "./moments.mjs";
-import { command, newest, openDialog, openLoaded, put, says, show } from "./page.mjs";
+import { command, endsWith, newest, openDialog, openLoaded, put, says, show } from "./page.mjs";
 
 /** Returns a page with a paused write that has one of its votes. */
 async function standing(options) {
@@ -97,25 +97,32 @@ test.main("dragging a line across the ring partitions the network; Escape and a 
   assert.deepEqual(page.complaints, []);
 });
 
+async function saved(page, kind) {
+  if (kind === "svg") await openDialog(page, "share");
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click(`#save-${kind}`)]);
+  return readFile(await download.path());
+}
+
+const flawOf = (page, svg) =>
+  page.evaluate((text) => new DOMParser().parseFromString(text, "image/svg+xml").querySelector("parsererror")?.textContent, svg);
+
+test.main("the saved picture of a stale read is well-formed, and has no patterns that the page hides", async () => {
+  const page = await loaded({ acceptDownloads: true });
+  await page.getByRole("button", { name: "Cause a stale read" }).click();
+  await endsWith(page, /^Read succeeded/);
+  const svg = (await saved(page, "svg")).toString();
+  assert.equal(await flawOf(page, svg), undefined);
+  assert.ok(svg.includes("R\u00a0=\u00a01") && !svg.includes("stroke-opacity:0.62"));
+  assert.equal((await saved(page, "png")).readUInt32BE(16), 2000);
+});
+
 test("the current picture is saved as SVG and as PNG", async () => {
   const page = await standing({ acceptDownloads: true });
-  const saved = async (kind) => {
-    if (kind === "svg") await openDialog(page, "share");
-    const [download] = await Promise.all([
-      page.waitForEvent("download"),
-      page.click(`#save-${kind}`),
-    ]);
-    return readFile(await download.path());
-  };
-  const svg = (await saved("svg")).toString();
+  const svg = (await saved(page, "svg")).toString();
   assert.ok(svg.startsWith("<svg xmlns=") && svg.includes("put Airports/DEN"));
   assert.ok(!svg.includes("var(") && !svg.includes("class="), "the picture needs an external style sheet");
-  const problem = await page.evaluate((text) => {
-    const parsed = new DOMParser().parseFromString(text, "image/svg+xml");
-    return parsed.querySelector("parsererror")?.textContent;
-  }, svg);
-  assert.equal(problem, undefined);
-  const png = await saved("png");
+  assert.equal(await flawOf(page, svg), undefined);
+  const png = await saved(page, "png");
   assert.deepEqual([...png.subarray(1, 4)], [...Buffer.from("PNG")]);
   assert.equal(png.readUInt32BE(16), 2000);
   assert.deepEqual(page.complaints, []);

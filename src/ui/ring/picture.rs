@@ -122,7 +122,8 @@ fn svg(driver: &Handle) -> Result<String> {
     };
     let mut text = format!(
         "<svg xmlns=\"http://www.w3.org/2000/svg\" viewBox=\"0 0 {WIDTH} {HEIGHT}\" \
-         width=\"{WIDTH}\" height=\"{HEIGHT}\" font-family=\"system-ui, sans-serif\">\
+         width=\"{WIDTH}\" height=\"{HEIGHT}\" font-family=\"system-ui, sans-serif\" \
+         xml:space=\"preserve\">\
          <rect width=\"100%\" height=\"100%\" fill=\"{}\"/>",
         colour("--surface", "#fff")
     );
@@ -137,8 +138,10 @@ fn svg(driver: &Handle) -> Result<String> {
     text += &RingCanvas::of(driver).messages_as_svg();
     text += "</g>";
     text += &caption(driver, &colour("--text", "#222"), &colour("--muted", "#666"));
-    text += "</svg>\n";
-    Ok(text)
+    text += "</svg>";
+    // XML does not know HTML's names of characters, and cannot contain most control characters.
+    let is_forbidden = |it| matches!(it, ..' ' | '\u{fffe}' | '\u{ffff}');
+    Ok(text.replace("&nbsp;", "\u{a0}").replace(is_forbidden, " ") + "\n")
 }
 
 /// Copies a layer with its computed styles.
@@ -160,7 +163,7 @@ fn copy(layer: &Element) -> Result<String> {
     Ok(clone.outer_html())
 }
 
-/// Writes the styles of an element that differ from those of its parent.
+/// Writes the styles of an element that differ from those of its parent, or removes it if it is hidden.
 fn write_style(from: &Element, to: &Element) -> std::result::Result<(), JsValue> {
     let computed =
         |element: &Element| platform::window().get_computed_style(element).ok().flatten();
@@ -168,6 +171,10 @@ fn write_style(from: &Element, to: &Element) -> std::result::Result<(), JsValue>
     let (Some(own_style), Some(parent_style)) = (computed(from), parent_style) else {
         return Ok(());
     };
+    if own_style.get_property_value("display")? == "none" {
+        to.remove();
+        return Ok(());
+    }
     let mut style = String::new();
     for name in INHERITED {
         let value = own_style.get_property_value(name)?;
