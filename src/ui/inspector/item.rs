@@ -177,10 +177,12 @@ fn ring_position(scene: &Scene, focus: &Focus, driver: &Handle) -> Html {
     let nodes = |nodes: &[NodeId]| -> Html {
         nodes.iter().take(8).map(|node| node_link(driver, *node)).collect()
     };
-    if let Some((partition, leader)) = focus.partition {
+    if let Some((partition, _)) = focus.partition {
+        let leader = scene.item.as_ref().and_then(|item| item.leader);
+        let leader = leader.map_or_else(|| text!("no leader").into(), |node| nodes(&[node]));
         return html! {
             <dl>
-                <dt>{ text!("Leader of {partition}", partition) }</dt><dd class="links">{ nodes(&[leader]) }</dd>
+                <dt>{ text!("Leader of {partition}", partition) }</dt><dd class="links">{ leader }</dd>
                 <dt>{ text!("Position") }</dt><dd><code class="whole">{ focus.key.position.to_string() }</code></dd>
             </dl>
         };

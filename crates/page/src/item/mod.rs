@@ -16,6 +16,7 @@ use ringscope_engine::base::{Date, Duration, EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
+use ringscope_engine::partition::{ReplicaRole, ReplicaStatus};
 use ringscope_engine::protocol::{Answer, Body, Note, Stream, Sync};
 use ringscope_engine::sim::{EventKind, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
@@ -30,6 +31,12 @@ pub struct ItemState {
     pub values: Values,
     /// The merge of all copies and hints. None if no node has the item.
     pub newest: Option<Held>,
+    /// With leaders: the replica that leads its partition. None during a failover.
+    #[doc(hidden)]
+    pub leader: Option<NodeId>,
+    /// The same as `newest`, with the acknowledged writes that no node has any more, such as a delete
+    /// whose tombstones were collected.
+    latest: Option<Held>,
     /// The table's TTL attribute, and the cluster's date.
     expiry: Option<(Expiry, Date)>,
 }
@@ -41,8 +48,16 @@ impl ItemState {
         let held = || copies(replicas).filter_map(|version| version.item.as_deref());
         let contents: Vec<&Item> =
             sent.map(|it| &**it).into_iter().chain(log.contents()).chain(held()).collect();
+        // The log does not know each context, so only versions that their stamps order are compared.
+        let is_ordered = copies(replicas).all(|it| it.context.is_none());
+        let stamps = log.requests.iter().filter_map(|story| story.written()).filter(|_| is_ordered);
+        let acknowledged = stamps.filter_map(|stamp| log.version(stamp));
+        let partition = world.directory().of_item(&log.key);
+        let statuses = partition.map(|it| world.partition_replicas(it.id)).unwrap_or_default();
         Self {
             values: Values::of(schema, &contents),
+            leader: leader_among(&statuses).map(|it| it.node),
+            latest: Held::of(copies(replicas).cloned().chain(acknowledged)),
             newest: Held::of(copies(replicas).cloned()),
             expiry: schema.and_then(|it| it.expiry.clone()).map(|it| (it, world.date())),
             log,
@@ -55,8 +70,15 @@ impl ItemState {
         let is_same = |it: &Version| {
             it.stamp == stamp || (number.is_some() && self.log.number(it.stamp) == number)
         };
-        let newest = self.newest.as_ref();
-        newest.is_some_and(|it| it.covers(stamp) && !it.versions().iter().any(is_same))
+        self.latest
+            .as_ref()
+            .is_some_and(|it| it.covers(stamp) && !it.versions().iter().any(is_same))
+    }
+
+    /// Whether the item is deleted, and this node has collected a tombstone of it.
+    pub(crate) fn is_collected_on(&self, node: NodeId) -> bool {
+        self.latest.as_ref().is_none_or(|it| it.live().next().is_none())
+            && self.log.changes.iter().any(|it| it.node == node && it.kind == ChangeKind::Collected)
     }
 
     /// Green for a newest version, amber for an older one.
@@ -111,6 +133,14 @@ impl ItemState {
     pub fn content(&self) -> Option<&Item> {
         self.newest.as_ref()?.live().last().map(|(_, item)| &**item)
     }
+}
+
+/// Returns the leader of a partition: of the replicas that act as one, that of the latest term. The
+/// directory still names the old leader while there is none.
+pub(crate) fn leader_among<'a, 'b>(
+    replicas: &'a [ReplicaStatus<'b>],
+) -> Option<&'a ReplicaStatus<'b>> {
+    replicas.iter().filter(|it| it.role == ReplicaRole::Leader).max_by_key(|it| it.term)
 }
 
 /// Returns every version of an item that a node holds, as a copy or as a hint.

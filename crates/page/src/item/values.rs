@@ -46,7 +46,7 @@ pub struct Values {
     /// None if the item has only its key, or if its versions are told apart by `shared`.
     pub attribute: Option<String>,
     /// For small versions that differ in which attributes they have, as those of a shopping cart do: the
-    /// attributes that all have. A version is shown by its other ones.
+    /// attributes that all have. Where a version is shown without them, `+` says so.
     shared: Option<Vec<String>>,
     /// The names of the key attributes.
     pub keys: Vec<String>,
@@ -107,27 +107,28 @@ impl Values {
         }
     }
 
-    /// Describes a version where there is more room: a cart by all that is in it.
+    /// The long form of [`Values::of_item`].
+    #[doc(hidden)]
     pub fn in_full(&self, item: Option<&Item>) -> String {
-        match item.zip(self.shared.as_ref()) {
-            Some((item, _)) => self.by_names(item, &self.keys).long,
-            None => self.of_item(item).long,
-        }
+        self.of_item(item).long
     }
 
     fn by_names(&self, item: &Item, shared: &[String]) -> Value {
-        let except = |names: &[String]| -> Vec<(&str, &AttributeValue)> {
-            item.iter().filter(|(name, _)| names.iter().all(|it| it != name)).collect()
+        let names = |except: &[String]| {
+            let names =
+                item.iter().map(|it| it.0).filter(|name| except.iter().all(|it| it != name));
+            names.collect::<Vec<_>>().join(", ")
         };
-        let own = Some(except(shared)).filter(|own| !own.is_empty());
-        let shown = own.unwrap_or_else(|| except(&self.keys));
-        let names: Vec<&str> = shown.iter().map(|(name, _)| *name).collect();
-        let short = shortened(&names.join(", "), LONGEST);
-        match shown[..] {
-            [] => Value::word("{}"),
-            [(_, value)] => Value { long: format!("{short} {}", brief(value)), short },
-            _ => Value { long: shortened(&names.join(", "), 2 * LONGEST), short },
+        let (all, own) = (names(&self.keys), names(shared));
+        if all.is_empty() {
+            return Value::word("{}");
         }
+        let is_whole = own.is_empty() || own == all || all.chars().count() <= LONGEST;
+        let short = if is_whole { all.clone() } else { format!("+ {own}") };
+        let short = shortened(&short, LONGEST);
+        // With one attribute, there is room for its value.
+        let long = item.get(&all).map(|value| format!("{short} {}", brief(value)));
+        Value { long: long.unwrap_or_else(|| shortened(&all, 2 * LONGEST)), short }
     }
 }
 
@@ -164,14 +165,17 @@ mod tests {
     }
 
     #[test]
-    fn versions_of_a_cart_are_shown_by_what_they_have_added() {
+    fn versions_of_a_cart_are_shown_whole_or_as_what_they_have_added() {
         let carts = [
             r#"{"milk":1,"jam":1,"tea":1}"#,
             r#"{"milk":1,"tea":1}"#,
             r#"{"milk":1,"jam":1}"#,
             r#"{"milk":1}"#,
         ];
-        assert_eq!(shown(&carts), ["jam, tea", "tea 1", "jam 1", "milk 1"]);
+        assert_eq!(shown(&carts), ["jam, milk, tea", "milk, tea", "jam, milk", "milk 1"]);
+        let items = carts.map(|it| Item::from_json(it).unwrap());
+        let values = Values::of(None, &items.each_ref());
+        assert_eq!(values.of_item(Some(&items[0])).short, "+ jam, tea");
     }
 
     #[test]

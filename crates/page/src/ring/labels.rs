@@ -90,10 +90,8 @@ impl Labels {
         if let Some((node, row)) = story.and_then(|it| it.coordinator.zip(rows::votes(it))) {
             room.place_at(node, vec![row], 8.0 * NEAR);
         }
-        if let Some((partition, leader)) = scene.focus.as_ref().and_then(|it| it.partition) {
-            let mut row = Row::new(Kind::Note, Tone::Plain, text!("{node} leads", node = leader));
-            row.texts[0] = text!("{node} leads {partition}", node = leader, partition);
-            room.place_at(leader, vec![row], 8.0 * NEAR);
+        if let Some((node, row)) = rows::leader(scene) {
+            room.place_at(node, vec![row], 8.0 * NEAR);
         }
         room.place_details(scene);
         let mut letters = room.place_letters(scene);

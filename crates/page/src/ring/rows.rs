@@ -87,7 +87,7 @@ pub fn card(item: &ItemState, replica: &Replica) -> Vec<Row> {
         let tone = replica.place.map_or(Tone::Plain, |_| item.tone(version.stamp));
         rows.push(version_row(item, version, tone));
     }
-    if replica.stale && versions.is_empty() {
+    if replica.stale && versions.is_empty() && !item.is_collected_on(replica.node) {
         rows.push(Row::new(Kind::Missing, Tone::Warn, text!("missing")));
     }
     rows.extend(versions.last().into_iter().flat_map(|version| attachments(item, version)));
@@ -146,6 +146,24 @@ fn attachments(item: &ItemState, version: &Version) -> impl Iterator<Item = Row>
         Row::of(Kind::Lock, Tone::Plain, "→".to_owned(), [value.long, value.short])
     });
     ttl.into_iter().chain(lock)
+}
+
+/// Who leads the partition of the item in focus, at that node. While none does, at the last leader.
+pub(super) fn leader(scene: &Scene) -> Option<(NodeId, Row)> {
+    let (partition, last) = scene.focus.as_ref()?.partition?;
+    let (node, tone, texts) = match scene.item.as_ref()?.leader {
+        Some(node) => (
+            node,
+            Tone::Plain,
+            [text!("{node} leads {partition}", node, partition), text!("{node} leads", node)],
+        ),
+        None => (
+            last,
+            Tone::Warn,
+            [text!("{partition} has no leader", partition), text!("no leader").into()],
+        ),
+    };
+    Some((node, Row::of(Kind::Note, tone, String::new(), texts)))
 }
 
 /// The coordinator's count. None until votes have been requested.

@@ -15,6 +15,7 @@ use crate::item::stored_items;
 use crate::session::pace::Speed;
 use crate::session::{Action, PageSession, Query, opening};
 use crate::story::Tone;
+use crate::views::log;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::Token;
@@ -398,4 +399,22 @@ fn a_stale_read_does_not_break_the_write_that_is_under_way() {
     watch(&mut session, |_| {});
     let metrics = session.history().metrics();
     assert_eq!((metrics.stale, metrics.writes.failed), (1, 0));
+}
+
+#[test]
+fn ring_and_view_name_the_same_leader_in_each_millisecond_of_a_failover() {
+    let mut session = played("cluster replication=leader\nput Seats 12A '{}'");
+    let old = Scene::of(&session).item.and_then(|it| it.leader).unwrap();
+    session.act(&format!("crash {old}")).unwrap();
+    let mut said = Vec::new();
+    for _ in 0..2_000 {
+        let (scene, partition) = (Scene::of(&session), session.partition().unwrap());
+        let [ring, _] = rows::leader(&scene).unwrap().1.texts;
+        let view = log::of_partition(session.world(), partition, None, [400.0, 400.0]).title;
+        assert_eq!(ring, view.replace("is elected leader of", "leads"));
+        said.push(ring.ends_with("has no leader"));
+        session.act("run 1ms").unwrap();
+    }
+    said.dedup();
+    assert_eq!(said, [true, false]);
 }

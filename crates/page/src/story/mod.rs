@@ -433,6 +433,14 @@ impl Story {
         matches!(self.client_request.action, Action::Write(Write::Delete, _))
     }
 
+    /// The stamp of the version that it has written, once the client knows that.
+    pub(crate) fn written(&self) -> Option<Stamp> {
+        match self.answer {
+            Some((Answer::Written { stamp } | Answer::Changed { stamp, .. }, _)) => Some(stamp),
+            _ => None,
+        }
+    }
+
     fn is_search(&self) -> bool {
         matches!(&self.client_request.action, Action::Page(page) if page.search().is_some())
     }

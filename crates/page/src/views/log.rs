@@ -11,7 +11,7 @@ use super::offer::{Offer, new_table};
 use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use super::{Frame, partitions};
 use crate::drawing::geometry::Point;
-use crate::item::Values;
+use crate::item::{Values, leader_among};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -268,10 +268,9 @@ impl Lanes<'_> {
 }
 
 fn summary(world: &World, it: &Partition, replicas: &[ReplicaStatus]) -> (String, String) {
-    let leaders = || replicas.iter().filter(|replica| replica.role == ReplicaRole::Leader);
     let (partition, count) = (it.id, it.nodes.len());
     let needed = count / 2 + 1;
-    let Some(leader) = leaders().max_by_key(|replica| replica.term) else {
+    let Some(leader) = leader_among(replicas) else {
         let sentence = match replicas.iter().filter(|it| world.is_up(it.node)).count() {
             up if up < needed => {
                 text!("An election needs {needed} of {count} replicas.", needed, count)
@@ -284,7 +283,7 @@ fn summary(world: &World, it: &Partition, replicas: &[ReplicaStatus]) -> (String
         return (text!("{partition} has no leader", partition), sentence);
     };
     let node = leader.node;
-    match leaders().find(|other| other.node != node) {
+    match replicas.iter().find(|other| other.role == ReplicaRole::Leader && other.node != node) {
         _ if leader.old_lease.0 > 0 => (
             text!("{node} is elected leader of {partition}", node, partition),
             text!("It cannot serve until the old lease has ended.").into(),

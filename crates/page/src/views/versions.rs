@@ -159,7 +159,7 @@ fn describe(
     };
     let holders = replicas.iter().filter(|it| it.held.iter().flat_map(Held::versions).any(is_it));
     let holders: Vec<NodeId> = holders.map(|it| it.node).collect();
-    let value = item.values.in_full(version.item.as_deref());
+    let value = item.values.of_item(version.item.as_deref()).long;
     [item.name(version.stamp), value, clock(version, world), counts::names(&holders)]
 }
 

@@ -5,7 +5,7 @@ use crate::item::{Change, ChangeKind, ItemState};
 use crate::story::Tone;
 use ringscope_engine::base::heap_sort;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::protocol::{Answer, Cause};
+use ringscope_engine::protocol::Cause;
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{Held, Version};
 
@@ -31,15 +31,24 @@ pub fn segments(
 ) -> Vec<Segment> {
     let own = changes.iter().filter(|(_, change)| change.node == replica.node);
     let kinds: Vec<ChangeKind> = own.clone().map(|(_, change)| change.kind).collect();
-    let acknowledged = acknowledged(item);
+    let requests = item.log.requests.iter();
+    let acknowledged: Vec<(Instant, Stamp)> =
+        requests.filter_map(|story| Instant::of_answer(story).zip(story.written())).collect();
     let mut steps: Vec<(Instant, usize, Option<ChangeKind>)> = own
         .zip(1..)
         .map(|((instant, change), order)| (*instant, order, Some(change.kind)))
         .collect();
     steps.extend(acknowledged.iter().map(|(instant, _)| (*instant, usize::MAX, None)));
     heap_sort(&mut steps, |a, b| (a.0, a.1).cmp(&(b.0, b.1)));
+    let collections = changes
+        .iter()
+        .filter(|(_, it)| it.node == replica.node && it.kind == ChangeKind::Collected);
     let tone = |held: &Option<Held>, at: Option<Instant>| {
-        let mut known = acknowledged.iter().filter(|(instant, _)| Some(*instant) <= at);
+        // A replica that has collected its tombstone does not lack the writes before that.
+        let collected =
+            collections.clone().map(|it| Some(it.0)).filter(|it| held.is_none() && *it <= at);
+        let since = collected.max().flatten();
+        let mut known = acknowledged.iter().filter(|it| since < Some(it.0) && Some(it.0) <= at);
         let lacks =
             |(_, stamp): &(Instant, Stamp)| held.as_ref().is_none_or(|it| !it.covers(*stamp));
         match held {
@@ -61,17 +70,6 @@ pub fn segments(
         }
     }
     segments
-}
-
-/// The writes that clients got an acknowledgement for.
-fn acknowledged(item: &ItemState) -> Vec<(Instant, Stamp)> {
-    let writes = item.log.requests.iter().filter_map(|story| match story.answer {
-        Some((Answer::Written { stamp } | Answer::Changed { stamp, .. }, _)) => {
-            Some((Instant::of_answer(story)?, stamp))
-        }
-        _ => None,
-    });
-    writes.collect()
 }
 
 fn first_held(item: &ItemState, replica: &Replica, changes: &[ChangeKind]) -> Option<Held> {

@@ -1,6 +1,7 @@
 //! The view Item of whole runs.
 
 use super::*;
+use crate::ring::rows;
 use crate::ring::tests::{STALE_READ, played};
 
 const SIZE: [f64; 2] = [340.0, 480.0];
@@ -61,4 +62,19 @@ fn of_many_requests_the_latest_are_shown_inside_the_picture() {
             assert!((0.0..SIZE[1]).contains(&at.y), "{shape:?}");
         }
     }
+}
+
+#[test]
+fn a_copy_that_outlives_its_tombstones_is_amber_on_the_ring_too() {
+    let scene = Scene::of(&played(
+        "cluster nodes=3 vnodes=1 gossip=off handoff=off collection=grace grace=10s
+        put Users eve '{}'
+        crash C
+        delete Users eve via=A
+        run 30s",
+    ));
+    let (item, focus) = (scene.item.as_ref().unwrap(), scene.focus.as_ref().unwrap());
+    let cards = focus.replicas.iter().flat_map(|it| rows::card(item, it));
+    assert_eq!(cards.map(|row| row.tone).collect::<Vec<_>>(), [Tone::Warn]);
+    assert_eq!(ends_of_lanes(&picture(&scene, SIZE)), [(Ink::Warn, false)]);
 }
