@@ -148,7 +148,8 @@ fn attachments(item: &ItemState, version: &Version) -> impl Iterator<Item = Row>
     ttl.into_iter().chain(lock)
 }
 
-/// Who leads the partition of the item in focus, at that node. While none does, at the last leader.
+/// Returns the label that names the leader of the item in focus, and the node that shows it. During a
+/// failover, the last leader shows that the partition has none.
 pub(super) fn leader(scene: &Scene) -> Option<(NodeId, Row)> {
     let (partition, last) = scene.focus.as_ref()?.partition?;
     let (node, tone, texts) = match scene.item.as_ref()?.leader {
