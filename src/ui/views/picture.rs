@@ -4,22 +4,22 @@ use std::rc::Rc;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
-use yew::virtual_dom::VTag;
 
 use super::Views;
 use crate::base::{Result, VirtualTime, tenths};
 use crate::browser::driver::{Driver, Feature, Handle};
 use crate::browser::platform::parts::{Later, part};
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::drawing::{colours, element};
 use crate::browser::widgets::hooks::{use_flag, use_message, use_size};
 use crate::browser::{live, platform};
+use ringscope_page::drawing::picture::{Facts, Picture, Slider, Spot, Subject};
+use ringscope_page::drawing::svg;
 use ringscope_page::session::Action;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
-use ringscope_page::views::picture::svg::{self, Element};
-use ringscope_page::views::picture::{Facts, Picture, Slider, Spot, Subject};
 use ringscope_page::views::{Draw, Drawn, Frame, Kind};
 
 /// The least width and height for which a view is laid out.
@@ -122,20 +122,12 @@ pub fn still(picture: &Picture, width: f64, driver: &Handle) -> Html {
 }
 
 fn shapes(picture: &Picture, width: f64, driver: &Handle) -> Html {
-    let elements = svg::elements(&picture.shapes, &|name| format!("var(--{name})"));
     html! {
         <svg width={tenths(width)} height={tenths(picture.height)} aria-hidden="true" translate="no">
-            <g>{ for elements.into_iter().map(element) }</g>
+            { element(svg::elements(&picture.shapes)) }
             <g class="figure-spots">{ for picture.spots.iter().map(|it| spot(it, driver)) }</g>
         </svg>
     }
-}
-
-fn element(Element { tag, attributes, text }: Element) -> Html {
-    let mut element = VTag::new(tag);
-    attributes.into_iter().for_each(|(name, value)| element.add_attribute(name, value));
-    element.add_children(text.map(Html::from));
-    element.into()
 }
 
 fn spot(Spot { area: [from, to], words, subject }: &Spot, driver: &Handle) -> Html {
@@ -233,14 +225,6 @@ async fn take(driver: Handle, offer: Offer) -> Result<()> {
 
 /// Saves a picture in the colours of the current theme.
 fn save(picture: &Picture, kind: Kind, width: f64) -> Result<()> {
-    let root = platform::document().document_element();
-    let style = root.and_then(|root| platform::window().get_computed_style(&root).ok()?);
-    let colour = |name: &str| {
-        style
-            .as_ref()
-            .and_then(|it| it.get_property_value(&format!("--{name}")).ok())
-            .unwrap_or_default()
-    };
-    let file = svg::file(picture, width, &colour);
+    let file = svg::file(picture, width, &colours());
     platform::save_file(&format!("ringscope-{}.svg", kind.name()), file.as_bytes())
 }

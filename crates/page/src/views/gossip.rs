@@ -3,9 +3,9 @@
 
 use super::Frame;
 use super::offer::Offer;
-use super::picture::{Ink, Picture, Sheet, around, band, width_of};
 use crate::cluster::node_state::phis;
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Ink, Picture, Sheet, around, band, width_of};
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId, heap_sort, tenths};

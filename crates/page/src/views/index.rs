@@ -4,8 +4,8 @@
 
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
-use super::picture::{Anchor, End, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, End, Ink, Picture, Shape, Sheet, band};
 use crate::item::{keep_last, keys_of, newest};
 use crate::session::{Journal, PageSession};
 use crate::text;

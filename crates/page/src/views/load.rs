@@ -3,8 +3,8 @@
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::item::keep_last;
 use crate::load::activity::per_second;
 use crate::session::{Journal, PageSession};

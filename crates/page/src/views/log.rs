@@ -8,9 +8,9 @@ use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use super::{Frame, partitions};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::item::{Values, leader_among};
 use crate::session::PageSession;
 use crate::text;

@@ -8,8 +8,8 @@ use std::cell::OnceCell;
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{End, Ink, Picture, Sheet, around, band};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{End, Ink, Picture, Sheet, around, band};
 use crate::item::{Values, keep_last, newest, stored_items};
 use crate::session::{Journal, PageSession};
 use crate::text;

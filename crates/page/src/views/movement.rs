@@ -5,8 +5,8 @@ use std::cell::OnceCell;
 
 use super::Frame;
 use super::offer::Offer;
-use super::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::item::stored_items;
 use crate::session::forecast::title;
 use crate::session::{Journal, PageSession};

@@ -3,6 +3,7 @@
 //! An example never overwrites a user's item: it creates a table of its own.
 
 use crate::data::recovery::free_name;
+pub use crate::drawing::picture::Offer;
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -10,13 +11,6 @@ use ringscope_engine::base::{Duration, NodeId, Result};
 use ringscope_engine::data::TableName;
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::World;
-
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Offer {
-    pub title: String,
-    /// The last one is played. The others prepare it, and finish at once.
-    pub commands: Vec<String>,
-}
 
 impl Offer {
     /// `script` has a command on each line.

@@ -6,8 +6,8 @@ use ringscope_engine::sim::World;
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;

@@ -2,8 +2,8 @@
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet, around};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, around};
 use crate::item::{Values, keep_last, keys_of, newest};
 use crate::session::{Journal, PageSession};
 use crate::text;

@@ -5,8 +5,8 @@
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, End, Ink, Picture, Sheet, around};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, End, Ink, Picture, Sheet, around};
 use crate::item::ItemState;
 use crate::session::PageSession;
 use crate::text;

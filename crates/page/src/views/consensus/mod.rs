@@ -5,8 +5,8 @@ mod phases;
 
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet};
 use crate::item::Values;
 use crate::session::PageSession;
 use crate::text;
@@ -93,7 +93,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
                 Some(Reply::Silent) => (text!("timeout").into(), "–".into(), Ink::Plain),
                 None => (String::new(), String::new(), Ink::Plain),
             };
-            let fits = super::picture::pill_width(&words) <= lane - 3.0;
+            let fits = crate::drawing::picture::pill_width(&words) <= lane - 3.0;
             sheet.pill(Point::new(x, y + 8.0), if fits { &words } else { &short }, ink, lane - 3.0);
             facts.push(words);
         }

@@ -5,8 +5,8 @@ mod past;
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Shape, Sheet, Slider, band, width_of};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, Slider, band, width_of};
 use crate::item::{Values, keys_of, newest};
 use crate::session::PageSession;
 use crate::text;

@@ -8,9 +8,11 @@ mod axis;
 mod lanes;
 
 use super::Frame;
-use super::picture::{End, FONT, Facts, Ink, LINE, PILL, Picture, Shape, Spot, pill_width};
 use crate::drawing::geometry::Point;
 use crate::drawing::labels::{Placer, shortened, text_width};
+use crate::drawing::picture::{
+    End, FONT, Facts, Ink, LINE, PILL, Picture, Shape, Spot, pill_width,
+};
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
 use crate::session::PageSession;

@@ -11,11 +11,11 @@ use ringscope_lab::compare::{Configuration, Fate, Film, Results, Trial};
 
 use self::strip::Strip;
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Ink, Picture, Shape, Sheet};
 use crate::item::Values;
 use crate::text;
 use crate::text::counts;
 use crate::views::log;
-use crate::views::picture::{Ink, Picture, Shape, Sheet};
 use ringscope_engine::sim::{Replica, World};
 use ringscope_engine::storage::Version;
 use std::f64::consts::TAU;

@@ -4,9 +4,9 @@ use ringscope_engine::base::VirtualTime;
 use ringscope_lab::compare::{Fate, Film};
 
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Ink, Picture, Sheet, band};
 use crate::text;
 use crate::text::counts;
-use crate::views::picture::{Ink, Picture, Sheet, band};
 
 const SLOTS: usize = 50;
 const ROW: f64 = 34.0;

@@ -3,8 +3,9 @@
 mod data;
 mod protocols;
 
-use super::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, svg, width_of};
 use super::{Fitting, Kind, picture_of};
+use crate::drawing::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, width_of};
+use crate::drawing::svg;
 use crate::ring::scene::Scene;
 use crate::session::pace::Speed;
 use crate::session::{PageSession, Query, opening};

@@ -5,8 +5,8 @@ mod course;
 
 use super::Frame;
 use super::offer::{Offer, new_table};
-use super::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
 use crate::item::{Values, newest};
 use crate::session::PageSession;
 use crate::text;

@@ -1,12 +1,12 @@
 //! A picture while it is drawn. Text keeps its size: it is shortened to its room, and left out where it
 //! would cover other text.
 
-use super::{
-    Anchor, Area, End, FONT, Facts, Ink, LINE, PILL, Picture, Shape, Spot, Subject, pill_width,
+use super::geometry::Point;
+use super::labels::{Placer, shortened, text_width};
+use super::picture::{
+    Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject,
+    pill_width,
 };
-use crate::drawing::geometry::Point;
-use crate::drawing::labels::{Placer, shortened, text_width};
-use crate::views::offer::Offer;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::storage::ItemKey;
 

@@ -1,21 +1,17 @@
 //! A view as a list of shapes. Lengths are CSS pixels.
 //!
-//! A view draws on a [`Sheet`], and [`svg`] turns the shapes into elements for the page or for a file.
+//! A view draws on a [`Sheet`], and [`super::svg`] turns the shapes into elements for the page or for a file.
 
-mod sheet;
-pub mod svg;
+pub use super::sheet::{Progress, Sheet, width_of};
 
-pub use sheet::{Progress, Sheet, width_of};
-
-use super::offer::Offer;
-use crate::drawing::geometry::Point;
-use crate::drawing::labels::text_width;
+use super::geometry::Point;
+use super::labels::text_width;
 use crate::story::Tone;
 use ringscope_engine::base::{NodeId, VirtualTime};
 use ringscope_engine::storage::ItemKey;
 
 /// The size of all text, and the height of a line of it and of a pill.
-pub const FONT: f64 = 11.5;
+pub const FONT: f64 = 12.0;
 pub const LINE: f64 = 14.0;
 pub const PILL: f64 = 20.0;
 
@@ -184,6 +180,14 @@ pub struct Slider {
     pub stops: Vec<VirtualTime>,
     pub position: usize,
     pub words: String,
+}
+
+/// A button below a picture, which runs commands.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Offer {
+    pub title: String,
+    /// The last one is played. The others prepare it, and finish at once.
+    pub commands: Vec<String>,
 }
 
 /// The content of a picture as a table.

@@ -1,0 +1,159 @@
+//! Shapes as SVG elements, and pictures as files.
+
+use super::element::{Colours, Element};
+use super::geometry::{CENTRE, Point, at_turn};
+use super::palette;
+use super::paths::translate;
+use super::picture::{Anchor, End, FONT, Ink, PILL, Picture, Shape, Sheet, around, pill_width};
+use ringscope_engine::base::{hundredths, tenths};
+
+const MARGIN: f64 = 12.0;
+
+/// Returns a group with the elements of these shapes.
+pub fn elements(shapes: &[Shape]) -> Element {
+    shapes.iter().fold(Element::new("g"), with_shape)
+}
+
+/// Returns a picture of this width as a file, below its title and its sentence.
+pub fn file(picture: &Picture, width: f64, colours: Colours) -> String {
+    let caption = [picture.title.as_str(), &picture.sentence];
+    document(elements(&picture.shapes), [width, picture.height], caption, colours)
+}
+
+/// Returns a drawing of this size as a file, below a title and a sentence.
+pub fn document(
+    drawing: Element,
+    [width, height]: [f64; 2],
+    [title, sentence]: [&str; 2],
+    colours: Colours,
+) -> String {
+    let mut head = Sheet::new([width, 0.0], &[]);
+    head.paragraph(title, Ink::Strong);
+    head.paragraph(sentence, Ink::Plain);
+    let head = head.finish("", "");
+    let top = head.height + 2.0 * MARGIN;
+    let size = Point::new(width + 2.0 * MARGIN, top + height + MARGIN);
+    let mut xml = String::new();
+    Element::new("svg")
+        .set("xmlns", "http://www.w3.org/2000/svg")
+        .length("width", size.x)
+        .length("height", size.y)
+        .set("viewBox", &format!("0 0 {size}"))
+        .set("font-family", "system-ui, sans-serif")
+        .length("font-size", FONT)
+        .child(Element::rect([Point::new(0.0, 0.0), size], 0.0).fill("surface"))
+        .child(elements(&head.shapes).set("transform", &translate(MARGIN, MARGIN)))
+        .child(drawing.set("transform", &translate(MARGIN, top)))
+        .write(&mut xml, colours);
+    xml
+}
+
+impl Ink {
+    /// The variables for text, for outlines, and for the tint behind text.
+    pub fn variables(self) -> [String; 3] {
+        let names = match self {
+            Self::Plain => ["muted", "border", "surface-2"],
+            Self::Strong => ["text", "edge", "surface"],
+            Self::Accent => ["accent", "accent", "accent-soft"],
+            Self::Good => ["good", "good", "good-soft"],
+            Self::Warn => ["warn", "amber", "warn-soft"],
+            Self::Bad => ["bad", "bad", "bad-soft"],
+            Self::Node(node) => {
+                let own = format!("node-{}", palette::colour(node));
+                return [own.clone(), own, "surface".to_owned()];
+            }
+        };
+        names.map(str::to_owned)
+    }
+
+    /// Grey marks need more contrast than grey outlines.
+    pub fn or_strong(self) -> Self {
+        if self == Self::Plain { Self::Strong } else { self }
+    }
+}
+
+/// A line of text around the height of a point. `colour` names a variable of the style sheet.
+pub fn text(at: Point, text: &str, anchor: Anchor, colour: &str, is_bold: bool) -> Element {
+    let anchor = match anchor {
+        Anchor::Start => "start",
+        Anchor::Middle => "middle",
+        Anchor::End => "end",
+    };
+    Element::new("text")
+        .with_text(text)
+        .length("x", at.x)
+        .length("y", at.y + 0.35 * FONT)
+        .set("text-anchor", anchor)
+        .set("font-weight", if is_bold { "600" } else { "400" })
+        .fill(colour)
+}
+
+fn with_shape(group: Element, shape: &Shape) -> Element {
+    match *shape {
+        Shape::Line { ends: [from, to], ink, is_solid } => {
+            let line = Element::line(&format!("M{from}L{to}"), &ink.variables()[1], 1.6);
+            group.child(line.dashed(!is_solid))
+        }
+        Shape::Arrow { ends, ink, end } => with_arrow(group, ends, &ink.variables()[0], end),
+        Shape::Bar { area, ink, is_solid } => {
+            let [_, colour, _] = ink.or_strong().variables();
+            let bar = Element::rect(area, 2.0).fill(&colour);
+            group.child(match is_solid {
+                true => bar,
+                false => bar.set("fill-opacity", ".14").stroke(&colour, 1.0).dashed(true),
+            })
+        }
+        Shape::Card { area, ink, is_solid } => {
+            let [_, outline, tint] = ink.variables();
+            let card = Element::rect(area, 5.0).fill(if is_solid { &tint } else { "surface" });
+            group.child(card.stroke(&outline, 1.0).dashed(!is_solid))
+        }
+        Shape::Heat { area, share } => {
+            let opacity = hundredths(0.05 + 0.95 * share);
+            group.child(Element::rect(area, 2.0).fill("heat").set("fill-opacity", &opacity))
+        }
+        Shape::Dot { at, ink, is_filled } => {
+            let [_, colour, _] = ink.or_strong().variables();
+            let fill = if is_filled { &colour } else { "surface" };
+            group.child(Element::circle(at, 5.5).fill(fill).stroke(&colour, 1.8))
+        }
+        Shape::Arc { centre, radius, turns, node } => {
+            let [from, to] = turns.map(|it| centre.plus(at_turn(it, radius).minus(CENTRE), 1.0));
+            let (r, is_long) = (tenths(radius), u8::from(turns[1] - turns[0] > 0.5));
+            let arc = format!("M{from}A{r} {r} 0 {is_long} 1 {to}");
+            let arc = Element::line(&arc, &Ink::Node(node).variables()[0], 7.0);
+            group.child(arc.set("stroke-opacity", ".45"))
+        }
+        Shape::Text { at, text: ref words, ink, anchor, has_halo } => {
+            let words = text(at, words, anchor, &ink.variables()[0], ink != Ink::Plain);
+            group.child(if has_halo { words.halo() } else { words })
+        }
+        Shape::Pill { at, text: ref words, ink } => {
+            let [colour, outline, tint] = ink.or_strong().variables();
+            let pill = Element::rect(around(at, pill_width(words), PILL), PILL / 2.0);
+            let words = text(at, words, Anchor::Middle, &colour, true).class("figure-pill");
+            group.child(pill.fill(&tint).stroke(&outline, 1.3)).child(words)
+        }
+        Shape::Node { at, radius, node, is_up } => {
+            let (disc, colour) = (Element::circle(at, radius), palette::colour(node));
+            let (disc, letter) = match is_up {
+                true => (disc.fill(&format!("node-{colour}")), format!("ink-{colour}")),
+                false => (disc.fill("surface-2").stroke("edge", 1.0).dashed(true), "muted".into()),
+            };
+            group.child(disc).child(text(at, &node.to_string(), Anchor::Middle, &letter, true))
+        }
+    }
+}
+
+fn with_arrow(group: Element, [from, to]: [Point; 2], colour: &str, end: End) -> Element {
+    let along = to.minus(from).unit();
+    // A lost message ends before its receiver.
+    let tip = to.plus(along, if end == End::Lost { -9.0 } else { 0.0 });
+    let shaft = Element::line(&format!("M{from}L{}", tip.plus(along, -5.0)), colour, 1.6);
+    let (base, across) = (tip.plus(along, -8.0), Point::new(-along.y, along.x));
+    let [left, right] = [3.5, -3.5].map(|side| base.plus(across, side));
+    group.child(shaft.dashed(end != End::Arrived)).child(match end {
+        End::Lost => Element::line(&format!("M{tip}m-4 -4l8 8m0 -8l-8 8"), "bad", 2.2),
+        _ => Element::area(&format!("M{tip}L{left}L{right}Z"), colour),
+    })
+}
