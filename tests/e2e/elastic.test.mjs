@@ -20,8 +20,8 @@ test.main("a node joins in stages and gets its share of the data, and another on
   await show(page, "nodes");
   await page.click("#add-node");
   const plan = await page.locator(".elastic-plan p").textContent();
-  const [, moves, least] = /^Would move ([\d.]+)% of the data.*; an even share would be ([\d.]+)%/.exec(plan);
-  assert.ok(Number(moves) >= 5 && Number(least) > 10, plan);
+  const [, moves, all, even] = /^Would move (\d+) of (\d+) copies.*; an even share would be (\d+)/.exec(plan);
+  assert.ok(moves / all >= 0.05 && even / all > 0.1, plan);
   assert.equal(await page.locator(".ring .node").count(), 5, "nothing has changed yet");
 
   // Records every stage that is shown from now on. The speed is low, so that each stage has its frames.
@@ -37,7 +37,7 @@ test.main("a node joins in stages and gets its share of the data, and another on
   await page.click("#do-change");
   assert.equal(await page.locator(".ring .node").count(), 6);
   const done = await outcome(page, /^Adding node F: complete/);
-  assert.match(done, /^Adding node F: complete\. Moved [\d.]+% of the data; an even share would be [\d.]+%\.$/);
+  assert.equal(done, `Adding node F: complete. Moved ${moves} of ${all} copies; an even share would be ${even}.`);
   const seen = await page.evaluate(() => [...window.stages_seen]);
   for (const stage of ["stream", "drawn"]) assert.ok(seen.includes(stage), `${stage} of ${seen}`);
   assert.match(await node(page, "F"), /^Node F, up, [\d,]+ items/);

@@ -188,6 +188,6 @@ impl Query for PlanOf<'_> {
             .iter()
             .find_map(requested_change)
             .filter(|_| session.world().config().modes.has(Capability::Tokens));
-        change.map(|change| Plan::in_world(session.world(), change)).transpose()
+        change.map(|change| Ok(Plan::in_world(session.world(), change)?.0)).transpose()
     }
 }

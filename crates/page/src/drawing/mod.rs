@@ -16,5 +16,5 @@ pub mod palette;
 pub mod paths;
 pub mod picture;
 pub mod seats;
-mod sheet;
+pub(crate) mod sheet;
 pub mod svg;

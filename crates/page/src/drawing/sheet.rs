@@ -4,7 +4,7 @@
 use super::geometry::Point;
 use super::labels::{Placer, shortened, text_width};
 use super::picture::{
-    Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject,
+    Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject, band,
     pill_width,
 };
 use ringscope_engine::base::NodeId;
@@ -15,6 +15,10 @@ const REGULAR: f64 = 0.9;
 /// The distance between the lines of a paragraph.
 const LEADING: f64 = LINE + 3.0;
 const HEADING: f64 = 26.0;
+/// Half the width of a bar on a lane.
+pub const BAR: f64 = 5.0;
+/// The margin of an entry at each side.
+const PADDING: f64 = 7.0;
 
 /// The state of a step in a list of steps.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -106,6 +110,33 @@ impl Sheet {
         self.line(heights.map(|y| Point::new(x, y)), ink, false);
     }
 
+    /// A dashed line from `top` down to a new row, which has its name.
+    pub fn threshold(&mut self, x: f64, top: f64, name: &str) {
+        self.marker(x, [top, self.y], Ink::Strong);
+        let y = self.row(16.0);
+        self.centred(x, y, name, Ink::Plain);
+    }
+
+    /// The thin vertical line of a lane.
+    pub fn lane(&mut self, x: f64, heights: [f64; 2]) {
+        self.line(heights.map(|y| Point::new(x, y)), Ink::Plain, true);
+    }
+
+    /// A row with a name, a bar between two edges, and a figure. Returns its area.
+    pub fn bar_row(
+        &mut self,
+        [name, figure]: [&str; 2],
+        [left, right]: [f64; 2],
+        ink: Ink,
+        height: f64,
+    ) -> Area {
+        let y = self.row(height);
+        self.text(Point::new(0.0, y), Anchor::Start, name, Ink::Plain, left - 4.0);
+        self.bar(band(left, right, y, height * 0.6), ink, true);
+        self.right(y, figure, Ink::Plain);
+        band(0.0, self.width, y, height)
+    }
+
     pub fn arrow(&mut self, ends: [Point; 2], ink: Ink, end: End) {
         self.add(Shape::Arrow { ends, ink, end });
     }
@@ -114,18 +145,53 @@ impl Sheet {
         self.add(Shape::Bar { area, ink, is_solid });
     }
 
-    /// A box with a text in its middle.
-    pub fn card(&mut self, area: Area, text: &str, ink: Ink, is_solid: bool) {
-        self.add(Shape::Card { area, ink, is_solid });
-        let [from, to] = area;
-        self.on_card(from.toward(to, 0.5), Anchor::Middle, text, ink, to.x - from.x - 3.0);
+    /// A bar on a vertical lane, unless it has no height.
+    pub fn column(&mut self, x: f64, [top, bottom]: [f64; 2], ink: Ink, is_solid: bool) {
+        if top < bottom {
+            self.bar([Point::new(x - BAR, top), Point::new(x + BAR, bottom)], ink, is_solid);
+        }
     }
 
-    /// A box with a name at its left, and a value at its right.
+    /// A box with a text in its middle.
+    pub fn card(&mut self, area: Area, text: &str, ink: Ink, is_solid: bool) {
+        self.card_of(area, &[(text, ink)], ink, is_solid);
+    }
+
+    /// A box with several lines in its middle.
+    pub fn card_of(&mut self, area: Area, lines: &[(&str, Ink)], ink: Ink, is_solid: bool) {
+        self.add(Shape::Card { area, ink, is_solid });
+        let (middle, room) = (area[0].toward(area[1], 0.5), area[1].x - area[0].x - 3.0);
+        for (row, (text, ink)) in lines.iter().enumerate() {
+            let y = middle.y + LINE * (row as f64 - (lines.len() - 1) as f64 / 2.0);
+            self.on_card(Point::new(middle.x, y), Anchor::Middle, text, *ink, room);
+        }
+    }
+
+    /// A box with a name at its left, and a value at its right. If they are too long for one line, they
+    /// take as many as the box has: see [`entry_height`].
     pub fn entry(&mut self, area: Area, [name, value]: [&str; 2], ink: Ink, is_solid: bool) {
         self.add(Shape::Card { area, ink, is_solid });
-        let (left, right, y) = (area[0].x + 7.0, area[1].x - 7.0, area[0].y.midpoint(area[1].y));
+        let (left, right, y) =
+            (area[0].x + PADDING, area[1].x - PADDING, area[0].y.midpoint(area[1].y));
         let room = right - left - 5.0;
+        let most = ((area[1].y - area[0].y) / LINE) as usize;
+        if most > 1 && width_of(name, Ink::Strong) + width_of(value, ink) > room {
+            let lines = |text, most| wrapped(text, Ink::Strong, right - left, most);
+            let names = lines(name, most - lines(value, most / 2).len());
+            let values = lines(value, most - names.len());
+            let top = y - (names.len() + values.len() - 1) as f64 * LINE / 2.0;
+            for (row, line) in names.iter().chain(&values).enumerate() {
+                let ink = if row < names.len() { Ink::Strong } else { ink };
+                self.on_card(
+                    Point::new(left, top + row as f64 * LINE),
+                    Anchor::Start,
+                    line,
+                    ink,
+                    right - left,
+                );
+            }
+            return;
+        }
         let own = width_of(name, Ink::Strong).min((room - width_of(value, ink)).max(room / 2.0));
         self.on_card(Point::new(left, y), Anchor::Start, name, Ink::Strong, own);
         self.on_card(Point::new(right, y), Anchor::End, value, ink, room - own);
@@ -196,14 +262,9 @@ impl Sheet {
 
     /// A text in as many rows as it needs.
     pub fn paragraph(&mut self, text: &str, ink: Ink) {
-        let mut rest = text;
-        while !rest.is_empty() {
-            let ends = rest.match_indices(' ').map(|(at, _)| at).chain([rest.len()]);
-            let end = ends.take_while(|at| width_of(&rest[..*at], ink) <= self.width).last();
-            let (line, others) = rest.split_at(end.unwrap_or(rest.len()));
+        for line in wrapped(text, ink, self.width, usize::MAX) {
             let y = self.row(LEADING);
             self.left(0.0, y, line, ink);
-            rest = others.trim_start();
         }
     }
 
@@ -246,6 +307,30 @@ impl Sheet {
 
 pub fn width_of(text: &str, ink: Ink) -> f64 {
     text_width(text, FONT) * if ink == Ink::Plain { REGULAR } else { 1.0 }
+}
+
+/// The height at which an entry of this width shows both texts in full.
+pub fn entry_height(texts: [&str; 2], width: f64) -> f64 {
+    let room = width - 2.0 * PADDING;
+    let [name, value] = texts.map(|it| wrapped(it, Ink::Strong, room, usize::MAX).len());
+    let is_one_line = width_of(&texts.concat(), Ink::Strong) <= room - 5.0;
+    PADDING + LINE * if is_one_line { 1.0 } else { (name + value) as f64 }
+}
+
+/// Breaks a text into lines, at spaces where it can. The last of `most` lines has all that remains.
+fn wrapped(mut text: &str, ink: Ink, width: f64, most: usize) -> Vec<&str> {
+    let mut lines = Vec::new();
+    while !text.is_empty() {
+        let ends = text.char_indices().map(|(at, letter)| at + letter.len_utf8());
+        let fitting = ends.take_while(|at| width_of(&text[..*at], ink) <= width).last();
+        let end = match fitting.filter(|end| *end < text.len() && lines.len() + 1 < most) {
+            Some(end) => text.as_bytes()[..=end].iter().rposition(|it| *it == b' ').unwrap_or(end),
+            None => text.len(),
+        };
+        lines.push(&text[..end]);
+        text = text[end..].trim_start();
+    }
+    lines
 }
 
 /// Shortens a text to a width. None if less than two of its letters would remain.

@@ -1,11 +1,13 @@
 //! One item over time: its versions, the requests about it, and what each replica holds. The ring's
 //! cards and the view Item draw it.
 
+mod failover;
 mod log;
 mod values;
 
 use std::rc::Rc;
 
+pub(crate) use failover::{Failover, is_running};
 pub(crate) use log::keep_last;
 pub use log::{Change, ChangeKind, ItemLog};
 pub use values::{Value, Values};
@@ -64,12 +66,14 @@ impl ItemState {
         }
     }
 
+    /// Whether two stamps name one version. A round of consensus can write it again.
+    pub(crate) fn is_same(&self, one: Stamp, other: Stamp) -> bool {
+        one == other || self.log.number(one).is_some_and(|it| self.log.number(other) == Some(it))
+    }
+
     /// Whether a newer version replaces this one.
     pub fn is_old(&self, stamp: Stamp) -> bool {
-        let number = self.log.number(stamp);
-        let is_same = |it: &Version| {
-            it.stamp == stamp || (number.is_some() && self.log.number(it.stamp) == number)
-        };
+        let is_same = |it: &Version| self.is_same(it.stamp, stamp);
         self.latest
             .as_ref()
             .is_some_and(|it| it.covers(stamp) && !it.versions().iter().any(is_same))

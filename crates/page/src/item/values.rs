@@ -54,7 +54,8 @@ pub struct Values {
 
 impl Values {
     /// Chooses the attribute that tells the most versions apart. Among equals, it is one of the
-    /// newest version, and then the shortest. `contents` has the newest first.
+    /// newest version, then a whole number, which is likely to change next, and then the shortest.
+    /// `contents` has the newest first.
     pub fn of(schema: Option<&TableSchema>, contents: &[&Item]) -> Self {
         let keys = schema.iter().flat_map(|it| it.key_attributes());
         let keys: Vec<String> = keys.map(|key| key.name.to_string()).collect();
@@ -77,7 +78,7 @@ impl Values {
         let others = attributes.filter(|(_, name, _)| keys.iter().all(|key| key != name));
         // The card of an item with a TTL shows that already.
         let best = others.min_by_key(|(age, name, value)| {
-            (Some(*name) == ttl, VERSIONS - distinct(name), *age, name.len() + value.size())
+            (Some(*name) == ttl, VERSIONS - distinct(name), *age, rank(name, value))
         });
         let attribute = best.map(|(_, name, _)| name.to_owned());
         let all_have = |name: &str| versions.iter().all(|it| it.get(name).is_some());
@@ -100,10 +101,17 @@ impl Values {
             return self.by_names(item, shared);
         }
         let Some(attribute) = &self.attribute else { return Value::word("{}") };
-        let name = shortened(attribute, LONGEST);
-        match item.get(attribute).map(brief) {
-            Some(short) => Value { long: format!("{name} {short}"), short },
-            None => Value { long: text!("no {name}", name), short: text!("none").to_owned() },
+        let long = |name, value| format!("{} {}", shortened(name, LONGEST), brief(value));
+        if let Some(value) = item.get(attribute) {
+            return Value { long: long(attribute, value), short: brief(value) };
+        }
+        // A version from before the attribute was added keeps the words that it had alone.
+        let others =
+            item.iter().take(ATTRIBUTES).filter(|it| self.keys.iter().all(|key| key != it.0));
+        let own = others.min_by_key(|(name, value)| rank(name, value));
+        Value {
+            long: own.map_or("{}".into(), |(name, value)| long(name, value)),
+            short: text!("unset").into(),
         }
     }
 
@@ -130,6 +138,12 @@ impl Values {
         let long = item.get(&all).map(|value| format!("{short} {}", brief(value)));
         Value { long: long.unwrap_or_else(|| shortened(&all, 2 * LONGEST)), short }
     }
+}
+
+/// Orders attributes that tell equally many versions apart.
+fn rank(name: &str, value: &AttributeValue) -> (bool, usize) {
+    let is_count = matches!(value, AttributeValue::N(_)) && value.to_json().parse::<u16>().is_ok();
+    (!is_count, name.len() + value.size())
 }
 
 fn brief(value: &AttributeValue) -> String {
@@ -160,8 +174,16 @@ mod tests {
     fn versions_are_shown_by_the_attribute_that_differs() {
         let [new, old] = [r#"{"a":1,"runways":4}"#, r#"{"a":1,"runways":3}"#];
         assert_eq!(shown(&[new, old]), ["runways 4", "runways 3"]);
-        let large = r#"{"a":1,"b":2,"c":3,"d":4,"e":5}"#;
-        assert_eq!(shown(&[new, large]), ["runways 4", "no runways"]);
+    }
+
+    #[test]
+    fn an_airport_keeps_its_words_when_its_runways_are_written() {
+        let sample =
+            r#"{"name":"Tacoma","city":"Seattle","state":"WA","latitude":47.4,"longitude":-122.3}"#;
+        let [first, second] =
+            [3, 4].map(|count| sample.replace('}', &format!(r#","runways":{count}}}"#)));
+        assert_eq!([shown(&[sample]), shown(&[&first])], [["state WA"], ["runways 3"]]);
+        assert_eq!(shown(&[&second, &first, sample]), ["runways 4", "runways 3", "state WA"]);
     }
 
     #[test]

@@ -3,7 +3,7 @@
 
 use super::scene::Scene;
 use crate::cluster::faults::split_words;
-use crate::item::ItemState;
+use crate::item::{Failover, ItemState};
 use crate::load::activity;
 use crate::session::PageSession;
 use crate::session::forecast::title;
@@ -46,6 +46,18 @@ impl Headline {
                 .or_else(|| of_news(session, scene, session.news()?))
                 .unwrap_or_else(|| at_rest(session, scene)),
         };
+        if let Some((failover, partition)) = session.failover().zip(session.partition())
+            && story.is_none_or(|story| story.is_write() && story.answer.is_none())
+        {
+            if story.is_none() && session.act_shown().is_none() {
+                status = Status::new(
+                    Tone::Warn,
+                    text!("Failover in {partition}", partition = partition.id),
+                    "",
+                );
+            }
+            status.detail = failover.words();
+        }
         if session.waits_for_play() && story.is_some_and(|story| story.answer.is_none()) {
             status.detail = text!("Paused. {detail}", detail = status.detail);
         }
@@ -223,7 +235,7 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             News::Elected { wait, .. } if wait.0 > 0 => Status::new(
                 Tone::Warn,
                 text!("{node} is elected leader of {partition}", node, partition),
-                text!("It cannot serve until the old lease has ended."),
+                Failover::Elected(node).words(),
             ),
             News::Elected { .. } | News::Serves { .. } => {
                 good(text!("{node} leads {partition}", node, partition))

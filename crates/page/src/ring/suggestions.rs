@@ -185,17 +185,17 @@ fn restart(node: NodeId, target: &Target) -> Suggestion {
 fn crash_leader(target: &Target) -> Suggestion {
     let node = target.replicas()[0];
     let title = text!("Crash leader {node}", node);
-    let wait = Line::Run { span: Some(Duration::from_ms(1_300)), until: None, after: None };
+    let wait = |ms| Line::Run { span: Some(Duration::from_ms(ms)), until: None, after: None };
     let acts = [
         act(
             text!("A write before the crash"),
-            text!("Each write renews the lease of the leader."),
-            vec![target.put(None)],
+            text!("Each write and each heartbeat renews the lease of the leader."),
+            vec![target.put(None), wait(600)],
         ),
         act(
             &title,
             text!("Its followers hear no heartbeats, and elect another leader."),
-            vec![lines::crash(&[node]), wait],
+            vec![lines::crash(&[node]), wait(1_300)],
         ),
         act(
             text!("A write after the crash"),

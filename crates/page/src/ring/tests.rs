@@ -99,7 +99,7 @@ fn a_stale_read_shows_in_cards_client_and_status() {
 #[test]
 fn sample_data_is_version_one() {
     let mut session = opening::session();
-    assert_eq!(cards(&session)[0], [row("v1 no runways", Kind::Version, Tone::Good)]);
+    assert_eq!(cards(&session)[0], [row("v1 state CO", Kind::Version, Tone::Good)]);
     watch(&mut session, |_| {});
     assert_eq!(cards(&session)[0], [row("v2 runways 6", Kind::Version, Tone::Good)]);
 }

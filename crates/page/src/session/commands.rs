@@ -195,6 +195,12 @@ impl PageSession {
 
     /// Runs a `run` or `step` line. Returns why it has stopped early, if it has.
     fn let_time_pass(&mut self, line: &Line) -> Result<String> {
+        if let (Some(_), &Line::Run { span: Some(span), .. }) = (&self.demo, line) {
+            // A demonstration plays its waits.
+            self.line = Some(super::waiting::Until::At(self.world().now() + span));
+            (self.lapse, self.line_ms) = (Some(span), 0.0);
+            return Ok(String::new());
+        }
         let report = scenario::pass_time(&mut self.history, line)?;
         self.cursor_us = self.world().now().0 as f64;
         Ok(report)

@@ -32,6 +32,7 @@ pub(super) struct Demo {
 
 impl PageSession {
     pub fn begin_demo(&mut self, acts: Vec<Act>) {
+        self.end_demo();
         if acts.iter().flat_map(|act| &act.lines).any(|line| matches!(line, Line::Put { .. })) {
             self.finish_write();
         }
@@ -51,7 +52,9 @@ impl PageSession {
     }
 
     pub fn end_demo(&mut self) {
-        self.demo = None;
+        if self.demo.take().is_some() {
+            self.line = None;
+        }
     }
 
     /// The current step, its number from 1, and the number of steps.
@@ -75,7 +78,7 @@ impl PageSession {
     pub(super) fn check_demo(&mut self, line: &Line) {
         match &mut self.demo {
             Some(demo) if demo.due.first() == Some(line) => drop(demo.due.remove(0)),
-            _ => self.demo = None,
+            _ => self.end_demo(),
         }
     }
 
@@ -83,7 +86,7 @@ impl PageSession {
     /// then.
     pub(super) fn advance_demo(&mut self, elapsed_ms: f64) -> bool {
         let Some(Demo { acts, begun, .. }) = &self.demo else { return false };
-        let is_over = !self.requests.has_open() || self.is_at_rest();
+        let is_over = self.line.is_none() && (!self.requests.has_open() || self.is_at_rest());
         if *begun == acts.len() {
             let is_answered = self.story().is_none_or(|story| story.answer.is_some());
             return self.demo.take_if(|_| is_over || is_answered).is_some();

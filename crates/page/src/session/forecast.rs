@@ -1,16 +1,20 @@
 //! The forecast for a change of ownership, and the words for its beginning and its end.
 
+use crate::item::stored_items;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Result, heap_sort, tenths};
-use ringscope_engine::ring::{Bound, Change, Forecast, OperatorRequest, Token};
+use ringscope_engine::ring::{Bound, Change, Forecast, OperatorRequest, PreferenceLists, Token};
 use ringscope_engine::sim::{Command, World};
 
 /// The forecast for a change.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Plan {
-    /// The share of the data that moves.
+    /// The share of the ring that moves. It is shown only while there are no items.
     pub moved: f64,
+    /// The copies of items that go to another node, and all copies.
+    #[doc(hidden)]
+    pub copies: [usize; 2],
     /// Number of token ranges with a new owner.
     pub ranges: usize,
     pub steps: usize,
@@ -18,10 +22,12 @@ pub struct Plan {
 }
 
 impl Plan {
-    /// Returns the forecast for a change after those that are queued.
-    pub(crate) fn in_world(world: &World, change: &Change) -> Result<Self> {
+    /// Returns the forecast for a change after those that are queued, and the rings before and after it.
+    pub(crate) fn in_world(world: &World, change: &Change) -> Result<(Self, [PreferenceLists; 2])> {
         let (ring, basis) = world.preference_lists().topology().final_ring();
-        Forecast::of(&ring, &basis, change).map(|forecast| Self::of(&forecast))
+        let forecast = Forecast::of(&ring, &basis, change)?;
+        let rings = forecast.ends().map(Clone::clone);
+        Ok((Self { copies: moved_copies(&positions(world), &rings), ..Self::of(&forecast) }, rings))
     }
 
     pub fn of(forecast: &Forecast) -> Self {
@@ -31,40 +37,65 @@ impl Plan {
         heap_sort(&mut tokens, Token::cmp);
         tokens.dedup();
         let ranges = tokens.iter().filter(|token| forecast.moves_at(**token) > 0).count();
-        Self { moved, ranges, steps: forecast.lists.len() - 1, bound }
+        Self { moved, copies: [0; 2], ranges, steps: forecast.lists.len() - 1, bound }
     }
 
     /// Compares the forecast with its bound.
     pub fn words(&self) -> String {
-        let (moved, least) = (tenths(self.moved * 100.0), self.least());
-        match self.steps {
-            0 => text!("This would not move any data.").to_owned(),
-            1 => text!("Would move {moved}% of the data; {least}.", moved, least),
-            steps => {
-                text!(
-                    "Would move {moved}% of the data in {steps} steps; {least}.",
-                    moved,
-                    steps,
-                    least
-                )
-            }
+        let amount = self.amount();
+        let words = match self.steps {
+            0 => return text!("This would not move any data.").to_owned(),
+            1 => text!("Would move {amount}", amount),
+            steps => text!("Would move {amount} in {steps} steps", amount, steps),
+        };
+        self.with_bound(words, self.copies[1])
+    }
+
+    fn amount(&self) -> String {
+        match self.copies {
+            [_, 0] => text!("{share}% of the data", share = tenths(self.moved * 100.0)),
+            copies => copies_words(copies),
         }
     }
 
-    /// The data that a plan would have to move: at least, or for an even share. Random tokens can give
-    /// a node less than that.
-    fn least(&self) -> String {
-        let share = tenths(self.bound.share() * 100.0);
+    /// Ends a sentence with what a plan would have to move of `all` copies: at least, or for an even share.
+    /// Random tokens can give a node less than that.
+    fn with_bound(&self, words: String, all: usize) -> String {
+        let share = match all {
+            0 => tenths(self.bound.share() * 100.0) + "%",
+            _ => counts::grouped((self.bound.share() * all as f64).round() as usize),
+        };
         match self.bound {
             Bound::FairShare { .. } => {
-                text!("an even share would be {share}%", share)
+                text!("{words}; an even share would be {share}.", words, share)
             }
-            Bound::Held { .. } | Bound::Range { .. } => {
-                text!("the minimum is {share}%", share)
-            }
-            Bound::Nothing => text!("the minimum is 0%").to_owned(),
+            _ if all == 0 => text!("{words}; the minimum is {share}.", words, share),
+            // The minimum is a share of the ring, which says little about a few items.
+            _ => words + ".",
         }
     }
+}
+
+/// Returns the position of each item of the user's tables. Index entries and tombstones are no items.
+pub(crate) fn positions(world: &World) -> Vec<Token> {
+    let live = stored_items(world).filter(|(.., held)| held.live().next().is_some());
+    let mut items: Vec<(Token, u64)> =
+        live.map(|(_, key, _)| (key.position, key.sort_hash())).collect();
+    heap_sort(&mut items, Ord::cmp);
+    items.dedup();
+    items.iter().map(|(position, _)| *position).collect()
+}
+
+/// The one figure of a change between two rings: the copies of items that go to another node, and all
+/// copies.
+pub(crate) fn moved_copies(items: &[Token], [old, new]: &[PreferenceLists; 2]) -> [usize; 2] {
+    let moved = |at: &Token| new.at(*at).iter().filter(|node| !old.at(*at).contains(node)).count();
+    [items.iter().map(moved).sum(), items.len() * new.n()]
+}
+
+fn copies_words(copies: [usize; 2]) -> String {
+    let [moved, all] = copies.map(counts::grouped);
+    text!("{moved} of {all} copies", moved, all)
 }
 
 /// Names a change.
@@ -82,30 +113,33 @@ pub fn title(change: &Change) -> String {
     }
 }
 
-/// Describes a change that begins, with the share of the data that it moves.
+/// Describes a change that begins, with the data that it moves.
 pub fn begin_words(change: &Change, plan: Option<&Plan>) -> String {
     let title = title(change);
     match plan {
-        Some(Plan { moved, ranges, .. }) => {
-            let (ranges, share) = (counts::token_ranges(*ranges), tenths(moved * 100.0));
-            text!("{title}: moving {ranges} ({share}% of the data).", title, ranges, share)
+        Some(plan) => {
+            let (ranges, amount) = (counts::token_ranges(plan.ranges), plan.amount());
+            text!("{title}: moving {ranges} ({amount}).", title, ranges, amount)
         }
         None => format!("{title}."),
     }
 }
 
-/// Describes a finished change. `moved` and `all` count the items and index entries of all replicas.
+/// Describes a finished change. `moved` and `all` count copies of items.
 pub fn done_words(change: &Change, moved: Option<u32>, all: usize, plan: Option<&Plan>) -> String {
     let change = title(change);
     let words = match moved.filter(|_| all > 0) {
         Some(moved) => {
-            let share = tenths(f64::from(moved) * 100.0 / all as f64);
-            text!("{change}: complete. Moved {share}% of the data", change, share)
+            text!(
+                "{change}: complete. Moved {amount}",
+                change,
+                amount = copies_words([moved as usize, all])
+            )
         }
         None => text!("{change}: complete", change),
     };
     match plan {
-        Some(plan) => text!("{words}; {least}.", words, least = plan.least()),
+        Some(plan) => plan.with_bound(words, all),
         None => words + ".",
     }
 }

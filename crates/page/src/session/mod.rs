@@ -63,6 +63,7 @@ pub(crate) use query::Journal;
 pub use query::{Cursor, Position, Query};
 pub use replaying::Until;
 
+use crate::item::Failover;
 use crate::story::Story;
 use motion::AlteredMessages;
 use pace::Pace;
@@ -251,6 +252,11 @@ impl PageSession {
         let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);
         let any = || directory.of_table(&world.tables().next()?.name).next();
         self.focused_item().and_then(|key| directory.of_item(key)).or_else(hottest).or_else(any)
+    }
+
+    /// The failover of that partition, if one is in progress.
+    pub(crate) fn failover(&self) -> Option<Failover> {
+        Failover::of(self.world(), self.partition()?)
     }
 
     /// Returns the partitions that the ring shows, in its order.

@@ -1,19 +1,17 @@
 //! Changes of ownership: the forecast of a change, and the progress messages of those under way.
 
 use super::PageSession;
-use super::forecast::{Plan, begin_words, done_words, requested_change};
+use super::forecast::{Plan, begin_words, done_words, moved_copies, positions, requested_change};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{MessageKind, Note};
-use ringscope_engine::ring::{Change, ChangeStage, Epoch, TopologyChange};
+use ringscope_engine::ring::{Change, ChangeStage, Epoch, PreferenceLists, TopologyChange};
 use ringscope_engine::sim::Command;
 
 /// Facts about changes of ownership that the world does not keep.
 #[derive(Default)]
 pub(super) struct Changes {
-    /// Forecasts of the changes that were requested on this page.
-    plans: Vec<(Change, Plan)>,
-    /// Items transferred since the current change began. None if the page did not see it begin.
-    moved: Option<u32>,
+    /// Forecasts of the changes that were requested on this page, each with the rings before and after.
+    plans: Vec<(Change, Plan, [PreferenceLists; 2])>,
     /// The nodes that the current change was last reported to wait for, and the epoch of that
     /// report.
     waits: Option<(Epoch, Vec<NodeId>)>,
@@ -27,10 +25,10 @@ impl PageSession {
     /// Stores the forecast of a change before it starts, to compare it with the result later.
     pub(super) fn store_forecast(&mut self, command: &Command) {
         if let Some(change) = requested_change(command)
-            && let Ok(plan) = Plan::in_world(self.world(), change)
+            && let Ok((plan, rings)) = Plan::in_world(self.world(), change)
         {
-            self.changes.plans.retain(|(planned, _)| planned != change);
-            self.changes.plans.push((change.clone(), plan));
+            self.changes.plans.retain(|(planned, ..)| planned != change);
+            self.changes.plans.push((change.clone(), plan, rings));
         }
     }
 
@@ -44,16 +42,12 @@ impl PageSession {
     pub(super) fn forget_changes(&mut self) {
         let announced = self.world().preference_lists().epoch();
         let changes = std::mem::take(&mut self.changes);
-        self.changes = Changes { moved: None, announced, outcome: None, ..changes };
+        self.changes = Changes { announced, outcome: None, ..changes };
     }
 
     /// Processes a node's note about a change. Returns the text to announce, if any.
     pub(super) fn process_change_note(&mut self, note: &Note) -> Option<String> {
         match note {
-            Note::Complete { items } => {
-                self.changes.moved = self.changes.moved.map(|moved| moved + items);
-                None
-            }
             Note::Waits { epoch, unaware, streaming } => {
                 self.changes.waits = Some((*epoch, [&unaware[..], streaming].concat()));
                 None
@@ -69,13 +63,15 @@ impl PageSession {
     fn announce_progress(&mut self, progress: &TopologyChange) -> Option<String> {
         match progress {
             TopologyChange::Staged { change, stage: ChangeStage::Prepare, step: 1, .. } => {
-                self.changes.moved = Some(0);
                 self.changes.outcome = None;
                 Some(begin_words(change, self.known_plan(change)))
             }
             TopologyChange::Done(change) => {
-                let moved = self.changes.moved.take();
-                let text = done_words(change, moved, self.replicas(), self.known_plan(change));
+                // Items may have been written since the forecast.
+                let planned = self.changes.plans.iter().rfind(|it| is_same(&it.0, change));
+                let [moved, all] =
+                    planned.map_or([0; 2], |it| moved_copies(&positions(self.world()), &it.2));
+                let text = done_words(change, Some(moved as u32), all, planned.map(|it| &it.1));
                 self.changes.outcome = Some(text.clone());
                 Some(text)
             }
@@ -90,8 +86,7 @@ impl PageSession {
 
     /// The forecast of a change that was requested on this page.
     pub(super) fn known_plan(&self, change: &Change) -> Option<&Plan> {
-        let planned = self.changes.plans.iter().rfind(|(planned, _)| is_same(planned, change));
-        planned.map(|(_, plan)| plan)
+        self.changes.plans.iter().rfind(|it| is_same(&it.0, change)).map(|it| &it.1)
     }
 
     /// Whether the current change waits for unreachable nodes. It then makes no progress until the
@@ -111,17 +106,6 @@ impl PageSession {
         world.is_changing()
             && world.next_motion_at().is_none()
             && !world.flights().any(|flight| flight.kind != MessageKind::Gossip)
-    }
-
-    /// Total number of stored replicas: N per item.
-    fn replicas(&self) -> usize {
-        let lists = self.world().preference_lists();
-        // Count each item once, at the first replica of its preference list.
-        let first = |(node, key): &(_, &ringscope_engine::storage::ItemKey)| {
-            lists.at(key.position)[0] == *node
-        };
-        let stored = self.world().stored().map(|(node, key, _)| (node, key));
-        stored.filter(first).count() * lists.n()
     }
 }
 

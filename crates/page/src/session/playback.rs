@@ -130,7 +130,7 @@ impl PageSession {
             return;
         }
         if self.world().next_motion_at().is_none() && !self.world().is_changing() {
-            self.skip_silence(time_left);
+            self.skip_silence(elapsed_ms, time_left);
         } else if self.change_is_silent() {
             // No message is in flight: skip ahead to the next timeout, in bounded steps.
             for _ in 0..64 {
@@ -179,7 +179,12 @@ impl PageSession {
     }
 
     /// Skips to the next deadline or scheduled command, when no message is in flight until then.
-    fn skip_silence(&mut self, time_left: &mut dyn FnMut() -> bool) {
+    /// The silence of a failover is played.
+    fn skip_silence(&mut self, elapsed_ms: f64, time_left: &mut dyn FnMut() -> bool) {
+        if let Some(us) = self.failover_us(elapsed_ms) {
+            self.cursor_us += us;
+            return self.catch_up_until(|it| it.world().next_motion_at().is_some(), time_left);
+        }
         let is_silent = |world: &World, is_at_end: bool| {
             world.next_motion_at().is_none() && !(is_at_end && world.is_idle())
         };
@@ -220,7 +225,7 @@ impl PageSession {
                 self.cursor_us += self.frame_us(HOP_MS);
             }
             Some(at) => self.cursor_us = self.cursor_us.max(at.0 as f64),
-            None => self.skip_silence(time_left),
+            None => self.skip_silence(HOP_MS, time_left),
         }
         self.catch_up(time_left);
         self.catch_up_with_events()

@@ -1,5 +1,6 @@
 //! The pace of playback by what matters: items that travel are slow enough to follow, and the
-//! agreement on a new ring, the way to another region and waiting are quick.
+//! agreement on a new ring, the way to another region and waiting are quick. In a failover, the wait
+//! is what matters.
 
 use super::PageSession;
 use super::pace::Speed;
@@ -19,6 +20,9 @@ const PART: f64 = 32.0;
 /// milliseconds at normal speed.
 const CROSSING_MS: f64 = 2_500.0;
 const LAPSE_MS: [u64; 2] = [2_000, 8_000];
+/// The time on screen of a failover's waits, in milliseconds at normal speed. A line plays those of
+/// three failovers at most.
+const FAILOVER_MS: f64 = 10_000.0;
 
 impl PageSession {
     /// Returns the virtual time that passes in a frame, in microseconds.
@@ -57,12 +61,25 @@ impl PageSession {
         Some(shortest.map_or(to_next, |span| to_next.min(span.0 as f64 * share)))
     }
 
+    /// Returns the virtual time of a frame in which timers or the old lease run down.
+    pub(super) fn failover_us(&self, elapsed_ms: f64) -> Option<f64> {
+        self.failover().filter(|_| self.pace.speed != Speed::Max)?;
+        let modes = self.world().config().modes;
+        let span = modes.lease.span().0.max(8 * modes.heartbeat.span().0) as f64;
+        let paced = span * elapsed_ms * self.pace.speed.factor() / FAILOVER_MS;
+        Some(paced.max(self.pace.virtual_us(elapsed_ms)))
+    }
+
     pub(super) fn is_time_lapse(&self) -> bool {
         self.line.is_some() && self.lapse.is_some()
     }
 
     /// Returns the virtual time that a waiting line may pass in a frame.
     pub(super) fn lapse_us(&self, elapsed_ms: f64) -> f64 {
+        if let Some(us) = self.failover_us(elapsed_ms).filter(|_| self.line_ms < 3.0 * FAILOVER_MS)
+        {
+            return us;
+        }
         let Some(span) = self.lapse.filter(|_| self.pace.speed != Speed::Max) else {
             return f64::INFINITY;
         };
@@ -70,10 +87,13 @@ impl PageSession {
         span.0 as f64 * elapsed_ms * self.pace.speed.factor() / shown_ms
     }
 
-    /// Whether a view changes with time alone: in a time lapse, and with a write between regions.
+    /// Whether a view changes with time alone: in a time lapse, in a failover, and with a write between
+    /// regions.
     pub(super) fn moves_between_events(&self) -> bool {
         let mut writes = self.world().replication().into_iter().flat_map(|it| it.in_transit());
-        self.is_time_lapse() || writes.any(|it| it.due > self.world().now())
+        self.is_time_lapse()
+            || self.failover().is_some()
+            || writes.any(|it| it.due > self.world().now())
     }
 
     /// How many times more messages with items the change has than can be watched. At least 1.

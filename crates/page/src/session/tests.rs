@@ -391,7 +391,7 @@ fn a_node_joins_on_the_page_and_leaves_again() {
     announcements.dedup();
     let begins =
         announcements.iter().find(|it| it.starts_with("Adding node F")).expect("it is announced");
-    assert!(begins.contains(" token ranges (") && begins.ends_with("% of the data)."));
+    assert!(begins.contains(" token ranges (") && begins.ends_with(" of 120 copies)."));
     let outcome = session.outcome().expect("it is done").clone();
     assert!(outcome.starts_with("Adding node F: complete. Moved "), "{outcome}");
     assert!(outcome.contains("; an even share would be "), "{outcome}");

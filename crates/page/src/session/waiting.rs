@@ -127,7 +127,9 @@ impl PageSession {
     fn end_line(&mut self) {
         self.line = None;
         self.cursor_us = self.world().now().0 as f64;
-        self.pause_for_travel();
+        if self.demo.is_none() {
+            self.pause_for_travel();
+        }
     }
 
     /// Plays one frame of a line: runs the simulation up to `end_us`, but not beyond the end of the

@@ -192,7 +192,5 @@ fn suspicion(sheet: &mut Sheet, nodes: &[&NodeStatus], beliefs: &Beliefs, subjec
             sheet.right(y, &text::number(tenths(f64::from(phi) / 100.0)), Ink::Plain);
         }
     }
-    sheet.marker(x(threshold), [top, sheet.y], Ink::Strong);
-    let y = sheet.row(16.0);
-    sheet.centred(x(threshold), y, &text!("threshold {phi}", phi = threshold / 100), Ink::Plain);
+    sheet.threshold(x(threshold), top, &text!("threshold {phi}", phi = threshold / 100));
 }

@@ -5,7 +5,8 @@
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, End, Ink, Picture, Shape, Sheet, band};
+use crate::drawing::picture::{End, Ink, Picture, Shape, Sheet, band, width_of};
+use crate::drawing::sheet::entry_height;
 use crate::item::{keep_last, keys_of, newest};
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -17,7 +18,8 @@ use ringscope_engine::protocol::Note;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 
-const ROW: f64 = 32.0;
+/// The height of a row with two lines of text.
+const ROW: f64 = 36.0;
 /// Number of stored entries, and of queued updates, that are searched for outdated ones.
 const SEARCHED: usize = 200;
 
@@ -225,25 +227,36 @@ fn columns(
     entries: &[FocusedEntry],
     focus: Option<&ItemKey>,
 ) {
-    let card = (sheet.width * 0.37).min(190.0);
+    let card = sheet.width * 0.39;
     let (right, y) = (sheet.width - card, sheet.row(22.0));
-    for (x, name) in [(0.0, index.table.name.as_str()), (right, index.schema.name.as_str())] {
-        sheet.text(Point::new(x + card / 2.0, y), Anchor::Middle, name, Ink::Strong, card);
-    }
+    let (table, name) = (index.table.name.as_str(), index.schema.name.as_str());
+    sheet.left(0.0, y, table, Ink::Strong);
+    let is_beside = width_of(&format!("{table}  {name}"), Ink::Strong) <= sheet.width;
+    let y = if is_beside { y } else { sheet.row(18.0) };
+    sheet.right(y, name, Ink::Strong);
+    let value_of = |item: &ItemKey| match entries
+        .iter()
+        .find(|it| it.item == *item && it.lack != Some(Lack::Remove))
+    {
+        Some(entry) => &entry.value,
+        None if newest(index.world, item).is_none_or(|it| it.is_tombstone()) => text!("deleted"),
+        None => text!("no entry"),
+    };
+    let cards = items
+        .iter()
+        .map(|it| (it, value_of(it)))
+        .chain(entries.iter().map(|it| (&it.item, &*it.value)));
+    let needed = cards
+        .map(|(item, value)| entry_height([&item.in_table(), value], card - 1.0) + 7.0)
+        .fold(0.0, f64::max);
     let (top, count) = (sheet.y, items.len().max(entries.len()));
-    let height = sheet.share(count, 48.0, [ROW - 4.0, 42.0]);
+    let height = sheet.share(count, 48.0, [needed.min(ROW), needed.max(42.0)]);
     let y_of = |row: usize| top + (row as f64 + 0.5) * height;
     sheet.row(count as f64 * height);
     for (row, item) in items.iter().enumerate() {
-        let mut own = entries.iter().filter(|it| it.item == *item);
-        let is_marked = focus == Some(item) || own.clone().any(|it| it.lack.is_some());
-        let value = match own.find(|it| it.lack != Some(Lack::Remove)) {
-            Some(entry) => &entry.value,
-            None if newest(index.world, item).is_none_or(|it| it.is_tombstone()) => {
-                text!("deleted")
-            }
-            None => text!("no entry"),
-        };
+        let is_marked =
+            focus == Some(item) || entries.iter().any(|it| it.item == *item && it.lack.is_some());
+        let value = value_of(item);
         let area = band(1.0, card, y_of(row), height - 7.0);
         sheet.entry(
             area,

@@ -4,7 +4,7 @@
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
+use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, width_of};
 use crate::item::keep_last;
 use crate::load::activity::per_second;
 use crate::session::{Journal, PageSession};
@@ -196,19 +196,18 @@ fn hottest(sheet: &mut Sheet, activity: &Activity, balancing: Option<&Balancing>
     let Some(&(_, most)) = keys.first() else { return };
     let listed = sheet.fitting_rows(18.0, 104.0).clamp(1, LISTED);
     sheet.heading(text!("Hottest keys"));
-    let (left, height) = (sheet.width * 0.3, sheet.share(LISTED, 130.0, [18.0, 26.0]));
+    let names = keys.iter().take(listed).map(|it| width_of(&it.0.in_table(), Ink::Plain) + 4.0);
+    let (left, height) = (
+        names.fold(sheet.width * 0.3, f64::max).min(sheet.width * 0.7),
+        sheet.share(LISTED, 130.0, [18.0, 26.0]),
+    );
     for (key, percent) in keys.into_iter().take(listed) {
-        let (y, share) = (sheet.row(height), text::number(tenths(percent) + "%"));
+        let share = text::number(tenths(percent) + "%");
         let is_hot = balancing.is_some_and(|it| it.hot.iter().any(|hot| hot.key == *key));
         let end = left + (sheet.width - RIGHT - left) * percent / most.max(25.0);
-        sheet.text(Point::new(0.0, y), Anchor::Start, &key.in_table(), Ink::Plain, left - 4.0);
-        sheet.bar(
-            band(left, end, y, height * 0.6),
-            if is_hot { Ink::Bad } else { Ink::Warn },
-            true,
-        );
-        sheet.right(y, &share, Ink::Plain);
-        sheet.spot(band(0.0, sheet.width, y, height), format!("{key}: {share}"), Some(key));
+        let ink = if is_hot { Ink::Bad } else { Ink::Warn };
+        let area = sheet.bar_row([&key.in_table(), &share], [left, end], ink, height);
+        sheet.spot(area, format!("{key}: {share}"), Some(key));
         sheet.facts.add(&[key, &share]);
     }
 }

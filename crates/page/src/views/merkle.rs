@@ -9,7 +9,7 @@ use std::cell::OnceCell;
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{End, Ink, Picture, Sheet, around, band};
+use crate::drawing::picture::{End, Ink, Picture, Sheet, around, band, width_of};
 use crate::item::{Values, keep_last, newest, stored_items};
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -338,7 +338,9 @@ fn items(
     }
     let (first, centre) = (&trees.items[0], sheet.width / 2.0);
     for ((side, value), direction) in values(first).into_iter().enumerate().zip([-1.0, 1.0]) {
-        let area = band(centre - 90.0, centre + 90.0, middle + direction * apart, 24.0);
+        let text_width = width_of(&(first.key.in_table() + &value), Ink::Strong);
+        let half = (text_width / 2.0 + 10.0).max(90.0).min(centre - 1.0);
+        let area = band(centre - half, centre + half, middle + direction * apart, 24.0);
         let ink = if first.lacks(side) { Ink::Warn } else { Ink::Good };
         sheet.entry(area, [&first.key.in_table(), &value], ink, first.held[side].is_some());
         sheet.spot(

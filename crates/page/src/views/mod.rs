@@ -70,7 +70,7 @@ macro_rules! with_views {
             Regions regions in view_regions: text!("Regions"),
             /// What each node believes about each other one.
             Gossip gossip in view_gossip: text!("Gossip"),
-            /// With leaders: the logs of a partition's replicas, and the lease.
+            /// With leaders: the logs of a partition's replicas, the lease, and elections.
             Log log in view_log: text!("Replicated log"),
         }
     };
@@ -200,6 +200,7 @@ impl Query for Fitting<'_> {
         let scene = self.0;
         match &scene.story {
             Some(story) => of_request(session, scene, story),
+            None if session.failover().is_some() => Kind::Log,
             None if session.world().has_workload() && !is_by_operator(scene) => Kind::Load,
             None if scene.is_elastic() && scene.has(Capability::Tokens) => Kind::Movement,
             None => match session.news().and_then(|news| of_news(&news.kind, scene)) {
@@ -268,4 +269,4 @@ fn of_news(news: &EventKind, scene: &Scene) -> Option<Kind> {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

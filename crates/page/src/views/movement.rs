@@ -6,17 +6,14 @@ use std::cell::OnceCell;
 use super::Frame;
 use super::offer::Offer;
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Progress, Sheet, band, width_of};
-use crate::item::stored_items;
-use crate::session::forecast::title;
+use crate::drawing::picture::{Ink, Picture, Progress, Sheet, band, width_of};
+use crate::session::forecast::{moved_copies, positions, title};
 use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts::{self, grouped};
-use ringscope_engine::base::{EventSeq, NodeId, heap_sort, tenths};
+use ringscope_engine::base::{EventSeq, NodeId, tenths};
 use ringscope_engine::protocol::{Cause, Note};
-use ringscope_engine::ring::{
-    Change, ChangeStage, Epoch, PreferenceLists, Ring, Token, TopologyChange,
-};
+use ringscope_engine::ring::{Change, ChangeStage, Epoch, PreferenceLists, Ring, TopologyChange};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 
 /// The left end of the nodes' bars, and the lowest row with a name and a figure.
@@ -94,18 +91,13 @@ impl Copies {
         let (n, after) =
             (world.preference_lists().n(), world.preference_lists().topology().final_ring().0);
         let lists = [before, after].map(|ring| PreferenceLists::new(ring, n));
-        let live = stored_items(world).filter(|(.., held)| held.live().next().is_some());
-        let mut items: Vec<(Token, u64)> =
-            live.map(|(_, key, _)| (key.position, key.sort_hash())).collect();
-        heap_sort(&mut items, Ord::cmp);
-        items.dedup();
-        let (mut of_nodes, mut moved, mut moved_by_modulo) =
-            (vec![[0; 2]; world.standings().count()], 0, 0);
-        for (position, _) in &items {
+        let items = positions(world);
+        let [moved, all] = moved_copies(&items, &lists);
+        let (mut of_nodes, mut moved_by_modulo) = (vec![[0; 2]; world.standings().count()], 0);
+        for position in &items {
             let [old, new] = lists.each_ref().map(|lists| lists.at(*position));
             old.iter().for_each(|node| of_nodes[node.index()][0] += 1);
             new.iter().for_each(|node| of_nodes[node.index()][1] += 1);
-            moved += new.iter().filter(|node| !old.contains(node)).count();
             let [old, new] = lists.each_ref().map(|lists| {
                 let first = position.0 % lists.members().len() as u128;
                 lists.members().iter().cycle().skip(first as usize).take(n)
@@ -114,7 +106,7 @@ impl Copies {
         }
         let shares = lists.each_ref().map(|lists| lists.shares().first.clone());
         let members = lists.map(|lists| lists.members().len());
-        Self { of_nodes, all: items.len() * n, moved, moved_by_modulo, members, shares }
+        Self { of_nodes, all, moved, moved_by_modulo, members, shares }
     }
 }
 
@@ -144,7 +136,15 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         if !is_over || before > 0 {
             let [from, held, to] = [before, now, after].map(|it| text::number(grouped(it)));
             sheet.facts.add(&[&node, &from, &held, &to]);
-            let figure = if before == after { to } else { format!("{from} → {to}") };
+            // Each figure has the count that the ring and the table of nodes show now.
+            let figure = match underway {
+                None if now > after => {
+                    text!("{held} ({old} to delete)", held, old = grouped(now - after))
+                }
+                _ if now != after => format!("{held} → {to}"),
+                _ if before != after => format!("{from} → {held}"),
+                _ => held,
+            };
             rows.push(Row {
                 node,
                 kept: now.min(after) as f64,
@@ -275,9 +275,7 @@ fn bars(sheet: &mut Sheet, world: &World, rows: &[Row], even: f64, kept: f64) {
             sheet.right(y, figure, Ink::Plain);
         }
     }
-    sheet.marker(LEFT + even * unit, [top, sheet.y], Ink::Strong);
-    let y = sheet.row(16.0);
-    sheet.centred(LEFT + even * unit, y, text!("even share"), Ink::Plain);
+    sheet.threshold(LEFT + even * unit, top, text!("even share"));
 }
 
 /// Draws the ring share of these nodes before and after.
@@ -308,7 +306,8 @@ fn percent(share: f64) -> String {
 /// Compares the copies that move with two other placements, if the number of nodes changes.
 fn comparison(sheet: &mut Sheet, copies: &Copies) {
     let [before, after] = copies.members;
-    let even = (copies.all * before.abs_diff(after)).div_ceil(before.max(after));
+    let even =
+        ((copies.all * before.abs_diff(after)) as f64 / before.max(after) as f64).round() as usize;
     let modulo = text!("Hash mod {count}", count = after);
     let rows = [
         (text!("Consistent hashing"), copies.moved, Ink::Accent),
@@ -325,10 +324,7 @@ fn comparison(sheet: &mut Sheet, copies: &Copies) {
     sheet.heading(text!("Copies that move"));
     let height = sheet.share(rows.len(), 140.0, [20.0, 28.0]);
     for &(name, count, ink) in rows {
-        let y = sheet.row(height);
-        sheet.text(Point::new(0.0, y), Anchor::Start, name, Ink::Plain, left);
-        sheet.bar(band(left, left + count as f64 * unit, y, height * 0.6), ink, true);
-        sheet.right(y, &figure(count), Ink::Plain);
+        sheet.bar_row([name, &figure(count)], [left, left + count as f64 * unit], ink, height);
         sheet.facts.add(&[&name, &figure(count)]);
     }
 }

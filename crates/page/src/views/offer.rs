@@ -4,6 +4,7 @@
 
 use crate::data::recovery::free_name;
 pub use crate::drawing::picture::Offer;
+use crate::item::is_running;
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -50,10 +51,6 @@ impl Offer {
 pub(super) fn new_table(world: &World, name: &str) -> String {
     let is_taken = |name: &str| world.tables().any(|table| table.name.as_str() == name);
     if is_taken(name) { free_name(name, is_taken) } else { name.to_owned() }
-}
-
-fn is_running(world: &World, node: NodeId) -> bool {
-    world.is_up(node) && !world.faults().is_paused(node)
 }
 
 /// Returns the running replicas that a key will have in a table, or in an index (`TABLE/INDEX`).

@@ -153,10 +153,7 @@ fn describe(
     replicas: &[Replica],
     world: &World,
 ) -> [String; 4] {
-    let number = item.log.number(version.stamp);
-    let is_it = |it: &Version| {
-        it.stamp == version.stamp || (number.is_some() && item.log.number(it.stamp) == number)
-    };
+    let is_it = |it: &Version| item.is_same(it.stamp, version.stamp);
     let holders = replicas.iter().filter(|it| it.held.iter().flat_map(Held::versions).any(is_it));
     let holders: Vec<NodeId> = holders.map(|it| it.node).collect();
     let value = item.values.of_item(version.item.as_deref()).long;
@@ -171,12 +168,8 @@ fn card(sheet: &mut Sheet, at: Point, width: f64, texts: &[String; 4], ink: Ink)
         Ink::Plain => text!("replaced").into(),
         _ => text!("hint").into(),
     };
-    sheet.card(area, "", ink, true);
-    let lines =
-        [(format!("{name} {value}"), Ink::Strong), (clock.clone(), ink), (state, Ink::Plain)];
-    for ((text, ink), dy) in lines.iter().zip([-15.0, 0.0, 15.0]) {
-        sheet.on_card(Point::new(at.x, at.y + dy), Anchor::Middle, text, *ink, width - 6.0);
-    }
+    let lines = [(&*format!("{name} {value}"), Ink::Strong), (clock, ink), (&state, Ink::Plain)];
+    sheet.card_of(area, &lines, ink, true);
     sheet.spot(area, lines.map(|it| it.0).join("; "), None);
     sheet.facts.add(&[name, value, clock, nodes]);
 }

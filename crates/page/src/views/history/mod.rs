@@ -224,25 +224,21 @@ fn lane(
         period => period.map_or(absent, |it| &it.long).to_owned(),
     });
     let (name, room) = (lane.key.in_table(), axis.right - axis.left - 20.0);
-    let taken = width_of(&name, Ink::Strong).min(room / 2.0);
+    let taken =
+        width_of(&name, Ink::Strong).min((room - width_of(&then, Ink::Accent)).max(room / 2.0));
     let is_same = lane.at(at).map(|it| it.since) == lane.at(now).map(|it| it.since);
     sheet.text(Point::new(axis.left, y - 13.0), Anchor::Start, &name, Ink::Strong, taken);
-    let beside = Point::new(axis.left + taken + 8.0, y - 13.0);
-    sheet.text(
-        beside,
-        Anchor::Start,
-        &then,
-        if is_same { Ink::Plain } else { Ink::Accent },
-        room - taken,
-    );
+    let ink = if is_same { Ink::Plain } else { Ink::Accent };
+    sheet.left(axis.left + taken + 8.0, y - 13.0, &then, ink);
     sheet.facts.add(&[&name, &then, &current]);
     let mut right = axis.right + 1.0;
     // Periods that are too narrow to see are drawn as one.
     for period in lane.periods.iter().rev() {
         let left = axis.x(period.since);
         if right - left >= 4.0 {
-            let fits = width_of(&period.long, period.ink) < right - left - 8.0;
-            let text = if fits { &period.long } else { &period.short };
+            // A part of a number would mislead. The cursor shows the value of a narrow period.
+            let fits = |text: &&str| width_of(text, period.ink) <= right - left - 5.0;
+            let text = [&*period.long, &period.short].into_iter().find(fits).unwrap_or("");
             sheet.card(band(left, right - 2.0, y + 7.0, 22.0), text, period.ink, true);
             right = left;
         }

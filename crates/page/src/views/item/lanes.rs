@@ -4,7 +4,6 @@ use super::axis::Instant;
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::story::Tone;
 use ringscope_engine::base::heap_sort;
-use ringscope_engine::causality::Stamp;
 use ringscope_engine::protocol::Cause;
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::{Held, Version};
@@ -18,7 +17,7 @@ pub struct Segment {
     pub change: Option<ChangeKind>,
     pub held: Option<Held>,
     pub is_up: bool,
-    /// Green for the newest version. Amber for a replica that lacks an acknowledged write.
+    /// The colour of the copy on the ring. A copy that is old now is grey for the time when it was not.
     pub tone: Tone,
 }
 
@@ -31,14 +30,15 @@ pub fn segments(
 ) -> Vec<Segment> {
     let own = changes.iter().filter(|(_, change)| change.node == replica.node);
     let kinds: Vec<ChangeKind> = own.clone().map(|(_, change)| change.kind).collect();
-    let requests = item.log.requests.iter();
-    let acknowledged: Vec<(Instant, Stamp)> =
-        requests.filter_map(|story| Instant::of_answer(story).zip(story.written())).collect();
+    let stored = changes.iter().filter_map(|(instant, change)| match change.kind {
+        ChangeKind::Stored(stamp, _) => Some((*instant, stamp)),
+        _ => None,
+    });
     let mut steps: Vec<(Instant, usize, Option<ChangeKind>)> = own
         .zip(1..)
         .map(|((instant, change), order)| (*instant, order, Some(change.kind)))
         .collect();
-    steps.extend(acknowledged.iter().map(|(instant, _)| (*instant, usize::MAX, None)));
+    steps.extend(stored.clone().map(|(instant, _)| (instant, usize::MAX, None)));
     heap_sort(&mut steps, |a, b| (a.0, a.1).cmp(&(b.0, b.1)));
     let collections = changes
         .iter()
@@ -48,14 +48,9 @@ pub fn segments(
         let collected =
             collections.clone().map(|it| Some(it.0)).filter(|it| held.is_none() && *it <= at);
         let since = collected.max().flatten();
-        let mut known = acknowledged.iter().filter(|it| since < Some(it.0) && Some(it.0) <= at);
-        let lacks =
-            |(_, stamp): &(Instant, Stamp)| held.as_ref().is_none_or(|it| !it.covers(*stamp));
-        match held {
-            _ if replica.place.is_some() && known.any(lacks) => Tone::Warn,
-            Some(held) if held.versions().iter().all(|it| !item.is_old(it.stamp)) => Tone::Good,
-            _ => Tone::Plain,
-        }
+        let mut known = stored.clone().filter(|it| since < Some(it.0) && Some(it.0) <= at);
+        let lacks = known.any(|(_, stamp)| held.as_ref().is_none_or(|it| !it.covers(stamp)));
+        tone_of(item, replica, held.as_ref(), lacks)
     };
     let (held, is_up) = (first_held(item, replica, &kinds), is_up_at_first(replica, &kinds));
     let mut segments =
@@ -69,7 +64,19 @@ pub fn segments(
             segments.push(next);
         }
     }
+    if let Some(last) = segments.last_mut() {
+        let is_due =
+            replica.held.is_some() || (replica.stale && !item.is_collected_on(replica.node));
+        last.held.clone_from(&replica.held);
+        last.tone = tone_of(item, replica, last.held.as_ref(), is_due);
+    }
     segments
+}
+
+/// `is_due`: whether the replica should have a newest version by then.
+fn tone_of(item: &ItemState, replica: &Replica, held: Option<&Held>, is_due: bool) -> Tone {
+    let tone = held.map_or(Tone::Warn, |held| item.tone(held.newest().stamp));
+    if replica.place.is_some() && (is_due || tone == Tone::Good) { tone } else { Tone::Plain }
 }
 
 fn first_held(item: &ItemState, replica: &Replica, changes: &[ChangeKind]) -> Option<Held> {

@@ -1,5 +1,6 @@
 //! The view Item: the latest requests about one item on one time axis. Each replica has a lane in the
-//! colour of the version that it holds, so one sees why a read was stale.
+//! colour of the version that it holds, so one sees why a read was stale. Clients, coordinators and
+//! nodes with a hint have lanes too.
 //!
 //! Only messages with a value are drawn, and reads that were lost. A node that only forwards a
 //! request is left out. The view Request has all messages.
@@ -9,10 +10,9 @@ mod lanes;
 
 use super::Frame;
 use crate::drawing::geometry::Point;
-use crate::drawing::labels::{Placer, shortened, text_width};
-use crate::drawing::picture::{
-    End, FONT, Facts, Ink, LINE, PILL, Picture, Shape, Spot, pill_width,
-};
+use crate::drawing::labels::shortened;
+use crate::drawing::picture::{Anchor, End, Ink, LINE, PILL, Picture, Sheet, pill_width, width_of};
+use crate::drawing::sheet::BAR;
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
 use crate::session::PageSession;
@@ -21,20 +21,17 @@ use crate::text;
 use crate::text::counts;
 use axis::{Axis, Instant, Ticks};
 use lanes::Segment;
-use ringscope_engine::base::{NodeId, VirtualTime};
+use ringscope_engine::base::{ClientId, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
 
-/// The position of the clients' lane, and the room to the right of the last lane.
-const CLIENT_X: f64 = 56.0;
-const RIGHT: f64 = 66.0;
-const NARROWEST_LANE: f64 = 44.0;
+/// The width of a client's lane, and the least of a node's.
+const CLIENT: f64 = 56.0;
+const NARROWEST_LANE: f64 = 40.0;
 /// The heights at which the lanes begin, and the time axis.
 const TOP: f64 = 52.0;
 const FIRST_Y: f64 = TOP + 14.0;
-/// Half the width of a lane.
-const BAR: f64 = 5.0;
 
 pub fn draw(_: &PageSession, frame: &Frame) -> Picture {
     picture(frame.scene, frame.size)
@@ -50,17 +47,23 @@ fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
     let changes: Vec<(Instant, Change)> =
         Instant::of_changes(&changes).into_iter().zip(changes).collect();
     let axis = axis(&requests, &changes, size[1]);
-    let (shapes, labels, placer) = Default::default();
-    let mut sheet = Sheet { scene, item, lanes: &lanes, size, axis, shapes, labels, placer };
-    let shown =
-        requests.iter().filter(|(story, _)| sheet.axis.y(Instant::of_start(story)).is_some());
-    let shown: Vec<_> = shown.collect();
-    sheet.heads();
-    shown.iter().rev().for_each(|(story, _)| sheet.pills(story));
-    let segments: Vec<_> = lanes.iter().map(|it| lanes::segments(item, it, &changes)).collect();
-    lanes.iter().zip(&segments).for_each(|(lane, segments)| sheet.lane(lane.node, segments));
-    shown.iter().rev().for_each(|(story, arrows)| sheet.arrows(story, arrows));
-    let mut facts = Facts::with_columns(&[text!("Request or replica"), text!("Result")]);
+    let shown: Vec<_> =
+        requests.iter().filter(|(story, _)| axis.y(Instant::of_start(story)).is_some()).collect();
+    let mut clients: Vec<ClientId> = shown.iter().map(|it| it.0.client_request.client).collect();
+    heap_sort(&mut clients, Ord::cmp);
+    clients.dedup();
+    let room = size[0] - (lanes.len() + 1) as f64 * NARROWEST_LANE + CLIENT / 2.0;
+    if clients.len() > ((room / CLIENT) as usize).max(1) {
+        clients.clear();
+    }
+    let sheet = Sheet::new(size, &[text!("Request or replica"), text!("Result")]);
+    let mut view = View { scene, item, clients, lanes: &lanes, axis, sheet };
+    view.heads();
+    shown.iter().rev().for_each(|(story, _)| view.pills(story));
+    lanes.iter().for_each(|it| view.lane(it.node, &lanes::segments(item, it, &changes)));
+    lanes.iter().for_each(|it| view.hints(it, &changes));
+    shown.iter().rev().for_each(|(story, arrows)| view.arrows(story, arrows));
+    let facts = &mut view.sheet.facts;
     shown.iter().for_each(|(story, _)| facts.add(&[&story.title(), &story.words()]));
     for (node, held) in lanes.iter().filter_map(|it| Some((it.node, it.held.as_ref()?))) {
         facts.add(&[&node, &item.value_of(held).long]);
@@ -70,34 +73,23 @@ fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
         Some(name) => text!("{key}: “{name}” on each replica", key, name = shortened(name, 24)),
         None => text!("{key}: the version on each replica", key),
     };
-    let Sheet { mut shapes, mut labels, .. } = sheet;
-    shapes.append(&mut labels);
-    let spots = shapes.iter().filter_map(|shape| match *shape {
-        Shape::Node { at, radius, node, .. } => Some(Spot::of_node(at, radius, node)),
-        _ => None,
-    });
-    Picture { title, spots: spots.collect(), shapes, height: size[1], facts, ..Picture::default() }
+    view.sheet.finish(title, "")
 }
 
-/// Returns the nodes that get a lane: the replicas, and coordinators of the latest requests.
+/// Returns the nodes that get a lane: the replicas, those with a hint now or earlier, and coordinators of
+/// the latest requests.
 fn lanes(scene: &Scene, focus: &Focus, item: &ItemState, width: f64) -> Vec<Replica> {
-    let holds = |it: &&Replica| it.place.is_some() || it.held.is_some();
-    let mut lanes: Vec<Replica> = focus.replicas.iter().filter(holds).cloned().collect();
-    for node in item.log.requests.iter().rev().take(3).filter_map(|story| story.coordinator) {
+    let mut lanes = focus.replicas.clone();
+    let hints = item.log.changes.iter().rev().filter(|it| matches!(it.kind, ChangeKind::Hint(_)));
+    let coordinators = item.log.requests.iter().rev().take(3).filter_map(|story| story.coordinator);
+    for node in hints.take(2).map(|it| it.node).chain(coordinators) {
         if lanes.iter().all(|lane| lane.node != node) {
-            let (up, hints) = (scene.nodes[node.index()].up, Vec::new());
-            lanes.push(Replica {
-                node,
-                place: None,
-                up,
-                held: None,
-                hints,
-                stale: false,
-                promised: None,
-            });
+            let (place, held, hints, stale, promised) = Default::default();
+            let up = scene.nodes[node.index()].up;
+            lanes.push(Replica { node, place, up, held, hints, stale, promised });
         }
     }
-    lanes.truncate((((width - CLIENT_X - RIGHT) / NARROWEST_LANE) as usize).max(1));
+    lanes.truncate((((width - CLIENT) / NARROWEST_LANE - 1.0) as usize).max(1));
     lanes
 }
 
@@ -155,95 +147,90 @@ fn axis(requests: &[(&Story, Vec<Arrow>)], changes: &[(Instant, Change)], height
 }
 
 /// The picture while it is drawn.
-struct Sheet<'a> {
+struct View<'a> {
     scene: &'a Scene,
     item: &'a ItemState,
+    /// Empty if the clients are too many, and share one lane.
+    clients: Vec<ClientId>,
     lanes: &'a [Replica],
-    size: [f64; 2],
     axis: Axis,
-    shapes: Vec<Shape>,
-    /// They are drawn over the other shapes.
-    labels: Vec<Shape>,
-    placer: Placer,
+    sheet: Sheet,
 }
 
-impl Sheet<'_> {
+impl View<'_> {
+    /// The position of the last client's lane.
+    fn left(&self) -> f64 {
+        CLIENT * (self.clients.len() as f64 - 0.5).max(1.0)
+    }
+
     fn gap(&self) -> f64 {
-        ((self.size[0] - CLIENT_X - RIGHT) / self.lanes.len() as f64).min(130.0)
+        ((self.sheet.width - self.left()) / (self.lanes.len() + 1) as f64).min(130.0)
     }
 
     fn x(&self, who: Address) -> f64 {
+        let client = self.clients.iter().rev().position(|it| Address::Client(*it) == who);
         let lane = self.lanes.iter().position(|lane| Address::Node(lane.node) == who);
-        CLIENT_X + lane.map_or(0.0, |lane| (lane + 1) as f64 * self.gap())
+        self.left() - client.unwrap_or(0) as f64 * CLIENT
+            + lane.map_or(0.0, |lane| (lane + 1) as f64 * self.gap())
     }
 
-    /// Takes a box inside the picture, if it is free.
-    fn take(&mut self, at: Point, width: f64, height: f64) -> bool {
-        at.x >= width / 2.0
-            && at.x + width / 2.0 <= self.size[0]
-            && self.placer.take(at.x, at.y, width, height)
+    /// Writes a text that starts or ends at a lane, at this height or a little below.
+    fn beside(&mut self, x: f64, y: f64, anchor: Anchor, text: &str, tone: Tone) -> bool {
+        let (sheet, ink) = (&mut self.sheet, tone.into());
+        let x = if anchor == Anchor::End { x - BAR - 3.0 } else { x + BAR + 3.0 };
+        let places = [0.0, 6.0, LINE].map(|down| (y + down).min(sheet.y - LINE / 2.0));
+        places.into_iter().any(|y| sheet.text(Point::new(x, y), anchor, text, ink, sheet.width))
     }
 
-    /// Writes a text to the right of a lane, or with a `side` of -1 to its left, if there is room.
-    fn beside(&mut self, [x, y, side]: [f64; 3], text: String, tone: Tone) -> bool {
-        let width = text_width(&text, FONT);
-        let places =
-            [0.0, 6.0, 12.0].map(|down| Point::new(x + side * (BAR + 3.0 + width / 2.0), y + down));
-        let at = places.into_iter().find(|at| self.take(*at, width, LINE));
-        self.labels.extend(at.map(|at| Shape::text(at, text, tone.into())));
-        at.is_some()
-    }
-
-    fn pill(&mut self, at: Point, text: String, tone: Tone) -> bool {
-        let width = pill_width(&text);
-        let at = Point::new(at.x.max(width / 2.0 + 1.0), at.y);
-        let is_free = self.take(at, width, PILL);
-        self.labels.extend(is_free.then_some(Shape::Pill { at, text, ink: tone.into() }));
-        is_free
+    fn pill(&mut self, x: f64, y: f64, text: &str, tone: Tone) {
+        let at = Point::new(x, y.min(self.sheet.y - PILL / 2.0));
+        self.sheet.pill(at, text, tone.into(), self.sheet.width);
     }
 
     fn heads(&mut self) {
-        self.pill(Point::new(CLIENT_X, 16.0), text!("client").to_owned(), Tone::Plain);
-        self.shapes
-            .push(Shape::line(Point::new(CLIENT_X, 26.0), Point::new(CLIENT_X, self.size[1])));
+        self.sheet.row(self.sheet.height);
         for lane in self.lanes {
             let (node, x) = (lane.node, self.x(Address::Node(lane.node)));
-            self.labels.push(Shape::Node {
-                at: Point::new(x, 16.0),
-                radius: 15.0,
-                node,
-                is_up: lane.up,
-            });
+            self.sheet.node(Point::new(x, 16.0), 15.0, node, lane.up);
             let Some(place) = lane.place.map(|place| place + 1) else { continue };
-            let role = match (self.scene.has(Capability::Log), place) {
-                (true, 1) => text!("leader").into(),
-                (true, _) => text!("follower").into(),
-                (false, _) => text!("replica {place}", place),
+            let role = match self.scene.has(Capability::Log) {
+                true if self.item.leader == Some(node) => text!("leader").into(),
+                true if !lane.up => text!("down").into(),
+                true => text!("follower").into(),
+                false => text!("replica {place}", place),
             };
-            let role = if text_width(&role, FONT) < self.gap() { role } else { place.to_string() };
-            self.labels.push(Shape::text(Point::new(x, 41.0), role, Ink::Plain));
+            let fits = width_of(&role, Ink::Plain) < self.gap();
+            self.sheet.centred(x, 41.0, &if fits { role } else { place.to_string() }, Ink::Plain);
+        }
+        for client in 0..self.clients.len().max(1) {
+            let client = self.clients.get(client).copied();
+            let x = client.map_or(CLIENT, |it| self.x(Address::Client(it)));
+            let name = client.map_or(text!("clients").into(), |it| self.scene.client_name(it));
+            [16.0, 30.0, 44.0].into_iter().any(|y| self.sheet.centred(x, y, &name, Ink::Strong));
+            self.sheet.lane(x, [26.0, self.sheet.y]);
         }
     }
 
-    /// Draws a request and its answer on the clients' lane.
+    /// Draws a request and its answer on its client's lane.
     fn pills(&mut self, story: &Story) {
         let Some(y) = self.axis.y(Instant::of_start(story)) else { return };
         let request = &story.client_request;
+        let x = self.x(Address::Client(request.client));
         let mut words = vec![request.action.verb().to_owned()];
         words.extend(self.item.written_by(story).filter(|_| !story.is_delete()).map(|it| it.short));
         let mut title = words.join(" ");
-        if request.client.0 != 0 {
+        if self.clients.is_empty() {
             title = format!("{}: {title}", self.scene.client_name(request.client));
-        } else if let Some(quorum) = story.quorum() {
+        } else if let Some(quorum) = story.quorum().filter(|_| self.clients.len() == 1) {
             title += &format!(", {}", quorum.replace('\u{a0}', ""));
         }
-        self.pill(Point::new(CLIENT_X, y), title, Tone::Plain);
+        self.pill(x, y, &title, Tone::Plain);
         let answered = Instant::of_answer(story).and_then(|it| self.axis.y(it));
         if let (Some(answered), Some((text, tone))) = (answered, self.answer(story)) {
-            self.pill(Point::new(CLIENT_X, answered + PILL / 2.0 + 3.0), text, tone);
+            self.pill(x, answered + PILL / 2.0 + 3.0, &text, tone);
         }
         let time = counts::span(story.began.since(VirtualTime::ZERO));
-        self.beside([CLIENT_X + BAR, y + PILL / 2.0 + LINE / 2.0, -1.0], time, Tone::Plain);
+        self.beside(x + BAR, y + PILL / 2.0 + LINE / 2.0, Anchor::End, &time, Tone::Plain);
     }
 
     fn answer(&self, story: &Story) -> Option<(String, Tone)> {
@@ -269,20 +256,16 @@ impl Sheet<'_> {
         let first = starts.iter().rposition(Option::is_none).unwrap_or(0);
         for (at, segment) in segments.iter().enumerate().skip(first) {
             let top = starts[at].unwrap_or(TOP);
-            let bottom = starts.get(at + 1).copied().flatten().unwrap_or(self.size[1]);
-            let corners = [Point::new(x - BAR, top), Point::new(x + BAR, bottom)];
-            self.shapes.push(match (&segment.held, segment.tone, segment.is_up) {
-                (None, Tone::Plain, true) => Shape::line(Point::new(x, top), Point::new(x, bottom)),
-                (_, tone, is_solid) => Shape::Bar { area: corners, ink: tone.into(), is_solid },
-            });
+            let bottom = starts.get(at + 1).copied().flatten().unwrap_or(self.sheet.y);
+            match (&segment.held, segment.tone, segment.is_up) {
+                (None, Tone::Plain, true) => self.sheet.lane(x, [top, bottom]),
+                (_, tone, is_solid) => self.sheet.column(x, [top, bottom], tone.into(), is_solid),
+            }
             let change = segment.change.filter(|_| at > first);
             let is_news = matches!(change, Some(ChangeKind::Stored(..) | ChangeKind::Restarted));
             if let Some(word) = change.and_then(word_for) {
-                self.beside(
-                    [x, top, if is_news { -1.0 } else { 1.0 }],
-                    word.to_owned(),
-                    Tone::Plain,
-                );
+                let anchor = if is_news { Anchor::End } else { Anchor::Start };
+                self.beside(x, top, anchor, word, Tone::Plain);
             }
             if at == first || is_news {
                 self.values(x, top, segment);
@@ -301,10 +284,40 @@ impl Sheet<'_> {
             None if segment.tone == Tone::Warn => vec![text!("missing").to_owned()],
             None => return,
         };
-        let lengths = [(((self.gap() - 2.0 * BAR) / (FONT * 0.62)) as usize).max(3), 6, 4];
         for (line, text) in texts.iter().enumerate() {
-            let place = [x, top + (line as f64 + 0.5) * LINE, 1.0];
-            lengths.into_iter().any(|most| self.beside(place, shortened(text, most), segment.tone));
+            self.beside(x, top + (line as f64 + 0.5) * LINE, Anchor::Start, text, segment.tone);
+        }
+    }
+
+    /// Draws each hint of a node as a bar, up to the arrow of its handoff.
+    fn hints(&mut self, lane: &Replica, changes: &[(Instant, Change)]) {
+        let x = self.x(Address::Node(lane.node));
+        for (at, (instant, change)) in
+            changes.iter().enumerate().filter(|it| it.1.1.node == lane.node)
+        {
+            let ChangeKind::Hint(owner) = change.kind else { continue };
+            let is_handoff = |it: &Change| {
+                it.node == owner && matches!(it.kind, ChangeKind::Stored(_, Cause::Handoff))
+            };
+            let (top, handoff) =
+                (self.axis.y(*instant), changes[at..].iter().find(|it| is_handoff(&it.1)));
+            let bottom = match handoff {
+                Some((instant, _)) => self.axis.y(*instant),
+                None if lane.hints.iter().any(|it| it.0 == owner) => Some(self.sheet.y),
+                None => top,
+            };
+            let (top, Some(bottom)) = (top.unwrap_or(TOP), bottom) else { continue };
+            self.sheet.column(x, [top, bottom], Ink::Accent, true);
+            let words = text!("hint for {owner}", owner);
+            let places =
+                [1.0, 2.0, 0.0].map(|rows| (top + rows * PILL).min(self.sheet.y - PILL / 2.0));
+            places
+                .into_iter()
+                .any(|y| self.sheet.pill(Point::new(x, y), &words, Ink::Accent, self.sheet.width));
+            if handoff.is_some() {
+                let ends = [x, self.x(Address::Node(owner))].map(|x| Point::new(x, bottom));
+                self.sheet.arrow(ends, Ink::Accent, End::Arrived);
+            }
         }
     }
 
@@ -325,13 +338,14 @@ impl Sheet<'_> {
             ];
             let (value, end) = (self.carried(story, arrow), end_of(arrow));
             let tone = value.as_ref().map_or(Tone::Plain, |(_, tone)| *tone);
-            self.shapes.push(Shape::Arrow { ends, ink: tone.into(), end });
+            self.sheet.arrow(ends, tone.into(), end);
             let is_long = |text: &str| (to - from).abs() > pill_width(text) + 34.0;
             if let Some((text, tone)) = value.filter(|(text, _)| end != End::Lost && is_long(text))
             {
                 // Between two lanes, not on one.
                 let share = 1.0 - self.gap() / 2.0 / (to - from).abs();
-                self.pill(ends[0].toward(ends[1], share), text, tone);
+                let at = ends[0].toward(ends[1], share);
+                self.pill(at.x, at.y, &text, tone);
             }
         }
     }
@@ -369,12 +383,11 @@ fn word_for(change: ChangeKind) -> Option<&'static str> {
         ChangeKind::Restarted => text!("restart"),
         ChangeKind::Wiped => text!("disk lost"),
         ChangeKind::Collected => text!("removed"),
-        ChangeKind::Hint(_) => text!("hint"),
         ChangeKind::Stored(_, Cause::Repair | Cause::AntiEntropy) => text!("repair"),
         ChangeKind::Stored(_, Cause::Handoff) => text!("handoff"),
         ChangeKind::Stored(_, Cause::Stream) => text!("copied"),
         ChangeKind::Stored(_, Cause::Expiry) => text!("expired"),
-        ChangeKind::Stored(..) => return None,
+        ChangeKind::Stored(..) | ChangeKind::Hint(_) => return None,
     })
 }
 

@@ -1,6 +1,7 @@
 //! The view Item of whole runs.
 
 use super::*;
+use crate::drawing::picture::Shape;
 use crate::ring::rows;
 use crate::ring::tests::{STALE_READ, played};
 
@@ -77,4 +78,46 @@ fn a_copy_that_outlives_its_tombstones_is_amber_on_the_ring_too() {
     let cards = focus.replicas.iter().flat_map(|it| rows::card(item, it));
     assert_eq!(cards.map(|row| row.tone).collect::<Vec<_>>(), [Tone::Warn]);
     assert_eq!(ends_of_lanes(&picture(&scene, SIZE)), [(Ink::Warn, false)]);
+}
+
+#[test]
+fn each_lane_ends_in_the_colour_of_the_ring_at_each_step_of_a_write() {
+    let mut session = played(
+        r#"cluster
+        put T k '{"n":1}'"#,
+    );
+    session.act(r#"put T k '{"n":2}' w=3"#).unwrap();
+    let mut with_old_copies = 0;
+    while session.story().unwrap().answer.is_none() {
+        let scene = Scene::of(&session);
+        let (item, focus) = (scene.item.as_ref().unwrap(), scene.focus.as_ref().unwrap());
+        let stamps = focus.replicas.iter().map(|it| it.held.as_ref().unwrap().newest().stamp);
+        let ring: Vec<_> = stamps.map(|stamp| (item.tone(stamp).into(), true)).collect();
+        assert_eq!(ends_of_lanes(&picture(&scene, SIZE)), ring);
+        with_old_copies += usize::from(ring.contains(&(Ink::Warn, true)));
+        session.step();
+    }
+    assert!(with_old_copies > 0);
+}
+
+#[test]
+fn each_client_and_a_node_with_a_hint_have_a_lane() {
+    let mut session = played("cluster quorum=sloppy\nput T k '{}'");
+    let down = Scene::of(&session).focus.unwrap().replicas[2].node;
+    for line in [&format!("crash {down}"), "client2: delete T k", "run"] {
+        session.act_and_wait(line).unwrap();
+    }
+    let picture = picture(&Scene::of(&session), SIZE);
+    let x = |wanted: &str| {
+        let found = picture.shapes.iter().find_map(|shape| match shape {
+            Shape::Text { at, text, .. } | Shape::Pill { at, text, .. } if text == wanted => {
+                Some(at.x)
+            }
+            _ => None,
+        });
+        found.unwrap_or_else(|| panic!("{wanted} is not drawn"))
+    };
+    assert!(x("client") < x("client2") && x("client2") == x("delete"));
+    assert!(x(&format!("hint for {down}")) > x("client2"));
+    assert_eq!(ends_of_lanes(&picture).last(), Some(&(Ink::Accent, true)));
 }

@@ -165,3 +165,38 @@ fn history_tells_seconds_apart_on_a_late_date() {
     let session = staged("cluster\ndate 30d\nput T k '{}'\nrun 65s");
     assert_shows(&drawn(Kind::History, &session), "◂ 30 d 00:01:05 ▸");
 }
+
+#[test]
+fn a_join_has_one_figure_and_a_node_one_count() {
+    let mut session = staged("run");
+    let plan = session.plan("add").unwrap().unwrap();
+    take(&mut session, Kind::Movement, "Add node");
+    let picture = watch(&mut session, Kind::Movement).pop().unwrap();
+    let counts = counts(&session);
+    let figure = format!("{} of 120", counts[5]);
+    for words in [&plan.words(), session.outcome().unwrap(), &picture.sentence] {
+        assert!(words.contains(&figure) && !words.contains('%'), "{words}");
+    }
+    assert_shows(&picture, "Even share 20 of 120");
+    assert!(plan.words().ends_with("an even share would be 20."));
+    assert!(counts.iter().sum::<usize>() > 120, "the old copies are still stored");
+    for (node, count) in (0..5).map(NodeId).zip(counts) {
+        let bar = picture.spots.iter().find_map(|it| it.words.strip_prefix(&format!("{node}: ")));
+        let shown = bar.unwrap().rsplit("→ ").next().unwrap();
+        assert_eq!(shown.split(' ').next().unwrap(), count.to_string());
+    }
+}
+
+#[test]
+fn index_cuts_no_label_while_there_is_room() {
+    let session = staged(
+        r#"cluster
+        table CustomerOrdersOfEurope id
+        index CustomerOrdersOfEurope by-status-of-the-delivery status
+        put CustomerOrdersOfEurope customer-1042-2026-01-17 '{"status":"waiting for the carrier"}'
+        run 1s"#,
+    );
+    let picture = drawn(Kind::Index, &session);
+    assert_eq!(cut(&picture), [""; 0]);
+    assert_shows(&picture, "waiting for the carrier");
+}

@@ -1,6 +1,7 @@
 //! Views of whole runs, compared with the world.
 
 mod data;
+mod leaders;
 mod protocols;
 
 use super::{Fitting, Kind, picture_of};
@@ -33,26 +34,39 @@ fn run(session: &mut PageSession, script: &str) {
 fn drawn(kind: Kind, session: &PageSession) -> Picture {
     let [first, ..] = SIZES.map(|size| {
         let picture = picture_of(kind, session, size).unwrap();
-        let boxes: Vec<_> = picture.shapes.iter().filter_map(text_box).collect();
-        for (at, (text, [left, top, right, bottom])) in boxes.iter().enumerate() {
-            let is_inside = *left > -0.5
-                && *top > -0.5
-                && *right < size[0] + 0.5
-                && *bottom < picture.height + 0.5;
-            assert!(is_inside, "{kind:?} in {size:?}: {text} is outside");
-            for (other, it) in &boxes[..at] {
-                let are_apart = *right <= it[0] + 0.5
-                    || it[2] <= left + 0.5
-                    || *bottom <= it[1] + 0.5
-                    || it[3] <= top + 0.5;
-                assert!(are_apart, "{kind:?} in {size:?}: {text} covers {other}");
-            }
-        }
+        assert_eq!(misplaced(&picture, size[0]), [""; 0], "{kind:?} in {size:?}");
         assert!(picture.facts.rows.iter().all(|row| row.len() <= picture.facts.columns.len()));
         assert!(!format!("{:?}", picture.shapes).contains("NaN"), "{kind:?} in {size:?}");
         picture
     });
     first
+}
+
+/// Describes the texts that leave a picture of this width, or cover another one.
+pub(crate) fn misplaced(picture: &Picture, width: f64) -> Vec<String> {
+    let boxes: Vec<_> = picture.shapes.iter().filter_map(text_box).collect();
+    let mut flaws = Vec::new();
+    for (at, (text, [left, top, right, bottom])) in boxes.iter().enumerate() {
+        if left.min(*top) <= -0.5 || *right >= width + 0.5 || *bottom >= picture.height + 0.5 {
+            flaws.push(format!("{text} is outside"));
+        }
+        let covered = boxes[..at].iter().filter(|(_, it)| {
+            *right > it[0] + 0.5 && it[2] > left + 0.5 && *bottom > it[1] + 0.5 && it[3] > top + 0.5
+        });
+        flaws.extend(covered.map(|(other, _)| format!("{text} covers {other}")));
+    }
+    flaws
+}
+
+/// The drawn texts that are cut.
+pub(crate) fn cut(picture: &Picture) -> Vec<String> {
+    picture
+        .shapes
+        .iter()
+        .filter_map(text_box)
+        .map(|it| it.0)
+        .filter(|it| it.contains('…'))
+        .collect()
 }
 
 fn text_box(shape: &Shape) -> Option<(String, [f64; 4])> {
@@ -211,6 +225,7 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
                 )
                 .is_ok()
             {
+                drawn(Kind::Item, &session);
                 filled.extend(mechanisms().filter(|kind| !drawn(*kind, &session).is_empty()));
             }
         }

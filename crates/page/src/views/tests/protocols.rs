@@ -151,13 +151,27 @@ fn transaction_ends_as_the_items_do_after_a_crash_on_either_side_of_the_commit()
     {
         let mut session = transfer_until(moment);
         take(&mut session, Kind::Transaction, "Crash its coordinator");
+        assert_eq!(facts(&drawn(Kind::Transaction, &session), "Coordinator"), ["✗ crashed", ""]);
         run(&mut session, "run");
         let picture = drawn(Kind::Transaction, &session);
         assert_eq!([&facts(&picture, "Ledger")[0], &facts(&picture, "Ann")[2]], [state, ann]);
+        assert_shows(&picture, "Coordinator ✗ crashed successor");
         for name in ["Ann", "Bob"] {
             assert_eq!(balance(&session, name), (facts(&picture, name)[2].clone(), false));
         }
     }
+}
+
+#[test]
+fn transaction_draws_all_its_items() {
+    let put =
+        |key| format!(r#"{{"Put":{{"TableName":"Seats","Item":{{"id":{{"S":"seat{key}"}}}}}}}}"#);
+    let puts = (0..9).map(put).collect::<Vec<_>>().join(",");
+    let session = staged(&format!(
+        "table Seats id\ncall TransactWriteItems '{{\"TransactItems\":[{puts}]}}'"
+    ));
+    let picture = drawn(Kind::Transaction, &session);
+    (0..9).for_each(|key| assert_shows(&picture, &format!("seat{key}")));
 }
 
 #[test]

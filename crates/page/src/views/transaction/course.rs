@@ -41,8 +41,10 @@ pub struct Course {
     pub is_open: bool,
     /// Whether it is committed; none until that is decided.
     pub decision: Option<bool>,
-    /// Whether its coordinator has crashed.
-    pub is_abandoned: bool,
+    /// If its coordinator has crashed: whether that was after the decision.
+    pub crash: Option<bool>,
+    /// Whether another coordinator has sent a request since.
+    pub has_successor: bool,
     /// Requests without a response: each with its step, unless it is another client's, and its item.
     waiting: Vec<(RequestId, Option<Step>, Option<usize>)>,
 }
@@ -56,6 +58,7 @@ impl Course {
         let step = Step::of(request, self.id, &self.request);
         let part =
             self.parts.iter().position(|it| it.key.in_region(None) == request.key.in_region(None));
+        self.has_successor |= self.crash.is_some() && step.is_some();
         if let Some(Step::Unlock { is_committed }) = step {
             self.decision = Some(is_committed);
         }
@@ -121,7 +124,7 @@ impl Journal for Courses {
                             blocked,
                         }
                     });
-                    let (is_open, decision, is_abandoned, waiting) = Default::default();
+                    let (is_open, decision, crash, has_successor, waiting) = Default::default();
                     let (request, parts) = (Arc::clone(request), parts.collect());
                     self.0.push(Course {
                         id: *id,
@@ -129,7 +132,8 @@ impl Journal for Courses {
                         parts,
                         is_open,
                         decision,
-                        is_abandoned,
+                        crash,
+                        has_successor,
                         waiting,
                     });
                     keep_last(&mut self.0, KEPT);
@@ -147,7 +151,9 @@ impl Journal for Courses {
                 self.0.iter_mut().for_each(|it| it.add_response(*request, *client, answer));
             }
             EventKind::Commanded(command) if matches!(**command, Command::CrashCoordinators) => {
-                self.0.iter_mut().filter(|it| !it.is_over()).for_each(|it| it.is_abandoned = true);
+                for course in self.0.iter_mut().filter(|it| !it.is_over()) {
+                    (course.crash, course.has_successor) = (Some(course.decision.is_some()), false);
+                }
             }
             _ => {}
         }

@@ -1,5 +1,5 @@
-//! The view Transaction: the ledger's record and the lock of each item, before and after the commit
-//! point. The axis has the steps in their order; the view Request has their times.
+//! The view Transaction: the coordinator, the ledger's record and the lock of each item, before and
+//! after the commit point. The axis has the steps in their order; the view Request has their times.
 
 mod course;
 
@@ -16,7 +16,7 @@ use ringscope_engine::base::{ClientId, Duration};
 use ringscope_engine::data::Item;
 use ringscope_engine::sim::World;
 
-const ROW: f64 = 46.0;
+const ROW: f64 = 42.0;
 /// The room for the list of steps.
 const BELOW: f64 = 130.0;
 /// The places of the steps, as shares of the width.
@@ -43,19 +43,18 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         &[text!("Item"), text!("Before"), text!("Lock"), text!("Afterwards")],
     );
     let (label_y, top, x) = (sheet.row(16.0), sheet.y, sheet.width * COMMIT);
-    // Of many items, those that cancel the transaction are shown first.
-    let most = sheet.fitting_rows(ROW, BELOW + ROW).max(2);
-    let is_first = |part: &&Part| course.parts.len() > most && part.refusal.is_some();
+    // If the picture scrolls, the items that cancel the transaction are shown first.
+    let scrolls = course.parts.len() + 2 > sheet.fitting_rows(ROW, 0.0);
+    let is_first = |part: &&Part| scrolls && part.refusal.is_some();
     let parts =
         course.parts.iter().filter(is_first).chain(course.parts.iter().filter(|it| !is_first(it)));
-    let height = sheet.share(course.parts.len().min(most) + 1, BELOW, [ROW, 64.0]);
+    let height = sheet.share(course.parts.len() + 2, BELOW, [ROW, 64.0]);
+    coordinator(&mut sheet, course, height);
     ledger(&mut sheet, course, height);
-    for (number, part) in parts.enumerate() {
+    for part in parts {
         let states = states(world, course, part);
         sheet.facts.add(&[&part.key.in_table(), &states[0], &states[1], &states[2]]);
-        if number < most {
-            lane(&mut sheet, course, part, &states, height);
-        }
+        lane(&mut sheet, course, part, &states, height);
     }
     let (point, ink) = match course.decision {
         Some(true) => (text!("commit point"), Ink::Good),
@@ -64,11 +63,8 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     };
     sheet.marker(x, [top, sheet.y], ink);
     sheet.centred(x, label_y, point, ink);
-    if let Some(others @ 1..) = course.parts.len().checked_sub(most) {
-        sheet.paragraph(&text!("Not drawn: {items}", items = counts::items(others)), Ink::Plain);
-    }
     steps(&mut sheet, course);
-    sheet.offers.push(match course.is_abandoned {
+    sheet.offers.push(match course.crash.is_some() {
         _ if course.is_over() => example(world),
         true => Offer::to_wait(Duration(4 * world.config().timeout.0)),
         false => Offer::new(text!("Crash its coordinator"), "abandon"),
@@ -79,7 +75,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         Some(false) => text!("Transaction cancelled: {items}", items),
         None => text!("Transaction in progress: {items}", items),
     };
-    let sentence = match (course.is_abandoned, course.decision) {
+    let sentence = match (course.crash.is_some(), course.decision) {
         (true, Some(true)) => {
             text!("Its coordinator crashed. The ledger says committed, so another one finishes it.")
         }
@@ -101,6 +97,28 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 fn period(sheet: &mut Sheet, y: f64, [from, to]: [f64; 2], text: &str, ink: Ink) {
     let area = band(sheet.width * from + 1.0, sheet.width * to - 1.0, y + 8.0, 24.0);
     sheet.card(area, text, if text.is_empty() { Ink::Plain } else { ink }, !text.is_empty());
+}
+
+fn coordinator(sheet: &mut Sheet, course: &Course, height: f64) {
+    let y = sheet.row(height);
+    let (end, state, ink) = match course.crash {
+        Some(is_decided) => (
+            if is_decided { COMMIT + 0.04 } else { LOCK.midpoint(COMMIT) },
+            text!("✗ crashed"),
+            Ink::Bad,
+        ),
+        None if course.is_over() => (1.0, text!("done"), Ink::Plain),
+        None => {
+            (if course.decision.is_some() { 1.0 } else { COMMIT }, text!("working"), Ink::Accent)
+        }
+    };
+    let next = if course.has_successor { text!("successor") } else { "" };
+    sheet.left(0.0, y - 13.0, text!("Coordinator"), Ink::Strong);
+    period(sheet, y, [0.0, end], state, ink);
+    if end < 1.0 {
+        period(sheet, y, [end.max(COMMIT), 1.0], next, Ink::Accent);
+    }
+    sheet.facts.add(&[&text!("Coordinator"), &state, &next]);
 }
 
 fn ledger(sheet: &mut Sheet, course: &Course, height: f64) {
@@ -148,7 +166,8 @@ fn lane(
     height: f64,
 ) {
     let (y, name) = (sheet.row(height), part.key.in_table());
-    let taken = width_of(&name, Ink::Strong).min(sheet.width / 3.0);
+    let taken = width_of(&name, Ink::Strong)
+        .min(sheet.width / if part.blocked.is_some() { 3.0 } else { 1.0 });
     sheet.text(Point::new(0.0, y - 13.0), Anchor::Start, &name, Ink::Strong, taken);
     if let Some(client) = part.blocked.filter(|_| part.lock.is_some()) {
         let words = match client {

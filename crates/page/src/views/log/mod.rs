@@ -1,32 +1,58 @@
 //! The view Replicated log: the replicas of one partition, each with its role and the end of its log.
+//! During a failover, the election takes the place of the logs.
+
+mod course;
+mod election;
 
 use ringscope_engine::base::Duration;
 use ringscope_engine::data::Item;
-use ringscope_engine::partition::{Content, LogEntry, Partition, ReplicaRole, ReplicaStatus};
+use ringscope_engine::partition::{Content, Log, LogEntry, Partition, ReplicaRole, ReplicaStatus};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::sim::World;
-use ringscope_engine::storage::ItemKey;
+use ringscope_engine::storage::{ItemKey, Version};
 
 use super::offer::{Offer, new_table};
 use super::{Frame, partitions};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
-use crate::item::{Values, leader_among};
+use crate::drawing::picture::{Anchor, Area, Ink, Picture, Sheet, band};
+use crate::item::{Failover, Values, leader_among};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
+use course::Course;
 
 /// The room for an entry, and the margin of a replica's card.
 const CELL: f64 = 80.0;
 const MARGIN: f64 = 8.0;
+const CELL_HEIGHT: f64 = 46.0;
+
+/// Number of entries in which the previous version of an item is sought. By default, a log keeps more.
+const COMPARED: usize = 8;
 
 pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
-    let (world, focus) = (session.world(), frame.scene.focus.as_ref().map(|it| &it.key));
+    let world = session.world();
     let Some(partition) = session.partition() else { return without_partitions(session) };
-    let mut picture = of_partition(world, partition, focus, frame.size);
+    let replicas = world.partition_replicas(partition.id);
+    let mut picture = match Course::of(session, partition, &replicas) {
+        Some(course) => {
+            let mut sheet = sheet(frame.size);
+            election::draw(&mut sheet, world, partition, &replicas, &course);
+            let sentence = match world.config().modes.lease.is_on() {
+                true => {
+                    text!("Writes stop until a new leader is elected and the old lease has ended.")
+                }
+                false => text!("Writes stop until a new leader is elected."),
+            };
+            sheet.finish(summary(world, partition, &replicas).0, sentence)
+        }
+        None => {
+            of_partition(world, partition, frame.scene.focus.as_ref().map(|it| &it.key), frame.size)
+        }
+    };
     let node = partition.leader;
     picture.offers = match Offer::to_wake(world, &partition.nodes, "run 1s") {
         Some(wake) => vec![Offer::to_wait(Duration::from_ms(1_000)), wake],
+        None if session.failover().is_some() => vec![Offer::to_wait(Duration::from_ms(1_000))],
         None => vec![
             Offer::new(text!("Crash leader {node}", node), &format!("crash {node}\nrun 1400ms")),
             Offer::new(text!("Hand over"), &format!("handover {node}")),
@@ -59,15 +85,8 @@ fn without_partitions(session: &PageSession) -> Picture {
     picture
 }
 
-/// Draws a partition. The writes of the item in `focus` show their values, all others their keys.
-pub fn of_partition(
-    world: &World,
-    partition: &Partition,
-    focus: Option<&ItemKey>,
-    size: [f64; 2],
-) -> Picture {
-    let replicas = world.partition_replicas(partition.id);
-    let mut sheet = Sheet::new(
+fn sheet(size: [f64; 2]) -> Sheet {
+    Sheet::new(
         size,
         &[
             text!("Node"),
@@ -76,29 +95,44 @@ pub fn of_partition(
             text!("Committed entries"),
             text!("All entries"),
         ],
-    );
+    )
+}
+
+/// Returns the role of a replica, and adds its state to the facts.
+fn role(
+    sheet: &mut Sheet,
+    world: &World,
+    partition: &Partition,
+    replica: &ReplicaStatus,
+) -> (&'static str, Ink) {
+    let ReplicaStatus { node, term, committed, log, .. } = replica;
+    let (role, ink) = match replica.role {
+        _ if !world.is_up(*node) => (text!("down"), Ink::Bad),
+        ReplicaRole::Leader if *term < partition.term => (text!("old leader"), Ink::Warn),
+        ReplicaRole::Leader => (text!("leader"), Ink::Accent),
+        ReplicaRole::Candidate => (text!("candidate"), Ink::Warn),
+        ReplicaRole::Follower => (text!("follower"), Ink::Strong),
+    };
+    sheet.facts.add(&[node, &role, term, committed, &log.last().index]);
+    (role, ink)
+}
+
+/// Draws the logs of a partition. The key of the item in `focus` is bold.
+pub fn of_partition(
+    world: &World,
+    partition: &Partition,
+    focus: Option<&ItemKey>,
+    size: [f64; 2],
+) -> Picture {
+    let replicas = world.partition_replicas(partition.id);
+    let mut sheet = sheet(size);
     partitions::key_ranges(&mut sheet, world, partition);
     let holds = replicas.iter().any(|replica| !replica.held.is_empty());
     let cells = (((sheet.width - 2.0 * MARGIN) / CELL) as u64).saturating_sub(holds.into()).max(1);
     let end = replicas.iter().map(|replica| replica.log.last().index).max().unwrap_or_default();
     let hidden = end.saturating_sub(cells).max(1);
-    let versions = replicas
-        .iter()
-        .flat_map(|it| it.log.since(hidden))
-        .flat_map(|(_, it)| it.content.versions());
-    let contents: Vec<&Item> = versions
-        .filter(|(key, _)| Some(key) == focus)
-        .filter_map(|(_, it)| it.item.as_deref())
-        .collect();
-    let lanes = Lanes {
-        world,
-        partition,
-        focus,
-        values: Values::of(world.table(&partition.table), &contents),
-        hidden,
-        cells,
-    };
-    let height = sheet.share(replicas.len(), 20.0, [68.0, 112.0]);
+    let lanes = Lanes { world, partition, focus, hidden, cells };
+    let height = sheet.share(replicas.len(), 34.0, [84.0, 112.0]);
     replicas.iter().for_each(|replica| lanes.draw(&mut sheet, replica, height));
     sheet.paragraph(text!("Entry · term. Dashed: not known to be committed."), Ink::Plain);
     let (title, sentence) = summary(world, partition, &replicas);
@@ -109,7 +143,6 @@ struct Lanes<'a> {
     world: &'a World,
     partition: &'a Partition,
     focus: Option<&'a ItemKey>,
-    values: Values,
     /// The last entry before those that are drawn, and the room for these.
     hidden: u64,
     cells: u64,
@@ -119,20 +152,16 @@ impl Lanes<'_> {
     fn draw(&self, sheet: &mut Sheet, replica: &ReplicaStatus, height: f64) {
         let (y, width) = (sheet.row(height), sheet.width);
         // In a low card, the role and the entries move closer together.
-        let reach = (height / 2.0).min(38.0);
-        let (head, row, last) = (y - reach + 17.0, y + reach - 22.0, replica.log.last().index);
-        sheet.add(Shape::Card {
-            area: band(0.5, width - 0.5, y, height - 6.0),
-            ink: Ink::Plain,
-            is_solid: true,
-        });
+        let reach = (height / 2.0).min(46.0);
+        let (head, row, last) = (y - reach + 17.0, y + reach - 29.0, replica.log.last().index);
+        sheet.card(band(0.5, width - 0.5, y, height - 6.0), "", Ink::Plain, true);
         sheet.node(
             Point::new(MARGIN + 12.0, head),
             12.0,
             replica.node,
             self.world.is_up(replica.node),
         );
-        let (role, ink) = self.role(replica);
+        let (role, ink) = role(sheet, self.world, self.partition, replica);
         let lease = self.lease(sheet, replica, head);
         sheet.on_card(
             Point::new(MARGIN + 30.0, head),
@@ -141,30 +170,17 @@ impl Lanes<'_> {
             ink,
             width - 46.0 - lease,
         );
-        let left = |index: u64| {
-            MARGIN + CELL * (index.saturating_sub(self.hidden + 1)).min(self.cells) as f64
+        let cell = |index: u64| {
+            let left = MARGIN + CELL * index.saturating_sub(self.hidden + 1).min(self.cells) as f64;
+            band(left, left + CELL - 4.0, row, CELL_HEIGHT)
         };
         for (index, entry) in replica.log.since(self.hidden) {
-            self.entry(
-                sheet,
-                Point::new(left(index), row),
-                (index, entry),
-                index <= replica.committed,
-            );
+            self.entry(sheet, cell(index), replica, index, entry);
         }
         if !replica.held.is_empty() {
-            let (from, count) = (left(last + 1), replica.held.len().to_string());
-            let area = band(from, from + CELL - 4.0, row, 34.0);
-            sheet.add(Shape::Card { area, ink: Ink::Warn, is_solid: false });
-            for (y, words) in [(row - 8.0, &*count), (row + 7.0, text!("waiting"))] {
-                sheet.on_card(
-                    Point::new(from + CELL / 2.0 - 2.0, y),
-                    Anchor::Middle,
-                    words,
-                    Ink::Warn,
-                    CELL - 7.0,
-                );
-            }
+            let lines =
+                [(&*replica.held.len().to_string(), Ink::Warn), (text!("waiting"), Ink::Warn)];
+            sheet.card_of(cell(last + 1), &lines, Ink::Warn, false);
         } else if replica.log.since(self.hidden).next().is_none() {
             let words = match last {
                 0 => text!("waits for a copy of the partition").into(),
@@ -178,19 +194,6 @@ impl Lanes<'_> {
                 Ink::Plain,
                 width - 2.0 * MARGIN,
             );
-        }
-        sheet.facts.add(&[&replica.node, &role, &replica.term, &replica.committed, &last]);
-    }
-
-    fn role(&self, replica: &ReplicaStatus) -> (&'static str, Ink) {
-        match replica.role {
-            _ if !self.world.is_up(replica.node) => (text!("down"), Ink::Bad),
-            ReplicaRole::Leader if replica.term < self.partition.term => {
-                (text!("old leader"), Ink::Warn)
-            }
-            ReplicaRole::Leader => (text!("leader"), Ink::Accent),
-            ReplicaRole::Candidate => (text!("candidate"), Ink::Warn),
-            ReplicaRole::Follower => (text!("follower"), Ink::Strong),
         }
     }
 
@@ -227,11 +230,12 @@ impl Lanes<'_> {
     fn entry(
         &self,
         sheet: &mut Sheet,
-        at: Point,
-        (index, entry): (u64, &LogEntry),
-        is_committed: bool,
+        area: Area,
+        replica: &ReplicaStatus,
+        index: u64,
+        entry: &LogEntry,
     ) {
-        let first = entry.content.versions().first();
+        let (first, is_committed) = (entry.content.versions().first(), index <= replica.committed);
         let ink = match first {
             _ if !is_committed => Ink::Warn,
             Some(_) => Ink::Good,
@@ -239,31 +243,32 @@ impl Lanes<'_> {
         };
         let words = match (&*entry.content, first) {
             (_, Some((_, version))) if version.lock().is_some() => text!("Lock").into(),
-            (_, Some((key, version))) if Some(key) == self.focus => {
-                self.values.of_item(version.item.as_deref()).short
-            }
-            (_, Some((key, _))) => key.in_table(),
+            (_, Some(write)) => self.value(replica.log, index, write),
             (Content::Split { .. }, _) => text!("split").into(),
             (Content::Voters(_), _) => text!("replicas").into(),
             (Content::Backfill(..), _) => text!("backfill").into(),
             _ => text!("new term").into(),
         };
-        let (area, middle, term) =
-            (band(at.x, at.x + CELL - 4.0, at.y, 34.0), at.x + CELL / 2.0 - 2.0, entry.term);
-        sheet.add(Shape::Card { area, ink, is_solid: is_committed });
-        sheet.on_card(
-            Point::new(middle, at.y - 8.0),
-            Anchor::Middle,
-            &format!("{index} · t{term}"),
-            Ink::Plain,
-            CELL - 8.0,
-        );
-        sheet.on_card(Point::new(middle, at.y + 7.0), Anchor::Middle, &words, ink, CELL - 7.0);
+        let (key, term) = (first.map(|(key, _)| key), entry.term);
+        let name = key.map(ItemKey::in_table).unwrap_or_default();
+        let of_key = if key == self.focus { Ink::Strong } else { Ink::Plain };
+        let lines = [(&*format!("{index} · t{term}"), Ink::Plain), (&name, of_key), (&words, ink)];
+        sheet.card_of(area, &lines, ink, is_committed);
+        let words = format!("{name} {words}");
         sheet.spot(
             area,
-            text!("Entry {index}, term {term}: {words}", index, term, words),
-            first.map(|(key, _)| key),
+            text!("Entry {index}, term {term}: {words}", index, term, words = words.trim()),
+            key,
         );
+    }
+
+    /// Describes a write by what it has changed. Later writes have no part in that, so its label stays.
+    fn value(&self, log: &Log, index: u64, (key, version): &(ItemKey, Version)) -> String {
+        let earlier = (0..index).rev().take(COMPARED).map_while(|index| log.get(index));
+        let before = earlier.flat_map(|it| it.content.versions()).find(|it| it.0 == *key);
+        let versions = [version].into_iter().chain(before.map(|it| &it.1));
+        let contents: Vec<&Item> = versions.filter_map(|it| it.item.as_deref()).collect();
+        Values::of(self.world.table(key.table()), &contents).of_item(version.item.as_deref()).short
     }
 }
 
@@ -278,37 +283,28 @@ fn summary(world: &World, it: &Partition, replicas: &[ReplicaStatus]) -> (String
             _ if replicas.iter().all(|it| it.is_asleep) => {
                 text!("The partition is idle. Its next request starts an election.").into()
             }
-            _ => text!("The followers miss its heartbeats, and then elect a new one.").into(),
+            _ => Failover::of(world, it).unwrap_or(Failover::Silence).words(),
         };
         return (text!("{partition} has no leader", partition), sentence);
     };
     let node = leader.node;
-    match replicas.iter().find(|other| other.role == ReplicaRole::Leader && other.node != node) {
-        _ if leader.old_lease.0 > 0 => (
-            text!("{node} is elected leader of {partition}", node, partition),
-            text!("It cannot serve until the old lease has ended.").into(),
-        ),
-        Some(old) if old.lease.0 == 0 && world.config().modes.lease.is_on() => (
-            text!("{node} leads {partition}", node, partition),
-            text!(
-                "The lease of {node} has ended, so it answers no strongly consistent read.",
-                node = old.node
-            ),
-        ),
-        Some(old) => (
-            text!("{node} leads {partition}", node, partition),
-            text!(
-                "{node} has not heard of the election, and still acts as leader.",
-                node = old.node
-            ),
-        ),
-        None => (
-            text!("{node} leads {partition}", node, partition),
-            text!(
-                "An entry is committed once {needed} of {count} replicas have it on disk.",
-                needed,
-                count
-            ),
-        ),
+    if leader.old_lease.0 > 0 {
+        let title = text!("{node} is elected leader of {partition}", node, partition);
+        return (title, Failover::Elected(node).words());
     }
+    let old = replicas.iter().find(|other| other.role == ReplicaRole::Leader && other.node != node);
+    let sentence = match old.map(|old| (old.node, old.lease)) {
+        Some((node, Duration(0))) if world.config().modes.lease.is_on() => {
+            text!("The lease of {node} has ended, so it answers no strongly consistent read.", node)
+        }
+        Some((node, _)) => {
+            text!("{node} has not heard of the election, and still acts as leader.", node)
+        }
+        None => text!(
+            "An entry is committed once {needed} of {count} replicas have it on disk.",
+            needed,
+            count
+        ),
+    };
+    (text!("{node} leads {partition}", node, partition), sentence)
 }
