@@ -15,6 +15,7 @@ pub mod headline;
 pub mod items;
 pub mod labels;
 pub mod layout;
+pub mod marks;
 pub mod messages;
 pub mod names;
 pub mod ranks;
