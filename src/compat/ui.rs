@@ -67,14 +67,7 @@ pub mod faults {
     pub use ringscope_page::text::counts::names;
 }
 
-pub mod geometry {
-    pub use ringscope_page::drawing::geometry::{
-        BAND_INNER, BAND_OUTER, CENTRE, CLIENT_CLEARANCE, CLIENT_RADIUS, DETAILED_NODES,
-        FlightPath, Point, SCENE, Stop, WALK_RADIUS, angle_of_turn, at_turn, beside,
-        beside_clear_of_client, disc_radius, node_point, node_radius, node_turn, outward, sides,
-        spread,
-    };
-}
+pub use ringscope_page::former_geometry as geometry;
 
 pub mod history_bar {
     pub use ringscope_page::history::bar::{

@@ -33,7 +33,7 @@
 //! | [`item`] | the versions of one item, and the requests about it |
 //! | [`item_loader`] | writes sample data and the rows of files by quorum puts |
 //! | [`address`] | the parameters of the page's address, and tabs |
-//! | [`drawing`] | positions, paths and colours |
+//! | [`drawing`] | the drawing kit |
 //! | [`mod@text`] | texts in the user's language |
 //! | [`storage`] | texts by key, as localStorage keeps them |
 //!
@@ -65,3 +65,6 @@ pub mod storage;
 pub mod story;
 pub mod text;
 pub mod views;
+
+#[doc(hidden)]
+pub use compat::geometry as former_geometry;

@@ -21,7 +21,7 @@ use ringscope_page::views::Kind;
 use web_sys::HtmlInputElement;
 
 /// The heights below which the ring and a view are drawn at a smaller scale, in CSS pixels.
-const LOWEST_RING: f64 = 240.0;
+const LOWEST_RING: f64 = 220.0;
 const LOWEST_VIEW: f64 = 300.0;
 
 #[derive(Properties, PartialEq)]
@@ -57,10 +57,8 @@ pub fn Frame(FrameProps { driver }: &FrameProps) -> Html {
     let toggling = (player.figure.script.labels().count() == 0).then(|| Rc::clone(&playback));
     let onclick =
         toggling.map(|playback| Callback::from(move |_| playback.change(&Player::toggle)));
-    let class =
-        classes!("embedded", (player.figure.subject == Subject::Nodes).then_some("without-band"));
     html! {
-        <div {class} data-plays={player.is_playing.to_string()}>
+        <div class="embedded" data-plays={player.is_playing.to_string()}>
             <div class="embedded-room" ref={room} {onclick}>
                 <div class="embedded-picture" style={format!("--scale:{}", hundredths(scale))}>{ picture }</div>
             </div>
@@ -74,6 +72,7 @@ pub fn Frame(FrameProps { driver }: &FrameProps) -> Html {
 #[component]
 fn Ring(PanelProps { view, driver, .. }: &PanelProps) -> Html {
     let room = use_node_ref();
+    let scene = Rc::new(Playback::of(driver).player().borrow().scene((*view.scene).clone()));
     use_effect_with(driver.clone(), |driver| {
         let (canvas, driver) = (RingCanvas::of(driver), driver.clone());
         canvas.connect();
@@ -83,7 +82,7 @@ fn Ring(PanelProps { view, driver, .. }: &PanelProps) -> Html {
     html! {
         <div class="embedded-ring" role="img" aria-label={view.headline.words.clone()}>
             <div ref={room.clone()} inert=true>
-                <RingPicture scene={Rc::clone(&view.scene)} driver={driver.clone()} on_node={Callback::noop()} {room} />
+                <RingPicture {scene} driver={driver.clone()} on_node={Callback::noop()} {room} />
             </div>
         </div>
     }

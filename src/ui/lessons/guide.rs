@@ -34,7 +34,7 @@ fn step(at: usize, config: &ClusterConfig) -> (&'static str, String) {
         2 => (
             text!("Cause a stale read"),
             text!(
-                "Writes and reads can also wait for a single replica. That is faster, but a read can then miss the \
+                "A read can also ask a single replica. That is faster, but this replica may have missed the \
                  latest write."
             ).to_owned(),
         ),

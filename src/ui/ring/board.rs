@@ -42,12 +42,15 @@ pub fn controls(board: &Board, driver: &Handle) -> Html {
 }
 
 /// The menu of the selected message or node.
-pub(super) fn menu(scene: &Scene, layout: Layout, driver: &Handle) -> Option<Html> {
+pub(super) fn menu(scene: &Scene, layout: &Layout, driver: &Handle) -> Option<Html> {
     let (board, selected) = (scene.board.as_ref()?, scene.selected.as_ref()?);
-    let (class, style) = beside(match selected {
-        Selection::Node(node) => layout.centre_of(*node),
-        other => RingCanvas::of(driver).message_place(other.message()?)?,
-    });
+    let (class, style) = beside(
+        driver,
+        match selected {
+            Selection::Node(node) => layout.node(*node)?.rect.centre,
+            other => RingCanvas::of(driver).message_place(other.message()?)?,
+        },
+    );
     let title = board.titles.iter().find(|(it, _)| it == selected).map(|(_, title)| title.clone());
     let title =
         title.filter(|_| board.choices.iter().any(|it| it.subject.as_ref() == Some(selected)));

@@ -1,27 +1,26 @@
 //! The canvas with the messages: paints it in each frame, and finds the messages on it.
 
-use std::cell::{Cell, RefCell};
+use std::cell::RefCell;
+use std::rc::Rc;
 
-use web_sys::HtmlCanvasElement;
+use web_sys::{HtmlCanvasElement, MouseEvent};
 use yew::NodeRef;
 
 use super::messages::MessagePainter;
-use super::sprites::Look;
 use crate::base::MessageId;
 use crate::browser::driver::{Access, Feature};
-use ringscope_page::drawing::clients::Clients;
-use ringscope_page::drawing::geometry::Point;
-use ringscope_page::drawing::seats::Seats;
+use ringscope_page::drawing::geometry::{CENTRE, Point, Rect};
 use ringscope_page::ring::cargo::cargo;
+use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::messages::flights;
+use ringscope_page::ring::sprites::{Look, Sprite};
 use ringscope_page::session::PageSession;
-use ringscope_page::session::selection::Selection;
 
 pub struct RingCanvas {
     driver: Access,
     pub element: NodeRef,
-    /// The clients, as the scene has them.
-    pub(super) clients: Cell<Clients>,
+    /// That of the picture below the canvas.
+    pub(super) layout: RefCell<Option<Rc<Layout>>>,
     painter: RefCell<Option<MessagePainter>>,
 }
 
@@ -30,27 +29,22 @@ impl Feature for RingCanvas {
         Self {
             driver,
             element: NodeRef::default(),
-            clients: Cell::default(),
+            layout: RefCell::default(),
             painter: RefCell::new(None),
         }
     }
 
     fn before_view(&self) {
         if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            painter.is_game = self.driver.session().board().is_some();
-            painter.carry(cargo(&self.driver.session()));
+            painter.traffic.is_game = self.driver.session().board().is_some();
+            painter.traffic.cargo = cargo(&self.driver.session());
         }
     }
 
     fn paint(&self, session: &PageSession) {
-        if let Some(painter) = self.painter.borrow_mut().as_mut() {
-            let look = Look {
-                now_us: session.cursor_us(),
-                seats: Seats::of(session.world().standings()),
-                clients: self.clients.get(),
-                highlighted: session.story().map(|story| story.request),
-                selected: session.selected().and_then(Selection::message),
-            };
+        if let (Some(painter), Some(layout)) = (self.painter.borrow_mut().as_mut(), self.layout()) {
+            let look = Look::of(session, &layout);
+            (painter.layout, painter.traffic.is_moving) = (Some(layout), session.is_animating());
             painter.paint(&mut flights(session), &look);
         }
     }
@@ -86,8 +80,27 @@ impl RingCanvas {
         self.painter.borrow().as_ref()?.message_after(message)
     }
 
-    /// All messages as SVG shapes, as they were painted.
-    pub fn messages_as_svg(&self) -> String {
-        self.painter.borrow().as_ref().map_or_else(String::new, MessagePainter::to_svg)
+    /// The messages as they were painted.
+    pub(super) fn sprites(&self) -> Vec<Sprite> {
+        self.painter.borrow().as_ref().map_or_else(Vec::new, |it| it.sprites.clone())
+    }
+
+    pub(super) fn layout(&self) -> Option<Rc<Layout>> {
+        self.layout.borrow().clone()
+    }
+
+    /// The point of the picture under the pointer.
+    pub(super) fn point_under(&self, event: &MouseEvent) -> Point {
+        let Some((bounds, scale)) = self.on_screen() else { return CENTRE };
+        let pointer = Point::new(f64::from(event.client_x()), f64::from(event.client_y()));
+        CENTRE.plus(pointer.minus(bounds.centre), 1.0 / scale)
+    }
+
+    /// The canvas in the window, and the pixels for each unit of the picture.
+    pub(super) fn on_screen(&self) -> Option<(Rect, f64)> {
+        let bounds = self.element.cast::<HtmlCanvasElement>()?.get_bounding_client_rect();
+        let size = [bounds.width(), bounds.height()];
+        let centre = Point::new(bounds.left() + size[0] / 2.0, bounds.top() + size[1] / 2.0);
+        Some((Rect { centre, size }, self.layout()?.scale_in(size)))
     }
 }

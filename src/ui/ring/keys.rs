@@ -4,13 +4,12 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::RingCanvas;
-use super::touch::Toucher;
+use super::touch::{Toucher, number_in};
 use crate::base::{MessageId, NodeId};
 use crate::browser::driver::Feature;
 use ringscope_page::later;
 use ringscope_page::ring::items::ItemNear;
 use ringscope_page::ring::scene::Scene;
-use ringscope_page::session::selection::Selection;
 
 pub(super) const KEYS: &str = later!(
     "Arrow keys: select a node. Enter: inspect it. m: open a message. Page Up and Page Down: select an \
@@ -44,19 +43,17 @@ impl Keys {
             Key::ItemBefore => toucher.select(ItemNear::Before(toucher.position())),
             Key::Open => {
                 // A screen reader can put the focus on any node.
-                if let Some(node) = focused_node(event).or(scene.seats().node(current)) {
+                if let Some(node) = node_of(event).or(scene.seats().node(current)) {
                     self.on_node.emit(node);
                 }
             }
             Key::Leave => blur(event),
             Key::Message => self.on_message.emit(RingCanvas::of(driver).message_after(None)),
-            Key::Item => {
-                let key = scene.focus.as_ref().map(|focus| focus.key.clone());
-                driver.select(key.map(Selection::Item));
-            }
+            Key::Item => toucher.inspect_item(),
             Key::Move(step) => {
-                let count = scene.seats().count().max(1) as isize;
-                self.go_to((current as isize + step).rem_euclid(count) as usize, scene);
+                let seats = toucher.layout.clockwise();
+                let at = seats.iter().position(|seat| *seat == current).unwrap_or(0) as isize;
+                self.go_to(seats[(at + step).rem_euclid(seats.len() as isize) as usize], scene);
             }
             Key::First => self.go_to(0, scene),
         }
@@ -123,11 +120,6 @@ fn blur(event: &KeyboardEvent) {
     }
 }
 
-fn focused_node(event: &KeyboardEvent) -> Option<NodeId> {
-    event
-        .target_dyn_into::<web_sys::Element>()?
-        .get_attribute("data-node")?
-        .parse()
-        .ok()
-        .map(NodeId)
+pub(super) fn node_of(event: &Event) -> Option<NodeId> {
+    number_in(event, "data-node").map(|node| NodeId(node as u16))
 }

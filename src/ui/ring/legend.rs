@@ -2,11 +2,12 @@
 
 use yew::prelude::*;
 
-use super::labels;
-use super::marks::{Mark, mark};
-use super::shapes::Shape;
+use crate::browser::widgets::drawing::element;
 use crate::ring::Placement;
 use ringscope_page::drawing::geometry::Point;
+use ringscope_page::ring::draw::badge_key;
+use ringscope_page::ring::marks::{Mark, icon};
+use ringscope_page::ring::shapes::Shape;
 use ringscope_page::text;
 
 #[derive(Properties, PartialEq)]
@@ -34,8 +35,8 @@ pub fn MessageLegend(props: &LegendProps) -> Html {
             <p class="legend-head">{ text!("Items") }</p>
             <p>
                 { text!("Each dot is an item, in the colour of replica 1; a hollow one is deleted or \
-                   expired. Click a dot to see a card at each replica: green for the newest version, \
-                   amber for an older one. Drag the border between two arcs to move a token.") }
+                   expired. Click a dot to see its value in each replica: green for the newest version, \
+                   amber for an older one. Each tick on the band is a token, which you can drag.") }
             </p>
             </section>
             <section>
@@ -64,7 +65,7 @@ pub fn MessageLegend(props: &LegendProps) -> Html {
                 <section>
                     <p class="legend-head">{ text!("Token range transfers") }</p>
                     <p>
-                        { text!("The strip inside the band has the colour of the new replica, and fills as items arrive.") }
+                        { text!("The strip outside the band has the colour of the new replica, and fills as items arrive.") }
                     </p>
                 </section>
             }
@@ -83,7 +84,7 @@ pub fn MessageLegend(props: &LegendProps) -> Html {
             </section>
             <section>
             <p class="legend-head">{ text!("Node status") }</p>
-            <ul>{ for labels::key().map(|(strokes, label)| chip(strokes, label)) }</ul>
+            <ul>{ for badge_key().map(|(strokes, label)| chip(strokes, label)) }</ul>
             </section>
         </div>
     }
@@ -120,7 +121,7 @@ fn message(class: &'static str, shape: Shape, label: &'static str) -> Html {
 fn chip(strokes: &'static str, label: &'static str) -> Html {
     html! {
         <li>
-            <svg class="chip" viewBox="-1.4 -1.4 2.8 2.8" aria-hidden="true"><path d={strokes} /></svg>
+            <svg viewBox="-11 -11 22 22" aria-hidden="true">{ element(icon(strokes, Point::new(0.0, 0.0), 8.0, "text")) }</svg>
             { label }
         </li>
     }
@@ -130,4 +131,9 @@ fn vote(kind: Mark, label: &'static str) -> Html {
     html! {
         <li><svg viewBox="-11 -11 22 22" aria-hidden="true">{ mark(kind, 0.0, 0.0, 7.0) }</svg>{ label }</li>
     }
+}
+
+/// Draws a mark centred on a point. `size` is the distance from its centre to its edge.
+pub fn mark(mark: Mark, x: f64, y: f64, size: f64) -> Html {
+    element(mark.element(Point::new(x, y), size))
 }

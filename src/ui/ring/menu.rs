@@ -3,12 +3,13 @@
 
 use yew::prelude::*;
 
+use super::RingCanvas;
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
-use crate::browser::driver::Handle;
+use crate::browser::driver::{Feature, Handle};
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
-use ringscope_page::drawing::geometry::Point;
+use ringscope_page::drawing::geometry::{CENTRE, Point};
 use ringscope_page::ring::messages::FlightOf;
 use ringscope_page::session::Cursor;
 use ringscope_page::session::selection::Selection;
@@ -110,12 +111,16 @@ fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) -
 }
 
 /// Returns the classes and the style of a menu beside a point of the ring.
-pub(super) fn beside(place: Point) -> (Classes, String) {
-    let style = format!("left:{}%;top:{}%", tenths(place.x / 10.0), tenths(place.y / 10.0));
+pub(super) fn beside(driver: &Handle, place: Point) -> (Classes, String) {
+    let Point { x, y } = place.minus(CENTRE);
+    let shares = RingCanvas::of(driver).on_screen().map(|(it, scale)| it.size.map(|px| scale / px));
+    let [right, down] = shares.unwrap_or_default();
+    let [left, top] = [x * right, y * down].map(|share| tenths(50.0 + 100.0 * share));
+    let style = format!("left:{left}%;top:{top}%");
     let class = classes!(
         "message-menu",
-        (place.x > 500.0).then_some("to-the-left"),
-        (place.y > 500.0).then_some("upwards"),
+        (x > 0.0).then_some("to-the-left"),
+        (y > 0.0).then_some("upwards"),
     );
     (class, style)
 }
@@ -157,7 +162,7 @@ pub(super) fn MessageMenu(props: &MenuProps) -> Html {
     };
     let delay = by.trim().parse().map(|by| Line::Delay { message: *message, by });
     let flight = driver.ask(FlightOf(*message));
-    let (class, style) = beside(*place);
+    let (class, style) = beside(driver, *place);
     html! {
         <div {class} {style} role="dialog" aria-label={text!("Message {message}", message)}
             onkeydown={escape(on_close)}>

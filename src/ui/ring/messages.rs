@@ -1,82 +1,53 @@
-//! Messages in flight, painted on a canvas above the ring.
-//!
-//! A message's position depends only on its send time, its arrival time and the current time, so
-//! late or dropped frames do not matter. Messages of one colour are painted together with a few
-//! strokes, so that thousands are cheap to draw.
+//! Messages in flight, painted on a canvas above the ring. Messages of one colour are painted together with
+//! a few strokes, so that thousands are cheap to draw.
+
+use std::f64::consts::TAU;
+use std::rc::Rc;
 
 use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
-use super::pills::{Pill, pills};
-use super::shapes::Shape;
-use super::sprites::{Look, Paths, Sprite};
-use crate::base::{MessageId, heap_sort, tenths};
+use crate::base::{MessageId, NodeId, heap_sort, tenths};
 use crate::browser::platform;
-use ringscope_page::drawing::geometry::{FlightPath, Point, SCENE};
-use ringscope_page::drawing::labels::Placer;
-use ringscope_page::drawing::palette::COLOURS;
-use ringscope_page::ring::cargo::Cargo;
+use ringscope_page::drawing::geometry::{CENTRE, FlightPath, Point};
+use ringscope_page::drawing::palette::{self, COLOURS};
+use ringscope_page::drawing::picture::{FONT, Ink};
+use ringscope_page::ring::draw;
+use ringscope_page::ring::layout::Layout;
+use ringscope_page::ring::shapes::Shape;
+use ringscope_page::ring::sprites::{ICON, Look, PILL, Sprite, Traffic};
 use ringscope_page::session::motion::Motion;
-use ringscope_page::story::Tone;
 
-const FAINT_ALPHA: f64 = 0.5;
-/// Labels are shown up to this number of labelled messages, and this number of messages in total.
-const WORDY: usize = 24;
-const CROWDED: usize = 150;
 /// Above this number of messages, those outside the focus are specks. Their tails would hide the
 /// ring, and take the browser longer than a frame.
 const SWARM: usize = 600;
-/// Largest distance between a click and a message, in CSS pixels.
-const REACH_PX: f64 = 13.0;
+/// Largest distance between a click and the centre of a message without a label.
+const REACH: f64 = 13.0;
+/// The colours of messages, after those of the nodes.
+const INKS: [Ink; 6] = [Ink::Strong, Ink::Plain, Ink::Good, Ink::Warn, Ink::Bad, Ink::Accent];
 
 /// Paints messages on the canvas of a [`super::RingPicture`].
 pub struct MessagePainter {
     canvas: HtmlCanvasElement,
     context: CanvasRenderingContext2d,
-    /// Canvas pixels per scene unit.
-    scale: f64,
-    pixel_ratio: f64,
+    /// The width and the height of the canvas, in its own pixels.
+    size: [f64; 2],
     colours: Vec<String>,
     surface: String,
-    text: String,
-    good: String,
-    warn: String,
-    bad: String,
-    accent: String,
-    /// Whether messages are drawn at a few fixed stations instead of moving, for reduced motion.
-    is_still: bool,
-    /// In a game, all messages are drawn like those in focus.
-    pub(super) is_game: bool,
-    sprites: Vec<Sprite>,
-    paths: Paths,
-    cargo: Vec<(MessageId, Cargo)>,
-    /// Whether the canvas is empty, so that it need not be cleared again.
-    is_blank: bool,
+    edge: String,
+    /// Without one, the nodes stand evenly around a ring that fills the canvas.
+    pub(super) layout: Option<Rc<Layout>>,
+    pub(super) traffic: Traffic,
+    pub(super) sprites: Vec<Sprite>,
 }
 
 impl MessagePainter {
     /// Returns none if the browser has no 2D canvas.
     pub fn new(canvas: HtmlCanvasElement) -> Option<Self> {
         let context = canvas.get_context("2d").ok()??.dyn_into().ok()?;
-        let mut painter = Self {
-            canvas,
-            context,
-            scale: 1.0,
-            pixel_ratio: 1.0,
-            colours: Vec::new(),
-            surface: String::new(),
-            text: String::new(),
-            good: String::new(),
-            warn: String::new(),
-            bad: String::new(),
-            accent: String::new(),
-            is_still: false,
-            is_game: false,
-            sprites: Vec::new(),
-            paths: Paths::default(),
-            cargo: Vec::new(),
-            is_blank: false,
-        };
+        let (size, colours, surface, edge, layout, traffic, sprites) = Default::default();
+        let mut painter =
+            Self { canvas, context, size, colours, surface, edge, layout, traffic, sprites };
         painter.set_theme();
         painter.resize();
         Some(painter)
@@ -84,118 +55,74 @@ impl MessagePainter {
 
     /// Fits the canvas to its element after that has changed its size. This clears the canvas.
     pub fn resize(&mut self) {
-        let window = web_sys::window();
-        let of_device = window.map_or(1.0, |window| window.device_pixel_ratio());
-        self.pixel_ratio = (of_device * platform::scale_of(&self.canvas)).clamp(1.0, 3.0);
-        let side = (f64::from(self.canvas.client_width()) * self.pixel_ratio).round().max(1.0);
-        let side_px = side as u32;
-        if self.canvas.width() != side_px || self.canvas.height() != side_px {
-            self.canvas.set_width(side_px);
-            self.canvas.set_height(side_px);
-        }
-        self.scale = side / SCENE;
+        let (canvas, of_device) = (&self.canvas, platform::window().device_pixel_ratio());
+        let ratio = (of_device * platform::scale_of(canvas)).clamp(1.0, 3.0);
+        let sides = [canvas.client_width(), canvas.client_height()];
+        self.size = sides.map(|side| (f64::from(side) * ratio).round().max(1.0));
+        canvas.set_width(self.size[0] as u32);
+        canvas.set_height(self.size[1] as u32);
         // Not in each frame: setting the font makes the browser compute the page's styles.
-        self.context.set_font(&format!("600 {}px system-ui, sans-serif", tenths(self.word_size())));
-        self.is_blank = false;
+        self.context.set_font(&format!("600 {}px {}", tenths(FONT), self.variable("font")));
+        self.context.set_text_align("center");
+        self.context.set_line_cap("round");
+        self.context.set_line_join("round");
     }
 
     /// Reads the colours from the style sheet, and the setting for reduced motion.
     pub fn set_theme(&mut self) {
-        let Some(window) = web_sys::window() else { return };
-        let style = window.get_computed_style(&self.canvas).ok().flatten();
-        let read = |name: &str, default: &str| {
-            let value = style.as_ref().and_then(|style| style.get_property_value(name).ok());
-            let value = value.map(|value| value.trim().to_owned()).unwrap_or_default();
-            if value.is_empty() { default.to_owned() } else { value }
-        };
-        self.colours = (0..COLOURS).map(|at| read(&format!("--node-{at}"), "#777")).collect();
-        self.colours.push(read("--text", "#222"));
-        self.surface = read("--surface", "#fff");
-        self.text = read("--text", "#222");
-        self.good = read("--good", "#127a4b");
-        self.warn = read("--warn", "#9a5b00");
-        self.bad = read("--bad", "#b3261e");
-        self.accent = read("--accent", "#1d5fd1");
-        self.is_still = platform::wants_less_motion();
+        let inks = (0..COLOURS as u16).map(|node| Ink::Node(NodeId(node))).chain(INKS);
+        self.colours = inks.map(|ink| self.variable(&ink.variables()[0])).collect();
+        [self.surface, self.edge] = ["surface", "edge"].map(|name| self.variable(name));
+        self.traffic.has_stations = platform::wants_less_motion();
+    }
+
+    /// The value of a variable of the style sheet at the canvas, which can be in another page's shadow tree.
+    fn variable(&self, name: &str) -> String {
+        let style = platform::window().get_computed_style(&self.canvas).ok().flatten();
+        style.and_then(|it| it.get_property_value(&format!("--{name}")).ok()).unwrap_or_default()
     }
 
     /// Paints all messages for the current time.
     pub fn paint(&mut self, messages: &mut dyn Iterator<Item = Motion>, look: &Look) {
-        self.sprites.clear();
-        let sprite = |motion| Sprite::of(&motion, look, &mut self.paths, self.is_still);
-        self.sprites.extend(messages.filter_map(sprite));
-        if self.is_game {
-            self.sprites.iter_mut().for_each(|sprite| sprite.is_strong = true);
-        }
-        if self.sprites.is_empty() && self.is_blank {
+        let layout =
+            self.layout.clone().unwrap_or_else(|| Rc::new(Layout::bare(look.seats, [0; 2])));
+        let was_blank = self.sprites.is_empty();
+        self.sprites = self.traffic.sprites(messages, look, &layout);
+        if self.sprites.is_empty() && was_blank {
             return;
         }
-        self.is_blank = self.sprites.is_empty();
-        let side = SCENE;
+        let ([width, height], scale) = (self.size, layout.scale_in(self.size));
+        let origin = Point::new(width / 2.0, height / 2.0).plus(CENTRE, -scale);
         // The call cannot fail for finite numbers.
-        let _ = self.context.set_transform(self.scale, 0.0, 0.0, self.scale, 0.0, 0.0);
-        self.context.clear_rect(0.0, 0.0, side, side);
-        self.context.set_line_cap("round");
-        self.context.set_line_join("round");
-        self.sprites.sort_unstable_by_key(Sprite::group);
-        for group in self.sprites.chunk_by(|a, b| a.group() == b.group()) {
-            self.paint_group(group);
+        let _ = self.context.set_transform(scale, 0.0, 0.0, scale, origin.x, origin.y);
+        self.context.clear_rect(
+            -origin.x / scale,
+            -origin.y / scale,
+            width / scale,
+            height / scale,
+        );
+        self.paint_ways();
+        // Those of the request in focus come last, on top of the others.
+        let mut groups = vec![Vec::new(); 2 * self.colours.len()];
+        for it in self.sprites.iter().filter(|it| it.label.is_none()) {
+            groups[usize::from(it.is_strong) * self.colours.len() + index_of(it.ink)].push(it);
         }
+        groups.iter().for_each(|group| self.paint_group(group));
         self.context.set_global_alpha(1.0);
-        self.paint_selected();
-        self.paint_words();
-        self.paint_cargo();
-    }
-
-    /// Sets the values and items that messages show from now on.
-    pub(super) fn carry(&mut self, cargo: Vec<(MessageId, Cargo)>) {
-        self.cargo = cargo;
-    }
-
-    fn cargo_of(&self, sprite: &Sprite) -> Option<&Cargo> {
-        self.cargo.iter().find(|(message, _)| *message == sprite.message).map(|(_, cargo)| cargo)
-    }
-
-    fn pills(&self) -> Vec<Pill<'_>> {
-        let mut placer = Placer::default();
-        let loaded = self.sprites.iter().filter_map(|it| Some((it, self.cargo_of(it)?)));
-        let pills = loaded.flat_map(|(sprite, cargo)| {
-            let colour = match cargo {
-                Cargo::Value(_, Tone::Good) => &self.good,
-                Cargo::Value(_, Tone::Warn) => &self.warn,
-                Cargo::Value(..) => &self.text,
-                Cargo::Items(_) => &self.colours[usize::from(sprite.colour)],
-            };
-            pills(sprite, cargo, colour, self.word_size(), &mut placer)
-        });
-        pills.collect()
-    }
-
-    fn paint_cargo(&self) {
-        if self.cargo.is_empty() {
-            return;
-        }
-        self.context.set_text_align("center");
-        self.pills().iter().for_each(|pill| pill.paint(&self.context, &self.surface));
-    }
-
-    /// Scene units per CSS pixel.
-    fn pixel(&self) -> f64 {
-        self.pixel_ratio / self.scale
+        self.sprites.iter().for_each(|sprite| self.paint_label(sprite));
     }
 
     /// The painted message nearest to a point, if one is within reach.
     pub fn message_at(&self, point: Point) -> Option<MessageId> {
-        let reach = REACH_PX * self.pixel();
-        let distance = |sprite: &Sprite| sprite.at.distance_to(point);
-        let near = self.sprites.iter().filter(|sprite| !sprite.is_lost && distance(sprite) < reach);
-        let nearest = near.min_by(|a, b| distance(a).total_cmp(&distance(b)));
-        nearest.map(|sprite| sprite.message)
+        let distance = |it: &Sprite| it.rect.nearest(point);
+        let is_near = |it: &&Sprite| !it.is_lost && distance(it) < REACH - it.rect.size[1] / 2.0;
+        let near = self.sprites.iter().filter(is_near);
+        near.min_by(|a, b| distance(a).total_cmp(&distance(b))).map(|sprite| sprite.message)
     }
 
     /// The point where a message was painted.
     pub fn place_of(&self, message: MessageId) -> Option<Point> {
-        self.sprites.iter().find(|sprite| sprite.message == message).map(|sprite| sprite.at)
+        self.sprites.iter().find(|it| it.message == message).map(|it| it.rect.centre)
     }
 
     /// The message after this one, or the first. Messages of the request in focus come first.
@@ -208,202 +135,118 @@ impl MessagePainter {
         sprites.get(next).map(|sprite| sprite.message)
     }
 
-    /// Draws a circle around the selected message.
-    fn paint_selected(&self) {
-        let Some(sprite) = self.sprites.iter().find(|sprite| sprite.is_selected) else { return };
-        let size = Sprite::size(true, 1, self.pixel()) * 2.1;
-        for (colour, width) in [(&self.surface, 0.5), (&self.accent, 0.24)] {
-            self.context.set_stroke_style_str(colour);
-            self.context.set_line_width(size * width);
-            self.context.begin_path();
-            Shape::Circle.trace(&self.context, sprite.at, size);
-            self.context.stroke();
-        }
-    }
-
-    /// Labels messages whose shapes are unusual.
-    fn paint_words(&self) {
-        let label_of = |sprite: &Sprite| match self.cargo_of(sprite) {
-            Some(Cargo::Items(_)) => None,
-            // The value is above the message, so the word goes below it.
-            Some(_) => Some((
-                Point::new(sprite.at.x, sprite.at.y + 1.9 * self.word_size()),
-                sprite.word()?,
-            )),
-            None => Some((sprite.at, sprite.word()?)),
-        };
-        let count = self.sprites.iter().filter(|sprite| sprite.has_word()).count();
-        if count > WORDY || self.sprites.len() > CROWDED {
-            return;
-        }
-        let size = self.word_size();
-        self.context.set_text_align("left");
-        self.context.set_line_width(size * 0.3);
-        self.context.set_stroke_style_str(&self.surface);
-        self.context.set_fill_style_str(&self.text);
-        let mut taken: Vec<Point> = Vec::new();
-        for (at, word) in self.sprites.iter().filter_map(label_of) {
-            let (x, y) = (at.x + size, at.y - size * 0.8);
-            // If two labels would overlap, only the first is drawn.
-            let covers =
-                |other: &Point| (other.y - y).abs() < size && (other.x - x).abs() < size * 5.0;
-            if taken.iter().any(covers) {
-                continue;
-            }
-            taken.push(Point::new(x, y));
-            // Errors are ignored: the shapes show the same information.
-            let _ = self.context.stroke_text(&word, x, y);
-            let _ = self.context.fill_text(&word, x, y);
-        }
-    }
-
-    fn word_size(&self) -> f64 {
-        (11.0 * self.pixel()).max(21.0)
-    }
-
     /// The painted messages as SVG.
     pub fn to_svg(&self) -> String {
-        let mut svg = String::from("<g stroke-linecap=\"round\" stroke-linejoin=\"round\">");
-        for sprite in &self.sprites {
-            svg += &self.sprite_as_svg(sprite);
-        }
-        svg.extend(self.pills().iter().map(|pill| pill.to_svg(&self.surface)));
-        svg + "</g>"
+        let mut svg = String::new();
+        draw::messages(&self.sprites).write(&mut svg, &|name| self.variable(name));
+        svg
     }
 
-    fn sprite_as_svg(&self, sprite: &Sprite) -> String {
-        let Sprite { path: FlightPath { start, control, end }, at, tail, .. } = sprite;
-        let size = Sprite::size(sprite.is_strong, self.sprites.len(), self.pixel());
-        let colour = &self.colours[usize::from(sprite.colour)];
-        let shape = sprite.shape.outline(*at, size);
-        let (fill, stroke) = match (sprite.shape, sprite.is_reply) {
-            (Shape::Cross, _) => ("none", &self.bad),
-            (_, true) => (self.surface.as_str(), colour),
-            (_, false) => (colour.as_str(), &self.surface),
-        };
-        let opacity = if sprite.is_strong { "1" } else { "0.5" };
-        let trail =
-            if sprite.is_strong { format!("M{start}Q{control} {end}") } else { String::new() };
-        let (thin, wide) = (tenths(size * 0.16), tenths(size * 0.5));
-        let word = sprite.word().map_or_else(String::new, |word| {
-            let (size, text) = (self.word_size(), &self.text);
-            let place = Point::new(at.x + size, at.y - size * 0.8);
-            let [x, y, size] = [place.x, place.y, size].map(tenths);
-            format!(
-                "<text x=\"{x}\" y=\"{y}\" font-size=\"{size}\" font-weight=\"600\" \
-                 fill=\"{text}\">{word}</text>"
-            )
-        });
-        format!(
-            "<g opacity=\"{opacity}\"><g fill=\"none\" stroke=\"{colour}\" opacity=\"0.3\">\
-             <path d=\"{trail}\" stroke-width=\"{thin}\"/>\
-             <path d=\"M{tail}L{at}\" stroke-width=\"{wide}\"/></g>\
-             <path d=\"{shape}\" fill=\"{fill}\" stroke=\"{stroke}\" \
-             stroke-width=\"{wide}\" paint-order=\"stroke\"/>{word}</g>"
-        )
+    /// As [`draw::way`]. The selected message gets a frame.
+    fn paint_ways(&self) {
+        self.context.begin_path();
+        for it in self.sprites.iter().filter(|it| it.is_strong || it.label.is_some()) {
+            let FlightPath { start, control, end } = it.path;
+            self.context.move_to(start.x, start.y);
+            self.context.quadratic_curve_to(control.x, control.y, end.x, end.y);
+            it.path.barbs().into_iter().for_each(|barb| self.line(barb, end));
+            self.line(it.path.at(it.share), it.rect.centre);
+        }
+        self.stroke(&self.edge, 1.2);
+        if let Some(selected) = self.sprites.iter().find(|it| it.is_selected) {
+            self.trace_label(selected);
+            self.stroke(&self.colours[index_of(Ink::Accent)], PILL + 10.0);
+            self.stroke(&self.surface, PILL + 5.0);
+        }
     }
 
-    fn paint_group(&self, group: &[Sprite]) {
-        let is_strong = group[0].is_strong;
-        let colour = &self.colours[usize::from(group[0].colour)];
-        let size = Sprite::size(is_strong, self.sprites.len(), self.pixel());
-        if !is_strong && self.sprites.len() > SWARM {
-            return self.paint_specks(group, (size, colour));
+    /// As [`draw::label`].
+    fn paint_label(&self, sprite: &Sprite) {
+        let Some(label) = &sprite.label else { return };
+        let ([icon, text], colour) = (sprite.label_points(), &self.colours[index_of(sprite.ink)]);
+        self.trace_label(sprite);
+        self.stroke(colour, PILL + 1.3);
+        if sprite.is_hollow() {
+            self.stroke(&self.surface, PILL - 1.3);
         }
-        let context = &self.context;
-        context.set_global_alpha(if is_strong { 0.3 } else { FAINT_ALPHA * 0.5 });
-        context.set_stroke_style_str(colour);
-        if is_strong {
-            context.set_line_width(size * 0.16);
-            self.stroke_all(group, trace_way);
-        }
-        context.set_line_width(size * if is_strong { 0.6 } else { 0.4 });
-        self.stroke_all(group, trace_tail);
+        let front = if sprite.is_hollow() { colour } else { &self.surface };
+        self.context.begin_path();
+        trace(&self.context, sprite.shape, icon, ICON);
+        self.stroke(front, 1.3);
+        self.context.set_fill_style_str(front);
+        // The call cannot fail for finite numbers.
+        let _ = self.context.fill_text(label, text.x, text.y + 0.35 * FONT);
+    }
 
-        context.set_global_alpha(if is_strong { 1.0 } else { FAINT_ALPHA });
-        let shapes = |is_reply: bool| {
+    /// Begins a line whose round ends make the outline of a label.
+    fn trace_label(&self, Sprite { rect, .. }: &Sprite) {
+        let half = Point::new((rect.size[0] - PILL).max(0.1) / 2.0, 0.0);
+        self.context.begin_path();
+        self.line(rect.centre.minus(half), rect.centre.plus(half, 1.0));
+    }
+
+    fn paint_group(&self, group: &[&Sprite]) {
+        let (Some(first), context) = (group.first(), &self.context) else { return };
+        let (colour, size) = (&self.colours[index_of(first.ink)], first.size(self.sprites.len()));
+        let alpha = if first.is_strong { 1.0 } else { 0.5 };
+        if !first.is_strong && self.sprites.len() > SWARM && first.shape != Shape::Cross {
+            context.set_global_alpha(alpha);
+            context.set_fill_style_str(colour);
+            for at in group.iter().map(|sprite| sprite.rect.centre) {
+                context.fill_rect(at.x - size * 0.6, at.y - size * 0.6, size * 1.2, size * 1.2);
+            }
+            return;
+        }
+        context.set_global_alpha(0.25);
+        context.begin_path();
+        group.iter().for_each(|sprite| self.line(sprite.tail(), sprite.rect.centre));
+        self.stroke(colour, size * 0.4);
+        context.set_global_alpha(alpha);
+        for (is_hollow, fill) in [(false, colour), (true, &self.surface)] {
             context.begin_path();
-            for sprite in group.iter().filter(|s| s.is_reply == is_reply && s.is_solid()) {
-                sprite.shape.trace(context, sprite.at, size);
+            for sprite in group.iter().filter(|it| it.is_hollow() == is_hollow) {
+                trace(context, sprite.shape, sprite.rect.centre, size);
             }
-        };
-        context.set_fill_style_str(colour);
-        context.set_stroke_style_str(&self.surface);
-        context.set_line_width(size * 0.42);
-        shapes(false);
-        context.stroke();
-        context.fill();
-
-        context.set_fill_style_str(&self.surface);
-        context.set_line_width(size * 0.9);
-        shapes(true);
-        context.stroke();
-        context.fill();
-        context.set_stroke_style_str(colour);
-        context.set_line_width(size * 0.42);
-        context.stroke();
-        self.paint_dots(group, (size, colour));
-        self.paint_crosses(group, size);
+            context.set_fill_style_str(fill);
+            context.fill();
+        }
+        self.stroke(colour, size * 0.4);
     }
 
-    fn paint_specks(&self, group: &[Sprite], (size, colour): (f64, &str)) {
-        self.context.set_global_alpha(FAINT_ALPHA);
-        self.context.set_fill_style_str(colour);
-        for Sprite { at, .. } in group.iter().filter(|sprite| sprite.shape != Shape::Cross) {
-            self.context.fill_rect(at.x - size * 0.6, at.y - size * 0.6, size * 1.2, size * 1.2);
-        }
-        self.paint_crosses(group, size);
+    fn line(&self, from: Point, to: Point) {
+        self.context.move_to(from.x, from.y);
+        self.context.line_to(to.x, to.y);
     }
 
-    /// Draws the dots. There can be hundreds, so each is a line of length zero with round ends,
-    /// and all share one path.
-    fn paint_dots(&self, group: &[Sprite], (size, colour): (f64, &str)) {
-        if !group.iter().any(|sprite| sprite.shape == Shape::Dot) {
-            return;
-        }
-        self.context.begin_path();
-        for Sprite { at, .. } in group.iter().filter(|sprite| sprite.shape == Shape::Dot) {
-            self.context.move_to(at.x, at.y);
-            self.context.line_to(at.x, at.y);
-        }
-        for (colour, width) in [(self.surface.as_str(), 1.5), (colour, 1.1)] {
-            self.context.set_stroke_style_str(colour);
-            self.context.set_line_width(size * width);
-            self.context.stroke();
-        }
-    }
-
-    fn paint_crosses(&self, group: &[Sprite], size: f64) {
-        if !group.iter().any(|sprite| sprite.shape == Shape::Cross) {
-            return;
-        }
-        for (colour, width) in [(&self.surface, 1.0), (&self.bad, 0.45)] {
-            self.context.set_stroke_style_str(colour);
-            self.context.set_line_width(size * width);
-            self.context.begin_path();
-            for sprite in group.iter().filter(|sprite| sprite.shape == Shape::Cross) {
-                sprite.shape.trace(&self.context, sprite.at, size);
-            }
-            self.context.stroke();
-        }
-    }
-
-    fn stroke_all(&self, group: &[Sprite], trace: fn(&CanvasRenderingContext2d, &Sprite)) {
-        self.context.begin_path();
-        for sprite in group {
-            trace(&self.context, sprite);
-        }
+    fn stroke(&self, colour: &str, width: f64) {
+        self.context.set_stroke_style_str(colour);
+        self.context.set_line_width(width);
         self.context.stroke();
     }
 }
 
-fn trace_way(context: &CanvasRenderingContext2d, sprite: &Sprite) {
-    let FlightPath { start, control, end } = sprite.path;
-    context.move_to(start.x, start.y);
-    context.quadratic_curve_to(control.x, control.y, end.x, end.y);
+/// The place of a colour among those of the painter.
+fn index_of(ink: Ink) -> usize {
+    match ink {
+        Ink::Node(node) => palette::colour(node),
+        _ => COLOURS + INKS.iter().position(|it| *it == ink).unwrap_or(0),
+    }
 }
 
-fn trace_tail(context: &CanvasRenderingContext2d, sprite: &Sprite) {
-    context.move_to(sprite.tail.x, sprite.tail.y);
-    context.line_to(sprite.at.x, sprite.at.y);
+/// Adds the shape's outline to the current path.
+fn trace(context: &CanvasRenderingContext2d, shape: Shape, at: Point, size: f64) {
+    for (number, corners) in shape.corners().into_iter().enumerate() {
+        for (number, (dx, dy)) in corners.iter().enumerate() {
+            let (x, y) = (at.x + dx * size, at.y + dy * size);
+            if number == 0 { context.move_to(x, y) } else { context.line_to(x, y) }
+        }
+        if number == 0 && !corners.is_empty() {
+            context.close_path();
+        }
+    }
+    if let Some(radius) = shape.radius() {
+        context.move_to(at.x + radius * size, at.y);
+        // Only a negative radius is an error.
+        let _ = context.arc(at.x, at.y, radius * size, 0.0, TAU);
+    }
 }

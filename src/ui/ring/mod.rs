@@ -1,49 +1,32 @@
 //! The ring: token ownership, items, the replicas of one of them with their values, votes, and messages
 //! in flight.
 //!
-//! The ring consists of layers on one square. Each is redrawn only when its contents change:
-//!
-//! ```text
-//!   tools    menu of a message, line of a network partition
-//!   canvas   messages: painted in every frame by `RingCanvas`
-//!   scene    items, ranges of the selected item, nodes with their votes, cards: redrawn with the scene
-//!   ground   token ranges: redrawn with the topology
-//! ```
+//! `ringscope_page::ring` lays it out and draws it. Here are its canvas, its tools, and the pointer and the
+//! keyboard on it.
 
 pub mod board;
 mod canvas;
-mod ground;
-mod handover;
-mod items;
 mod keys;
-mod labels;
+mod layers;
 mod legend;
-mod marks;
 mod menu;
 mod messages;
-mod network_faults;
-mod nodes;
 mod partition;
 pub mod picture;
-mod pills;
 mod pointer;
-mod replica_search;
-mod shapes;
-mod sprites;
 pub mod status;
 pub mod suggestions;
 mod touch;
 
 pub use canvas::RingCanvas;
-pub use legend::MessageLegend;
-pub use marks::{Mark, mark};
+pub use legend::{MessageLegend, mark};
 pub use messages::MessagePainter;
-pub use nodes::state_words;
 pub use partition::CALL as PARTITION;
-pub use sprites::Look;
+pub use ringscope_page::ring::boxes::state_words;
+pub use ringscope_page::ring::marks::Mark;
+pub use ringscope_page::ring::sprites::Look;
 
 use std::rc::Rc;
-use std::sync::Arc;
 
 use gloo::events::EventListener;
 use yew::prelude::*;
@@ -51,27 +34,23 @@ use yew::prelude::*;
 use crate::base::{MessageId, NodeId};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
+use crate::browser::widgets::drawing::element;
 use crate::browser::widgets::hooks::use_size;
-use ground::Ground;
-use items::{DensityBand, ItemMarks};
-use keys::{KEYS, Keys};
+use keys::{KEYS, Keys, node_of};
+use layers::{Content, Layer};
 use menu::MessageMenu;
-use nodes::Nodes;
-use replica_search::{ranges, walk};
 use ringscope_page::cluster::faults::split_words;
 use ringscope_page::drawing::geometry::Point;
-use ringscope_page::ring::items::Items;
-use ringscope_page::ring::labels::Labels;
+use ringscope_page::ring::draw::{self, Dots, Ground};
 use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::scene::Scene;
-use ringscope_page::ring::touch::{Highlight, Span};
+use ringscope_page::ring::touch::{Highlight, Touch};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Cursor, IsGame};
 use ringscope_page::text;
 use ringscope_page::text::counts;
 use touch::Toucher;
 
-pub(super) const VIEW_BOX: &str = "0 0 1000 1000";
 /// The window event that opens the menu of the selected message.
 const CAUGHT: &str = "message-caught";
 
@@ -81,7 +60,7 @@ pub struct RingProps {
     pub driver: Handle,
     /// Called when a node is clicked, or opened by keyboard.
     pub on_node: Callback<NodeId>,
-    /// The element around the ring. Where it is wider, the names of items may use the space.
+    /// The element that the ring fills. Without one, it is laid out as a square.
     #[prop_or_default]
     pub room: NodeRef,
 }
@@ -90,20 +69,26 @@ pub struct RingProps {
 pub fn RingPicture(props: &RingProps) -> Html {
     let RingProps { scene, driver, .. } = props;
     let square = use_node_ref();
-    let layout = Layout::of(scene.seats(), use_size(&square)[0], use_size(&props.room)[0]);
-    let at = use_state(|| 0usize);
-    let current = (*at).min(layout.count.saturating_sub(1));
+    let size = use_size(&props.room);
     let (opened, on_message) = use_menu(driver);
-    let tool = partition::use_partition_tool(&square, driver, layout.seats, &on_message);
-    let touch = use_state_eq(|| None);
-    let lit = use_memo((*touch, scene.items.clone(), scene.lists.epoch()), |(touch, ..)| {
-        touch.map(|touch| driver.ask(touch)).unwrap_or_default()
-    });
+    let tool = partition::use_partition_tool(&square, driver, &on_message);
+    let touch = use_state_eq(|| None::<Touch>);
+    let lit: Rc<Highlight> =
+        use_memo((*touch, scene.items.clone(), scene.lists.epoch()), |(touch, ..)| {
+            touch.map(|touch| driver.ask(touch)).unwrap_or_default()
+        });
+    let lit_items = if lit.words.is_empty() { scene.moved() } else { lit.items.clone() };
+    let layout = Rc::new(Layout::of(scene, size, &lit_items));
+    RingCanvas::of(driver).layout.replace(Some(Rc::clone(&layout)));
+    // The page paints after a new scene, but does not know of these changes.
+    use_effect_with((size, *touch, driver.clone()), |(.., driver)| driver.paint());
+    let at = use_state(|| 0usize);
+    let current = (*at).min(layout.nodes.len().saturating_sub(1));
     let toucher = Toucher {
         touch,
         square: square.clone(),
         scene: Rc::clone(scene),
-        layout,
+        layout: Rc::clone(&layout),
         driver: driver.clone(),
     };
     let keys = Keys {
@@ -113,92 +98,52 @@ pub fn RingPicture(props: &RingProps) -> Html {
         on_message: on_message.clone(),
         on_node: props.on_node.clone(),
     };
-    let on_click = {
-        let on_node = props.on_node.clone();
-        use_callback((on_node, at, layout.seats), |node: NodeId, (on_node, at, seats)| {
-            at.set(seats.seat(node).unwrap_or(0));
+    let onclick = {
+        let (toucher, on_node) = (toucher.clone(), props.on_node.clone());
+        move |event: MouseEvent| {
+            let Some(node) = node_of(&event) else { return toucher.click(&event) };
+            at.set(toucher.layout.seats.seat(node).unwrap_or(0));
             on_node.emit(node);
-        })
+        }
     };
     let class = classes!(
         "ring",
-        layout.compact.then_some("ring-compact"),
+        layout.is_compact().then_some("ring-compact"),
+        scene.elastic.is_some().then_some("is-changing"),
         (scene.has_secret() || toucher.token_control().is_some()).then_some("keeps-focus"),
         tool.is_armed.then_some("is-armed")
     );
-    let labels = Labels::of(scene, layout);
-    RingCanvas::of(driver).clients.set(scene.clients);
+    // With keys, each node keeps its element when others are added or removed.
+    let nodes = layout.nodes.iter().enumerate().map(|(seat, it)| {
+        html! { <Layer key={it.node.0} content={Content::Node(it.clone(), seat == current)} /> }
+    });
     html! {
         <div ref={square} {class} onpointerdown={toucher.on(Toucher::press)} onpointermove={toucher.on(Toucher::moved)}
              onpointerup={toucher.on(Toucher::release)} onpointerleave={toucher.on(Toucher::leave)}
              onpointercancel={toucher.on(Toucher::leave)}>
-            <Ground cluster={scene.cluster} lists={Arc::clone(&scene.lists)} nodes={scene.nodes.len()}
-                    has_handles={scene.has_handles()} has_ranges={scene.has_ranges()} />
-            <svg class="ring-layer ring-scene" viewBox={VIEW_BOX} role="group" aria-label={summary(scene)}
-                 aria-description={text::of(KEYS)} onkeydown={move |event| keys.press(&event)}>
-                <g>{ under_nodes(scene, layout) }</g>
-                { touch::highlight(&lit) }
-                { labels::leaders(&labels) }
-                <Nodes scene={Rc::clone(scene)} {layout} {current} {on_click} />
-                <g>{ on_band(scene, layout, driver) }</g>
-                { item_marks(scene, &lit, layout, driver) }
-                { labels::labels(&labels, layout.font) }
+            <svg class="ring-layer ring-scene" viewBox={layout.view_box()} role="group" aria-label={summary(scene)}
+                 aria-description={text::of(KEYS)} translate="no" {onclick} onkeydown={move |event| keys.press(&event)}>
+                { element(draw::network(scene, &layout)) }
+                if let Some(it) = Ground::of(scene, &layout) { <Layer content={Content::Ground(it)} /> }
+                { element(draw::below_nodes(scene, &layout, &lit)) }
+                if let Some(it) = Dots::of(scene, &layout, &lit_items) { <Layer content={Content::Dots(it, driver.clone())} /> }
+                <g class="ring-nodes">{ nodes.collect::<Html>() }</g>
+                { element(draw::texts(scene, &layout)) }
             </svg>
             <canvas ref={RingCanvas::of(driver).element.clone()} class="ring-layer ring-messages"
                     aria-hidden="true"></canvas>
-            { partition::preview(&tool, layout) }
+            { partition::preview(&tool, &layout) }
             if lit.words.is_empty() || tool.is_armed {
-                { partition::words(&tool, layout.seats) }
+                { partition::words(&tool, &layout) }
             } else {
                 <p class="ring-told" role="status">{ lit.words.clone() }</p>
             }
-            { board::menu(scene, layout, driver).unwrap_or_default() }
+            { board::menu(scene, &layout, driver).unwrap_or_default() }
             if let Some(Opened { message, place, .. }) = *opened {
                 <MessageMenu {message} {place} driver={driver.clone()}
                              on_close={move |()| on_message.emit(None)} />
             }
         </div>
-    }
-}
-
-/// Everything below the nodes: the token ranges of the item in focus, ranges that change owner, and
-/// network faults.
-fn under_nodes(scene: &Scene, layout: Layout) -> Html {
-    html! {
-        <>
-            if let Some(focus) = &scene.focus { { ranges(focus, scene.lists.ring()) } }
-            if let Some(moving) = scene.moving() { { handover::handover(moving, layout) } }
-            { network_faults::network_faults(scene, layout) }
-        </>
-    }
-}
-
-/// The search for the replicas of the item in focus, its index entries, and the density of many items.
-fn on_band(scene: &Scene, layout: Layout, driver: &Handle) -> Html {
-    html! {
-        <>
-            if let Items::Many(count) = scene.items {
-                <DensityBand revision={(scene.cluster, count)} lists={Arc::clone(&scene.lists)} driver={driver.clone()} />
-            }
-            if let Some(focus) = &scene.focus { { walk(focus, layout) } }
-            { for scene.shown_entries().iter().map(|entry| items::mark(entry, driver)) }
-        </>
-    }
-}
-
-/// The items. Those under the pointer light up, or else those that get another replica.
-fn item_marks(scene: &Scene, highlight: &Highlight, layout: Layout, driver: &Handle) -> Html {
-    let stretches = scene.moving().into_iter().flat_map(|moving| &moving.stretches);
-    let lit = match highlight.words.is_empty() {
-        true => {
-            stretches.map(|it| Span { from: it.from, to: it.to, node: it.swap.joins }).collect()
-        }
-        false => highlight.items.clone(),
-    };
-    let entries = scene.shown_entries().iter().map(|it| (it.index.clone(), it.key.position.turn()));
-    html! {
-        <ItemMarks items={scene.items.clone()} hot={scene.hot.clone()} {lit} entries={entries.collect::<Vec<_>>()}
-                   focus={scene.focus.as_ref().map(|focus| focus.key.clone())} {layout} driver={driver.clone()} />
     }
 }
 

@@ -12,22 +12,22 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::pointer::{Drag, Pressed, use_pointer};
-use super::{Layout, VIEW_BOX};
-use crate::base::{MessageId, tenths};
-use crate::browser::driver::Handle;
+use super::{Layout, RingCanvas};
+use crate::base::{MessageId, NodeId};
+use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
+use crate::browser::widgets::drawing::element;
 use crate::browser::widgets::with_nodes;
 use crate::scenario::Line;
-use ringscope_page::drawing::geometry::{self, Point};
-use ringscope_page::drawing::paths::translate;
-use ringscope_page::drawing::seats::Seats;
+use ringscope_page::drawing::geometry::Point;
+use ringscope_page::ring::draw::cut_preview;
 use ringscope_page::text;
 
 /// The window event that activates the tool.
 pub const CALL: &str = "partition-network";
 
-/// Length in scene units below which a line counts as an accident.
-const MIN_LENGTH: f64 = 60.0;
+/// Length in pixels below which a line counts as an accident.
+const MIN_LENGTH: f64 = 30.0;
 /// Number of nodes that are named per side. The text gives the number of the others.
 const MAX_NAMED: usize = 12;
 
@@ -60,26 +60,21 @@ impl Reducible for PartitionTool {
     }
 }
 
-/// Returns the positions on each side of the line, the smaller side first. Returns none if the line
+/// Returns the nodes on each side of the line, the smaller side first. Returns none if the line
 /// partitions nothing.
-fn sides([from, to]: [Point; 2], seats: Seats) -> Option<[Vec<usize>; 2]> {
-    let [left, right] = geometry::sides(from, to, seats.count());
+fn sides(line @ [from, to]: [Point; 2], layout: &Layout) -> Option<[Vec<NodeId>; 2]> {
+    let [left, right] = layout.sides(line);
     let divides = from.distance_to(to) >= MIN_LENGTH && !left.is_empty() && !right.is_empty();
     divides.then_some(if left.len() <= right.len() { [left, right] } else { [right, left] })
 }
 
-fn command(line: [Point; 2], seats: Seats) -> Option<Line> {
-    let [near, _] = sides(line, seats)?;
-    let nodes = near.into_iter().filter_map(|seat| seats.node(seat)).collect();
+fn command(line: [Point; 2], driver: &Handle) -> Option<Line> {
+    let [nodes, _] = sides(line, &*RingCanvas::of(driver).layout()?)?;
     Some(Line::Split { nodes, from: None, oneway: None })
 }
 
-fn letter(seat: usize, seats: Seats) -> String {
-    seats.node(seat).map_or_else(String::new, |node| node.to_string())
-}
-
-fn names_of(side: &[usize], seats: Seats) -> String {
-    let names: Vec<String> = side.iter().take(MAX_NAMED).map(|seat| letter(*seat, seats)).collect();
+fn names_of(side: &[NodeId]) -> String {
+    let names: Vec<String> = side.iter().take(MAX_NAMED).map(NodeId::to_string).collect();
     match side.len().saturating_sub(MAX_NAMED) {
         0 => names.join(", "),
         more => text!("{names} and {more} more", names = names.join(", "), more),
@@ -91,31 +86,25 @@ fn names_of(side: &[usize], seats: Seats) -> String {
 pub(super) fn use_partition_tool(
     square: &NodeRef,
     driver: &Handle,
-    seats: Seats,
     on_message: &Callback<Option<MessageId>>,
 ) -> UseReducerHandle<PartitionTool> {
     let tool = use_reducer(PartitionTool::default);
     use_call(&tool);
     let pressed = use_memo((), |()| Cell::new(None));
     use_escape(&tool, &pressed);
-    let on_drag = use_drag(&tool, driver, seats);
+    let on_drag = use_drag(&tool, driver);
     use_pointer(square, driver, tool.is_armed, &pressed, on_message.clone(), on_drag);
     tool
 }
 
 /// Handles a line while it is dragged, and runs the command at its end.
 #[hook]
-fn use_drag(
-    tool: &UseReducerHandle<PartitionTool>,
-    driver: &Handle,
-    seats: Seats,
-) -> Callback<Drag> {
-    let deps = (driver.clone(), seats);
+fn use_drag(tool: &UseReducerHandle<PartitionTool>, driver: &Handle) -> Callback<Drag> {
     let tool = tool.dispatcher();
-    use_callback(deps, move |drag, (driver, seats)| match drag {
+    use_callback(driver.clone(), move |drag, driver| match drag {
         Drag::Moves(line) => tool.dispatch(ToolAction::Line(line)),
         Drag::Ends(line) => {
-            let result = command(line, *seats).map_or(Ok(()), |command| driver.run(&command));
+            let result = command(line, driver).map_or(Ok(()), |command| driver.run(&command));
             tool.dispatch(ToolAction::Done(result.err().map(|error| error.message)));
         }
         Drag::Cancelled => tool.dispatch(ToolAction::Done(None)),
@@ -154,30 +143,14 @@ fn use_escape(tool: &UseReducerHandle<PartitionTool>, pressed: &Pressed) {
 }
 
 /// Draws the line, and marks the nodes of both sides.
-pub(super) fn preview(tool: &PartitionTool, layout: Layout) -> Html {
-    let Some(line @ [from, to]) = tool.line else { return Html::default() };
-    let direction = to.minus(from).unit();
-    let [start, end] = [from.plus(direction, -2_000.0), to.plus(direction, 2_000.0)];
-    let nodes_by_side = sides(line, layout.seats).unwrap_or_default();
-    let radius = layout.disc() + if layout.is_detailed() { 12.0 } else { 4.0 };
-    let side = |(class, nodes): (&'static str, Vec<usize>)| {
-        let ring = move |node| {
-            let Point { x, y } = geometry::node_point(node, layout.count);
-            html! { <circle {class} r={tenths(radius)} transform={translate(x, y)} /> }
-        };
-        html! { <>{ for nodes.into_iter().map(ring) }</> }
-    };
-    html! {
-        <svg class="ring-layer cut-preview" viewBox={VIEW_BOX} aria-hidden="true">
-            { for ["side-near", "side-far"].into_iter().zip(nodes_by_side).map(side) }
-            <path class="cut-line-on" d={format!("M{start}L{end}")} />
-            <path class="cut-line" d={format!("M{from}L{to}")} />
-        </svg>
-    }
+pub(super) fn preview(tool: &PartitionTool, layout: &Layout) -> Html {
+    let Some(line) = tool.line else { return Html::default() };
+    let preview = element(cut_preview(line, &sides(line, layout).unwrap_or_default(), layout));
+    html! { <svg class="ring-layer" viewBox={layout.view_box()} aria-hidden="true">{ preview }</svg> }
 }
 
 /// Describes what releasing the line will do, or shows the error of the last command.
-pub(super) fn words(tool: &PartitionTool, seats: Seats) -> Html {
+pub(super) fn words(tool: &PartitionTool, layout: &Layout) -> Html {
     if let Some(problem) = &tool.problem {
         return html! { <p class="ring-told problem" role="alert">{ problem }</p> };
     }
@@ -190,12 +163,12 @@ pub(super) fn words(tool: &PartitionTool, seats: Seats) -> Html {
             false => Html::default(),
         };
     };
-    match sides(line, seats) {
+    match sides(line, layout) {
         Some([near, far]) => html! {
             <p class="ring-told">
                 { with_nodes(text!("Release to partition {near} from {far}"), &[
-                    ("near", html! { <b class="side-near">{ names_of(&near, seats) }</b> }),
-                    ("far", html! { <b class="side-far">{ names_of(&far, seats) }</b> }),
+                    ("near", html! { <b class="side-near">{ names_of(&near) }</b> }),
+                    ("far", html! { <b class="side-far">{ names_of(&far) }</b> }),
                 ]) }
             </p>
         },

@@ -16,7 +16,7 @@ use yew::prelude::*;
 use crate::base::MessageId;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::ring::RingCanvas;
-use ringscope_page::drawing::geometry::{Point, SCENE};
+use ringscope_page::drawing::geometry::Point;
 use ringscope_page::session::IsGame;
 
 /// Largest movement of the pointer, in CSS pixels, that still counts as a click.
@@ -35,17 +35,13 @@ pub(super) enum Drag {
 /// Where the pointer was pressed, while it is, and whether it has moved since.
 pub(super) type Pressed = Rc<Cell<Option<(Point, bool)>>>;
 
-/// The point of the scene under the pointer.
-pub(super) fn scene_point(square: &Element, event: &MouseEvent) -> Point {
-    let bounds = square.get_bounding_client_rect();
-    let scale = SCENE / bounds.width().max(1.0);
-    let (x, y) = (f64::from(event.client_x()), f64::from(event.client_y()));
-    Point::new((x - bounds.left()) * scale, (y - bounds.top()) * scale)
+/// The nearest element around the target of an event that matches a selector.
+pub(super) fn closest(event: &Event, selector: &str) -> Option<Element> {
+    event.target()?.dyn_into::<Element>().ok()?.closest(selector).ok()?
 }
 
 pub(super) fn is_on(event: &Event, selector: &str) -> bool {
-    let element = event.target().and_then(|target| target.dyn_into::<Element>().ok());
-    element.is_some_and(|element| element.closest(selector).is_ok_and(|found| found.is_some()))
+    closest(event, selector).is_some()
 }
 
 /// Listens to the pointer on the ring while the component is mounted.
@@ -90,15 +86,15 @@ fn message_listeners(
     dragged: Rc<Cell<bool>>,
     on_message: &Callback<Option<MessageId>>,
 ) -> [EventListener; 2] {
-    let (root, handle) = (square.clone(), driver.clone());
+    let (root, canvas) = (square.clone(), RingCanvas::of(driver));
     let moved = listen(square, "pointermove", move |event| {
         let Some(pointer) = event.dyn_ref::<MouseEvent>() else { return };
         let is_over = !is_on(event, ".message-menu")
-            && RingCanvas::of(&handle).message_at(scene_point(&root, pointer)).is_some();
+            && canvas.message_at(canvas.point_under(pointer)).is_some();
         // The style sheet changes the pointer's shape.
         let _ = root.toggle_attribute_with_force("data-over-message", is_over);
     });
-    let (root, handle, on_message) = (square.clone(), driver.clone(), on_message.clone());
+    let (canvas, handle, on_message) = (RingCanvas::of(driver), driver.clone(), on_message.clone());
     let clicked = listen(square, "click", move |event| {
         let Some(pointer) = event.dyn_ref::<MouseEvent>() else { return };
         let has_own_menu = handle.ask(IsGame) && is_on(event, ".node");
@@ -106,7 +102,7 @@ fn message_listeners(
         if dragged.take() || has_own_menu || is_on(event, ".message-menu") {
             return;
         }
-        let message = RingCanvas::of(&handle).message_at(scene_point(&root, pointer));
+        let message = canvas.message_at(canvas.point_under(pointer));
         if message.is_some() {
             event.stop_propagation();
         }
@@ -121,25 +117,25 @@ fn drag_listeners(
     (is_armed, start, dragged): (bool, Pressed, Rc<Cell<bool>>),
     on_drag: &Callback<Drag>,
 ) -> [EventListener; 4] {
-    let (root, handle, press, was_dragged) =
-        (square.clone(), driver.clone(), start.clone(), Rc::clone(&dragged));
+    let (canvas, handle, press, was_dragged) =
+        (RingCanvas::of(driver), driver.clone(), start.clone(), Rc::clone(&dragged));
     let pressed = listen(square, "pointerdown", move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
-        let place = scene_point(&root, pointer);
+        let place = canvas.point_under(pointer);
         was_dragged.set(false);
         let draws = (is_armed || pointer.pointer_type() != "touch") && !handle.ask(IsGame);
-        let is_free = is_armed || RingCanvas::of(&handle).message_at(place).is_none();
+        let is_free = is_armed || canvas.message_at(place).is_none();
         if draws && is_free && pointer.button() == 0 && !is_on(event, NO_GROUND) {
             press.set(Some((place, false)));
         }
     });
     let (root, press, callback) = (square.clone(), start.clone(), on_drag.clone());
+    let canvas = RingCanvas::of(driver);
     let moved = listen(square, "pointermove", move |event| {
         let Some((from, is_moving)) = press.get() else { return };
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
-        let to = scene_point(&root, pointer);
-        let steady = STEADY_PX * SCENE / f64::from(root.client_width().max(1));
-        if is_moving || from.distance_to(to) > steady {
+        let to = canvas.point_under(pointer);
+        if is_moving || from.distance_to(to) > STEADY_PX {
             if !is_moving {
                 // If capturing fails, the line ends at the edge of the ring.
                 let _ = root.set_pointer_capture(pointer.pointer_id());
@@ -148,12 +144,12 @@ fn drag_listeners(
             callback.emit(Drag::Moves([from, to]));
         }
     });
-    let (root, press, callback) = (square.clone(), start.clone(), on_drag.clone());
+    let (canvas, press, callback) = (RingCanvas::of(driver), start.clone(), on_drag.clone());
     let released = listen(square, "pointerup", move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         if let Some((from, true)) = press.take() {
             dragged.set(true);
-            callback.emit(Drag::Ends([from, scene_point(&root, pointer)]));
+            callback.emit(Drag::Ends([from, canvas.point_under(pointer)]));
         }
     });
     let callback = on_drag.clone();

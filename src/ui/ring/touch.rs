@@ -5,17 +5,16 @@ use std::rc::Rc;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::Layout;
-use super::pointer::{is_on, scene_point};
-use crate::base::tenths;
-use crate::browser::driver::Handle;
-use ringscope_page::drawing::geometry::{BAND_INNER, BAND_MIDDLE, BAND_OUTER, at_turn, turn_of};
-use ringscope_page::drawing::palette;
-use ringscope_page::drawing::paths::{push_sector, push_tick};
+use super::pointer::{closest, is_on};
+use super::{Layout, RingCanvas};
+use crate::browser::driver::{Feature, Handle};
+use crate::ring::Token;
+use ringscope_page::drawing::geometry::turn_of;
 use ringscope_page::ring::items::ItemNear;
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::shift::{Shift, boundaries};
-use ringscope_page::ring::touch::{Highlight, Span, Touch, token_at};
+use ringscope_page::ring::touch::{Touch, token_at};
+use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
 
 /// What the pointer or the keyboard touches, and what is needed to change that.
@@ -24,7 +23,7 @@ pub(super) struct Toucher {
     pub touch: UseStateHandle<Option<Touch>>,
     pub square: NodeRef,
     pub scene: Rc<Scene>,
-    pub layout: Layout,
+    pub layout: Rc<Layout>,
     pub driver: Handle,
 }
 
@@ -44,12 +43,12 @@ impl Toucher {
 
     /// The thing under the pointer. Tokens stay where they are while the ring is changing.
     fn under(&self, event: &PointerEvent) -> Option<Touch> {
-        let point = scene_point(&self.square.cast::<Element>()?, event);
+        let point = RingCanvas::of(&self.driver).point_under(event);
         match self.token_control() {
             _ if self.scene.has_secret() => None,
-            Some(_) => Touch::place(point),
+            Some(_) => Touch::place(point, self.layout.band),
             None => {
-                Touch::at(point, self.scene.lists.ring(), self.layout, self.scene.has_handles())
+                Touch::at(point, self.scene.lists.ring(), &self.layout, self.scene.has_handles())
             }
         }
     }
@@ -77,13 +76,12 @@ impl Toucher {
     }
 
     pub fn moved(&self, event: &PointerEvent) {
-        let Some(square) = self.square.cast::<Element>() else { return };
         let is_hovering = event.buttons() == 0 && !is_on(event, ".message-menu");
         self.touch.set(match self.shift() {
             // The keyboard holds the token.
             Some(_) if event.buttons() == 0 => return,
             Some(Shift { token, .. }) => {
-                let position = token_at(turn_of(scene_point(&square, event)));
+                let position = self.position_under(event);
                 Some(Touch::Drag(Shift::towards(self.scene.lists.ring(), token, position)))
             }
             None => self.under(event).filter(|_| is_hovering),
@@ -94,12 +92,30 @@ impl Toucher {
         if let (Some(name), Some(Touch::Place(degrees))) = (self.token_control(), self.under(event))
         {
             self.driver.perform(Action::Choose(format!("{name} {degrees}")));
-        } else if !self.drop_token()
-            && is_on(event, ".item-density")
-            && let Some(square) = self.square.cast::<Element>()
-        {
-            self.select(ItemNear::Nearest(token_at(turn_of(scene_point(&square, event)))));
+        } else if !self.drop_token() && is_on(event, ".item-density") {
+            self.select(ItemNear::Nearest(self.position_under(event)));
         }
+    }
+
+    fn position_under(&self, event: &MouseEvent) -> Token {
+        token_at(turn_of(RingCanvas::of(&self.driver).point_under(event)))
+    }
+
+    /// Selects the item or the index entry that was clicked, or inspects the item in focus.
+    pub fn click(&self, event: &MouseEvent) {
+        let entry = number_in(event, "data-entry");
+        if let Some(position) = number_in(event, "data-item") {
+            self.select(ItemNear::Nearest(Token(u128::from(position) << 64)));
+        } else if let Some(entry) = entry.and_then(|at| self.scene.shown_entries().get(at as usize))
+        {
+            self.driver.perform(Action::Focus(entry.key.clone()));
+        } else if is_on(event, ".walk-key") {
+            self.inspect_item();
+        }
+    }
+
+    pub fn inspect_item(&self) {
+        self.driver.select(self.scene.focus.as_ref().map(|it| Selection::Item(it.key.clone())));
     }
 
     pub fn leave(&self, _: &PointerEvent) {
@@ -121,7 +137,7 @@ impl Toucher {
     }
 
     /// The position of the item in focus, or else the top of the ring.
-    pub fn position(&self) -> crate::ring::Token {
+    pub fn position(&self) -> Token {
         self.scene.focus.as_ref().map_or(token_at(0.0), |focus| focus.key.position)
     }
 
@@ -150,21 +166,7 @@ impl Toucher {
     }
 }
 
-/// Draws the arcs that light up, and the handle of a token.
-pub(super) fn highlight(highlight: &Highlight) -> Html {
-    let arc = |spans: &[Span]| {
-        let mut d = String::new();
-        spans.iter().for_each(|it| push_sector(&mut d, it.from, it.to, BAND_INNER, BAND_OUTER));
-        html! { <path class="lit-arc" {d} style={palette::style(spans[0].node)} /> }
-    };
-    let handle = highlight.handle.map(|(turn, node)| {
-        let (mut d, at) = (String::new(), at_turn(turn, BAND_MIDDLE));
-        push_tick(&mut d, turn, BAND_INNER - 14.0, BAND_OUTER + 8.0);
-        html! {
-            <g class="token-handle" style={palette::style(node)}>
-                <path {d} /><circle cx={tenths(at.x)} cy={tenths(at.y)} r="11" />
-            </g>
-        }
-    });
-    html! { <g aria-hidden="true">{ for highlight.arcs.chunk_by(|a, b| a.node == b.node).map(arc) }{ for handle }</g> }
+/// The value of an attribute of an event's target, or of an element around it.
+pub(super) fn number_in(event: &Event, attribute: &str) -> Option<u64> {
+    closest(event, &format!("[{attribute}]"))?.get_attribute(attribute)?.parse().ok()
 }

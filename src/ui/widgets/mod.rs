@@ -11,7 +11,7 @@ pub mod result_strip;
 pub mod roving;
 
 pub use panel::{Draw, PanelProps, PlacePanels, TabPanel, draw, fetch, missing};
-pub use result_strip::tone_class;
+pub use ringscope_page::story::tone_class;
 
 use yew::prelude::*;
 

@@ -40,13 +40,3 @@ pub fn command_status(props: &PanelProps, place: Place) -> Option<Status> {
         _ => None,
     }
 }
-
-/// The CSS class with the tone's colour.
-pub fn tone_class(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Plain => "is-plain",
-        Tone::Good => "is-good",
-        Tone::Warn => "is-warning",
-        Tone::Bad => "is-bad",
-    }
-}

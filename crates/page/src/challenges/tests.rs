@@ -1,6 +1,7 @@
 use super::*;
 use crate::lessons::index;
 use crate::ring::scene::Scene;
+use crate::ring::tests::geometry::misdrawn;
 use crate::session::selection::Selection;
 use crate::session::{Action, PageSession};
 use ringscope_engine::sim::{ClusterConfig, World};
@@ -117,4 +118,35 @@ fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
     let (_, session) = show("hand-it-over.md", "remove C");
     let board = session.board().unwrap();
     assert!(board.moves == 0 && board.status.detail.contains("add a node first"), "{board:?}");
+}
+
+#[test]
+fn nothing_is_covered_in_any_turn() {
+    let mut found = Vec::new();
+    for listed in index::read(&text("list.txt")) {
+        let (mut playing, mut session) = show(&listed.path, "");
+        let choices = match &mut playing {
+            Playing::Game(play) => {
+                play.watch(play.challenge().solution.clone(), None).unwrap();
+                "next, ".repeat(100)
+            }
+            Playing::Puzzle(_) => {
+                let Ok(File::Puzzle(puzzle)) = File::parse(&text(&listed.path)) else { panic!() };
+                format!("{}second, {}", puzzle.tasks[0].solution, puzzle.tasks[1].solution)
+            }
+        };
+        for (turn, id) in choices.split(", ").enumerate() {
+            playing.show(&mut session).unwrap();
+            while session.is_animating() {
+                session.frame(500.0, &mut || true);
+            }
+            let flaws = misdrawn(&session, &Scene::of(&session));
+            found.extend(flaws.iter().map(|flaw| format!("{}, turn {turn}: {flaw}", listed.path)));
+            if id.is_empty() || matches!(&playing, Playing::Game(it) if it.game.is_won.is_some()) {
+                break;
+            }
+            playing.choose(id);
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
 }

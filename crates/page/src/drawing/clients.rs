@@ -1,9 +1,8 @@
-//! The clients in the centre of the ring.
+//! The clients that the ring or the stage shows.
 
-use super::geometry::Stop;
 use ringscope_engine::base::{ClientId, heap_sort};
 
-const MOST_DRAWN: usize = 3;
+const MOST_DRAWN: usize = 4;
 
 /// The clients that are drawn, from top to bottom. All clients of workloads count as one.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -36,14 +35,9 @@ impl Clients {
         &self.ids[..self.count]
     }
 
-    fn index_of(&self, client: ClientId) -> Option<usize> {
+    pub fn index_of(&self, client: ClientId) -> Option<usize> {
         let is_same = |it: &ClientId| *it == client || (is_load(*it) && is_load(client));
         self.all().iter().position(is_same)
-    }
-
-    /// The end of a client's messages. Those of a client that is not drawn end in the centre.
-    pub fn stop(&self, client: ClientId) -> Stop {
-        self.index_of(client).map_or(Stop::Client, |index| Stop::OneClient(index, self.count))
     }
 }
 

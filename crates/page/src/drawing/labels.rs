@@ -1,5 +1,7 @@
 //! Text in pictures: its width, and places where it overlaps no other text.
 
+use super::geometry::{Point, Rect};
+
 /// Returns the width of a semi-bold text, in the unit of its font size. The figures are those of
 /// DejaVu Sans, which is wider than the other fonts of the page.
 pub fn text_width(text: &str, font: f64) -> f64 {
@@ -24,27 +26,38 @@ pub fn shortened(text: &str, most: usize) -> String {
 }
 
 /// The areas taken by labels. No two of them overlap.
-#[derive(Clone, Default)]
+#[derive(Clone, Debug, Default, PartialEq)]
 pub struct Placer {
-    taken: Vec<[f64; 4]>,
+    taken: Vec<Rect>,
 }
 
 impl Placer {
-    /// Takes the box around a centre, if it is free.
-    pub fn take(&mut self, x: f64, y: f64, width: f64, height: f64) -> bool {
-        let [left, top, right, bottom] = area(x, y, width, height);
-        let is_free = self.taken.iter().all(|other| {
-            right <= other[0] || other[2] <= left || bottom <= other[1] || other[3] <= top
-        });
-        if is_free {
-            self.reserve(x, y, width, height);
-        }
+    pub fn is_free(&self, rect: Rect) -> bool {
+        // Boxes that only touch must not overlap by a rounding error.
+        let rect = rect.grown(-1e-6);
+        !self.taken.iter().any(|other| other.overlaps(rect))
+    }
+
+    /// Takes a box, whether it is free or not.
+    pub fn add(&mut self, rect: Rect) {
+        self.taken.push(rect);
+    }
+
+    /// Takes a box, if it is free.
+    pub fn claim(&mut self, rect: Rect) -> bool {
+        let is_free = self.is_free(rect);
+        self.taken.extend(is_free.then_some(rect));
         is_free
     }
 
-    /// Takes the box around a centre, whether it is free or not.
+    /// As [`Placer::claim`], for the box around a centre.
+    pub fn take(&mut self, x: f64, y: f64, width: f64, height: f64) -> bool {
+        self.claim(Rect { centre: Point::new(x, y), size: [width, height] })
+    }
+
+    /// As [`Placer::add`], for the box around a centre.
     pub fn reserve(&mut self, x: f64, y: f64, width: f64, height: f64) {
-        self.taken.push(area(x, y, width, height));
+        self.add(Rect { centre: Point::new(x, y), size: [width, height] });
     }
 
     /// Takes a free box to the left or right of a vertical line, at this height or a little below.
@@ -76,8 +89,4 @@ impl Placer {
         }
         None
     }
-}
-
-fn area(x: f64, y: f64, width: f64, height: f64) -> [f64; 4] {
-    [x - width / 2.0, y - height / 2.0, x + width / 2.0, y + height / 2.0]
 }

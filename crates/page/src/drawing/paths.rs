@@ -66,12 +66,11 @@ pub fn push_tick(path: &mut String, turn: f64, inner: f64, outer: f64) {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drawing::geometry::{BAND_INNER, BAND_OUTER};
 
     #[test]
     fn a_node_that_owns_everything_gets_a_whole_ring() {
         let mut path = String::new();
-        push_sector(&mut path, 0.3, 1.3, BAND_INNER, BAND_OUTER);
+        push_sector(&mut path, 0.3, 1.3, 120.0, 134.0);
         assert_eq!(path.matches('M').count(), 2);
     }
 }

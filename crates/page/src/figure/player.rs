@@ -4,9 +4,12 @@ use std::collections::VecDeque;
 
 use super::controls::possible;
 use super::{Control, Figure, Play, ScriptStep, Setting, Subject};
+use crate::ring::scene::Scene;
 use crate::session::PageSession;
 use crate::text;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, NodeId, Result};
+use ringscope_engine::protocol::Capability;
+use ringscope_engine::ring::Placement;
 use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::{Line, item_key, parse, quoted};
@@ -69,6 +72,18 @@ impl Player {
 
     pub fn config(&self) -> ClusterConfig {
         possible(self.wanted)
+    }
+
+    /// The scene as the figure shows it. A node that the reader has added counts as one that has joined.
+    pub fn scene(&self, scene: Scene) -> Scene {
+        let (config, first) = (self.config(), self.figure.script.cluster);
+        let has_grown = config.nodes > first.nodes
+            && scene.story.is_none()
+            && scene.has(Capability::Tokens)
+            // Equal ranges are dealt out anew, so more items move than those of the new node.
+            && config.placement == Placement::RandomTokens;
+        let newcomer = scene.newcomer.or(has_grown.then_some(NodeId(config.nodes - 1)));
+        Scene { is_stage: self.figure.subject == super::Subject::Nodes, newcomer, ..scene }
     }
 
     pub fn set(&mut self, setting: Setting, value: u16, session: &mut PageSession) {

@@ -5,6 +5,7 @@ use super::*;
 use crate::address::encoded;
 use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
+use crate::ring::tests::geometry::misdrawn;
 use crate::session::{PageSession, Query, opening};
 use ringscope_engine::base::NodeId;
 
@@ -185,5 +186,39 @@ fn the_figures_of_the_essay_show_what_its_text_says() {
         player.press(button, &mut session);
         player.finish(&mut session);
         assert!(session.world().replicas_agree(), "button {button}");
+    }
+}
+
+#[test]
+fn nothing_is_covered_in_the_essay() {
+    let mut found = Vec::new();
+    for (id, (mut player, mut session)) in essay() {
+        for button in [None].into_iter().chain((0..player.figure.script.labels().count()).map(Some))
+        {
+            button.into_iter().for_each(|at| player.press(at, &mut session));
+            for _ in 0..100 {
+                let flaws = misdrawn(&session, &player.scene(Scene::of(&session)));
+                found.extend(flaws.iter().map(|flaw| format!("{id}: {flaw}")));
+                if !player.is_playing {
+                    break;
+                }
+                (0..10).for_each(|_| _ = player.frame(50.0, &mut session, &mut || true));
+            }
+        }
+    }
+    assert!(found.is_empty(), "{found:#?}");
+}
+
+#[test]
+fn the_items_of_a_node_that_the_reader_adds_are_marked() {
+    let (_, (mut player, mut session)) = essay().find(|(id, _)| *id == "grow").unwrap();
+    for nodes in 5..=8 {
+        let before = Scene::of(&session).items;
+        player.set(Setting::Nodes, nodes, &mut session);
+        let scene = player.scene(Scene::of(&session));
+        for (old, new) in before.dots().iter().zip(scene.items.dots()) {
+            let is_marked = scene.moved().iter().any(|span| span.contains(new.key.position));
+            assert_eq!(is_marked, old.node != new.node, "{}", new.key);
+        }
     }
 }

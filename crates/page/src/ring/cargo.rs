@@ -12,15 +12,13 @@ use ringscope_engine::storage::Held;
 
 /// Number of messages on the ring up to which they show their cargo.
 const MOST_MESSAGES: usize = 60;
-/// Number of the items of a message that are named.
-const NAMED: usize = 4;
 
 /// The content of a message in flight.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cargo {
     Value(String, Tone),
-    /// The names of the first items, and the number of the others.
-    Items(Vec<String>),
+    /// The name of the first item, and the number of the others.
+    Items(String),
 }
 
 /// Returns the cargo of the messages on the ring.
@@ -50,9 +48,9 @@ fn value_in(message: &Message, item: &ItemState) -> Option<Cargo> {
         return Some(of_held(&version.clone().into()));
     }
     let story = item.log.requests.iter().rfind(|story| Some(story.request) == message.request)?;
-    let long = |value: Value, tone: Tone| Cargo::Value(value.long, tone);
+    let short = |value: Value, tone: Tone| Cargo::Value(value.short, tone);
     match &message.body {
-        Body::Request(_) | Body::Forward(_) => Some(long(item.written_by(story)?, Tone::Good)),
+        Body::Request(_) | Body::Forward(_) => Some(short(item.written_by(story)?, Tone::Good)),
         Body::Write { version, .. } | Body::Accept { version, .. } => {
             Some(of_held(&version.clone().into()))
         }
@@ -60,19 +58,17 @@ fn value_in(message: &Message, item: &ItemState) -> Option<Cargo> {
         | Body::Repair { held, .. }
         | Body::RepairConsistent { held, .. } => Some(of_held(held)),
         Body::Reply(answer @ Answer::Read { stamp: Some(stamp), .. }) => {
-            Some(long(item.read_in(answer)?, item.tone(*stamp)))
+            Some(short(item.read_in(answer)?, item.tone(*stamp)))
         }
-        Body::Reply(answer) => Some(long(item.read_in(answer)?, Tone::Plain)),
+        Body::Reply(answer) => Some(short(item.read_in(answer)?, Tone::Plain)),
         _ => None,
     }
 }
 
 fn names_in(body: &Body) -> Option<Cargo> {
-    let count = items_in(body).count();
-    let named = items_in(body).take(if count > NAMED { NAMED - 1 } else { NAMED });
-    let mut names: Vec<String> = named.map(|(key, _)| shortened(&key.in_table(), 8)).collect();
-    if count > NAMED {
-        names.push(format!("+{}", count - names.len()));
-    }
-    (count > 0).then_some(Cargo::Items(names))
+    let first = shortened(&items_in(body).next()?.0.in_table(), 8);
+    Some(Cargo::Items(match items_in(body).count() - 1 {
+        0 => first,
+        others => format!("{first} +{others}"),
+    }))
 }

@@ -1,79 +1,412 @@
-//! The measures of the ring at its size on the screen.
+//! The place of everything on the ring or the stage. Nothing covers anything, because each kind has its
+//! own room:
+//!
+//! ```text
+//!   ring    outside the band: nodes    on it: tokens    at its rim: items    inside: clients, messages
+//!   stage   at the edge: nodes and clients                                   inside: messages
+//! ```
+//!
+//! A node takes the free place that is nearest to its own angle. If one of them finds none, all take a
+//! smaller [`Form`].
 
-use crate::drawing::geometry::{self, Point, SCENE};
+use std::f64::consts::TAU;
+
+use super::boxes::{self, DISC, Form, Label, NodeBox};
+use super::names::{self, Name, Rank};
+use super::scene::Scene;
+use super::touch::Span;
+use crate::drawing::clients::Clients;
+use crate::drawing::geometry::{
+    CENTRE, DETAILED_NODES, FlightPath, Point, Rect, at_turn, node_turn, turn_of,
+};
+use crate::drawing::labels::Placer;
 use crate::drawing::seats::Seats;
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::protocol::{Address, Capability};
 
-/// Width of the ring in CSS pixels below which it has fewer and larger details.
-const COMPACT_BELOW_PX: f64 = 400.0;
-/// The width that is assumed until it is known.
-const USUAL_PX: u32 = 560;
-/// The smallest text, in CSS pixels and in scene units.
-const FONT_PX: f64 = 11.0;
-const FONT: f64 = 21.0;
-/// How far names may reach out of the square, in scene units. The style sheet leaves the first of these free.
-const NARROWEST_MARGIN: f64 = 44.0;
-pub const WIDEST_MARGIN: f64 = 88.0;
+/// The side of a room above which the whole picture grows, with its text.
+const USUAL_SIDE: f64 = 480.0;
+/// On a larger stage, the eye would have to travel too far.
+const LARGEST_STAGE: [f64; 2] = [620.0, 400.0];
+/// Number of nodes up to which they stand at the edge of the stage. More of them stand in a circle.
+const STAGED_NODES: usize = 8;
+/// The space between two boxes, and between a box and the band.
+const GAP: f64 = 7.0;
+/// The angle between two places that a box tries, in turns.
+const STEP: f64 = 1.0 / 240.0;
 
-/// Number of nodes on the ring, and the space for details.
+/// The band of the ring, by its outer radius.
 #[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Band(pub f64);
+
+impl Band {
+    pub fn inner(self) -> f64 {
+        self.0 - (self.0 / 9.0).clamp(8.0, 14.0)
+    }
+
+    pub fn middle(self) -> f64 {
+        self.0.midpoint(self.inner())
+    }
+
+    /// The distance of the items from the centre.
+    pub fn rim(self) -> f64 {
+        self.inner() - 10.0
+    }
+}
+
+#[derive(Clone, Debug, PartialEq)]
 pub struct Layout {
+    pub room: Rect,
+    pub band: Band,
+    /// Whether the band and the items are left out.
+    pub is_stage: bool,
     pub seats: Seats,
-    pub count: usize,
-    pub compact: bool,
-    /// The size of text, in scene units. Text keeps its size on the screen when the ring shrinks.
-    pub font: f64,
-    /// The free space to the left and to the right of the square, in scene units.
-    pub margin: f64,
+    /// In the order of their seats.
+    pub nodes: Vec<NodeBox>,
+    pub clients: Clients,
+    /// One for each client, and then the caption, if there is one.
+    pub labels: Vec<Label>,
+    pub ranks: Vec<Rank>,
+    pub names: Vec<Name>,
+    /// The areas that messages avoid.
+    pub taken: Placer,
 }
 
 impl Layout {
-    /// Takes the widths of the ring and of its card in CSS pixels, or 0 if they are not known.
-    pub fn of(seats: Seats, ring_px: u32, room_px: u32) -> Self {
-        let px = f64::from(if ring_px == 0 { USUAL_PX } else { ring_px });
-        // Both widths are rounded down to a multiple of 20.
-        let spare_px = f64::from(room_px) - px - 20.0;
-        Self {
+    /// Nodes as discs around an empty ring. `size` is that of the room in CSS pixels, or 0 if it is not known.
+    pub fn bare(seats: Seats, size: [u32; 2]) -> Self {
+        let [width, height] = size.map(|px| if px == 0 { USUAL_SIDE } else { f64::from(px) });
+        let zoom = (width.min(height) / USUAL_SIDE).max(1.0);
+        let size @ [width, height] = [width, height.min(width)].map(|side| (side / zoom).round());
+        let mut layout = Self {
+            room: Rect { centre: CENTRE, size },
+            // A box has room beside the band, or else in a corner.
+            band: Band((width / 2.0 - 102.0).max(width * 0.245).min(height * 0.36)),
+            is_stage: false,
             seats,
-            count: seats.count(),
-            compact: px < COMPACT_BELOW_PX,
-            font: (FONT_PX * SCENE / px).max(FONT),
-            margin: (spare_px / 2.0 * SCENE / (px + 20.0)).clamp(NARROWEST_MARGIN, WIDEST_MARGIN),
+            nodes: seats.nodes().map(NodeBox::new).collect(),
+            clients: Clients::default(),
+            labels: Vec::new(),
+            ranks: Vec::new(),
+            names: Vec::new(),
+            taken: Placer::default(),
+        };
+        layout.space_evenly();
+        layout
+    }
+
+    /// `lit`: the parts of the ring whose items get their names first.
+    pub fn of(scene: &Scene, size: [u32; 2], lit: &[Span]) -> Self {
+        let bare = Self::bare(scene.seats(), size);
+        let (nodes, is_stage) = (boxes::nodes(scene), scene.is_stage);
+        let mut layout = Self { nodes, is_stage, clients: scene.clients, ..bare };
+        layout.space_evenly();
+        if !(is_stage && layout.nodes.len() <= STAGED_NODES && layout.set_stage(scene)) {
+            layout.stand_at_tokens(scene);
+            if layout.nodes.len() > DETAILED_NODES || !layout.surround_band() {
+                layout.place_crowd();
+            }
+            layout.place_in_centre(scene);
+        }
+        if !is_stage {
+            names::place(&mut layout, scene, lit);
+        }
+        layout
+    }
+
+    /// Whether there is no room for a menu beside a message.
+    pub fn is_compact(&self) -> bool {
+        self.room.size[0].min(self.room.size[1]) < 400.0
+    }
+
+    pub fn view_box(&self) -> String {
+        format!("{} {}", self.room.corners()[0], Point::new(self.room.size[0], self.room.size[1]))
+    }
+
+    /// The factor by which the picture grows to fit an element of this size, in whose centre it is.
+    pub fn scale_in(&self, [width, height]: [f64; 2]) -> f64 {
+        (width / self.room.size[0]).min(height / self.room.size[1]).max(f64::EPSILON)
+    }
+
+    /// None if the node has left.
+    pub fn node(&self, node: NodeId) -> Option<&NodeBox> {
+        self.nodes.get(self.seats.seat(node)?)
+    }
+
+    /// The seats in the order of their angles.
+    pub fn clockwise(&self) -> Vec<usize> {
+        let mut seats: Vec<usize> = (0..self.nodes.len()).collect();
+        let key = |seat: &usize| (self.nodes[*seat].turn.to_bits(), *seat);
+        heap_sort(&mut seats, |a, b| key(a).cmp(&key(b)));
+        seats
+    }
+
+    /// The nodes to the left and to the right of a line, seen along its direction.
+    pub fn sides(&self, [from, to]: [Point; 2]) -> [Vec<NodeId>; 2] {
+        let (along, mut sides) = (to.minus(from), [Vec::new(), Vec::new()]);
+        for it in &self.nodes {
+            let offset = it.rect.centre.minus(from);
+            sides[usize::from(along.x * offset.y >= along.y * offset.x)].push(it.node);
+        }
+        sides
+    }
+
+    /// The path of a message. It bends to the left, so a request and its response take different sides.
+    /// None if one of its nodes has left.
+    pub fn path(&self, from: Address, to: Address) -> Option<FlightPath> {
+        let end = |address| match address {
+            Address::Node(node) => self.node(node).map(|it| it.port.map_or(it.rect, Rect::at)),
+            Address::Client(client) => {
+                let label = self.clients.index_of(client).and_then(|at| self.labels.get(at));
+                Some(label.map_or(Rect::at(CENTRE), |it| it.rect))
+            }
+        };
+        let (start, end) = (end(from)?, end(to)?);
+        let along = end.centre.minus(start.centre).unit();
+        let (left, middle) = (Point::new(along.y, -along.x), start.centre.toward(end.centre, 0.5));
+        let apex = match (from, to) {
+            _ if self.nodes.first()?.port.is_none() => middle.toward(CENTRE, 0.2),
+            // Between the clients and the items.
+            (Address::Node(_), Address::Node(_)) => {
+                let (far, rim) = (middle.distance_to(CENTRE), self.band.rim());
+                let outward = if far < 1.0 { left } else { middle.minus(CENTRE).unit() };
+                CENTRE.plus(outward, far.max(rim * 0.52).min(rim * 0.72))
+            }
+            _ => middle,
+        };
+        // A quadratic curve passes half way between its chord and its control point.
+        let control = middle.toward(apex.plus(left, 6.0), 2.0);
+        Some(FlightPath { start: start.edge(control), control, end: end.edge(control) })
+    }
+
+    /// The radius of nodes that stand side by side as discs.
+    fn disc(&self) -> f64 {
+        (0.42 * TAU * (self.band.0 + 2.0 * GAP) / self.nodes.len() as f64).min(DISC)
+    }
+
+    /// The distance from the centre at which those discs end.
+    pub fn orbit(&self) -> f64 {
+        self.band.0 + GAP + 2.0 * self.disc()
+    }
+
+    fn space_evenly(&mut self) {
+        let (count, disc, orbit) = (self.nodes.len(), self.disc(), self.orbit());
+        for (place, seat) in self.clockwise().into_iter().enumerate() {
+            let (it, turn) = (&mut self.nodes[seat], node_turn(place, count));
+            it.rect = Rect { centre: at_turn(turn, orbit - disc), size: [2.0 * disc; 2] };
+            (it.turn, it.port, it.stem) = (turn, Some(at_turn(turn, self.band.inner())), None);
         }
     }
 
-    pub fn disc(self) -> f64 {
-        geometry::disc_radius(self.count, self.compact)
+    /// Gives each node the angle of its token, unless one of them has several.
+    fn stand_at_tokens(&mut self, scene: &Scene) {
+        let vnodes = scene.lists.ring().vnodes();
+        let mut tokens = vec![None; self.nodes.len()];
+        if self.is_stage || !scene.has(Capability::Tokens) {
+            return;
+        }
+        // A token that was dragged leaves a vnode behind, inside the range of its node.
+        for (vnode, next) in vnodes.iter().zip(vnodes.iter().cycle().skip(1)) {
+            if (vnode.node != next.node || vnodes.len() == 1)
+                && let Some(seat) = self.seats.seat(vnode.node)
+                && tokens[seat].replace(vnode.token.turn()).is_some()
+            {
+                return;
+            }
+        }
+        // Here a box also needs room at the very left and right.
+        self.band.0 = self.band.0.min((self.room.size[0] / 2.0 - 116.0).max(self.band.0 * 0.9));
+        for (it, token) in self.nodes.iter_mut().zip(tokens) {
+            it.turn = token.unwrap_or(it.turn);
+            it.stem = token.map(|turn| at_turn(turn, self.band.0));
+        }
     }
 
-    /// The position of a node around the ring. Nodes that have left are not drawn, so any value does
-    /// for them.
-    pub fn seat(self, node: NodeId) -> usize {
-        self.seats.seat(node).unwrap_or(0)
+    /// Places all nodes as boxes outside the band. Returns false if they have no room.
+    fn surround_band(&mut self) -> bool {
+        let (order, track) = (self.clockwise(), Track::Around(self.room, self.band.0 + GAP));
+        let placed = Form::ALL.into_iter().find_map(|form| {
+            let wish = |seat: &usize| (self.nodes[*seat].turn, self.nodes[*seat].size_in(form));
+            Some((form, track.place_all(order.iter().map(wish).collect(), form)?))
+        });
+        let Some((form, rects)) = placed else { return false };
+        for (seat, rect) in order.into_iter().zip(rects) {
+            self.put(seat, form, rect);
+            let turn = turn_of(rect.centre);
+            let it = &mut self.nodes[seat];
+            (it.turn, it.port) = (turn, Some(at_turn(turn, self.band.inner())));
+        }
+        true
     }
 
-    pub fn centre_of(self, node: NodeId) -> Point {
-        geometry::node_point(self.seat(node), self.count)
+    /// Places the nodes as discs. Those that matter get a box further out, as long as there is room.
+    fn place_crowd(&mut self) {
+        self.band.0 = self.band.0.min(self.room.size[1] / 2.0 - GAP - 2.0 * self.disc());
+        self.space_evenly();
+        let track = Track::Around(self.room, self.orbit() + GAP / 2.0);
+        let seats = || 0..self.nodes.len();
+        let replicas = seats().filter(|seat| self.nodes[*seat].is_replica);
+        let others = seats().filter(|at| self.nodes[*at].is_notable && !self.nodes[*at].is_replica);
+        for seat in replicas.chain(others).take(STAGED_NODES).collect::<Vec<_>>() {
+            let it = &self.nodes[seat];
+            let free =
+                |form| Some((form, track.free((it.turn, it.size_in(form)), form, &self.taken)?));
+            if let Some((form, rect)) = Form::ALL.into_iter().find_map(free) {
+                self.nodes[seat].stem = Some(it.rect.centre);
+                self.put(seat, form, rect);
+            }
+        }
+        for it in self.nodes.iter().filter(|it| it.form.is_none()) {
+            self.taken.add(it.rect);
+        }
     }
 
-    pub fn is_detailed(self) -> bool {
-        self.count <= geometry::DETAILED_NODES
-    }
-
-    /// The font size of a node's name inside its disc. None if it would be too small to read.
-    pub fn letter(self, node: NodeId) -> Option<f64> {
-        let largest = match node.to_string().len() {
-            // A small ring has no room for a name beside the disc, so one letter may fill it.
-            1 if self.is_detailed() => self.disc() * 1.7,
-            letters => self.disc() * 1.9 / (letters as f64 + 0.6),
+    /// Places the first two clients at the left and the right edge, and all others in a row above and a row
+    /// below. Returns false if they have no room.
+    fn set_stage(&mut self, scene: &Scene) -> bool {
+        let (nodes, clients) = (self.nodes.len(), self.clients.all().len());
+        // Nodes by their seats, and clients after them.
+        let mut order: Vec<usize> = [nodes].into_iter().chain(nodes + 2..nodes + clients).collect();
+        order.extend(0..nodes);
+        let right = order.len().div_ceil(2);
+        if clients > 1 {
+            order.insert(right, nodes + 1);
+        }
+        let turn = |at: usize| match at.checked_sub(right) {
+            _ if clients == 1 => 0.75 + node_turn(at, order.len()),
+            None => 0.75 + node_turn(at, right) / 2.0,
+            Some(below) => 1.25 + node_turn(below, order.len() - right) / 2.0,
         };
-        let size = (self.disc() * 0.8).max(self.font);
-        (largest >= self.font).then_some(size.min(largest))
+        let size = [0, 1].map(|side| self.room.size[side].min(LARGEST_STAGE[side]));
+        for form in Form::ALL {
+            let mut labels = boxes::clients(scene, form, form != Form::Least);
+            let wish = |(at, who): (usize, &usize)| match self.nodes.get(*who) {
+                Some(node) => (turn(at), node.size_in(form)),
+                None => (turn(at), labels[who - nodes].rect.size),
+            };
+            let wishes = order.iter().enumerate().map(wish).collect();
+            let Some(rects) = Track::Edge(Rect { size, ..self.room }).place_all(wishes, form)
+            else {
+                continue;
+            };
+            for (who, rect) in order.iter().copied().zip(rects) {
+                if who < nodes {
+                    self.put(who, form, rect);
+                    (self.nodes[who].turn, self.nodes[who].port) = (turn_of(rect.centre), None);
+                } else {
+                    self.taken.add(rect);
+                    labels[who - nodes].rect = rect;
+                }
+            }
+            labels.extend(boxes::caption(scene, form).filter(|it| self.taken.claim(it.rect)));
+            self.labels = labels;
+            return true;
+        }
+        false
     }
 
-    /// The centre of a node's vote, seen from the node, and the vote's radius.
-    pub fn vote(self) -> (Point, f64) {
-        let disc = self.disc();
-        (Point::new(disc * 0.78, -disc * 0.72), (disc * 0.35).max(8.0))
+    /// Places the clients and the caption in a column, in the fullest form that stays clear of the items.
+    fn place_in_centre(&mut self, scene: &Scene) {
+        let has_figure = self.clients.all().len() == 1 && self.band.rim() > 90.0;
+        for form in Form::ALL {
+            self.labels = boxes::clients(scene, form, has_figure);
+            self.labels.extend(boxes::caption(scene, form));
+            let height: f64 = self.labels.iter().map(|it| it.rect.size[1] + GAP / 2.0).sum();
+            let mut top = CENTRE.y - (height - GAP / 2.0) / 2.0;
+            for Label { rect, .. } in &mut self.labels {
+                rect.centre.y = top + rect.size[1] / 2.0;
+                top += rect.size[1] + GAP / 2.0;
+            }
+            if self.labels.iter().all(|it| it.rect.farthest(CENTRE) <= self.band.rim() + 4.0) {
+                break;
+            }
+        }
+        for it in &mut self.labels {
+            if it.rect.farthest(CENTRE) > self.band.inner() {
+                *it = Label { rows: Vec::new(), rect: Rect::at(CENTRE) };
+            }
+            self.taken.add(it.rect);
+        }
+    }
+
+    fn put(&mut self, seat: usize, form: Form, rect: Rect) {
+        (self.nodes[seat].form, self.nodes[seat].rect) = (Some(form), rect);
+        self.taken.add(rect);
+    }
+}
+
+/// The angle that a box would like to have, and its size.
+type Wish = (f64, [f64; 2]);
+
+/// The line along which boxes stand in a room.
+#[derive(Clone, Copy)]
+enum Track {
+    /// Outside a circle with this radius.
+    Around(Rect, f64),
+    Edge(Rect),
+}
+
+impl Track {
+    /// The place at an angle, moved inside the room. `aside` is its distance from the track.
+    fn at(self, (turn, size): Wish, aside: f64) -> Rect {
+        let outward = at_turn(turn, 1.0).minus(CENTRE);
+        match self {
+            Self::Around(room, radius) => Rect::outside(radius + aside, outward, size).within(room),
+            Self::Edge(room) => {
+                let [x, y] = room.size.map(|side| side / 2.0 - aside);
+                let centre = CENTRE.plus(Point::new(outward.x * x, outward.y * y), 1.0);
+                Rect { centre, size }.within(room)
+            }
+        }
+    }
+
+    /// The free place that is nearest to a wish. A full box would rather shrink than move far.
+    fn free(self, (turn, size): Wish, form: Form, taken: &Placer) -> Option<Rect> {
+        let (steps, asides): (u8, &[f64]) = match form {
+            Form::Full => (32, &[0.0]),
+            Form::Short => (44, &[0.0, 36.0]),
+            Form::Least => (64, &[0.0, 36.0, 72.0]),
+        };
+        for aside in asides {
+            for step in 1..2 * steps {
+                let way = f64::from(step / 2) * if step % 2 == 0 { STEP } else { -STEP };
+                let rect = self.at((turn + way, size), *aside);
+                let fits = match self {
+                    Self::Around(room, radius) => {
+                        size[1] <= room.size[1] && rect.nearest(CENTRE) > radius - 2.0
+                    }
+                    Self::Edge(room) => size[1] <= room.size[1],
+                };
+                if fits && taken.is_free(rect.grown(GAP - 0.5)) {
+                    return Some(rect);
+                }
+            }
+        }
+        None
+    }
+
+    /// Places boxes that are given clockwise. Neighbours first push each other apart, which keeps their
+    /// order. Then the largest ones choose first.
+    fn place_all(self, mut wishes: Vec<Wish>, form: Form) -> Option<Vec<Rect>> {
+        let (count, mut taken) = (wishes.len(), Placer::default());
+        let mut rects: Vec<Rect> = wishes.iter().map(|wish| self.at(*wish, 0.0)).collect();
+        for one in (0..count).cycle().take(24 * count) {
+            let next = (one + 1) % count;
+            let is_ahead = (wishes[next].0 - wishes[one].0 + 2.01).fract() < 0.5;
+            if one != next && is_ahead && rects[one].grown(GAP).overlaps(rects[next]) {
+                for (at, way) in [(one, -STEP), (next, STEP)] {
+                    wishes[at].0 += way;
+                    rects[at] = self.at(wishes[at], 0.0);
+                }
+            }
+        }
+        let mut order: Vec<usize> = (0..count).collect();
+        let key = |at: &usize| (-(wishes[*at].1[0] * wishes[*at].1[1]) as i32, *at);
+        heap_sort(&mut order, |a, b| key(a).cmp(&key(b)));
+        for at in order {
+            rects[at] = self.free(wishes[at], form, &taken)?;
+            taken.add(rects[at]);
+        }
+        Some(rects)
     }
 }

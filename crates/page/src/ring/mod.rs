@@ -4,24 +4,28 @@
 //! |---|---|
 //! | [`scene`] | everything that is drawn until the next event |
 //! | [`headline`] | the status above the ring |
-//! | [`items`], [`names`] | the items outside the band, and the places of their names |
-//! | [`rows`], [`labels`] | cards, counts and badges inside the band, and their places |
-//! | [`messages`], [`cargo`] | the messages in flight, and the values and items on them |
+//! | [`boxes`], [`rows`], [`marks`], [`counts`] | what nodes and clients show |
+//! | [`items`] | the dots at the rim |
+//! | [`layout`], [`names`] | the places of all these, on the ring or on the stage |
+//! | [`messages`], [`cargo`], [`shapes`], [`sprites`] | the messages in flight, what they carry, and their places |
+//! | [`draw`] | all of it as SVG |
 //! | [`touch`], [`shift`] | what the pointer lights up, and a token that is dragged |
 
+pub mod boxes;
 pub mod cargo;
 pub mod counts;
+pub mod draw;
 pub mod headline;
 pub mod items;
-pub mod labels;
 pub mod layout;
 pub mod marks;
 pub mod messages;
 pub mod names;
-pub mod ranks;
 pub mod rows;
 pub mod scene;
+pub mod shapes;
 pub mod shift;
+pub mod sprites;
 pub mod suggestions;
 pub mod touch;
 

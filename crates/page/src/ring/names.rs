@@ -1,87 +1,159 @@
-//! The places of the items' names, outside the band. A name for which there is no room is left out.
+//! The texts on the band and at its rim: the numbers of replicas, and the names of partitions and of a
+//! few items. They are placed in the order of their importance. One that has no room is left out.
 
 use std::f64::consts::TAU;
 
+use super::items::{Dot, State};
 use super::layout::Layout;
-use crate::drawing::geometry::{CENTRE, NAME_RADIUS, Point, SCENE, at_turn, beside};
-use crate::drawing::labels::{Placer, shortened, text_width};
+use super::scene::{Focus, Scene};
+use super::touch::Span;
+use crate::drawing::geometry::{CENTRE, Rect, at_turn, beside};
+use crate::drawing::labels::shortened;
+use crate::drawing::picture::{Ink, LINE, width_of};
+use ringscope_engine::base::NodeId;
+use ringscope_engine::ring::{SearchStep, Token, Verdict};
 
+/// The radius of a replica's number.
+pub const RANK: f64 = 8.5;
 /// The lengths to which a name is cut, one after the other, until it fits.
-const LENGTHS: [usize; 4] = [18, 12, 8, 5];
-/// How far a name may slide along the ring, in its own heights.
-const SLIDES: [f64; 5] = [0.0, 0.35, -0.35, 0.7, -0.7];
-/// The height of a line of text, in font sizes.
-pub const LINE: f64 = 1.22;
+const LENGTHS: [usize; 5] = [24, 18, 12, 8, 5];
+/// How far a name may slide along the ring, in pixels. Only that of the item in focus tries all of these.
+const SLIDES: [f64; 11] = [0.0, -6.0, 6.0, -13.0, 13.0, -22.0, 22.0, -34.0, 34.0, -50.0, 50.0];
+/// The length of the rim for each item that is named without a reason, in pixels.
+const RIM_PER_NAME: f64 = 150.0;
+/// Number of items that are named because they light up, or are in an unusual state.
+const MOST_NOTABLE: usize = 8;
 
-/// A name with its centre.
+/// A replica that the clockwise search has found.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub struct Rank {
+    pub node: NodeId,
+    /// Its place in the preference list, from 0.
+    pub place: usize,
+    /// The angle of its number: at its token, or later where numbers would overlap.
+    pub turn: f64,
+}
+
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Subject {
+    Focus,
+    Item(Token),
+    /// An index entry of the item in focus.
+    Entry,
+    /// A partition, or the token range of a node.
+    Arc,
+}
+
 #[derive(Clone, Debug, PartialEq)]
 pub struct Name {
+    pub subject: Subject,
     pub text: String,
-    pub at: Point,
+    pub ink: Ink,
+    pub rect: Rect,
 }
 
-/// Places names in the order of their importance.
-pub struct Names {
-    layout: Layout,
-    placer: Placer,
+/// The angle of a vnode's token. It is larger than that of the item.
+pub fn ahead(focus: &Focus, step: &SearchStep) -> f64 {
+    focus.key.position.turn() + Token(focus.key.position.distance_to(step.vnode.token)).turn()
 }
 
-impl Names {
-    pub fn new(layout: Layout) -> Self {
-        Self { layout, placer: Placer::default() }
+/// Adds the numbers and the names to a layout that has its nodes and clients.
+pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
+    let dots = scene.items.dots();
+    let suffix = |dot: &Dot| if dot.state == State::Differs { " ≠" } else { "" };
+    if let Some(focus @ Focus { key, .. }) = &scene.focus {
+        place_ranks(layout, focus);
+        let suffix = dots.iter().find(|dot| dot.key.position == key.position).map_or("", suffix);
+        name(layout, Subject::Focus, [&key.in_table(), suffix], Ink::Accent, key.position.turn());
     }
+    place_arcs(layout, scene);
+    for entry in scene.shown_entries() {
+        name(layout, Subject::Entry, [&entry.index, ""], Ink::Accent, entry.key.position.turn());
+    }
+    let item = |layout: &mut Layout, position: Token, texts: [&str; 2], ink: Ink| {
+        let subject = Subject::Item(position);
+        let is_named = scene.focus.as_ref().is_some_and(|it| it.key.position == position)
+            || layout.names.iter().any(|it| it.subject == subject);
+        is_named || name(layout, subject, texts, ink, position.turn())
+    };
+    for (key, share) in &scene.hot {
+        let suffixes = [&format!(" {share}%"), ""];
+        suffixes.into_iter().any(|it| item(layout, key.position, [&key.in_table(), it], Ink::Bad));
+    }
+    // The other names give way to the messages of a request.
+    if lit.is_empty() && scene.story.as_ref().is_some_and(|story| !story.is_over()) {
+        return;
+    }
+    let ink = |dot: &Dot| match lit.iter().find(|span| span.contains(dot.key.position)) {
+        Some(span) => Some(Ink::Node(span.node)),
+        None if !lit.is_empty() || dot.state == State::Stored => None,
+        None => Some(if dot.state == State::Differs { Ink::Warn } else { Ink::Plain }),
+    };
+    let notable: Vec<(&Dot, Ink)> = dots.iter().filter_map(|it| Some((it, ink(it)?))).collect();
+    let few = ((TAU * layout.band.rim() / RIM_PER_NAME) as usize).max(1);
+    let spaced = |count: usize, most: usize| count.div_ceil(most).max(1);
+    let others = dots.iter().step_by(spaced(dots.len(), few)).filter(|_| lit.is_empty());
+    let notable = notable.iter().copied().step_by(spaced(notable.len(), MOST_NOTABLE));
+    for (dot, ink) in notable.chain(others.map(|dot| (dot, Ink::Plain))) {
+        item(layout, dot.key.position, [&dot.key.key().partition().to_string(), suffix(dot)], ink);
+    }
+}
 
-    /// Places a name as close as possible to an angle. `suffix` is never cut.
-    pub fn place(&mut self, name: &str, suffix: &str, turn: f64) -> Option<Name> {
-        let height = self.layout.font * LINE;
-        let mut tried = None;
-        for length in LENGTHS {
-            let text = shortened(name, length) + suffix;
-            if tried.replace(text.len()) == Some(text.len()) {
-                continue;
-            }
-            let width = self.width(&text);
-            let slid = SLIDES.map(|slide| turn + slide * height / (TAU * NAME_RADIUS));
-            let mut places = slid.into_iter().map(|turn| centre(turn, width, height));
-            let is_inside = |at: &Point| *at == clamped(*at, [width, height], self.layout.margin);
-            if let Some(at) =
-                places.find(|at| is_inside(at) && self.placer.take(at.x, at.y, width, height))
-            {
-                return Some(Name { text, at });
+fn place_ranks(layout: &mut Layout, focus: &Focus) {
+    let radius = layout.band.middle();
+    for step in focus.walk.iter().filter(|_| focus.partition.is_none()) {
+        let Verdict::Owner { place } = step.verdict else { continue };
+        let first = ahead(focus, step).max(layout.ranks.last().map_or(0.0, |it| it.turn));
+        let mut turns = (0..40u8).map(|px| first + f64::from(px) / (TAU * radius));
+        let rect = |turn: f64| Rect { centre: at_turn(turn, radius), size: [2.0 * RANK - 1.0; 2] };
+        let turn = turns.find(|turn| layout.taken.claim(rect(*turn)));
+        layout.ranks.extend(turn.map(|turn| Rank { node: step.vnode.node, place, turn }));
+    }
+}
+
+/// Names the partitions. In a puzzle, which must not depend on colours, each arc has its node's letter.
+fn place_arcs(layout: &mut Layout, scene: &Scene) {
+    let (ring, radius) = (scene.lists.ring(), layout.band.middle());
+    for (at, vnode) in ring.vnodes().iter().enumerate() {
+        let text = match scene.partitions.get(at) {
+            Some(partition) if scene.has_ranges() => partition.to_string(),
+            None if scene.has_secret() => vnode.node.to_string(),
+            _ => return,
+        };
+        let (subject, ink, arc) = (Subject::Arc, Ink::Strong, ring.width(at));
+        let (turn, size) = (vnode.token.turn() - arc / 2.0, [width_of(&text, ink), LINE]);
+        let rect = Rect { centre: at_turn(turn, radius), size };
+        if arc * TAU * radius > size[0] + 4.0 && layout.taken.claim(rect) {
+            layout.names.push(Name { subject, text, ink, rect });
+        } else if scene.has_secret() {
+            name(layout, subject, [&text, ""], ink, turn);
+        }
+    }
+}
+
+/// Places a name inside the rim, as close as possible to an angle. Its suffix is never cut, and only the
+/// name of the item in focus is cut for lack of room. Returns false if it is left out.
+fn name(
+    layout: &mut Layout,
+    subject: Subject,
+    [name, suffix]: [&str; 2],
+    ink: Ink,
+    turn: f64,
+) -> bool {
+    let (rim, is_needed) = (layout.band.rim(), subject == Subject::Focus);
+    let (lengths, slides) = if is_needed { (LENGTHS.len(), SLIDES.len()) } else { (1, 3) };
+    for length in &LENGTHS[..lengths] {
+        let text = shortened(name, *length) + suffix;
+        let size = [width_of(&text, ink) + 4.0, LINE + 1.0];
+        for slide in &SLIDES[..slides] {
+            let dot = at_turn(turn + slide / (TAU * rim), rim);
+            let centre = beside(dot, 5.0, CENTRE.minus(dot).unit(), size[0] / 2.0, size[1] / 2.0);
+            let rect = Rect { centre, size };
+            if rect.farthest(CENTRE) < layout.band.inner() && layout.taken.claim(rect) {
+                layout.names.push(Name { subject, text, ink, rect });
+                return true;
             }
         }
-        None
     }
-
-    /// Places the first name, which must be shown: over the band, if there is no room outside.
-    pub fn place_first(&mut self, name: &str, suffix: &str, turn: f64) -> Name {
-        self.place(name, suffix, turn).unwrap_or_else(|| {
-            let text = shortened(name, LENGTHS[3]) + suffix;
-            let [width, height] = [self.width(&text), self.layout.font * LINE];
-            // Anticlockwise of the item, since the numbers of its replicas follow clockwise.
-            let beside = turn - 1.4 * height / (TAU * NAME_RADIUS);
-            let at = clamped(centre(beside, width, height), [width, height], self.layout.margin);
-            self.placer.reserve(at.x, at.y, width, height);
-            Name { text, at }
-        })
-    }
-
-    fn width(&self, text: &str) -> f64 {
-        text_width(text, self.layout.font) + 2.0
-    }
-}
-
-fn centre(turn: f64, width: f64, height: f64) -> Point {
-    let outward = at_turn(turn, 1.0).minus(CENTRE);
-    // A box that touches the circle with a corner is far from its dot, so wide boxes are centred only
-    // at the very top and bottom.
-    let side = (outward.x * 3.0).clamp(-1.0, 1.0);
-    let near = beside(CENTRE, NAME_RADIUS, outward, height / 2.0, height / 2.0);
-    Point::new(near.x + side * (width - height).max(0.0) / 2.0, near.y)
-}
-
-/// Moves the centre of a box until the box is inside the picture.
-fn clamped(at: Point, [width, height]: [f64; 2], margin: f64) -> Point {
-    let left = (width / 2.0 - margin).min(CENTRE.x);
-    Point::new(at.x.clamp(left, SCENE - left), at.y.clamp(height / 2.0, SCENE - height / 2.0))
+    false
 }

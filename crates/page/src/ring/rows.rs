@@ -1,4 +1,4 @@
-//! The texts inside the ring: the card of each replica, the coordinator's count, the badges of nodes,
+//! The rows of boxes and labels: the card of each replica, the coordinator's count, the badges of nodes,
 //! and what each client wrote and read.
 
 use super::counts::Load;
@@ -37,6 +37,8 @@ pub enum Kind {
     Votes,
     Load,
     Client,
+    /// The outline of a person.
+    Figure,
 }
 
 impl Kind {
@@ -46,7 +48,7 @@ impl Kind {
     }
 
     pub fn has_frame(self) -> bool {
-        !matches!(self, Self::Note | Self::Votes | Self::Load)
+        !matches!(self, Self::Note | Self::Votes | Self::Load | Self::Client | Self::Figure)
     }
 }
 
@@ -99,27 +101,6 @@ pub fn card(item: &ItemState, replica: &Replica) -> Vec<Row> {
     rows
 }
 
-/// A card for little room: without its note, and without the numbers of its versions.
-pub fn values_only(mut card: Vec<Row>) -> Vec<Row> {
-    card.retain(|row| row.kind != Kind::Note);
-    card.iter_mut().filter(|row| row.kind == Kind::Version).for_each(|row| row.tag.clear());
-    card
-}
-
-/// A card for the least room: its first value, or the number of its siblings.
-pub fn one_row(card: Vec<Row>) -> Vec<Row> {
-    let is_version = |row: &&Row| matches!(row.kind, Kind::Version | Kind::Tombstone);
-    let count = card.iter().filter(is_version).count();
-    let first = values_only(card).into_iter().take(1).map(|row| match count {
-        1 if row.kind == Kind::Tombstone => {
-            Row::new(row.kind, row.tone, shortened(&row.texts[0], 4))
-        }
-        0 | 1 => Row { texts: row.texts.map(|text| shortened(&text, 5)), ..row },
-        _ => Row::new(Kind::Version, row.tone, format!("×{count}")),
-    });
-    first.collect()
-}
-
 fn version_row(item: &ItemState, version: &Version, tone: Tone) -> Row {
     let (name, value) = (item.name(version.stamp), item.values.of_item(version.item.as_deref()));
     if version.is_tombstone() {
@@ -148,25 +129,6 @@ fn attachments(item: &ItemState, version: &Version) -> impl Iterator<Item = Row>
     ttl.into_iter().chain(lock)
 }
 
-/// Returns the label that names the leader of the item in focus, and the node that shows it. During a
-/// failover, the last leader shows that the partition has none.
-pub(super) fn leader(scene: &Scene) -> Option<(NodeId, Row)> {
-    let (partition, last) = scene.focus.as_ref()?.partition?;
-    let (node, tone, texts) = match scene.item.as_ref()?.leader {
-        Some(node) => (
-            node,
-            Tone::Plain,
-            [text!("{node} leads {partition}", node, partition), text!("{node} leads", node)],
-        ),
-        None => (
-            last,
-            Tone::Warn,
-            [text!("{partition} has no leader", partition), text!("no leader").into()],
-        ),
-    };
-    Some((node, Row::of(Kind::Note, tone, String::new(), texts)))
-}
-
 /// The coordinator's count. None until votes have been requested.
 pub fn votes(story: &Story) -> Option<Row> {
     if story.ballots.is_empty() {
@@ -189,11 +151,9 @@ pub fn votes(story: &Story) -> Option<Row> {
     Some(Row::of(Kind::Votes, tone, String::new(), [long, short]))
 }
 
-pub fn load(load: Load, zone: Option<u8>, is_compact: bool) -> Row {
+pub fn load(load: Load, zone: Option<u8>) -> Row {
     let tag = zone.map_or_else(String::new, |zone| format!("z{}", zone + 1));
-    let [long, short] = load.figures();
-    let texts = [if is_compact { short.clone() } else { long }, short];
-    let row = Row::of(Kind::Load, Tone::Plain, tag, texts);
+    let row = Row::of(Kind::Load, Tone::Plain, tag, load.figures());
     Row { bar: load.has_bar().then(|| load.share()), ..row }
 }
 

@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use super::items::{Items, hot};
+use super::touch::Span;
 use crate::cluster::faults::Faults;
 use crate::cluster::ownership::{ChangeInProgress, OwnershipChanges};
 use crate::drawing::clients::{Clients, is_load};
@@ -16,11 +17,13 @@ use crate::story::Story;
 use crate::text;
 use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
-use ringscope_engine::partition::PartitionId;
+use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Capability, ReplicationMode};
-use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep, Verdict, Vnode};
-use ringscope_engine::sim::{NodeStatus, Replica, World};
+use ringscope_engine::protocol::{Action, Capability, Note, ReplicationMode};
+use ringscope_engine::ring::{
+    Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
+};
+use ringscope_engine::sim::{EventKind, NodeStatus, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey};
 
 /// The item in focus: its position, its replicas, and their versions.
@@ -143,6 +146,15 @@ pub struct Scene {
     pub clients: Clients,
     /// The game that is played on the ring.
     pub board: Option<Rc<Board>>,
+    /// Whether nodes and clients are drawn without the ring, because placement is not the subject.
+    #[doc(hidden)]
+    pub is_stage: bool,
+    /// The node that is joining, or whose join is the latest news.
+    #[doc(hidden)]
+    pub newcomer: Option<NodeId>,
+    /// With leaders: the replicas of the partition in focus.
+    #[doc(hidden)]
+    pub roles: Vec<(NodeId, ReplicaRole)>,
 }
 
 impl PartialEq for Scene {
@@ -164,6 +176,9 @@ impl PartialEq for Scene {
             && self.item_counts == other.item_counts
             && self.clients == other.clients
             && self.board == other.board
+            && self.is_stage == other.is_stage
+            && self.newcomer == other.newcomer
+            && self.roles == other.roles
             && self.lists == other.lists
             && self.partitions == other.partitions
     }
@@ -191,7 +206,12 @@ impl Scene {
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
         let is_stale = |request: &RequestId| session.history().metrics().is_stale(*request);
         let nodes = session.world().node_statuses();
+        let partition = focus.as_ref().and_then(|focus| focus.partition);
+        let roles = partition.map(|(id, _)| session.world().partition_replicas(id));
         Self {
+            is_stage: session.board().is_some_and(|board| board.shows == Shows::Turns),
+            newcomer: newcomer(session),
+            roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
             stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
             clients: clients(session, requests),
             board: session.board().cloned(),
@@ -247,6 +267,19 @@ impl Scene {
         self.elastic.as_ref()?.moving.as_ref()
     }
 
+    /// The parts of the ring whose items get another replica, or have just moved to a new node.
+    #[doc(hidden)]
+    pub fn moved(&self) -> Vec<Span> {
+        match (self.moving(), self.newcomer) {
+            (Some(moving), _) => {
+                let stretches = moving.stretches.iter();
+                stretches.map(|it| Span { from: it.from, to: it.to, node: it.swap.joins }).collect()
+            }
+            (None, Some(node)) => Span::of_replica(&self.lists, node, self.lists.n()),
+            (None, None) => Vec::new(),
+        }
+    }
+
     /// Whether the load of each node is shown: while it changes.
     pub fn shows_load(&self) -> bool {
         !self.served.is_empty() || self.elastic.is_some()
@@ -277,17 +310,44 @@ impl Scene {
     }
 }
 
+fn newcomer(session: &PageSession) -> Option<NodeId> {
+    let world = session.world();
+    let change = match (&world.preference_lists().topology().underway, session.news()) {
+        (Some(underway), _) => &underway.change,
+        // The node also has the items that a workload has written since.
+        _ if session.focused_item().is_some() || world.has_workload() => return None,
+        (None, news) => match &news?.kind {
+            EventKind::Noted { note: Note::Agreed { turn, .. }, .. } => match turn {
+                TopologyChange::Done(change) => change,
+                _ => return None,
+            },
+            _ => return None,
+        },
+    };
+    let Change::Add { node, .. } = change else { return None };
+    world.config().modes.has(Capability::Tokens).then_some(*node)
+}
+
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest
-/// requests about the item in focus.
+/// requests about the item in focus. The coordinator of a transaction sends requests as a client does.
 fn clients(session: &PageSession, requests: &[Story]) -> Clients {
+    let is_transaction = |story: &Story| {
+        story.client_request.client == ClientId::TRANSACTIONS
+            || matches!(story.client_request.action, Action::Transact(_))
+    };
+    let coordinator = |is_needed: bool| is_needed.then_some(ClientId::TRANSACTIONS);
     if let Some(board) = session.board().filter(|it| it.shows == Shows::Turns) {
-        return Clients::of((1..=board.clients.len() as u16).map(ClientId));
+        let coordinator = coordinator(requests.iter().chain(session.story()).any(is_transaction));
+        return Clients::of((1..=board.clients.len() as u16).map(ClientId).chain(coordinator));
     }
     let of = |story: &Story| story.client_request.client;
     let workload =
         session.world().has_workload().then_some(ClientId::of_workload(WorkloadId(0), 0));
     let earlier = requests.iter().rev().map(of).filter(|it| !it.is_service() && !is_load(*it));
-    Clients::of(session.story().map(of).into_iter().chain(workload).chain(earlier))
+    let coordinator = coordinator(session.story().is_some_and(is_transaction));
+    Clients::of(
+        session.story().map(of).into_iter().chain(coordinator).chain(workload).chain(earlier),
+    )
 }
 
 /// Counts the hints by the node that stores them and the replica that they are for.

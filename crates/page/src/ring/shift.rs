@@ -18,7 +18,7 @@ pub const DRAWN_TOKENS: usize = 420;
 
 /// How far from a token the pointer can take hold of it, in turns.
 pub fn reach(ring: &Ring) -> f64 {
-    (0.2 / ring.vnodes().len() as f64).min(0.005)
+    (0.2 / ring.vnodes().len() as f64).min(0.012)
 }
 
 /// Returns the tokens between the ranges of two nodes.

@@ -69,9 +69,14 @@ impl<'a> Target<'a> {
         self.replicas().iter().copied().filter(|node| !self.scene.nodes[node.index()].up).collect()
     }
 
-    fn get(&self, r: Option<u8>) -> Line {
+    fn get(&self) -> Line {
         let (table, key) = lines::names(&self.key);
-        lines::get(&table, &key, r)
+        lines::get(&table, &key, None)
+    }
+
+    fn get_via(&self, node: NodeId, n: Option<u8>, r: u8) -> Line {
+        let (table, key) = lines::names(&self.key);
+        Line::Get { table, key, n, r: Some(r), consistent: None, via: Some(node), wait: None }
     }
 
     /// Puts the item as it is, with its counter raised by one. An airport counts its runways.
@@ -96,7 +101,7 @@ impl<'a> Target<'a> {
     }
 
     fn read_act(&self, caption: &str) -> Act {
-        act(text!("Read {key}", key = self.key.in_table()), caption, vec![self.get(None)])
+        act(text!("Read {key}", key = self.key.in_table()), caption, vec![self.get()])
     }
 
     /// The step that ends the faults which would get in the way, if there are any.
@@ -157,8 +162,16 @@ fn write(scene: &Scene) -> Suggestion {
     Suggestion::of(text!("Write an item"), "w", Target { scene, key: seattle() }.put(None))
 }
 
+/// After a stale read from one replica, the same node is asked again, and waits for two.
 fn read(target: &Target) -> Suggestion {
-    Suggestion::of(text!("Read the item"), "r", target.get(None))
+    let Scene { story, stale_reads, nodes, .. } = target.scene;
+    let stale = story.as_ref().filter(|it| stale_reads.contains(&it.request) && it.needed == 1);
+    match stale.filter(|it| !it.has_log).and_then(|it| it.coordinator) {
+        Some(node) if nodes[node.index()].up && target.replicas().len() > 1 => {
+            Suggestion::of(text!("Read with R = {r}", r = 2), "r", target.get_via(node, None, 2))
+        }
+        _ => Suggestion::of(text!("Read the item"), "r", target.get()),
+    }
 }
 
 /// Lets time pass until the item in focus has expired.
@@ -226,36 +239,31 @@ fn crash(target: &Target) -> Suggestion {
     )
 }
 
-/// Writes to one replica only while the others are down, then reads from the others. They return
-/// the old version. None if the item has one replica, or a leader.
+/// Replica 1 misses a write, and then answers a read alone. None if the item has one replica, or a leader.
 fn stale(target: &Target) -> Option<Suggestion> {
-    let (first, rest) = target.replicas().split_first().filter(|(_, rest)| !rest.is_empty())?;
+    let (&node, rest) = target.replicas().split_first().filter(|(_, rest)| !rest.is_empty())?;
     if !target.scene.has(Capability::Quorums) {
         return None;
     }
-    let (others, down) = (names(rest), target.down());
-    let up: Vec<NodeId> = rest.iter().copied().filter(|node| !down.contains(node)).collect();
-    let crash = (!up.is_empty()).then(|| {
-        let caption = text!("Of the item's replicas, only {first} stays up.", first);
-        act(text!("Crash {nodes}", nodes = names(&up)), caption, vec![lines::crash(&up)])
-    });
+    let (others, w) = (names(rest), rest.len() as u8);
     let acts = [
         act(
-            text!("Write with W = 1"),
-            text!("Only this write has W = 1. It succeeds, and does not reach {others}.", others),
-            vec![target.put(Some(1))],
+            text!("Crash replica {node}", node),
+            text!("{node} no longer responds. Its disk still has the item.", node),
+            vec![lines::crash(&[node])],
         ),
         act(
-            text!("Crash {first}, restart {others}", first, others),
-            text!("The only replica with the new version is down now."),
-            vec![lines::crash(&[*first]), lines::restart(rest)],
+            text!("Write with W = {w}", w),
+            text!("The write reaches {others}, and succeeds. {node} misses it.", others, node),
+            vec![target.put(Some(w))],
         ),
         act(
-            text!("Read with R = 1"),
-            text!("Only this read has R = 1. It waits for one replica, so it can miss the write."),
-            vec![target.get(Some(1))],
+            text!("Read with R = {r}", r = 1),
+            text!("{node} restarts with its old version, and this read asks only {node}.", node),
+            // If it asked the others too, read repair would remove the old version at once.
+            vec![lines::restart(&[node]), target.get_via(node, Some(1), 1)],
         ),
     ];
-    let acts = target.recovery(&[*first]).into_iter().chain(crash).chain(acts);
+    let acts = target.recovery(target.replicas()).into_iter().chain(acts);
     Some(Suggestion::played(text!("Cause a stale read"), "s", acts.collect()))
 }

@@ -1,9 +1,9 @@
 //! What lights up under the pointer: the arcs and the items of a node, of a token range, or of a token
 //! that is dragged.
 
-use super::layout::Layout;
+use super::layout::{Band, Layout};
 use super::shift::{Shift, boundary_near};
-use crate::drawing::geometry::{BAND_INNER, BAND_OUTER, CENTRE, Point, turn_of};
+use crate::drawing::geometry::{CENTRE, Point, turn_of};
 use crate::drawing::labels::shortened;
 use crate::item::{count_on, stored_items};
 use crate::session::{PageSession, Query};
@@ -32,6 +32,13 @@ impl Span {
         Self { from: to - ring.width(index), to, node }
     }
 
+    /// The ranges for which a node is among the first replicas.
+    pub fn of_replica(lists: &PreferenceLists, node: NodeId, places: usize) -> Vec<Self> {
+        let ring = lists.ring();
+        let has = |at: &usize| lists.of_range(*at).iter().take(places).any(|it| *it == node);
+        (0..ring.vnodes().len()).filter(has).map(|at| Self::of(ring, at, node)).collect()
+    }
+
     pub fn contains(&self, position: Token) -> bool {
         (self.to - position.turn() + 2.0).fract() < self.to - self.from
     }
@@ -57,16 +64,19 @@ pub enum Touch {
 
 impl Touch {
     /// Returns the place for a token at a point on the band, or within a finger's width of it.
-    pub fn place(point: Point) -> Option<Self> {
-        let is_near = (BAND_INNER - 40.0..BAND_OUTER + 60.0).contains(&point.distance_to(CENTRE));
+    pub fn place(point: Point, band: Band) -> Option<Self> {
+        let is_near = (band.inner() - 24.0..band.0 + 24.0).contains(&point.distance_to(CENTRE));
         is_near.then(|| Self::Place(((turn_of(point) + 1.0) * 360.0).round() as u16 % 360))
     }
 
     /// Returns the thing at a point. `has_handles`: whether tokens can be dragged.
-    pub fn at(point: Point, ring: &Ring, layout: Layout, has_handles: bool) -> Option<Self> {
-        if !(BAND_INNER - 4.0..BAND_OUTER + 4.0).contains(&point.distance_to(CENTRE)) {
-            let is_hit = |node: &NodeId| layout.centre_of(*node).distance_to(point) < layout.disc();
-            return layout.seats.nodes().find(is_hit).map(Self::Node);
+    pub fn at(point: Point, ring: &Ring, layout: &Layout, has_handles: bool) -> Option<Self> {
+        let band = layout.band.inner() - 4.0..layout.band.0 + 4.0;
+        if layout.is_stage {
+            return None;
+        } else if !band.contains(&point.distance_to(CENTRE)) {
+            let hit = layout.nodes.iter().find(|it| it.rect.nearest(point) < 1.0);
+            return hit.map(|it| Self::Node(it.node));
         }
         let position = token_at(turn_of(point));
         let token = boundary_near(ring, position).filter(|_| has_handles).map(Self::Token);
@@ -83,6 +93,8 @@ pub struct Highlight {
     pub items: Vec<Span>,
     /// The position of the token's handle, and its node.
     pub handle: Option<(f64, NodeId)>,
+    /// The node that is joined to the tokens of the arcs.
+    pub node: Option<NodeId>,
     pub words: String,
 }
 
@@ -116,7 +128,7 @@ impl Query for Touch {
                         ),
                         None => text!("Token range of {node}: {items}", node, items),
                     };
-                Highlight { items: arcs.clone(), arcs, handle: None, words }
+                Highlight { items: arcs.clone(), arcs, words, ..Highlight::default() }
             }
             Self::Token(token) => {
                 let words =
@@ -142,18 +154,13 @@ impl Query for Touch {
                     items = items_in(world, &items)
                 );
                 let handle = Some((shift.to.turn(), owner(shift.token)));
-                Highlight { arcs: vec![shift.passed(ring)], items, handle, words }
+                Highlight { arcs: vec![shift.passed(ring)], items, handle, node: None, words }
             }
         }
     }
 }
 
 fn of_node(world: &World, lists: &PreferenceLists, node: NodeId) -> Highlight {
-    let ring = lists.ring();
-    let spans = |places: usize| {
-        let has = |at: &usize| lists.of_range(*at).iter().take(places).any(|it| *it == node);
-        (0..ring.vnodes().len()).filter(has).map(|at| Span::of(ring, at, node)).collect()
-    };
     let share = tenths(lists.shares().first.get(node.index()).map_or(0.0, |share| share * 100.0));
     let items = counts::items(count_on(world, node));
     let words = text!(
@@ -162,7 +169,13 @@ fn of_node(world: &World, lists: &PreferenceLists, node: NodeId) -> Highlight {
         items,
         share
     );
-    Highlight { arcs: spans(1), items: spans(lists.n()), handle: None, words }
+    Highlight {
+        arcs: Span::of_replica(lists, node, 1),
+        items: Span::of_replica(lists, node, lists.n()),
+        handle: None,
+        node: Some(node),
+        words,
+    }
 }
 
 /// Counts the items in these parts of the ring, and names the first ones.

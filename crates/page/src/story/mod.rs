@@ -8,7 +8,7 @@ mod words;
 use std::sync::Arc;
 
 pub(crate) use status::sentence;
-pub use status::{Status, Tone};
+pub use status::{Status, Tone, tone_class};
 pub use words::RoundPhase;
 
 use crate::text;

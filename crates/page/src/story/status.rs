@@ -18,6 +18,16 @@ pub enum Tone {
     Bad,
 }
 
+/// The CSS class with the tone's colour.
+pub fn tone_class(tone: Tone) -> &'static str {
+    match tone {
+        Tone::Plain => "is-plain",
+        Tone::Good => "is-good",
+        Tone::Warn => "is-warning",
+        Tone::Bad => "is-bad",
+    }
+}
+
 /// The status of a request: a title and a line of details.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Status {

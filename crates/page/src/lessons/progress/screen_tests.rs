@@ -3,18 +3,18 @@
 use super::tests::begin_lesson;
 use super::*;
 use crate::lessons::{Part, index};
+use crate::ring::boxes::Form;
 use crate::ring::headline::Headline;
-use crate::ring::labels::Labels;
 use crate::ring::layout::Layout;
 use crate::ring::scene::Scene;
+use crate::ring::tests::geometry::{LAPTOP, misdrawn};
 use crate::session::opening;
 use crate::text::protocol::message_name;
 use crate::views::{Kind, picture_of};
 use ringscope_scenario::lesson::{Pattern, StepView};
 
-/// The sizes of the view and of the ring in a window of 1280 × 720, in CSS pixels.
+/// The size of the view in a window of 1280 × 720, in CSS pixels.
 const VIEW_PX: [f64; 2] = [340.0, 420.0];
-const RING_PX: u32 = 460;
 
 /// Returns the texts of a view, or none if it has nothing to show. Those of the timeline are its arrows.
 fn view_texts(kind: Kind, session: &PageSession) -> Vec<String> {
@@ -33,10 +33,13 @@ fn ring_texts(session: &PageSession) -> Vec<String> {
     let scene = Scene::of(session);
     let status = Headline::of(session, &scene).status;
     let mut texts = vec![status.title, status.detail];
-    for label in Labels::of(&scene, Layout::of(scene.seats(), RING_PX, RING_PX)).labels {
-        let node = label.node.map(|node| format!("{node}:")).unwrap_or_default();
-        for row in &label.rows {
-            let words = [&*node, &row.tag, &row.texts[label.length]];
+    let Layout { nodes, labels, .. } = Layout::of(&scene, LAPTOP, &[]);
+    let boxes = nodes.iter().filter_map(|it| Some((format!("{}:", it.node), &it.rows, it.form?)));
+    for (node, rows, form) in
+        boxes.chain(labels.iter().map(|it| (String::new(), &it.rows, Form::Full)))
+    {
+        for row in rows {
+            let words = [&*node, &row.tag, row.text(form)];
             texts.push(words.into_iter().filter(|it| !it.is_empty()).collect::<Vec<_>>().join(" "));
         }
     }
@@ -113,7 +116,8 @@ fn each_step_shows_what_it_says_and_each_lesson_has_a_turn() {
         for step in 0..lesson.sheet.steps.len() {
             lesson.go_to_step(step, &mut session);
             turns += do_step(&mut lesson, &mut session);
-            let flaws = flaws(&lesson, &session);
+            let mut flaws = flaws(&lesson, &session);
+            flaws.extend(misdrawn(&session, &Scene::of(&session)));
             found.extend(flaws.iter().map(|flaw| format!("{name}, step {}: {flaw}", step + 1)));
         }
         found.extend((turns == 0).then(|| format!("{name} has no turn")));

@@ -1,11 +1,13 @@
 //! The ring of whole runs.
 
+mod agreement;
+pub mod geometry;
+
+use super::boxes::{self, Form};
 use super::cargo::{Cargo, cargo};
 use super::counts::Load;
 use super::headline::Headline;
 use super::items::{Density, Items, State};
-use super::labels::Labels;
-use super::layout::Layout;
 use super::messages::flights;
 use super::rows::{self, Kind};
 use super::scene::Scene;
@@ -202,12 +204,20 @@ fn the_tour_ends_in_a_stale_read_which_is_played_in_captioned_steps() {
             assert_eq!(step.key, key);
             titles = follow(&mut session, step);
         }
-        let [crash, write, swap, read, result] = &titles[..] else { panic!("{titles:?}") };
-        assert!(crash.starts_with("1/4 Crash ") && swap.starts_with("3/4 Crash "));
-        assert_eq!([write, read], ["2/4 Write with W = 1", "4/4 Read with R = 1"]);
+        let [.., crash, write, read, result] = &titles[..] else { panic!("{titles:?}") };
+        assert_eq!(
+            [crash, write, read],
+            ["2/4 Crash replica A", "3/4 Write with W = 2", "4/4 Read with R = 1"]
+        );
         assert!(result.starts_with("Stale read: "), "after {before:?}: {result}");
-        let next = suggestions(&Scene::of(&session));
-        assert!(next[1].title.starts_with("Restart ") && next[2].key == "r", "{next:?}");
+        let tones = |session: &PageSession| {
+            cards(session)[..3].iter().map(|it| it[0].2).collect::<Vec<_>>()
+        };
+        assert_eq!(tones(&session), [Tone::Warn, Tone::Good, Tone::Good]);
+        let next = suggestions(&Scene::of(&session)).remove(2);
+        assert_eq!(next.title, "Read with R = 2");
+        assert!(follow(&mut session, next).pop().unwrap().starts_with("Read succeeded"));
+        assert_eq!(tones(&session), [Tone::Good; 3]);
     }
 }
 
@@ -322,63 +332,6 @@ fn a_dragged_token_moves_exactly_the_items_that_lit_up() {
 }
 
 #[test]
-fn every_replica_has_its_card_at_every_size() {
-    for nodes in [3, 5, 8, 12, 30, 100] {
-        let mut session = played(&format!("cluster nodes={nodes} vnodes=8 data=airports"));
-        for key in ["DEN", "SEA", "JFK", "LAX", "ATL", "BOS", "MIA", "ORD"] {
-            play(&mut session, &format!("put Airports {key} '{{\"runways\":4}}'"));
-            let scene = Scene::of(&session);
-            for px in [240, 340, 440, 560] {
-                let Labels { labels, .. } = Labels::of(&scene, Layout::of(scene.seats(), px, px));
-                let cards =
-                    labels.iter().filter(|it| it.rows.iter().any(|row| row.kind == Kind::Version));
-                assert_eq!(cards.count(), 3, "{key} on {nodes} nodes in {px} px");
-            }
-        }
-    }
-}
-
-#[test]
-fn each_node_has_its_letter_on_the_small_ring_above_a_question() {
-    let seats = Scene::of(&played("cluster nodes=7")).seats();
-    for px in [120, 140, 160, 240] {
-        let layout = Layout::of(seats, px, 340);
-        assert!(seats.nodes().all(|node| layout.letter(node) >= Some(layout.font)), "{px} px");
-    }
-}
-
-#[test]
-fn siblings_have_cards_on_a_small_ring() {
-    let mut session = played(&format!("{AIRPORTS}\ntable Carts id resolve=siblings"));
-    for key in ["alice", "bob", "carol", "dave"] {
-        let put =
-            |client: &str, what: &str| format!("{client}: put Carts {key} '{{\"{what}\":1}}'\n");
-        play(
-            &mut session,
-            &[put("client", "jam"), put("client2", "tea"), format!("get Carts {key}")].concat(),
-        );
-        let scene = Scene::of(&session);
-        for (px, rows) in [(240, 3), (320, 6), (440, 6)] {
-            let Labels { labels, .. } = Labels::of(&scene, Layout::of(scene.seats(), px, px));
-            let versions =
-                labels.iter().flat_map(|it| &it.rows).filter(|it| it.kind == Kind::Version);
-            assert!(versions.count() >= rows, "{key} in {px} px");
-        }
-    }
-}
-
-#[test]
-fn a_phone_shows_a_stale_read_and_each_tombstone() {
-    let rows = |script: &str| {
-        let scene = Scene::of(&played(script));
-        let Labels { labels, .. } = Labels::of(&scene, Layout::of(scene.seats(), 240, 240));
-        labels.into_iter().flat_map(|it| it.rows)
-    };
-    assert_eq!(rows("delete Airports SEA").filter(|it| it.kind == Kind::Tombstone).count(), 3);
-    assert!(rows(STALE_READ).any(|it| it.kind == Kind::Note && it.tone == Tone::Warn));
-}
-
-#[test]
 fn a_suggested_write_counts_runways_only_in_an_airport() {
     let session = played("cluster replication=leader\ntable Seats seat\nput Seats 12A '{}'");
     let write = suggestions(&Scene::of(&session))[1].lines[0].to_string();
@@ -409,7 +362,10 @@ fn ring_and_view_name_the_same_leader_in_each_millisecond_of_a_failover() {
     let mut said = Vec::new();
     for _ in 0..2_000 {
         let (scene, partition) = (Scene::of(&session), session.partition().unwrap());
-        let [ring, _] = rows::leader(&scene).unwrap().1.texts;
+        let ring = match boxes::nodes(&scene).iter().find(|it| it.role == "leader") {
+            Some(it) => format!("{} leads {}", it.node, partition.id),
+            None => boxes::caption(&scene, Form::Full).unwrap().rows[0].texts[0].clone(),
+        };
         let view = log::of_partition(session.world(), partition, None, [400.0, 400.0]).title;
         assert_eq!(ring, view.replace("is elected leader of", "leads"));
         said.push(ring.ends_with("has no leader"));

@@ -1,17 +1,13 @@
 //! The shapes of messages: one for each purpose, so that nothing depends on colour alone.
 
-use std::f64::consts::TAU;
-
-use web_sys::CanvasRenderingContext2d;
-
-use crate::base::tenths;
-use crate::protocol::MessageKind;
-use crate::sim::Flight;
-use ringscope_page::drawing::geometry::Point;
+use crate::drawing::geometry::Point;
+use ringscope_engine::base::tenths;
+use ringscope_engine::protocol::MessageKind;
+use ringscope_engine::sim::Flight;
 
 /// The purpose of a message, as a shape.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord)]
-pub(super) enum Shape {
+pub enum Shape {
     /// Client traffic.
     Diamond,
     /// Writes and their acknowledgements.
@@ -97,14 +93,14 @@ impl Shape {
         }
     }
 
-    /// Whether the message has a label. Shapes that most requests have need none.
+    /// Whether the message is named even outside the request in focus, and beside its value.
     pub fn has_word(self) -> bool {
         matches!(self, Self::Envelope | Self::Plus | Self::Triangle | Self::Hexagon | Self::Parcel)
     }
 
     /// The shape's corners, in a square from about -1 to 1, and a line drawn inside. Round shapes
     /// have neither.
-    fn corners(self) -> [&'static [(f64, f64)]; 2] {
+    pub fn corners(self) -> [&'static [(f64, f64)]; 2] {
         match self {
             Self::Diamond => [&[(0.0, -1.15), (1.15, 0.0), (0.0, 1.15), (-1.15, 0.0)], &[]],
             Self::Square => [&[(-0.86, -0.86), (0.86, -0.86), (0.86, 0.86), (-0.86, 0.86)], &[]],
@@ -154,29 +150,11 @@ impl Shape {
     }
 
     /// The radius of a round shape.
-    fn radius(self) -> Option<f64> {
+    pub fn radius(self) -> Option<f64> {
         match self {
             Self::Circle => Some(1.0),
             Self::Dot => Some(0.55),
             _ => None,
-        }
-    }
-
-    /// Adds the shape's outline to the current path.
-    pub fn trace(self, context: &CanvasRenderingContext2d, at: Point, size: f64) {
-        for (number, corners) in self.corners().into_iter().enumerate() {
-            for (number, (dx, dy)) in corners.iter().enumerate() {
-                let (x, y) = (at.x + dx * size, at.y + dy * size);
-                if number == 0 { context.move_to(x, y) } else { context.line_to(x, y) }
-            }
-            if number == 0 && !corners.is_empty() {
-                context.close_path();
-            }
-        }
-        if let Some(radius) = self.radius() {
-            context.move_to(at.x + radius * size, at.y);
-            // Only a negative radius is an error.
-            let _ = context.arc(at.x, at.y, radius * size, 0.0, TAU);
         }
     }
 

@@ -1,6 +1,8 @@
 //! Former methods of [`PageSession`], whose code now belongs to a feature. The former paths are in
 //! `src/compat` of the package `ringscope`.
 
+pub mod geometry;
+
 use crate::cluster::ownership::PlanOf;
 use crate::drawing::seats::Seats;
 use crate::files::recording::Recording;

@@ -1,0 +1,340 @@
+//! The contents and the sizes of the nodes' boxes, and of the labels of clients.
+
+use super::counts::Load;
+use super::marks::Mark;
+use super::rows::{self, Kind, Row, card};
+use super::scene::Scene;
+use crate::cluster::faults::suspicion_words;
+use crate::drawing::clients::is_load;
+use crate::drawing::geometry::{CENTRE, Point, Rect};
+use crate::drawing::picture::{Ink, width_of};
+use crate::story::{Story, Tone};
+use crate::text;
+use crate::text::counts;
+use ringscope_engine::base::{ClientId, Duration, NodeId};
+use ringscope_engine::partition::ReplicaRole;
+use ringscope_engine::ring::Change;
+use ringscope_engine::sim::{NodeRole, NodeStatus, Replica};
+
+/// Half the side of a box that has only its letter.
+pub const DISC: f64 = 14.0;
+/// The space between the outline of a box and its rows, and that between two rows.
+pub const PADDING: f64 = 4.0;
+pub const ROW_GAP: f64 = 2.0;
+
+/// How much a box or a label says.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub enum Form {
+    Full,
+    /// All rows, with their short texts.
+    Short,
+    /// A box has no role, and its rows stand beside its letter. A client has only its name.
+    Least,
+}
+
+impl Form {
+    pub const ALL: [Self; 3] = [Self::Full, Self::Short, Self::Least];
+}
+
+#[derive(Clone, Debug, PartialEq)]
+pub struct NodeBox {
+    pub node: NodeId,
+    /// Its part in what is shown, such as "replica 1". It may be empty.
+    pub role: String,
+    pub rows: Vec<Row>,
+    pub vote: Option<Mark>,
+    /// Its load as a share of twice the mean, while loads are shown.
+    pub load: Option<f64>,
+    pub standing: NodeRole,
+    pub is_up: bool,
+    /// Whether it is a replica of the item in focus.
+    pub is_replica: bool,
+    pub is_selected: bool,
+    /// Whether it should have a box in a crowd.
+    pub is_notable: bool,
+    /// All of this in a sentence.
+    pub description: String,
+    /// None for a disc in a crowd.
+    pub form: Option<Form>,
+    pub rect: Rect,
+    /// Its angle around the centre, from 0 to 1.
+    pub turn: f64,
+    /// The point inside the band at which its messages end. On the stage, they end at its box.
+    pub port: Option<Point>,
+    /// The other end of a line from the box: its token, or its place in a crowd.
+    pub stem: Option<Point>,
+}
+
+impl NodeBox {
+    pub(super) fn new(node: NodeId) -> Self {
+        Self {
+            node,
+            role: String::new(),
+            rows: Vec::new(),
+            vote: None,
+            load: None,
+            standing: NodeRole::Member,
+            is_up: true,
+            is_replica: false,
+            is_selected: false,
+            is_notable: false,
+            description: String::new(),
+            form: None,
+            rect: Rect::at(CENTRE),
+            turn: 0.0,
+            port: None,
+            stem: None,
+        }
+    }
+
+    /// The width of the disc with its name.
+    pub fn badge_width(&self) -> f64 {
+        (width_of(&self.node.to_string(), Ink::Strong) + 6.0).max(2.0 * (DISC - PADDING))
+    }
+
+    pub(super) fn size_in(&self, form: Form) -> [f64; 2] {
+        let ([width, height], badge) = (size_of(&self.rows, form), self.badge_width());
+        let after_badge = |width: f64| badge + if width > 0.0 { PADDING + width } else { 0.0 };
+        let head = 2.0 * (DISC - PADDING);
+        let inner = match form != Form::Least {
+            true => {
+                [after_badge(width_of(&self.role, Ink::Plain)).max(width), head + ROW_GAP + height]
+            }
+            false => [after_badge(width), head.max(height)],
+        };
+        inner.map(|side| (side + 2.0 * PADDING).ceil())
+    }
+}
+
+/// Rows without a box. Each shows the first of its texts.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Label {
+    pub rows: Vec<Row>,
+    pub rect: Rect,
+}
+
+impl Label {
+    fn of(rows: Vec<Row>) -> Self {
+        Self { rect: Rect { centre: CENTRE, size: size_of(&rows, Form::Full) }, rows }
+    }
+}
+
+impl Row {
+    pub fn text(&self, form: Form) -> &str {
+        &self.texts[usize::from(form != Form::Full)]
+    }
+
+    pub fn is_bold(&self) -> bool {
+        !self.kind.has_icon() && self.kind != Kind::Load
+    }
+
+    /// The widths of its icon, its tag and its text, each with the space after it.
+    pub fn widths(&self, form: Form) -> [f64; 3] {
+        [
+            if self.kind.has_icon() { 14.0 } else { 0.0 },
+            if self.tag.is_empty() { 0.0 } else { width_of(&self.tag, Ink::Plain) + PADDING },
+            width_of(self.text(form), if self.is_bold() { Ink::Strong } else { Ink::Plain }),
+        ]
+    }
+
+    pub fn height(&self) -> f64 {
+        match self.kind {
+            Kind::Figure => 24.0,
+            kind if kind.has_frame() || self.bar.is_some() => 19.0,
+            _ => 14.0,
+        }
+    }
+}
+
+/// The size of rows, one above the other.
+fn size_of(rows: &[Row], form: Form) -> [f64; 2] {
+    rows.iter().fold([0.0, -ROW_GAP], |[width, height]: [f64; 2], row| {
+        let frame = if row.kind.has_frame() { 6.0 } else { 0.0 };
+        let own = row.widths(form).iter().sum::<f64>() + frame;
+        [width.max(own), height + ROW_GAP + row.height()]
+    })
+}
+
+/// The name of each client, above what it last wrote and read. `has_figure`: below a person's outline.
+pub(super) fn clients(scene: &Scene, form: Form, has_figure: bool) -> Vec<Label> {
+    let label = |client: &ClientId| {
+        let name = match *client {
+            it if is_load(it) => text!("workload").to_owned(),
+            ClientId::TRANSACTIONS => text!("coordinator").to_owned(),
+            ClientId(0) => text!("client").to_owned(),
+            it => scene.client_name(it),
+        };
+        let is_person = has_figure && !client.is_service();
+        let mut rows = Vec::from_iter(is_person.then(|| Row::new(Kind::Figure, Tone::Plain, "")));
+        rows.push(Row::new(Kind::Client, Tone::Plain, name));
+        if let Some(item) = scene.item.as_ref().filter(|_| form != Form::Least) {
+            let notes = rows::notes(scene, item, *client);
+            rows.extend(if form == Form::Full { notes } else { rows::last_note(notes) });
+        }
+        Label::of(rows)
+    };
+    scene.clients.all().iter().map(label).collect()
+}
+
+/// A fact about no single node: that there is no leader, or how many items a join moves.
+pub(super) fn caption(scene: &Scene, form: Form) -> Option<Label> {
+    let note = |tone, text: String| Row::new(Kind::Note, tone, text);
+    if let Some(node) = scene.newcomer {
+        let items = counts::items(Load::of(scene)(scene.nodes.get(node.index())?).after);
+        let head = match scene.moving() {
+            Some(_) => text!("Moving to {node}:", node),
+            None => text!("Moved to {node}:", node),
+        };
+        return Some(Label::of(vec![note(Tone::Plain, head), note(Tone::Plain, items)]));
+    }
+    let (partition, _) = scene.focus.as_ref()?.partition?;
+    let text = match form {
+        Form::Full => text!("{partition} has no leader", partition),
+        _ => text!("no leader").into(),
+    };
+    scene.item.as_ref()?.leader.is_none().then(|| Label::of(vec![note(Tone::Warn, text)]))
+}
+
+/// The boxes of all nodes, without their places.
+pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
+    let replicas: &[Replica] = scene.focus.as_ref().map_or(&[], |focus| &focus.replicas);
+    let (load, story) = (Load::of(scene), scene.story.as_deref());
+    let has_zones = scene.nodes.iter().any(|node| node.zone != scene.nodes[0].zone);
+    let of = |status: &NodeStatus| {
+        let (node, load, standing) = (status.node, load(status), standing(status, scene));
+        let replica = replicas.iter().find(|replica| replica.node == node);
+        let item = scene.item.as_ref().zip(replica);
+        let mut rows = item.map_or_else(Vec::new, |(item, replica)| card(item, replica));
+        let (role, is_selected) = (role(status, standing, replica, scene), scene.is_selected(node));
+        let is_notable = is_selected || status.paused || !role.is_empty();
+        rows.extend(rows::badges(status, scene, replica.map_or(0, |it| it.hints.len())));
+        rows.extend(story.filter(|it| it.coordinator == Some(node)).and_then(rows::votes));
+        rows.extend(
+            scene.shows_load().then(|| rows::load(load, has_zones.then_some(status.zone.0))),
+        );
+        NodeBox {
+            role,
+            rows,
+            vote: story.and_then(|story| vote(story, node)),
+            load: scene.shows_load().then(|| load.share()),
+            standing,
+            is_up: status.up,
+            is_replica: replica.is_some_and(|replica| replica.place.is_some()),
+            is_selected,
+            is_notable,
+            description: describe(status, load, replica, has_zones, scene),
+            ..NodeBox::new(node)
+        }
+    };
+    scene.seated().map(of).collect()
+}
+
+fn role(
+    status: &NodeStatus,
+    standing: NodeRole,
+    replica: Option<&Replica>,
+    scene: &Scene,
+) -> String {
+    let node = Some(status.node);
+    let in_partition = scene.roles.iter().find(|it| it.0 == status.node).map(|it| it.1);
+    let role = match (in_partition, replica) {
+        _ if !status.up => text!("down"),
+        _ if standing == NodeRole::Joining => text!("joining"),
+        _ if standing == NodeRole::Leaving => text!("leaving"),
+        _ if scene.item.as_ref().is_some_and(|it| it.leader == node) => text!("leader"),
+        (Some(ReplicaRole::Leader), _) => text!("old leader"),
+        (Some(ReplicaRole::Candidate), _) => text!("candidate"),
+        (Some(_), _) => text!("follower"),
+        (_, Some(Replica { place: Some(place), .. })) => {
+            return text!("replica {place}", place = place + 1);
+        }
+        _ if scene.story.as_ref().is_some_and(|it| it.coordinator == node) => text!("coordinator"),
+        (_, Some(it)) if !it.hints.is_empty() => text!("fallback"),
+        (_, Some(_)) => text!("no replica"),
+        _ if scene.newcomer == node => text!("new"),
+        _ => "",
+    };
+    role.to_owned()
+}
+
+/// The status of a node. A node that is being removed counts as leaving from the start, before it
+/// has transferred anything, and one that is being added as joining until the end.
+fn standing(status: &NodeStatus, scene: &Scene) -> NodeRole {
+    match scene.moving().map(|it| &it.change) {
+        Some(Change::Add { node, .. }) if *node == status.node => NodeRole::Joining,
+        Some(Change::Remove { node }) if *node == status.node => NodeRole::Leaving,
+        _ => status.standing,
+    }
+}
+
+/// The vote of a node, for itself or as a fallback, or a mark for a hint that does not count.
+fn vote(story: &Story, node: NodeId) -> Option<Mark> {
+    let ballot = story.ballots.iter().find(|ballot| ballot.replica == node);
+    let hint = story
+        .fallbacks
+        .iter()
+        .any(|fallback| fallback.fallback == node && fallback.kept && !fallback.counts);
+    ballot.and_then(Mark::of).or(hint.then_some(Mark::OnlyHint))
+}
+
+fn describe(
+    status: &NodeStatus,
+    load: Load,
+    replica: Option<&Replica>,
+    has_zones: bool,
+    scene: &Scene,
+) -> String {
+    let mut description = text!(
+        "Node {node}, {state}, {load}",
+        node = status.node,
+        state = state_words(status),
+        load = load.words()
+    );
+    if has_zones {
+        description += &format!(", {}", status.zone);
+    }
+    if let Some((replica, item)) = replica.zip(scene.item.as_ref()) {
+        let rows = card(item, replica).into_iter().map(|it| format!("{} {}", it.tag, it.texts[0]));
+        let rows: Vec<String> = rows.map(|row| row.trim_start().to_owned()).collect();
+        if !rows.is_empty() {
+            description += &format!(", {}", text!("selected item: {rows}", rows = rows.join(", ")));
+        }
+        if replica.stale {
+            description += &format!(", {}", text!("stale"));
+        }
+    }
+    if let Some(suspicion) = suspicion_words(status.node, &scene.nodes) {
+        description += &format!(", {suspicion}");
+    }
+    if status.hints > 0 {
+        for (owner, hints) in scene.hints_of(status.node) {
+            description += &format!(", {}", text!("hints for {owner}: {hints}", hints, owner));
+        }
+    }
+    if !status.clock.is_right() {
+        description +=
+            &format!(", {}", text!("clock: {error}", error = scene.trouble.clock_words(status)));
+    }
+    if status.slow_by > Duration::default() {
+        description += &format!(", {}", text!("slowed down by {span}", span = status.slow_by));
+    }
+    description
+}
+
+/// Whether the node is up, and whether it votes.
+pub fn state_words(status: &NodeStatus) -> &'static str {
+    match (status.standing, status.up) {
+        (NodeRole::Gone, _) => return text!("removed"),
+        (NodeRole::Replaced, _) => return text!("replaced"),
+        (NodeRole::Joining, true) => return text!("joining"),
+        (NodeRole::Leaving, true) => return text!("leaving"),
+        _ => {}
+    }
+    match (status.up, status.paused, status.whole) {
+        (true, true, _) => text!("paused"),
+        (true, false, true) => text!("up"),
+        (true, false, false) => text!("rebuilding after disk loss"),
+        (false, _, true) => text!("down"),
+        (false, _, false) => text!("down, disk lost"),
+    }
+}

@@ -1,0 +1,210 @@
+//! The band of the ring: token ranges and tokens, the search for replicas, and ranges that change owner.
+
+use std::sync::Arc;
+
+use super::colour;
+use crate::cluster::ownership::{ChangeInProgress, Stretch};
+use crate::drawing::element::Element;
+use crate::drawing::geometry::{CENTRE, at_turn};
+use crate::drawing::palette::{self, TEXTURES};
+use crate::drawing::paths::{arc, push_sector, push_tick};
+use crate::drawing::picture::Anchor;
+use crate::drawing::svg;
+use crate::ring::layout::{Band, Layout};
+use crate::ring::names::{RANK, ahead};
+use crate::ring::scene::{Focus, Scene};
+use crate::ring::shift::{DRAWN_TOKENS, boundaries, reach};
+use crate::ring::touch::{Highlight, Span, token_at};
+use crate::text;
+use ringscope_engine::base::NodeId;
+use ringscope_engine::ring::{ChangeStage, PreferenceLists, Ring, Token, Verdict};
+
+/// Number of vnodes up to which each one is drawn. With more, arcs would be thinner than a pixel, so the
+/// band shows the owners at as many positions.
+const DRAWN_VNODES: usize = 1_500;
+/// The lines of each texture, in a tile of 12 units.
+const LINES: [&str; TEXTURES] = [
+    "",
+    "M-3 3L3 -3M-3 15L15 -3M9 15L15 9",
+    "M3 3h.01M9 9h.01",
+    "M-3 9L3 15M-3 -3L15 15M9 -3L15 3",
+    "M0 6H12",
+    "M6 0V12M0 6H12",
+    "M6 0V12",
+    "M0 8L3 4L9 8L12 4",
+];
+
+/// The pale band, with its tokens.
+#[derive(Clone)]
+pub struct Ground {
+    lists: Arc<PreferenceLists>,
+    band: Band,
+    has_ranges: bool,
+    has_handles: bool,
+}
+
+/// Compares the lists by pointer first, since they rarely change.
+impl PartialEq for Ground {
+    fn eq(&self, other: &Self) -> bool {
+        (self.band, self.has_ranges, self.has_handles)
+            == (other.band, other.has_ranges, other.has_handles)
+            && (Arc::ptr_eq(&self.lists, &other.lists) || self.lists == other.lists)
+    }
+}
+
+impl Ground {
+    pub fn of(scene: &Scene, layout: &Layout) -> Option<Self> {
+        (!layout.is_stage).then(|| Self {
+            lists: Arc::clone(&scene.lists),
+            band: layout.band,
+            has_ranges: scene.has_ranges(),
+            has_handles: scene.has_handles(),
+        })
+    }
+
+    pub fn element(&self) -> Element {
+        let (ring, band, all) = (self.lists.ring(), self.band, Element::group("ring-ground"));
+        if !self.has_ranges {
+            let circle = Element::circle(CENTRE, band.middle()).set("fill", "none");
+            return all.child(circle.stroke("line", band.0 - band.inner()));
+        }
+        let spans = ranges(ring);
+        let mut handles = String::new();
+        for turn in boundaries(ring).map(Token::turn).filter(|_| self.has_handles) {
+            let reach = reach(ring);
+            push_sector(&mut handles, turn - reach, turn + reach, band.inner() - 3.0, band.0 + 3.0);
+        }
+        let patterns = (0..TEXTURES).map(pattern).fold(Element::new("defs"), Element::child);
+        all.child(patterns.class("textures"))
+            .child(arcs("band", &spans, band).set("opacity", "var(--arc)"))
+            .child(ticks(if spans.len() <= DRAWN_TOKENS { &spans } else { &[] }, band))
+            .child(Element::new("path").class("handles").set("d", &handles))
+    }
+}
+
+fn ranges(ring: &Ring) -> Vec<Span> {
+    let vnodes = ring.vnodes();
+    let span = |at: usize| {
+        if vnodes.len() <= DRAWN_VNODES {
+            return Span::of(ring, at, vnodes[at].node);
+        }
+        let [from, to] = [at, at + 1].map(|it| it as f64 / DRAWN_VNODES as f64);
+        Span { from, to, node: vnodes[ring.successor(token_at(from))].node }
+    };
+    (0..vnodes.len().min(DRAWN_VNODES)).map(span).collect()
+}
+
+/// Returns one path for each node, with all of its spans.
+fn by_node(spans: &[Span], push: &dyn Fn(&mut String, &Span)) -> Vec<(NodeId, String)> {
+    let mut paths: Vec<(NodeId, String)> = Vec::new();
+    for span in spans {
+        let at = paths.iter().position(|it| it.0 == span.node).unwrap_or(paths.len());
+        paths.extend((at == paths.len()).then(|| (span.node, String::new())));
+        push(&mut paths[at].1, span);
+    }
+    paths
+}
+
+fn arcs(class: &str, spans: &[Span], band: Band) -> Element {
+    let paths = by_node(spans, &|path, it| push_sector(path, it.from, it.to, band.inner(), band.0));
+    paths.iter().fold(Element::group(class), |group, (node, path)| {
+        let lines = texture(Element::new("path").set("d", path), *node);
+        group.child(Element::area(path, &colour(*node))).child(lines)
+    })
+}
+
+/// The token at the end of each span. The more there are, the finer they are.
+fn ticks(spans: &[Span], band: Band) -> Element {
+    let width = (band.0 / 2.0 / spans.len() as f64).clamp(0.7, 3.0);
+    let [inner, outer] = [band.inner() - width - 1.0, band.0 + width + 1.0];
+    let paths = by_node(spans, &|path, it| push_tick(path, it.to, inner, outer));
+    let lines = paths.iter().map(|(node, path)| Element::line(path, &colour(*node), width));
+    lines.fold(Element::group("ring-tokens").rounded(), Element::child)
+}
+
+fn pattern(texture: usize) -> Element {
+    let tile = Element::new("pattern").set("id", &format!("rs-look-{texture}"));
+    let tile = tile.set("patternUnits", "userSpaceOnUse").set("viewBox", "0 0 12 12");
+    let lines = Element::line(LINES[texture], "surface", 2.6).rounded();
+    tile.set("width", "6").set("height", "6").child(lines.set("stroke-opacity", "0.62"))
+}
+
+/// Fills a shape with the texture of a node. It is hidden unless the reader has asked for patterns.
+pub(super) fn texture(shape: Element, node: NodeId) -> Element {
+    shape.class("textures").set("fill", &format!("url(#rs-look-{})", palette::texture(node)))
+}
+
+/// Everything on the band that changes more often than the topology.
+pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> Element {
+    let band = layout.band;
+    let mut all = Element::new("g").child(arcs("lit-arc", &highlight.arcs, band));
+    all.children
+        .extend(scene.focus.as_ref().map(|focus| search(focus, scene.lists.ring(), layout)));
+    all.children.extend(scene.moving().map(|moving| handover(moving, band)));
+    if let Some(it) =
+        highlight.node.and_then(|node| layout.node(node)).filter(|it| it.stem.is_none())
+        && let Some(port) = it.port.filter(|_| highlight.arcs.len() <= 64)
+    {
+        let mut path = format!("M{}L{port}", it.rect.centre);
+        for token in highlight.arcs.iter().map(|span| at_turn(span.to, band.inner())) {
+            path += &format!("M{port}Q{} {token}", port.toward(token, 0.5).toward(CENTRE, 0.3));
+        }
+        all.children.push(Element::line(&path, &colour(it.node), 1.0).class("token-lines"));
+    }
+    all.children.extend(highlight.handle.map(|(turn, node)| {
+        let handle = Element::circle(at_turn(turn, band.middle()), 7.0).class("token-handle");
+        handle.fill("surface").stroke(&colour(node), 3.0)
+    }));
+    all
+}
+
+/// The ranges of an item's replicas in full colour, and an arrow from the item past their tokens.
+fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
+    let owners = focus.walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. }));
+    let spans = owners.map(|it| Span::of(ring, ring.successor(it.vnode.token), it.vnode.node));
+    let (band, start) = (layout.band, focus.key.position.turn());
+    let mut all = Element::group("walk").child(arcs("ranges", &spans.collect::<Vec<_>>(), band));
+    let Some(end) = layout.ranks.last().map(|last| last.turn) else { return all };
+    let [inner, outer] = [-3.5, 3.5].map(|side| at_turn(end - 1.0 / band.rim(), band.rim() + side));
+    let arrow =
+        format!("{}M{inner}L{}L{outer}", arc(start, end, band.rim()), at_turn(end, band.rim()));
+    all.children.push(Element::line(&arrow, "accent", 1.5).rounded());
+    for step in &focus.walk {
+        let (node, at) = (step.vnode.node, at_turn(ahead(focus, step), band.middle()));
+        let why = match step.verdict {
+            Verdict::Owner { .. } => continue,
+            Verdict::SameNode => text!("Skipped: {node} is already a replica", node),
+            Verdict::SameZone => text!("Skipped: the zone of {node} already has a replica", node),
+        };
+        let skip = Element::group("walk-skip").title(&why).fill("surface").stroke("muted", 1.2);
+        let stroke = Element::new("path").set("d", &format!("M{at}m-2.5 2.5l5 -5"));
+        all.children.push(skip.child(Element::circle(at, 3.8)).child(stroke));
+    }
+    all.children.extend(layout.ranks.iter().map(|rank| {
+        let (at, colour) = (at_turn(rank.turn, band.middle()), colour(rank.node));
+        Element::group("walk-owner")
+            .child(Element::circle(at, RANK).fill("surface").stroke(&colour, 1.8))
+            .child(svg::text(at, &(rank.place + 1).to_string(), Anchor::Middle, &colour, true))
+    }));
+    all
+}
+
+/// A strip outside the band has the colour of the new replica, and fills as the items arrive.
+fn handover(moving: &ChangeInProgress, band: Band) -> Element {
+    let strip = |class: &str, share: fn(&Stretch) -> f64| {
+        let span = |it: &Stretch| Span {
+            from: it.from,
+            to: it.from + (it.to - it.from) * share(it),
+            node: it.swap.joins,
+        };
+        let spans: Vec<Span> = moving.stretches.iter().map(span).collect();
+        let paths = by_node(&spans, &|path, it| *path += &arc(it.from, it.to, band.0 + 3.0));
+        let lines = paths.iter().map(|(node, path)| Element::line(path, &colour(*node), 4.0));
+        lines.fold(Element::group(class), Element::child)
+    };
+    let all = Element::group("handover").child(strip("is-to-get", |_| 1.0).set("opacity", ".3"));
+    match moving.stage {
+        ChangeStage::Stream | ChangeStage::Read => all.child(strip("has-got", Stretch::share)),
+        _ => all,
+    }
+}

@@ -1,0 +1,225 @@
+//! The boxes of nodes and the labels of clients, with their rows.
+
+use super::band::texture;
+use super::colour;
+use crate::drawing::element::Element;
+use crate::drawing::geometry::{CENTRE, Point, Rect};
+use crate::drawing::paths::{push_tick, translate};
+use crate::drawing::picture::{Anchor, Ink, band};
+use crate::drawing::{palette, svg};
+use crate::ring::boxes::{DISC, Form, Label, NodeBox, PADDING, ROW_GAP};
+use crate::ring::layout::Layout;
+use crate::ring::marks::{Mark, icon};
+use crate::ring::rows::{Kind, Row};
+use crate::story::{Tone, tone_class};
+use crate::text;
+use ringscope_engine::sim::NodeRole;
+
+/// The length of a bar in a crowd that stands for the mean load.
+const MEAN: f64 = 10.0;
+
+/// The lines from boxes to their tokens. In a crowd, the bars of the load as well.
+pub(super) fn stems(layout: &Layout) -> Element {
+    let (mut all, base) = (Element::group("stems"), layout.orbit() + 2.0);
+    let mut bars = String::new();
+    for it in &layout.nodes {
+        if let Some(foot) = it.stem {
+            // It leaves the band outwards, so that it does not cut the ring on its way to a distant box.
+            let end = Rect::at(foot.plus(foot.minus(CENTRE).unit(), 20.0))
+                .within(it.rect.grown(-8.0))
+                .centre;
+            let bend = foot.plus(foot.minus(CENTRE).unit(), foot.distance_to(end) * 0.3);
+            all.children.push(Element::line(
+                &format!("M{foot}Q{bend} {end}"),
+                &colour(it.node),
+                2.0,
+            ));
+        }
+        if let Some(share) = it.load.filter(|_| it.form.is_none()) {
+            push_tick(&mut bars, it.turn, base, base + 2.0 * MEAN * share);
+        }
+    }
+    if bars.is_empty() {
+        return all;
+    }
+    let words = text!(
+        "Bars: data stored by each node, or its load while a workload is running. Dotted line: the mean."
+    );
+    let mean = Element::circle(CENTRE, base + MEAN).set("fill", "none").stroke("muted", 1.0);
+    all.child(Element::line(&bars, "edge", 3.0).class("load-bars").title(words))
+        .child(mean.set("stroke-dasharray", "1 3"))
+}
+
+pub fn node(it: &NodeBox) -> Element {
+    let classes = [
+        ("node", true),
+        (" node-down", !it.is_up),
+        (" node-stores", it.is_replica),
+        (" node-selected", it.is_selected),
+    ];
+    let class: String =
+        classes.into_iter().filter_map(|(class, has)| has.then_some(class)).collect();
+    let own = if it.is_up { colour(it.node) } else { "edge".to_owned() };
+    let rect = Rect { centre: Point::new(0.0, 0.0), ..it.rect };
+    let ([from, to], corner) = (rect.corners(), if it.form.is_some() { 8.0 } else { DISC });
+    let is_dashed = !it.is_up || matches!(it.standing, NodeRole::Joining | NodeRole::Leaving);
+    let has_name = it.form.is_some() || rect.size[0] >= it.badge_width() - 4.0;
+    let fill = match it.is_up {
+        true if has_name => "surface",
+        true => &own,
+        false => "surface-2",
+    };
+    let rim = Element::rect([from, to], corner).class("node-rim").fill(fill).dashed(is_dashed);
+    let halo = Element::rect(rect.grown(3.0).corners(), corner + 3.0).class("node-halo");
+    let mut all = Element::group(&class)
+        .set("transform", &translate(it.rect.centre.x, it.rect.centre.y))
+        .set("data-node", &it.node.0.to_string())
+        .title(&it.description)
+        .child(halo.set("fill", "none"))
+        .child(rim.stroke(&own, if it.is_replica { 2.0 } else { 1.2 }));
+    let name = |at, colour: &str| svg::text(at, &it.node.to_string(), Anchor::Middle, colour, true);
+    let Some(form) = it.form else {
+        all.children
+            .extend(has_name.then(|| name(rect.centre, if it.is_up { &own } else { "muted" })));
+        return all;
+    };
+    let (left, y) = (from.x + PADDING, from.y + DISC);
+    let (right, radius) = (left + it.badge_width(), DISC - PADDING);
+    let disc = Element::rect(band(left, right, y, 2.0 * radius), radius);
+    let ink = format!("ink-{}", palette::colour(it.node));
+    let [fill, ink] = match (it.is_up, it.is_replica) {
+        (false, _) => ["muted", "surface"],
+        (true, true) => [&*own, &ink],
+        (true, false) => ["surface", &own],
+    };
+    let swatch = Element::rect(band(from.x, right + PADDING / 2.0, y, 2.0 * DISC), corner);
+    all.children.extend([swatch.clone().class("textures").fill(&own), texture(swatch, it.node)]);
+    all.children.extend([disc.fill(fill), name(Point::new(left.midpoint(right), y), ink)]);
+    let start = if form != Form::Least {
+        let (at, ink) = (Point::new(right + PADDING, y), if it.is_up { "muted" } else { "bad" });
+        let role = svg::text(at, &it.role, Anchor::Start, ink, false).class("role");
+        all.children.extend((!it.role.is_empty()).then_some(role));
+        Point::new(left, y + radius + ROW_GAP)
+    } else {
+        Point::new(right + PADDING, from.y + PADDING)
+    };
+    all.children.push(rows(&it.rows, form, start, to.x - PADDING, &own));
+    all.children.extend(it.vote.map(|mark| vote(mark, Point::new(to.x - 2.0, from.y + 1.0))));
+    all
+}
+
+fn vote(mark: Mark, at: Point) -> Element {
+    Element::group(&format!("vote {}", mark.class()))
+        .title(mark.words())
+        .child(Element::circle(at, 7.5).fill(mark.colour()).stroke("surface", 1.0))
+        .child(icon(mark.strokes(), at, 4.0, "surface"))
+}
+
+pub(super) fn label(label: &Label) -> Element {
+    let [from, to] = label.rect.corners();
+    rows(&label.rows, Form::Full, from, to.x, "text")
+}
+
+/// Rows from a corner down, and up to a right edge. `own` is the colour of their bars.
+fn rows(rows: &[Row], form: Form, mut corner: Point, right: f64, own: &str) -> Element {
+    let elements = rows.iter().map(|it| {
+        let area = [corner, Point::new(right, corner.y + it.height())];
+        corner.y += it.height() + ROW_GAP;
+        row(it, form, area, own)
+    });
+    elements.fold(Element::new("g"), Element::child)
+}
+
+fn row(row: &Row, form: Form, area @ [from, to]: [Point; 2], own: &str) -> Element {
+    let mut centre = from.toward(to, 0.5);
+    if row.kind == Kind::Figure {
+        let outline = "m-10 11a10 10 0 0 1 20 0Zm10 -12a5 5 0 1 1 .01 0Z";
+        return Element::area(&format!("M{centre}{outline}"), "surface").stroke("text", 1.5);
+    }
+    let ink = if row.kind == Kind::Client { Ink::Strong } else { row.tone.into() };
+    let ([colour, outline, tint], [icon_width, tag, words]) = (ink.variables(), row.widths(form));
+    let mut all = Element::group(&[class(row.kind), tone_class(row.tone)].join(" "));
+    if row.kind.has_frame() {
+        let frame = Element::rect(area, 4.0).fill(&tint).stroke(&outline, 1.0);
+        all.children.push(frame.dashed(row.tone == Tone::Warn));
+    }
+    if let Some(share) = row.bar {
+        centre.y -= 2.5;
+        all.children.extend([(1.0, "line"), (share, own)].map(|(share, colour)| {
+            Element::rect(band(from.x, from.toward(to, share).x, to.y - 2.0, 3.0), 1.5).fill(colour)
+        }));
+    }
+    let at = |x: f64| Point::new(centre.x - (icon_width + tag + words) / 2.0 + x, centre.y);
+    all.children.extend(strokes(row.kind).map(|it| icon(it, at(5.5), 5.0, &colour)));
+    // Tag and text meet at one point, so a narrower font leaves no gap between them.
+    let (x, anchor) = match row.tag.is_empty() {
+        true => (icon_width + words / 2.0, Anchor::Middle),
+        false => {
+            let end = at(icon_width + tag - PADDING);
+            all.children.push(svg::text(
+                end,
+                &format!("{} ", row.tag),
+                Anchor::End,
+                &colour,
+                false,
+            ));
+            (icon_width + tag, Anchor::Start)
+        }
+    };
+    let words = svg::text(at(x), row.text(form), anchor, &colour, row.is_bold());
+    all.child(match row.kind {
+        Kind::Tombstone => words.set("text-decoration", "line-through"),
+        _ => words,
+    })
+}
+
+fn class(kind: Kind) -> &'static str {
+    match kind {
+        Kind::Version => "value-card",
+        Kind::Tombstone => "value-card is-tombstone",
+        Kind::Missing => "value-card is-missing",
+        Kind::Note => "row-note",
+        Kind::Votes => "row-note votes",
+        Kind::Load => "row-note load-count",
+        Kind::Client | Kind::Figure => "ring-client",
+        Kind::TimeToLive => "chip is-ttl",
+        Kind::Lock => "chip is-lock",
+        Kind::Hints => "chip is-hints",
+        Kind::Suspected => "chip is-suspected",
+        Kind::Paused | Kind::Clock | Kind::Slow | Kind::Disk => "chip",
+    }
+}
+
+/// The icon as an SVG path in a square from -1 to 1.
+fn strokes(kind: Kind) -> Option<&'static str> {
+    Some(match kind {
+        Kind::Hints => "M-.95 -.65H.95V.65H-.95ZM-.95 -.65L0 .15L.95 -.65",
+        Kind::Suspected => "M-.55 -.45C-.55 -1.1 .6 -1.1 .6 -.4C.6 .05 0 .05 0 .5M0 .85V.9",
+        Kind::Paused => "M-.4 -.75V.75M.4 -.75V.75",
+        Kind::Clock => "M-.85 0A.85 .85 0 1 1 .85 0A.85 .85 0 1 1 -.85 0M0 -.5V0L.4 .25",
+        Kind::Slow => "M-.65 -.9H.65L-.65 .9H.65ZM-.65 -.9L.65 .9",
+        Kind::Disk => {
+            "M-.8 -.55C-.8 -.95 .8 -.95 .8 -.55V.55C.8 .95 -.8 .95 -.8 .55ZM-.8 -.55C-.8 -.15 .8 -.15 .8 -.55"
+        }
+        Kind::TimeToLive => {
+            "M-.75 .2A.75 .75 0 1 1 .75 .2A.75 .75 0 1 1 -.75 .2M0 .2L.3 -.15M-.3 -.95H.3"
+        }
+        Kind::Lock => "M-.75 -.1H.75V.9H-.75ZM-.45 -.1V-.45A.45 .45 0 0 1 .45 -.45V-.1",
+        _ => return None,
+    })
+}
+
+/// The icon of each badge with its explanation, for the legend.
+pub fn badge_key() -> impl Iterator<Item = (&'static str, &'static str)> {
+    let badges = [
+        (Kind::TimeToLive, text!("time until the item expires")),
+        (Kind::Lock, text!("locked by a transaction, with the value after its commit")),
+        (Kind::Suspected, text!("suspected by other nodes (2/4: by 2 of 4)")),
+        (Kind::Hints, text!("hints stored for other nodes")),
+        (Kind::Paused, text!("paused: messages wait until it resumes")),
+        (Kind::Disk, text!("disk lost or rebuilding")),
+        (Kind::Clock, text!("clock error")),
+        (Kind::Slow, text!("slowed down: added delay")),
+    ];
+    badges.into_iter().filter_map(|(kind, words)| Some((strokes(kind)?, words)))
+}

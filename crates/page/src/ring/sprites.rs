@@ -1,0 +1,230 @@
+//! The messages of one frame: their positions, shapes, colours and labels.
+//!
+//! A message's position depends only on its send time, its arrival time and the current time, so late or
+//! dropped frames do not matter. While time stands still, a message with a label steps aside to the
+//! nearest free place.
+
+use super::cargo::Cargo;
+use super::layout::Layout;
+use super::messages::is_clean_up;
+use super::shapes::Shape;
+use crate::drawing::clients::Clients;
+use crate::drawing::geometry::{FlightPath, Point, Rect};
+use crate::drawing::labels::Placer;
+use crate::drawing::picture::{Ink, width_of};
+use crate::drawing::seats::Seats;
+use crate::session::PageSession;
+use crate::session::motion::Motion;
+use crate::session::selection::Selection;
+use crate::story::Tone;
+use crate::text;
+use crate::text::protocol::message_name;
+use ringscope_engine::base::{MessageId, RequestId};
+use ringscope_engine::protocol::{Address, MessageKind};
+
+/// Number of messages above which those outside the focus are smaller, and have no labels.
+const CROWD: usize = 120;
+/// Number of labels above which only the messages in focus have theirs.
+const WORDY: usize = 12;
+/// Length of the tail behind a message, as a share of its path.
+const TAIL: f64 = 0.12;
+/// The height of a label, and half the size of the shape in it.
+pub const PILL: f64 = 19.0;
+pub const ICON: f64 = 3.6;
+
+/// State of a frame other than its messages.
+#[derive(Clone, Copy)]
+pub struct Look {
+    /// Virtual time, in microseconds.
+    pub now_us: f64,
+    pub seats: Seats,
+    pub clients: Clients,
+    /// The request in focus. Its messages are larger and opaque.
+    pub highlighted: Option<RequestId>,
+    /// The selected message.
+    pub selected: Option<MessageId>,
+}
+
+impl Look {
+    pub fn of(session: &PageSession, layout: &Layout) -> Self {
+        Self {
+            now_us: session.cursor_us(),
+            seats: layout.seats,
+            clients: layout.clients,
+            highlighted: session.story().map(|story| story.request),
+            selected: session.selected().and_then(Selection::message),
+        }
+    }
+}
+
+#[derive(Clone)]
+pub struct Sprite {
+    pub message: MessageId,
+    pub path: FlightPath,
+    /// The share of its path that it has covered.
+    pub share: f64,
+    /// Without a label, it has no size.
+    pub rect: Rect,
+    pub shape: Shape,
+    pub kind: MessageKind,
+    pub label: Option<String>,
+    /// That of its value, or else of its sender.
+    pub ink: Ink,
+    /// Whether it is lost. A cross marks the point where it was lost.
+    pub is_lost: bool,
+    pub is_strong: bool,
+    pub is_selected: bool,
+}
+
+/// The state that lasts from frame to frame.
+#[derive(Default)]
+pub struct Traffic {
+    pub cargo: Vec<(MessageId, Cargo)>,
+    /// In a game, all messages are drawn like those in focus.
+    pub is_game: bool,
+    pub is_moving: bool,
+    /// For reduced motion: a message stands at one of three points of its path.
+    pub has_stations: bool,
+}
+
+impl Traffic {
+    /// Messages from or to a node that has left are left out.
+    pub fn sprites(
+        &self,
+        messages: &mut dyn Iterator<Item = Motion>,
+        look: &Look,
+        layout: &Layout,
+    ) -> Vec<Sprite> {
+        let mut sprites: Vec<Sprite> =
+            messages.filter_map(|motion| self.sprite(&motion, look, layout)).collect();
+        let is_unusual =
+            |it: &Sprite| it.is_lost || it.shape.has_word() || self.cargo_of(it).is_some();
+        let is_calm =
+            sprites.len() <= CROWD && sprites.iter().filter(|it| is_unusual(it)).count() <= WORDY;
+        let mut taken = (!self.is_moving || self.has_stations).then(|| layout.taken.clone());
+        for is_strong in [true, false] {
+            let own = sprites.iter_mut().filter(|it| it.is_strong == is_strong);
+            for sprite in own.filter(|it| is_strong || is_calm && is_unusual(it)).take(2 * WORDY) {
+                sprite.add_label(self.cargo_of(sprite));
+                if let Some(taken) = &mut taken {
+                    sprite.step_aside(taken, layout.room);
+                }
+            }
+        }
+        sprites
+    }
+
+    fn cargo_of(&self, sprite: &Sprite) -> Option<&Cargo> {
+        self.cargo.iter().find(|(message, _)| *message == sprite.message).map(|(_, cargo)| cargo)
+    }
+
+    fn sprite(&self, motion: &Motion, look: &Look, layout: &Layout) -> Option<Sprite> {
+        let flight = &motion.flight;
+        let (mut share, is_lost) = motion.at(look.now_us);
+        if self.has_stations && !is_lost {
+            share = ((share * 3.0).floor().min(2.0) + 0.5) / 3.0;
+        }
+        let path = layout.path(flight.from, flight.to)?;
+        let shape = if is_lost { Shape::Cross } else { Shape::of(flight) };
+        Some(Sprite {
+            message: flight.message,
+            path,
+            share,
+            rect: Rect::at(path.at(share)),
+            shape,
+            kind: flight.kind,
+            label: None,
+            ink: match flight.from {
+                _ if shape == Shape::Cross => Ink::Bad,
+                Address::Client(_) => Ink::Strong,
+                Address::Node(node) => Ink::Node(node),
+            },
+            is_lost,
+            is_strong: self.is_game
+                || flight.request.is_some() && look.highlighted == flight.request,
+            is_selected: look.selected == Some(flight.message),
+        })
+    }
+}
+
+impl Sprite {
+    /// Half the size of its shape, among `count` messages.
+    pub fn size(&self, count: usize) -> f64 {
+        if self.is_strong {
+            6.0
+        } else {
+            3.8 * (CROWD as f64 / count as f64).sqrt().clamp(0.5, 1.0)
+        }
+    }
+
+    /// The start of its tail.
+    pub fn tail(&self) -> Point {
+        self.path.at((self.share - TAIL).max(0.0))
+    }
+
+    /// Whether it is drawn as an outline, as a response is.
+    pub fn is_hollow(&self) -> bool {
+        self.kind.is_reply() || self.shape == Shape::Cross
+    }
+
+    /// The centres of the shape and of the text in its label.
+    pub fn label_points(&self) -> [Point; 2] {
+        let Rect { centre, size: [width, _] } = self.rect;
+        [PILL / 2.0 - width / 2.0, 5.5].map(|x| Point::new(centre.x + x, centre.y))
+    }
+
+    /// The shares of its path between which its label travels, clear of the sender and the receiver.
+    pub fn stretch(&self) -> [f64; 2] {
+        let FlightPath { start, control, end } = self.path;
+        let length = start.distance_to(control) + control.distance_to(end);
+        let [first, last] = [start, end].map(|centre| {
+            let edge = Rect { centre, ..self.rect }.edge(control);
+            ((edge.distance_to(centre) + 3.0) / length).min(0.4)
+        });
+        [first, 1.0 - last]
+    }
+
+    fn add_label(&mut self, cargo: Option<&Cargo>) {
+        let word = match (self.shape, self.kind) {
+            _ if self.is_lost => text!("lost"),
+            (Shape::Cross, _) => text!("refused"),
+            (Shape::Envelope, MessageKind::Write | MessageKind::Repair) => text!("hint"),
+            (_, kind) if is_clean_up(kind) => text!("old copies"),
+            (_, kind) => message_name(kind),
+        };
+        // The colours of nodes look too much like those for new, stale and failed.
+        let (label, ink) = match cargo {
+            _ if self.shape == Shape::Cross => (word.to_owned(), Ink::Bad),
+            None => (word.to_owned(), Ink::Plain),
+            Some(Cargo::Items(names)) => (names.clone(), self.ink),
+            Some(Cargo::Value(value, tone)) => (
+                if self.shape.has_word() { format!("{word} {value}") } else { value.clone() },
+                if *tone == Tone::Plain { Ink::Strong } else { (*tone).into() },
+            ),
+        };
+        self.rect.size = [width_of(&label, Ink::Strong) + PILL + 3.0, PILL];
+        let [first, last] = self.stretch();
+        self.share = first + (last - first) * self.share;
+        (self.rect.centre, self.label, self.ink) = (self.path.at(self.share), Some(label), ink);
+    }
+
+    /// Moves to the nearest free place: on its path, or else beside it. Without one, it loses its label.
+    fn step_aside(&mut self, taken: &mut Placer, room: Rect) {
+        // 0, 1, -1, 2, -2, …
+        let swing =
+            |step: u8| f64::from(step / 2) * if step.is_multiple_of(2) { 1.0 } else { -1.0 };
+        for aside in (1..30).map(swing) {
+            let shares = (1..50).map(|step| self.share + swing(step) * 0.04);
+            for share in shares.filter(|it| (0.0..=1.0).contains(it)) {
+                let along = self.path.direction(share);
+                let centre = self.path.at(share).plus(Point::new(along.y, -along.x), 7.0 * aside);
+                let rect = Rect { centre, ..self.rect }.within(room);
+                if taken.claim(rect.grown(1.0)) {
+                    (self.share, self.rect) = (share, rect);
+                    return;
+                }
+            }
+        }
+        (self.label, self.rect) = (None, Rect::at(self.rect.centre));
+    }
+}

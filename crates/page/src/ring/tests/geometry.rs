@@ -1,0 +1,190 @@
+//! Nothing on the ring or the stage is covered, cut or left out. The tests of lessons, challenges and
+//! figures call [`misdrawn`] for each of their steps.
+
+use super::{AIRPORTS, STALE_READ, play, played};
+use crate::drawing::element::Element;
+use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
+use crate::drawing::picture::{FONT, Ink, width_of};
+use crate::ring::boxes::Form;
+use crate::ring::cargo::cargo;
+use crate::ring::draw;
+use crate::ring::layout::Layout;
+use crate::ring::messages::flights;
+use crate::ring::names::Subject;
+use crate::ring::scene::Scene;
+use crate::ring::sprites::{Look, Sprite, Traffic};
+use crate::ring::touch::Highlight;
+use crate::session::PageSession;
+
+/// The room of the ring in windows of 1280 × 720 and 390 × 844: tests/e2e/values.test.mjs compares them.
+pub const LAPTOP: [u32; 2] = [480, 460];
+const PHONE: [u32; 2] = [360, 220];
+
+fn standing(session: &PageSession, layout: &Layout) -> Vec<Sprite> {
+    let traffic =
+        Traffic { cargo: cargo(session), is_game: session.board().is_some(), ..Traffic::default() };
+    traffic.sprites(&mut flights(session), &Look::of(session, layout), layout)
+}
+
+/// Collects the texts of an element with their boxes, from its attributes alone.
+fn collect(element: &Element, mut origin: Point, texts: &mut Vec<(String, Rect)>) {
+    let value =
+        |name: &str| element.attributes.iter().find(|it| it.0 == name).map_or("", |it| &it.1);
+    if let ["translate", x, y, ""] =
+        value("transform").split(['(', ' ', ')']).collect::<Vec<_>>()[..]
+    {
+        origin = origin.plus(Point::new(x.parse().unwrap(), y.parse().unwrap()), 1.0);
+    }
+    if let ("text", Some(text)) = (element.tag, &element.text) {
+        let width = width_of(
+            text.trim(),
+            if value("font-weight") == "600" { Ink::Strong } else { Ink::Plain },
+        );
+        let side = ["end", "middle", "start"].iter().position(|it| *it == value("text-anchor"));
+        let [x, y] = ["x", "y"].map(|name| value(name).parse::<f64>().unwrap());
+        let at = Point::new(x + (side.unwrap() as f64 - 1.0) * width / 2.0, y - 0.35 * FONT);
+        texts.push((
+            text.trim().to_owned(),
+            Rect { centre: origin.plus(at, 1.0), size: [width, FONT + 1.0] },
+        ));
+    }
+    element.children.iter().for_each(|child| collect(child, origin, texts));
+}
+
+fn texts(session: &PageSession, scene: &Scene, layout: &Layout) -> Vec<(String, Rect)> {
+    let below = draw::below_nodes(scene, layout, &Highlight::default());
+    let others = [below, draw::texts(scene, layout), draw::messages(&standing(session, layout))];
+    let mut texts = Vec::new();
+    for element in layout.nodes.iter().map(draw::node).chain(others) {
+        collect(&element, Point::new(0.0, 0.0), &mut texts);
+    }
+    texts
+}
+
+/// Returns what overlaps, or reaches out of the room.
+fn covered(session: &PageSession, scene: &Scene, layout: &Layout) -> Vec<String> {
+    let boxes =
+        layout.nodes.iter().filter(|it| it.form.is_some()).map(|it| (it.node.to_string(), it.rect));
+    let on_band =
+        boxes.clone().filter(|it| !layout.is_stage && it.1.nearest(CENTRE) < layout.band.0);
+    let mut found: Vec<String> = on_band.map(|it| format!("{} covers the band", it.0)).collect();
+    let messages =
+        standing(session, layout).into_iter().filter_map(|it| Some((it.label?, it.rect)));
+    for all in [texts(session, scene, layout), boxes.chain(messages).collect()] {
+        for (at, (text, rect)) in all.iter().enumerate() {
+            let others = all[..at].iter().filter(|it| it.1.grown(-0.2).overlaps(*rect));
+            found.extend(others.map(|(other, _)| format!("{text} overlaps {other}")));
+            let is_outside = rect.within(layout.room).centre.distance_to(rect.centre) > 0.2;
+            found.extend(is_outside.then(|| format!("{text} is outside")));
+        }
+    }
+    found
+}
+
+/// Returns what is covered or missing on a laptop and on a phone, and what is shortened on a laptop.
+pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
+    let mut found = Vec::new();
+    for size in [LAPTOP, PHONE] {
+        let layout = Layout::of(scene, size, &scene.moved());
+        let mut flaws = covered(session, scene, &layout);
+        let mut require = |holds: bool, flaw: &str| flaws.extend((!holds).then(|| flaw.to_owned()));
+        let (nodes, has_room) = (&layout.nodes, size == LAPTOP && layout.nodes.len() <= 7);
+        require(nodes.iter().all(|it| it.form.is_some() || !it.is_replica), "a replica has no box");
+        require(
+            !has_room || nodes.iter().all(|it| it.form == Some(Form::Full)),
+            "boxes are shortened",
+        );
+        require(layout.labels.iter().all(|it| !it.rows.is_empty()), "a client is left out");
+        let sprites = standing(session, &layout);
+        require(
+            sprites.iter().all(|it| it.label.is_some() || !it.is_strong),
+            "a message has no label",
+        );
+        if let Some(focus) = scene.focus.as_ref().filter(|_| !layout.is_stage) {
+            let name = layout.names.iter().find(|it| it.subject == Subject::Focus);
+            let is_named =
+                name.is_some_and(|it| !has_room || it.text.starts_with(&focus.key.in_table()));
+            require(is_named, "the name of the item is cut or left out");
+        }
+        found.extend(flaws.iter().map(|flaw| format!("{size:?}: {flaw}")));
+    }
+    found
+}
+
+#[test]
+fn nothing_is_covered_during_a_write_in_clusters_of_any_size() {
+    for (nodes, vnodes) in [1, 3, 5, 8, 12, 30, 100].into_iter().flat_map(|it| [(it, 1), (it, 8)]) {
+        let quorums = if nodes == 1 { "n=1 r=1 w=1" } else { "" };
+        let mut session =
+            played(&format!("cluster nodes={nodes} vnodes={vnodes} {quorums} data=airports"));
+        for key in ["DEN", "SEA", "JFK", "LAX", "ATL", "BOS", "MIA", "ORD"] {
+            session.act(&format!("put Airports {key} '{{\"runways\":4}}' wait=false")).unwrap();
+            for _ in 0..5 {
+                session.act("run 400us").unwrap();
+                let scene = Scene::of(&session);
+                assert_eq!(misdrawn(&session, &scene), [""; 0], "{key}, {nodes} × {vnodes}");
+            }
+        }
+    }
+}
+
+#[test]
+fn a_node_with_one_token_stands_at_it_and_has_its_number_there() {
+    let scene = Scene::of(&played("cluster nodes=4 vnodes=1 placement=equal\nput T k '{}'"));
+    let layout = Layout::of(&scene, LAPTOP, &[]);
+    for vnode in scene.lists.ring().vnodes() {
+        let (node, token) =
+            (layout.node(vnode.node).unwrap(), at_turn(vnode.token.turn(), layout.band.0));
+        assert!(node.stem == Some(token) && node.rect.nearest(token) < 10.0, "{node:?}");
+        let rank = layout.ranks.iter().find(|rank| rank.node == vnode.node);
+        assert_eq!(rank.is_some(), node.is_replica);
+        assert!(rank.is_none_or(|it| at_turn(it.turn, layout.band.0).distance_to(token) < 0.1));
+    }
+}
+
+/// The texts on the ring after a script, in a room where none is covered.
+fn shown(session: &PageSession, size: [u32; 2]) -> Vec<String> {
+    let scene = Scene::of(session);
+    let layout = Layout::of(&scene, size, &scene.moved());
+    assert_eq!(covered(session, &scene, &layout), [""; 0]);
+    texts(session, &scene, &layout).into_iter().map(|(text, _)| text).collect()
+}
+
+#[test]
+fn each_node_has_its_letter_on_the_small_ring_above_a_question() {
+    for height in [120, 140, 160, 240] {
+        let texts = shown(&played("cluster nodes=7\nput T k '{}'"), [340, height]);
+        assert!(('A'..='G').all(|it| texts.contains(&it.to_string())), "{height}: {texts:?}");
+    }
+}
+
+#[test]
+fn a_phone_shows_siblings_tombstones_and_a_stale_read() {
+    let count = |session: &PageSession, word| {
+        shown(session, PHONE).iter().filter(|it| it.contains(word)).count()
+    };
+    assert_eq!(count(&played("delete Airports SEA"), "v2 deleted"), 3);
+    assert_eq!(count(&played(STALE_READ), "stale"), 1);
+    let mut session = played(&format!("{AIRPORTS}\ntable Carts id resolve=siblings"));
+    for key in ["alice", "bob", "carol", "dave"] {
+        let put = |client, what| format!("{client}: put Carts {key} '{{\"{what}\":1}}'\n");
+        play(
+            &mut session,
+            &[put("client", "jam"), put("client2", "tea"), format!("get Carts {key}")].concat(),
+        );
+        assert_eq!(["v1", "v2"].map(|version| count(&session, version)), [3, 3], "{key}");
+    }
+}
+
+#[test]
+fn a_join_marks_and_counts_the_items_that_have_moved() {
+    let session = played(&format!("{AIRPORTS}\nadd"));
+    let scene = Scene::of(&session);
+    let dots = scene.items.dots().iter();
+    let marked = dots.filter(|dot| scene.moved().iter().any(|it| it.contains(dot.key.position)));
+    let caption = format!("Moved to F: {} items", marked.count());
+    assert!(
+        shown(&session, PHONE).join(" ").replace('\u{a0}', " ").contains(&caption),
+        "{caption}"
+    );
+}

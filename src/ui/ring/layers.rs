@@ -1,0 +1,38 @@
+//! The parts of the ring that have many elements. Each is redrawn only when it has changed.
+
+use yew::prelude::*;
+
+use crate::browser::driver::Handle;
+use crate::browser::widgets::drawing::element;
+use ringscope_page::ring::boxes::NodeBox;
+use ringscope_page::ring::draw::{self, Dots, Ground};
+use ringscope_page::ring::items::{Density, Items};
+
+#[derive(PartialEq)]
+pub(super) enum Content {
+    Ground(Ground),
+    Dots(Dots, Handle),
+    /// With whether it is the ring's tab stop.
+    Node(NodeBox, bool),
+}
+
+#[derive(Properties, PartialEq)]
+pub(super) struct LayerProps {
+    pub content: Content,
+}
+
+#[component]
+pub(super) fn Layer(props: &LayerProps) -> Html {
+    element(match &props.content {
+        Content::Ground(ground) => ground.element(),
+        Content::Dots(dots, driver) => match dots.items {
+            Items::Many(_) => dots.element(&driver.ask(Density)),
+            Items::Dots(_) => dots.element(&[]),
+        },
+        Content::Node(node, is_current) => draw::node(node)
+            .set("role", "button")
+            .set("tabindex", if *is_current { "0" } else { "-1" })
+            .set("aria-label", &node.description)
+            .set("aria-pressed", &node.is_selected.to_string()),
+    })
+}
