@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::PanelProps;
 use ringscope_page::address::Place;
 use ringscope_page::session::transcript::{Entry, Outcome};
-use ringscope_page::story::{Status, Tone};
+use ringscope_page::story::{Status, Tone, tone_class};
 use ringscope_page::{data, text};
 
 /// `json` is the item that was read.

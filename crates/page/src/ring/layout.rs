@@ -7,7 +7,7 @@
 //! ```
 //!
 //! A node takes the free place that is nearest to its own angle. If one of them finds none, all take a
-//! smaller [`Form`].
+//! smaller [`Form`], or the ring shrinks.
 
 use std::f64::consts::TAU;
 
@@ -15,6 +15,7 @@ use super::boxes::{self, DISC, Form, Label, NodeBox};
 use super::names::{self, Name, Rank};
 use super::scene::Scene;
 use super::touch::Span;
+use super::track::{GAP, Track};
 use crate::drawing::clients::Clients;
 use crate::drawing::geometry::{
     CENTRE, DETAILED_NODES, FlightPath, Point, Rect, at_turn, node_turn, turn_of,
@@ -30,10 +31,15 @@ const USUAL_SIDE: f64 = 480.0;
 const LARGEST_STAGE: [f64; 2] = [620.0, 400.0];
 /// Number of nodes up to which they stand at the edge of the stage. More of them stand in a circle.
 const STAGED_NODES: usize = 8;
-/// The space between two boxes, and between a box and the band.
-const GAP: f64 = 7.0;
-/// The angle between two places that a box tries, in turns.
-const STEP: f64 = 1.0 / 240.0;
+/// The forms of the boxes and the scales of the ring that are tried, one after the other.
+const TRIES: [(Form, f64); 6] = [
+    (Form::Full, 1.0),
+    (Form::Short, 1.0),
+    (Form::Short, 0.88),
+    (Form::Least, 1.0),
+    (Form::Short, 0.72),
+    (Form::Least, 0.72),
+];
 
 /// The band of the ring, by its outer radius.
 #[derive(Clone, Copy, Debug, PartialEq)]
@@ -224,24 +230,29 @@ impl Layout {
 
     /// Places all nodes as boxes outside the band. Returns false if they have no room.
     fn surround_band(&mut self) -> bool {
-        let (order, track) = (self.clockwise(), Track::Around(self.room, self.band.0 + GAP));
-        let placed = Form::ALL.into_iter().find_map(|form| {
+        let order = self.clockwise();
+        let placed = TRIES.into_iter().find_map(|(form, scale)| {
             let wish = |seat: &usize| (self.nodes[*seat].turn, self.nodes[*seat].size_in(form));
-            Some((form, track.place_all(order.iter().map(wish).collect(), form)?))
+            let track = Track::Around(self.room, self.band.0 * scale + GAP);
+            Some((form, scale, track.place_all(order.iter().map(wish).collect(), form)?))
         });
-        let Some((form, rects)) = placed else { return false };
+        let Some((form, scale, rects)) = placed else { return false };
+        self.band.0 *= scale;
         for (seat, rect) in order.into_iter().zip(rects) {
             self.put(seat, form, rect);
             let turn = turn_of(rect.centre);
             let it = &mut self.nodes[seat];
             (it.turn, it.port) = (turn, Some(at_turn(turn, self.band.inner())));
+            it.stem = it.stem.map(|token| CENTRE.toward(token, scale));
         }
         true
     }
 
     /// Places the nodes as discs. Those that matter get a box further out, as long as there is room.
     fn place_crowd(&mut self) {
-        self.band.0 = self.band.0.min(self.room.size[1] / 2.0 - GAP - 2.0 * self.disc());
+        let [width, height] = self.room.size;
+        let widest = (width / 2.0 - 86.0).max(width / 4.0).min(height / 2.0);
+        self.band.0 = self.band.0.min(widest - GAP - 2.0 * self.disc()).max(self.band.0 / 2.0);
         self.space_evenly();
         let track = Track::Around(self.room, self.orbit() + GAP / 2.0);
         let seats = || 0..self.nodes.len();
@@ -332,81 +343,5 @@ impl Layout {
     fn put(&mut self, seat: usize, form: Form, rect: Rect) {
         (self.nodes[seat].form, self.nodes[seat].rect) = (Some(form), rect);
         self.taken.add(rect);
-    }
-}
-
-/// The angle that a box would like to have, and its size.
-type Wish = (f64, [f64; 2]);
-
-/// The line along which boxes stand in a room.
-#[derive(Clone, Copy)]
-enum Track {
-    /// Outside a circle with this radius.
-    Around(Rect, f64),
-    Edge(Rect),
-}
-
-impl Track {
-    /// The place at an angle, moved inside the room. `aside` is its distance from the track.
-    fn at(self, (turn, size): Wish, aside: f64) -> Rect {
-        let outward = at_turn(turn, 1.0).minus(CENTRE);
-        match self {
-            Self::Around(room, radius) => Rect::outside(radius + aside, outward, size).within(room),
-            Self::Edge(room) => {
-                let [x, y] = room.size.map(|side| side / 2.0 - aside);
-                let centre = CENTRE.plus(Point::new(outward.x * x, outward.y * y), 1.0);
-                Rect { centre, size }.within(room)
-            }
-        }
-    }
-
-    /// The free place that is nearest to a wish. A full box would rather shrink than move far.
-    fn free(self, (turn, size): Wish, form: Form, taken: &Placer) -> Option<Rect> {
-        let (steps, asides): (u8, &[f64]) = match form {
-            Form::Full => (32, &[0.0]),
-            Form::Short => (44, &[0.0, 36.0]),
-            Form::Least => (64, &[0.0, 36.0, 72.0]),
-        };
-        for aside in asides {
-            for step in 1..2 * steps {
-                let way = f64::from(step / 2) * if step % 2 == 0 { STEP } else { -STEP };
-                let rect = self.at((turn + way, size), *aside);
-                let fits = match self {
-                    Self::Around(room, radius) => {
-                        size[1] <= room.size[1] && rect.nearest(CENTRE) > radius - 2.0
-                    }
-                    Self::Edge(room) => size[1] <= room.size[1],
-                };
-                if fits && taken.is_free(rect.grown(GAP - 0.5)) {
-                    return Some(rect);
-                }
-            }
-        }
-        None
-    }
-
-    /// Places boxes that are given clockwise. Neighbours first push each other apart, which keeps their
-    /// order. Then the largest ones choose first.
-    fn place_all(self, mut wishes: Vec<Wish>, form: Form) -> Option<Vec<Rect>> {
-        let (count, mut taken) = (wishes.len(), Placer::default());
-        let mut rects: Vec<Rect> = wishes.iter().map(|wish| self.at(*wish, 0.0)).collect();
-        for one in (0..count).cycle().take(24 * count) {
-            let next = (one + 1) % count;
-            let is_ahead = (wishes[next].0 - wishes[one].0 + 2.01).fract() < 0.5;
-            if one != next && is_ahead && rects[one].grown(GAP).overlaps(rects[next]) {
-                for (at, way) in [(one, -STEP), (next, STEP)] {
-                    wishes[at].0 += way;
-                    rects[at] = self.at(wishes[at], 0.0);
-                }
-            }
-        }
-        let mut order: Vec<usize> = (0..count).collect();
-        let key = |at: &usize| (-(wishes[*at].1[0] * wishes[*at].1[1]) as i32, *at);
-        heap_sort(&mut order, |a, b| key(a).cmp(&key(b)));
-        for at in order {
-            rects[at] = self.free(wishes[at], form, &taken)?;
-            taken.add(rects[at]);
-        }
-        Some(rects)
     }
 }

@@ -28,6 +28,7 @@ pub mod shift;
 pub mod sprites;
 pub mod suggestions;
 pub mod touch;
+mod track;
 
 #[cfg(test)]
 pub(crate) mod tests;

@@ -131,8 +131,8 @@ fn place_arcs(layout: &mut Layout, scene: &Scene) {
     }
 }
 
-/// Places a name inside the rim, as close as possible to an angle. Its suffix is never cut, and only the
-/// name of the item in focus is cut for lack of room. Returns false if it is left out.
+/// Places a name inside the rim, as close as possible to an angle. That of the item in focus goes outside
+/// the band if it must, or is cut before its suffix. Returns false if it is left out.
 fn name(
     layout: &mut Layout,
     subject: Subject,
@@ -145,11 +145,17 @@ fn name(
     for length in &LENGTHS[..lengths] {
         let text = shortened(name, *length) + suffix;
         let size = [width_of(&text, ink) + 4.0, LINE + 1.0];
-        for slide in &SLIDES[..slides] {
-            let dot = at_turn(turn + slide / (TAU * rim), rim);
-            let centre = beside(dot, 5.0, CENTRE.minus(dot).unit(), size[0] / 2.0, size[1] / 2.0);
-            let rect = Rect { centre, size };
-            if rect.farthest(CENTRE) < layout.band.inner() && layout.taken.claim(rect) {
+        let inside = SLIDES[..slides].iter().map(|slide| (slide, rim, -1.0));
+        let outside = SLIDES.iter().filter(|_| is_needed).map(|slide| (slide, layout.band.0, 1.0));
+        for (slide, radius, side) in inside.chain(outside) {
+            let turn = turn + slide / (TAU * radius);
+            let (dot, away) = (at_turn(turn, radius), at_turn(turn, side).minus(CENTRE));
+            let rect = Rect { centre: beside(dot, 5.0, away, size[0] / 2.0, size[1] / 2.0), size };
+            let fits = match side < 0.0 {
+                true => rect.farthest(CENTRE) < layout.band.inner(),
+                false => rect.within(layout.room) == rect,
+            };
+            if fits && layout.taken.claim(rect) {
                 layout.names.push(Name { subject, text, ink, rect });
                 return true;
             }

@@ -213,7 +213,7 @@ impl Sprite {
         // 0, 1, -1, 2, -2, …
         let swing =
             |step: u8| f64::from(step / 2) * if step.is_multiple_of(2) { 1.0 } else { -1.0 };
-        for aside in (1..30).map(swing) {
+        for aside in (1..50).map(swing) {
             let shares = (1..50).map(|step| self.share + swing(step) * 0.04);
             for share in shares.filter(|it| (0.0..=1.0).contains(it)) {
                 let along = self.path.direction(share);

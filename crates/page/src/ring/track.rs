@@ -1,0 +1,87 @@
+//! Finds places for boxes along a closed line, each as near to its own angle as the others allow.
+
+use super::boxes::Form;
+use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
+use crate::drawing::labels::Placer;
+use ringscope_engine::base::heap_sort;
+
+/// The space between two boxes, and between a box and the band.
+pub const GAP: f64 = 7.0;
+/// The angle between two places that a box tries, in turns.
+const STEP: f64 = 1.0 / 240.0;
+
+/// The angle that a box would like to have, and its size.
+type Wish = (f64, [f64; 2]);
+
+/// The line along which boxes stand in a room.
+#[derive(Clone, Copy)]
+pub enum Track {
+    /// Outside a circle with this radius.
+    Around(Rect, f64),
+    Edge(Rect),
+}
+
+impl Track {
+    /// The place at an angle, moved inside the room. `aside` is its distance from the track.
+    fn at(self, (turn, size): Wish, aside: f64) -> Rect {
+        let outward = at_turn(turn, 1.0).minus(CENTRE);
+        match self {
+            Self::Around(room, radius) => Rect::outside(radius + aside, outward, size).within(room),
+            Self::Edge(room) => {
+                let [x, y] = room.size.map(|side| side / 2.0 - aside);
+                let centre = CENTRE.plus(Point::new(outward.x * x, outward.y * y), 1.0);
+                Rect { centre, size }.within(room)
+            }
+        }
+    }
+
+    /// The free place that is nearest to a wish. A full box would rather shrink than move far.
+    pub fn free(self, (turn, size): Wish, form: Form, taken: &Placer) -> Option<Rect> {
+        let (steps, asides): (u8, &[f64]) = match form {
+            Form::Full => (32, &[0.0]),
+            Form::Short => (44, &[0.0, 36.0]),
+            Form::Least => (64, &[0.0, 36.0, 72.0]),
+        };
+        for aside in asides {
+            for step in 1..2 * steps {
+                let way = f64::from(step / 2) * if step % 2 == 0 { STEP } else { -STEP };
+                let rect = self.at((turn + way, size), *aside);
+                let fits = match self {
+                    Self::Around(room, radius) => {
+                        size[1] <= room.size[1] && rect.nearest(CENTRE) > radius - 2.0
+                    }
+                    Self::Edge(room) => size[1] <= room.size[1],
+                };
+                if fits && taken.is_free(rect.grown(GAP - 0.5)) {
+                    return Some(rect);
+                }
+            }
+        }
+        None
+    }
+
+    /// Places boxes that are given clockwise. Neighbours first push each other apart, which keeps their
+    /// order. Then the largest ones choose first.
+    pub fn place_all(self, mut wishes: Vec<Wish>, form: Form) -> Option<Vec<Rect>> {
+        let (count, mut taken) = (wishes.len(), Placer::default());
+        let mut rects: Vec<Rect> = wishes.iter().map(|wish| self.at(*wish, 0.0)).collect();
+        for one in (0..count).cycle().take(24 * count) {
+            let next = (one + 1) % count;
+            let is_ahead = (wishes[next].0 - wishes[one].0 + 2.01).fract() < 0.5;
+            if one != next && is_ahead && rects[one].grown(GAP).overlaps(rects[next]) {
+                for (at, way) in [(one, -STEP), (next, STEP)] {
+                    wishes[at].0 += way;
+                    rects[at] = self.at(wishes[at], 0.0);
+                }
+            }
+        }
+        let mut order: Vec<usize> = (0..count).collect();
+        let key = |at: &usize| (-(wishes[*at].1[0] * wishes[*at].1[1]) as i32, *at);
+        heap_sort(&mut order, |a, b| key(a).cmp(&key(b)));
+        for at in order {
+            rects[at] = self.free(wishes[at], form, &taken)?;
+            taken.add(rects[at]);
+        }
+        Some(rects)
+    }
+}
