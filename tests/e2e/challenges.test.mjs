@@ -37,7 +37,7 @@ async function fix(page, name, use = click) {
 /** Places a token: by a click on the band, or by the keys of its slider. */
 async function placeToken(page, degrees, use) {
   if (use === click) {
-    const { x, y, width } = await page.locator(".ring-ground > g").boundingBox();
+    const { x, y, width } = await page.locator(".ring .band").boundingBox();
     const [angle, radius] = [(degrees * Math.PI) / 180, width / 2];
     return page.mouse.click(x + radius * (1 + Math.sin(angle)), y + radius * (1 - Math.cos(angle)));
   }

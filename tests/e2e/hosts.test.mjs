@@ -165,8 +165,7 @@ test("everything works with the strictest Content-Security-Policy in the documen
   await getsSample(page);
   // Nodes have their colours, and the picture can be saved, so the styles have been loaded.
   const colours = await page.evaluate(() => {
-    const nodes = [...document.querySelectorAll(".ring-scene [style*='--node']")];
-    return new Set(nodes.map((node) => getComputedStyle(node).getPropertyValue("--node"))).size;
+    return new Set([...document.querySelectorAll(".node-rim")].map((box) => getComputedStyle(box).stroke)).size;
   });
   assert.ok(colours >= 5, `${colours} colours`);
   const download = page.waitForEvent("download");

@@ -33,14 +33,14 @@ export async function press(page, selector) {
   await page.click(selector);
 }
 
-// In the page: returns the texts of the ring and of the view that overlap, are cut off, or are smaller than 11 px.
+// In the page: returns the texts of the ring and of the view that overlap, are cut off, or are smaller than 12 px.
 export function misplaced(selector = ".ring text, .figure text") {
   const found = [];
   const boxes = [...document.querySelectorAll(selector)].map((text) => {
     const box = text.getBoundingClientRect();
     const card = text.closest(".card").getBoundingClientRect();
     const px = parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().a;
-    if (px < 10.99) found.push(`${text.textContent}: ${px} px`);
+    if (px < 11.99) found.push(`${text.textContent}: ${px} px`);
     if (box.left < card.left || box.right > card.right) found.push(`${text.textContent} is cut off`);
     // Browsers add the halo around a text to its box.
     const [own, matrix] = [text.getBBox(), text.getScreenCTM()];

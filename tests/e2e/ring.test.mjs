@@ -81,15 +81,15 @@ test.main("dragging a line across the ring partitions the network; Escape and a 
     await page.mouse.move(...place(to));
   };
   const message = page.locator(".ring-told");
-  await drag([0.42, 0.16], [0.62, 0.85]);
+  await drag([0.3, 0.04], [0.55, 0.9]);
   assert.match(await message.textContent(), /Release to partition D, E from A, B, C/);
   await page.keyboard.press("Escape");
   await message.waitFor({ state: "detached" });
   await page.mouse.up();
-  await drag([0.42, 0.16], [0.45, 0.19]);
+  await drag([0.3, 0.04], [0.33, 0.07]);
   await page.mouse.up();
   assert.equal(await page.locator(".cut").count(), 0);
-  await drag([0.42, 0.16], [0.62, 0.85]);
+  await drag([0.3, 0.04], [0.55, 0.9]);
   await page.mouse.up();
   await page.locator(".cut").waitFor({ state: "attached" });
   await show(page, "nodes");
@@ -112,7 +112,7 @@ test.main("the saved picture of a stale read is well-formed, and has no patterns
   await endsWith(page, /^Read succeeded/);
   const svg = (await saved(page, "svg")).toString();
   assert.equal(await flawOf(page, svg), undefined);
-  assert.ok(svg.includes("R\u00a0=\u00a01") && !svg.includes("stroke-opacity:0.62"));
+  assert.ok(svg.includes("R\u00a0=\u00a01") && !svg.includes("<pattern"));
   assert.equal((await saved(page, "png")).readUInt32BE(16), 2000);
 });
 

@@ -12,14 +12,16 @@ async function loaded(options, rest) {
   return page;
 }
 
-/** Runs commands, and waits for each. */
 const texts = (page, selector) => page.locator(selector).allTextContents();
 const title = (page) => page.locator("#status b").textContent();
 
-/** Returns the point of the page at an angle in turns, and at a radius in units of the ring's picture. */
-async function onRing(page, turn, radius) {
-  const { x, y, width } = await page.locator(".ring").boundingBox();
-  const [angle, far] = [2 * Math.PI * turn, (radius / 1000) * width];
+const dot = (page, name) => page.locator(".ring .item", { hasText: `/${name}:` });
+const litItems = async (page) => (await texts(page, ".ring .item.is-lit")).map((it) => /\/(\w+):/.exec(it)[1]);
+
+/** Returns the point of the page on the ring's band, at an angle in turns. */
+async function onRing(page, turn) {
+  const { x, y, width } = await page.locator(".ring .band").boundingBox();
+  const [angle, far] = [2 * Math.PI * turn, width / 2 - 7];
   return [x + width / 2 + far * Math.sin(angle), y + width / 2 - far * Math.cos(angle)];
 }
 
@@ -76,17 +78,37 @@ test.main("the guide explains N, R and W, and its last step plays a stale read i
   await page.click("#guide-step");
   await rests(page);
   assert.deepEqual(await page.evaluate(() => [...window.titles]), [
-    "1/4 Crash C",
-    "2/4 Write with W = 1",
-    "3/4 Crash A, restart C and B",
+    "1/4 End the faults",
+    "2/4 Crash replica A",
+    "3/4 Write with W = 2",
     "4/4 Read with R = 1",
     "Stale read: runways 3",
   ]);
-  assert.deepEqual(await texts(page, ".ring .value-card.is-good"), ["v3 runways 4"]);
-  assert.deepEqual(await texts(page, ".ring .value-card.is-warning"), ["v2 runways 3", "v2 runways 3"]);
+  assert.deepEqual(await texts(page, ".ring .value-card.is-good"), ["v3 runways 4", "v3 runways 4"]);
+  assert.deepEqual(await texts(page, ".ring .value-card.is-warning"), ["v2 runways 3"]);
   assert.ok((await texts(page, ".ring .row-note")).includes("stale read: 3"));
   assert.ok((await texts(page, "#view-item .figure-pill")).includes("stale: 3"));
+  await page.getByRole("button", { name: "Read with R = 2" }).click();
+  await rests(page);
+  assert.ok((await texts(page, ".ring .row-note")).includes("read: 4"));
   assert.deepEqual(page.complaints, []);
+});
+
+// The tests in crates/page/src/ring/tests/geometry.rs rely on these rooms, and on estimated widths of text.
+test.main("texts stay inside their boxes, on a ring of the size that the layout's tests assume", async () => {
+  const page = await loaded();
+  await commands(page, `put Airports DEN '{"WOMBAT":"Übergröße"}'`, "pause A", "crash C");
+  for (const [viewport, room] of [[LAPTOP, "480.0 460.0"], [NARROW, "360.0 220.0"]]) {
+    await page.setViewportSize(viewport);
+    await page.locator(`.ring-scene[viewBox$="${room}"]`).waitFor();
+    const outside = await page.locator(".node text").evaluateAll((all) =>
+      all.flatMap((text) => {
+        const [own, box] = [text, text.closest(".node").querySelector(".node-rim")].map((it) => it.getBBox());
+        return own.x < box.x || own.x + own.width > box.x + box.width ? [text.textContent] : [];
+      }),
+    );
+    assert.deepEqual([...outside, ...(await page.evaluate(misplaced))], []);
+  }
 });
 
 test("the guide catches a message, and offers to partition the network", async () => {
@@ -102,7 +124,7 @@ test("the guide catches a message, and offers to partition the network", async (
 
 test("a click on an item shows its values, and the last request leaves the ring", async () => {
   const page = await loaded();
-  await page.locator(".ring .item text", { hasText: "SAN" }).click();
+  await dot(page, "SAN").click();
   assert.equal(await title(page), "Airports/SAN");
   assert.deepEqual(await texts(page, ".ring .value-card"), Array(3).fill("v1 state CA"));
   assert.equal(await page.locator(".ring .vote").count(), 0);
@@ -120,15 +142,15 @@ test("a node and an arc light up their items under the pointer", async () => {
   await page.locator('.ring [aria-label^="Node A,"]').hover();
   const [, count] = /^A stores (\d+) items/.exec(await page.locator(".ring-told").textContent());
   assert.equal(await page.locator(".ring .item.is-lit").count(), Number(count));
-  await page.mouse.move(...(await onRing(page, 0.32, 387)));
+  await page.mouse.move(...(await onRing(page, 0.32)));
   assert.equal(await page.locator(".ring-told").textContent(), "Token range of D: 1 item (TUS)");
-  assert.deepEqual(await texts(page, ".ring .item.is-lit text"), ["TUS"]);
+  assert.deepEqual(await texts(page, ".ring .item-name"), ["TUS"]);
 });
 
 test("a dragged token moves the items that light up; the keyboard can take one as well", async () => {
   const page = await loaded();
   const replicasOfAnc = async () => {
-    await page.locator(".ring .item text", { hasText: "ANC" }).click();
+    await dot(page, "ANC").click();
     return page.locator("#status span").last().textContent();
   };
   await page.locator('[data-node="0"]').focus();
@@ -137,11 +159,11 @@ test("a dragged token moves the items that light up; the keyboard can take one a
   await page.keyboard.press("Escape");
   await page.locator(".ring-told").waitFor({ state: "detached" });
   // The token of B before ANC and FAR.
-  await page.mouse.move(...(await onRing(page, 0.1115, 387)));
+  await page.mouse.move(...(await onRing(page, 0.1115)));
   assert.match(await page.locator(".ring-told").textContent(), /^A token of B/);
   await page.mouse.down();
-  await page.mouse.move(...(await onRing(page, 0.16, 387)), { steps: 3 });
-  assert.deepEqual(await texts(page, ".ring .item.is-lit text"), ["ANC", "FAR"]);
+  await page.mouse.move(...(await onRing(page, 0.16)), { steps: 3 });
+  assert.deepEqual(await litItems(page), ["ANC", "FAR"]);
   await page.mouse.up();
   await says(page, /^Moving part of a token range to node B: complete/);
   assert.match(await replicasOfAnc(), /^The replicas of ANC agree: B, /);

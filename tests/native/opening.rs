@@ -5,13 +5,16 @@
 use std::collections::BTreeMap;
 use std::fs;
 
-use ringscope::base::tenths;
-use ringscope::protocol::{Address, MessageKind};
-use ringscope::sim::Flight;
-use ringscope_page::drawing::geometry::{FlightPath, Stop};
-use ringscope_page::drawing::labels::text_width;
-use ringscope_page::ring::cargo::{Cargo, cargo};
+use ringscope_engine::base::{hundredths, tenths};
+use ringscope_engine::sim::Flight;
+use ringscope_page::drawing::geometry::{FlightPath, Point};
+use ringscope_page::ring::cargo::cargo;
+use ringscope_page::ring::draw;
+use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::messages::flights;
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::ring::sprites::{Look, Traffic};
+use ringscope_page::session::motion::Motion;
 use ringscope_page::session::{PageSession, opening};
 
 const FILE: &str = concat!(env!("CARGO_MANIFEST_DIR"), "/www/opening/messages.html");
@@ -34,10 +37,10 @@ fn document() -> String {
     let mut messages = BTreeMap::new();
     let mut instants = vec![0];
     loop {
-        let cargo = cargo(&session);
         for flight in requests(&session) {
-            let cargo = cargo.iter().find(|(message, _)| *message == flight.message);
-            messages.insert((flight.sent_at, flight.message), line(&flight, cargo.map(|it| &it.1)));
+            messages
+                .entry((flight.sent_at, flight.message))
+                .or_insert_with(|| line(&session, flight));
         }
         if session.story().expect("the put is in focus").is_over() && requests(&session).is_empty()
         {
@@ -65,34 +68,29 @@ fn requests(session: &PageSession) -> Vec<Flight> {
     drawn.inspect(|flight| assert!(flight.request.is_some(), "{flight:?} is for nobody")).collect()
 }
 
-fn line(flight: &Flight, cargo: Option<&Cargo>) -> String {
-    let Flight { from, to, kind, sent_at, arrives_at, .. } = flight;
-    let nodes = usize::from(opening::session().world().config().nodes);
-    let stop = |address: &Address| match address {
-        Address::Client(_) => Stop::Client,
-        Address::Node(node) => Stop::Node(node.index()),
-    };
-    let FlightPath { start, control, end } = FlightPath::between(stop(from), stop(to), nodes);
-    let colour = match from {
-        Address::Client(_) => "null".to_owned(),
-        Address::Node(node) => node.index().to_string(),
-    };
-    let shape = match kind {
-        MessageKind::Request | MessageKind::Forward | MessageKind::Reply => "diamond",
-        MessageKind::Write | MessageKind::WriteAck => "square",
-        other => panic!("the opening has no shape for {other}"),
-    };
-    let value = match cargo {
-        Some(Cargo::Value(text, _)) => {
-            format!(",\"value\":[{text:?},{}]", tenths(text_width(text, 1.0)))
-        }
-        _ => String::new(),
-    };
-    let path = [start.x, start.y, control.x, control.y, end.x, end.y].map(tenths).join(",");
+/// Returns a message's label around the origin, and its way in the two pictures of tests/e2e/opening.test.mjs.
+fn line(session: &PageSession, flight: Flight) -> String {
+    let traffic = Traffic { cargo: cargo(session), is_moving: true, ..Traffic::default() };
+    let mut sprites = [[540, 620], [360, 220]].map(|room| {
+        let layout = Layout::of(&Scene::of(session), room, &[]);
+        let motions = &mut [Motion::straight(flight)].into_iter();
+        traffic.sprites(motions, &Look::of(session, &layout), &layout).remove(0)
+    });
+    let [wide, narrow] = sprites.each_ref().map(|sprite| {
+        let (FlightPath { start, control, end }, [left, right]) =
+            (sprite.path, sprite.path.barbs());
+        let points = [start, control, end, left, right]
+            .map(|it| format!("[{},{}]", tenths(it.x), tenths(it.y)));
+        format!("[{},{}]", sprite.stretch().map(hundredths).join(","), points.join(","))
+    });
+    sprites[0].rect.centre = Point::new(0.0, 0.0);
+    let mut label = String::new();
+    draw::label(&sprites[0])
+        .expect("it is in focus")
+        .write(&mut label, &|name| format!("var(--{name})"));
+    let label = label.replace('\n', "").replace('"', "'").replace('<', "\\u003c");
+    let (sent, arrives) = (flight.sent_at.0, flight.arrives_at.0);
     format!(
-        "{{\"sent\":{},\"arrives\":{},\"shape\":\"{shape}\",\"reply\":{},\"node\":{colour},\"path\":[{path}]{value}}}",
-        sent_at.0,
-        arrives_at.0,
-        kind.is_reply()
+        r#"{{"sent":{sent},"arrives":{arrives},"wide":{wide},"narrow":{narrow},"label":"{label}"}}"#
     )
 }

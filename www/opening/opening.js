@@ -24,8 +24,9 @@
 
   app.replaceChildren(document.getElementById(`opening-${layout}`).content);
   const ring = app.querySelector(".ring");
-  ring.insertAdjacentHTML("beforeend", '<svg class="ring-layer opening-air" viewBox="0 0 1000 1000" aria-hidden="true"></svg>');
+  ring.insertAdjacentHTML("beforeend", '<svg class="ring-layer opening-air" aria-hidden="true"></svg>');
   const air = ring.lastElementChild;
+  air.setAttribute("viewBox", ring.firstElementChild.getAttribute("viewBox"));
   // Until the engine has loaded, the playback row shows the progress instead of its controls.
   app.querySelector(".playback").innerHTML = `
     <button id="opening-play" class="round play"></button>
@@ -145,42 +146,13 @@
     else parent.insertAdjacentHTML("beforeend", html);
   }
 
-  // Returns a message as SVG. It looks as src/ui/ring/messages.rs paints it.
-  function messageSvg({ sent, arrives, shape, reply, node, path, value }) {
+  // Returns a message's arrow, and its label at the current time: see tests/native/opening.rs.
+  function messageSvg({ sent, arrives, label, [layout]: [first, last, start, control, end, left, right] }) {
     const share = (us - sent) / (arrives - sent);
-    const t = motion.matches ? (Math.min(Math.floor(share * 3), 2) + 0.5) / 3 : share;
-    const [[x, y], tail] = [t, Math.max(t - 0.12, 0)].map((at) => bezier(path, at));
-    const size = Math.max(13, 5500 / Math.max(ring.clientWidth, 1));
-    const half = size * { diamond: 1.15, square: 0.86 }[shape];
-    const outline = {
-      diamond: `M${x} ${y - half}L${x + half} ${y}L${x} ${y + half}L${x - half} ${y}Z`,
-      square: `M${x - half} ${y - half}h${2 * half}v${2 * half}h${-2 * half}Z`,
-    }[shape];
-    const colour = node === null ? "var(--text)" : `var(--node-${node})`;
-    const stroke = (d, of, width, more = "") =>
-      `<path d="${d}" data-style="fill:none;stroke:${of};stroke-width:${width * size};stroke-linejoin:round;stroke-linecap:round;${more}"/>`;
-    const [x0, y0, ...rest] = path;
-    const route = stroke(`M${x0} ${y0}Q${rest}`, colour, 0.16, "opacity:.3");
-    const trail = stroke(`M${tail}L${x} ${y}`, colour, 0.6, "opacity:.3");
-    const body = reply
-      ? stroke(outline, "var(--surface)", 0.9) + stroke(outline, colour, 0.42, "fill:var(--surface)")
-      : stroke(outline, "var(--surface)", 0.42, `fill:${colour};paint-order:stroke`);
-    return route + trail + body + (value ? valueSvg(value, x, y) : "");
-  }
-
-  // Returns the value above a message, as src/ui/ring/pills.rs paints it. `width` is in font sizes.
-  function valueSvg([text, width], x, y) {
-    const font = Math.max(21, 11000 / Math.max(ring.clientWidth, 1));
-    const [wide, high] = [Math.max(width + 0.74, 1.34) * font, 1.34 * font];
-    const outline = `fill:var(--surface);stroke:var(--good);stroke-width:${0.11 * font}`;
-    return `<g transform="translate(${x} ${y - 1.45 * font})">
-      <rect x="${-wide / 2}" y="${-high / 2}" width="${wide}" height="${high}" rx="${high / 2}" data-style="${outline}"/>
-      <text dy=".35em" data-style="fill:var(--good);font-size:${font}px;font-weight:600">${text}</text></g>`;
-  }
-
-  function bezier([x0, y0, x1, y1, x2, y2], t) {
-    const at = (a, b, c) => (1 - t) * ((1 - t) * a + t * b) + t * ((1 - t) * b + t * c);
-    return [at(x0, x1, x2), at(y0, y1, y2)];
+    const t = first + (last - first) * (motion.matches ? (Math.min(Math.floor(share * 3), 2) + 0.5) / 3 : share);
+    const at = [0, 1].map((axis) => (1 - t) ** 2 * start[axis] + 2 * t * (1 - t) * control[axis] + t ** 2 * end[axis]);
+    return `<path d="M${start}Q${control} ${end}M${left}L${end}L${right}" fill="none" stroke="var(--edge)" stroke-width="1.2"/>
+      <g transform="translate(${at})">${label}</g>`;
   }
 
   // The engine has replaced the page. Continues running animations at the same point, and moves the ring smoothly if its

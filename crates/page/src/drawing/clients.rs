@@ -13,14 +13,16 @@ pub struct Clients {
 
 impl Default for Clients {
     fn default() -> Self {
-        Self { ids: [ClientId(0); MOST_DRAWN], count: 1 }
+        Self { count: 1, ..Self::NONE }
     }
 }
 
 impl Clients {
+    pub const NONE: Self = Self { ids: [ClientId(0); MOST_DRAWN], count: 0 };
+
     /// Takes the first different ones of these clients. Without any, there is the default client.
     pub fn of(clients: impl Iterator<Item = ClientId>) -> Self {
-        let mut drawn = Self { count: 0, ..Self::default() };
+        let mut drawn = Self::NONE;
         for client in clients {
             if drawn.count < MOST_DRAWN && drawn.index_of(client).is_none() {
                 drawn.ids[drawn.count] = client;

@@ -5,7 +5,7 @@ use super::marks::Mark;
 use super::rows::{self, Kind, Row, card};
 use super::scene::Scene;
 use crate::cluster::faults::suspicion_words;
-use crate::drawing::clients::is_load;
+use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::geometry::{CENTRE, Point, Rect};
 use crate::drawing::picture::{Ink, width_of};
 use crate::story::{Story, Tone};
@@ -156,7 +156,7 @@ fn size_of(rows: &[Row], form: Form) -> [f64; 2] {
 }
 
 /// The name of each client, above what it last wrote and read. `has_figure`: below a person's outline.
-pub(super) fn clients(scene: &Scene, form: Form, has_figure: bool) -> Vec<Label> {
+pub(super) fn clients(scene: &Scene, clients: Clients, form: Form, has_figure: bool) -> Vec<Label> {
     let label = |client: &ClientId| {
         let name = match *client {
             it if is_load(it) => text!("workload").to_owned(),
@@ -173,7 +173,7 @@ pub(super) fn clients(scene: &Scene, form: Form, has_figure: bool) -> Vec<Label>
         }
         Label::of(rows)
     };
-    scene.clients.all().iter().map(label).collect()
+    clients.all().iter().map(label).collect()
 }
 
 /// A fact about no single node: that there is no leader, or how many items a join moves.

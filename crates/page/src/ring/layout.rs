@@ -105,7 +105,11 @@ impl Layout {
     pub fn of(scene: &Scene, size: [u32; 2], lit: &[Span]) -> Self {
         let bare = Self::bare(scene.seats(), size);
         let (nodes, is_stage) = (boxes::nodes(scene), scene.is_stage);
-        let mut layout = Self { nodes, is_stage, clients: scene.clients, ..bare };
+        // An idle client leaves the centre to the count of a join.
+        let is_idle = scene.story.is_none() && scene.served.is_empty() && !is_stage;
+        let clients =
+            if is_idle && scene.newcomer.is_some() { Clients::NONE } else { scene.clients };
+        let mut layout = Self { nodes, is_stage, clients, ..bare };
         layout.space_evenly();
         if !(is_stage && layout.nodes.len() <= STAGED_NODES && layout.set_stage(scene)) {
             layout.stand_at_tokens(scene);
@@ -288,9 +292,10 @@ impl Layout {
             None => 0.75 + node_turn(at, right) / 2.0,
             Some(below) => 1.25 + node_turn(below, order.len() - right) / 2.0,
         };
-        let size = [0, 1].map(|side| self.room.size[side].min(LARGEST_STAGE[side]));
+        let margin = if self.is_compact() { 0.0 } else { 3.0 * GAP };
+        let size = [0, 1].map(|side| (self.room.size[side] - margin).min(LARGEST_STAGE[side]));
         for form in Form::ALL {
-            let mut labels = boxes::clients(scene, form, form != Form::Least);
+            let mut labels = boxes::clients(scene, self.clients, form, form != Form::Least);
             let wish = |(at, who): (usize, &usize)| match self.nodes.get(*who) {
                 Some(node) => (turn(at), node.size_in(form)),
                 None => (turn(at), labels[who - nodes].rect.size),
@@ -319,14 +324,15 @@ impl Layout {
     /// Places the clients and the caption in a column, in the fullest form that stays clear of the items.
     fn place_in_centre(&mut self, scene: &Scene) {
         let has_figure = self.clients.all().len() == 1 && self.band.rim() > 90.0;
+        let gap = self.band.rim() / 12.0;
         for form in Form::ALL {
-            self.labels = boxes::clients(scene, form, has_figure);
+            self.labels = boxes::clients(scene, self.clients, form, has_figure);
             self.labels.extend(boxes::caption(scene, form));
-            let height: f64 = self.labels.iter().map(|it| it.rect.size[1] + GAP / 2.0).sum();
-            let mut top = CENTRE.y - (height - GAP / 2.0) / 2.0;
+            let height: f64 = self.labels.iter().map(|it| it.rect.size[1] + gap).sum();
+            let mut top = CENTRE.y - (height - gap) / 2.0;
             for Label { rect, .. } in &mut self.labels {
                 rect.centre.y = top + rect.size[1] / 2.0;
-                top += rect.size[1] + GAP / 2.0;
+                top += rect.size[1] + gap;
             }
             if self.labels.iter().all(|it| it.rect.farthest(CENTRE) <= self.band.rim() + 4.0) {
                 break;

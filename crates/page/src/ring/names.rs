@@ -123,7 +123,11 @@ fn place_arcs(layout: &mut Layout, scene: &Scene) {
         let (subject, ink, arc) = (Subject::Arc, Ink::Strong, ring.width(at));
         let (turn, size) = (vnode.token.turn() - arc / 2.0, [width_of(&text, ink), LINE]);
         let rect = Rect { centre: at_turn(turn, radius), size };
-        if arc * TAU * radius > size[0] + 4.0 && layout.taken.claim(rect) {
+        let is_wide = arc * TAU * radius > size[0] + 4.0;
+        // A letter fits on the band, but the name of a partition reads better at the rim.
+        if is_wide && !scene.has_secret() && name(layout, subject, [&text, ""], ink, turn) {
+            continue;
+        } else if is_wide && layout.taken.claim(rect) {
             layout.names.push(Name { subject, text, ink, rect });
         } else if scene.has_secret() {
             name(layout, subject, [&text, ""], ink, turn);
@@ -141,7 +145,12 @@ fn name(
     turn: f64,
 ) -> bool {
     let (rim, is_needed) = (layout.band.rim(), subject == Subject::Focus);
-    let (lengths, slides) = if is_needed { (LENGTHS.len(), SLIDES.len()) } else { (1, 3) };
+    let (lengths, slides) = match ink {
+        _ if is_needed => (LENGTHS.len(), SLIDES.len()),
+        Ink::Bad => (1, 7),
+        Ink::Plain => (1, 3),
+        _ => (1, 5),
+    };
     for length in &LENGTHS[..lengths] {
         let text = shortened(name, *length) + suffix;
         let size = [width_of(&text, ink) + 4.0, LINE + 1.0];

@@ -145,7 +145,7 @@ pub fn votes(story: &Story) -> Option<Row> {
     let long = match (story.round, story.quorum().filter(|_| r.or(w).is_some())) {
         (Some(_), _) => format!("{short} {}", story.quorum_name()),
         (None, Some(quorum)) => format!("{short} ({quorum})"),
-        (None, None) if needed == 1 => short.clone(),
+        (None, None) if needed == 1 => text!("{have} of 1 vote", have),
         (None, None) => text!("{have} of {needed} votes", have, needed),
     };
     Some(Row::of(Kind::Votes, tone, String::new(), [long, short]))

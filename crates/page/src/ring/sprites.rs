@@ -24,8 +24,9 @@ use ringscope_engine::protocol::{Address, MessageKind};
 
 /// Number of messages above which those outside the focus are smaller, and have no labels.
 const CROWD: usize = 120;
-/// Number of labels above which only the messages in focus have theirs.
-const WORDY: usize = 12;
+/// Number of labels for the messages in focus, and for the others.
+const MOST_IN_FOCUS: usize = 24;
+const MOST_OTHERS: usize = 5;
 /// Length of the tail behind a message, as a share of its path.
 const TAIL: f64 = 0.12;
 /// The height of a label, and half the size of the shape in it.
@@ -97,18 +98,22 @@ impl Traffic {
     ) -> Vec<Sprite> {
         let mut sprites: Vec<Sprite> =
             messages.filter_map(|motion| self.sprite(&motion, look, layout)).collect();
-        let is_unusual =
-            |it: &Sprite| it.is_lost || it.shape.has_word() || self.cargo_of(it).is_some();
-        let is_calm =
-            sprites.len() <= CROWD && sprites.iter().filter(|it| is_unusual(it)).count() <= WORDY;
         let mut taken = (!self.is_moving || self.has_stations).then(|| layout.taken.clone());
-        for is_strong in [true, false] {
-            let own = sprites.iter_mut().filter(|it| it.is_strong == is_strong);
-            for sprite in own.filter(|it| is_strong || is_calm && is_unusual(it)).take(2 * WORDY) {
-                sprite.add_label(self.cargo_of(sprite));
-                if let Some(taken) = &mut taken {
-                    sprite.step_aside(taken, layout.room);
-                }
+        let mut label = |sprite: &mut Sprite| {
+            sprite.add_label(self.cargo_of(sprite));
+            if let Some(taken) = &mut taken {
+                sprite.step_aside(taken, layout.room);
+            }
+        };
+        sprites.iter_mut().filter(|it| it.is_strong).take(MOST_IN_FOCUS).for_each(&mut label);
+        // Of the others, those with a cargo get a label, and the first of each unusual kind.
+        let (mut named, is_calm) = (Vec::new(), sprites.len() <= CROWD);
+        for it in sprites.iter_mut().filter(|it| is_calm && !it.is_strong) {
+            let is_new =
+                (it.is_lost || it.shape.has_word()) && !named.contains(&(it.shape, it.kind));
+            if named.len() < MOST_OTHERS && (is_new || self.cargo_of(it).is_some()) {
+                named.push((it.shape, it.kind));
+                label(it);
             }
         }
         sprites
@@ -213,7 +218,7 @@ impl Sprite {
         // 0, 1, -1, 2, -2, …
         let swing =
             |step: u8| f64::from(step / 2) * if step.is_multiple_of(2) { 1.0 } else { -1.0 };
-        for aside in (1..50).map(swing) {
+        for aside in (1..if self.is_strong { 50 } else { 6 }).map(swing) {
             let shares = (1..50).map(|step| self.share + swing(step) * 0.04);
             for share in shares.filter(|it| (0.0..=1.0).contains(it)) {
                 let along = self.path.direction(share);

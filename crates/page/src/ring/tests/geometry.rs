@@ -19,6 +19,8 @@ use crate::session::PageSession;
 /// The room of the ring in windows of 1280 × 720 and 390 × 844: tests/e2e/values.test.mjs compares them.
 pub const LAPTOP: [u32; 2] = [480, 460];
 const PHONE: [u32; 2] = [360, 220];
+/// On a phone, a question takes a part of that room.
+const ABOVE_QUESTIONS: [[u32; 2]; 2] = [[300, 180], [360, 120]];
 
 fn standing(session: &PageSession, layout: &Layout) -> Vec<Sprite> {
     let traffic =
@@ -83,7 +85,8 @@ fn covered(session: &PageSession, scene: &Scene, layout: &Layout) -> Vec<String>
 
 /// Returns what is covered or missing on a laptop and on a phone, and what is shortened on a laptop.
 pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
-    let mut found = Vec::new();
+    let small = ABOVE_QUESTIONS.map(|size| covered(session, scene, &Layout::of(scene, size, &[])));
+    let mut found = small.concat();
     for size in [LAPTOP, PHONE] {
         let layout = Layout::of(scene, size, &scene.moved());
         let mut flaws = covered(session, scene, &layout);
@@ -142,7 +145,7 @@ fn a_node_with_one_token_stands_at_it_and_has_its_number_there() {
     }
 }
 
-/// The texts on the ring after a script, in a room where none is covered.
+/// Returns the texts on the ring, and checks that none is covered.
 fn shown(session: &PageSession, size: [u32; 2]) -> Vec<String> {
     let scene = Scene::of(session);
     let layout = Layout::of(&scene, size, &scene.moved());
