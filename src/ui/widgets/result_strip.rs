@@ -6,7 +6,7 @@ use yew::prelude::*;
 use super::PanelProps;
 use ringscope_page::address::Place;
 use ringscope_page::session::transcript::{Entry, Outcome};
-use ringscope_page::story::{Status, Tone};
+use ringscope_page::story::{Status, Tone, tone_class};
 use ringscope_page::{data, text};
 
 /// `json` is the item that was read.
@@ -38,15 +38,5 @@ pub fn command_status(props: &PanelProps, place: Place) -> Option<Status> {
             Some(Status::new(Tone::Good, text!("Done:"), output.clone()))
         }
         _ => None,
-    }
-}
-
-/// The CSS class with the tone's colour.
-pub fn tone_class(tone: Tone) -> &'static str {
-    match tone {
-        Tone::Plain => "is-plain",
-        Tone::Good => "is-good",
-        Tone::Warn => "is-warning",
-        Tone::Bad => "is-bad",
     }
 }

@@ -1,12 +1,12 @@
 //! Marks for the state of a vote. They are drawn as paths, so that they do not depend on the font.
 
-use yew::prelude::*;
-
-use crate::base::hundredths;
-use crate::protocol::Vote;
-use ringscope_page::drawing::paths::translate;
-use ringscope_page::story::ReplicaVote;
-use ringscope_page::text;
+use crate::drawing::element::Element;
+use crate::drawing::geometry::Point;
+use crate::drawing::paths::translate;
+use crate::story::ReplicaVote;
+use crate::text;
+use ringscope_engine::base::hundredths;
+use ringscope_engine::protocol::Vote;
 
 /// The state of a vote, as a mark.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -49,7 +49,21 @@ impl Mark {
         }
     }
 
-    /// The CSS class with the mark's colour.
+    /// The variable of the style sheet with its colour.
+    pub fn colour(self) -> &'static str {
+        match self {
+            Self::Counted => "good",
+            Self::Stale => "warn",
+            Self::Late | Self::Rebuilding | Self::OnlyHint => "muted",
+            Self::Refused | Self::TimedOut | Self::Preempted => "bad",
+        }
+    }
+
+    /// Draws the mark around a point. `size` is the distance from its centre to its edge.
+    pub fn element(self, at: Point, size: f64) -> Element {
+        icon(self.strokes(), at, size, self.colour()).class(&format!("mark {}", self.class()))
+    }
+
     pub fn class(self) -> &'static str {
         match self {
             Self::Counted => "is-counted",
@@ -64,7 +78,7 @@ impl Mark {
     }
 
     /// The mark as an SVG path in a square from -1 to 1.
-    fn strokes(self) -> &'static str {
+    pub(super) fn strokes(self) -> &'static str {
         match self {
             Self::Counted | Self::Late => "M-.8 .05L-.25 .65L.85 -.65",
             Self::Stale => "M-.7 0A.7 .7 0 1 1 .7 0A.7 .7 0 1 1 -.7 0",
@@ -77,10 +91,8 @@ impl Mark {
     }
 }
 
-/// Draws a mark centred on a point. `size` is the distance from its centre to its edge.
-pub fn mark(mark: Mark, x: f64, y: f64, size: f64) -> Html {
-    html! {
-        <path class={classes!("mark", mark.class())} d={mark.strokes()}
-            transform={format!("{} scale({})", translate(x, y), hundredths(size))} />
-    }
+/// Draws a path that lies in a square from -1 to 1.
+pub fn icon(strokes: &str, at: Point, size: f64, colour: &str) -> Element {
+    let transform = format!("{} scale({})", translate(at.x, at.y), hundredths(size));
+    Element::line(strokes, colour, 1.6 / size).rounded().set("transform", &transform)
 }
