@@ -4,6 +4,7 @@ use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::misdrawn;
 use crate::session::selection::Selection;
 use crate::session::{Action, PageSession};
+use crate::views::tests::misdrawn_views;
 use ringscope_engine::sim::{ClusterConfig, World};
 
 fn text(path: &str) -> String {
@@ -140,7 +141,8 @@ fn nothing_is_covered_in_any_turn() {
             while session.is_animating() {
                 session.frame(500.0, &mut || true);
             }
-            let flaws = misdrawn(&session, &Scene::of(&session));
+            let mut flaws = misdrawn(&session, &Scene::of(&session));
+            flaws.extend(misdrawn_views(&session));
             found.extend(flaws.iter().map(|flaw| format!("{}, turn {turn}: {flaw}", listed.path)));
             if id.is_empty() || matches!(&playing, Playing::Game(it) if it.game.is_won.is_some()) {
                 break;

@@ -318,7 +318,7 @@ pub fn entry_height(texts: [&str; 2], width: f64) -> f64 {
 }
 
 /// Breaks a text into lines, at spaces where it can. The last of `most` lines has all that remains.
-fn wrapped(mut text: &str, ink: Ink, width: f64, most: usize) -> Vec<&str> {
+pub fn wrapped(mut text: &str, ink: Ink, width: f64, most: usize) -> Vec<&str> {
     let mut lines = Vec::new();
     while !text.is_empty() {
         let ends = text.char_indices().map(|(at, letter)| at + letter.len_utf8());

@@ -7,6 +7,7 @@ use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::misdrawn;
 use crate::session::{PageSession, Query, opening};
+use crate::views::tests::misdrawn_views;
 use ringscope_engine::base::NodeId;
 
 const SCRIPT: &str = "crash E
@@ -197,7 +198,8 @@ fn nothing_is_covered_in_the_essay() {
         {
             button.into_iter().for_each(|at| player.press(at, &mut session));
             for _ in 0..100 {
-                let flaws = misdrawn(&session, &player.scene(Scene::of(&session)));
+                let mut flaws = misdrawn(&session, &player.scene(Scene::of(&session)));
+                flaws.extend(misdrawn_views(&session));
                 found.extend(flaws.iter().map(|flaw| format!("{id}: {flaw}")));
                 if !player.is_playing {
                     break;

@@ -66,6 +66,13 @@ impl ItemState {
         }
     }
 
+    /// The same item for a view, which has more room for a value than the ring.
+    pub(crate) fn widened(&self) -> Self {
+        let mut item = self.clone();
+        item.values.is_wide = true;
+        item
+    }
+
     /// Whether two stamps name one version. A round of consensus can write it again.
     pub(crate) fn is_same(&self, one: Stamp, other: Stamp) -> bool {
         one == other || self.log.number(one).is_some_and(|it| self.log.number(other) == Some(it))

@@ -9,7 +9,7 @@ const VERSIONS: usize = 8;
 const ATTRIBUTES: usize = 32;
 /// Number of attributes up to which a version can be shown by their names.
 const FEW: usize = 4;
-/// Longest name or value that is shown, in characters.
+/// Longest name or value in the short form, in characters. The long form has twice as many.
 const LONGEST: usize = 11;
 /// Size in bytes above which a value is shown by its type.
 const LARGEST: usize = 200;
@@ -50,6 +50,8 @@ pub struct Values {
     shared: Option<Vec<String>>,
     /// The names of the key attributes.
     pub keys: Vec<String>,
+    /// Whether the short form has as much room as the long one.
+    pub(super) is_wide: bool,
 }
 
 impl Values {
@@ -91,7 +93,7 @@ impl Values {
                 .map(|it| it.0.to_owned())
                 .collect()
         });
-        Self { attribute: attribute.filter(|_| !are_sets), shared, keys }
+        Self { attribute: attribute.filter(|_| !are_sets), shared, keys, is_wide: false }
     }
 
     /// Describes the content of a version. A tombstone has none.
@@ -101,9 +103,9 @@ impl Values {
             return self.by_names(item, shared);
         }
         let Some(attribute) = &self.attribute else { return Value::word("{}") };
-        let long = |name, value| format!("{} {}", shortened(name, LONGEST), brief(value));
+        let long = |name, value| format!("{} {}", shortened(name, 2 * LONGEST), brief(value));
         if let Some(value) = item.get(attribute) {
-            return Value { long: long(attribute, value), short: brief(value) };
+            return Value { long: long(attribute, value), short: self.short(&brief(value)) };
         }
         // A version from before the attribute was added keeps the words that it had alone.
         let others =
@@ -121,6 +123,10 @@ impl Values {
         self.of_item(item).long
     }
 
+    fn short(&self, text: &str) -> String {
+        shortened(text, if self.is_wide { 2 * LONGEST } else { LONGEST })
+    }
+
     fn by_names(&self, item: &Item, shared: &[String]) -> Value {
         let names = |except: &[String]| {
             let names =
@@ -133,7 +139,7 @@ impl Values {
         }
         let is_whole = own.is_empty() || own == all || all.chars().count() <= LONGEST;
         let short = if is_whole { all.clone() } else { format!("+ {own}") };
-        let short = shortened(&short, LONGEST);
+        let short = self.short(&short);
         // With one attribute, there is room for its value.
         let long = item.get(&all).map(|value| format!("{short} {}", brief(value)));
         Value { long: long.unwrap_or_else(|| shortened(&all, 2 * LONGEST)), short }
@@ -148,9 +154,11 @@ fn rank(name: &str, value: &AttributeValue) -> (bool, usize) {
 
 fn brief(value: &AttributeValue) -> String {
     match value {
-        AttributeValue::S(text) if !text.trim().is_empty() => shortened(unpadded(text), LONGEST),
+        AttributeValue::S(text) if !text.trim().is_empty() => {
+            shortened(unpadded(text), 2 * LONGEST)
+        }
         _ if value.size() > LARGEST => format!("({})", value.type_descriptor()),
-        _ => shortened(&value.to_json(), LONGEST),
+        _ => shortened(&value.to_json(), 2 * LONGEST),
     }
 }
 
@@ -203,8 +211,8 @@ mod tests {
     #[test]
     fn long_and_empty_values_stay_visible() {
         assert_eq!(
-            shown(&[r#"{"a":"Seattle Tacoma Intl"}"#, r#"{"a":""}"#]),
-            ["a Seattle Ta…", "a \"\""]
+            shown(&[r#"{"a":"Seattle Tacoma International"}"#, r#"{"a":""}"#]),
+            ["a Seattle Tacoma Intern…", "a \"\""]
         );
         assert_eq!(shown(&["{}"]), ["{}"]);
     }

@@ -18,8 +18,9 @@ use ringscope_engine::protocol::Note;
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
 
-/// The height of a row with two lines of text.
-const ROW: f64 = 36.0;
+const ROW: f64 = 32.0;
+/// The share of a card in the picture's width.
+const CARD: f64 = 0.39;
 /// Number of stored entries, and of queued updates, that are searched for outdated ones.
 const SEARCHED: usize = 200;
 
@@ -169,8 +170,14 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         );
     };
     let mut sheet = Sheet::new(frame.size, &[text!("Entry"), text!("Item"), text!("State")]);
-    let (items, entries) =
-        index.rows(focus, &updates.entries, sheet.fitting_rows(ROW, 70.0).clamp(4, 10));
+    let rows =
+        |height| index.rows(focus, &updates.entries, sheet.fitting_rows(height, 70.0).clamp(4, 10));
+    let (mut items, mut entries) = rows(ROW);
+    // Long keys need higher rows, of which fewer have room.
+    let needed = needed_height(sheet.width, &items, &entries);
+    if needed > ROW {
+        (items, entries) = rows(needed);
+    }
     columns(&mut sheet, &index, &items, &entries, focus);
     let (name, queued) = (&index.schema.name, index.queued().count());
     let outdated = [Lack::Remove, Lack::Add, Lack::Change].map(Some);
@@ -219,6 +226,15 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     sheet.finish(title, sentence)
 }
 
+/// The height of a row at which no card is cut.
+fn needed_height(width: f64, items: &[ItemKey], entries: &[FocusedEntry]) -> f64 {
+    let bare = items.iter().map(|it| (it, text!("no entry")));
+    let cards = bare.chain(entries.iter().map(|it| (&it.item, &*it.value)));
+    let heights =
+        cards.map(|(item, value)| entry_height([&item.in_table(), value], width * CARD - 1.0));
+    heights.fold(0.0, f64::max) + 7.0
+}
+
 /// Draws the items at the left, the entries at the right, and a line from each item to its entries.
 fn columns(
     sheet: &mut Sheet,
@@ -227,7 +243,7 @@ fn columns(
     entries: &[FocusedEntry],
     focus: Option<&ItemKey>,
 ) {
-    let card = sheet.width * 0.39;
+    let card = sheet.width * CARD;
     let (right, y) = (sheet.width - card, sheet.row(22.0));
     let (table, name) = (index.table.name.as_str(), index.schema.name.as_str());
     sheet.left(0.0, y, table, Ink::Strong);
@@ -242,15 +258,9 @@ fn columns(
         None if newest(index.world, item).is_none_or(|it| it.is_tombstone()) => text!("deleted"),
         None => text!("no entry"),
     };
-    let cards = items
-        .iter()
-        .map(|it| (it, value_of(it)))
-        .chain(entries.iter().map(|it| (&it.item, &*it.value)));
-    let needed = cards
-        .map(|(item, value)| entry_height([&item.in_table(), value], card - 1.0) + 7.0)
-        .fold(0.0, f64::max);
+    let needed = needed_height(sheet.width, items, entries);
     let (top, count) = (sheet.y, items.len().max(entries.len()));
-    let height = sheet.share(count, 48.0, [needed.min(ROW), needed.max(42.0)]);
+    let height = sheet.share(count, 48.0, [needed.min(3.0 * ROW), needed.max(42.0)]);
     let y_of = |row: usize| top + (row as f64 + 0.5) * height;
     sheet.row(count as f64 * height);
     for (row, item) in items.iter().enumerate() {

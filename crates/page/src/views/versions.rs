@@ -6,7 +6,7 @@
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, End, Ink, Picture, Sheet, around};
+use crate::drawing::picture::{Anchor, End, Ink, Picture, Sheet, around, width_of};
 use crate::item::ItemState;
 use crate::session::PageSession;
 use crate::text;
@@ -86,6 +86,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             example(session),
         );
     };
+    let item = &item.widened();
     let mut versions: Vec<&Version> = item.log.versions().take(COMPARED).collect();
     let number = |version: &Version| item.log.number(version.stamp);
     for held in newest.versions().iter().rev().take(COMPARED) {
@@ -116,8 +117,12 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             };
             let at = Point::new((place as f64 + 0.5) * column, y);
             edges(&mut sheet, item, &placed, (version, at));
-            let texts = describe(version, item, &focus.replicas, world);
-            card(&mut sheet, at, (column - 10.0).min(190.0), &texts, ink);
+            let (mut texts, width) =
+                (describe(version, item, &focus.replicas, world), (column - 10.0).min(190.0));
+            if width_of(&texts[..2].join(" "), Ink::Strong) > width - 3.0 {
+                texts[1] = item.values.of_item(version.item.as_deref()).short;
+            }
+            card(&mut sheet, at, width, &texts, ink);
             placed.push((version, at));
         }
         sheet.y = y + CARD / 2.0 + 1.0;

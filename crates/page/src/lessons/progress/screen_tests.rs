@@ -10,6 +10,7 @@ use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::{LAPTOP, misdrawn};
 use crate::session::opening;
 use crate::text::protocol::message_name;
+use crate::views::tests::misdrawn_views;
 use crate::views::{Kind, picture_of};
 use ringscope_scenario::lesson::{Pattern, StepView};
 
@@ -118,6 +119,7 @@ fn each_step_shows_what_it_says_and_each_lesson_has_a_turn() {
             turns += do_step(&mut lesson, &mut session);
             let mut flaws = flaws(&lesson, &session);
             flaws.extend(misdrawn(&session, &Scene::of(&session)));
+            flaws.extend(misdrawn_views(&session));
             found.extend(flaws.iter().map(|flaw| format!("{name}, step {}: {flaw}", step + 1)));
         }
         found.extend((turns == 0).then(|| format!("{name} has no turn")));

@@ -237,7 +237,9 @@ fn lane(
         let left = axis.x(period.since);
         if right - left >= 4.0 {
             // A part of a number would mislead. The cursor shows the value of a narrow period.
-            let fits = |text: &&str| width_of(text, period.ink) <= right - left - 5.0;
+            let fits = |text: &&str| {
+                width_of(text, period.ink) <= right - left - 5.0 && !text.ends_with('…')
+            };
             let text = [&*period.long, &period.short].into_iter().find(fits).unwrap_or("");
             sheet.card(band(left, right - 2.0, y + 7.0, 22.0), text, period.ink, true);
             right = left;

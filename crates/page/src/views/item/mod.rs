@@ -12,7 +12,7 @@ use super::Frame;
 use crate::drawing::geometry::Point;
 use crate::drawing::labels::shortened;
 use crate::drawing::picture::{Anchor, End, Ink, LINE, PILL, Picture, Sheet, pill_width, width_of};
-use crate::drawing::sheet::BAR;
+use crate::drawing::sheet::{BAR, wrapped};
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
 use crate::session::PageSession;
@@ -39,6 +39,7 @@ pub fn draw(_: &PageSession, frame: &Frame) -> Picture {
 
 fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
     let (Some(focus), Some(item)) = (&scene.focus, &scene.item) else { return Picture::default() };
+    let item = &item.widened();
     let lanes = lanes(scene, focus, item, size[0]);
     let requests: Vec<(&Story, Vec<Arrow>)> =
         item.log.requests.iter().map(|story| (story, arrows(story, &lanes))).collect();
@@ -284,7 +285,12 @@ impl View<'_> {
             None if segment.tone == Tone::Warn => vec![text!("missing").to_owned()],
             None => return,
         };
-        for (line, text) in texts.iter().enumerate() {
+        // A value breaks before the next lane, but not inside a word.
+        let words = texts.iter().flat_map(|it| it.split(' ')).map(|it| width_of(it, Ink::Strong));
+        let room = words.fold(self.gap() - 2.0 * BAR, f64::max);
+        for (line, text) in
+            texts.iter().flat_map(|it| wrapped(it, Ink::Strong, room, 3)).enumerate()
+        {
             self.beside(x, top + (line as f64 + 0.5) * LINE, Anchor::Start, text, segment.tone);
         }
     }

@@ -4,7 +4,7 @@ mod data;
 mod leaders;
 mod protocols;
 
-use super::{Fitting, Kind, picture_of};
+use super::{Fitting, Frame, Kind, picture_of};
 use crate::drawing::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, width_of};
 use crate::drawing::svg;
 use crate::ring::scene::Scene;
@@ -42,8 +42,23 @@ fn drawn(kind: Kind, session: &PageSession) -> Picture {
     first
 }
 
+/// Describes the texts that are covered or cut at 1280 × 720 and on a phone, in each view that a reader
+/// can choose.
+pub(crate) fn misdrawn_views(session: &PageSession) -> Vec<String> {
+    let (scene, mut flaws) = (&Scene::of(session), Vec::new());
+    for kind in Kind::ALL.into_iter().filter(|it| it.in_protocol(scene) == *it) {
+        let Some(draw) = kind.draw() else { continue };
+        for size in [[340.0, 440.0], [340.0, 260.0]] {
+            let picture = draw(session, &Frame { scene, size, instant: None });
+            let found = [misplaced(&picture, size[0]), cut(&picture)].concat();
+            flaws.extend(found.iter().map(|flaw| format!("{kind:?} in {size:?}: {flaw}")));
+        }
+    }
+    flaws
+}
+
 /// Describes the texts that leave a picture of this width, or cover another one.
-pub(crate) fn misplaced(picture: &Picture, width: f64) -> Vec<String> {
+fn misplaced(picture: &Picture, width: f64) -> Vec<String> {
     let boxes: Vec<_> = picture.shapes.iter().filter_map(text_box).collect();
     let mut flaws = Vec::new();
     for (at, (text, [left, top, right, bottom])) in boxes.iter().enumerate() {
@@ -59,7 +74,7 @@ pub(crate) fn misplaced(picture: &Picture, width: f64) -> Vec<String> {
 }
 
 /// The drawn texts that are cut.
-pub(crate) fn cut(picture: &Picture) -> Vec<String> {
+fn cut(picture: &Picture) -> Vec<String> {
     picture
         .shapes
         .iter()
