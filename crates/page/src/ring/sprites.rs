@@ -64,7 +64,7 @@ pub struct Sprite {
     pub path: FlightPath,
     /// The share of its path that it has covered.
     pub share: f64,
-    /// Without a label, it has no size.
+    /// That of its label. A shape alone needs no size.
     pub rect: Rect,
     pub shape: Shape,
     pub kind: MessageKind,
@@ -213,7 +213,7 @@ impl Sprite {
         (self.rect.centre, self.label, self.ink) = (self.path.at(self.share), Some(label), ink);
     }
 
-    /// Moves to the nearest free place: on its path, or else beside it. Without one, it loses its label.
+    /// Moves to the nearest free place: on its path, or else beside it. If there is none for its label, only its shape does.
     fn step_aside(&mut self, taken: &mut Placer, room: Rect) {
         // 0, 1, -1, 2, -2, …
         let swing =
@@ -230,6 +230,9 @@ impl Sprite {
                 }
             }
         }
-        (self.label, self.rect) = (None, Rect::at(self.rect.centre));
+        if self.label.take().is_some() {
+            self.rect.size = [2.0 * self.size(1); 2];
+            self.step_aside(taken, room);
+        }
     }
 }

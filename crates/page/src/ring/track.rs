@@ -40,7 +40,7 @@ impl Track {
         let (steps, asides): (u8, &[f64]) = match form {
             Form::Full => (32, &[0.0]),
             Form::Short => (44, &[0.0, 36.0]),
-            Form::Least => (64, &[0.0, 36.0, 72.0]),
+            Form::Least => (120, &[0.0, 36.0, 72.0]),
         };
         for aside in asides {
             for step in 1..2 * steps {

@@ -101,7 +101,7 @@ pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
         let sprites = standing(session, &layout);
         require(
             sprites.iter().all(|it| it.label.is_some() || !it.is_strong),
-            "a message has no label",
+            &format!("one of {} messages has no label", sprites.len()),
         );
         if let Some(focus) = scene.focus.as_ref().filter(|_| !layout.is_stage) {
             let name = layout.names.iter().find(|it| it.subject == Subject::Focus);
