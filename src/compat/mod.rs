@@ -3,9 +3,11 @@
 //!
 //! [`ui`] lists the paths. The other modules are thin wrappers for names whose code has changed.
 
+mod chart;
 mod late;
 mod places;
 mod storage;
+mod trace;
 pub mod ui;
 mod view;
 

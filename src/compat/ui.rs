@@ -45,7 +45,7 @@ pub mod comparison {
     pub use ringscope_page::load::comparison::{Draft, FAULTS, Preset, WORKLOADS, sentence};
 
     pub mod chart {
-        pub use ringscope_page::load::comparison::chart::{
+        pub use crate::compat::chart::{
             COLOURS, Chart, SERIES, freshness, latencies, picture, with_colours,
         };
     }
@@ -204,7 +204,9 @@ pub mod places {
 }
 
 pub mod recent {
-    pub use ringscope_page::load::activity::{Recent, path, per_second, scale_end, words};
+    pub use crate::compat::chart::path;
+    pub use ringscope_page::drawing::chart::scale_end;
+    pub use ringscope_page::load::activity::{Recent, per_second, words};
 }
 
 pub mod recovery {
@@ -328,11 +330,12 @@ pub mod text {
 
 pub mod timeline {
     #[cfg(target_arch = "wasm32")]
-    pub use crate::browser::views::{timeline, timeline::place_cursor, travel_to};
+    pub use crate::browser::views::{place_cursor, timeline, travel_to};
 
     pub mod plan {
-        pub use ringscope_page::views::timeline::{
-            Lane, Placer, Role, Scale, height_in, lanes, node_of,
+        pub use ringscope_page::drawing::labels::Placer;
+        pub use ringscope_page::views::timeline::layout::{
+            Lane, Role, Scale, height_in, lanes, node_of,
         };
     }
 
@@ -345,7 +348,8 @@ pub mod timeline {
         }
 
         pub mod drawing {
-            pub use ringscope_page::views::trace::drawing::{Looks, Window, draw};
+            pub use crate::compat::trace::draw;
+            pub use ringscope_page::views::trace::drawing::{Looks, Window};
         }
 
         pub mod filter {
@@ -372,14 +376,17 @@ pub mod timeline {
         }
 
         pub mod sheet {
-            pub use ringscope_page::views::trace::sheet::{
-                Anchor, Dash, HEAD, Hit, Ink, LANE_LEAST, Lanes, Look, Shape, Sheet, lane_name,
-                lane_of, width_of,
+            pub use crate::compat::trace::{Ink, Look, Shape, Sheet, width_of};
+            pub use ringscope_page::drawing::{picture::Anchor, strokes::Dash};
+            pub use ringscope_page::views::trace::hits::Hit;
+            pub use ringscope_page::views::trace::lanes::{
+                HEAD, LANE_LEAST, Lanes, lane_name, lane_of,
             };
         }
 
         pub mod svg {
-            pub use ringscope_page::views::trace::svg::{CORNER, FONT, to_svg};
+            pub use crate::compat::trace::{CORNER, to_svg};
+            pub use ringscope_page::drawing::picture::FONT;
         }
 
         pub mod words {

@@ -5,6 +5,7 @@ import { readFile } from "node:fs/promises";
 import { refused, show } from "./page.mjs";
 import { browser, loaded } from "./suite.mjs";
 import { NARROW, newPage, open, test } from "./support.mjs";
+import { saved } from "./views.mjs";
 
 const summary = (page) => page.locator("#compare-summary").textContent();
 
@@ -27,7 +28,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
   assert.match(text, /1 read in \d+ is stale with r=1 w=1, none with r=2 w=2\.$/);
   const [one, two] = await figures(page, "Stale reads");
   assert.ok(parseFloat(one) > 0 && two === "0", `${one}, ${two}`);
-  assert.equal(await page.locator(".comparison-charts svg").count(), 3);
+  assert.equal(await page.locator(".comparison-charts .chart > svg:visible").count(), 3);
 
   const [file] = await Promise.all([page.waitForEvent("download"), page.click("#compare-csv")]);
   const rows = (await readFile(await file.path(), "utf8")).trim().split("\n");
@@ -35,6 +36,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
   const [picture] = await Promise.all([page.waitForEvent("download"), page.click("#compare-svg")]);
   const svg = await readFile(await picture.path(), "utf8");
   assert.ok(svg.startsWith("<svg xmlns=") && !svg.includes("var(--") && svg.includes('fill="#'), svg.slice(0, 400));
+  assert.match(await saved(page, "freshness"), /r=1 w=1[^]*100%/);
 
   await page.click("#compare-open-1");
   await page.locator("#inspector").getByText(/^Stale read: a newer version/).waitFor();

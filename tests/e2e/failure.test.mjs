@@ -78,7 +78,7 @@ test.main("a partition set in the form prevents a write quorum, and can be heale
   assert.match(await page.locator("#result").textContent(), /Network partition/);
   await put(page, { item: '{"split": true}', votes: "3" });
   await endsWith(page, /^Request failed after .*\d of 3 votes/);
-  assert.ok((await page.locator(".timeline-refused").count()) >= 1, "no lost message is drawn");
+  assert.ok((await page.locator('#view-request path[stroke="var(--bad)"][stroke-width="2.2"]').count()) >= 1, "no lost message is drawn");
   await show(page, "faults");
   await page.click("#heal");
   assert.equal(await page.locator(".cut").count(), 0);

@@ -33,7 +33,7 @@ test("the URL shows, hides and opens tabs, and is updated with them", async () =
 test("every panel name in a URL opens its panel", async () => {
   const page = await sharedPage(browser);
   const contents = {
-    trace: ".timeline",
+    trace: "#view-request",
     console: "#item",
     tables: "#tables-verb",
     code: "#code-run",
@@ -111,9 +111,9 @@ test("a narrow page shows either the ring or the timeline", async () => {
   const page = await newPage(browser, { viewport: NARROW });
   await open(page);
   assert.ok(await page.locator(".ring").isVisible());
-  assert.ok(!(await page.locator(".timeline").isVisible()));
+  assert.ok(!(await page.locator("#view-request").isVisible()));
   await page.click("#show-timeline");
-  assert.ok(await page.locator(".timeline").isVisible());
+  assert.ok(await page.locator("#view-request").isVisible());
   await page.click("#show-ring");
   assert.ok(await page.locator(".ring").isVisible());
 });

@@ -89,11 +89,11 @@ test("the trace follows the cursor until the user scrolls away, and again on req
 test.main("the event under the pointer is described, and a click opens it in the inspector", async () => {
   const page = await loaded();
   await chip(page, "Only request").click();
-  const canvas = page.locator(".trace-pin canvas");
-  const { width, height } = await canvas.boundingBox();
+  const drawing = page.locator(".trace-pin svg");
+  const { width, height } = await drawing.boundingBox();
   const seen = new Set();
   for (let y = 60; y < height - 40; y += 14) {
-    await canvas.hover({ position: { x: width * 0.6, y } });
+    await drawing.hover({ position: { x: width * 0.6, y } });
     const tip = page.locator(".trace-tip");
     if ((await tip.count()) > 0) seen.add(await tip.textContent());
   }
@@ -135,9 +135,9 @@ test("the axis and the cursor's handle change the time", async () => {
   const { y } = await page.locator(".trace-grip").boundingBox();
   assert.ok(Math.abs(y - (grip.y - 54)) < 4, `the handle is at ${y}, was at ${grip.y}`);
   // Right of the labels of the axis, left of the lanes.
-  const { height } = await page.locator(".trace-pin canvas").boundingBox();
+  const { height } = await page.locator(".trace-pin svg").boundingBox();
   const position = { x: 66, y: Math.min(height - 8, grip.y - y + 120) };
-  await page.locator(".trace-pin canvas").click({ position });
+  await page.locator(".trace-pin svg").click({ position });
   assert.notEqual(await clock(page), dragged);
   assert.deepEqual(page.complaints, []);
 });
@@ -170,10 +170,10 @@ test("on a phone nothing but the trace itself scrolls sideways", async () => {
 test("the timeline marks the response to a stale read", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
-  assert.equal(await page.locator(".timeline-pill.is-stale").count(), 0);
+  assert.equal(await page.locator("#view-request .figure-pill", { hasText: "stale" }).count(), 0);
   await page.getByRole("button", { name: "Cause a stale read" }).click();
   await page.locator("#view-item").waitFor();
   await page.click("#choose-request");
-  await page.locator(".timeline-pill.is-stale").waitFor();
+  await page.locator("#view-request .figure-pill", { hasText: "stale" }).waitFor();
   assert.match(await page.locator("#status").textContent(), /Stale read: .*With R = 1, the read relied on [A-E]\./);
 });

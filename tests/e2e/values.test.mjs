@@ -61,7 +61,7 @@ for (const nodes of [3, 5, 12, 100]) {
 test.main("the guide explains N, R and W, and its last step plays a stale read in captioned steps", async () => {
   const page = await loaded();
   assert.match(await page.locator("#guide").textContent(), /N = 3.*W = 2.*R = 2/);
-  await inView(page, "#guide-step", "#guide-catch", "#guide-partition", ".ring", ".timeline");
+  await inView(page, "#guide-step", "#guide-catch", "#guide-partition", ".ring", "#view-request");
   for (const label of ["Write an item", "Crash replica B"]) {
     assert.equal(await page.locator("#guide-step").textContent(), label);
     await page.click("#guide-step");

@@ -1,5 +1,7 @@
 // Each view at work: the buttons that fill it, and the title that it then has.
 
+import assert from "node:assert/strict";
+import { readFile } from "node:fs/promises";
 import { chooseSpeed, openLoaded, rests } from "./page.mjs";
 
 export const MECHANISMS = {
@@ -34,4 +36,17 @@ export async function openView(page, name) {
   await openLoaded(page, `?view=${name}`);
   await chooseSpeed(page, "max");
   await fill(page, name);
+}
+
+/** Saves a drawing, checks that its file is well-formed and has all its colours, and returns its texts. */
+export async function saved(page, name) {
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click(`#save-${name}`)]);
+  const file = await readFile(await download.path(), "utf8");
+  assert.doesNotMatch(file, /var\(|=""|NaN/, name);
+  const [flaw, texts] = await page.evaluate((svg) => {
+    const parsed = new DOMParser().parseFromString(svg, "image/svg+xml");
+    return [parsed.querySelector("parsererror")?.textContent, parsed.documentElement.textContent];
+  }, file);
+  assert.equal(flaw, undefined, name);
+  return texts;
 }

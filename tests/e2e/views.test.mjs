@@ -1,13 +1,12 @@
 // The views beside the ring, in a browser. crates/page/src/views/tests compares their content with the world.
 
 import assert from "node:assert/strict";
-import { readFile } from "node:fs/promises";
 import axe from "axe-core";
 import { LAPTOP, inView, misplaced } from "./in-view.mjs";
 import { chooseSpeed, command, commands, newest, openLoaded } from "./page.mjs";
 import { browser, loaded } from "./suite.mjs";
 import { NARROW, newPage, test } from "./support.mjs";
-import { MECHANISMS, fill, openView, take } from "./views.mjs";
+import { MECHANISMS, fill, openView, saved, take } from "./views.mjs";
 
 for (const [viewport, colorScheme, sized] of [[LAPTOP, "light", test.main], [NARROW, "dark", test]]) {
   sized(`at ${viewport.width} px each view fills by its own buttons, and is whole and accessible`, async () => {
@@ -25,6 +24,7 @@ for (const [viewport, colorScheme, sized] of [[LAPTOP, "light", test.main], [NAR
       await inView(page, ".figure-offers");
       const hidden = await page.locator(".figure-room").evaluate((room) => room.scrollHeight - room.clientHeight);
       assert.ok(hidden <= 1, `${hidden} px of ${name} are out of view`);
+      await saved(page, name);
       const { violations } = await page.evaluate(() => window.axe.run(".time-pane"));
       assert.deepEqual(violations.map(({ id }) => id), [], name);
     }
@@ -66,11 +66,7 @@ test("the cursor of a table's history is dragged and restores; the view is a tab
   await command(page, "replicas Prices2 tea");
   assert.match(await newest(page), /"price":3/);
 
-  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-view")]);
-  const file = await readFile(await download.path(), "utf8");
-  const read = (svg) => new DOMParser().parseFromString(svg, "image/svg+xml").documentElement.textContent;
-  assert.match(await page.evaluate(read, file), /^\s*Prices at[^]*backup daily/);
-  assert.doesNotMatch(file, /var\(|=""/);
+  assert.match(await saved(page, "history"), /^\s*Prices at[^]*backup daily/);
   await page.click("#show-facts");
   assert.deepEqual(await page.locator(".figure tbody tr").first().locator("td").allTextContents(), ["jam", "price 5", "deleted"]);
   assert.deepEqual(page.complaints, []);

@@ -8,20 +8,18 @@ use yew::prelude::*;
 use crate::base::{Duration, NodeId, tenths};
 use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::drawing::Chart;
 use crate::browser::widgets::links::node_link;
 use crate::protocol::MessageKind;
 use crate::sim::Count;
-use crate::travel::{Histogram, LogScale, Metrics, NodeWork, Outcomes};
+use crate::travel::{Metrics, NodeWork, Outcomes};
+use ringscope_page::drawing::chart::distributions;
+use ringscope_page::drawing::picture::{Ink, Sheet};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
-use ringscope_page::text::counts::grouped;
+use ringscope_page::text::counts::{self, grouped};
 use ringscope_page::text::number;
 
-/// The size of a histogram's picture, in its own units.
-const WIDTH: f64 = 360.0;
-const HEIGHT: f64 = 96.0;
-/// Height of the labels on the axis.
-const BELOW: f64 = 16.0;
 /// At most this many nodes are listed.
 const MAX_NODES: usize = 40;
 
@@ -53,7 +51,7 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
                     { if base.is_some() { text!("Undo reset") } else { text!("Reset charts") } }
                 </button>
             </div>
-            { latencies(&metrics) }
+            { latencies(&metrics, &props.driver) }
             { staleness(&metrics) }
             { work(&metrics, &props.driver) }
             { traffic(&props.view) }
@@ -61,14 +59,13 @@ pub fn ChartsPanel(props: &PanelProps) -> Html {
     }
 }
 
-fn latencies(metrics: &Metrics) -> Html {
+fn latencies(metrics: &Arc<Metrics>, driver: &Handle) -> Html {
     let (reads, writes) = (&metrics.reads, &metrics.writes);
-    let scale = LogScale::of(&[&reads.latency, &writes.latency]);
     let figure = |name: &'static str, value: &dyn Fn(&Outcomes) -> String| {
         html! {
             <tr>
                 <th scope="row">{ name }</th>
-                { for [reads, writes].map(|outcomes| html! { <td class="number">{ number(value(outcomes)) }</td> }) }
+                { for [reads, writes].map(|outcomes| html! { <td class="number">{ value(outcomes) }</td> }) }
             </tr>
         }
     };
@@ -76,14 +73,16 @@ fn latencies(metrics: &Metrics) -> Html {
         let class = classes!("number", (outcomes.failed > 0).then_some("failed"));
         html! { <td {class}>{ number(grouped(outcomes.failed as usize)) }</td> }
     };
-    let latency = |span: Option<Duration>| span.map_or_else(|| "–".to_owned(), brief);
-    let pictures = scale.map(|scale| {
-        html! {
-            <div class="histograms">
-                { histogram(text!("Reads"), "is-reads", &reads.latency, scale) }
-                { histogram(text!("Writes"), "is-writes", &writes.latency, scale) }
-            </div>
-        }
+    let latency = |span: Option<Duration>| span.map_or_else(|| "–".to_owned(), counts::span);
+    let metrics = Arc::clone(metrics);
+    let draw = Callback::from(move |width| {
+        let (mut sheet, Metrics { reads, writes, .. }) = (Sheet::new([width, 0.0], &[]), &*metrics);
+        let rows = [
+            (text!("Reads"), Ink::Accent, &reads.latency),
+            (text!("Writes"), Ink::Good, &writes.latency),
+        ];
+        distributions(&mut sheet, &rows);
+        sheet.finish(text!("Latency distribution"), "")
     });
     html! {
         <section class="details" aria-label={text!("Latency")}>
@@ -95,7 +94,7 @@ fn latencies(metrics: &Metrics) -> Html {
             <table id="latency">
                 <thead><tr><td></td>{ for [text!("Reads"), text!("Writes")].map(number_head) }</tr></thead>
                 <tbody>
-                    { figure(text!("Completed"), &|it| grouped(it.latency.total() as usize)) }
+                    { figure(text!("Completed"), &|it| number(grouped(it.latency.total() as usize))) }
                     <tr><th scope="row">{ text!("Failed") }</th>{ for [reads, writes].map(failed) }</tr>
                     { figure("p50", &|it| latency(it.latency.permille(500))) }
                     { figure("p90", &|it| latency(it.latency.permille(900))) }
@@ -103,87 +102,13 @@ fn latencies(metrics: &Metrics) -> Html {
                     { figure(text!("max"), &|it| latency((it.latency.total() > 0).then(|| it.latency.max()))) }
                 </tbody>
             </table>
-            { pictures }
+            <Chart name="distribution" {draw} driver={driver.clone()} />
         </section>
     }
 }
 
 pub(super) fn number_head(name: &'static str) -> Html {
     html! { <th class="number">{ name }</th> }
-}
-
-/// Formats a duration with few digits: `640 µs`, `1.3 ms`, `75 ms`.
-pub(super) fn brief(span: Duration) -> String {
-    let (unit, name) = match span.0 {
-        0..1_000 => return format!("{span:#}"),
-        1_000..1_000_000 => (1_000.0, "ms"),
-        _ => (1_000_000.0, "s"),
-    };
-    let value = span.0 as f64 / unit;
-    match value >= 10.0 {
-        true => format!("{}\u{a0}{name}", value.round() as u64),
-        false => number(format!("{}\u{a0}{name}", tenths(value))),
-    }
-}
-
-fn histogram(
-    name: &'static str,
-    class: &'static str,
-    latency: &Histogram,
-    scale: LogScale,
-) -> Html {
-    let counts = scale.counts(latency);
-    let most = counts.iter().copied().max().unwrap_or(0).max(1) as f64;
-    let width = tenths(WIDTH);
-    let step = WIDTH / f64::from(scale.columns());
-    let floor = HEIGHT - BELOW;
-    let bar = |(at, count): (usize, &u64)| {
-        if *count == 0 {
-            return Html::default();
-        }
-        let height = (*count as f64 / most * (floor - 14.0)).max(1.5);
-        html! {
-            <rect class="bar" x={tenths(at as f64 * step + 0.5)} y={tenths(floor - height)}
-                width={tenths(step - 1.0)} height={tenths(height)} />
-        }
-    };
-    let tick = |(column, at): (u32, Duration)| {
-        let x = tenths(f64::from(column) * step);
-        html! {
-            <>
-                <path class="tick" d={format!("M{x} 12V{}", tenths(floor + 3.0))} />
-                <text x={x} y={tenths(HEIGHT - 3.0)}>{ format!("{at:#}") }</text>
-            </>
-        }
-    };
-    // The two labels are on opposite sides of their marks, which may be close to each other.
-    let mark = |(permille, label, class, dx): (u64, &'static str, &'static str, &'static str)| {
-        let Some(value) = latency.permille(permille) else { return Html::default() };
-        let x = tenths(scale.place(value) * step);
-        html! {
-            <>
-                <path class="mark" d={format!("M{x} 11V{}", tenths(floor))} />
-                <text {class} x={x} y="9" {dx}>{ label }</text>
-            </>
-        }
-    };
-    let summary = match latency.permille(500) {
-        Some(half) => {
-            text!("{name}: median {half}, count {count}", name, count = latency.total(), half)
-        }
-        None => text!("{name}: no data yet", name),
-    };
-    html! {
-        <figure class={classes!("histogram", class)}>
-            <figcaption>{ name }</figcaption>
-            <svg viewBox={format!("0 0 {width} {}", tenths(HEIGHT))} role="img" aria-label={summary}>
-                { for scale.ticks().map(tick) }
-                <path class="floor" d={format!("M0 {}H{width}", tenths(floor))} />
-                { for counts.iter().enumerate().map(bar) }
-                { for [(500, "p50", "mark-name is-left", "-3"), (990, "p99", "mark-name", "3")].into_iter().map(mark) }
-            </svg>
-        </figure>
-    }
 }
 
 fn staleness(metrics: &Metrics) -> Html {

@@ -2,7 +2,6 @@
 
 mod choice;
 pub mod picture;
-pub mod timeline;
 pub mod trace;
 
 use std::cell::Cell;
@@ -16,10 +15,11 @@ use super::widgets::{self, Draw, PanelProps};
 use crate::base::{NodeId, VirtualTime};
 use crate::browser::driver::Handle;
 use picture::figure;
+use ringscope_page::drawing::paths::translate;
 use ringscope_page::session::{PageSession, lines};
 use ringscope_page::shell::view::View;
+use ringscope_page::views::timeline::layout::height_in;
 use ringscope_page::views::{self as pictures, Fitting, Kind};
-use timeline::Timeline;
 
 part!(EVENTS: Draw = |props| html! { <trace::Everything ..props.clone() /> }, in view_events);
 
@@ -50,7 +50,7 @@ pub static PRELOADED: [&Part<Draw>; 2] = [&parts::Item, &EVENTS];
 /// The view that is shown beside the ring.
 pub struct Views {
     driver: Access,
-    /// The root element of a request's diagram.
+    /// The element around the view.
     diagram: NodeRef,
     /// Until the user, the address or a lesson has chosen a view, it follows what happens.
     chosen: Cell<Option<Kind>>,
@@ -68,7 +68,7 @@ impl Feature for Views {
     }
 
     fn paint(&self, session: &PageSession) {
-        timeline::place_cursor(&self.diagram, session.cursor_us());
+        place_cursor(&self.diagram, session.cursor_us());
     }
 }
 
@@ -100,16 +100,27 @@ pub fn timeline(props: &PanelProps, on_node: &Callback<NodeId>) -> Html {
 pub fn body(props: &PanelProps, kind: Kind, on_node: &Callback<NodeId>) -> Html {
     let view = &props.view;
     html! {
-        <div class="time-body">
+        <div class="time-body" ref={Views::of(&props.driver).diagram.clone()}>
             if let Some(part) = part_of(kind.in_protocol(&view.scene)) {
                 { widgets::draw(part, props) }
             } else {
-                <Timeline story={view.scene.story.clone()} root={Views::of(&props.driver).diagram.clone()}
-                    is_stale={view.scene.story.as_ref().is_some_and(|it| view.metrics.is_stale(it.request))}
-                    on_node={on_node.clone()} />
+                { picture::request(props, on_node) }
             }
         </div>
     }
+}
+
+/// Moves the time cursor of a diagram. `now_us` is in microseconds of virtual time. Changes nothing
+/// but the cursor, so that it can run in every frame.
+pub fn place_cursor(root: &NodeRef, now_us: f64) {
+    let Some(root) = root.cast::<web_sys::Element>() else { return };
+    let Ok(Some(cursor)) = root.query_selector(".timeline-cursor") else { return };
+    let Some(y) = cursor.get_attribute("data-knots").and_then(|knots| height_in(&knots, now_us))
+    else {
+        return;
+    };
+    // If this fails, only the cursor is wrong.
+    let _ = cursor.set_attribute("transform", &translate(0.0, y));
 }
 
 /// Moves the time cursor.

@@ -6,13 +6,13 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::Views;
-use crate::base::{Result, VirtualTime, tenths};
+use crate::base::{NodeId, Result, VirtualTime, tenths};
 use crate::browser::driver::{Driver, Feature, Handle};
+use crate::browser::live;
 use crate::browser::platform::parts::{Later, part};
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::drawing::{colours, element};
+use crate::browser::widgets::drawing::{element, save_button, tool};
 use crate::browser::widgets::hooks::{use_flag, use_message, use_size};
-use crate::browser::{live, platform};
 use ringscope_page::drawing::picture::{Facts, Picture, Slider, Spot, Subject};
 use ringscope_page::drawing::svg;
 use ringscope_page::session::Action;
@@ -20,12 +20,13 @@ use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
-use ringscope_page::views::{Draw, Drawn, Frame, Kind};
+use ringscope_page::views::{Draw, Drawn, Frame, Kind, timeline};
 
 /// The least width and height for which a view is laid out.
 const SMALLEST: [u32; 2] = [240, 120];
 /// The width of the unseen thumb of a slider: `www/style/figure.css`.
 const THUMB: f64 = 16.0;
+const TABLE: &str = "M3 4h14v12H3zM3 8h14M3 12h14M8 4v12";
 
 // Offers need the parser, which pictures do not.
 part!(TAKE_OFFER: fn(Handle, Offer) -> Later<Result<()>> = |driver, offer| Box::pin(take(driver, offer)), in history);
@@ -33,7 +34,22 @@ part!(TAKE_OFFER: fn(Handle, Offer) -> Later<Result<()>> = |driver, offer| Box::
 pub fn figure(panel: &PanelProps, kind: Kind, draw: Draw) -> Html {
     // Another view, or another cluster, begins without the state of this one.
     let key = format!("{}{}", kind.name(), panel.view.scene.cluster);
-    html! { <Figure {key} panel={panel.clone()} {kind} {draw} /> }
+    let controls = (kind != Kind::Item).then_some(Controls { slider, offer });
+    html! { <Figure {key} panel={panel.clone()} {kind} {draw} {controls} /> }
+}
+
+pub fn request(panel: &PanelProps, on_node: &Callback<NodeId>) -> Html {
+    let draw: Draw = timeline::draw;
+    html! { <Figure panel={panel.clone()} kind={Kind::Request} {draw} on_node={on_node.clone()} /> }
+}
+
+type Problem = UseStateHandle<Option<String>>;
+
+/// The controls of a view. They are passed in, so that their code stays out of the main file.
+#[derive(Clone, Copy)]
+struct Controls {
+    slider: fn(&Slider, UseStateHandle<Option<VirtualTime>>) -> Html,
+    offer: fn(&Offer, Kind, &Handle, &UseStateHandle<bool>, &Problem) -> Html,
 }
 
 #[derive(Properties)]
@@ -41,6 +57,11 @@ struct FigureProps {
     panel: PanelProps,
     kind: Kind,
     draw: Draw,
+    #[prop_or_default]
+    controls: Option<Controls>,
+    /// Handles the click on a node, which is selected otherwise.
+    #[prop_or_default]
+    on_node: Option<Callback<NodeId>>,
 }
 
 impl PartialEq for FigureProps {
@@ -63,20 +84,16 @@ fn Figure(props: &FigureProps) -> Html {
         let shows_facts = shows_facts.clone();
         move |_| shows_facts.set(!*shows_facts)
     };
-    let on_save = {
-        let (picture, problem) = (picture.clone(), problem.clone());
-        move |_| problem.set(save(&picture, kind, size[0]).err().map(|error| error.to_string()))
-    };
+    let saved = Rc::clone(&picture);
+    let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], size[0]));
     let scrolls = *shows_facts || picture.height > size[1] + 0.5;
     html! {
         <figure class={classes!("figure", picture.is_empty().then_some("is-empty"))} id={format!("view-{}", kind.name())}>
             <figcaption>
                 <b title={picture.title.clone()}>{ &picture.title }</b>
                 if !picture.is_empty() {
-                    <button type="button" id="show-facts" title={text!("Show as a table")} aria-label={text!("Show as a table")}
-                        aria-pressed={shows_facts.to_string()} onclick={toggle}>{ icon("M3 4h14v12H3zM3 8h14M3 12h14M8 4v12") }</button>
-                    <button type="button" id="save-view" title={text!("Save as SVG")} aria-label={text!("Save as SVG")}
-                        onclick={on_save}>{ icon("M10 3v10M6 9l4 4l4 -4M4 16h12") }</button>
+                    { tool("show-facts".into(), text!("Show as a table"), TABLE, Some(*shows_facts), toggle.into()) }
+                    { save_button(kind.name(), driver, saved) }
                 }
                 if !picture.sentence.is_empty() { <span>{ &picture.sentence }</span> }
             </figcaption>
@@ -84,11 +101,14 @@ fn Figure(props: &FigureProps) -> Html {
                 if *shows_facts {
                     { facts(&picture.facts) }
                 } else if measured[0] > 0 && !picture.is_empty() {
-                    { drawing(&picture, size[0], driver, &instant) }
+                    <div class="figure-drawing">
+                        { shapes(&picture, size[0], driver, props.on_node.as_ref()) }
+                        { props.controls.zip(picture.slider.as_ref()).map(|(it, slider)| (it.slider)(slider, instant)) }
+                    </div>
                 }
             </div>
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
-            if kind != Kind::Item && props.panel.view.scene.board.is_none() {
+            if let (Some(Controls { offer, .. }), None) = (props.controls, &props.panel.view.scene.board) {
                 <div class="figure-offers" aria-busy={is_busy.to_string()}>
                     { for picture.offers.iter().map(|it| offer(it, kind, driver, &is_busy, &problem)) }
                 </div>
@@ -97,44 +117,38 @@ fn Figure(props: &FigureProps) -> Html {
     }
 }
 
-fn icon(d: &'static str) -> Html {
-    html! { <svg viewBox="0 0 20 20" aria-hidden="true"><path {d} /></svg> }
-}
-
-fn drawing(
-    picture: &Picture,
-    width: f64,
-    driver: &Handle,
-    instant: &UseStateHandle<Option<VirtualTime>>,
-) -> Html {
-    html! {
-        <div class="figure-drawing">
-            { shapes(picture, width, driver) }
-            { for picture.slider.iter().map(|it| slider(it, instant.clone())) }
-        </div>
-    }
-}
-
 /// Draws a picture of another cluster than the page's, in which nothing can be selected.
 pub fn still(picture: &Picture, width: f64, driver: &Handle) -> Html {
     let spots = picture.spots.iter().map(|it| Spot { subject: None, ..it.clone() }).collect();
-    html! { <div class="figure-drawing">{ shapes(&Picture { spots, ..picture.clone() }, width, driver) }</div> }
+    html! { <div class="figure-drawing">{ shapes(&Picture { spots, ..picture.clone() }, width, driver, None) }</div> }
 }
 
-fn shapes(picture: &Picture, width: f64, driver: &Handle) -> Html {
+fn shapes(
+    picture: &Picture,
+    width: f64,
+    driver: &Handle,
+    on_node: Option<&Callback<NodeId>>,
+) -> Html {
     html! {
         <svg width={tenths(width)} height={tenths(picture.height)} aria-hidden="true" translate="no">
             { element(svg::elements(&picture.shapes)) }
-            <g class="figure-spots">{ for picture.spots.iter().map(|it| spot(it, driver)) }</g>
+            <g class="figure-spots">{ for picture.spots.iter().map(|it| spot(it, driver, on_node.cloned())) }</g>
         </svg>
     }
 }
 
-fn spot(Spot { area: [from, to], words, subject }: &Spot, driver: &Handle) -> Html {
+fn spot(
+    Spot { area: [from, to], words, subject }: &Spot,
+    driver: &Handle,
+    on_node: Option<Callback<NodeId>>,
+) -> Html {
     let driver = driver.clone();
     let onclick = subject.clone().map(|subject| {
         Callback::from(move |_| match subject.clone() {
-            Subject::Node(node) => driver.select(Some(Selection::Node(node))),
+            Subject::Node(node) => match &on_node {
+                Some(on_node) => on_node.emit(node),
+                None => driver.select(Some(Selection::Node(node))),
+            },
             Subject::Item(key) => {
                 // The view stays, although another one may fit the item.
                 let views = Views::of(&driver);
@@ -190,7 +204,7 @@ fn offer(
     kind: Kind,
     driver: &Handle,
     is_busy: &UseStateHandle<bool>,
-    problem: &UseStateHandle<Option<String>>,
+    problem: &Problem,
 ) -> Html {
     let state = (offer.clone(), driver.clone(), is_busy.clone(), problem.clone());
     let onclick = move |_| {
@@ -221,10 +235,4 @@ async fn take(driver: Handle, offer: Offer) -> Result<()> {
     let result = offer.take(&mut views.driver.session_mut());
     views.driver.after_command();
     result
-}
-
-/// Saves a picture in the colours of the current theme.
-fn save(picture: &Picture, kind: Kind, width: f64) -> Result<()> {
-    let file = svg::file(picture, width, &colours());
-    platform::save_file(&format!("ringscope-{}.svg", kind.name()), file.as_bytes())
 }

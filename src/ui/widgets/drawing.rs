@@ -1,10 +1,17 @@
-//! The drawing kit's elements in the page.
+//! The drawing kit in the page: its elements, charts, and the button that saves a drawing.
 
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
 
+use super::hooks::use_size;
+use crate::base::{Result, tenths};
+use crate::browser::driver::Handle;
 use crate::browser::platform;
+use crate::browser::platform::parts::part;
 use ringscope_page::drawing::element::Element;
+use ringscope_page::drawing::picture::Picture;
+use ringscope_page::drawing::svg;
+use ringscope_page::text;
 
 pub fn element(Element { tag, attributes, text, children }: Element) -> Html {
     let mut node = VTag::new(tag);
@@ -21,5 +28,81 @@ pub fn colours() -> impl Fn(&str) -> String {
     move |name| {
         let value = style.as_ref().and_then(|it| it.get_property_value(&format!("--{name}")).ok());
         value.unwrap_or_default()
+    }
+}
+
+/// A small button with an icon, beside the title of a drawing.
+pub fn tool(
+    id: String,
+    label: &'static str,
+    icon: &'static str,
+    is_pressed: Option<bool>,
+    onclick: Callback<MouseEvent>,
+) -> Html {
+    html! {
+        <button type="button" class="figure-tool" {id} title={label} aria-label={label} {onclick}
+            aria-pressed={is_pressed.map(|it| it.to_string())}>
+            <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg>
+        </button>
+    }
+}
+
+/// The content of a file: pictures, and their width.
+pub type Saved = (Vec<Picture>, f64);
+
+// The request timeline is in the main file, but the writer need not be.
+part!(SAVE_DRAWING: fn(&str, Saved) -> Result<()> = save, in view_events);
+
+fn save(name: &str, (pictures, width): Saved) -> Result<()> {
+    let file = svg::stacked(&pictures, width, &colours());
+    platform::save_file(&format!("ringscope-{name}.svg"), file.as_bytes())
+}
+
+/// Returns a click handler that saves `ringscope-NAME.svg` in the colours of the current theme.
+pub fn on_save(
+    name: &'static str,
+    driver: &Handle,
+    content: Callback<(), Saved>,
+) -> Callback<MouseEvent> {
+    let driver = driver.clone();
+    Callback::from(move |_| {
+        let (driver, content) = (driver.clone(), content.emit(()));
+        wasm_bindgen_futures::spawn_local(async move {
+            if let Err(error) = SAVE_DRAWING.load().await.and_then(|save| save(name, content)) {
+                driver.refuse_field(&error);
+            }
+        });
+    })
+}
+
+pub fn save_button(name: &'static str, driver: &Handle, content: Callback<(), Saved>) -> Html {
+    let icon = "M10 3v10M6 9l4 4l4 -4M4 16h12";
+    tool(format!("save-{name}"), text!("Save as SVG"), icon, None, on_save(name, driver, content))
+}
+
+#[derive(Properties, PartialEq)]
+pub struct ChartProps {
+    /// Part of the name of its file.
+    pub name: &'static str,
+    /// Draws the chart in a width.
+    pub draw: Callback<f64, Picture>,
+    pub driver: Handle,
+}
+
+/// A picture as wide as its panel, below its title. An empty one takes no room.
+#[component]
+pub fn Chart(ChartProps { name, draw, driver }: &ChartProps) -> Html {
+    let room = use_node_ref();
+    let width = f64::from(use_size(&room)[0].max(200));
+    let (picture, draw) = (draw.emit(width), draw.clone());
+    let save = save_button(name, driver, (move |()| (vec![draw.emit(width)], width)).into());
+    html! {
+        <figure ref={room} class="chart" hidden={picture.is_empty()}>
+            <figcaption>{ &picture.title }{ save }</figcaption>
+            <svg width={tenths(width)} height={tenths(picture.height)} role="img"
+                aria-label={Vec::from_iter(picture.texts()).join(" ")}>
+                { element(svg::elements(&picture.shapes)) }
+            </svg>
+        </figure>
     }
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::geometry::Point;
+use super::strokes::Dash;
 use ringscope_engine::base::tenths;
 
 /// Returns the value for a variable of the style sheet, such as `good` for `--good`.
@@ -89,6 +90,13 @@ impl Element {
 
     pub fn dashed(self, is_dashed: bool) -> Self {
         if is_dashed { self.set("stroke-dasharray", "4 3") } else { self }
+    }
+
+    pub fn dash(self, dash: Dash) -> Self {
+        match *dash.lengths() {
+            [on, off] => self.set("stroke-dasharray", &[on, off].map(tenths).join(" ")),
+            _ => self,
+        }
     }
 
     /// Gives a line round ends and corners.

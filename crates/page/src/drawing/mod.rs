@@ -8,6 +8,7 @@
 //!
 //! Must not depend on: the session, or any feature.
 
+pub mod chart;
 pub mod clients;
 pub mod element;
 pub mod geometry;
@@ -17,4 +18,5 @@ pub mod paths;
 pub mod picture;
 pub mod seats;
 mod sheet;
+pub mod strokes;
 pub mod svg;

@@ -4,10 +4,13 @@
 
 pub use super::sheet::{Progress, Sheet, width_of};
 
+use super::element::Element;
 use super::geometry::Point;
 use super::labels::text_width;
+use super::strokes::Pen;
 use crate::story::Tone;
 use ringscope_engine::base::{NodeId, VirtualTime};
+use ringscope_engine::protocol::Address;
 use ringscope_engine::storage::ItemKey;
 
 /// The size of all text, and the height of a line of it and of a pill.
@@ -46,10 +49,23 @@ impl From<Tone> for Ink {
     }
 }
 
+impl From<Address> for Ink {
+    fn from(who: Address) -> Self {
+        match who {
+            Address::Client(_) => Self::Strong,
+            Address::Node(node) => Self::Node(node),
+        }
+    }
+}
+
 /// How a message ends.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum End {
     Arrived,
+    /// A response has arrived.
+    Replied,
+    /// At a paused node.
+    Waiting,
     UnderWay,
     Lost,
 }
@@ -87,6 +103,13 @@ pub enum Shape {
         ink: Ink,
         end: End,
     },
+    /// Lines, each through its points.
+    Strokes {
+        lines: Vec<Vec<Point>>,
+        pen: Pen,
+    },
+    /// An icon, or another element without text.
+    Element(Element),
     Bar {
         area: Area,
         ink: Ink,

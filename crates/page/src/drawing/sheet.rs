@@ -238,7 +238,7 @@ impl Sheet {
     }
 
     /// Takes a box around a point, or as near to it as the edges allow. Returns its centre.
-    fn take(&mut self, at: Point, width: f64, height: f64) -> Option<Point> {
+    pub fn take(&mut self, at: Point, width: f64, height: f64) -> Option<Point> {
         let x = at.x.min(self.width - width / 2.0).max(width / 2.0);
         self.placer.take(x, at.y, width, height).then_some(Point::new(x, at.y))
     }

@@ -1,10 +1,13 @@
 //! Shapes as SVG elements, and pictures as files.
 
+use std::fmt::Write;
+
 use super::element::{Colours, Element};
 use super::geometry::{CENTRE, Point, at_turn};
 use super::palette;
 use super::paths::translate;
 use super::picture::{Anchor, End, FONT, Ink, PILL, Picture, Shape, Sheet, around, pill_width};
+use super::strokes::{Fill, Pen, Strokes};
 use ringscope_engine::base::{hundredths, tenths};
 
 const MARGIN: f64 = 12.0;
@@ -16,23 +19,50 @@ pub fn elements(shapes: &[Shape]) -> Element {
 
 /// Returns a picture of this width as a file, below its title and its sentence.
 pub fn file(picture: &Picture, width: f64, colours: Colours) -> String {
-    let caption = [picture.title.as_str(), &picture.sentence];
-    document(elements(&picture.shapes), [width, picture.height], caption, colours)
+    stacked(std::slice::from_ref(picture), width, colours)
+}
+
+/// Returns pictures of this width as one file, each below its title and its sentence.
+pub fn stacked(pictures: &[Picture], width: f64, colours: Colours) -> String {
+    let (mut all, mut y) = (Element::new("g"), MARGIN);
+    for Picture { title, sentence, shapes, height, .. } in pictures {
+        all.children.extend(captioned(
+            elements(shapes),
+            [width, *height],
+            [title, sentence],
+            &mut y,
+        ));
+    }
+    bare(all, Point::new(width + 2.0 * MARGIN, y), colours)
 }
 
 /// Returns a drawing of this size as a file, below a title and a sentence.
-pub fn document(
+pub fn document(drawing: Element, size: [f64; 2], caption: [&str; 2], colours: Colours) -> String {
+    let (mut all, mut y) = (Element::new("g"), MARGIN);
+    all.children.extend(captioned(drawing, size, caption, &mut y));
+    bare(all, Point::new(size[0] + 2.0 * MARGIN, y), colours)
+}
+
+/// Places a caption and its drawing at the height `y`, and advances that. The drawing is clipped, as it
+/// is in the page.
+fn captioned(
     drawing: Element,
     [width, height]: [f64; 2],
     [title, sentence]: [&str; 2],
-    colours: Colours,
-) -> String {
+    y: &mut f64,
+) -> [Element; 2] {
     let mut head = Sheet::new([width, 0.0], &[]);
+    head.y = *y;
     head.paragraph(title, Ink::Strong);
     head.paragraph(sentence, Ink::Plain);
-    let head = head.finish("", "");
-    let top = head.height + 2.0 * MARGIN;
-    let size = Point::new(width + 2.0 * MARGIN, top + height + MARGIN);
+    let frame = Element::new("svg").length("x", MARGIN).length("y", head.y + MARGIN / 2.0);
+    *y = head.y + height + 1.5 * MARGIN;
+    let head = elements(&head.finish("", "").shapes).set("transform", &translate(MARGIN, 0.0));
+    [head, frame.length("width", width).length("height", height).child(drawing)]
+}
+
+/// Returns a drawing as a file, without a margin or a caption.
+pub fn bare(drawing: Element, size: Point, colours: Colours) -> String {
     let mut xml = String::new();
     Element::new("svg")
         .set("xmlns", "http://www.w3.org/2000/svg")
@@ -42,8 +72,7 @@ pub fn document(
         .set("font-family", "system-ui, sans-serif")
         .length("font-size", FONT)
         .child(Element::rect([Point::new(0.0, 0.0), size], 0.0).fill("surface"))
-        .child(elements(&head.shapes).set("transform", &translate(MARGIN, MARGIN)))
-        .child(drawing.set("transform", &translate(MARGIN, top)))
+        .child(drawing)
         .write(&mut xml, colours);
     xml
 }
@@ -94,7 +123,15 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
             let line = Element::line(&format!("M{from}L{to}"), &ink.variables()[1], 1.6);
             group.child(line.dashed(!is_solid))
         }
-        Shape::Arrow { ends, ink, end } => with_arrow(group, ends, &ink.variables()[0], end),
+        Shape::Arrow { ends: [from, to], ink, end } => {
+            // A lost message ends before its receiver.
+            let tip = to.plus(to.minus(from).unit(), if end == End::Lost { -9.0 } else { 0.0 });
+            let mut arrow = Strokes::default();
+            arrow.arrow([from, tip], Pen::new(ink, 1.6), end);
+            arrow.shapes().fold(group, |group, it| with_shape(group, &it))
+        }
+        Shape::Strokes { ref lines, pen } => group.child(path(lines, pen)),
+        Shape::Element(ref element) => group.child(element.clone()),
         Shape::Bar { area, ink, is_solid } => {
             let [_, colour, _] = ink.or_strong().variables();
             let bar = Element::rect(area, 2.0).fill(&colour);
@@ -145,15 +182,21 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
     }
 }
 
-fn with_arrow(group: Element, [from, to]: [Point; 2], colour: &str, end: End) -> Element {
-    let along = to.minus(from).unit();
-    // A lost message ends before its receiver.
-    let tip = to.plus(along, if end == End::Lost { -9.0 } else { 0.0 });
-    let shaft = Element::line(&format!("M{from}L{}", tip.plus(along, -5.0)), colour, 1.6);
-    let (base, across) = (tip.plus(along, -8.0), Point::new(-along.y, along.x));
-    let [left, right] = [3.5, -3.5].map(|side| base.plus(across, side));
-    group.child(shaft.dashed(end != End::Arrived)).child(match end {
-        End::Lost => Element::line(&format!("M{tip}m-4 -4l8 8m0 -8l-8 8"), "bad", 2.2),
-        _ => Element::area(&format!("M{tip}L{left}L{right}Z"), colour),
-    })
+fn path(lines: &[Vec<Point>], pen: Pen) -> Element {
+    let (mut data, [colour, ..]) = (String::new(), pen.ink.variables());
+    for (number, point) in lines.iter().flat_map(|line| line.iter().enumerate()) {
+        // Writing to a string cannot fail.
+        let _ = write!(data, "{}{point}", if number == 0 { 'M' } else { 'L' });
+    }
+    let mut path = match pen.fill {
+        Fill::None => Element::line(&data, &colour, pen.width),
+        Fill::Ink => Element::area(&data, &colour).stroke(&colour, pen.width),
+        Fill::Surface => Element::area(&data, "surface").stroke(&colour, pen.width),
+    };
+    if pen.opacity < 1.0 {
+        // With `opacity`, the browser would paint the path into a layer of its own.
+        let opacity = hundredths(pen.opacity);
+        path = path.set("fill-opacity", &opacity).set("stroke-opacity", &opacity);
+    }
+    path.rounded().dash(pen.dash)
 }

@@ -1,10 +1,16 @@
 //! Recent activity of the cluster, as charts over virtual time: requests per second, latencies, and
 //! requests per node.
 
+use crate::drawing::chart::{Plot, legend, scale_end};
+use crate::drawing::picture::{Ink, Picture, Sheet};
+use crate::drawing::strokes::{Dash, Pen};
 use crate::text;
 use crate::text::counts::{self, grouped};
-use ringscope_engine::base::{Duration, VirtualTime, tenths};
+use ringscope_engine::base::{Duration, NodeId, VirtualTime};
 use ringscope_engine::travel::{Activity, Slot};
+
+/// A line of a chart: its name, its pen, and its values.
+type Line = (String, Pen, Vec<Option<f64>>);
 
 /// The last minute, or the part of it that was recorded.
 #[derive(Clone, Debug, PartialEq)]
@@ -34,6 +40,66 @@ impl Recent {
         let value = |(slot, _): &(Slot, Duration)| slot.latency.permille(permille);
         self.points.iter().map(|point| value(point).map(|span| span.0 as f64)).collect()
     }
+
+    pub fn requests_chart(&self, width: f64) -> Picture {
+        let sent = Pen { opacity: 0.45, ..Pen::new(Ink::Plain, 3.4) };
+        let completed = self.rates(|slot| slot.latency.total() as u32);
+        let lines = [
+            (text!("sent").into(), sent, self.rates(|slot| slot.asked)),
+            (text!("completed").into(), pen(Ink::Accent, Dash::Solid), completed),
+            (text!("failed").into(), pen(Ink::Bad, Dash::Dashed), self.rates(|slot| slot.failed)),
+        ];
+        let sentence = text!("Requests per second over the last minute.");
+        self.chart(&lines, a_second, width).finish(text!("Requests"), sentence)
+    }
+
+    pub fn latency_chart(&self, width: f64) -> Picture {
+        let lines = [
+            ("p50".into(), pen(Ink::Strong, Dash::Solid), self.permille(500)),
+            ("p99".into(), pen(Ink::Accent, Dash::Dashed), self.permille(990)),
+        ];
+        let sheet = self.chart(&lines, |us| counts::span(Duration(us as u64)), width);
+        sheet.finish(text!("Latency"), text!("Latency over the last minute."))
+    }
+
+    pub fn nodes_chart(&self, width: f64) -> Picture {
+        let line = |at: usize| {
+            // Nodes differ by more than their colours, which repeat.
+            let (node, dash) =
+                (NodeId(at as u16), [Dash::Solid, Dash::Dashed, Dash::Dotted][at % 3]);
+            let rates = self.rates(|slot| slot.served.get(at).copied().unwrap_or(0));
+            (node.to_string(), pen(Ink::Node(node), dash), rates)
+        };
+        let nodes = self.points.iter().map(|(slot, _)| slot.served.len()).max().unwrap_or(0);
+        let sheet = self.chart(&Vec::from_iter((0..nodes).map(line)), a_second, width);
+        let sentence = text!("Requests per second on each node over the last minute.");
+        sheet.finish(text!("Requests/s"), sentence)
+    }
+
+    fn chart(&self, lines: &[Line], label: fn(f64) -> String, width: f64) -> Sheet {
+        let mut sheet = Sheet::new([width, 0.0], &[]);
+        let end =
+            scale_end(lines.iter().flat_map(|it| &it.2).flatten().copied().fold(0.0, f64::max));
+        legend(&mut sheet, lines.iter().map(|(name, pen, _)| (name.as_str(), *pen)));
+        let plot = Plot::new(&mut sheet, 56.0, &["0".into(), label(end)]);
+        let last = self.points.len().saturating_sub(1).max(1) as f64;
+        for (_, pen, values) in lines {
+            let positions =
+                (0..).zip(values).map(|(at, it)| Some([f64::from(at) / last, (*it)? / end]));
+            plot.line(&mut sheet, &Vec::from_iter(positions), *pen);
+        }
+        let ago = text!("{seconds} s ago", seconds = (self.span().0 + 500_000) / 1_000_000);
+        plot.ticks(&mut sheet, &[(0.0, ago), (1.0, text!("now").into())]);
+        sheet
+    }
+}
+
+fn pen(ink: Ink, dash: Dash) -> Pen {
+    Pen { dash, ..Pen::new(ink, 1.8) }
+}
+
+fn a_second(rate: f64) -> String {
+    text!("{rate}/s", rate = grouped(rate as usize))
 }
 
 /// Summarises the results of a workload in a sentence.
@@ -59,36 +125,6 @@ pub fn per_second(count: u32, span: Duration) -> f64 {
     f64::from(count) * 1_000_000.0 / span.0.max(1) as f64
 }
 
-/// Returns the upper end of a scale for a value: 1, 2 or 5 times a power of ten.
-pub fn scale_end(value: f64) -> f64 {
-    let mut power = 1.0;
-    while power * 10.0 <= value {
-        power *= 10.0;
-    }
-    [1.0, 2.0, 5.0, 10.0]
-        .map(|step| step * power)
-        .into_iter()
-        .find(|end| *end >= value)
-        .unwrap_or(1.0)
-}
-
-/// Returns a line chart as an SVG path, in a box of this size. `end` is the value at its top. The
-/// line is interrupted where a value is missing.
-pub fn path(values: &[Option<f64>], end: f64, [width, height]: [f64; 2]) -> String {
-    let step = width / values.len().saturating_sub(1).max(1) as f64;
-    let (mut path, mut is_down) = (String::new(), false);
-    for (at, value) in values.iter().enumerate() {
-        if let Some(value) = value {
-            path.push(if is_down { 'L' } else { 'M' });
-            path += &tenths(at as f64 * step);
-            path.push(' ');
-            path += &tenths(height * (1.0 - (value / end).min(1.0)));
-        }
-        is_down = value.is_some();
-    }
-    path
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -106,23 +142,14 @@ mod tests {
         assert_eq!(recent.span(), Duration(6_000_000));
         let rates = recent.rates(|slot| slot.asked);
         assert!(rates[8..].iter().flatten().all(|rate| (300.0..500.0).contains(rate)), "{rates:?}");
+        let chart = recent.requests_chart(240.0);
+        let labels = Vec::from_iter(chart.texts().skip(2));
+        assert_eq!(labels, ["sent", "completed", "failed", "0", "500/s", "6 s ago", "now"]);
         let half = recent.permille(500);
         assert!(half.last().unwrap().is_some_and(|us| (500.0..3_000.0).contains(&us)));
         let all = |slot: &Slot| slot.served.iter().sum();
         assert!(
             recent.rates(all).last().unwrap().is_some_and(|rate| (900.0..1_500.0).contains(&rate))
         );
-    }
-
-    #[test]
-    fn a_line_is_interrupted_where_a_value_is_missing() {
-        let values = [Some(0.0), Some(5.0), None, Some(10.0), Some(20.0)];
-        assert_eq!(path(&values, 10.0, [40.0, 20.0]), "M0.0 20.0L10.0 10.0M30.0 0.0L40.0 0.0");
-    }
-
-    #[test]
-    fn scales_end_at_round_values() {
-        let ends = [0.0, 1.0, 3.0, 9.9, 10.0, 430.0, 1_300.0].map(scale_end);
-        assert_eq!(ends, [1.0, 1.0, 5.0, 10.0, 10.0, 500.0, 2_000.0]);
     }
 }

@@ -105,7 +105,7 @@ pub fn element(page: &str, run: &str, options: &Wishes) -> String {
     text + " run=\"" + run + "\"></ring-scope>"
 }
 
-pub(crate) fn escaped(text: &str) -> String {
+pub fn escaped(text: &str) -> String {
     text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 

@@ -37,7 +37,7 @@ mod record;
 mod replay;
 mod results;
 
-pub(crate) use copies::escaped;
+pub use copies::escaped;
 pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
 pub(crate) use record::{line, record_since};
 pub use record::{record, record_exactly};

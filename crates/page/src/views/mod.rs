@@ -7,8 +7,7 @@
 //!
 //! [`Kind`] lists them. With partitions, the view Load is that of the module `partitions`.
 //!
-//! The space-time diagrams [`timeline`] and [`trace`] move in every frame, and have components of their
-//! own.
+//! The [`trace`] is drawn one window at a time, and has a component of its own.
 //!
 //! Must not depend on: the inside of a node.
 
@@ -107,7 +106,8 @@ macro_rules! kinds {
 
             fn draw(self) -> Option<Draw> {
                 match self {
-                    Self::Request | Self::Events => None,
+                    Self::Request => Some(timeline::draw),
+                    Self::Events => None,
                     $(Self::$kind => Some($module::draw),)+
                 }
             }

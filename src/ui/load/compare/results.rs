@@ -3,7 +3,6 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
-use yew::virtual_dom::VNode;
 
 use super::CopyLink;
 use super::running::Finished;
@@ -11,11 +10,13 @@ use crate::base::{Duration, Error, tenths};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::files::script::Scripts;
 use crate::browser::platform;
+use crate::browser::widgets::drawing::{Chart, on_save};
 use crate::lab::compare::{Compared, csv, percent, remarks};
 use crate::protocol::Capability;
 use crate::travel::Outcomes;
 use ringscope_page::address::fragment_of_comparison;
-use ringscope_page::load::comparison::chart::{self, Chart};
+use ringscope_page::drawing::picture::Sheet;
+use ringscope_page::load::comparison::chart;
 use ringscope_page::load::comparison::sentence;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
@@ -38,26 +39,29 @@ pub fn Results(props: &ResultsProps) -> Html {
     use_effect_with(Rc::clone(finished), |_| scroll_to_results());
     let sentences: Vec<String> =
         remarks(compared).iter().map(|remark| sentence(remark, compared)).collect();
-    let charts = charts(compared);
-    let save = |id: &'static str,
-                label: &'static str,
-                content: Box<dyn Fn() -> String>,
-                name: &'static str| {
-        let driver = driver.clone();
-        let onclick = move |_: MouseEvent| {
-            if let Err(error) = platform::save_file(name, content().as_bytes()) {
+    let figure = |(name, draw): (&'static str, chart::Draw)| {
+        let finished = Rc::clone(finished);
+        let draw = Callback::from(move |width| draw(&finished.compared, width));
+        html! { <Chart {name} {draw} driver={driver.clone()} /> }
+    };
+    let save_csv = {
+        let (finished, driver) = (Rc::clone(finished), driver.clone());
+        move |_| {
+            if let Err(error) =
+                platform::save_file("comparison.csv", csv(&finished.compared).as_bytes())
+            {
                 driver.refuse_field(&error);
             }
-        };
-        html! { <button type="button" {id} {onclick}>{ label }</button> }
+        }
     };
-    let as_csv = {
-        let finished = Rc::clone(finished);
-        Box::new(move || csv(&finished.compared))
-    };
-    let as_svg = {
-        let (charts, sentences) = (charts.clone(), sentences.clone());
-        Box::new(move || chart::with_colours(&chart::picture(&charts, &sentences), colour))
+    let everything = {
+        let (finished, findings) = (Rc::clone(finished), sentences.join(" "));
+        Callback::from(move |()| {
+            let mut all = vec![Sheet::default().finish(&findings, "")];
+            let charts = chart::ALL.map(|(_, draw)| draw(&finished.compared, chart::WIDTH));
+            all.extend(charts.into_iter().filter(|it| !it.is_empty()));
+            (all, chart::WIDTH)
+        })
     };
     html! {
         <section aria-label={text!("Results of the comparison")} id="compare-results">
@@ -66,7 +70,7 @@ pub fn Results(props: &ResultsProps) -> Html {
             }
             <p class="findings" id="compare-summary" role="status">{ sentences.join(" ") }</p>
             <div class="comparison-charts">
-                { for charts.iter().map(figure) }
+                { for chart::ALL.map(figure) }
                 <p class="hint">
                     { text!("Points are reads in a running cluster. Lines are what the model of Bailis et al. \
                        (VLDB 2012) predicts. Both are without faults and repair.") }
@@ -77,8 +81,8 @@ pub fn Results(props: &ResultsProps) -> Html {
             </div>
             { figures(finished, driver) }
             <div class="row">
-                { save("compare-csv", "CSV", as_csv, "comparison.csv") }
-                { save("compare-svg", "SVG", as_svg, "comparison.svg") }
+                <button type="button" id="compare-csv" onclick={save_csv}>{ "CSV" }</button>
+                <button type="button" id="compare-svg" onclick={on_save("comparison", driver, everything)}>{ "SVG" }</button>
                 <CopyLink id="compare-link" fragment={fragment_of_comparison(&finished.draft.text(), None)} />
             </div>
         </section>
@@ -93,30 +97,6 @@ fn scroll_to_results() {
         let margin = 8.0;
         panel.set_scroll_top(panel.scroll_top() + (from - to - margin) as i32);
     }
-}
-
-fn charts(compared: &[Compared]) -> Vec<Chart> {
-    let reads = chart::latencies(compared, text!("Latency of reads"), |it| &it.reads.latency);
-    let writes = chart::latencies(compared, text!("Latency of writes"), |it| &it.writes.latency);
-    reads.into_iter().chain(writes).chain([chart::freshness(compared)]).collect()
-}
-
-fn figure(chart: &Chart) -> Html {
-    html! {
-        <figure>
-            <figcaption>{ &chart.title }</figcaption>
-            { VNode::from_html_unchecked(chart.svg(&chart.title).into()) }
-        </figure>
-    }
-}
-
-/// Returns the value of one of the page's colours.
-fn colour(name: &str) -> String {
-    let panel = platform::document().query_selector(".comparison").ok().flatten();
-    let style =
-        panel.and_then(|panel| platform::window().get_computed_style(&panel).ok().flatten());
-    let value = style.and_then(|style| style.get_property_value(name).ok()).unwrap_or_default();
-    value.trim().to_owned()
 }
 
 /// A row of figures: its label, its explanation, and its value with its class.

@@ -18,6 +18,7 @@ use super::running::run_slice;
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::views::picture::still;
+use crate::browser::widgets::drawing::save_button;
 use crate::browser::widgets::fields::{chosen_value, options};
 use crate::browser::widgets::hooks::{use_flag, use_size};
 
@@ -198,6 +199,15 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
             </section>
         }
     };
+    let saved = Rc::clone(both);
+    let saved = Callback::from(move |()| {
+        let side = |number: usize| {
+            let mut cluster = saved.cluster(number, at, size);
+            cluster.title = format!("{}: {}", saved.sides[number].name, cluster.title);
+            [cluster, saved.strip(number, at, size[0])]
+        };
+        ([0, 1].map(side).concat(), size[0])
+    });
     let legend = [
         ("good", text!("succeeded")),
         ("accent", text!("waited")),
@@ -213,6 +223,7 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
                        aria-label={text!("Time")} aria-valuetext={time.clone()} />
                 <span class="now">{ time }</span>
                 <ul>{ for legend.map(|(ink, name)| html! { <li data-ink={ink}>{ name }</li> }) }</ul>
+                { save_button("sides", driver, saved) }
             </footer>
         </>
     }

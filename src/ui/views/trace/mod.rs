@@ -1,7 +1,6 @@
-//! The trace as a component: the event filter, the heads of the lanes, the interactive canvas, and
+//! The trace as a component: the event filter, the heads of the lanes, the interactive drawing, and
 //! the same events as a list.
 
-mod canvas;
 mod list;
 mod screen;
 
@@ -13,6 +12,7 @@ use crate::base::{EventSeq, RequestId, VirtualTime, tenths};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::drawing::save_button;
 use crate::browser::widgets::roving::rove;
 use crate::protocol::Address;
 use list::EventList;
@@ -24,7 +24,7 @@ use ringscope_page::session::selection::selection;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 use ringscope_page::views::trace::filter::{Filter, Topic};
-use ringscope_page::views::trace::sheet::lane_name;
+use ringscope_page::views::trace::lanes::lane_name;
 pub use screen::Screen;
 use screen::{Elements, Frame};
 
@@ -77,13 +77,13 @@ pub fn Everything(props: &PanelProps) -> Html {
     let summary = text!("{shown} of {total}", shown = grouped(shown), total = grouped(total));
     html! {
         <div class="trace">
-            <Tools filter={filter.clone()} {focused} summary={summary.clone()} />
+            <Tools filter={filter.clone()} {focused} summary={summary.clone()} driver={driver.clone()} />
             <div class="trace-stage">
                 <div class="trace-scroll" ref={elements.scroller.clone()} tabindex="0" {onscroll}
                     role="region" aria-label={text!("Trace of all events, time running downwards")}>
                     <div class="trace-whole" ref={elements.whole.clone()}>
                         <div class="trace-pin">
-                            { canvas(driver, &elements, &frame.lanes.axis, &tip, &summary) }
+                            { drawing(driver, &elements, &frame.lanes.axis, &tip, &summary) }
                             { grip(driver, &elements) }
                         </div>
                         { heads(&frame, &filter, &stretch) }
@@ -124,12 +124,15 @@ struct ToolsProps {
     filter: UseStateHandle<Filter>,
     focused: Option<RequestId>,
     summary: String,
+    driver: Handle,
 }
 
 /// The event filter.
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { filter, focused, summary } = props;
+    let ToolsProps { filter, focused, summary, driver } = props;
+    let screen = Screen::of(driver);
+    let saved = Callback::from(move |()| screen.saved().unwrap_or_default());
     let topics = Topic::ALL.into_iter().enumerate().map(|(at, (topic, name, title))| {
         let [name, title] = [name, title].map(text::of);
         let handle = filter.clone();
@@ -166,6 +169,7 @@ fn Tools(props: &ToolsProps) -> Html {
                 { for request_filter }
             </div>
             <span class="trace-count" title={text!("Events shown")}>{ summary }</span>
+            { save_button("events", driver, saved) }
         </div>
     }
 }
@@ -231,7 +235,7 @@ fn heads(frame: &Frame, filter: &UseStateHandle<Filter>, stretch: &UseStateHandl
     }
 }
 
-fn canvas(
+fn drawing(
     driver: &Handle,
     elements: &Elements,
     axis: &f64,
@@ -254,9 +258,9 @@ fn canvas(
                 Some(Tip { seq: hit.seq, at, words: Screen::of(&driver).describe(hit.seq)? })
             }));
             let cursor = if hit.is_some() || at.x < axis { "pointer" } else { "auto" };
-            if let Some(canvas) = event.target_dyn_into::<Element>() {
+            if let Some(drawing) = event.target_dyn_into::<Element>() {
                 // If this fails, the browser's default cursor stays.
-                let _ = canvas.set_attribute("data-cursor", cursor);
+                let _ = drawing.set_attribute("data-cursor", cursor);
             }
         }
     };
@@ -286,7 +290,7 @@ fn canvas(
         }
     };
     html! {
-        <canvas ref={elements.canvas.clone()} role="img" onpointermove={point} onpointerleave={leave}
+        <svg ref={elements.drawing.clone()} role="img" onpointermove={point} onpointerleave={leave}
             onclick={choose} aria-label={text!("Trace: {summary} events shown, listed below as text.", summary)} />
     }
 }
@@ -302,12 +306,12 @@ fn grip(driver: &Handle, elements: &Elements) -> Html {
         }
     };
     let onpointermove = {
-        let (driver, canvas) = (driver.clone(), elements.canvas.clone());
+        let (driver, drawing) = (driver.clone(), elements.drawing.clone());
         move |event: PointerEvent| {
             let is_held =
                 grip_of(&event).is_some_and(|grip| grip.has_pointer_capture(event.pointer_id()));
-            // Measured relative to the canvas, because the handle moves and may be a frame behind.
-            let y = canvas.cast::<Element>().map(|it| {
+            // Measured relative to the drawing, because the handle moves and may be a frame behind.
+            let y = drawing.cast::<Element>().map(|it| {
                 (f64::from(event.client_y()) - it.get_bounding_client_rect().top())
                     / platform::scale_of(&it)
             });

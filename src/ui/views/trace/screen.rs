@@ -1,32 +1,32 @@
-//! The canvas of the trace: its layout, the visible window, and whether the window follows the time
+//! The drawing of the trace: its layout, the visible window, and whether the window follows the time
 //! cursor. It is repainted in each frame, like the ring's messages.
 //!
-//! Scrolling is left to the browser. The canvas stays in view above an element that is as high as
-//! the whole trace, and paints the visible part. Browsers support elements of up to about ten
+//! Scrolling is left to the browser. The drawing stays in view above an element that is as high as
+//! the whole trace, and shows the visible part. Browsers support elements of up to about ten
 //! million pixels, so a higher trace is scrolled in larger steps.
 
 use std::cell::RefCell;
 
-use web_sys::{Element, HtmlCanvasElement};
+use web_sys::Element;
 use yew::{Callback, NodeRef};
 
-use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
-use crate::protocol::Address;
+use crate::browser::widgets::drawing::{Saved, colours};
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
 use ringscope_page::drawing::geometry::Point;
+use ringscope_page::drawing::picture::Picture;
+use ringscope_page::drawing::svg;
 use ringscope_page::session::PageSession;
 use ringscope_page::session::selection::Selection;
-use ringscope_page::views::trace::drawing::{Looks, Window, draw};
+use ringscope_page::views::trace::drawing::{Looks, Window, draw, with_heads};
 use ringscope_page::views::trace::filter::Filter;
+use ringscope_page::views::trace::hits::{Hit, Hits};
+use ringscope_page::views::trace::labels;
+use ringscope_page::views::trace::lanes::{HEAD, Lanes};
 use ringscope_page::views::trace::layout::Layout;
-use ringscope_page::views::trace::sheet::{
-    Anchor, HEAD, Hit, Ink, Lanes, Look, Shape, Sheet, lane_name,
-};
-use ringscope_page::views::trace::{labels, svg};
 
 /// Height of a message with typical latency, in pixels.
 const TYPICAL_HEIGHT: f64 = 46.0;
@@ -47,7 +47,7 @@ const LISTED: usize = 60;
 pub struct Elements {
     pub scroller: NodeRef,
     pub whole: NodeRef,
-    pub canvas: NodeRef,
+    pub drawing: NodeRef,
     pub grip: NodeRef,
 }
 
@@ -79,7 +79,10 @@ impl Feature for Screen {
         self.change(|shown| {
             shown.width = f64::from(shown.scroller.client_width());
             shown.height = (f64::from(shown.scroller.client_height()) - HEAD).max(0.0);
-            shown.canvas.resize(shown.width, shown.height + HEAD);
+            for (side, length) in [("width", shown.width), ("height", shown.height + HEAD)] {
+                // The call cannot fail for these names.
+                let _ = shown.drawing.set_attribute(side, &tenths(length));
+            }
         });
     }
 }
@@ -88,7 +91,7 @@ struct Shown {
     scroller: Element,
     whole: Element,
     grip: Element,
-    canvas: Canvas,
+    drawing: Element,
     on_frame: Callback<Frame>,
     frame: Frame,
     /// The frame as the component last saw it.
@@ -99,7 +102,8 @@ struct Shown {
     stretch: f64,
     selected: Option<Selection>,
     looks: Looks,
-    sheet: Sheet,
+    picture: Picture,
+    hits: Hits,
     width: f64,
     height: f64,
     branch: BranchId,
@@ -114,16 +118,16 @@ struct Shown {
 impl Screen {
     /// Connects the screen to the component's elements.
     pub fn show(&self, elements: &Elements, on_frame: Callback<Frame>) {
-        let canvas = elements.canvas.cast::<HtmlCanvasElement>().and_then(Canvas::new);
+        let drawing = elements.drawing.cast();
         let parts = (elements.scroller.cast(), elements.whole.cast(), elements.grip.cast());
-        let (Some(canvas), (Some(scroller), Some(whole), Some(grip))) = (canvas, parts) else {
+        let (Some(drawing), (Some(scroller), Some(whole), Some(grip))) = (drawing, parts) else {
             return;
         };
         let shown = Shown {
             scroller,
             whole,
             grip,
-            canvas,
+            drawing,
             on_frame,
             frame: Frame { follows: true, ..Frame::default() },
             sent_frame: Frame::default(),
@@ -132,7 +136,8 @@ impl Screen {
             stretch: 1.0,
             selected: None,
             looks: Looks::default(),
-            sheet: Sheet::default(),
+            picture: Picture::default(),
+            hits: Hits::default(),
             width: 0.0,
             height: 0.0,
             branch: BranchId(0),
@@ -195,15 +200,15 @@ impl Screen {
         self.driver.session().events().get(seq).cloned()
     }
 
-    /// Finds the drawn object at a point of the canvas.
+    /// Finds the drawn object at a point of the drawing.
     pub fn pick(&self, at: Point) -> Option<Hit> {
         if at.y < HEAD {
             return None;
         }
-        self.shown.borrow().as_ref()?.sheet.pick(at)
+        self.shown.borrow().as_ref()?.hits.pick(at)
     }
 
-    /// The time at a height of the canvas, rounded to the nearest microsecond. Two times a
+    /// The time at a height of the drawing, rounded to the nearest microsecond. Two times a
     /// microsecond apart may have labels between them.
     pub fn time_at(&self, y: f64) -> Option<VirtualTime> {
         let shown = self.shown.borrow();
@@ -244,17 +249,17 @@ impl Screen {
         rows.filter_map(|row| line(shown.layout.seq(row))).collect()
     }
 
+    /// The window, with the heads of its lanes.
+    pub fn saved(&self) -> Option<Saved> {
+        let shown = self.shown.borrow();
+        let Shown { picture, frame, scroller, width, .. } = shown.as_ref()?;
+        let left = f64::from(scroller.scroll_left());
+        Some((vec![with_heads(picture.clone(), &frame.lanes, left, *width)], *width))
+    }
+
     /// The window as a self-contained SVG.
     pub fn to_svg(&self) -> Option<String> {
-        let mut shown = self.shown.borrow_mut();
-        let shown = shown.as_mut()?;
-        let count = shown.sheet.items.len();
-        shown.add_heads();
-        let (canvas, height) = (&shown.canvas, shown.height + HEAD);
-        let colour = |ink: Ink| canvas.colour(ink).to_owned();
-        let picture = svg::to_svg(&shown.sheet, shown.width, height, &colour);
-        shown.sheet.items.truncate(count);
-        Some(picture)
+        self.saved().map(|(pictures, width)| svg::stacked(&pictures, width, &colours()))
     }
 }
 
@@ -295,9 +300,15 @@ impl Shown {
             height: self.height,
             now_us: self.now_us,
         };
-        draw(&window, &mut self.sheet);
+        let (picture, hits) = draw(&window);
         let y = window.y(self.layout.height_at(self.now_us));
-        self.canvas.paint(&self.sheet);
+        if picture != self.picture {
+            // One call for all elements: while the window scrolls, each of them changes.
+            let mut xml = String::new();
+            svg::elements(&picture.shapes).write(&mut xml, &|name| format!("var(--{name})"));
+            self.drawing.set_inner_html(&xml);
+        }
+        (self.picture, self.hits) = (picture, hits);
         self.move_grip(y);
     }
 
@@ -381,23 +392,5 @@ impl Shown {
         };
         // If this fails, only the handle is misplaced.
         let _ = self.grip.set_attribute("style", &style);
-    }
-
-    /// Draws the heads of the lanes into the picture. On the page they are separate elements.
-    fn add_heads(&mut self) {
-        let left = f64::from(self.scroller.scroll_left());
-        let band = Shape::Box(-9.0, -9.0, self.width + 18.0, HEAD + 7.0);
-        self.sheet.add(band, Look::fill(Ink::Surface));
-        for (who, x) in self.frame.lanes.all() {
-            let at = Point::new(x - left, HEAD / 2.0);
-            if at.x <= self.frame.lanes.axis {
-                continue;
-            }
-            if let Address::Node(_) = who {
-                let look = Look::fill(Ink::Surface).rim(Ink::of(who), 3.0);
-                self.sheet.add(Shape::Disc(at, 12.0), look);
-            }
-            self.sheet.text(at, lane_name(who), Anchor::Middle, Ink::Text);
-        }
     }
 }

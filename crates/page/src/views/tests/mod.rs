@@ -2,6 +2,7 @@
 
 mod data;
 mod protocols;
+mod timeline;
 
 use super::{Fitting, Kind, picture_of};
 use crate::drawing::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, width_of};
@@ -211,6 +212,7 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
                 )
                 .is_ok()
             {
+                drawn(Kind::Request, &session);
                 filled.extend(mechanisms().filter(|kind| !drawn(*kind, &session).is_empty()));
             }
         }

@@ -2,8 +2,8 @@
 //! arrow from the departure of each message to its arrival.
 //!
 //! ```text
-//!   events ─▶ filter ─▶ layout ─▶ drawing ─▶ sheet ─▶ canvas, or SVG
-//!             which     heights   a window   shapes and areas to click
+//!   events ─▶ filter ─▶ layout ─▶ drawing ─▶ picture, and hits
+//!             which     heights   a window   shapes       areas to click
 //! ```
 //!
 //! Only the visible window is drawn, so that a long run scrolls as smoothly as a short one. The
@@ -15,8 +15,8 @@ pub mod absences;
 pub mod arrows;
 pub mod drawing;
 pub mod filter;
+pub mod hits;
 pub mod labels;
+pub mod lanes;
 pub mod layout;
-pub mod sheet;
-mod strokes;
-pub mod svg;
+pub(super) mod messages;

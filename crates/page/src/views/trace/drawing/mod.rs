@@ -1,12 +1,16 @@
-//! Draws a window of the trace as a [`Sheet`].
+//! Draws a window of the trace as a [`Picture`].
 
+use super::hits::Hits;
 use super::labels::{self, Column, Sign, Tone, brief};
+use super::lanes::{HEAD, Lanes, lane_name};
 use super::layout::{LABEL, Layout, NO_LABEL, Row, STACK};
-use super::sheet::{Anchor, Dash, HEAD, Ink, Lanes, Look, Shape, Sheet, width_of};
-use super::strokes;
+use super::messages;
 use crate::drawing::geometry::Point;
+use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, around, band, width_of};
+use crate::drawing::strokes::{Dash, Pen, Strokes, veil};
 use crate::session::selection::node_of;
 use crate::text;
+use crate::text::protocol::message_name;
 use ringscope_engine::base::{EventSeq, MessageId, NodeId, RequestId, VirtualTime};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Command, Event, EventKind};
@@ -16,6 +20,8 @@ use ringscope_engine::travel::Events;
 const TICK: f64 = 64.0;
 /// Opacity of events that do not belong to the selected request.
 const FAINT: f64 = 0.22;
+/// Number of messages up to which they have names.
+const MAX_NAMED: usize = 48;
 
 /// The selection, and the event under the pointer.
 #[derive(Clone, Debug, Default, PartialEq)]
@@ -69,6 +75,10 @@ impl Window<'_> {
         (time(top), VirtualTime(to))
     }
 
+    fn shows(&self, who: Address) -> bool {
+        (self.lanes.axis..self.width).contains(&self.x(who))
+    }
+
     fn rows(&self) -> &[Row] {
         let (top, bottom) = self.heights();
         self.layout.rows_between(top, bottom)
@@ -85,163 +95,118 @@ impl Window<'_> {
     }
 }
 
-/// Draws everything in the window.
-pub fn draw(window: &Window, sheet: &mut Sheet) {
-    sheet.clear();
-    lanes(window, sheet);
-    silences(window, sheet);
-    splits(window, sheet);
-    // Labels are placed first, so that the names of arrows avoid them. They are then moved behind
-    // the arrows in the list, to be painted on top.
-    let below = sheet.items.len();
-    lane_labels(window, sheet);
-    let labels = sheet.items.len() - below;
-    strokes::arrows(window, sheet, below..below + labels);
-    signs(window, sheet);
-    sheet.items[below..].rotate_left(labels);
-    cursor(window, sheet);
-    axis(window, sheet);
+/// Draws everything in the window but the heads of the lanes.
+pub fn draw(window: &Window) -> (Picture, Hits) {
+    let (axis, bottom) = (window.lanes.axis, window.height + HEAD);
+    let mut sheet = Sheet::new([window.width, bottom], &[]);
+    let (mut strokes, mut hits) = (Strokes::default(), Hits::default());
+    sheet.y = bottom;
+    lanes(window, &mut strokes);
+    let arrows = messages::draw(window, &mut strokes, &mut hits);
+    signs(window, &mut strokes, &mut hits);
+    strokes.shapes().for_each(|it| sheet.add(it));
+    sheet.add(veil([Point::new(0.0, 0.0), Point::new(axis, bottom)], 1.0));
+    let now = window.y(window.layout.height_at(window.now_us));
+    sheet.add(Pen::new(Ink::Accent, 1.5).line(&band(axis, window.width, now, 0.0)));
+    event_labels(window, &mut sheet, &mut hits);
+    ticks(window, &mut sheet);
+    silences(window, &mut sheet);
+    if arrows.len() <= MAX_NAMED {
+        for (ends, kind) in arrows.into_iter().filter(|(ends, _)| ends[0].x.min(ends[1].x) > axis) {
+            messages::name_arrow(&mut sheet, ends, message_name(kind));
+        }
+    }
+    let mut picture = sheet.finish(text!("Trace of all events, time running downwards"), "");
+    if now < bottom && window.layout.rows().last().is_some_and(|it| it.at.0 as f64 > window.now_us)
+    {
+        let future = [Point::new(axis, now.max(0.0) + 1.0), Point::new(window.width, bottom)];
+        picture.shapes.push(veil(future, 0.6));
+    }
+    (picture, hits)
+}
+
+/// Adds the heads of the lanes, for a file. In the page they are buttons.
+pub fn with_heads(mut picture: Picture, lanes: &Lanes, left: f64, width: f64) -> Picture {
+    let mut sheet = Sheet::new([width, HEAD], &[]);
+    sheet.add(veil(band(0.0, width, 0.0, 2.0 * HEAD), 1.0));
+    for (who, x) in lanes.all().filter(|(_, x)| (lanes.axis..width).contains(&(x - left))) {
+        let at = Point::new(x - left, HEAD / 2.0);
+        match who {
+            Address::Node(node) => sheet.node(at, 11.0, node, true),
+            _ => drop(sheet.text(at, Anchor::Middle, &lane_name(who), Ink::Plain, 38.0)),
+        }
+    }
+    picture.shapes.extend(sheet.finish("", "").shapes);
+    picture
 }
 
 /// Bands for long periods without visible events, with their length.
 fn silences(window: &Window, sheet: &mut Sheet) {
-    let rows = window.rows();
-    for pair in rows.windows(2) {
-        let [before, after] = pair else { continue };
-        if !window.layout.is_cut(before, after) {
-            continue;
-        }
-        let (from, to) = (window.y(before.y), window.y(after.y));
-        let (band, middle) = ((from + to) / 2.0 + 14.0, (window.lanes.axis + window.width) / 2.0);
-        let box_ = Shape::Box(window.lanes.axis, band - 13.0, window.width, 26.0);
-        sheet.add(box_, Look::fill(Ink::Ground));
-        let label = text!("{span} later", span = brief(after.at.since(before.at).0));
-        sheet.text(Point::new(middle, band), label, Anchor::Middle, Ink::Muted);
+    for pair in window.rows().windows(2).filter(|it| window.layout.is_cut(&it[0], &it[1])) {
+        let y = window.y(pair[0].y.midpoint(pair[1].y)) + 18.0;
+        let label = text!("{span} later", span = brief(pair[1].at.since(pair[0].at).0));
+        sheet.card(band(window.lanes.axis, window.width - 1.0, y, 22.0), &label, Ink::Plain, true);
     }
 }
 
-/// Draws one line per participant, interrupted while a node is down or paused.
-fn lanes(window: &Window, sheet: &mut Sheet) {
+/// Draws one line per participant: dashed and red while a node is down, doubled while it is paused.
+fn lanes(window: &Window, strokes: &mut Strokes) {
     let (from, to) = window.times();
     let top = window.y(window.layout.height_at(0.0)).max(HEAD - LABEL);
-    let bottom =
-        window.y(window.layout.height()).max(window.y(window.layout.height_at(window.now_us)));
+    let bottom = window.y(window.layout.height().max(window.layout.height_at(window.now_us)));
     let bottom = (bottom + LABEL).min(window.height + HEAD);
-    for (who, x) in window.lanes.all() {
-        let x = x - window.left;
-        if x < window.lanes.axis || x > window.width + 60.0 {
-            continue;
-        }
-        let is_chosen = matches!(who, Address::Node(node) if window.looks.node == Some(node));
-        let width = if is_chosen { 4.0 } else { 2.0 };
-        let (mut y, look) = (top, Look::stroke(Ink::of(who), width).alpha(0.5));
-        let is_on_lane = |node: NodeId| who == Address::Node(node);
+    for (who, x) in window.lanes.all().filter(|(who, _)| window.shows(*who)) {
+        let at = |y: f64| Point::new(x - window.left, y.max(top).min(bottom));
+        let width = if window.looks.node.map(Address::Node) == Some(who) { 4.0 } else { 2.0 };
+        let (mut last, pen) = (at(top), Pen { opacity: 0.4, ..Pen::new(who.into(), width) });
         for absence in
-            window.layout.lives.between(from, to).filter(|absence| is_on_lane(absence.node))
+            window.layout.lives.between(from, to).filter(|it| who == Address::Node(it.node))
         {
-            let start = window.y_at(absence.from).max(top).min(bottom);
-            let end = absence.until.map_or(bottom, |until| window.y_at(until).min(bottom));
-            sheet.line(Point::new(x, y), Point::new(x, start), look);
-            absent(sheet, x, start, end, absence.is_down);
-            y = end;
-        }
-        sheet.line(Point::new(x, y), Point::new(x, bottom), look);
-    }
-}
-
-/// Draws the lane of an unavailable node: hatched if the node is down, doubled if it is paused.
-fn absent(sheet: &mut Sheet, x: f64, from: f64, to: f64, is_down: bool) {
-    if !is_down {
-        let look = Look::stroke(Ink::Warn, 1.5);
-        for x in [x - 2.5, x + 2.5] {
-            sheet.line(Point::new(x, from), Point::new(x, to), look);
-        }
-        return;
-    }
-    let look = Look::stroke(Ink::Bad, 1.2).alpha(0.55);
-    let mut y = from;
-    while y < to {
-        sheet.line(Point::new(x - 4.0, y + 7.0), Point::new(x + 4.0, y), look);
-        y += 7.0;
-    }
-}
-
-/// Draws a line across the lanes where the network was partitioned or healed.
-fn splits(window: &Window, sheet: &mut Sheet) {
-    for row in window.rows() {
-        let Some(event) = window.event(row) else { continue };
-        let EventKind::Commanded(command) = &event.kind else { continue };
-        let ink = match **command {
-            Command::Split(_) | Command::SetLink { .. } => Ink::Bad,
-            Command::Heal => Ink::Good,
-            _ => continue,
-        };
-        let (left, y) = (window.lanes.axis, window.y(row.y));
-        let look = Look::stroke(ink, 1.5).dashed(Dash::Dashed);
-        sheet.line(Point::new(left, y), Point::new(window.width, y), look);
-    }
-}
-
-/// Draws the signs on the lanes.
-fn signs(window: &Window, sheet: &mut Sheet) {
-    for row in window.rows() {
-        let Some(event) = window.event(row) else { continue };
-        let Some(node) = node_of(&event.kind) else { continue };
-        let Some(sign) = labels::sign(&event.kind) else { continue };
-        let who = Address::Node(node);
-        let at = Point::new(window.x(who), window.y(row.y));
-        let alpha = window.alpha(event.kind.request());
-        sheet.hit(event.seq, at, at, 3.0);
-        if window.looks.hovered == Some(event.seq) {
-            sheet.add(Shape::Disc(at, 9.0), Look::stroke(Ink::Accent, 2.0));
-        }
-        draw_sign(sheet, sign, at, Ink::of(who), alpha);
-    }
-}
-
-fn draw_sign(sheet: &mut Sheet, sign: Sign, at: Point, ink: Ink, alpha: f64) {
-    let Point { x, y } = at;
-    match sign {
-        Sign::Durable => {
-            sheet.add(Shape::Disc(at, 4.5), Look::fill(ink).rim(Ink::Surface, 1.5).alpha(alpha));
-        }
-        Sign::Spare => {
-            sheet.add(Shape::Disc(at, 3.5), Look::fill(Ink::Surface).rim(ink, 1.5).alpha(alpha));
-        }
-        Sign::Synced => {
-            let look = Look::stroke(ink, 2.0).alpha(alpha);
-            sheet.line(Point::new(x - 4.0, y), Point::new(x + 4.0, y), look);
-        }
-        Sign::Stop => {
-            for tilt in [5.0, -5.0] {
-                let ends = [Point::new(x - 5.0, y - tilt), Point::new(x + 5.0, y + tilt)];
-                sheet.line(ends[0], ends[1], Look::stroke(Ink::Bad, 2.5));
+            let start = at(window.y_at(absence.from));
+            strokes.line(&[last, start], pen);
+            last = at(absence.until.map_or(bottom, |until| window.y_at(until)));
+            match absence.is_down {
+                true => {
+                    strokes.line(&[start, last], Pen { ink: Ink::Bad, dash: Dash::Dashed, ..pen })
+                }
+                false => strokes.pause(start.toward(last, 0.5), (last.y - start.y) / 2.0, 0.7),
             }
         }
-        Sign::Start => {
-            let look = Look::fill(Ink::Surface).rim(Ink::Good, 2.0);
-            sheet.add(Shape::Disc(at, 4.5), look);
-        }
-        Sign::Decision => {
-            let far = 3.5;
-            let outline = Shape::Outline([
-                Point::new(x, y - far),
-                Point::new(x + far, y),
-                Point::new(x, y + far),
-                Point::new(x - far, y),
-            ]);
-            sheet.add(outline, Look::fill(Ink::Surface).rim(ink, 1.5).alpha(alpha));
-        }
+        strokes.line(&[last, at(bottom)], pen);
     }
 }
 
-fn ink_of(tone: Tone) -> Ink {
-    match tone {
-        Tone::Plain => Ink::Text,
-        Tone::Quiet => Ink::Muted,
-        Tone::Good => Ink::Good,
-        Tone::Warn => Ink::Warn,
-        Tone::Bad => Ink::Bad,
+/// Draws the signs on the lanes, and a line across them where the network was partitioned or healed.
+fn signs(window: &Window, strokes: &mut Strokes, hits: &mut Hits) {
+    for row in window.rows() {
+        let (Some(event), y) = (window.event(row), window.y(row.y)) else { continue };
+        if let EventKind::Commanded(command) = &event.kind {
+            let ink = match **command {
+                Command::Split(_) | Command::SetLink { .. } => Ink::Bad,
+                Command::Heal => Ink::Good,
+                _ => continue,
+            };
+            let pen = Pen { dash: Dash::Dashed, ..Pen::new(ink, 1.5) };
+            strokes.line(&band(window.lanes.axis, window.width, y, 0.0), pen);
+        }
+        let who = node_of(&event.kind).map(Address::Node).filter(|it| window.shows(*it));
+        let (Some(who), Some(sign)) = (who, labels::sign(&event.kind)) else { continue };
+        let at = Point::new(window.x(who), y);
+        let pen = match window.looks.hovered == Some(event.seq) {
+            true => Pen::new(Ink::Accent, 3.0),
+            false => {
+                Pen { opacity: window.alpha(event.kind.request()), ..Pen::new(who.into(), 1.5) }
+            }
+        };
+        hits.add(event.seq, at, at, 3.0);
+        match sign {
+            Sign::Durable => strokes.dot(at, 2.5 + pen.width, pen),
+            Sign::Spare => strokes.polygon(at, 3.5, 12, pen),
+            Sign::Synced => strokes.through(at, [4.0, 0.0], pen),
+            Sign::Stop => strokes.cross(at, 1.0),
+            Sign::Start => strokes.polygon(at, 4.5, 12, Pen::new(Ink::Good, 2.0)),
+            Sign::Decision => strokes.polygon(at, 3.5, 4, pen),
+        }
     }
 }
 
@@ -268,96 +233,54 @@ fn more_below(window: &Window, rows: &[Row]) -> usize {
         .count()
 }
 
-/// Draws the labels beside the nodes' lanes.
-fn lane_labels(window: &Window, sheet: &mut Sheet) {
-    let rows = window.rows();
+/// Draws commands and responses on the axis, and the other labels beside their lanes.
+fn event_labels(window: &Window, sheet: &mut Sheet, hits: &mut Hits) {
+    let (rows, right) = (window.rows(), window.lanes.axis - 4.0);
     for (at, row) in rows.iter().enumerate().filter(|(_, row)| row.slot < STACK) {
         let Some(event) = window.event(row) else { continue };
-        let Some(Column::Lane(node)) = labels::column(&event.kind) else { continue };
-        let (label, tone) = label_of(window, rows, at, event);
-        let left = window.x(Address::Node(node)) + 7.0;
+        let (text, tone) = label_of(window, rows, at, event);
         let y = window.y(row.y) + f64::from(row.slot) * LABEL;
-        let width = width_of(&label) + 7.0;
-        let alpha = window.alpha(event.kind.request());
-        let rim = if tone == Tone::Plain { Ink::Line } else { ink_of(tone) };
-        let hovered = window.looks.hovered == Some(event.seq);
-        let look = Look::fill(Ink::Surface)
-            .rim(if hovered { Ink::Accent } else { rim }, if hovered { 2.0 } else { 1.0 });
-        sheet.add(Shape::Box(left, y - 7.5, width, 15.0), look.alpha(alpha));
-        let text = Shape::Text(Point::new(left + 3.5, y), label, Anchor::Start);
-        sheet.add(text, Look::fill(ink_of(tone)).alpha(alpha));
-        sheet.hit(event.seq, Point::new(left + 4.0, y), Point::new(left + width - 4.0, y), 7.0);
+        let ink = match tone {
+            _ if window.looks.hovered == Some(event.seq) => Ink::Accent,
+            _ if window.alpha(event.kind.request()) < 1.0 => Ink::Plain,
+            Tone::Plain => Ink::Strong,
+            Tone::Quiet => Ink::Plain,
+            Tone::Good => Ink::Good,
+            Tone::Warn => Ink::Warn,
+            Tone::Bad => Ink::Bad,
+        };
+        let [from, to] = match labels::column(&event.kind) {
+            Some(Column::Axis) => {
+                sheet.on_card(Point::new(right, y), Anchor::End, &text, ink, right);
+                band(14.0, right - 10.0, y, 0.0)
+            }
+            Some(Column::Lane(node)) if window.shows(Address::Node(node)) => {
+                let (x, width) =
+                    (window.x(Address::Node(node)), width_of(&text, Ink::Strong) + 4.0);
+                let sides = [1.0, -1.0].map(|it| Point::new(x + it * (width / 2.0 + 7.0), y));
+                let Some(at) = sides.iter().find_map(|at| sheet.take(*at, width, 15.0)) else {
+                    continue;
+                };
+                sheet.add(Shape::Card { area: around(at, width, 15.0), ink, is_solid: true });
+                sheet.add(Shape::Text { at, text, ink, anchor: Anchor::Middle, has_halo: false });
+                around(at, width - 8.0, 0.0)
+            }
+            _ => continue,
+        };
+        hits.add(event.seq, from, to, 7.0);
     }
-}
-
-/// Draws the time cursor, and fades everything after it.
-fn cursor(window: &Window, sheet: &mut Sheet) {
-    let y = window.y(window.layout.height_at(window.now_us));
-    let bottom = window.height + HEAD;
-    if y < bottom && window.layout.rows().last().is_some_and(|row| row.at.0 as f64 > window.now_us)
-    {
-        let top = y.max(0.0);
-        let later = Shape::Box(0.0, top, window.width, bottom - top);
-        sheet.add(later, Look::fill(Ink::Surface).alpha(0.6));
-    }
-    if (HEAD..bottom).contains(&y) {
-        let look = Look::stroke(Ink::Accent, 1.5);
-        sheet.line(Point::new(window.lanes.axis - 6.0, y), Point::new(window.width, y), look);
-    }
-}
-
-/// Draws the axis with times, commands and answers.
-fn axis(window: &Window, sheet: &mut Sheet) {
-    let (right, bottom) = (window.lanes.axis, window.height + HEAD);
-    sheet.add(Shape::Box(-9.0, 0.0, right - 1.0, bottom + 9.0), Look::fill(Ink::Surface));
-    let mut taken: Vec<f64> = Vec::new();
-    let rows = window.rows();
-    for (at, row) in rows.iter().enumerate().filter(|(_, row)| row.slot < STACK) {
-        let Some(event) = window.event(row) else { continue };
-        if labels::column(&event.kind) != Some(Column::Axis) {
-            continue;
-        }
-        let (label, tone) = label_of(window, rows, at, event);
-        let y = window.y(row.y) + f64::from(row.slot) * LABEL;
-        let label = clipped(&label, right - 13.0);
-        let hovered = window.looks.hovered == Some(event.seq);
-        let ink = if hovered { Ink::Accent } else { ink_of(tone) };
-        let alpha = window.alpha(event.kind.request());
-        let text = Shape::Text(Point::new(right - 10.0, y), label, Anchor::End);
-        sheet.add(text, Look::fill(ink).alpha(alpha));
-        sheet.hit(event.seq, Point::new(14.0, y), Point::new(right - 14.0, y), 7.0);
-        taken.push(y);
-    }
-    ticks(window, sheet, &taken);
-}
-
-/// Cuts the end of a text that is wider than `width`.
-fn clipped(text: &str, width: f64) -> String {
-    if width_of(text) <= width {
-        return text.to_owned();
-    }
-    let mut short = String::new();
-    for letter in text.chars() {
-        if width_of(&short) + width_of("m…") > width {
-            break;
-        }
-        short.push(letter);
-    }
-    short + "…"
 }
 
 /// Cuts the start of a number that is wider than `width`.
 fn clipped_at_start(text: &str, width: f64) -> String {
-    let mut skip = 0;
-    while width_of(&text[skip..]) > width - if skip > 0 { width_of("…") } else { 0.0 } {
-        skip += 1;
-    }
-    if skip > 0 { format!("…{}", &text[skip..]) } else { text.to_owned() }
+    let mut ends =
+        text.char_indices().map(|(at, _)| [if at > 0 { "…" } else { "" }, &text[at..]].concat());
+    ends.find(|it| width_of(it, Ink::Plain) <= width).unwrap_or_default()
 }
 
 /// Draws ticks at roughly even distances, where the axis has room. Their positions depend on the
 /// trace, not on the window, so that they scroll with it.
-fn ticks(window: &Window, sheet: &mut Sheet, taken: &[f64]) {
+fn ticks(window: &Window, sheet: &mut Sheet) {
     let (top, bottom) = window.heights();
     let (mut tick, last) =
         ((top / TICK).floor().max(0.0) * TICK, bottom.min(window.layout.height()));
@@ -366,14 +289,9 @@ fn ticks(window: &Window, sheet: &mut Sheet, taken: &[f64]) {
             round_within(window.layout.time_at(tick), window.layout.time_at(tick + TICK / 2.0));
         let y = window.y(window.layout.height_at(us as f64));
         tick += TICK;
-        if taken.iter().any(|other| (other - y).abs() < LABEL - 2.0) {
-            continue;
-        }
-        let right = window.lanes.axis;
-        let look = Look::stroke(Ink::Line, 1.0);
-        sheet.line(Point::new(right - 8.0, y), Point::new(right - 2.0, y), look);
-        let label = clipped_at_start(&format!("{:#}", VirtualTime(us)), right - 13.0);
-        sheet.text(Point::new(right - 10.0, y), label, Anchor::End, Ink::Muted);
+        let right = window.lanes.axis - 4.0;
+        let label = clipped_at_start(&format!("{:#}", VirtualTime(us)), right);
+        sheet.on_card(Point::new(right, y), Anchor::End, &label, Ink::Plain, right);
     }
 }
 

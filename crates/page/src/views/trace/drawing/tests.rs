@@ -1,11 +1,11 @@
 use super::*;
+use crate::drawing::svg;
 use crate::session::PageSession;
 use crate::views::trace::filter::Filter;
-use crate::views::trace::svg::to_svg;
 use ringscope_engine::sim::{ClusterConfig, World};
 
 /// Runs some commands, and draws the whole trace in one window.
-fn drawn(lines: &[&str], looks: &Looks) -> Sheet {
+fn drawn(lines: &[&str], looks: &Looks) -> Picture {
     let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
     lines.iter().for_each(|line| drop(session.act(line).unwrap()));
     let events = session.events();
@@ -23,27 +23,15 @@ fn drawn(lines: &[&str], looks: &Looks) -> Sheet {
         height: layout.height() + 50.0,
         now_us: session.cursor_us(),
     };
-    let mut sheet = Sheet::default();
-    draw(&window, &mut sheet);
-    sheet
-}
-
-fn texts(sheet: &Sheet) -> Vec<&str> {
-    let text = |(shape, _): &'_ (Shape, Look)| matches!(shape, Shape::Text(..));
-    let all = sheet.items.iter().filter(|item| text(item));
-    all.filter_map(|(shape, _)| match shape {
-        Shape::Text(_, text, _) => Some(text.as_str()),
-        _ => None,
-    })
-    .collect()
+    with_heads(draw(&window).0, &lanes, 0.0, 700.0)
 }
 
 const PUT: [&str; 3] = ["table Airports iata", "put Airports SEA '{}'", "run 3ms"];
 
 #[test]
 fn a_write_has_all_its_labels() {
-    let sheet = drawn(&PUT, &Looks::default());
-    let texts = texts(&sheet);
+    let picture = drawn(&PUT, &Looks::default());
+    let texts = Vec::from_iter(picture.texts());
     for wanted in ["put SEA", "W=2 ✓", "write", "ack"] {
         assert!(texts.contains(&wanted), "{wanted} is not among {texts:?}");
     }
@@ -56,7 +44,11 @@ fn events_of_other_requests_are_faint() {
     let mut lines = PUT.to_vec();
     lines.extend(["get Airports SEA", "run 3ms"]);
     let looks = Looks { request: Some(RequestId(1)), ..Looks::default() };
-    let faint = |sheet: &Sheet| sheet.items.iter().filter(|(_, look)| look.alpha == FAINT).count();
+    let lines_of = |shape: &Shape| match shape {
+        Shape::Strokes { lines, pen } if pen.opacity == FAINT => lines.len(),
+        _ => 0,
+    };
+    let faint = |picture: &Picture| picture.shapes.iter().map(lines_of).sum::<usize>();
     assert_eq!(faint(&drawn(&lines, &Looks::default())), 0);
     assert!(faint(&drawn(&lines, &looks)) > 20);
 }
@@ -65,8 +57,8 @@ fn events_of_other_requests_are_faint() {
 fn an_exported_picture_is_complete() {
     let mut lines = PUT.to_vec();
     lines.extend(["crash B", "split A", "run 30s", "heal", "put Airports 'A&B' '{}'", "run 3ms"]);
-    let sheet = drawn(&lines, &Looks::default());
-    let svg = to_svg(&sheet, 700.0, 400.0, &|ink| format!("#{:03}", ink.index()));
+    let picture = drawn(&lines, &Looks::default());
+    let svg = svg::file(&picture, 700.0, &|_| "#000".into());
     assert!(svg.starts_with("<svg xmlns="));
     assert!(svg.ends_with("</svg>\n"));
     for wanted in

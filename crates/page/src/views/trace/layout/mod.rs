@@ -20,7 +20,7 @@ use super::absences::Absences;
 use super::arrows::Arrows;
 use super::filter::Filter;
 use super::labels::{self, Column};
-use super::sheet::lane_of;
+use super::lanes::lane_of;
 use ringscope_engine::base::{EventSeq, RequestId, VirtualTime};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Event, EventKind};

@@ -3,7 +3,7 @@
 //! Time runs downwards at an even pace. The exception is one long period without events, such as a
 //! timeout. It is compressed, so that the events around it stay legible.
 
-pub use crate::drawing::labels::Placer;
+use crate::drawing::chart::{round_up, scale_end};
 use crate::story::{Fate, QuorumState, Story};
 use ringscope_engine::base::{NodeId, VirtualTime, heap_sort};
 use ringscope_engine::protocol::Address;
@@ -134,7 +134,7 @@ impl Scale {
     pub fn ticks(&self, apart: f64) -> Vec<f64> {
         let [(first, top), (last, bottom), ..] = self.knots[..] else { return Vec::new() };
         let pace = (bottom - top) / (last - first).max(1.0);
-        let step = round_step(apart / pace.max(f64::EPSILON));
+        let step = scale_end(apart / pace.max(f64::EPSILON));
         let count = ((last - first) / step).floor().min(100.0) as u32;
         let mut ticks: Vec<f64> = (0..=count).map(|number| f64::from(number) * step).collect();
         if let Some((end, _)) = self.knots.get(2) {
@@ -201,28 +201,7 @@ fn instants(story: &Story) -> Vec<u64> {
 /// Rounds a time span up to 1, 1.2, 1.5, 2, 2.5, 3, 4, 5, 6, 8 or 10 times a power of ten, with 4%
 /// to spare. So the scale rarely changes while the request is still running.
 fn round_span(span: f64) -> f64 {
-    let minimum = span * 1.04;
-    let power = power_of_ten(minimum);
-    let steps = [1.0, 1.2, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0, 10.0];
-    let step = steps.into_iter().find(|step| step * power >= minimum * (1.0 - 1e-9));
-    step.unwrap_or(10.0) * power
-}
-
-/// Rounds up to 1, 2, 5 or 10 times a power of ten.
-fn round_step(step: f64) -> f64 {
-    let step = step.max(1.0);
-    let power = power_of_ten(step);
-    let factor = [1.0, 2.0, 5.0].into_iter().find(|factor| factor * power >= step * (1.0 - 1e-9));
-    factor.unwrap_or(10.0) * power
-}
-
-/// Returns the largest power of ten that is not above the value, and at least 1.
-fn power_of_ten(value: f64) -> f64 {
-    let mut power = 1.0;
-    while power * 10.0 <= value {
-        power *= 10.0;
-    }
-    power
+    round_up(span * 1.04, &[1.0, 1.2, 1.5, 2.0, 2.5, 3.0, 4.0, 5.0, 6.0, 8.0])
 }
 
 /// The node's id, or none for a client.
@@ -236,6 +215,7 @@ pub fn node_of(who: Address) -> Option<NodeId> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::drawing::labels::Placer;
 
     #[test]
     fn time_runs_downwards_evenly() {
