@@ -5,6 +5,7 @@
 //! - [`imports`]: the layers of the engine; a module imports only from its left.
 //! - [`browser`]: no browser crate in the native dependency tree, or in that of `crates/page`.
 //! - [`lengths`]: long files and functions. These are reported, not refused.
+//! - [`scale`]: font sizes and spaces in the style sheets are steps of one scale.
 //! - [`text`]: the page's texts and their translations in `www/text`, which `cargo xtask text`
 //!   updates.
 //!
@@ -19,6 +20,7 @@ mod lengths;
 mod old_names;
 mod paths;
 mod resolve;
+mod scale;
 mod source;
 mod text;
 
@@ -36,6 +38,7 @@ pub fn run(project: &Project) -> Result<()> {
     }
     complaints.extend(browser::check(project, &files));
     complaints.extend(text::check(project, &files)?);
+    complaints.extend(scale::check(project)?);
     for long in lengths::report(&files) {
         println!("long: {long}");
     }
