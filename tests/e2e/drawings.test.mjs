@@ -14,7 +14,7 @@ test.main("the timeline, the trace and the charts are saved from where they are 
   assert.deepEqual(await page.evaluate(misplaced, "#view-request text"), []);
   assert.match(await saved(page, "request"), /<&[^]*quorum/);
   await showAllEvents(page);
-  await page.locator(".trace-pin text").first().waitFor();
+  await page.locator(".trace-head").first().waitFor();
   assert.match(await saved(page, "events"), /W=2 ✓[^]*client/);
   await commands(page, "workload 2s");
   await show(page, "workload");

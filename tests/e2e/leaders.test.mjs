@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { chooseSpeed, commands, openLoaded, show } from "./page.mjs";
 import { browser, loaded } from "./suite.mjs";
 import { newPage, ready, test } from "./support.mjs";
+import { saved } from "./views.mjs";
 
 test.main("the cluster chip creates a cluster with leaders, whose log shows a write", async () => {
   const page = await newPage(browser);
@@ -27,6 +28,7 @@ test("after the same crash, writes go on without a leader, and wait for the leas
   const [dynamo, dynamodb] = [0, 1].map((side) => page.locator(".sides section").nth(side));
   assert.match(await dynamo.textContent(), /2 of 3 replicas are up/);
   assert.match(await dynamodb.textContent(), /old lease: /);
+  assert.match(await saved(page, "sides"), /2 of 3 replicas are up[^]*Writes[^]*Writes/);
   await page.locator(".side-by-side input").press("End");
   await dynamodb.getByText(/leads P\d/).first().waitFor();
   assert.deepEqual(page.complaints, []);

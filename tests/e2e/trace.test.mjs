@@ -89,11 +89,11 @@ test("the trace follows the cursor until the user scrolls away, and again on req
 test.main("the event under the pointer is described, and a click opens it in the inspector", async () => {
   const page = await loaded();
   await chip(page, "Only request").click();
-  const drawing = page.locator(".trace-pin svg");
-  const { width, height } = await drawing.boundingBox();
+  const canvas = page.locator(".trace-pin canvas");
+  const { width, height } = await canvas.boundingBox();
   const seen = new Set();
   for (let y = 60; y < height - 40; y += 14) {
-    await drawing.hover({ position: { x: width * 0.6, y } });
+    await canvas.hover({ position: { x: width * 0.6, y } });
     const tip = page.locator(".trace-tip");
     if ((await tip.count()) > 0) seen.add(await tip.textContent());
   }
@@ -135,9 +135,9 @@ test("the axis and the cursor's handle change the time", async () => {
   const { y } = await page.locator(".trace-grip").boundingBox();
   assert.ok(Math.abs(y - (grip.y - 54)) < 4, `the handle is at ${y}, was at ${grip.y}`);
   // Right of the labels of the axis, left of the lanes.
-  const { height } = await page.locator(".trace-pin svg").boundingBox();
+  const { height } = await page.locator(".trace-pin canvas").boundingBox();
   const position = { x: 66, y: Math.min(height - 8, grip.y - y + 120) };
-  await page.locator(".trace-pin svg").click({ position });
+  await page.locator(".trace-pin canvas").click({ position });
   assert.notEqual(await clock(page), dragged);
   assert.deepEqual(page.complaints, []);
 });

@@ -106,7 +106,7 @@ impl Element {
 
     /// Lets a text hide the lines behind it.
     pub fn halo(self) -> Self {
-        self.stroke("surface", 3.0).set("paint-order", "stroke").set("stroke-linejoin", "round")
+        self.stroke("surface", 4.0).set("paint-order", "stroke").set("stroke-linejoin", "round")
     }
 
     /// Appends the element as XML, with the values of its variables.

@@ -1,6 +1,7 @@
-//! The trace as a component: the event filter, the heads of the lanes, the interactive drawing, and
+//! The trace as a component: the event filter, the heads of the lanes, the interactive canvas, and
 //! the same events as a list.
 
+mod canvas;
 mod list;
 mod screen;
 
@@ -83,7 +84,7 @@ pub fn Everything(props: &PanelProps) -> Html {
                     role="region" aria-label={text!("Trace of all events, time running downwards")}>
                     <div class="trace-whole" ref={elements.whole.clone()}>
                         <div class="trace-pin">
-                            { drawing(driver, &elements, &frame.lanes.axis, &tip, &summary) }
+                            { canvas(driver, &elements, &frame.lanes.axis, &tip, &summary) }
                             { grip(driver, &elements) }
                         </div>
                         { heads(&frame, &filter, &stretch) }
@@ -235,7 +236,7 @@ fn heads(frame: &Frame, filter: &UseStateHandle<Filter>, stretch: &UseStateHandl
     }
 }
 
-fn drawing(
+fn canvas(
     driver: &Handle,
     elements: &Elements,
     axis: &f64,
@@ -258,9 +259,9 @@ fn drawing(
                 Some(Tip { seq: hit.seq, at, words: Screen::of(&driver).describe(hit.seq)? })
             }));
             let cursor = if hit.is_some() || at.x < axis { "pointer" } else { "auto" };
-            if let Some(drawing) = event.target_dyn_into::<Element>() {
+            if let Some(canvas) = event.target_dyn_into::<Element>() {
                 // If this fails, the browser's default cursor stays.
-                let _ = drawing.set_attribute("data-cursor", cursor);
+                let _ = canvas.set_attribute("data-cursor", cursor);
             }
         }
     };
@@ -290,7 +291,7 @@ fn drawing(
         }
     };
     html! {
-        <svg ref={elements.drawing.clone()} role="img" onpointermove={point} onpointerleave={leave}
+        <canvas ref={elements.canvas.clone()} role="img" onpointermove={point} onpointerleave={leave}
             onclick={choose} aria-label={text!("Trace: {summary} events shown, listed below as text.", summary)} />
     }
 }
@@ -306,12 +307,12 @@ fn grip(driver: &Handle, elements: &Elements) -> Html {
         }
     };
     let onpointermove = {
-        let (driver, drawing) = (driver.clone(), elements.drawing.clone());
+        let (driver, canvas) = (driver.clone(), elements.canvas.clone());
         move |event: PointerEvent| {
             let is_held =
                 grip_of(&event).is_some_and(|grip| grip.has_pointer_capture(event.pointer_id()));
-            // Measured relative to the drawing, because the handle moves and may be a frame behind.
-            let y = drawing.cast::<Element>().map(|it| {
+            // Measured relative to the canvas, because the handle moves and may be a frame behind.
+            let y = canvas.cast::<Element>().map(|it| {
                 (f64::from(event.client_y()) - it.get_bounding_client_rect().top())
                     / platform::scale_of(&it)
             });

@@ -1,15 +1,16 @@
-//! The drawing of the trace: its layout, the visible window, and whether the window follows the time
+//! The canvas of the trace: its layout, the visible window, and whether the window follows the time
 //! cursor. It is repainted in each frame, like the ring's messages.
 //!
-//! Scrolling is left to the browser. The drawing stays in view above an element that is as high as
-//! the whole trace, and shows the visible part. Browsers support elements of up to about ten
+//! Scrolling is left to the browser. The canvas stays in view above an element that is as high as
+//! the whole trace, and paints the visible part. Browsers support elements of up to about ten
 //! million pixels, so a higher trace is scrolled in larger steps.
 
 use std::cell::RefCell;
 
-use web_sys::Element;
+use web_sys::{Element, HtmlCanvasElement};
 use yew::{Callback, NodeRef};
 
+use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
@@ -47,7 +48,7 @@ const LISTED: usize = 60;
 pub struct Elements {
     pub scroller: NodeRef,
     pub whole: NodeRef,
-    pub drawing: NodeRef,
+    pub canvas: NodeRef,
     pub grip: NodeRef,
 }
 
@@ -79,10 +80,7 @@ impl Feature for Screen {
         self.change(|shown| {
             shown.width = f64::from(shown.scroller.client_width());
             shown.height = (f64::from(shown.scroller.client_height()) - HEAD).max(0.0);
-            for (side, length) in [("width", shown.width), ("height", shown.height + HEAD)] {
-                // The call cannot fail for these names.
-                let _ = shown.drawing.set_attribute(side, &tenths(length));
-            }
+            shown.canvas.resize(shown.width, shown.height + HEAD);
         });
     }
 }
@@ -91,7 +89,7 @@ struct Shown {
     scroller: Element,
     whole: Element,
     grip: Element,
-    drawing: Element,
+    canvas: Canvas,
     on_frame: Callback<Frame>,
     frame: Frame,
     /// The frame as the component last saw it.
@@ -118,16 +116,16 @@ struct Shown {
 impl Screen {
     /// Connects the screen to the component's elements.
     pub fn show(&self, elements: &Elements, on_frame: Callback<Frame>) {
-        let drawing = elements.drawing.cast();
+        let canvas = elements.canvas.cast::<HtmlCanvasElement>().and_then(Canvas::new);
         let parts = (elements.scroller.cast(), elements.whole.cast(), elements.grip.cast());
-        let (Some(drawing), (Some(scroller), Some(whole), Some(grip))) = (drawing, parts) else {
+        let (Some(canvas), (Some(scroller), Some(whole), Some(grip))) = (canvas, parts) else {
             return;
         };
         let shown = Shown {
             scroller,
             whole,
             grip,
-            drawing,
+            canvas,
             on_frame,
             frame: Frame { follows: true, ..Frame::default() },
             sent_frame: Frame::default(),
@@ -200,7 +198,7 @@ impl Screen {
         self.driver.session().events().get(seq).cloned()
     }
 
-    /// Finds the drawn object at a point of the drawing.
+    /// Finds the drawn object at a point of the canvas.
     pub fn pick(&self, at: Point) -> Option<Hit> {
         if at.y < HEAD {
             return None;
@@ -208,7 +206,7 @@ impl Screen {
         self.shown.borrow().as_ref()?.hits.pick(at)
     }
 
-    /// The time at a height of the drawing, rounded to the nearest microsecond. Two times a
+    /// The time at a height of the canvas, rounded to the nearest microsecond. Two times a
     /// microsecond apart may have labels between them.
     pub fn time_at(&self, y: f64) -> Option<VirtualTime> {
         let shown = self.shown.borrow();
@@ -302,12 +300,7 @@ impl Shown {
         };
         let (picture, hits) = draw(&window);
         let y = window.y(self.layout.height_at(self.now_us));
-        if picture != self.picture {
-            // One call for all elements: while the window scrolls, each of them changes.
-            let mut xml = String::new();
-            svg::elements(&picture.shapes).write(&mut xml, &|name| format!("var(--{name})"));
-            self.drawing.set_inner_html(&xml);
-        }
+        self.canvas.paint(&picture.shapes);
         (self.picture, self.hits) = (picture, hits);
         self.move_grip(y);
     }

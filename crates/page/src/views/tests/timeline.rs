@@ -1,6 +1,6 @@
 //! The request timeline.
 
-use super::{Ink, Kind, assert_shows, drawn, inks, staged};
+use super::{Ink, Kind, assert_shows, drawn, inks, staged, take, watch};
 
 #[test]
 fn a_write_shows_its_messages_its_votes_and_its_quorum() {
@@ -18,5 +18,15 @@ fn a_failed_write_shows_its_cause() {
         let picture = drawn(Kind::Request, &staged(&script));
         assert_eq!([inks(&picture, "no quorum"), inks(&picture, "D")], [[Ink::Bad]; 2]);
         assert!(picture.facts.rows.iter().any(|row| row[0].starts_with(cause)), "{picture:?}");
+    }
+}
+
+#[test]
+fn a_transaction_names_each_step_once() {
+    let mut session = staged("cluster");
+    take(&mut session, Kind::Transaction, "Transfer");
+    let picture = watch(&mut session, Kind::Request).pop().unwrap();
+    for step in ["begin", "lock", "confirm", "commit", "unlock"] {
+        assert_eq!(inks(&picture, step), [Ink::Strong], "{step}");
     }
 }

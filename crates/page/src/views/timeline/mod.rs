@@ -7,7 +7,6 @@ use super::trace::labels::brief;
 use super::trace::messages::{LOST_AT, name_arrow, pen_of, refusal};
 use crate::drawing::element::Element;
 use crate::drawing::geometry::Point;
-use crate::drawing::labels::shortened;
 use crate::drawing::paths::translate;
 use crate::drawing::picture::{
     Anchor, End, Ink, PILL, Picture, Shape, Sheet, around, band, width_of,
@@ -20,7 +19,7 @@ use crate::text;
 use crate::text::counts::span;
 use crate::text::number;
 use layout::{Lane, Role, Scale, lanes};
-use ringscope_engine::base::{ClientId, Duration, VirtualTime};
+use ringscope_engine::base::{ClientId, Duration, VirtualTime, heap_sort};
 use ringscope_engine::protocol::{Address, Answer};
 use ringscope_engine::sim::Loss;
 
@@ -55,7 +54,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     story.arrows.iter().for_each(|arrow| diagram.name(arrow));
     let sentence =
         text!("Time runs downwards. An arrow is a message, and a dot is a write to disk.");
-    diagram.sheet.finish(shortened(&story.title(), 60), sentence)
+    diagram.sheet.finish(story.title(), sentence)
 }
 
 struct Diagram<'a> {
@@ -156,7 +155,9 @@ impl Diagram<'_> {
             };
             let dash = if arrow.hint.is_some() { Dash::Dashed } else { pen.dash };
             strokes.arrow([from, to], Pen { dash, ..pen }, end);
-            self.sheet.take(to, 10.0, 10.0);
+            if !self.story.is_transaction() {
+                self.sheet.take(to, 10.0, 10.0);
+            }
             let (reach, words) =
                 (Element::line(&format!("M{from}L{to}"), "text", 14.0), words(arrow));
             tooltips.children.push(reach.title(&words));
@@ -182,11 +183,13 @@ impl Diagram<'_> {
         if let Fate::Lost { .. } = arrow.fate {
             name = text!("{name}, lost", name);
         }
-        let ends @ [_, tip] = self.ends(arrow);
-        // Only their names tell the steps of a transaction apart.
-        if !name_arrow(&mut self.sheet, ends, &name) && self.story.is_transaction() {
-            let x = tip.x + 8.0 + width_of(&name, Ink::Plain) / 2.0;
-            self.near(tip.y, &mut |sheet, y| sheet.centred(x, y, &name, Ink::Plain));
+        let ends = self.ends(arrow);
+        if self.story.is_transaction() {
+            // Its arrows are nearly level, and those of one step leave together: the step is named once, below them.
+            let at = Point::new(ends[0].x + 8.0, ends[0].y + 12.0);
+            self.sheet.text(at, Anchor::Start, &name, Ink::Strong, self.sheet.width);
+        } else {
+            name_arrow(&mut self.sheet, ends, &name);
         }
     }
 
@@ -234,7 +237,9 @@ impl Diagram<'_> {
     /// The votes beside the coordinator's lane, at the times of their arrival.
     fn votes(&mut self) {
         let Some(coordinator) = self.story.coordinator else { return };
-        for ballot in &self.story.ballots {
+        let mut ballots = self.story.ballots.clone();
+        heap_sort(&mut ballots, |a, b| a.at.cmp(&b.at));
+        for ballot in &ballots {
             let (Some(time), Some(mark)) = (ballot.at, Mark::of(ballot)) else { continue };
             let ink = match mark {
                 Mark::Counted => Ink::Good,

@@ -28,15 +28,17 @@ pub fn refusal(opacity: f64) -> Pen {
     Pen { dash: Dash::Dotted, opacity, ..Pen::new(Ink::Bad, 1.5) }
 }
 
-/// Writes a name on its arrow, or above it if it would hide a short arrow. Returns whether there was room.
-pub fn name_arrow(sheet: &mut Sheet, [from, to]: [Point; 2], name: &str) -> bool {
+/// Writes a name on its arrow, or above it if it would hide a short arrow.
+pub fn name_arrow(sheet: &mut Sheet, [from, to]: [Point; 2], name: &str) {
     let width = width_of(name, Ink::Plain);
     let lift = if from.distance_to(to) < width + 30.0 { 10.0 } else { 0.0 };
     let inside = width / 2.0..sheet.width - width / 2.0;
     let places = [0.5, 0.36, 0.64, 0.27, 0.73].map(|share| from.toward(to, share));
-    let mut places = places.iter().filter(|at| inside.contains(&at.x));
-    (to.x - from.x).abs() > width
-        && places.any(|at| sheet.centred(at.x, at.y - lift, name, Ink::Plain))
+    for at in places.iter().filter(|at| inside.contains(&at.x)) {
+        if (to.x - from.x).abs() <= width || sheet.centred(at.x, at.y - lift, name, Ink::Plain) {
+            return;
+        }
+    }
 }
 
 /// Draws the messages in the window. Returns the arrows to name, from the top down: so a name does not

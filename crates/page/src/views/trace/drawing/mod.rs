@@ -257,7 +257,8 @@ fn event_labels(window: &Window, sheet: &mut Sheet, hits: &mut Hits) {
             Some(Column::Lane(node)) if window.shows(Address::Node(node)) => {
                 let (x, width) =
                     (window.x(Address::Node(node)), width_of(&text, Ink::Strong) + 4.0);
-                let sides = [1.0, -1.0].map(|it| Point::new(x + it * (width / 2.0 + 7.0), y));
+                let first = if x + width + 4.0 < window.width { 1.0 } else { -1.0 };
+                let sides = [first, -1.0].map(|it| Point::new(x + it * (width / 2.0 + 7.0), y));
                 let Some(at) = sides.iter().find_map(|at| sheet.take(*at, width, 15.0)) else {
                     continue;
                 };

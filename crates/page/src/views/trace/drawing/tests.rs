@@ -50,7 +50,14 @@ fn events_of_other_requests_are_faint() {
     };
     let faint = |picture: &Picture| picture.shapes.iter().map(lines_of).sum::<usize>();
     assert_eq!(faint(&drawn(&lines, &Looks::default())), 0);
-    assert!(faint(&drawn(&lines, &looks)) > 20);
+    let picture = drawn(&lines, &looks);
+    assert!(faint(&picture) >= 12, "six messages or more, each with a shaft and a head");
+    let quorums = picture.shapes.iter().filter_map(|shape| match shape {
+        Shape::Text { text, ink, .. } if text.ends_with("=2 ✓") => Some(*ink),
+        _ => None,
+    });
+    let inks = Vec::from_iter(quorums);
+    assert!(inks.contains(&Ink::Plain) && inks.contains(&Ink::Good), "{inks:?}");
 }
 
 #[test]
