@@ -170,10 +170,10 @@ test("on a phone nothing but the trace itself scrolls sideways", async () => {
 test("the timeline marks the response to a stale read", async () => {
   const page = await newPage(browser);
   await openLoaded(page);
-  assert.equal(await page.locator(".timeline-pill.is-stale").count(), 0);
+  assert.equal(await page.locator("#view-request .figure-pill", { hasText: "stale" }).count(), 0);
   await page.getByRole("button", { name: "Cause a stale read" }).click();
   await page.locator("#view-item").waitFor();
   await page.click("#choose-request");
-  await page.locator(".timeline-pill.is-stale").waitFor();
+  await page.locator("#view-request .figure-pill", { hasText: "stale" }).waitFor();
   assert.match(await page.locator("#status").textContent(), /Stale read: .*With R = 1, the read relied on [A-E]\./);
 });

@@ -13,6 +13,7 @@ use crate::base::{EventSeq, RequestId, VirtualTime, tenths};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::drawing::save_button;
 use crate::browser::widgets::roving::rove;
 use crate::protocol::Address;
 use list::EventList;
@@ -24,7 +25,7 @@ use ringscope_page::session::selection::selection;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 use ringscope_page::views::trace::filter::{Filter, Topic};
-use ringscope_page::views::trace::sheet::lane_name;
+use ringscope_page::views::trace::lanes::lane_name;
 pub use screen::Screen;
 use screen::{Elements, Frame};
 
@@ -77,7 +78,7 @@ pub fn Everything(props: &PanelProps) -> Html {
     let summary = text!("{shown} of {total}", shown = grouped(shown), total = grouped(total));
     html! {
         <div class="trace">
-            <Tools filter={filter.clone()} {focused} summary={summary.clone()} />
+            <Tools filter={filter.clone()} {focused} summary={summary.clone()} driver={driver.clone()} />
             <div class="trace-stage">
                 <div class="trace-scroll" ref={elements.scroller.clone()} tabindex="0" {onscroll}
                     role="region" aria-label={text!("Trace of all events, time running downwards")}>
@@ -124,12 +125,15 @@ struct ToolsProps {
     filter: UseStateHandle<Filter>,
     focused: Option<RequestId>,
     summary: String,
+    driver: Handle,
 }
 
 /// The event filter.
 #[component]
 fn Tools(props: &ToolsProps) -> Html {
-    let ToolsProps { filter, focused, summary } = props;
+    let ToolsProps { filter, focused, summary, driver } = props;
+    let screen = Screen::of(driver);
+    let saved = Callback::from(move |()| screen.saved().unwrap_or_default());
     let topics = Topic::ALL.into_iter().enumerate().map(|(at, (topic, name, title))| {
         let [name, title] = [name, title].map(text::of);
         let handle = filter.clone();
@@ -166,6 +170,7 @@ fn Tools(props: &ToolsProps) -> Html {
                 { for request_filter }
             </div>
             <span class="trace-count" title={text!("Events shown")}>{ summary }</span>
+            { save_button("events", driver, saved) }
         </div>
     }
 }
