@@ -3,6 +3,7 @@
 use std::fmt::Write;
 
 use super::geometry::Point;
+use super::strokes::Dash;
 use ringscope_engine::base::tenths;
 
 /// Returns the value for a variable of the style sheet, such as `good` for `--good`.
@@ -91,6 +92,13 @@ impl Element {
         if is_dashed { self.set("stroke-dasharray", "4 3") } else { self }
     }
 
+    pub fn dash(self, dash: Dash) -> Self {
+        match *dash.lengths() {
+            [on, off] => self.set("stroke-dasharray", &[on, off].map(tenths).join(" ")),
+            _ => self,
+        }
+    }
+
     /// Gives a line round ends and corners.
     pub fn rounded(self) -> Self {
         self.set("stroke-linecap", "round").set("stroke-linejoin", "round")
@@ -98,7 +106,7 @@ impl Element {
 
     /// Lets a text hide the lines behind it.
     pub fn halo(self) -> Self {
-        self.stroke("surface", 3.0).set("paint-order", "stroke").set("stroke-linejoin", "round")
+        self.stroke("surface", 4.0).set("paint-order", "stroke").set("stroke-linejoin", "round")
     }
 
     /// Appends the element as XML, with the values of its variables.
