@@ -21,6 +21,18 @@ test.main("the cluster chip creates a cluster with leaders, whose log shows a wr
   assert.deepEqual(page.complaints, []);
 });
 
+test("the suggested crash of a leader plays the election, and then the write that waits", async () => {
+  const page = await loaded({ viewport: { width: 1280, height: 720 } });
+  await chooseSpeed(page, "max");
+  await commands(page, "cluster replication=leader", `put Seats 12A '{"name":"Ann"}'`);
+  await chooseSpeed(page, "2×");
+  await page.locator(".steps button", { hasText: "Crash leader" }).click();
+  for (const text of ["timer", "vote for me?", "1 waiting", "✓ served"]) {
+    await page.locator("#view-log svg", { hasText: text }).waitFor();
+  }
+  assert.deepEqual(page.complaints, []);
+});
+
 test("after the same crash, writes go on without a leader, and wait for the lease with one", async () => {
   const page = await loaded({ permissions: ["clipboard-read", "clipboard-write"] });
   await show(page, "compare");

@@ -79,12 +79,19 @@ impl Values {
         });
         let others = attributes.filter(|(_, name, _)| keys.iter().all(|key| key != name));
         // The card of an item with a TTL shows that already.
-        let best = others.min_by_key(|(age, name, value)| {
+        let best = others.clone().min_by_key(|(age, name, value)| {
             (Some(*name) == ttl, VERSIONS - distinct(name), *age, rank(name, value))
         });
         let attribute = best.map(|(_, name, _)| name.to_owned());
         let all_have = |name: &str| versions.iter().all(|it| it.get(name).is_some());
-        let are_sets = attribute.as_deref().is_some_and(|it| !all_have(it) && distinct(it) == 2)
+        // A record that gains one attribute of another type is no cart.
+        let is_record = best.is_some_and(|(_, added, value)| {
+            let mut rest = others.filter(|it| it.1 != added);
+            rest.clone().all(|it| all_have(it.1))
+                && rest.any(|it| it.2.type_descriptor() != value.type_descriptor())
+        });
+        let are_sets = !is_record
+            && attribute.as_deref().is_some_and(|it| !all_have(it) && distinct(it) == 2)
             && versions.iter().all(|it| it.len() <= keys.len() + FEW);
         let shared = are_sets.then(|| {
             versions[0]
@@ -192,6 +199,14 @@ mod tests {
             [3, 4].map(|count| sample.replace('}', &format!(r#","runways":{count}}}"#)));
         assert_eq!([shown(&[sample]), shown(&[&first])], [["state WA"], ["runways 3"]]);
         assert_eq!(shown(&[&second, &first, sample]), ["runways 4", "runways 3", "state WA"]);
+    }
+
+    #[test]
+    fn a_record_that_gains_a_counter_is_no_cart() {
+        assert_eq!(
+            shown(&[r#"{"name":"Ann","edits":1}"#, r#"{"name":"Ann"}"#]),
+            ["edits 1", "name Ann"]
+        );
     }
 
     #[test]
