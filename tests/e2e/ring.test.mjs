@@ -114,6 +114,8 @@ test.main("the saved picture of a stale read is well-formed, and has no patterns
   assert.equal(await flawOf(page, svg), undefined);
   assert.ok(svg.includes("R\u00a0=\u00a01") && !svg.includes("<pattern"));
   assert.equal((await saved(page, "png")).readUInt32BE(16), 2000);
+  await page.keyboard.press("Escape");
+  assert.equal((await saved(page, "ring")).toString(), svg);
 });
 
 test("the current picture is saved as SVG and as PNG", async () => {

@@ -4,13 +4,14 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElement, Url};
-use yew::Callback;
+use yew::{Callback, Html};
 
 use crate::base::{Error, Result};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
+use crate::browser::platform::parts::part;
 use crate::browser::ring::RingCanvas;
-use crate::browser::widgets::drawing::colours;
+use crate::browser::widgets::drawing::{SAVE, colours, tool};
 use ringscope_page::ring::draw::File;
 use ringscope_page::text;
 
@@ -19,9 +20,26 @@ const WIDTH: u32 = 2000;
 
 /// Saves the current picture as an SVG file. `callback` receives the error, or none.
 pub fn save_svg(driver: &Handle, callback: Callback<Option<String>>) {
-    let file = svg(driver).and_then(|text| platform::blob(text.as_bytes(), SVG_TYPE));
-    let saved = file.and_then(|file| platform::save_blob("ringscope.svg", &file));
-    callback.emit(saved.err().map(|error| error.message));
+    callback.emit(save(driver).err().map(|error| error.message));
+}
+
+fn save(driver: &Handle) -> Result<()> {
+    platform::save_blob("ringscope.svg", &platform::blob(svg(driver)?.as_bytes(), SVG_TYPE)?)
+}
+
+part!(SAVE_RING: fn(&Handle) -> Result<()> = save, in share);
+
+pub(crate) fn save_button(driver: &Handle) -> Html {
+    let driver = driver.clone();
+    let onclick = move |_| {
+        let driver = driver.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            if let Err(error) = SAVE_RING.load().await.and_then(|save| save(&driver)) {
+                driver.refuse_field(&error);
+            }
+        });
+    };
+    tool("save-ring".to_owned(), text!("Save as SVG"), SAVE, None, onclick.into())
 }
 
 /// Saves the current picture as a PNG file. `callback` receives the error, or none.

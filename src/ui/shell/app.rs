@@ -20,7 +20,7 @@ use crate::browser::files::DropZone;
 use crate::browser::host::Host;
 use crate::browser::ring::status::status;
 use crate::browser::ring::suggestions::{next_steps, present_steps};
-use crate::browser::ring::{RingCanvas, RingPicture, board};
+use crate::browser::ring::{RingCanvas, RingPicture, board, picture};
 use crate::browser::views::timeline;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::popovers::use_popovers;
@@ -137,9 +137,14 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
     let may_choose = !layout.is_wide && layout.shows(Panel::Trace) && !page.view.scene.has_secret();
     let has_diagram = page.view.scene.board.as_ref().is_some_and(|it| it.shows == Shows::Diagram);
     let has_timeline = may_choose && *layout.shows_timeline;
+    let button = match may_choose {
+        true => view_switch(page),
+        false if has_diagram || *layout.presents => Html::default(),
+        false => picture::save_button(&page.driver),
+    };
     html! {
         <section class="card ring-pane" aria-label={text!("Ring")}>
-            { status(&page.view, if may_choose { view_switch(page) } else { Html::default() }) }
+            { status(&page.view, button) }
             <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram}>
                 <RingPicture
                     scene={Rc::clone(&page.view.scene)}

@@ -31,6 +31,9 @@ pub fn colours() -> impl Fn(&str) -> String {
     }
 }
 
+/// The icon of a button that saves a drawing.
+pub const SAVE: &str = "M10 3v10M6 9l4 4l4 -4M4 16h12";
+
 /// A small button with an icon, beside the title of a drawing.
 pub fn tool(
     id: String,
@@ -76,8 +79,7 @@ pub fn on_save(
 }
 
 pub fn save_button(name: &'static str, driver: &Handle, content: Callback<(), Saved>) -> Html {
-    let icon = "M10 3v10M6 9l4 4l4 -4M4 16h12";
-    tool(format!("save-{name}"), text!("Save as SVG"), icon, None, on_save(name, driver, content))
+    tool(format!("save-{name}"), text!("Save as SVG"), SAVE, None, on_save(name, driver, content))
 }
 
 #[derive(Properties, PartialEq)]

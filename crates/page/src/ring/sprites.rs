@@ -100,10 +100,13 @@ impl Traffic {
             messages.filter_map(|motion| self.sprite(&motion, look, layout)).collect();
         let mut taken = (!self.is_moving || self.has_stations).then(|| layout.taken.clone());
         let mut label = |sprite: &mut Sprite| {
-            sprite.add_label(self.cargo_of(sprite));
-            if let Some(taken) = &mut taken {
-                sprite.step_aside(taken, layout.room);
-            }
+            let (plain, cargo) = (sprite.clone(), self.cargo_of(sprite));
+            let Some(taken) = &mut taken else { return *sprite = plain.labelled(cargo) };
+            // Without room for its value it shows its kind, or else only its shape.
+            let shape = Sprite { rect: plain.rect.grown(plain.size(1)), ..plain.clone() };
+            let forms = [plain.clone().labelled(cargo), plain.clone().labelled(None), shape];
+            *sprite =
+                forms.into_iter().find_map(|it| it.aside(taken, layout.room)).unwrap_or(plain);
         };
         sprites.iter_mut().filter(|it| it.is_strong).take(MOST_IN_FOCUS).for_each(&mut label);
         // Of the others, those with a cargo get a label, and the first of each unusual kind.
@@ -189,7 +192,7 @@ impl Sprite {
         [first, 1.0 - last]
     }
 
-    fn add_label(&mut self, cargo: Option<&Cargo>) {
+    fn labelled(mut self, cargo: Option<&Cargo>) -> Self {
         let word = match (self.shape, self.kind) {
             _ if self.is_lost => text!("lost"),
             (Shape::Cross, _) => text!("refused"),
@@ -210,11 +213,12 @@ impl Sprite {
         self.rect.size = [width_of(&label, Ink::Strong) + PILL + 3.0, PILL];
         let [first, last] = self.stretch();
         self.share = first + (last - first) * self.share;
-        (self.rect.centre, self.label, self.ink) = (self.path.at(self.share), Some(label), ink);
+        self.rect.centre = self.path.at(self.share);
+        Self { label: Some(label), ink, ..self }
     }
 
-    /// Moves to the nearest free place: on its path, or else beside it. If there is none for its label, only its shape does.
-    fn step_aside(&mut self, taken: &mut Placer, room: Rect) {
+    /// Moves to the nearest free place: on its path, or else beside it.
+    fn aside(self, taken: &mut Placer, room: Rect) -> Option<Self> {
         // 0, 1, -1, 2, -2, …
         let swing =
             |step: u8| f64::from(step / 2) * if step.is_multiple_of(2) { 1.0 } else { -1.0 };
@@ -225,14 +229,10 @@ impl Sprite {
                 let centre = self.path.at(share).plus(Point::new(along.y, -along.x), 7.0 * aside);
                 let rect = Rect { centre, ..self.rect }.within(room);
                 if taken.claim(rect.grown(1.0)) {
-                    (self.share, self.rect) = (share, rect);
-                    return;
+                    return Some(Self { share, rect, ..self });
                 }
             }
         }
-        if self.label.take().is_some() {
-            self.rect.size = [2.0 * self.size(1); 2];
-            self.step_aside(taken, room);
-        }
+        None
     }
 }

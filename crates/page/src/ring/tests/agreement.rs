@@ -2,6 +2,7 @@
 
 use std::collections::BTreeSet;
 use std::fs;
+use std::path::{Path, PathBuf};
 
 use super::geometry::LAPTOP;
 use crate::drawing::picture::{Ink, Picture, Shape};
@@ -100,20 +101,27 @@ fn comparisons(session: &PageSession) -> Vec<Comparison> {
     all
 }
 
+fn files(path: &Path) -> Vec<PathBuf> {
+    match fs::read_dir(path) {
+        Ok(folder) => folder.flat_map(|entry| files(&entry.unwrap().path())).collect(),
+        Err(_) => vec![path.to_owned()],
+    }
+}
+
 #[test]
 fn ring_status_and_views_agree_in_all_golden_scenarios() {
     let (mut found, mut compared) = (Vec::new(), BTreeSet::new());
-    for file in fs::read_dir(concat!(env!("CARGO_MANIFEST_DIR"), "/../../tests/scenarios")).unwrap()
-    {
-        let (file, mut session) = (file.unwrap(), opening::session());
-        for (number, line) in script::commands(&fs::read_to_string(file.path()).unwrap()) {
+    for file in files(Path::new("../../tests/scenarios")) {
+        let mut session = opening::session();
+        for (number, line) in script::commands(&fs::read_to_string(&file).unwrap()) {
             // The page refuses some commands of scripts, and must agree with itself after those too.
             let _ = session.act_and_wait(line);
             for (fact, ring, other) in comparisons(&session) {
                 compared.insert(fact);
-                found.extend((ring != other).then(|| {
-                    format!("{}:{number}: {fact}: {ring} ≠ {other}", file.file_name().display())
-                }));
+                found.extend(
+                    (ring != other)
+                        .then(|| format!("{}:{number}: {fact}: {ring} ≠ {other}", file.display())),
+                );
             }
         }
     }
