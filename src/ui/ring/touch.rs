@@ -92,8 +92,8 @@ impl Toucher {
         if let (Some(name), Some(Touch::Place(degrees))) = (self.token_control(), self.under(event))
         {
             self.driver.perform(Action::Choose(format!("{name} {degrees}")));
-        } else if !self.drop_token() && is_on(event, ".item-density") {
-            self.select(ItemNear::Nearest(self.position_under(event)));
+        } else {
+            self.drop_token();
         }
     }
 
@@ -109,6 +109,8 @@ impl Toucher {
         } else if let Some(entry) = entry.and_then(|at| self.scene.shown_entries().get(at as usize))
         {
             self.driver.perform(Action::Focus(entry.key.clone()));
+        } else if is_on(event, ".item-density, .item-reach") {
+            self.select(ItemNear::Nearest(self.position_under(event)));
         } else if is_on(event, ".walk-key") {
             self.inspect_item();
         }

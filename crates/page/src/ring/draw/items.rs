@@ -37,7 +37,14 @@ impl Dots {
     pub fn element(&self, density: &[u32]) -> Element {
         let all = Element::group("item-dots").set("aria-hidden", "true");
         match &self.items {
-            Items::Dots(dots) => dots.iter().map(|dot| self.dot(dot)).fold(all, Element::child),
+            Items::Dots(dots) => {
+                // An unseen, larger dot below each one makes it easier to hit.
+                let places = dots.iter().map(|it| at_turn(it.key.position.turn(), self.band.rim()));
+                let reach: String = places.map(|at| format!("M{at}h.1")).collect();
+                let reach = Element::new("path").class("item-reach").set("d", &reach).rounded();
+                let all = all.child(reach.set("stroke-width", "14"));
+                dots.iter().map(|dot| self.dot(dot)).fold(all, Element::child)
+            }
             Items::Many(_) => all.child(self.bars(density)),
         }
     }
@@ -58,8 +65,7 @@ impl Dots {
             State::Deleted => text!("deleted"),
         };
         let disc = match dot.state {
-            // The wide, unseen outline makes a dot easier to hit.
-            State::Stored => disc.fill(&own).set("stroke-width", "7"),
+            State::Stored => disc.fill(&own),
             State::Differs => disc.fill(&own).stroke("warn", 1.8),
             State::Expired | State::Deleted => disc.fill("surface").stroke("edge", 1.3),
         };

@@ -77,8 +77,10 @@ fn comparisons(session: &PageSession) -> Vec<Comparison> {
         ));
     }
     if let Some((_, voters)) = status.detail.split_once("Acknowledged by ") {
-        let voters = voters.split('.').next().unwrap();
-        let said = names(&|it| voters.split([' ', ',']).any(|word| word == it.node.to_string()));
+        let voters = voters.split('.').next().unwrap().replace(" and ", ", ");
+        let said = names(&|it| {
+            voters.split(", ").any(|name| name.split(" for ").next() == Some(&it.node.to_string()))
+        });
         all.push(("votes", names(&|it| it.vote == Some(Mark::Counted)), said));
     }
     if let Some(value) = status.title.strip_prefix("Stale read: ") {
