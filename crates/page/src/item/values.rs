@@ -77,16 +77,16 @@ impl Values {
         let attributes = versions.iter().enumerate().flat_map(|(age, item)| {
             item.iter().take(ATTRIBUTES).map(move |(name, value)| (age, name, value))
         });
-        let others = attributes.filter(|(_, name, _)| keys.iter().all(|key| key != name));
+        let others: Vec<_> = attributes.filter(|it| keys.iter().all(|key| key != it.1)).collect();
         // The card of an item with a TTL shows that already.
-        let best = others.clone().min_by_key(|(age, name, value)| {
+        let best = others.iter().copied().min_by_key(|(age, name, value)| {
             (Some(*name) == ttl, VERSIONS - distinct(name), *age, rank(name, value))
         });
         let attribute = best.map(|(_, name, _)| name.to_owned());
         let all_have = |name: &str| versions.iter().all(|it| it.get(name).is_some());
         // A record that gains one attribute of another type is no cart.
         let is_record = best.is_some_and(|(_, added, value)| {
-            let mut rest = others.filter(|it| it.1 != added);
+            let mut rest = others.iter().filter(|it| it.1 != added);
             rest.clone().all(|it| all_have(it.1))
                 && rest.any(|it| it.2.type_descriptor() != value.type_descriptor())
         });
