@@ -118,10 +118,9 @@ impl Values {
         let others =
             item.iter().take(ATTRIBUTES).filter(|it| self.keys.iter().all(|key| key != it.0));
         let own = others.min_by_key(|(name, value)| rank(name, value));
-        Value {
-            long: own.map_or("{}".into(), |(name, value)| long(name, value)),
-            short: text!("unset").into(),
-        }
+        let long = own.map_or("{}".into(), |(name, value)| long(name, value));
+        // Without its name, this value would seem to be one of the other attribute.
+        Value { short: self.short(&long), long }
     }
 
     /// The long form of [`Values::of_item`].

@@ -19,7 +19,7 @@ const VIEW_PX: [f64; 2] = [340.0, 420.0];
 
 /// Returns the texts of a view, or none if it has nothing to show. Those of the timeline are its arrows.
 fn view_texts(kind: Kind, session: &PageSession) -> Vec<String> {
-    match picture_of(kind, session, VIEW_PX) {
+    match picture_of(kind, session, VIEW_PX).filter(|_| kind != Kind::Request) {
         Some(picture) if picture.is_empty() => Vec::new(),
         Some(picture) => picture.texts().map(String::from).collect(),
         None => {

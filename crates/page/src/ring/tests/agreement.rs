@@ -84,12 +84,12 @@ fn comparisons(session: &PageSession) -> Vec<Comparison> {
         all.push(("votes", names(&|it| it.vote == Some(Mark::Counted)), said));
     }
     if let Some(value) = status.title.strip_prefix("Stale read: ") {
+        let is_value = |short: &str| value.contains(short.trim_end_matches('…'));
         let has_note = notes.iter().any(|it| {
-            it.tag == "stale read:" && value.ends_with(&it.texts[0])
-                || it.texts[0].starts_with("stale: ")
+            it.tag == "stale read:" && is_value(&it.texts[0])
+                || it.texts[0].strip_prefix("stale: ").is_some_and(is_value)
         });
-        let has_pill =
-            item.texts().filter_map(|it| it.strip_prefix("stale: ")).any(|it| value.ends_with(it));
+        let has_pill = item.texts().filter_map(|it| it.strip_prefix("stale: ")).any(is_value);
         all.extend([has_note, has_pill].map(|it| ("stale read", it.to_string(), true.to_string())));
     }
     if let Some(node) = scene.newcomer {
