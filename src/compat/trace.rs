@@ -213,7 +213,7 @@ mod tests {
     #[test]
     fn a_window_becomes_former_shapes_and_a_file() {
         let mut session = opening::session();
-        session.act_and_wait("put Airports A&B '{}'").unwrap();
+        session.act_and_wait("put Airports 'A&B' '{}'").unwrap();
         let (events, mut layout) = (&session.events(), Layout::new(Filter::default(), 0.15));
         layout.take_in(events);
         let (lanes, looks) = (&Lanes::fit(layout.clients(), 5, 700.0), &Looks::default());

@@ -150,7 +150,7 @@ test("a read detects a stale replica, and repairs it after the response", async 
   await command(page, "get Airports DEN r=3");
   await endsWith(page, new RegExp(`^Read succeeded.* ${second} returned a stale version\\. Read repair updated ${second} after the response`));
   assert.equal(await stale.count(), 0);
-  assert.ok((await page.locator(".is-repair").count()) >= 1, "no repair is drawn");
+  assert.ok((await page.locator(".timeline-arrow title", { hasText: /^repair from/ }).count()) >= 1, "no repair is drawn");
   assert.deepEqual(page.complaints, []);
 });
 

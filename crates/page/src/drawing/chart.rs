@@ -94,7 +94,7 @@ pub fn distributions(sheet: &mut Sheet, rows: &[(&str, Ink, &Histogram)]) {
             }
             sheet.right(y, &figures, Ink::Plain);
         }
-        let plot = Plot::new(sheet, 40.0, &[]);
+        let plot = Plot::new(sheet, 32.0, &[]);
         let upright = |latency| [0.0, 1.0].map(|y| plot.at([share(latency), y]));
         scale.ticks().for_each(|(_, it)| sheet.add(Pen::GRID.line(&upright(it))));
         sheet.line([0.0, 1.0].map(|x| plot.at([x, 0.0])), Ink::Plain, true);

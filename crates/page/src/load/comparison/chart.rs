@@ -58,7 +58,7 @@ pub fn freshness(compared: &[Compared], width: f64) -> Picture {
     let series = || compared.iter().zip(inks().map(|ink| Pen::new(ink, 1.8)));
     let (mut sheet, mut dots) = (Sheet::new([width, 0.0], &[]), Strokes::default());
     legend(&mut sheet, series().map(|(it, pen)| (&*it.name, pen)));
-    let plot = Plot::new(&mut sheet, 130.0, &[from, (from + 1.0) / 2.0, 1.0].map(percent));
+    let plot = Plot::new(&mut sheet, 96.0, &[from, (from + 1.0) / 2.0, 1.0].map(percent));
     let ticks = [0, 1_000, 10_000, 100_000, 1_000_000].map(Duration);
     plot.ticks(&mut sheet, &ticks.map(|it| (x(it), if it.0 == 0 { "0".into() } else { span(it) })));
     for (Compared { freshness, .. }, pen) in series() {
