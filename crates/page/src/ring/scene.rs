@@ -317,10 +317,9 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
         // The node also has the items that a workload has written since.
         _ if session.focused_item().is_some() || world.has_workload() => return None,
         (None, news) => match &news?.kind {
-            EventKind::Noted { note: Note::Agreed { turn, .. }, .. } => match turn {
-                TopologyChange::Done(change) => change,
-                _ => return None,
-            },
+            EventKind::Noted {
+                note: Note::Agreed { turn: TopologyChange::Done(it), .. }, ..
+            } => it,
             _ => return None,
         },
     };

@@ -40,7 +40,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         return Sheet::default().finish(text!("No request yet"), sentence);
     };
     let mut sheet = Sheet::new(frame.size, &[text!("Event"), text!("Time")]);
-    sheet.y = sheet.height.max(HEIGHT[0]).min(HEIGHT[1]);
+    sheet.y = sheet.height.clamp(HEIGHT[0], HEIGHT[1]);
     let scale = Scale::of(story, HEAD + 10.0, sheet.y - BELOW);
     let mut diagram = Diagram { story, lanes: lanes(story), scale, sheet, times: Vec::new() };
     // A label gives way to those that are drawn before it.
