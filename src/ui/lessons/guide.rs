@@ -22,7 +22,7 @@ fn step(at: usize, config: &ClusterConfig) -> (&'static str, String) {
         0 => (
             text!("A simulated database cluster"),
             text!(
-                "Each dot is an item. The next N = {n} nodes clockwise store it. A write waits for \
+                "Each dot is an item. The next ticks clockwise name its N = {n} nodes. A write waits for \
                  W = {w} of them, a read for R = {r}.",
                 n, w, r
             ),

@@ -75,7 +75,10 @@ impl Suggestions {
 
 pub fn next_steps(props: &PanelProps) -> Html {
     let all = suggestions(&props.view.scene);
-    let key = TOUR.get(Suggestions::of(&props.driver).followed());
+    let is_stale =
+        props.view.scene.story.as_ref().is_some_and(|it| props.view.metrics.is_stale(it.request));
+    let key =
+        if is_stale { Some(&"r") } else { TOUR.get(Suggestions::of(&props.driver).followed()) };
     let is_any_down = props.view.scene.focus.iter().flat_map(|it| &it.replicas).any(|it| !it.up);
     let has_fault = is_any_down || !props.view.scene.trouble.splits.is_empty();
     let next = all.iter().position(|it| Some(&it.key) == key).unwrap_or(usize::from(has_fault));

@@ -44,7 +44,10 @@ impl Failover {
                 text!("{node} asks for votes. Writes wait for a leader.", node)
             }
             Self::Elected(node) => {
-                text!("{node} is elected. Writes wait until the old lease has ended.", node)
+                text!(
+                    "{node} is elected. Writes wait: the old leader may serve until its lease ends.",
+                    node
+                )
             }
         }
     }

@@ -13,23 +13,25 @@ use crate::drawing::picture::{Ink, LINE, width_of};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::ring::{SearchStep, Token, Verdict};
 
-/// The radius of a replica's number.
-pub const RANK: f64 = 8.5;
+/// The height of a replica's number.
+const RANK: f64 = 17.0;
 /// The lengths to which a name is cut, one after the other, until it fits.
 const LENGTHS: [usize; 5] = [24, 18, 12, 8, 5];
 /// How far a name may slide along the ring, in pixels. Only that of the item in focus tries all of these.
-const SLIDES: [f64; 11] = [0.0, -6.0, 6.0, -13.0, 13.0, -22.0, 22.0, -34.0, 34.0, -50.0, 50.0];
+const SLIDES: [f64; 13] =
+    [0.0, -6.0, 6.0, -13.0, 13.0, -22.0, 22.0, -34.0, 34.0, -50.0, 50.0, -70.0, 70.0];
 /// The length of the rim for each item that is named without a reason, in pixels.
 const RIM_PER_NAME: f64 = 150.0;
 /// Number of items that are named because they light up, or are in an unusual state.
 const MOST_NOTABLE: usize = 8;
 
 /// A replica that the clockwise search has found.
-#[derive(Clone, Copy, Debug, PartialEq)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Rank {
     pub node: NodeId,
-    /// Its place in the preference list, from 0.
-    pub place: usize,
+    /// Its place in the preference list, and its name.
+    pub text: String,
+    pub rect: Rect,
     /// The angle of its number: at its token, or later where numbers would overlap.
     pub turn: f64,
 }
@@ -64,7 +66,7 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
     if let Some(focus @ Focus { key, .. }) = &scene.focus {
         place_ranks(layout, focus);
         let suffix = dots.iter().find(|dot| dot.key.position == key.position).map_or("", suffix);
-        name(layout, Subject::Focus, [&key.in_table(), suffix], Ink::Accent, key.position.turn());
+        name(layout, Subject::Focus, [&key.in_table(), suffix], Ink::Strong, key.position.turn());
     }
     place_arcs(layout, scene);
     for entry in scene.shown_entries() {
@@ -99,15 +101,27 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
     }
 }
 
+/// With vnodes, another node can stand beside a replica's token, so its number comes with its letter.
 fn place_ranks(layout: &mut Layout, focus: &Focus) {
-    let radius = layout.band.middle();
+    let (radius, pin) =
+        (layout.band.middle(), at_turn(focus.key.position.turn(), layout.band.rim()));
+    layout.taken.add(Rect::at(pin).grown(3.0));
     for step in focus.walk.iter().filter(|_| focus.partition.is_none()) {
         let Verdict::Owner { place } = step.verdict else { continue };
+        let (node, number) = (step.vnode.node, place + 1);
         let first = ahead(focus, step).max(layout.ranks.last().map_or(0.0, |it| it.turn));
-        let mut turns = (0..40u8).map(|px| first + f64::from(px) / (TAU * radius));
-        let rect = |turn: f64| Rect { centre: at_turn(turn, radius), size: [2.0 * RANK - 1.0; 2] };
-        let turn = turns.find(|turn| layout.taken.claim(rect(*turn)));
-        layout.ranks.extend(turn.map(|turn| Rank { node: step.vnode.node, place, turn }));
+        let rank = [format!("{number} {node}"), number.to_string()].into_iter().find_map(|text| {
+            let size = [(width_of(&text, Ink::Strong) + 5.0).max(RANK), RANK];
+            let turns = (0..40u8).map(|px| first + f64::from(px) / (TAU * radius));
+            // Where a box is in the way, it moves inwards rather than along the band.
+            let mut places = turns.flat_map(|turn| {
+                [0.0, 6.0]
+                    .map(|inwards| (turn, Rect { centre: at_turn(turn, radius - inwards), size }))
+            });
+            let (turn, rect) = places.find(|(_, rect)| layout.taken.claim(*rect))?;
+            Some(Rank { node, text, turn, rect })
+        });
+        layout.ranks.extend(rank);
     }
 }
 

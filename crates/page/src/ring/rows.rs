@@ -95,8 +95,7 @@ pub fn card(item: &ItemState, replica: &Replica) -> Vec<Row> {
     rows.extend(versions.last().into_iter().flat_map(|version| attachments(item, version)));
     for (owner, held) in replica.hints.iter().take(MOST_VERSIONS) {
         let names = [text!("hint for {owner}", owner), text!("for {owner}", owner)];
-        let texts = names.map(|name| format!("{name}: {}", item.value_of(held).short));
-        rows.push(Row::of(Kind::Hints, Tone::Plain, String::new(), texts));
+        rows.push(Row::of(Kind::Hints, Tone::Plain, item.name(held.stamp()), names));
     }
     rows
 }

@@ -11,7 +11,7 @@ use crate::drawing::paths::{arc, push_sector, push_tick};
 use crate::drawing::picture::Anchor;
 use crate::drawing::svg;
 use crate::ring::layout::{Band, Layout};
-use crate::ring::names::{RANK, ahead};
+use crate::ring::names::ahead;
 use crate::ring::scene::{Focus, Scene};
 use crate::ring::shift::{DRAWN_TOKENS, boundaries, reach};
 use crate::ring::touch::{Highlight, Span, token_at};
@@ -137,7 +137,10 @@ pub(super) fn texture(shape: Element, node: NodeId) -> Element {
 /// Everything on the band that changes more often than the topology.
 pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> Element {
     let band = layout.band;
-    let mut all = Element::new("g").child(arcs("lit-arc", &highlight.arcs, band));
+    let newcomer = scene.newcomer.filter(|_| highlight.words.is_empty());
+    let new = newcomer.map(|node| Span::of_replica(&scene.lists, node, 1));
+    let mut all =
+        Element::new("g").child(arcs("lit-arc", new.as_ref().unwrap_or(&highlight.arcs), band));
     all.children
         .extend(scene.focus.as_ref().map(|focus| search(focus, scene.lists.ring(), layout)));
     all.children.extend(scene.moving().map(|moving| handover(moving, band)));
@@ -168,7 +171,7 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
     let [inner, outer] = [-3.5, 3.5].map(|side| at_turn(end - 1.0 / band.rim(), band.rim() + side));
     let arrow =
         format!("{}M{inner}L{}L{outer}", arc(start, end, band.rim()), at_turn(end, band.rim()));
-    all.children.push(Element::line(&arrow, "accent", 1.5).rounded());
+    all.children.push(Element::line(&arrow, "text", 1.2).rounded());
     for step in &focus.walk {
         let (node, at) = (step.vnode.node, at_turn(ahead(focus, step), band.middle()));
         let why = match step.verdict {
@@ -181,10 +184,16 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
         all.children.push(skip.child(Element::circle(at, 3.8)).child(stroke));
     }
     all.children.extend(layout.ranks.iter().map(|rank| {
-        let (at, colour) = (at_turn(rank.turn, band.middle()), colour(rank.node));
+        let (pill, ink) = (Element::rect(rank.rect.corners(), 7.0), palette::colour(rank.node));
         Element::group("walk-owner")
-            .child(Element::circle(at, RANK).fill("surface").stroke(&colour, 1.8))
-            .child(svg::text(at, &(rank.place + 1).to_string(), Anchor::Middle, &colour, true))
+            .child(pill.fill(&colour(rank.node)).stroke("surface", 1.2))
+            .child(svg::text(
+                rank.rect.centre,
+                &rank.text,
+                Anchor::Middle,
+                &format!("ink-{ink}"),
+                true,
+            ))
     }));
     all
 }

@@ -10,7 +10,7 @@ use crate::drawing::svg;
 use crate::ring::items::{Dot, Items, SECTORS, State};
 use crate::ring::layout::{Band, Layout};
 use crate::ring::names::{Name, Subject};
-use crate::ring::scene::Scene;
+use crate::ring::scene::{Focus, Scene};
 use crate::ring::touch::Span;
 use crate::text;
 use crate::text::counts;
@@ -112,12 +112,15 @@ pub(super) fn names(scene: &Scene, layout: &Layout) -> Element {
             _ => words.halo(),
         }
     };
-    if let Some(key) = scene.focus.as_ref().map(|focus| &focus.key) {
-        let pin = Element::circle(at_turn(key.position.turn(), band.rim()), 5.0);
-        let pin = match state(key.position) {
-            State::Deleted | State::Expired => pin.fill("surface").stroke("accent", 1.5),
-            _ => pin.fill("accent").stroke("surface", 1.5),
+    if let Some(Focus { key, walk, .. }) = &scene.focus {
+        let fill = match (state(key.position), walk.first()) {
+            (State::Deleted | State::Expired, _) => "surface",
+            (_, Some(_)) => &colour(scene.lists.at(key.position)[0]),
+            // A puzzle asks for its node.
+            (_, None) => "text",
         };
+        let pin = Element::circle(at_turn(key.position.turn(), band.rim()), 4.5);
+        let pin = pin.fill(fill).stroke("text", 1.5);
         let mut group = Element::group("walk-key").title(&text!("{key}: click to inspect it", key));
         let name = layout.names.iter().find(|name| name.subject == Subject::Focus);
         group.children.extend(name.map(|name| words(name, Some(key.position))));

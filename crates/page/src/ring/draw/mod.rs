@@ -63,7 +63,9 @@ impl Query for File<'_> {
 
     fn view(self, session: &PageSession) -> String {
         let Self { scene, layout, sprites, colours } = self;
-        let [corner, _] = layout.room.corners();
+        // Votes reach over the edge of a box.
+        let room = layout.room.grown(8.0);
+        let [corner, _] = room.corners();
         let mut all = Element::new("g").set("transform", &translate(-corner.x, -corner.y));
         all.children.push(network(scene, layout));
         all.children.extend(Ground::of(scene, layout).map(|it| it.element()));
@@ -77,7 +79,7 @@ impl Query for File<'_> {
         let title = scene.story.as_ref().map_or(at.clone(), |it| format!("{} {at}", it.title()));
         let status = super::headline::Headline::of(session, scene).status;
         let sentence = format!("{}. {}", status.title, status.detail);
-        svg::document(Element::new("g").child(all), layout.room.size, [&title, &sentence], colours)
+        svg::document(Element::new("g").child(all), room.size, [&title, &sentence], colours)
     }
 }
 

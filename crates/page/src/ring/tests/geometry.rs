@@ -15,6 +15,7 @@ use crate::ring::scene::Scene;
 use crate::ring::sprites::{Look, Sprite, Traffic};
 use crate::ring::touch::Highlight;
 use crate::session::PageSession;
+use ringscope_engine::ring::Verdict;
 
 /// The room of the ring in windows of 1280 × 720 and 390 × 844: tests/e2e/values.test.mjs compares them.
 pub const LAPTOP: [u32; 2] = [480, 460];
@@ -107,6 +108,11 @@ pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
             let name = layout.names.iter().find(|it| it.subject == Subject::Focus);
             let is_named =
                 name.is_some_and(|it| !has_room || it.text.starts_with(&focus.key.in_table()));
+            let owners = focus.walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. }));
+            require(
+                focus.partition.is_some() || layout.ranks.len() == owners.count(),
+                "a replica has no number",
+            );
             require(is_named, "the name of the item is cut or left out");
         }
         found.extend(flaws.iter().map(|flaw| format!("{size:?}: {flaw}")));

@@ -50,7 +50,6 @@ pub fn draw(
     course.messages.iter().for_each(|message| lanes.message(sheet, message));
     for &Timer { node, times } in &course.timers {
         let rest = lanes.countdown(sheet, node, times, Ink::Node(node));
-
         let at = Point::new(lanes.x(node) - BAR - 4.0, lanes.y(times[0]) + 9.0);
         sheet.text(at, Anchor::End, text!("timer"), Ink::Plain, sheet.width);
         sheet.centred(
@@ -158,7 +157,7 @@ impl<'a> Lanes<'a> {
         };
         for (at, is_served) in writes.iter().filter_map(|it| it.answered) {
             match is_served {
-                true => pill(self.y(at) + 12.0, &format!("✓ {}", text!("served")), Ink::Good),
+                true => pill(self.y(at), &format!("✓ {}", text!("served")), Ink::Good),
                 false => pill(self.y(at) - 10.0, &format!("✗ {}", text!("failed")), Ink::Bad),
             }
         }
@@ -182,6 +181,7 @@ impl<'a> Lanes<'a> {
             };
             sheet.line(across(self.y(end), width - SIDE), ink, false);
             sheet.left(x - BAR, self.y(end) + 12.0, &words, ink);
+            sheet.left(x + BAR + 3.0, self.y(end) - 9.0, text!("lease"), Ink::Warn);
             sheet.facts.add(&[&old, &words]);
         }
         if let Some((node, at)) = elected {

@@ -196,7 +196,10 @@ mod tests {
         let [left, right] =
             [0, 1].map(|side| both.cluster(side, both.first_look(), [600.0, 400.0]));
         assert!(left.title.ends_with("2 of 3 replicas are up"), "{}", left.title);
-        assert_eq!(right.sentence, "C is elected. Writes wait until the old lease has ended.");
+        assert_eq!(
+            right.sentence,
+            "C is elected. Writes wait: the old leader may serve until its lease ends."
+        );
         assert!(right.texts().any(|it| it == "waiting"));
         let newest = |picture: &Picture, start: &str| {
             let numbers = picture.texts().filter_map(|it| it.strip_prefix(start));
