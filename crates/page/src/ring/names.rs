@@ -165,11 +165,13 @@ fn name(
         Ink::Plain => (1, 3),
         _ => (1, 5),
     };
+    let is_crowd = layout.nodes.iter().any(|it| it.form.is_none());
+    let beyond = if is_crowd { layout.orbit() } else { layout.band.0 };
     for length in &LENGTHS[..lengths] {
         let text = shortened(name, *length) + suffix;
         let size = [width_of(&text, ink) + 4.0, LINE + 1.0];
         let inside = SLIDES[..slides].iter().map(|slide| (slide, rim, -1.0));
-        let outside = SLIDES.iter().filter(|_| is_needed).map(|slide| (slide, layout.band.0, 1.0));
+        let outside = SLIDES.iter().filter(|_| is_needed).map(|slide| (slide, beyond, 1.0));
         for (slide, radius, side) in inside.chain(outside) {
             let turn = turn + slide / (TAU * radius);
             let (dot, away) = (at_turn(turn, radius), at_turn(turn, side).minus(CENTRE));
