@@ -113,6 +113,9 @@ impl Rect {
 
     /// The point at which the line from its centre to another point leaves it, or else ends.
     pub fn edge(self, toward: Point) -> Point {
+        if self.size[0] == 0.0 {
+            return self.centre;
+        }
         let Point { x, y } = toward.minus(self.centre);
         let share = (self.size[0] / x.abs()).min(self.size[1] / y.abs()) / 2.0;
         self.centre.toward(toward, share.min(1.0))

@@ -140,7 +140,9 @@ impl Layout {
 
     /// None if the node has left.
     pub fn node(&self, node: NodeId) -> Option<&NodeBox> {
-        self.nodes.get(self.seats.seat(node)?)
+        // Until a node leaves, seats are numbers. Each message of each frame asks for two of them.
+        let by_number = self.nodes.get(node.index()).filter(|it| it.node == node);
+        by_number.or_else(|| self.nodes.get(self.seats.seat(node)?))
     }
 
     /// The seats in the order of their angles.
