@@ -56,8 +56,8 @@ export const STEPS = [
     name: "repaired",
     what: "it is repaired",
     act: async (page) => {
-      // The only owner that has stored the write restarts, and a read updates the others.
-      await click(page, /^Restart [A-Z]$/);
+      // A read from two replicas finds the new version, and updates the stale one.
+      await click(page, "Read with R = 2");
       await endsWith(page, /^Read succeeded/);
       await page.waitForFunction(() => !document.querySelector("#inspector tr.stale"));
     },

@@ -8,8 +8,6 @@ use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, at_turn};
 use crate::drawing::palette::{self, TEXTURES};
 use crate::drawing::paths::{arc, push_sector, push_tick};
-use crate::drawing::picture::Anchor;
-use crate::drawing::svg;
 use crate::ring::layout::{Band, Layout};
 use crate::ring::names::ahead;
 use crate::ring::scene::{Focus, Scene};
@@ -183,18 +181,6 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
         let stroke = Element::new("path").set("d", &format!("M{at}m-2.5 2.5l5 -5"));
         all.children.push(skip.child(Element::circle(at, 3.8)).child(stroke));
     }
-    all.children.extend(layout.ranks.iter().map(|rank| {
-        let (pill, ink) = (Element::rect(rank.rect.corners(), 7.0), palette::colour(rank.node));
-        Element::group("walk-owner")
-            .child(pill.fill(&colour(rank.node)).stroke("surface", 1.2))
-            .child(svg::text(
-                rank.rect.centre,
-                &rank.text,
-                Anchor::Middle,
-                &format!("ink-{ink}"),
-                true,
-            ))
-    }));
     all
 }
 

@@ -6,7 +6,7 @@ use crate::drawing::element::Element;
 use crate::drawing::geometry::at_turn;
 use crate::drawing::paths::push_sector;
 use crate::drawing::picture::{Anchor, Ink};
-use crate::drawing::svg;
+use crate::drawing::{palette, svg};
 use crate::ring::items::{Dot, Items, SECTORS, State};
 use crate::ring::layout::{Band, Layout};
 use crate::ring::names::{Name, Subject};
@@ -96,7 +96,7 @@ fn disc(position: Token, band: Band, radius: f64) -> Element {
     of_item(Element::circle(at_turn(position.turn(), band.rim()), radius), position)
 }
 
-/// Hot items, index entries, the item in focus, and all names.
+/// Hot items, index entries, the item in focus with the numbers of its replicas, and all names.
 pub(super) fn names(scene: &Scene, layout: &Layout) -> Element {
     let (mut all, band) = (Element::new("g"), layout.band);
     let state = |position: Token| {
@@ -112,6 +112,18 @@ pub(super) fn names(scene: &Scene, layout: &Layout) -> Element {
             _ => words.halo(),
         }
     };
+    all.children.extend(layout.ranks.iter().map(|rank| {
+        let (pill, ink) = (Element::rect(rank.rect.corners(), 7.0), palette::colour(rank.node));
+        Element::group("walk-owner")
+            .child(pill.fill(&colour(rank.node)).stroke("surface", 1.2))
+            .child(svg::text(
+                rank.rect.centre,
+                &rank.text,
+                Anchor::Middle,
+                &format!("ink-{ink}"),
+                true,
+            ))
+    }));
     if let Some(Focus { key, walk, .. }) = &scene.focus {
         let fill = match (state(key.position), walk.first()) {
             (State::Deleted | State::Expired, _) => "surface",

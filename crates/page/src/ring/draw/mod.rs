@@ -76,7 +76,7 @@ impl Query for File<'_> {
         all.children.extend([texts(scene, layout), messages(sprites)]);
         keep_looks(&mut all, colours("patterns").trim() == "inline");
         let at = text!("at {at}", at = time_text(session.cursor_us()));
-        let title = scene.story.as_ref().map_or(at.clone(), |it| format!("{} {at}", it.title()));
+        let title = scene.story.as_ref().map_or(text!("Ring").into(), |it| it.title()) + " " + &at;
         let status = super::headline::Headline::of(session, scene).status;
         let sentence = format!("{}. {}", status.title, status.detail);
         svg::document(Element::new("g").child(all), room.size, [&title, &sentence], colours)
