@@ -101,9 +101,9 @@ test.main("texts stay inside their boxes, on a ring of the size that the layout'
   for (const [viewport, room] of [[LAPTOP, "480.0 460.0"], [NARROW, "360.0 220.0"]]) {
     await page.setViewportSize(viewport);
     await page.locator(`.ring-scene[viewBox$="${room}"]`).waitFor();
-    const outside = await page.locator(".node text").evaluateAll((all) =>
+    const outside = await page.locator(".node-box text").evaluateAll((all) =>
       all.flatMap((text) => {
-        const [own, box] = [text, text.closest(".node").querySelector(".node-rim")].map((it) => it.getBBox());
+        const [own, box] = [text, text.closest(".node-box").querySelector(".node-rim")].map((it) => it.getBBox());
         return own.x < box.x || own.x + own.width > box.x + box.width ? [text.textContent] : [];
       }),
     );

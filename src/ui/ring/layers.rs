@@ -29,10 +29,17 @@ pub(super) fn Layer(props: &LayerProps) -> Html {
             Items::Many(_) => dots.element(&driver.ask(Density)),
             Items::Dots(_) => dots.element(&[]),
         },
-        Content::Node(node, is_current) => draw::node(node)
-            .set("role", "button")
-            .set("tabindex", if *is_current { "0" } else { "-1" })
-            .set("aria-label", &node.description)
-            .set("aria-pressed", &node.is_selected.to_string()),
+        Content::Node(node, is_current) => {
+            let mut all = draw::node(node);
+            let button = all
+                .children
+                .remove(0)
+                .set("role", "button")
+                .set("tabindex", if *is_current { "0" } else { "-1" })
+                .set("aria-label", &node.description)
+                .set("aria-pressed", &node.is_selected.to_string());
+            all.children.insert(0, button);
+            all
+        }
     })
 }

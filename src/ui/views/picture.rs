@@ -90,7 +90,8 @@ fn Figure(props: &FigureProps) -> Html {
     html! {
         <figure class={classes!("figure", picture.is_empty().then_some("is-empty"))} id={format!("view-{}", kind.name())}>
             <figcaption>
-                <b title={picture.title.clone()}>{ &picture.title }</b>
+                // The title of a request is its command, which is English in all languages.
+                <b title={picture.title.clone()} lang={(kind == Kind::Request && !picture.is_empty()).then_some("en")}>{ &picture.title }</b>
                 if !picture.is_empty() {
                     { tool("show-facts".into(), text!("Show as a table"), TABLE, Some(*shows_facts), toggle.into()) }
                     { save_button(kind.name(), driver, saved) }

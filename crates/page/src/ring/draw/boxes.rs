@@ -50,7 +50,34 @@ pub(super) fn stems(layout: &Layout) -> Element {
         .child(mean.set("stroke-dasharray", "1 3"))
 }
 
+/// The first child is the node's button. The texts lie above it, since its description has their facts.
 pub fn node(it: &NodeBox) -> Element {
+    let Point { x, y } = it.rect.centre;
+    let rect = Rect { centre: Point::new(0.0, 0.0), ..it.rect };
+    let own = if it.is_up { colour(it.node) } else { "edge".to_owned() };
+    let mut all = Element::group("node-box").set("transform", &translate(x, y));
+    all.children.push(button(it, rect, &own));
+    all.children.extend(it.form.map(|form| contents(it, form, rect.corners(), &own)));
+    all
+}
+
+fn contents(it: &NodeBox, form: Form, [from, to]: [Point; 2], own: &str) -> Element {
+    let mut all = Element::new("g").set("aria-hidden", "true");
+    let (left, y) = (from.x + PADDING, from.y + DISC);
+    let right = left + it.badge_width();
+    let start = if form != Form::Least {
+        let (at, ink) = (Point::new(right + PADDING, y), if it.is_up { "muted" } else { "bad" });
+        let role = svg::text(at, &it.role, Anchor::Start, ink, false).class("role");
+        all.children.extend((!it.role.is_empty()).then_some(role));
+        Point::new(left, y + DISC - PADDING + ROW_GAP)
+    } else {
+        Point::new(right + PADDING, from.y + PADDING)
+    };
+    all.children.push(rows(&it.rows, form, start, to.x - PADDING, own));
+    all
+}
+
+fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
     let classes = [
         ("node", true),
         (" node-down", !it.is_up),
@@ -59,51 +86,39 @@ pub fn node(it: &NodeBox) -> Element {
     ];
     let class: String =
         classes.into_iter().filter_map(|(class, has)| has.then_some(class)).collect();
-    let own = if it.is_up { colour(it.node) } else { "edge".to_owned() };
-    let rect = Rect { centre: Point::new(0.0, 0.0), ..it.rect };
     let ([from, to], corner) = (rect.corners(), if it.form.is_some() { 8.0 } else { DISC });
     let is_dashed = !it.is_up || matches!(it.standing, NodeRole::Joining | NodeRole::Leaving);
     let has_name = it.form.is_some() || rect.size[0] >= it.badge_width() - 4.0;
     let fill = match it.is_up {
         true if has_name => "surface",
-        true => &own,
+        true => own,
         false => "surface-2",
     };
     let rim = Element::rect([from, to], corner).class("node-rim").fill(fill).dashed(is_dashed);
     let halo = Element::rect(rect.grown(3.0).corners(), corner + 3.0).class("node-halo");
     let mut all = Element::group(&class)
-        .set("transform", &translate(it.rect.centre.x, it.rect.centre.y))
         .set("data-node", &it.node.0.to_string())
         .title(&it.description)
         .child(halo.set("fill", "none"))
-        .child(rim.stroke(&own, if it.is_replica { 2.0 } else { 1.2 }));
+        .child(rim.stroke(own, if it.is_replica { 2.0 } else { 1.2 }));
     let name = |at, colour: &str| svg::text(at, &it.node.to_string(), Anchor::Middle, colour, true);
-    let Some(form) = it.form else {
+    if it.form.is_none() {
         all.children
-            .extend(has_name.then(|| name(rect.centre, if it.is_up { &own } else { "muted" })));
+            .extend(has_name.then(|| name(rect.centre, if it.is_up { own } else { "muted" })));
         return all;
-    };
+    }
     let (left, y) = (from.x + PADDING, from.y + DISC);
     let (right, radius) = (left + it.badge_width(), DISC - PADDING);
     let disc = Element::rect(band(left, right, y, 2.0 * radius), radius);
     let ink = format!("ink-{}", palette::colour(it.node));
     let [fill, ink] = match (it.is_up, it.is_replica) {
         (false, _) => ["muted", "surface"],
-        (true, true) => [&*own, &ink],
-        (true, false) => ["surface", &own],
+        (true, true) => [own, &ink],
+        (true, false) => ["surface", own],
     };
     let swatch = Element::rect(band(from.x, right + PADDING / 2.0, y, 2.0 * DISC), corner);
-    all.children.extend([swatch.clone().class("textures").fill(&own), texture(swatch, it.node)]);
+    all.children.extend([swatch.clone().class("textures").fill(own), texture(swatch, it.node)]);
     all.children.extend([disc.fill(fill), name(Point::new(left.midpoint(right), y), ink)]);
-    let start = if form != Form::Least {
-        let (at, ink) = (Point::new(right + PADDING, y), if it.is_up { "muted" } else { "bad" });
-        let role = svg::text(at, &it.role, Anchor::Start, ink, false).class("role");
-        all.children.extend((!it.role.is_empty()).then_some(role));
-        Point::new(left, y + radius + ROW_GAP)
-    } else {
-        Point::new(right + PADDING, from.y + PADDING)
-    };
-    all.children.push(rows(&it.rows, form, start, to.x - PADDING, &own));
     all.children.extend(it.vote.map(|mark| vote(mark, Point::new(to.x - 2.0, from.y + 1.0))));
     all
 }
