@@ -168,7 +168,7 @@ impl Sheet {
     }
 
     /// A box with a name at its left, and a value at its right. If they are too long for one line, they
-    /// take as many as the box has: see [`entry_height`].
+    /// take as many as the box has: see `entry_height`.
     pub fn entry(&mut self, area: Area, [name, value]: [&str; 2], ink: Ink, is_solid: bool) {
         self.add(Shape::Card { area, ink, is_solid });
         let (left, right, y) =
