@@ -57,8 +57,9 @@ fn links_lead_to_files_that_exist() {
 fn each_step_of_a_checklist_has_its_example() {
     let page = fs::read_to_string(at("docs/contributing.md")).expect("it is there");
     let (_, checklists) = page.split_once("\n## Checklists").expect("it is there");
-    let rows: Vec<&str> = checklists.lines().filter(|line| line.starts_with("| `")).collect();
-    assert!(!rows.is_empty());
+    let rows: Vec<&str> =
+        checklists.lines().filter(|line| line.starts_with(char::is_numeric)).collect();
+    assert!(rows.len() > 30);
     for row in rows {
         let [file, example, ..] = code_in(row).collect::<Vec<_>>()[..] else { panic!("{row}") };
         assert!(fs::read_to_string(at(file)).expect(file).contains(example), "{file}: {example}");
