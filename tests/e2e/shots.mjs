@@ -382,7 +382,7 @@ const VARIANTS = {
 async function main([folder, ...named]) {
   if (named.join() === "film") {
     const browser = await launch();
-    await film(browser, path.join(folder, "stale-read.png"));
+    await film(browser, path.join(folder, "door.png"));
     await browser.close();
     return 0;
   }
