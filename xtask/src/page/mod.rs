@@ -47,6 +47,16 @@ pub const QUICK: [&str; 5] = [
     "--test=browser",
 ];
 
+/// esbuild's options for a bundle of a library, which the page loads as a classic script.
+const STANDALONE: [&str; 6] = [
+    "--bundle",
+    "--minify",
+    "--format=iife",
+    "--charset=utf8",
+    "--legal-comments=none",
+    "--log-level=warning",
+];
+
 /// How the page is built.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Build {
@@ -88,7 +98,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
-            engine(project, folder, Goal::Small)?;
+            optimise(project, folder, Goal::Small)?;
             groups::join(folder, &pieces)?;
         }
         Build::Quick => build_quickly(project, "ringscope", folder)?,
@@ -100,7 +110,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
     let pack = (how == Build::Release).then_some(small_gzip as assets::Pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
-    write_into(project, folder)?;
+    write_editor(project, folder)?;
     sdk::write_into(project, &folder.join("sdk"))?;
     hosts::finish(project, folder)
 }
@@ -147,7 +157,7 @@ fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
             ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
             folder,
         )?;
-        engine(project, folder, Goal::Fast)?;
+        optimise(project, folder, Goal::Fast)?;
     } else {
         build_quickly(project, "ringscope-js", folder)?;
     }
@@ -213,26 +223,14 @@ const ENGINE_PAGE: &str = r#"<!doctype html>
 </script>
 "#;
 
-const LICENCE: &str = "node_modules/prism-code-editor/LICENSE";
-
-fn write_into(project: &Project, folder: &Path) -> Result<()> {
-    let licence = read_text(&project.at(LICENCE))?;
+/// Bundles the script and the style sheet of the code editor.
+fn write_editor(project: &Project, folder: &Path) -> Result<()> {
+    let licence = read_text(&project.at("node_modules/prism-code-editor/LICENSE"))?;
     let mut esbuild = project.command("esbuild");
-    esbuild.args([
-        "www/editor/editor.js",
-        "--bundle",
-        "--minify",
-        "--format=iife",
-        "--charset=utf8",
-    ]);
-    esbuild.args(["--legal-comments=none", "--log-level=warning"]);
+    esbuild.args(["www/editor/editor.js", "www/editor/editor.css"]).args(STANDALONE);
     esbuild.arg(format!("--banner:js=/* prism-code-editor\n{licence}*/"));
-    esbuild.arg(format!("--outfile={}", folder.join("editor.js").display()));
-    prepare(&mut esbuild).context("esbuild failed on the code editor")?;
-    let mut esbuild = project.command("esbuild");
-    esbuild.args(["www/editor/editor.css", "--bundle", "--minify", "--log-level=warning"]);
-    esbuild.arg(format!("--outfile={}", folder.join("editor.css").display()));
-    prepare(&mut esbuild).context("esbuild failed on the code editor's style")
+    esbuild.arg(format!("--outdir={}", folder.display()));
+    prepare(&mut esbuild).context("esbuild failed on the code editor")
 }
 
 #[derive(Clone, Copy, Debug)]
@@ -244,7 +242,7 @@ enum Goal {
 }
 
 /// Optimises all of the engine's wasm files in place.
-fn engine(project: &Project, folder: &Path, goal: Goal) -> Result<()> {
+fn optimise(project: &Project, folder: &Path, goal: Goal) -> Result<()> {
     let files = engine_files(folder)?.into_iter().filter(|file| file.ends_with(".wasm"));
     let mut node = project.command("node");
     node.arg(project.at("xtask/optimise.mjs")).arg(format!("{goal:?}"));

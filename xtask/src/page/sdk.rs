@@ -20,8 +20,7 @@ pub fn write_into(project: &Project, folder: &Path) -> Result<()> {
     let contents = folder.join("contents.json");
     let option = |name: &str, file: &Path| format!("--{name}={}", file.display());
     let mut esbuild = project.command("esbuild");
-    esbuild.args(["www/sdk/code.js", "--bundle", "--minify", "--format=iife", "--charset=utf8"]);
-    esbuild.args(["--legal-comments=none", "--log-level=warning"]);
+    esbuild.arg("www/sdk/code.js").args(super::STANDALONE);
     esbuild.arg(option("outfile", &folder.join("code.js"))).arg(option("metafile", &contents));
     prepare(&mut esbuild).context("esbuild failed on the AWS SDK")?;
     let packages = packages(&read_text(&contents)?)?;
