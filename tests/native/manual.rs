@@ -78,7 +78,7 @@ fn the_readme_and_the_front_page_of_the_documentation_lead_to_every_page() {
 
 #[test]
 fn the_scenario_of_global_tables_finds_its_stale_read() {
-    let page = fs::read_to_string(at("docs/global-tables.md")).expect("it is there");
+    let page = fs::read_to_string(at("docs/dynamodb.md")).expect("it is there");
     let script = page.split("```text\n").nth(1).and_then(|rest| rest.split("```").next());
     let script = format!("cluster\n{}---\n", script.expect("it has one"));
     let output = Session::default().run_script(&script).expect("it runs");
