@@ -35,7 +35,7 @@
 //! |---|---|
 //! | a first visit | `for-students.md`, `for-lecturers.md`, `for-developers.md` |
 //! | applications and their tests | `endpoint.md`, `faults.md`, `dynamodb.md`, `global-tables.md`, `javascript.md` |
-//! | courses | `page.md`, `figures.md`, `embed.md`, `lessons.md`, `challenges.md`, `homework.md`, `host.md` |
+//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `homework.md` |
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 

@@ -106,7 +106,7 @@ put Sets a '{}'
 `.replaceAll("\n", "\r\n");
 
 test("a lesson from a URL is shown in the same way, under a strict content security policy", async () => {
-  const manual = await readFile(new URL("../../docs/host.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../docs/embed.md", import.meta.url), "utf8");
   const headers = { "content-security-policy": /^Content-Security-Policy: (.*)$/m.exec(manual)[1] };
   const files = { "course/sets.md": FOREIGN, "": await built("index.html") };
   const text = await staysInPlace(await enter("?lesson=course/sets.md", { files, headers }));

@@ -1,4 +1,4 @@
-// Figures in other pages: the element, the frame, the essay, and the recipes of docs/figures.md and docs/embed.md.
+// Figures in other pages: the element, the frame, the essay, and the recipes of docs/embed.md.
 
 import assert from "node:assert/strict";
 import { execFileSync } from "node:child_process";
@@ -12,7 +12,7 @@ import { NARROW, fromXtask, launchFirefox, newPage, test } from "./support.mjs";
 const site = await startSite();
 after(site.close);
 
-const MANUAL = ["figures", "embed"].map((name) => readFileSync(new URL(`../../docs/${name}.md`, import.meta.url), "utf8")).join("");
+const MANUAL = readFileSync(new URL("../../docs/embed.md", import.meta.url), "utf8");
 const SCRIPT = '<!doctype html><script src="/ringscope/ring-figure.js" defer></script>';
 
 /** Returns the blocks of code below a heading of the manual. */

@@ -1,4 +1,4 @@
-// `<ring-figure>`: the ring or one view in another page. docs/figures.md describes it. The build joins this file and its
+// `<ring-figure>`: the ring or one view in another page. docs/embed.md describes it. The build joins this file and its
 // imports into the classic script ring-figure.js.
 
 import { onThemeChange, shareKeys, themeAround } from "./host.js";

@@ -1,4 +1,4 @@
-//! Figures: one picture in another page, which plays a short script. `docs/figures.md` describes them.
+//! Figures: one picture in another page, which plays a short script. `docs/embed.md` describes them.
 //!
 //! ```text
 //!   attributes, text ──▶ Figure: subject, controls, script ──▶ Player ──commands──▶ PageSession

@@ -151,7 +151,7 @@ fn markdown_leaves_a_figure_with_blank_lines_as_it_is() {
 
     let scenario = "# One\ncrash A\n\n# Two\n\n    put T *k* '{}'".to_owned();
     let shared = Markup { scenario, controls: vec!["key"], ..Markup::default() }.element("/");
-    let manual = include_str!("../../../../docs/figures.md").split_once("```markdown\n").unwrap().1;
+    let manual = include_str!("../../../../docs/embed.md").split_once("```markdown\n").unwrap().1;
     for text in [&shared, manual.split_once("```").unwrap().0] {
         let html = |it| if let Event::Html(html) = it { Some(html.into_string()) } else { None };
         assert_eq!(Parser::new(text).filter_map(html).collect::<String>(), text);
