@@ -39,16 +39,31 @@ fn the_architecture_names_paths_that_exist() {
     }
 }
 
+/// Returns the anchor that GitHub gives a heading.
+fn anchor(heading: &str) -> String {
+    let words = heading.trim_start_matches('#').trim().to_lowercase().replace(' ', "-");
+    words.replace(|it: char| !it.is_alphanumeric() && !"-_".contains(it), "")
+}
+
 #[test]
-fn links_lead_to_files_that_exist() {
+fn links_lead_to_files_and_headings_that_exist() {
     let pages = fs::read_dir(at("docs")).expect("it is there").map(|it| it.expect("a file").path());
     let pages = pages.filter(|page| page.extension().is_some_and(|ending| ending == "md"));
     for page in pages.chain([at("README.md")]) {
         let text = fs::read_to_string(&page).expect("it is text");
-        let targets = text.split("](").skip(1).filter_map(|rest| rest.split([')', '#']).next());
+        let targets = text.split("](").skip(1).filter_map(|rest| rest.split(')').next());
         // Other targets have a scheme, such as `https:` or a lesson's `find:`.
-        for target in targets.filter(|target| !target.is_empty() && !target.contains(':')) {
-            assert!(page.with_file_name(target).exists(), "{}: {target}", page.display());
+        for target in targets.filter(|target| !target.contains(':')) {
+            let (file, heading) = target.split_once('#').unwrap_or((target, ""));
+            let file = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
+            let has_heading = |text: String| {
+                text.lines().any(|line| line.starts_with('#') && anchor(line) == heading)
+            };
+            let exists = match heading {
+                "" => file.exists(),
+                _ => fs::read_to_string(file).is_ok_and(has_heading),
+            };
+            assert!(exists, "{}: {target}", page.display());
         }
     }
 }
