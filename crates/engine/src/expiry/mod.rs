@@ -59,7 +59,7 @@ pub fn expires_at(expiry: &Expiry, item: &Item) -> Option<Date> {
     let text = at.to_string();
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
     // Time is compared in whole seconds, so a fraction counts as the next one.
-    let second = whole.parse::<u64>().ok()? + u64::from(!fraction.is_empty());
+    let second = whole.parse::<u64>().ok()?.checked_add(u64::from(!fraction.is_empty()))?;
     second.saturating_sub(UNIX_EPOCH_S).checked_mul(1_000_000).map(Date)
 }
 
@@ -118,6 +118,7 @@ mod tests {
             ("7".to_owned(), Some(0)),
             ("-7".to_owned(), None),
             ("1e30".to_owned(), None),
+            (format!("{}.5", u64::MAX), None),
             ("\"soon\"".to_owned(), None),
         ] {
             let item = Item::parse(&format!("{{\"gone\":{text}}}")).expect("it is one");
