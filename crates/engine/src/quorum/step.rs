@@ -117,15 +117,23 @@ impl Node {
         self.handle(request, from, body, effects);
     }
 
-    /// Handles a message that belongs to a request: its way through the cluster, from the client
-    /// and back.
-    pub(super) fn handle(
+    /// Sends a message of a request to another node, or handles it at once if it is for this node.
+    pub(super) fn send_or_handle(
         &mut self,
+        to: NodeId,
         request: RequestId,
-        from: Address,
         body: Body,
         effects: &mut Effects,
     ) {
+        match to == self.id {
+            true => self.handle(request, Address::Node(to), body, effects),
+            false => effects.send(Address::Node(to), request, body),
+        }
+    }
+
+    /// Handles a message that belongs to a request: its way through the cluster, from the client
+    /// and back.
+    fn handle(&mut self, request: RequestId, from: Address, body: Body, effects: &mut Effects) {
         match (body, from) {
             // The entry node gets the client's request: coordinates it, or forwards it to an owner.
             (Body::Request(client_request), client) => {

@@ -328,7 +328,7 @@ impl Node {
             OnceDurable::StreamOn => self.stream_on(effects),
             OnceDurable::Promise(asked) => self.tell_promise(&asked, effects),
             OnceDurable::Accepted { proposer, request, ballot } => {
-                self.tell_accepted(proposer, request, ballot, effects);
+                self.send_or_handle(proposer, request, Body::Accepted { ballot }, effects);
             }
             OnceDurable::Preempt(asked, highest) => self.tell_preempted(&asked, highest, effects),
         }

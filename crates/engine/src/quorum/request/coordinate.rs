@@ -288,11 +288,6 @@ impl Node {
             }
             VotingStage::Round(attempt) => {
                 let Some(body) = attempt.question(key) else { return };
-                // This node's own vote takes no message, but the same way.
-                if is_own {
-                    self.handle(request, Address::Node(self.id), body, effects);
-                    return;
-                }
                 body
             }
             // A node that has lost its disk does not vote on its own requests, either.
@@ -325,7 +320,7 @@ impl Node {
             }
             VotingStage::Paging(_) => return self.ask_page(request, seat, effects),
         };
-        effects.send(Address::Node(seat.replica), request, body);
+        self.send_or_handle(seat.replica, request, body, effects);
     }
 
     /// Returns the operation if its deadline has not passed. After that no vote may count any

@@ -4,7 +4,7 @@ use std::sync::Arc;
 
 use super::coordinate::{Operation, VotingStage};
 use crate::base::{Mutation, NodeId, RequestId, mutated};
-use crate::protocol::{Action, Address, Answer, Body, Effects, Failure, Note, ReadRepair};
+use crate::protocol::{Action, Answer, Body, Effects, Failure, Note, ReadRepair};
 use crate::quorum::Node;
 use crate::quorum::coordinator::{Seat, Tally};
 use crate::storage::{Held, ItemKey};
@@ -117,10 +117,7 @@ impl Node {
             true => Body::RepairConsistent { key, held },
             false => Body::Repair { key, held, hint: seat.hint() },
         };
-        match seat.replica == self.id {
-            true => self.handle(request, Address::Node(self.id), body, effects),
-            false => effects.send(Address::Node(seat.replica), request, body),
-        }
+        self.send_or_handle(seat.replica, request, body, effects);
     }
 
     /// Counts a replica's confirmation of a blocking repair.

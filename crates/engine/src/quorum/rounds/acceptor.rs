@@ -18,7 +18,7 @@ use serde::{Deserialize, Serialize};
 use crate::base::{Mutation, NodeId, RequestId, invariant, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::{Acceptor, Lineage};
-use crate::protocol::{Address, Body, Cause, Effects, Note, PromiseContent, Vote};
+use crate::protocol::{Body, Cause, Effects, Note, PromiseContent};
 use crate::quorum::Node;
 use crate::quorum::replica::{OnceDurable, ReplicaStore};
 use crate::ring::{PreferenceLists, Token};
@@ -107,7 +107,7 @@ impl Node {
     ) {
         // This owner may have promised a higher ballot before it lost its disk.
         if !self.is_disk_intact() {
-            return self.decline(proposer, request, effects);
+            return self.send_or_handle(proposer, request, Body::Rebuilding, effects);
         }
         match self.acceptor(&key).prepare(ballot) {
             Ok(()) => {
@@ -138,7 +138,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         if !self.is_disk_intact() {
-            return self.decline(proposer, request, effects);
+            return self.send_or_handle(proposer, request, Body::Rebuilding, effects);
         }
         let ballot = version.stamp;
         match self.acceptor(&key).accept(ballot, ()) {
@@ -162,15 +162,6 @@ impl Node {
                 let vote_request = Box::new(VoteRequest { proposer, request, key, ballot });
                 self.refuse(vote_request, highest, effects);
             }
-        }
-    }
-
-    /// Gives no vote, because this owner has lost its promises together with its disk.
-    fn decline(&mut self, proposer: NodeId, request: RequestId, effects: &mut Effects) {
-        if proposer == self.id {
-            self.lose_vote(proposer, request, Vote::Rebuilding, effects);
-        } else {
-            effects.send(Address::Node(proposer), request, Body::Rebuilding);
         }
     }
 
@@ -206,26 +197,7 @@ impl Node {
         let accepted = self.store.ballots().get(key).and_then(|ballots| ballots.accepted);
         let lineage = last_vote.filter(|it| it.ballot == accepted).map(|it| it.lineage.clone());
         let content = Box::new(PromiseContent { version, accepted, lineage });
-        if *proposer == self.id {
-            self.count_promise(self.id, request, ballot, *content, effects);
-        } else {
-            effects.send(Address::Node(*proposer), request, Body::Promise { ballot, content });
-        }
-    }
-
-    /// Sends the confirmation of a vote that is durable.
-    pub(in crate::quorum) fn tell_accepted(
-        &mut self,
-        proposer: NodeId,
-        request: RequestId,
-        ballot: Stamp,
-        effects: &mut Effects,
-    ) {
-        if proposer == self.id {
-            self.count_accepted(self.id, request, ballot, effects);
-        } else {
-            effects.send(Address::Node(proposer), request, Body::Accepted { ballot });
-        }
+        self.send_or_handle(*proposer, request, Body::Promise { ballot, content }, effects);
     }
 
     /// Sends a refusal.
@@ -239,13 +211,8 @@ impl Node {
         let (request, ballot) = (*request, *ballot);
         invariant!(highest >= ballot, "{} refuses {ballot} for the lower {highest}", self.id);
         let never = self.store.ballots().get(key).unwrap_or_default().never_accepted(ballot);
-        if *proposer == self.id {
-            let refusal = Refusal { ballot, highest, never };
-            self.count_preempted(self.id, request, refusal, effects);
-        } else {
-            let body = Body::Preempted { ballot, highest, never };
-            effects.send(Address::Node(*proposer), request, body);
-        }
+        let body = Body::Preempted { ballot, highest, never };
+        self.send_or_handle(*proposer, request, body, effects);
     }
 
     /// Refuses a plain write or a consistent read of an item that had rounds. False if it had none,
@@ -263,11 +230,7 @@ impl Node {
         if mutated(Mutation::PlainWritesTaken) || !self.has_ballots(key) {
             return false;
         }
-        if coordinator == self.id {
-            self.turn_to_round(self.id, request, effects);
-        } else {
-            effects.send(Address::Node(coordinator), request, Body::NeedsConsensus);
-        }
+        self.send_or_handle(coordinator, request, Body::NeedsConsensus, effects);
         true
     }
 
