@@ -132,7 +132,7 @@ impl Node {
     }
 
     /// Answers a peer's roots with the leaves of the trees that differ. A peer that is `rebuilding`
-    /// also gets this node's promises.
+    /// also gets this node's promises about items that both own, and their past, if there are any.
     pub(in crate::quorum) fn answer_roots(
         &mut self,
         peer: NodeId,
@@ -141,30 +141,18 @@ impl Node {
         rebuilding: bool,
         effects: &mut Effects,
     ) {
-        let leaves = self.compare_roots(peer, exchange, roots);
-        let sync = if rebuilding { self.with_promises(peer, leaves) } else { leaves };
-        effects.send_background(peer, Body::Sync(sync));
-    }
-
-    /// Compares a peer's roots with this node's, and returns the leaves of the trees that differ.
-    fn compare_roots(&mut self, peer: NodeId, exchange: u64, roots: &[u64]) -> Sync {
         let trees = self.store.trees_that_differ(&self.lists, peer, roots);
         let (whole, floor) = (self.is_disk_intact(), self.store.floor());
-        Sync::Leaves { exchange, trees, whole, floor }
-    }
-
-    /// Adds this node's promises about items that both own, and their past, if there are any.
-    fn with_promises(&self, peer: NodeId, leaves: Sync) -> Sync {
-        let promises = self.store.promises_shared_with(&self.lists, peer);
-        let past = Box::new(self.store.past_shared_with(&self.lists, peer));
-        match leaves {
-            Sync::Leaves { exchange, trees, whole, floor }
-                if !promises.is_empty() || !past.since.is_empty() =>
-            {
-                Sync::Promises { exchange, trees, whole, floor, promises, past }
-            }
-            leaves => leaves,
-        }
+        let is_shared = |key: &ItemKey| self.owners(key).contains(&peer);
+        let (promises, past) = match rebuilding {
+            true => (self.store.promises(is_shared), self.store.shared_past(is_shared)),
+            false => Default::default(),
+        };
+        let sync = match promises.is_empty() && past.since.is_empty() {
+            true => Sync::Leaves { exchange, trees, whole, floor },
+            false => Sync::Promises { exchange, trees, whole, floor, promises, past: past.into() },
+        };
+        effects.send_background(peer, Body::Sync(sync));
     }
 
     /// Compares a peer's leaves with this node's, and sends all items in those that differ.

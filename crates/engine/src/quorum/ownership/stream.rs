@@ -316,7 +316,9 @@ impl Node {
         let entries = names.iter().filter_map(held).collect();
         let (whole, floor) = (self.is_disk_intact(), self.store.floor());
         // The first part has all promises. Rounds that begin later ask the pending owner as well.
-        let promises = if after.is_none() { self.store.promises_in(ranges) } else { Vec::new() };
+        let is_in =
+            |key: &ItemKey| ranges.iter().any(|(from, to)| key.position.lies_in(*from, *to));
+        let promises = if after.is_none() { self.store.promises(is_in) } else { Vec::new() };
         let part = Stream::Part { number, entries, promises, is_last, whole, floor };
         let stream = match self.store.past_of(&names) {
             Some((past, since)) => {

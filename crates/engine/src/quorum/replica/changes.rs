@@ -17,12 +17,11 @@
 use super::ReplicaStore;
 use super::log::OnceDurable;
 use crate::backup::window;
-use crate::base::{Mutation, NodeId, mutated};
+use crate::base::{Mutation, mutated};
 use crate::causality::HybridTime;
 use crate::data::TableName;
 use crate::protocol::{Cause, ClientRequest, Effects, NodeSettings, PageAsk, SharedPast};
 use crate::quorum::Node;
-use crate::ring::PreferenceLists;
 use crate::storage::{ChangeLog, ItemKey, Record, Version};
 
 /// The change log that comes with a part of a stream: replaced versions, and the time from which on
@@ -51,9 +50,8 @@ impl ReplicaStore {
             .then(|| (versions.collect(), since))
     }
 
-    /// Returns the past of the items that `peer` owns as well, for a peer that is rebuilding.
-    pub fn past_shared_with(&self, lists: &PreferenceLists, peer: NodeId) -> SharedPast {
-        let is_shared = |key: &ItemKey| lists.at(key.position).contains(&peer);
+    /// Returns the past of the items that a rebuilding peer owns as well.
+    pub fn shared_past(&self, is_shared: impl Fn(&ItemKey) -> bool) -> SharedPast {
         let mut past = SharedPast::default();
         if mutated(Mutation::PastNotRebuilt) || mutated(Mutation::PastOfLostDisk) {
             return past;

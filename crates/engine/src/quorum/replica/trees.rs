@@ -246,15 +246,8 @@ impl ReplicaStore {
     /// Compares a peer's leaves with this node's, and returns those that differ: one bit for each,
     /// by token range.
     pub fn leaves_that_differ(&mut self, trees: &[(u32, Vec<u64>)]) -> Vec<(u32, u64)> {
-        let mut leaves = Vec::new();
-        for (range, theirs) in trees {
-            if let Some(difference) = self.forest.compare(*range, theirs)
-                && difference.leaves != 0
-            {
-                leaves.push((*range, difference.leaves));
-            }
-        }
-        leaves
+        let all = trees.iter().filter_map(|(range, theirs)| self.forest.compare(*range, theirs));
+        all.filter(|it| it.leaves != 0).map(|it| (it.range, it.leaves)).collect()
     }
 
     /// Returns everything that this node holds in these leaves.

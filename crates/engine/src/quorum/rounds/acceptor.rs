@@ -21,7 +21,6 @@ use crate::consensus::{Acceptor, Lineage};
 use crate::protocol::{Body, Cause, Effects, Note, PromiseContent};
 use crate::quorum::Node;
 use crate::quorum::replica::{OnceDurable, ReplicaStore};
-use crate::ring::{PreferenceLists, Token};
 use crate::storage::{ItemKey, Record, Version};
 
 /// A proposer's request for a vote.
@@ -52,22 +51,9 @@ pub(in crate::quorum) struct Refusal {
 }
 
 impl ReplicaStore {
-    /// Returns the promises about items that `peer` owns as well, for a peer that is rebuilding.
-    pub fn promises_shared_with(
-        &self,
-        lists: &PreferenceLists,
-        peer: NodeId,
-    ) -> Vec<(ItemKey, Stamp)> {
-        let promised = self.ballots().iter().filter_map(|(key, it)| Some((key, it.promised?)));
-        let shared = promised.filter(|(key, _)| lists.at(key.position).contains(&peer));
-        shared.map(|(key, ballot)| (key.clone(), ballot)).collect()
-    }
-
-    /// Returns the promises about all items in these token ranges.
-    pub fn promises_in(&self, ranges: &[(Token, Token)]) -> Vec<(ItemKey, Stamp)> {
-        let is_in =
-            |key: &ItemKey| ranges.iter().any(|(from, to)| key.position.lies_in(*from, *to));
-        let all = self.ballots().iter().filter(|(key, _)| is_in(key));
+    /// Returns the promises about some items, for a node that has lost or never had them.
+    pub fn promises(&self, is_wanted: impl Fn(&ItemKey) -> bool) -> Vec<(ItemKey, Stamp)> {
+        let all = self.ballots().iter().filter(|(key, _)| is_wanted(key));
         all.filter_map(|(key, ballots)| Some((key.clone(), ballots.promised?))).collect()
     }
 }
