@@ -18,7 +18,7 @@ use crate::base::{Duration, Mutation, NodeId, RequestId, SortedMap, VirtualTime,
 use crate::data::TableName;
 use crate::partition::PartitionId;
 use crate::protocol::{
-    Address, Answer, Body, ClientRequest, Failure, PageResponse, PageWalk, Pending,
+    Address, Answer, Body, ClientRequest, Failure, PageProgress, PageResponse, Pending,
 };
 use crate::ring::Token;
 
@@ -41,7 +41,7 @@ struct Route {
     request: Arc<ClientRequest>,
     deadline: VirtualTime,
     due: VirtualTime,
-    page: Option<Box<PageWalk>>,
+    page: Option<Box<PageProgress>>,
     /// One for each partition that is asked now, by position.
     parts: Vec<Part>,
     parts_begun: u32,
@@ -58,7 +58,7 @@ struct Part {
 impl Router {
     pub fn begin(&mut self, id: RequestId, request: Arc<ClientRequest>, cx: &mut Context<'_>) {
         let (due, deadline) = (cx.now(), cx.now() + cx.settings.timeout);
-        let page = PageWalk::new(&request).map(Box::new);
+        let page = PageProgress::new(Arc::clone(&request)).map(Box::new);
         let route = Route { id, request, deadline, due, page, parts: Vec::new(), parts_begun: 0 };
         self.routes.insert(id, route);
         self.advance(id, cx);
@@ -191,7 +191,7 @@ impl Route {
         let key = &self.request.key;
         let (mut position, end) =
             self.page.as_ref().map_or((key.position, key.position), |page| page.rest());
-        let needs_all = self.page.as_ref().is_some_and(|page| page.needs_all());
+        let needs_all = self.page.as_ref().is_some_and(|page| !page.is_in_key_order());
         let more = if needs_all { u32::MAX } else { self.parts_begun.saturating_mul(3) };
         for _ in 0..=more {
             let Some(partition) = cx.directory.at(key.table(), position) else { return };
@@ -202,7 +202,7 @@ impl Route {
                 router: cx.host.id,
                 request: Arc::clone(&self.request),
                 position,
-                page: self.page.as_ref().map(|page| Arc::new(page.ask(position, last))),
+                page: self.page.as_ref().map(|page| Arc::new(page.ask(0, vec![(position, last)]))),
                 deadline: self.deadline,
             };
             self.parts.push(Part { call, target: None, sent: cx.now(), outcome: None });

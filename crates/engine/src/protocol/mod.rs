@@ -59,7 +59,7 @@ pub(crate) use node::Node;
 pub use note::{Cause, Note, Vote};
 pub use pending::{Deadlines, Pending};
 pub use reader::{PageAsk, PageResponse, ReplicaItem, in_order};
-pub(crate) use reader::{PageEntry, PageProgress, PageWalk, Reader, Voter, page_of};
+pub(crate) use reader::{PageEntry, PageProgress, Reader, Voter, page_of};
 pub use settings::{
     Coordinators, Interval, MESSAGE_LIFETIME, Millis, ModeChanges, Modes, NodeSettings, QuorumMode,
     ReadRepair, Switch, Tables, Timestamps,

@@ -11,7 +11,7 @@ mod page;
 mod part;
 
 pub use page::in_order;
-pub(crate) use page::{PageEntry, PageProgress, PageWalk, page_of};
+pub(crate) use page::{PageEntry, PageProgress, page_of};
 pub use part::{PageAsk, PageResponse, ReplicaItem};
 
 use std::mem::take;

@@ -69,6 +69,13 @@ impl PageProgress {
         (page.limit - self.done.items.len() as u32, bytes as u32)
     }
 
+    /// Returns the question for a replica's part of the rest.
+    pub fn ask(&self, number: u32, ranges: Vec<(Token, Token)>) -> PageAsk {
+        let (page, after, (limit, bytes)) =
+            (Arc::clone(self.page()), self.after.clone(), self.room());
+        PageAsk { number, page, ranges, after, limit, bytes }
+    }
+
     /// Whether the items so far are a page of their own.
     pub fn may_end_early(&self) -> bool {
         !self.done.items.is_empty() && self.is_in_key_order()
@@ -190,59 +197,37 @@ pub fn in_order(one: &ItemKey, other: &ItemKey, reverse: bool) -> Ordering {
     }
 }
 
-/// A page from one part for each range, in their order. No part has to be merged with another.
-#[derive(Clone, Serialize, Deserialize)]
-pub(crate) struct PageWalk(PageProgress);
-
-impl PageWalk {
-    /// Returns `None` if the request is for no page.
-    pub fn new(request: &Arc<ClientRequest>) -> Option<Self> {
-        PageProgress::new(Arc::clone(request)).map(Self)
-    }
-
+/// The steps of a page that has one part for each range, in their order. No part has to be merged
+/// with another.
+impl PageProgress {
     /// Returns the first and the last position that are left.
     pub fn rest(&self) -> (Token, Token) {
-        let next = self.0.next.unwrap_or(Token(u128::MAX));
-        (next, self.0.page().arc().map_or(next, |(_, last)| last))
-    }
-
-    /// Whether it fails at its timeout, instead of ending early.
-    pub fn needs_all(&self) -> bool {
-        !self.0.is_in_key_order()
-    }
-
-    pub fn ask(&self, first: Token, last: Token) -> PageAsk {
-        let (page, after, (limit, bytes)) =
-            (Arc::clone(self.0.page()), self.0.after.clone(), self.0.room());
-        PageAsk { number: 0, page, ranges: vec![(first, last)], after, limit, bytes }
+        let next = self.next.unwrap_or(Token(u128::MAX));
+        (next, self.page().arc().map_or(next, |(_, last)| last))
     }
 
     /// Adds the part for the next positions, up to `last`. Returns the page, if that completes it.
     pub fn add(&mut self, part: PageResponse, last: Token, reader: &Reader<'_>) -> Option<Answer> {
-        let is_history = self.0.page().freshness.is_history();
+        let is_history = self.page().freshness.is_history();
         let entry = |ReplicaItem { key, held, .. }| {
             // A history shows a delete as an item without attributes.
             let item = held.newest().item.clone().or_else(|| is_history.then(Arc::default));
             (key, item.map(|item| (item, held.stamp())))
         };
-        let has_room = self.0.put(part.entries.into_iter().map(entry).collect());
-        self.0.advance(part.last, Some(last));
-        (!has_room || self.0.is_through()).then(|| self.finish(has_room, reader))
+        let has_room = self.put(part.entries.into_iter().map(entry).collect());
+        self.advance(part.last, Some(last));
+        (!has_room || self.is_through()).then(|| self.answer(has_room, reader))
     }
 
     /// Returns the items so far, if a next page can continue after them.
     pub fn end_early(&mut self, reader: &Reader<'_>) -> Option<Answer> {
-        self.0.may_end_early().then(|| self.finish(false, reader))
+        self.may_end_early().then(|| self.answer(false, reader))
     }
 
-    fn finish(&mut self, is_all: bool, reader: &Reader<'_>) -> Answer {
-        let page = Arc::new(self.0.finish(is_all));
-        let is_past = self.0.page().freshness.reaches_back_to().is_some();
+    fn answer(&mut self, is_all: bool, reader: &Reader<'_>) -> Answer {
+        let page = Arc::new(self.finish(is_all));
+        let is_past = self.page().freshness.reaches_back_to().is_some();
         Answer::Page(if is_past { page } else { reader.without_expired(page) })
-    }
-
-    pub fn is_sound(&self, possible: &dyn Fn(&ClientRequest) -> bool) -> bool {
-        self.0.is_sound(possible)
     }
 }
 

@@ -30,7 +30,7 @@ use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::causality::HybridTime;
 use crate::protocol::{
     Action, Address, Answer, Body, ClientRequest, Effects, Failure, Freshness, NodeSettings, Note,
-    PageAsk, PageResponse, Vote,
+    PageResponse, Vote,
 };
 use crate::quorum::Node;
 use crate::quorum::coordinator::{MergedItem, Seat, Tally, gather, gather_all, gather_versions};
@@ -43,9 +43,14 @@ impl NodeSettings {
         let Action::Page(page) = &client_request.action else {
             unreachable!("only pages are asked for")
         };
+        let r = usize::from(self.votes_needed(client_request, false, n));
+        let w = usize::from(self.votes_needed(client_request, true, n));
+        // N − W + 1 answers meet every acknowledged write, including those of rounds, which have at
+        // least W votes.
+        let meets_all = n + 1 - w;
         if page.freshness.reaches_back_to().is_some() {
+            let answers = if mutated(Mutation::PastOfOne) { 1 } else { r.max(meets_all) };
             // Only the owners have change logs.
-            let answers = self.answers_of_past(client_request, n);
             return Needed { answers, w: None, fallbacks_count: false };
         }
         if !page.is_consistent() {
@@ -54,11 +59,7 @@ impl NodeSettings {
             let answers = r.map_or(1, usize::from).min(n);
             return Needed { answers, w: None, fallbacks_count: self.is_sloppy() };
         }
-        let r = usize::from(self.votes_needed(client_request, false, n));
-        let w = usize::from(self.votes_needed(client_request, true, n));
-        // N − W + 1 answers meet every acknowledged write. And W owners need what is returned, so
-        // the page asks as many at once.
-        let meets_all = n + 1 - w;
+        // W owners need what is returned, so the page asks as many at once.
         let fewer = usize::from(mutated(Mutation::PageOfFewer) && meets_all > 1);
         let answers = r.max(meets_all).max(w) - fewer;
         Needed { answers, w: Some(w), fallbacks_count: false }
@@ -173,14 +174,11 @@ impl Node {
         let number = paging.number;
         match &paging.phase {
             Phase::Asking { .. } => {
-                let (limit, bytes) = paging.progress.room();
                 // Of the present token ranges, only those that this replica was chosen for.
                 let mine = paging.asked.iter().filter(|(node, _)| *node == seat.replica);
                 let ranges = mine.flat_map(|(_, ranges)| ranges);
                 let ranges = ranges.filter_map(|at| paging.ranges.get(*at as usize).copied());
-                let (page, ranges) = (Arc::clone(paging.progress.page()), ranges.collect());
-                let after = paging.progress.after.clone();
-                let ask = PageAsk { number, page, ranges, after, limit, bytes };
+                let ask = paging.progress.ask(number, ranges.collect());
                 if seat.replica != own {
                     let body = Body::PageAsk(Box::new(ask));
                     return effects.send(Address::Node(seat.replica), request, body);

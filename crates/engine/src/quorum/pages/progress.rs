@@ -198,14 +198,12 @@ pub(in crate::quorum) fn cut(
     room: u32,
     page: &PageRequest,
 ) {
-    let is_item =
-        |found: &MergedItem| found.held.newest().item.as_ref().is_some_and(|item| page.has(item));
-    let full = found.iter().scan(0, |items, found| {
-        *items += u32::from(is_item(found));
-        Some(*items)
-    });
-    let place = full.enumerate().find(|(_, items)| *items >= room).map(|(place, _)| place);
-    if let Some(place) = place
+    let mut items = 0;
+    let fills_page = |found: &MergedItem| {
+        items += u32::from(found.held.newest().item.as_ref().is_some_and(|item| page.has(item)));
+        items >= room
+    };
+    if let Some(place) = found.iter().position(fills_page)
         && place + 1 < found.len()
     {
         found.truncate(place + 1);

@@ -20,23 +20,13 @@ use crate::backup::window;
 use crate::base::{Mutation, mutated};
 use crate::causality::HybridTime;
 use crate::data::TableName;
-use crate::protocol::{Cause, ClientRequest, Effects, NodeSettings, PageAsk, SharedPast};
+use crate::protocol::{Cause, Effects, PageAsk, SharedPast};
 use crate::quorum::Node;
 use crate::storage::{ChangeLog, ItemKey, Record, Version};
 
 /// The change log that comes with a part of a stream: replaced versions, and the time from which on
 /// each table's are complete.
 pub(in crate::quorum) type ChangeLogPart = (Vec<(ItemKey, Version)>, Vec<(TableName, HybridTime)>);
-
-impl NodeSettings {
-    /// Returns how many owners of a token range have to answer about the past: max(R, N − W + 1).
-    /// These meet every acknowledged write, including those of rounds, which have at least W votes.
-    pub(in crate::quorum) fn answers_of_past(&self, wanted: &ClientRequest, n: usize) -> usize {
-        let r = usize::from(self.votes_needed(wanted, false, n));
-        let w = usize::from(self.votes_needed(wanted, true, n));
-        if mutated(Mutation::PastOfOne) { 1 } else { r.max(n + 1 - w) }
-    }
-}
 
 impl ReplicaStore {
     /// Returns the change log of these items, for a pending owner; `None` if no table has one.
