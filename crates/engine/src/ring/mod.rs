@@ -50,6 +50,7 @@ pub use stage::{
     ActiveChange, ChangeId, ChangeStage, Epoch, OperatorRequest, Swap, TopologyChange,
 };
 pub use topology::{Ring, Vnode, Zone};
+pub(crate) use walk::find_owners;
 pub use walk::{SearchStep, Verdict};
 
 #[doc(hidden)]

@@ -21,11 +21,8 @@
 //! The lists are those of `Ring::walk_to_owners`, but computed on a table of tokens in which a
 //! single owner can be changed and the effect on the nearby lists checked.
 
-use super::{Ring, Token, Vnode, Zone};
+use super::{Ring, Token, Vnode, Zone, find_owners};
 use crate::base::{NodeId, heap_sort};
-
-/// Whether a node may be added to these owners.
-type Takes<'a> = dyn Fn(&[NodeId], NodeId) -> bool + 'a;
 
 /// The rings to go through, the last being `target`; empty if both are the same ring.
 ///
@@ -146,8 +143,12 @@ impl<'a> Table<'a> {
 
     /// The preference lists of the range that ends at token number `at`, before the step and now.
     fn lists(&self, at: usize) -> [Found; 2] {
-        [(&self.base, self.base_zones), (&self.now, self.first_zones())]
-            .map(|(of, first_zones)| self.found(of, at, first_zones))
+        [(&self.base, self.base_zones), (&self.now, self.first_zones())].map(|(of, in_zones)| {
+            let clockwise = of[at..].iter().chain(&of[..at]).copied();
+            let mut owners = Vec::with_capacity(self.n);
+            let passed = find_owners(clockwise, self.zones, (in_zones, self.n), &mut owners);
+            Found { owners, passed }
+        })
     }
 
     fn fits_everywhere(&self) -> bool {
@@ -169,30 +170,6 @@ impl<'a> Table<'a> {
             }
         }
         true
-    }
-
-    /// Searches clockwise from token number `start`: first for one owner per zone, then for any
-    /// nodes.
-    fn found(&self, of: &[Option<NodeId>], start: usize, first_zones: usize) -> Found {
-        let mut found = Found { owners: Vec::with_capacity(self.n), passed: 0 };
-        let zone = |node: NodeId| self.zones[node.index()];
-        let once_around = || of[start..].iter().chain(&of[..start]).enumerate();
-        let takes: [&Takes; 2] = [
-            &|owners, node| owners.iter().all(|owner| zone(*owner) != zone(node)),
-            &|owners, node| !owners.contains(&node),
-        ];
-        for (takes, enough) in takes.into_iter().zip([first_zones, self.n]) {
-            for (at, node) in once_around() {
-                if found.owners.len() == enough {
-                    break;
-                }
-                if let Some(node) = node.filter(|node| takes(&found.owners, *node)) {
-                    found.owners.push(node);
-                    found.passed = found.passed.max(at + 1);
-                }
-            }
-        }
-        found
     }
 
     fn ring(&self) -> Ring {

@@ -103,8 +103,7 @@ impl Ring {
         &self.members
     }
 
-    /// The number of distinct zones of the members.
-    pub(super) fn member_zones(&self) -> usize {
+    pub(crate) fn member_zones(&self) -> usize {
         self.member_zones
     }
 

@@ -1,6 +1,6 @@
 //! The clockwise search for an item's owners.
 
-use super::{Ring, Token, Vnode};
+use super::{Ring, Token, Vnode, Zone};
 use crate::base::NodeId;
 
 /// Why the search took or skipped a vnode.
@@ -78,4 +78,33 @@ impl Ring {
             }
         }
     }
+}
+
+/// The search of [`Ring::walk_to_owners`] without its explanations, for tokens that change between
+/// searches. `clockwise` has the node of each token, or `None` for one that is not on the ring. The
+/// first `in_zones` of the `n` owners are in distinct zones. Returns how many tokens it passes.
+pub(crate) fn find_owners(
+    clockwise: impl Iterator<Item = Option<NodeId>> + Clone,
+    zones: &[Zone],
+    (in_zones, n): (usize, usize),
+    owners: &mut Vec<NodeId>,
+) -> usize {
+    owners.clear();
+    let mut passed = 0;
+    for (enough, by_zone) in [(in_zones, true), (n, false)] {
+        let clash = |one: NodeId, other: NodeId| match by_zone {
+            true => zones[one.index()] == zones[other.index()],
+            false => one == other,
+        };
+        for (node, place) in clockwise.clone().zip(1..) {
+            if owners.len() == enough {
+                break;
+            }
+            if let Some(node) = node.filter(|node| !owners.iter().any(|it| clash(*it, *node))) {
+                owners.push(node);
+                passed = passed.max(place);
+            }
+        }
+    }
+    passed
 }

@@ -15,7 +15,7 @@
 use super::meter::end_of_parts;
 use crate::base::NodeId;
 use crate::protocol::load::{Change, Load, PARTS, Policy, RangeLoad};
-use crate::ring::{PreferenceLists, Token, Vnode, Weight, Zone};
+use crate::ring::{PreferenceLists, Token, Vnode, Weight, Zone, find_owners};
 
 /// The load of a token range, or a part of one, on each owner.
 #[derive(Clone, Copy, Debug, Default)]
@@ -70,18 +70,12 @@ impl Trial {
         policy: Policy,
     ) -> Self {
         let ring = lists.ring();
-        let mut zones: Vec<Zone> = Vec::new();
-        for zone in ring.members().iter().map(|node| ring.zone(*node)) {
-            if !zones.contains(&zone) {
-                zones.push(zone);
-            }
-        }
         let mut trial = Self {
             vnodes: ring.vnodes().to_vec(),
             zones: ring.zones().to_vec(),
             members: ring.members().to_vec(),
             n: lists.n(),
-            in_zones: lists.n().min(zones.len()),
+            in_zones: lists.n().min(ring.member_zones()),
             ranges: Vec::with_capacity(loads.len()),
             heats: vec![0; ring.node_count()],
             fair: vec![0; ring.node_count()],
@@ -262,32 +256,11 @@ impl Trial {
         }
     }
 
-    /// The search of [`crate::ring::Ring::walk_to_owners`] from vnode number `from`, without its
-    /// explanations. Returns how many vnodes it passes.
+    /// Finds the owners of the range that ends at vnode number `from`. Returns how many vnodes the
+    /// search passes.
     fn walk(&self, from: usize, owners: &mut Vec<NodeId>) -> usize {
-        owners.clear();
-        let around = || self.vnodes[from..].iter().chain(&self.vnodes[..from]).map(|it| it.node);
-        let zone = |node: NodeId| self.zones[node.index()];
-        let mut passes = 0;
-        for (node, place) in around().zip(1..) {
-            if owners.len() == self.in_zones {
-                break;
-            }
-            if !owners.iter().any(|owner| zone(*owner) == zone(node)) {
-                owners.push(node);
-                passes = place;
-            }
-        }
-        for (node, place) in around().zip(1..) {
-            if owners.len() == self.n {
-                break;
-            }
-            if !owners.contains(&node) {
-                owners.push(node);
-                passes = passes.max(place);
-            }
-        }
-        passes
+        let clockwise = self.vnodes[from..].iter().chain(&self.vnodes[..from]);
+        find_owners(clockwise.map(|it| Some(it.node)), &self.zones, (self.in_zones, self.n), owners)
     }
 }
 
