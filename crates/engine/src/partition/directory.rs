@@ -46,7 +46,7 @@ impl KeyRange {
 
     /// Returns the position before the first one, with which the ranges of a store begin.
     pub fn before(self) -> Token {
-        Token(self.first.0.wrapping_sub(1))
+        self.first.previous()
     }
 }
 

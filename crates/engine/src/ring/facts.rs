@@ -60,15 +60,14 @@ impl Ring {
     /// # Panics
     /// If there is no such vnode.
     pub fn width(&self, index: usize) -> f64 {
-        match self.range(index) {
-            (from, to) if from == to => 1.0,
-            (from, to) => span(from, to),
-        }
+        let (from, to) = self.range(index);
+        span(from, to)
     }
 }
 
+/// The share of the ring in a token range. In a ring with a single token, it ends where it begins.
 fn span(from: Token, to: Token) -> f64 {
-    (from.distance_to(to) >> 64) as f64 / 2f64.powi(64)
+    if from == to { 1.0 } else { (from.distance_to(to) >> 64) as f64 / 2f64.powi(64) }
 }
 
 /// The least that any plan must move, as a share of all replicas, and the reason.
@@ -154,10 +153,7 @@ fn moved(old: &PreferenceLists, new: &PreferenceLists) -> f64 {
     while ends[0] < rings[0].vnodes().len() || ends[1] < rings[1].vnodes().len() {
         let next = [0, 1].map(|side| rings[side].vnodes().get(ends[side]).map(|vnode| vnode.token));
         let to = next.into_iter().flatten().min().expect("one side goes on");
-        let newcomers = newcomers(old.at(to), new.at(to));
-        // In a ring with a single token, the range ends where it begins.
-        let width = if from == to { 1.0 } else { span(from, to) };
-        moved += width * newcomers as f64;
+        moved += span(from, to) * newcomers(old.at(to), new.at(to)) as f64;
         for side in [0, 1] {
             ends[side] += usize::from(next[side] == Some(to));
         }
@@ -193,10 +189,9 @@ fn bound(now: &PreferenceLists, after: &Basis, change: &Change) -> Bound {
                 Change::Split { at, .. } => at,
                 _ => end,
             };
-            let width = if from == cut { 1.0 } else { span(from, cut) };
             match now.at(token).contains(&to) {
                 true => Bound::Nothing,
-                false => Bound::Range { share: width / n },
+                false => Bound::Range { share: span(from, cut) / n },
             }
         }
     }

@@ -87,6 +87,19 @@ impl Token {
         Self::of_bytes(format!("{node}#{index}").as_bytes())
     }
 
+    /// The position at which the first `number` of so many equal arcs of the ring end.
+    pub(crate) fn after_arcs(number: u32, of: u32) -> Self {
+        // The ring has 2^128 positions, one more than an integer can count. So the remainder has
+        // one added, and the last arc ends at 0 again.
+        let (number, of) = (u128::from(number), u128::from(of));
+        let (each, rest) = (u128::MAX / of, u128::MAX % of + 1);
+        Self((each * number).wrapping_add(rest * number / of))
+    }
+
+    pub(crate) fn previous(self) -> Self {
+        Self(self.0.wrapping_sub(1))
+    }
+
     /// The clockwise distance from here to `other`.
     pub fn distance_to(self, other: Token) -> u128 {
         other.0.wrapping_sub(self.0)

@@ -53,17 +53,9 @@ impl Placement {
 
 /// A ring of equal ranges, which the nodes in `turns` take in turn.
 pub(super) fn equal_ring(turns: &[NodeId], ranges: usize, zones: Vec<Zone>) -> Ring {
-    let all = equal_tokens(ranges).zip(turns.iter().cycle());
+    let tokens = (0..ranges as u32).map(|at| Token::after_arcs(at, ranges as u32));
+    let all = tokens.zip(turns.iter().cycle());
     Ring::new(all.map(|(token, node)| Vnode { token, node: *node }).collect(), zones)
-}
-
-/// The ends of `count` ranges of equal size, the first at 0.
-fn equal_tokens(count: usize) -> impl Iterator<Item = Token> {
-    // 2^128 = width × count + rest, computed without 2^128, which does not fit `u128`.
-    let count = count as u128;
-    let carry = u128::MAX % count + 1;
-    let (width, rest) = ((u128::MAX / count).wrapping_add(carry / count), carry % count);
-    (0..count).map(move |at| Token(at.wrapping_mul(width) + at * rest / count))
 }
 
 /// All nodes, in an order that spaces the nodes of each zone as evenly as possible.

@@ -230,14 +230,7 @@ impl PageRequest {
 impl Span {
     /// Returns the first and the last position of a segment.
     pub fn arc(number: u32, of: u32) -> (Token, Token) {
-        // The ring has 2^128 positions, one more than an integer can count. So the remainder has
-        // one added, and the segment after the last one would begin at 0 again.
-        let (each, rest) = (u128::MAX / u128::from(of), u128::MAX % u128::from(of) + 1);
-        let begin = |number: u32| {
-            let number = u128::from(number);
-            (each * number).wrapping_add(rest * number / u128::from(of))
-        };
-        (Token(begin(number)), Token(begin(number + 1).wrapping_sub(1)))
+        (Token::after_arcs(number, of), Token::after_arcs(number + 1, of).previous())
     }
 }
 

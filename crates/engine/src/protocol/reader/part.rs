@@ -121,12 +121,6 @@ impl PageAsk {
     }
 }
 
-/// Returns the position before another one. The store's ranges exclude the position at which they
-/// begin.
-fn before(position: Token) -> Token {
-    Token(position.0.wrapping_sub(1))
-}
-
 impl Reader<'_> {
     pub fn part_of(&self, ask: &PageAsk) -> PageResponse {
         let part = PageResponse { entries: Vec::new(), last: None };
@@ -204,7 +198,8 @@ impl Reader<'_> {
     ) -> bool {
         let is_new = |key: &ItemKey| ask.after.as_ref().is_none_or(|after| key > after);
         let is_wanted = |key: &ItemKey| is_new(key) && *key.table() == ask.page.source;
-        let held = self.store.range_of(&ask.page.source, before(first), last);
+        // The store's ranges exclude the position at which they begin.
+        let held = self.store.range_of(&ask.page.source, first.previous(), last);
         let mut held = held.filter(|(key, _)| is_wanted(key));
         if !self.has_hints_at(last) {
             return held.all(|(key, held)| visit(key, held));
@@ -264,7 +259,7 @@ impl Reader<'_> {
     fn tell_past(&self, ask: &PageAsk, at: HybridTime, telling: &mut PartBuilder) {
         let is_new = |key: &&ItemKey| ask.after.as_ref().is_none_or(|after| *key > after);
         let names = |(first, last): &(Token, Token)| {
-            self.store.names_of(&ask.page.source, before(*first), *last)
+            self.store.names_of(&ask.page.source, first.previous(), *last)
         };
         for key in ask.ranges.iter().flat_map(names).filter(is_new) {
             let history: Vec<&Version> = match (ask.page.freshness.span(), self.voter) {
