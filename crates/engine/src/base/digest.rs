@@ -45,10 +45,7 @@ pub struct DigestChain(Digest);
 impl DigestChain {
     /// Adds a record to the digest.
     pub fn push(&mut self, record: &[u8]) {
-        let mut hasher = Md5::new();
-        hasher.update(self.0.0);
-        hasher.update(record);
-        self.0 = Digest(hasher.finalize().into());
+        self.0 = Digest::of_parts(&[&self.0.0, record]);
     }
 
     /// The digest of all records so far.

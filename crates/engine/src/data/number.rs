@@ -94,8 +94,12 @@ impl Number {
         Ok(Self { coefficient: coefficient.to_le_bytes(), exponent, negative })
     }
 
-    fn coefficient(&self) -> u128 {
+    pub(crate) fn coefficient(&self) -> u128 {
         u128::from_le_bytes(self.coefficient)
+    }
+
+    pub(crate) fn exponent(&self) -> i32 {
+        self.exponent.into()
     }
 
     /// The number of digits in the coefficient; 0 for zero.
@@ -291,14 +295,11 @@ fn split_sign(text: &str) -> (bool, &str) {
 /// Parses the text after the `E`, if it fits into 64 bits.
 fn scan_exponent(text: &str) -> Option<i64> {
     let (negative, digits) = split_sign(text);
-    if digits.is_empty() || !digits.bytes().all(|digit| digit.is_ascii_digit()) {
+    if !digits.bytes().all(|digit| digit.is_ascii_digit()) {
         return None;
     }
-    let absolute = digits.bytes().try_fold(0i64, |value, digit| {
-        value.checked_mul(10)?.checked_add(i64::from(digit - b'0'))
-    })?;
     // Half the range, so that adding the position of the decimal point cannot overflow.
-    let absolute = absolute.min(i64::MAX / 2);
+    let absolute = digits.parse::<i64>().ok()?.min(i64::MAX / 2);
     Some(if negative { -absolute } else { absolute })
 }
 

@@ -99,18 +99,11 @@ impl fmt::Display for Path {
 
 /// A path in the notation of DynamoDB's error messages: `[address, lines, [0]]`.
 pub(super) fn listed(path: &Path) -> String {
-    let mut text = String::from("[");
-    for (at, part) in path.0.iter().enumerate() {
-        if at > 0 {
-            text.push_str(", ");
-        }
-        match part {
-            Part::Name(name) => text.push_str(name),
-            Part::Index(index) => text.push_str(&format!("[{index}]")),
-        }
-    }
-    text.push(']');
-    text
+    let parts = path.0.iter().map(|part| match part {
+        Part::Name(name) => name.to_string(),
+        Part::Index(index) => format!("[{index}]"),
+    });
+    format!("[{}]", parts.collect::<Vec<_>>().join(", "))
 }
 
 /// Refuses paths that overlap, as one leads inside the other, and paths that conflict, as they use

@@ -1,7 +1,6 @@
 //! Reading a token range: its current items, and an item as of an earlier time.
 
 use std::borrow::Cow;
-use std::iter::Peekable;
 use std::ops::Bound;
 
 use super::ring_map::Between;
@@ -13,14 +12,9 @@ use crate::ring::Token;
 /// Bounds of the names at positions after `from`, up to and including `to`. A range whose end is
 /// below its start wraps around position 0; one whose end equals its start is the whole ring.
 fn between(from: Token, to: Token) -> impl Iterator<Item = Between> {
-    let begin = |token: Token| match token.0.checked_add(1) {
-        Some(next) => Bound::Included(ItemKey::first_at(Token(next))),
-        None => Bound::Unbounded,
-    };
-    let end = |token: Token| match token.0.checked_add(1) {
-        Some(next) => Bound::Excluded(ItemKey::first_at(Token(next))),
-        None => Bound::Unbounded,
-    };
+    let after = |token: Token| token.0.checked_add(1).map(|next| ItemKey::first_at(Token(next)));
+    let begin = |token| after(token).map_or(Bound::Unbounded, Bound::Included);
+    let end = |token| after(token).map_or(Bound::Unbounded, Bound::Excluded);
     // After the last position there is only the part that begins again at position 0.
     let (first, second) = match from < to {
         true => ((begin(from), end(to)), None),
@@ -31,29 +25,17 @@ fn between(from: Token, to: Token) -> impl Iterator<Item = Between> {
 }
 
 /// Merges two ordered sources of names: each name once, in order.
-struct Names<'a, A: Iterator<Item = &'a ItemKey>, B: Iterator<Item = &'a ItemKey>> {
-    one: Peekable<A>,
-    other: Peekable<B>,
-}
-
-impl<'a, A, B> Iterator for Names<'a, A, B>
-where
-    A: Iterator<Item = &'a ItemKey>,
-    B: Iterator<Item = &'a ItemKey>,
-{
-    type Item = &'a ItemKey;
-
-    fn next(&mut self) -> Option<&'a ItemKey> {
-        match (self.one.peek(), self.other.peek()) {
-            (Some(one), Some(other)) if one == other => {
-                self.other.next();
-                self.one.next()
-            }
-            (Some(one), Some(other)) if other < one => self.other.next(),
-            (Some(_), _) => self.one.next(),
-            (None, _) => self.other.next(),
-        }
-    }
+fn merged<'a>(
+    one: impl Iterator<Item = &'a ItemKey>,
+    other: impl Iterator<Item = &'a ItemKey>,
+) -> impl Iterator<Item = &'a ItemKey> {
+    let (mut one, mut other) = (one.peekable(), other.peekable());
+    std::iter::from_fn(move || match (one.peek(), other.peek()) {
+        (Some(a), Some(b)) if a == b => other.next().and(one.next()),
+        (Some(a), Some(b)) if b < a => other.next(),
+        (Some(_), _) => one.next(),
+        (None, _) => other.next(),
+    })
 }
 
 impl Store {
@@ -85,17 +67,15 @@ impl Store {
         between(from, to).flat_map(move |range| {
             let one = self.items.range_of(table, range.clone()).into_iter().flatten();
             let other = self.changes.names().range(range).map(|(key, _)| key);
-            let other = other.filter(move |key| key.table() == table).peekable();
-            Names { one: one.map(|(key, _)| key).peekable(), other }
+            merged(one.map(|(key, _)| key), other.filter(move |key| key.table() == table))
         })
     }
 
     /// Returns all names in a range, both of held items and of those in the change log.
     pub fn names_in(&self, from: Token, to: Token) -> impl Iterator<Item = &ItemKey> {
         between(from, to).flat_map(|range| {
-            let one = self.items.range(range.clone()).map(|(key, _)| key).peekable();
-            let other = self.changes.names().range(range).map(|(key, _)| key).peekable();
-            Names { one, other }
+            let held = self.items.range(range.clone()).map(|(key, _)| key);
+            merged(held, self.changes.names().range(range).map(|(key, _)| key))
         })
     }
 

@@ -392,13 +392,10 @@ impl Store {
     pub fn facts(&self) -> impl Iterator<Item = Record> {
         let floor = (self.floor > HybridTime::default()).then_some(Record::Floor(self.floor));
         let ballots = self.ballots.iter().flat_map(|(key, ballots)| {
-            let promised = ballots.promised.map(|ballot| (key, ballot, false));
-            let accepted = ballots.votes().map(move |ballot| (key, ballot, true));
-            promised.into_iter().chain(accepted)
-        });
-        let ballots = ballots.map(|(key, ballot, is_vote)| match is_vote {
-            false => Record::Promised { key: key.clone(), ballot },
-            true => Record::Accepted { key: key.clone(), ballot },
+            let promised =
+                ballots.promised.map(|ballot| Record::Promised { key: key.clone(), ballot });
+            let votes = ballots.votes().map(|ballot| Record::Accepted { key: key.clone(), ballot });
+            promised.into_iter().chain(votes)
         });
         let indexes = self.indexes.iter().map(|(index, (definition, filled))| Record::Indexed {
             index: index.clone(),

@@ -200,16 +200,12 @@ impl From<Held> for Vec<Version> {
 impl Held {
     /// Merges versions into what a replica would hold of them; none if there are none.
     pub fn of(versions: impl IntoIterator<Item = Version>) -> Option<Self> {
-        let mut held: Option<Held> = None;
+        let mut versions = versions.into_iter();
+        let mut held = Held::from(versions.next()?);
         for version in versions {
-            match &mut held {
-                None => held = Some(version.into()),
-                Some(held) => {
-                    held.take(version);
-                }
-            }
+            held.take(version);
         }
-        held
+        Some(held)
     }
 
     /// All versions, ordered by stamp.

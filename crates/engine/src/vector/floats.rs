@@ -4,9 +4,6 @@
 
 use crate::data::{AttributeValue, Number};
 
-/// The digits and the smallest power of ten of a number (Developer Guide, "Data types").
-const MAX_DIGITS: u32 = 38;
-const MIN_MAGNITUDE: i32 = -130;
 /// The greatest power of ten that a double has exactly.
 const MAX_EXACT_POWER: u32 = 22;
 /// Numbers with up to this many significant digits are all different as doubles.
@@ -17,14 +14,7 @@ const DOUBLE_DIGITS: u32 = 15;
 ///
 /// A search converts every number of every vector, so this does not go through text.
 fn to_double(number: Number) -> f64 {
-    if number.is_zero() {
-        return 0.0;
-    }
-    let positive = if number.is_negative() { -number } else { number };
-    let [_sign, magnitude, aligned @ ..] = positive.to_ordered_bytes();
-    let digits = number.significant_digits();
-    let coefficient = u128::from_be_bytes(aligned) / 10u128.pow(MAX_DIGITS - digits);
-    let exponent = MIN_MAGNITUDE + i32::from(magnitude) + 1 - digits as i32;
+    let (coefficient, exponent) = (number.coefficient(), number.exponent());
     let power = u32::try_from(exponent).ok().and_then(|exponent| 10u128.checked_pow(exponent));
     let double = match power.and_then(|power| coefficient.checked_mul(power)) {
         Some(integer) => integer as f64,

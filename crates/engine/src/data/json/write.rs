@@ -2,7 +2,7 @@
 
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
-use serde::ser::{Serialize, SerializeMap, SerializeSeq, Serializer};
+use serde::ser::{Serialize, Serializer};
 use serde_json::value::RawValue;
 
 use crate::data::{AttributeValue, Item, Number};
@@ -22,21 +22,13 @@ pub(super) fn to_text(json: &impl Serialize) -> String {
 
 impl Serialize for PlainJson<'_, Item> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(Some(self.0.len()))?;
-        for (name, value) in self.0.iter() {
-            map.serialize_entry(name, &PlainJson(value))?;
-        }
-        map.end()
+        serializer.collect_map(self.0.iter().map(|(name, value)| (name, PlainJson(value))))
     }
 }
 
 impl Serialize for DynamoDbJson<'_, Item> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(Some(self.0.len()))?;
-        for (name, value) in self.0.iter() {
-            map.serialize_entry(name, &DynamoDbJson(value))?;
-        }
-        map.end()
+        serializer.collect_map(self.0.iter().map(|(name, value)| (name, DynamoDbJson(value))))
     }
 }
 
@@ -49,20 +41,19 @@ impl Serialize for PlainJson<'_, AttributeValue> {
             AttributeValue::BOOL(value) => serializer.serialize_bool(*value),
             AttributeValue::NULL => serializer.serialize_unit(),
             AttributeValue::M(map) => PlainJson(map).serialize(serializer),
-            AttributeValue::L(list) => sequence(serializer, list, PlainJson),
-            AttributeValue::SS(set) => sequence(serializer, set, |text| text),
-            AttributeValue::NS(set) => sequence(serializer, set, PlainJson),
-            AttributeValue::BS(set) => sequence(serializer, set, |bytes| Base64(bytes)),
+            AttributeValue::L(list) => serializer.collect_seq(list.iter().map(PlainJson)),
+            AttributeValue::SS(set) => serializer.collect_seq(set.iter()),
+            AttributeValue::NS(set) => serializer.collect_seq(set.iter().map(PlainJson)),
+            AttributeValue::BS(set) => {
+                serializer.collect_seq(set.iter().map(|bytes| Base64(bytes)))
+            }
         }
     }
 }
 
 impl Serialize for DynamoDbJson<'_, AttributeValue> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
-        let mut map = serializer.serialize_map(Some(1))?;
-        map.serialize_key(self.0.type_descriptor())?;
-        map.serialize_value(&Content(self.0))?;
-        map.end()
+        serializer.collect_map([(self.0.type_descriptor(), Content(self.0))])
     }
 }
 
@@ -78,10 +69,12 @@ impl Serialize for Content<'_> {
             AttributeValue::BOOL(value) => serializer.serialize_bool(*value),
             AttributeValue::NULL => serializer.serialize_bool(true),
             AttributeValue::M(map) => DynamoDbJson(map).serialize(serializer),
-            AttributeValue::L(list) => sequence(serializer, list, DynamoDbJson),
-            AttributeValue::SS(set) => sequence(serializer, set, |text| text),
-            AttributeValue::NS(set) => sequence(serializer, set, Number::to_string),
-            AttributeValue::BS(set) => sequence(serializer, set, |bytes| Base64(bytes)),
+            AttributeValue::L(list) => serializer.collect_seq(list.iter().map(DynamoDbJson)),
+            AttributeValue::SS(set) => serializer.collect_seq(set.iter()),
+            AttributeValue::NS(set) => serializer.collect_seq(set.iter().map(Number::to_string)),
+            AttributeValue::BS(set) => {
+                serializer.collect_seq(set.iter().map(|bytes| Base64(bytes)))
+            }
         }
     }
 }
@@ -100,17 +93,4 @@ impl Serialize for Base64<'_> {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         serializer.serialize_str(&BASE64.encode(self.0))
     }
-}
-
-/// Serializes every member after converting it with `as_json`.
-fn sequence<'a, S: Serializer, T, J: Serialize>(
-    serializer: S,
-    members: &'a [T],
-    as_json: impl Fn(&'a T) -> J,
-) -> Result<S::Ok, S::Error> {
-    let mut sequence = serializer.serialize_seq(Some(members.len()))?;
-    for member in members {
-        sequence.serialize_element(&as_json(member))?;
-    }
-    sequence.end()
 }

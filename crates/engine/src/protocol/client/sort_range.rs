@@ -1,12 +1,11 @@
 //! Ranges of sort keys.
 
-use std::cmp::Ordering;
 use std::fmt;
-use std::ops::Bound;
+use std::ops::{Bound, RangeBounds};
 
 use serde::{Deserialize, Serialize};
 
-use crate::data::KeyValue;
+use crate::data::{KeyValue, ordered};
 
 /// A range of sort keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -27,30 +26,14 @@ impl SortRange {
     pub fn beginning_with(prefix: KeyValue) -> Self {
         let to = match &prefix {
             KeyValue::S(text) => next_text(text).map(KeyValue::S),
-            KeyValue::B(bytes) => next_bytes(bytes).map(KeyValue::B),
+            KeyValue::B(bytes) => ordered::after(bytes).map(KeyValue::B),
             KeyValue::N(_) => return Self::only(prefix),
         };
         Self { from: Bound::Included(prefix), to: to.map_or(Bound::Unbounded, Bound::Excluded) }
     }
 
     pub fn contains(&self, value: &KeyValue) -> bool {
-        self.is_below_end(value) && self.is_above_begin(value)
-    }
-
-    fn is_above_begin(&self, value: &KeyValue) -> bool {
-        match &self.from {
-            Bound::Unbounded => true,
-            Bound::Included(from) => value.cmp(from) != Ordering::Less,
-            Bound::Excluded(from) => value.cmp(from) == Ordering::Greater,
-        }
-    }
-
-    fn is_below_end(&self, value: &KeyValue) -> bool {
-        match &self.to {
-            Bound::Unbounded => true,
-            Bound::Included(to) => value.cmp(to) != Ordering::Greater,
-            Bound::Excluded(to) => value.cmp(to) == Ordering::Less,
-        }
+        RangeBounds::<KeyValue>::contains(&(self.from.as_ref(), self.to.as_ref()), value)
     }
 }
 
@@ -63,14 +46,6 @@ fn next_text(prefix: &str) -> Option<Box<str>> {
         }
     }
     None
-}
-
-/// The same for bytes.
-fn next_bytes(prefix: &[u8]) -> Option<Box<[u8]>> {
-    let keep = prefix.iter().rposition(|byte| *byte < u8::MAX)?;
-    let mut next = prefix[..=keep].to_vec();
-    next[keep] += 1;
-    Some(next.into())
 }
 
 impl fmt::Display for SortRange {

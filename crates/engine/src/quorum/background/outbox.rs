@@ -72,15 +72,8 @@ impl Outbox {
     /// Takes into account that the message with these versions was acknowledged. Returns the hints
     /// in it.
     pub fn end(&mut self, versions: &Arc<[(ItemKey, Dot)]>) -> Vec<Waiting> {
-        let mut ended = Vec::new();
-        self.under_way.retain_mut(|parcel| {
-            let is_it = parcel.versions == *versions;
-            if is_it {
-                ended.append(&mut parcel.hints);
-            }
-            !is_it
-        });
-        ended
+        let ended = self.under_way.extract_if(.., |parcel| parcel.versions == *versions);
+        ended.flat_map(|parcel| parcel.hints).collect()
     }
 
     /// Forgets the hints about some items. Messages with such hints are lost.

@@ -23,14 +23,8 @@ pub(super) struct Electorate {
 }
 
 fn have_one_vote_each(seats: &[Seat]) -> bool {
-    let mut others = seats;
-    while let Some((seat, rest)) = others.split_first() {
-        if rest.iter().any(|other| other.replica == seat.replica || other.owner == seat.owner) {
-            return false;
-        }
-        others = rest;
-    }
-    true
+    let clash = |one: &Seat, other: &Seat| one.replica == other.replica || one.owner == other.owner;
+    seats.iter().enumerate().all(|(at, seat)| !seats[..at].iter().any(|other| clash(seat, other)))
 }
 
 impl NodeSettings {
