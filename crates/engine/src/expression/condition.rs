@@ -10,7 +10,7 @@ use super::parse::Parser;
 use super::path::Path;
 use super::placeholders::Placeholders;
 use super::program::{Function, Step, beginnings};
-use super::value::{begins_with, compare, contains, order, size};
+use super::value::{begins_with, compare, contains, is_between, size};
 use crate::base::{Error, Result};
 use crate::data::{AttributeValue, Item, Number};
 
@@ -102,12 +102,10 @@ impl Condition {
                 }
                 Step::Between => {
                     let (upper, lower, value) = (take(), take(), take());
-                    let within = |value: &AttributeValue, lower: &_, upper: &_| {
-                        order(lower, value).is_some_and(|order| order.is_le())
-                            && order(value, upper).is_some_and(|order| order.is_le())
-                    };
                     match (value, lower, upper) {
-                        (Some(value), Some(lower), Some(upper)) => within(&value, &lower, &upper),
+                        (Some(value), Some(lower), Some(upper)) => {
+                            is_between(&value, &lower, &upper)
+                        }
                         _ => false,
                     }
                 }

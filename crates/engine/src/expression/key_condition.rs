@@ -4,7 +4,7 @@ use super::condition::Condition;
 use super::path::Path;
 use super::placeholders::Placeholders;
 use super::program::{Comparator, Function, Step};
-use super::value::{begins_with, compare, order};
+use super::value::{begins_with, compare, is_between};
 use crate::base::{Error, Result};
 use crate::data::{AttributeValue, KeyAttribute, KeyKind};
 
@@ -39,10 +39,7 @@ impl Comparison {
     pub fn holds(&self, value: &AttributeValue) -> bool {
         match self {
             Self::Is(comparator, other) => compare(*comparator, Some(value), Some(other)),
-            Self::Between(lower, upper) => {
-                order(lower, value).is_some_and(|order| order.is_le())
-                    && order(value, upper).is_some_and(|order| order.is_le())
-            }
+            Self::Between(lower, upper) => is_between(value, lower, upper),
             Self::BeginsWith(prefix) => begins_with(value, prefix),
         }
     }

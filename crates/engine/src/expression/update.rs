@@ -140,7 +140,7 @@ impl Update {
         if let Some(section) = repeated {
             return Err(Error::invalid(format!(
                 "The \"{}\" section can only be used once in an update expression;",
-                section_name(section)
+                parser.text_of(section).to_ascii_uppercase()
             )));
         }
         let paths = drafts.iter().map(|draft| path(&parser, draft.path, placeholders));
@@ -249,17 +249,9 @@ impl Update {
     }
 }
 
-fn section_name(section: Kind) -> &'static str {
-    match section {
-        Kind::Set => "SET",
-        Kind::Remove => "REMOVE",
-        Kind::Add => "ADD",
-        _ => "DELETE",
-    }
-}
-
-/// Parses the sections of an update expression. Also returns the first section that occurs twice.
-fn drafts(parser: &mut Parser<'_>) -> Result<(Vec<Draft>, Option<Kind>)> {
+/// Parses the sections of an update expression. Also returns the token of the first section that
+/// occurs twice.
+fn drafts(parser: &mut Parser<'_>) -> Result<(Vec<Draft>, Option<u16>)> {
     let mut drafts: Vec<Draft> = Vec::new();
     let mut repeated = None;
     while drafts.is_empty() || parser.kind() != Kind::End {
@@ -268,7 +260,7 @@ fn drafts(parser: &mut Parser<'_>) -> Result<(Vec<Draft>, Option<Kind>)> {
             return Err(parser.syntax_error());
         }
         if drafts.iter().any(|draft| draft.section == section) {
-            repeated = repeated.or(Some(section));
+            repeated = repeated.or(Some(parser.here()));
         }
         let before = drafts.len();
         parser.take();

@@ -37,6 +37,16 @@ pub(super) fn compare(
     }
 }
 
+/// Whether a value is within these bounds, both included.
+pub(super) fn is_between(
+    value: &AttributeValue,
+    lower: &AttributeValue,
+    upper: &AttributeValue,
+) -> bool {
+    order(lower, value).is_some_and(Ordering::is_le)
+        && order(value, upper).is_some_and(Ordering::is_le)
+}
+
 /// Whether a string or a binary begins with another one.
 pub(super) fn begins_with(value: &AttributeValue, prefix: &AttributeValue) -> bool {
     match (value, prefix) {

@@ -13,7 +13,6 @@ use super::router::Router;
 use crate::backup::window;
 use crate::base::{Date, Duration, NodeId, RequestId, VirtualTime, earliest};
 use crate::causality::HybridTime;
-use crate::data::TableName;
 use crate::partition::{KeyRange, PartitionId};
 use crate::protocol::{Address, Body, Effect, MessageKind, NodeInput, NodeSettings, Note};
 use crate::ring::PreferenceLists;
@@ -81,7 +80,9 @@ impl Roles {
             NodeInput::Timer => self.on_timer(cx),
             NodeInput::Partitions(changed) => self.follow_directory(&changed, cx),
             NodeInput::Configure(_) => keep_all_changes(cx),
-            NodeInput::TableChanged(table, _) => keep_changes(&table, cx),
+            NodeInput::TableChanged(table, _) => {
+                cx.host.store.keep_changes(&table, cx.settings.tables.get(&table))
+            }
             NodeInput::Forget(table) => self.router.forget_table(&table),
             // Heartbeats show which replicas are down, and the directory has the topology.
             NodeInput::Refused { .. } | NodeInput::TopologyChanges(_) => {}
@@ -277,14 +278,5 @@ impl Roles {
 }
 
 fn keep_all_changes(cx: &mut Context<'_>) {
-    cx.settings.tables.keys().for_each(|table| keep_changes(table, cx));
-}
-
-/// Lets the store keep the replaced versions of a table while its past can be read.
-fn keep_changes(table: &TableName, cx: &mut Context<'_>) {
-    let since = cx.settings.tables.get(table).and_then(|schema| schema.versions_since());
-    let since = since.map(|since| HybridTime::of_clock(since.0));
-    if since.is_some() != cx.host.store.changes().since(table).is_some() {
-        cx.host.store.replay(&Record::Keeps { table: table.clone(), since });
-    }
+    cx.settings.tables.iter().for_each(|(table, it)| cx.host.store.keep_changes(table, Some(it)));
 }

@@ -8,7 +8,7 @@ use super::version::Size;
 use super::{Applied, BallotBook, ChangeLog, ClusterState, Held, Hints, ItemKey, Record, Version};
 use crate::base::{Mutation, NodeId, SortedMap, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
-use crate::data::TableName;
+use crate::data::{TableName, TableSchema};
 use crate::ring::Token;
 
 /// The indexes that a disk knows, by the name of their entries: the number of the definition, and
@@ -193,6 +193,15 @@ impl Store {
     /// The replaced versions of tables with point-in-time recovery.
     pub fn changes(&self) -> &ChangeLog {
         &self.changes
+    }
+
+    /// Keeps the replaced versions of a table while its past can be read. This takes no log
+    /// record, and the change log counts as complete from the time that the schema names.
+    pub(crate) fn keep_changes(&mut self, table: &TableName, schema: Option<&TableSchema>) {
+        let since = schema.and_then(TableSchema::versions_since);
+        if since.is_some() != self.changes.since(table).is_some() {
+            self.changes.keep(table, since.map(|since| HybridTime::of_clock(since.0)));
+        }
     }
 
     /// Loses the change log, for [`Mutation::ChangesLost`].

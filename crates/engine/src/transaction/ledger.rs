@@ -77,11 +77,11 @@ pub(super) fn record(
     ended: Option<Date>,
 ) -> Arc<Item> {
     let keys: Vec<&ItemKey> = transaction.parts.iter().map(|part| &part.key).collect();
-    let words = keys.iter().map(|key| text(&key.to_string())).collect();
+    let words = keys.iter().map(|key| AttributeValue::string(key.to_string())).collect();
     let bytes = postcard::to_allocvec(&keys).expect("memory suffices");
     let mut attributes = vec![
-        ("id", text(&id(request, transaction))),
-        ("state", text(state.word())),
+        ("id", AttributeValue::string(id(request, transaction))),
+        ("state", state.word().into()),
         ("request", number(request.0)),
         ("items", AttributeValue::L(words)),
         ("keys", AttributeValue::B(bytes.into())),
@@ -92,8 +92,7 @@ pub(super) fn record(
     if let Some(ended) = ended {
         attributes.push(("gone", number(expiry::unix_s(ended) + REMEMBERED)));
     }
-    let attributes = attributes.into_iter().map(|(name, value)| (name.into(), value)).collect();
-    Arc::new(Item::from_attributes(attributes).expect("no name comes twice"))
+    Arc::new(attributes.into_iter().collect())
 }
 
 /// Returns the state that a record contains.
@@ -157,16 +156,9 @@ fn write(key: ItemKey, write: Write, over: Option<Stamp>) -> ClientRequest {
 
 /// Returns a request for the records of one segment of the ledger, from the start or after a key.
 pub fn page(number: u32, of: u32, after: Option<ItemKey>) -> ClientRequest {
-    let page = PageRequest {
-        source: name(),
-        span: Span::Segment { number, of },
-        reverse: false,
-        after,
-        limit: u32::MAX,
-        bytes: PageRequest::MOST_BYTES,
-        freshness: Freshness::Consistent,
-        local: None,
-    };
+    let all = PageRequest::of_table(name(), Freshness::Consistent);
+    let (span, bytes) = (Span::Segment { number, of }, PageRequest::MOST_BYTES);
+    let page = PageRequest { span, after, bytes, ..all };
     ClientRequest::of_page(ClientId::TRANSACTIONS, page).expect("a scan of a table makes sense")
 }
 
@@ -174,10 +166,6 @@ pub fn page(number: u32, of: u32, after: Option<ItemKey>) -> ClientRequest {
 pub(super) fn request(key: ItemKey, action: Action) -> ClientRequest {
     let client = ClientId::TRANSACTIONS;
     ClientRequest { client, key, action, overrides: Overrides::default(), context: None }
-}
-
-fn text(text: &str) -> AttributeValue {
-    AttributeValue::S(text.into())
 }
 
 fn number(number: u64) -> AttributeValue {

@@ -20,16 +20,14 @@ impl Fault {
         Self { path: String::new(), message: message.into() }
     }
 
-    /// Prepends the name of the map member that contains the fault.
-    fn in_member(self, name: &str) -> Self {
+    /// Prepends the map member or the list element that contains the fault.
+    fn inside(self, name: &str) -> Self {
         let dot = if self.path.is_empty() || self.path.starts_with('[') { "" } else { "." };
         Self { path: format!("{name}{dot}{}", self.path), ..self }
     }
 
-    /// Prepends the index of the list element that contains the fault.
     fn in_element(self, index: usize) -> Self {
-        let dot = if self.path.is_empty() || self.path.starts_with('[') { "" } else { "." };
-        Self { path: format!("[{index}]{dot}{}", self.path), ..self }
+        self.inside(&format!("[{index}]"))
     }
 }
 
@@ -188,7 +186,7 @@ fn map(members: Vec<(Box<str>, Json<'_>)>, depth: usize, read: ReadValue) -> Res
         if name.is_empty() {
             return Err(Fault::new("the name of an attribute cannot be empty"));
         }
-        let value = read(json, depth).map_err(|fault| fault.in_member(&name))?;
+        let value = read(json, depth).map_err(|fault| fault.inside(&name))?;
         attributes.push((name, value));
     }
     Ok(Item::from_attributes(attributes)?)

@@ -119,18 +119,9 @@ impl Failure {
     /// Whether a write that failed like this may have reached a replica nevertheless. If so, a
     /// later read may return it.
     pub fn leaves_write_unknown(self) -> bool {
-        !matches!(
-            self,
-            Failure::NoCoordinator
-                | Failure::NoEntry
-                | Failure::NoLeader
-                | Failure::NotProposed(_)
-                | Failure::Throttled
-                | Failure::IndexThrottled(_)
-                | Failure::Busy
-                | Failure::PartitionThrottled(_)
-                | Failure::Locked
-        )
+        use Failure::{Locked, NoCoordinator, NoEntry, NoLeader, NotProposed};
+        !self.is_throttling()
+            && !matches!(self, NoCoordinator | NoEntry | NoLeader | NotProposed(_) | Locked)
     }
 }
 

@@ -7,14 +7,13 @@ use std::sync::Arc;
 use serde::Serialize;
 
 use crate::base::{Incarnation, NodeId, RandomStream, RequestId};
-use crate::causality::HybridTime;
 use crate::data::TableName;
 use crate::partition::Directory;
 use crate::protocol::{
     Address, Body, Cause, Context, Effects, Input, Message, Node, NodeInput, NodeSettings, Note,
     Protocol, Reading, Request, Stamps, Tables,
 };
-use crate::storage::{Record, Store};
+use crate::storage::Store;
 
 #[derive(Clone, Debug)]
 pub(crate) struct CustomNode<P: Protocol> {
@@ -75,12 +74,7 @@ impl<P: Protocol> Host<P> {
 
     /// Lets the store keep the replaced versions of the tables whose past can be read.
     fn set_tables(&mut self, tables: Arc<Tables>) {
-        for (table, schema) in tables.iter() {
-            let since = schema.versions_since().map(|since| HybridTime::of_clock(since.0));
-            if since.is_some() != self.store.changes().since(table).is_some() {
-                self.store.replay(&Record::Keeps { table: table.clone(), since });
-            }
-        }
+        tables.iter().for_each(|(table, schema)| self.store.keep_changes(table, Some(schema)));
         self.tables = tables;
     }
 }

@@ -10,6 +10,7 @@ use serde::{Deserialize, Serialize};
 
 use super::heavy::Heaviest;
 use crate::base::{SortedMap, VirtualTime};
+use crate::data::{read_units, write_units};
 use crate::protocol::load::{Load, PARTS, RangeLoad};
 use crate::ring::Token;
 use crate::storage::ItemKey;
@@ -24,10 +25,6 @@ const UNIT: u32 = 256;
 const WHOLE_TICK: u64 = 1 << 16;
 /// After this many ticks nothing is left of any count.
 const FORGOTTEN: u64 = 400;
-
-/// Bytes of one write unit, and of one read unit, as in DynamoDB.
-const WRITE_UNIT_BYTES: u64 = 1_024;
-const READ_UNIT_BYTES: u64 = 4_096;
 
 /// The counts of an eighth of a token range.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -95,7 +92,7 @@ impl Meter {
     /// consistent read asks two replicas, which makes one unit. A read from one replica makes half
     /// a unit, as in DynamoDB.
     pub fn read(&mut self, now: VirtualTime, place: Place, bytes: u64) {
-        let units = bytes.div_ceil(READ_UNIT_BYTES).clamp(1, 1_000) as u32 * (UNIT / 2);
+        let units = read_units(bytes as usize, false).min(1_000) as u32 * (UNIT / 2);
         let Some((counts, part)) = self.counts(now, place) else { return };
         counts.parts[part].reads = counts.parts[part].reads.saturating_add(units);
         counts.heaviest.add(place.key, units);
@@ -103,7 +100,7 @@ impl Meter {
 
     /// Counts a write: one write unit for each started kilobyte.
     pub fn write(&mut self, now: VirtualTime, place: Place, bytes: u64) {
-        let units = bytes.div_ceil(WRITE_UNIT_BYTES).clamp(1, 1_000) as u32 * UNIT;
+        let units = write_units(bytes as usize).min(2_000) as u32 * (UNIT / 2);
         let Some((counts, part)) = self.counts(now, place) else { return };
         counts.parts[part].writes = counts.parts[part].writes.saturating_add(units);
         counts.heaviest.add(place.key, units * Load::WRITE_COST as u32);

@@ -75,15 +75,10 @@ impl View {
         interval: Duration,
     ) -> Self {
         assert!(own.0 < nodes, "node {own} has no place in a view of {nodes} nodes");
-        let interval = possible(interval);
-        let peer = Peer {
-            heartbeat: Heartbeat::default(),
-            detector: Detector::new(now, interval),
-            trust: Trust::Trusted,
-        };
-        let mut peers = vec![peer; usize::from(nodes)];
-        peers[own.index()].heartbeat.incarnation = incarnation;
-        Self { own, interval, judged: now, peers }
+        let mut view = Self { own, interval: possible(interval), judged: now, peers: Vec::new() };
+        view.grow(now, nodes);
+        view.peers[own.index()].heartbeat.incarnation = incarnation;
+        view
     }
 
     /// Changes the gossip interval. All statistics start afresh, so that the change makes no peer
