@@ -17,6 +17,9 @@ use crate::base::{Error, Region, Result, SortedMap};
 pub struct TableName(Arc<str>);
 
 impl TableName {
+    /// The internal table of transaction records, stored and replicated like any other.
+    pub const LEDGER: &str = "ringscope.transactions";
+
     pub fn new(name: &str) -> Result<Self> {
         if name.is_empty() {
             return Err(Error::invalid("a table needs a name, such as Airports"));
@@ -92,11 +95,6 @@ impl TableName {
     pub fn as_str(&self) -> &str {
         &self.0
     }
-}
-
-impl TableName {
-    /// The internal table of transaction records, stored and replicated like any other.
-    pub const LEDGER: &str = "ringscope.transactions";
 }
 
 /// Finds a table by a part of the name of its index's entries.

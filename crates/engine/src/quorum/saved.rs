@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::Node;
-use super::ownership::nodes_known;
+use super::ownership::{Balance, nodes_known};
 use super::state::Volatile;
 use crate::base::{RequestId, VirtualTime};
 use crate::protocol::{Address, ClientRequest, Deadlines};
@@ -26,7 +26,8 @@ impl SavedNode {
         possible: impl Fn(&ClientRequest) -> bool,
     ) -> bool {
         let state = &self.state;
-        let mut nodes = state.ownership.peers().chain(state.optional_work.nodes());
+        let balance = &state.optional_work.balance;
+        let mut nodes = state.ownership.peers().chain(balance.iter().flat_map(Balance::nodes));
         state.stamps.is_sound()
             && state.log.is_sound(&known)
             && state.relays.is_sound()
@@ -34,7 +35,7 @@ impl SavedNode {
             && state.relays.values().all(|relay| relay.is_sound(&known, &possible))
             && state.operations.values().all(|operation| operation.is_sound(&known, &possible))
             && state.background.is_sound(&known)
-            && state.optional_work.is_sound()
+            && balance.as_ref().is_none_or(Balance::is_sound)
             && nodes.all(|node| known(Address::Node(node)))
     }
 }

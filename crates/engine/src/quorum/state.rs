@@ -148,16 +148,14 @@ impl Node {
     pub fn appended(&self) -> impl Iterator<Item = &Record> {
         self.state.log.records()
     }
-}
 
-impl Node {
     /// Forgets a table and its indexes. Pending requests about them end without an answer.
     pub(super) fn forget(&mut self, table: &TableName) {
         let gone = |key: &ItemKey| key.table().belongs_to(table);
         self.store.forget(&self.lists, table);
         let state = &mut self.state;
-        for (request, relay) in state.relays.take_out(|relay| gone(&relay.client_request().key)) {
-            self.deadlines.clear(relay.deadline(), request);
+        for (request, relay) in state.relays.take_out(|relay| gone(&relay.client_request.key)) {
+            self.deadlines.clear(relay.deadline, request);
         }
         for (request, operation) in state.operations.take_out(|one| gone(&one.client_request.key)) {
             self.deadlines.clear(operation.deadline, request);
@@ -195,16 +193,6 @@ impl OptionalWork {
     pub fn next(&self) -> Option<VirtualTime> {
         let balance = self.balance.as_ref().map(Balance::next);
         earliest([balance, self.upkeep.as_ref().and_then(Upkeep::next)])
-    }
-
-    /// Whether this can be genuine: a snapshot may be damaged or forged.
-    pub fn is_sound(&self) -> bool {
-        self.balance.as_ref().is_none_or(Balance::is_sound)
-    }
-
-    /// The nodes named here, which a snapshot is checked for.
-    pub fn nodes(&self) -> impl Iterator<Item = NodeId> {
-        self.balance.iter().flat_map(Balance::nodes)
     }
 }
 

@@ -104,6 +104,13 @@ impl ActiveChange {
     pub fn steps(&self) -> u32 {
         self.steps_done + self.targets.len() as u32
     }
+
+    /// Enters a stage of the current step.
+    pub(super) fn staged(&mut self, stage: ChangeStage) -> TopologyChange {
+        self.stage = stage;
+        let (step, steps) = (self.steps_done + 1, self.steps());
+        TopologyChange::Staged { change: self.change.clone(), stage, step, steps }
+    }
 }
 
 /// The difference between a topology and the one before.
@@ -156,13 +163,4 @@ pub struct Swap {
     pub leaves: NodeId,
     /// The owner in the other list only.
     pub joins: NodeId,
-}
-
-impl ActiveChange {
-    /// Enters a stage of the current step.
-    pub(super) fn staged(&mut self, stage: ChangeStage) -> TopologyChange {
-        self.stage = stage;
-        let (step, steps) = (self.steps_done + 1, self.steps());
-        TopologyChange::Staged { change: self.change.clone(), stage, step, steps }
-    }
 }

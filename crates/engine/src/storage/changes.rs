@@ -133,16 +133,13 @@ impl ChangeLog {
 
     /// Drops the logged versions of some items.
     pub(super) fn forget(&mut self, gone: impl Fn(&ItemKey) -> bool) {
-        let (mut versions, mut bytes) = (0, 0);
         self.past.retain(|key, past| {
             if gone(key) {
-                versions += past.len();
-                bytes += past.iter().map(Version::item_size).sum::<u64>();
+                self.versions -= past.len();
+                self.bytes -= past.iter().map(Version::item_size).sum::<u64>();
             }
             !gone(key)
         });
-        self.versions -= versions;
-        self.bytes -= bytes;
     }
 
     /// Drops the logged versions of one item.
@@ -158,11 +155,6 @@ impl ChangeLog {
         if self.since.contains_key(table) {
             self.keep(table, None);
         }
-    }
-
-    /// Loses all versions, for [`Mutation::ChangesLost`].
-    pub(super) fn lose(&mut self) {
-        self.forget(|_| true);
     }
 
     /// Number of versions in the log.

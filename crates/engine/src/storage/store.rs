@@ -206,7 +206,7 @@ impl Store {
 
     /// Loses the change log, for [`Mutation::ChangesLost`].
     pub fn lose_changes(&mut self) {
-        self.changes.lose();
+        self.changes.forget(|_| true);
     }
 
     /// Collects the tombstone with this stamp if it is the item's only version; of an index entry,

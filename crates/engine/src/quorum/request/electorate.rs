@@ -127,22 +127,20 @@ impl Node {
             let epoch = self.lists.epoch();
             let Some(operation) = self.operation_in_time(request) else { continue };
             let client_request = Arc::clone(&operation.client_request);
-            let is_round = matches!(operation.stage, VotingStage::Round(_));
-            let is_page = matches!(operation.stage, VotingStage::Paging(_));
-            // Some replicas may have this version already, so the write keeps it.
+            effects.note(|| Note::Reruns { request, epoch });
             let made = match &operation.stage {
+                VotingStage::Round(_) => {
+                    self.rerun_round(request, effects);
+                    continue;
+                }
+                VotingStage::Paging(_) => {
+                    self.rerun_page(request, effects);
+                    continue;
+                }
+                // Some replicas may have this version already, so the write keeps it.
                 VotingStage::Writing { version, .. } => Some(version.clone()),
                 _ => None,
             };
-            effects.note(|| Note::Reruns { request, epoch });
-            if is_round {
-                self.rerun_round(request, effects);
-                continue;
-            }
-            if is_page {
-                self.rerun_page(request, effects);
-                continue;
-            }
             let (stage, fallbacks) = self.first_stage(request, &client_request, made, effects);
             let operation = self.state.operations.get_mut(request).expect("it is under way");
             (operation.stage, operation.fallbacks, operation.epoch) = (stage, fallbacks, epoch);

@@ -14,21 +14,13 @@ use crate::quorum::Node;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::quorum) struct Relay {
     client: Address,
-    client_request: Arc<ClientRequest>,
-    deadline: VirtualTime,
+    pub client_request: Arc<ClientRequest>,
+    pub deadline: VirtualTime,
     /// The nodes that have not been tried as coordinator, the best one last.
     untried: Vec<NodeId>,
 }
 
 impl Relay {
-    pub fn client_request(&self) -> &ClientRequest {
-        &self.client_request
-    }
-
-    pub fn deadline(&self) -> VirtualTime {
-        self.deadline
-    }
-
     /// Whether this can be genuine: a snapshot may be damaged or forged.
     pub fn is_sound(
         &self,
