@@ -62,6 +62,15 @@ pub struct Stamp {
     pub dot: Dot,
 }
 
+#[cfg(test)]
+impl Stamp {
+    /// The stamp of a write that node A makes at this time.
+    pub(crate) fn at(clock_us: u64) -> Self {
+        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: clock_us as u32 };
+        Self { time: HybridTime::of_clock(clock_us), dot }
+    }
+}
+
 impl fmt::Display for Stamp {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         write!(f, "{}@{}", self.dot, crate::base::format_us(self.time.clock_us()))?;

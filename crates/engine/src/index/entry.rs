@@ -155,8 +155,7 @@ pub fn updates(
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::{Dot, HybridTime, Stamp};
+    use crate::causality::Stamp;
     use crate::data::{IndexKind, IndexName, KeyKind, Projected, Resolution};
 
     fn index(name: &str, partition: &[&str], sort: &[&str], projection: Projected) -> IndexSchema {
@@ -181,10 +180,8 @@ mod tests {
     }
 
     fn version(counter: u32, item: Option<&str>) -> Version {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter };
-        let time = HybridTime::of_clock(counter.into());
         let item = item.map(|text| Arc::new(Item::from_json(text).expect(text)));
-        Version::new(Stamp { time, dot }, item)
+        Version::new(Stamp::at(counter.into()), item)
     }
 
     fn key(table: &TableSchema) -> ItemKey {
@@ -277,18 +274,8 @@ mod tests {
         let table = table(vec![index("by-state", &["state"], &[], Projected::All)]);
         let index = &table.indexes[0];
         for sort in [&[][..], &[9], &[1, b'S'], &[1, b'S', 0, 0, 1, b'T', 0, 0]] {
-            let key = Key::of_entry("WA".into_key(), sort.into());
+            let key = Key::of_entry(KeyValue::S("WA".into()), sort.into());
             assert_eq!(decode_key(&table, index, &key), None, "{sort:?}");
-        }
-    }
-
-    trait IntoKey {
-        fn into_key(self) -> KeyValue;
-    }
-
-    impl IntoKey for &str {
-        fn into_key(self) -> KeyValue {
-            KeyValue::S(self.into())
         }
     }
 }

@@ -296,18 +296,10 @@ impl PreferenceLists {
 
 #[cfg(test)]
 mod tests {
+    use std::collections::BTreeSet;
+
     use super::*;
     use crate::ring::Zone;
-
-    fn distinct<'a, T: PartialEq + 'a>(values: impl Iterator<Item = &'a T>) -> usize {
-        let mut seen: Vec<&T> = Vec::new();
-        for value in values {
-            if !seen.contains(&value) {
-                seen.push(value);
-            }
-        }
-        seen.len()
-    }
 
     fn zones(of: &[u8]) -> Vec<Zone> {
         of.iter().copied().map(Zone).collect()
@@ -332,10 +324,9 @@ mod tests {
             let lists = PreferenceLists::new(ring.clone(), n);
             for vnode in ring.vnodes() {
                 let owners = lists.at(vnode.token);
-                let covered =
-                    distinct(owners.iter().map(|node| ring.zone(*node)).collect::<Vec<_>>().iter());
-                assert_eq!(covered, n.min(3));
-                assert_eq!(distinct(owners.iter()), n);
+                let covered: BTreeSet<Zone> = owners.iter().map(|node| ring.zone(*node)).collect();
+                assert_eq!(covered.len(), n.min(3));
+                assert_eq!(BTreeSet::from_iter(owners).len(), n);
             }
         }
     }

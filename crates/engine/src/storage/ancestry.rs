@@ -165,24 +165,18 @@ fn is_swept(versions: &[&Version], place: usize) -> bool {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::{Dot, HybridTime};
+    use crate::causality::HybridTime;
     use crate::data::{Key, TableName};
     use crate::storage::{Record, Store};
-
-    fn stamp(at: u64) -> Stamp {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: at as u32 };
-        Stamp { time: HybridTime::of_clock(at), dot }
-    }
 
     /// A version that was made from the one at `from`; 0: from nothing; `None`: a plain write.
     fn version(at: u64, from: Option<u64>) -> Version {
         let origin = from.map(|from| match from {
             0 => Origin::Nothing,
-            from => Origin::Version(stamp(from)),
+            from => Origin::Version(Stamp::at(from)),
         });
         let mark = RoundMark { origin, ..RoundMark::default() };
-        Version { mark: mark.stored(), ..Version::new(stamp(at), Some(Arc::default())) }
+        Version { mark: mark.stored(), ..Version::new(Stamp::at(at), Some(Arc::default())) }
     }
 
     fn key(name: &str) -> ItemKey {
@@ -203,7 +197,7 @@ mod tests {
             (&b, version(5, Some(2))),
             (&b, version(6, None)),
             (&c, version(1, Some(0))),
-            (&c, Version::new(stamp(2), None)),
+            (&c, Version::new(Stamp::at(2), None)),
             (&c, version(3, Some(0))),
             (&c, version(4, Some(0))),
         ];
@@ -221,7 +215,7 @@ mod tests {
     #[test]
     fn a_plain_write_does_not_follow_a_withdrawn_version() {
         let mut last = version(5, Some(4));
-        Arc::make_mut(last.mark.as_mut().unwrap()).withdrawn.push(stamp(2));
+        Arc::make_mut(last.mark.as_mut().unwrap()).withdrawn.push(Stamp::at(2));
         let all =
             [version(1, None), version(2, Some(1)), version(3, Some(2)), version(4, None), last];
         let a = key("a");
@@ -248,7 +242,7 @@ mod tests {
         assert_eq!(history(&[version(3, Some(1))]), [1, 3], "no plain write is above it");
         let delete = Version { item: None, ..version(3, Some(1)) };
         assert_eq!(history(&[delete, version(5, None)]), [1, 3, 5], "a change keeps its old image");
-        let sweep = Stamp { dot: stamp(4).dot, ..stamp(3) };
+        let sweep = Stamp { dot: Stamp::at(4).dot, ..Stamp::at(3) };
         assert_eq!(history(&[version(3, Some(1)), Version::new(sweep, None)]), [1, 3, 3]);
     }
 
@@ -260,9 +254,9 @@ mod tests {
         store.replay(&Record::Own { key: key.clone(), version: version(1, None) });
         let ancestors: Vec<Ancestor> =
             [version(2, Some(1)), version(3, Some(2))].iter().map(Ancestor::from).collect();
-        let origin = Some(Origin::Version(stamp(3)));
+        let origin = Some(Origin::Version(Stamp::at(3)));
         let mark = RoundMark { origin, ancestors, ..RoundMark::default() }.stored();
-        let newest = Version { mark, ..Version::new(stamp(4), None) };
+        let newest = Version { mark, ..Version::new(Stamp::at(4), None) };
         for _ in 0..2 {
             store.replay(&Record::Own { key: key.clone(), version: newest.clone() });
             let logged = [version(1, None), version(2, Some(1)), version(3, Some(2))];

@@ -219,16 +219,12 @@ fn may_outlive(version: &Version, tombstone: Stamp, horizon: HybridTime) -> bool
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::Dot;
     use crate::data::Key;
     use crate::storage::Store;
     use std::sync::Arc;
 
     fn version(at: u64, is_there: bool) -> Version {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: at as u32 };
-        let stamp = Stamp { time: HybridTime::of_clock(at), dot };
-        Version { stamp, item: is_there.then(Arc::default), context: None, mark: None }
+        Version::new(Stamp::at(at), is_there.then(Arc::default))
     }
 
     fn key() -> ItemKey {

@@ -258,9 +258,7 @@ mod tests {
 
     fn record(key: &str, clock_us: u64) -> Record {
         let table: TableName = "T".parse().unwrap();
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: clock_us as u32 };
-        let time = HybridTime::of_clock(clock_us);
-        let version = Version::new(Stamp { time, dot }, None);
+        let version = Version::new(Stamp::at(clock_us), None);
         Record::Own { key: ItemKey::new(table, Key::from_text(key).unwrap()), version }
     }
 

@@ -193,8 +193,7 @@ impl DoubleEndedIterator for Range<'_> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::{Dot, HybridTime, Stamp};
+    use crate::causality::Stamp;
     use crate::data::{Key, TableName};
     use crate::storage::Version;
 
@@ -209,8 +208,7 @@ mod tests {
     }
 
     fn held(number: u32) -> Held {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: number };
-        Version::new(Stamp { time: HybridTime::default(), dot }, None).into()
+        Version::new(Stamp::at(number.into()), None).into()
     }
 
     #[test]

@@ -308,10 +308,6 @@ impl fmt::Display for Page {
 mod tests {
     use super::*;
 
-    fn text(text: &str) -> KeyValue {
-        KeyValue::S(text.into())
-    }
-
     #[test]
     fn segments_are_the_whole_ring_without_gaps() {
         for of in [1u32, 2, 3, 7, 1_000_000] {
@@ -329,17 +325,9 @@ mod tests {
     #[test]
     fn invalid_page_requests_are_refused() {
         let source = TableName::new("T").unwrap();
-        let partition = text("p");
-        let page = PageRequest {
-            source: source.clone(),
-            span: Span::Collection { partition, sort: SortRange::ALL },
-            reverse: true,
-            after: None,
-            limit: 1,
-            bytes: 1,
-            freshness: Freshness::Eventual,
-            local: None,
-        };
+        let span = Span::Collection { partition: KeyValue::S("p".into()), sort: SortRange::ALL };
+        let all = PageRequest::of_table(source.clone(), Freshness::Eventual);
+        let page = PageRequest { span, reverse: true, limit: 1, bytes: 1, ..all };
         assert_eq!(page.check(), Ok(()));
         let key = |partition: &str| {
             ItemKey::new(source.clone(), Key::new(partition.into(), Some("s".into())).unwrap())

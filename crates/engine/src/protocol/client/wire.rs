@@ -78,8 +78,7 @@ pub(super) fn deserialize<'de, D: Deserializer<'de>>(deserializer: D) -> Result<
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::{Dot, HybridTime, Stamp};
+    use crate::causality::Stamp;
     use crate::expression::Placeholders;
 
     #[derive(Debug, PartialEq, Serialize, Deserialize)]
@@ -92,14 +91,12 @@ mod tests {
         let holds = expression::Condition::parse("attribute_exists(a)", &mut placeholders);
         let holds = holds.expect("a condition");
         let update = expression::Update::parse("REMOVE b", &mut placeholders).expect("an update");
-        let dot = Dot { node: NodeId(1), incarnation: Incarnation(0), counter: 7 };
-        let stamp = Stamp { time: HybridTime::default(), dot };
         let writes =
             [Write::Put(item()), Write::Delete, Write::Update { update, key: item() }, Write::Keep];
         let guards = [
             None,
             Some(Guard::Version(Condition::Absent)),
-            Some(Guard::Version(Condition::VersionIs(stamp))),
+            Some(Guard::Version(Condition::VersionIs(Stamp::at(7)))),
             Some(Guard::Attributes(holds)),
             Some(Guard::ReturnItems),
         ];

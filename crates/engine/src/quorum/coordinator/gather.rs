@@ -87,8 +87,7 @@ fn merge(same: &[(&ReplicaItem, usize)], parts: &[(NodeId, PageResponse)]) -> Me
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Incarnation;
-    use crate::causality::{Dot, HybridTime, Stamp};
+    use crate::causality::Stamp;
     use crate::data::{Key, TableName};
     use crate::storage::Version;
 
@@ -99,9 +98,7 @@ mod tests {
 
     fn part(entries: &[(&str, u64)], last: Option<&str>) -> PageResponse {
         let replica_item = |(sort, clock_us): &(&str, u64)| {
-            let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: 1 };
-            let stamp = Stamp { time: HybridTime::of_clock(*clock_us), dot };
-            let held = Version { stamp, item: None, context: None, mark: None }.into();
+            let held = Version::new(Stamp::at(*clock_us), None).into();
             ReplicaItem { key: key(sort), held, in_rounds: false, voted: None }
         };
         PageResponse { entries: entries.iter().map(replica_item).collect(), last: last.map(key) }

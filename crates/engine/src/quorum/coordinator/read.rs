@@ -81,14 +81,11 @@ impl Read {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Incarnation;
-    use crate::causality::{Dot, HybridTime, Stamp};
+    use crate::causality::Stamp;
     use crate::storage::Version;
 
     fn held(clock_us: u64) -> Option<Held> {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: 1 };
-        let stamp = Stamp { time: HybridTime::of_clock(clock_us), dot };
-        Some(Version { stamp, item: None, context: None, mark: None }.into())
+        Some(Version::new(Stamp::at(clock_us), None).into())
     }
 
     #[test]

@@ -93,21 +93,15 @@ fn carried(found: &Version, reported: &[Stamp], quorum: Option<usize>) -> Vec<An
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::{Incarnation, NodeId};
-    use crate::causality::{Dot, HybridTime};
-
-    fn stamp(at: u64) -> Stamp {
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: at as u32 };
-        Stamp { time: HybridTime::of_clock(at), dot }
-    }
 
     /// Makes a version at 9 from one at 5, which carries those at 1 to 4. Returns what it carries.
     fn carried_if(reported: &[u64], quorum: Option<usize>) -> Vec<u64> {
-        let ancestors = (1..5).map(|at| Ancestor::from(&Version::new(stamp(at), None))).collect();
-        let origin = Some(Origin::Version(stamp(4)));
+        let ancestors =
+            (1..5).map(|at| Ancestor::from(&Version::new(Stamp::at(at), None))).collect();
+        let origin = Some(Origin::Version(Stamp::at(4)));
         let mark = RoundMark { origin, ancestors, ..RoundMark::default() }.stored();
-        let found = Version { mark, ..Version::new(stamp(5), None) };
-        let reported: Vec<Stamp> = reported.iter().map(|at| stamp(*at)).collect();
+        let found = Version { mark, ..Version::new(Stamp::at(5), None) };
+        let reported: Vec<Stamp> = reported.iter().map(|at| Stamp::at(*at)).collect();
         let carried = carried(&found, &reported, quorum);
         carried.iter().map(|ancestor| ancestor.stamp.time.clock_us()).collect()
     }
