@@ -410,7 +410,7 @@ impl Job {
         if !self.waiting.is_empty() || !self.todo.is_empty() {
             return Next::GoOn;
         }
-        let is = |transaction: &dyn Fn(&Verdict) -> bool| self.verdicts.iter().any(transaction);
+        let is = |is_it: &dyn Fn(&Verdict) -> bool| self.verdicts.iter().any(is_it);
         let has_failed = is(&|verdict| matches!(verdict, Verdict::Failed(_)));
         let is_locked = is(&|verdict| *verdict == Verdict::Locked);
         let count = now.len();

@@ -20,7 +20,7 @@ use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::outbox::{OpaqueMessage, Outbox};
+use super::outbox::{Outbox, Parcel};
 use crate::base::{Duration, Mutation, NodeId, SortedMap, VirtualTime, mutated};
 use crate::causality::Dot;
 use crate::protocol::{Body, Cause, Effects, Note};
@@ -145,7 +145,7 @@ impl Node {
                 self.handed_over(owner, Arc::clone(&versions), effects);
             }
             let outbox = self.state.background.handoffs.to.get_or_default(owner);
-            outbox.sent(OpaqueMessage { sent_at: now, hints: waiting, versions });
+            outbox.sent(Parcel { sent_at: now, hints: waiting, versions });
             match to == self.id {
                 true => self.take_handoff(to, owner, hints, effects),
                 false => effects.send_background(to, Body::Handoff { owner, hints }),

@@ -149,7 +149,7 @@ impl Node {
     }
 
     /// Gives up this node's share of the tables, so that one can be changed without a copy of all.
-    /// [`Input::TableChanged`](super::Input::TableChanged) must follow.
+    /// [`NodeInput::TableChanged`](crate::protocol::NodeInput::TableChanged) must follow.
     pub(crate) fn release_tables(&mut self) {
         self.settings.tables = Arc::default();
     }

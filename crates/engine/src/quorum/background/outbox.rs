@@ -18,12 +18,12 @@ pub(super) type Waiting = (VirtualTime, ItemKey);
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Outbox {
     waiting: VecDeque<Waiting>,
-    under_way: Vec<OpaqueMessage>,
+    under_way: Vec<Parcel>,
 }
 
 /// Hints that were sent together.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct OpaqueMessage {
+pub(super) struct Parcel {
     pub sent_at: VirtualTime,
     pub hints: Vec<Waiting>,
     /// The versions in the message.
@@ -50,7 +50,7 @@ impl Outbox {
         hints.into_iter().rev().for_each(|hint| self.waiting.push_front(hint));
     }
 
-    pub fn sent(&mut self, parcel: OpaqueMessage) {
+    pub fn sent(&mut self, parcel: Parcel) {
         self.under_way.push(parcel);
     }
 
@@ -62,7 +62,7 @@ impl Outbox {
     }
 
     /// Takes messages for lost: their hints wait again, before all others.
-    pub fn take_back(&mut self, is_lost: impl Fn(&OpaqueMessage) -> bool) {
+    pub fn take_back(&mut self, is_lost: impl Fn(&Parcel) -> bool) {
         while let Some(at) = self.under_way.iter().rposition(&is_lost) {
             let parcel = self.under_way.remove(at);
             self.put_back(parcel.hints);

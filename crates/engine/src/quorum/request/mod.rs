@@ -11,7 +11,6 @@
 //! | `coordinate` | the coordinator: the part that all requests have in common |
 //! | `electorate` | the nodes that vote on a request, and how many votes it needs |
 //! | `write`, `read` | counting acknowledgements and responses; read repair |
-//! | `stamps` | the stamps of new versions |
 //! | `fallbacks` | nodes that replace owners which are down, and hints |
 //!
 //! The coordinator of a conditional write continues in [`super::rounds`], that of a query or scan

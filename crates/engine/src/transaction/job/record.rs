@@ -54,13 +54,13 @@ impl Job {
 
     /// Handles the response to the write that commits or aborts. Its outcome may still be unknown.
     pub(super) fn decided(&mut self, answer: Answer) -> Next {
-        let transaction = if self.stage == CommitPhase::Committing {
+        let wanted = if self.stage == CommitPhase::Committing {
             TransactionState::Committed
         } else {
             TransactionState::Aborted
         };
         let (state, stamp) = match answer {
-            Answer::Written { stamp } => (transaction, Some(stamp)),
+            Answer::Written { stamp } => (wanted, Some(stamp)),
             Answer::ConditionFailed { item, stamp } => {
                 let own =
                     item.as_deref().filter(|record| ledger::is_of(record, self.transaction_id));
@@ -80,7 +80,7 @@ impl Job {
             TransactionState::Open => self.todo.push(0),
             TransactionState::Committed => self.unlock(stamp),
             TransactionState::Aborted => {
-                if transaction == TransactionState::Committed {
+                if wanted == TransactionState::Committed {
                     self.verdicts.fill(Verdict::Failed(Failure::Overtaken));
                 }
                 self.unlock(None);
