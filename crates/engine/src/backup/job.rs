@@ -201,7 +201,6 @@ impl Job {
         }
     }
 
-    /// Whether the job waits for the response to this request.
     pub fn waits_for(&self, request: RequestId) -> bool {
         match &self.phase {
             Phase::Reading { asked, .. } => *asked == Some(request),
@@ -210,7 +209,6 @@ impl Job {
         }
     }
 
-    /// Takes the response to a request.
     pub fn take_response(
         &mut self,
         request: RequestId,

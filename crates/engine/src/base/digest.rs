@@ -74,7 +74,6 @@ pub fn hash_word(hash: u64, word: u64) -> u64 {
     mix(hash.wrapping_add(STEP) ^ mix(word))
 }
 
-/// Returns the hash of some bytes.
 pub fn hash_bytes(bytes: &[u8]) -> u64 {
     // The length tells apart bytes that differ only in zeros at their end.
     bytes.chunks(8).fold(bytes.len() as u64, |hash, chunk| {

@@ -185,7 +185,6 @@ impl TableSchema {
         Self { name, partition_key, sort_key, resolution, indexes, expiry, settings, recording }
     }
 
-    /// The index with this name.
     pub fn index(&self, name: &IndexName) -> Option<&IndexSchema> {
         self.indexes.iter().find(|index| index.name == *name)
     }

@@ -40,7 +40,6 @@ pub enum AttributeValue {
 pub const MAX_NESTING: usize = 31;
 
 impl AttributeValue {
-    /// A string value.
     pub fn string(text: impl Into<Box<str>>) -> Self {
         Self::S(text.into())
     }

@@ -46,7 +46,6 @@ fn number(seconds: u64) -> Number {
     Number::from(seconds as i64)
 }
 
-/// Whether an item has expired.
 pub fn is_expired(expiry: &Expiry, item: &Item, now: Date) -> bool {
     let Some(AttributeValue::N(at)) = item.get(&expiry.attribute) else { return false };
     let now = unix_s(now);

@@ -87,7 +87,6 @@ impl Rejection {
 
 type Result<T> = std::result::Result<T, Rejection>;
 
-/// The effect of an update on one path.
 enum PathEffect {
     Set(AttributeValue),
     Remove,

@@ -14,7 +14,6 @@ use super::path::Path;
 use crate::base::{Error, Result};
 use crate::data::AttributeValue;
 
-/// A comparator.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Comparator {
     Equal,
@@ -49,7 +48,6 @@ impl Comparator {
     }
 }
 
-/// A function.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Function {
     AttributeExists,
@@ -92,7 +90,6 @@ impl Function {
         }
     }
 
-    /// The number of operands.
     pub fn operands(self) -> usize {
         match self {
             Self::AttributeExists | Self::AttributeNotExists | Self::Size => 1,
@@ -111,7 +108,6 @@ impl Function {
     }
 }
 
-/// A step of a program.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Step {
     Path(Path),

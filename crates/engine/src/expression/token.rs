@@ -16,7 +16,6 @@ pub(super) struct Token {
     pub end: u16,
 }
 
-/// The kinds of tokens.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(super) enum Kind {
     And,

@@ -38,7 +38,6 @@ pub struct Action {
     pub change: Change,
 }
 
-/// A change.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Change {
     Set(SetValue),

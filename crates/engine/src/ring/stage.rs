@@ -65,7 +65,6 @@ impl fmt::Display for ChangeStage {
     }
 }
 
-/// An operator's request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OperatorRequest {
     Change(Change),

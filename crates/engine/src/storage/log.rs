@@ -19,7 +19,6 @@ use crate::ring::{Epoch, PreferenceLists};
 )]
 pub struct Lsn(pub u64);
 
-/// One record of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Record {
     /// A version that this node holds as an owner.

@@ -384,7 +384,6 @@ impl Job {
         };
     }
 
-    /// Sets the response to the client.
     fn set_response(&mut self, committed: Option<Stamp>) {
         let outcome = match committed {
             Some(_) if self.transaction_id != self.request => Transacted::Repeated,

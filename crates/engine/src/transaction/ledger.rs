@@ -44,7 +44,6 @@ impl TransactionState {
     }
 }
 
-/// Returns the ledger's schema.
 pub fn schema() -> TableSchema {
     let key = KeyAttribute::new("id", KeyKind::S);
     let expiry = Some(Expiry { attribute: "gone".into(), hides: false });

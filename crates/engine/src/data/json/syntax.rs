@@ -14,7 +14,6 @@ use crate::data::MAX_NESTING;
 /// one for the type and one for the content. The item and its innermost values take three.
 pub(super) const MAX_DEPTH: usize = 2 * MAX_NESTING + 3;
 
-/// A JSON value.
 #[derive(Debug)]
 pub enum Json<'a> {
     Null,

@@ -180,7 +180,6 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses an operand.
     fn operand(&mut self) -> Result<Done> {
         let outside = self.open.len();
         loop {
@@ -236,7 +235,6 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses a path.
     pub fn path(&mut self) -> Result<Node> {
         let token = self.here();
         self.attribute_name()?;
@@ -266,7 +264,6 @@ impl Parser<'_> {
         }
     }
 
-    /// Parses a value.
     pub fn value(&mut self) -> Result<()> {
         let token = self.expect(Kind::Value)?;
         self.emit(What::Value, token);

@@ -67,7 +67,6 @@ impl<'a> Parser<'a> {
         Ok(Self { text, tokens: tokens(text), at: 0, nodes, mentioned, open })
     }
 
-    /// The text of a token.
     pub fn text_of(&self, token: u16) -> &'a str {
         let Token { start, end, .. } = self.tokens[usize::from(token)];
         &self.text[usize::from(start)..usize::from(end)]

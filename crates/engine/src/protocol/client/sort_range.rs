@@ -7,7 +7,6 @@ use serde::{Deserialize, Serialize};
 
 use crate::data::{KeyValue, ordered};
 
-/// A range of sort keys.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SortRange {
     pub from: Bound<KeyValue>,

@@ -45,7 +45,6 @@ impl fmt::Display for Address {
     }
 }
 
-/// A message.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Message {
     /// The request that it belongs to; `None` for work in the background.

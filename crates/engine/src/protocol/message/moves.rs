@@ -47,7 +47,6 @@ impl BallotStep {
         !matches!(self, Self::Prepare { .. } | Self::Accept { .. })
     }
 
-    /// The ballot of this step.
     pub fn ballot(&self) -> Ballot {
         match self {
             Self::Prepare { ballot }

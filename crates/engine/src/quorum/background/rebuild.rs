@@ -102,7 +102,6 @@ fn has_all_writes(merged: &SortedMap<NodeId, bool>, n: usize, w: u8) -> bool {
 }
 
 impl Node {
-    /// Begins a rebuild.
     pub(super) fn begin_rebuild(&mut self, effects: &mut Effects) {
         let owned = self.store.owned_ranges();
         // By then, no coordinator counts a vote from before the loss any longer.

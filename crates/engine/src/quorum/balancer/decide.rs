@@ -49,7 +49,6 @@ pub struct Picture<'a> {
     pub closed: &'a [NodeId],
 }
 
-/// The balancer's decision.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Decision {
     /// The node with the highest load relative to its fair share.

@@ -34,7 +34,6 @@ impl Quorum {
         Self { asked, needed, have: 0, lost: 0 }
     }
 
-    /// Counts one vote.
     pub fn count(&mut self) -> Progress {
         let open = self.is_open();
         self.have += 1;
