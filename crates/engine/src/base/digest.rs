@@ -45,10 +45,7 @@ pub struct DigestChain(Digest);
 impl DigestChain {
     /// Adds a record to the digest.
     pub fn push(&mut self, record: &[u8]) {
-        let mut hasher = Md5::new();
-        hasher.update(self.0.0);
-        hasher.update(record);
-        self.0 = Digest(hasher.finalize().into());
+        self.0 = Digest::of_parts(&[&self.0.0, record]);
     }
 
     /// The digest of all records so far.
@@ -77,7 +74,6 @@ pub fn hash_word(hash: u64, word: u64) -> u64 {
     mix(hash.wrapping_add(STEP) ^ mix(word))
 }
 
-/// Returns the hash of some bytes.
 pub fn hash_bytes(bytes: &[u8]) -> u64 {
     // The length tells apart bytes that differ only in zeros at their end.
     bytes.chunks(8).fold(bytes.len() as u64, |hash, chunk| {

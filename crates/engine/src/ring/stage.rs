@@ -65,7 +65,6 @@ impl fmt::Display for ChangeStage {
     }
 }
 
-/// An operator's request.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OperatorRequest {
     Change(Change),
@@ -103,6 +102,13 @@ impl ActiveChange {
     /// The number of all steps, completed or not. Each goes through all stages.
     pub fn steps(&self) -> u32 {
         self.steps_done + self.targets.len() as u32
+    }
+
+    /// Enters a stage of the current step.
+    pub(super) fn staged(&mut self, stage: ChangeStage) -> TopologyChange {
+        self.stage = stage;
+        let (step, steps) = (self.steps_done + 1, self.steps());
+        TopologyChange::Staged { change: self.change.clone(), stage, step, steps }
     }
 }
 
@@ -156,13 +162,4 @@ pub struct Swap {
     pub leaves: NodeId,
     /// The owner in the other list only.
     pub joins: NodeId,
-}
-
-impl ActiveChange {
-    /// Enters a stage of the current step.
-    pub(super) fn staged(&mut self, stage: ChangeStage) -> TopologyChange {
-        self.stage = stage;
-        let (step, steps) = (self.steps_done + 1, self.steps());
-        TopologyChange::Staged { change: self.change.clone(), stage, step, steps }
-    }
 }

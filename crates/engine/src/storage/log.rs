@@ -19,7 +19,6 @@ use crate::ring::{Epoch, PreferenceLists};
 )]
 pub struct Lsn(pub u64);
 
-/// One record of the log.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum Record {
     /// A version that this node holds as an owner.
@@ -258,9 +257,7 @@ mod tests {
 
     fn record(key: &str, clock_us: u64) -> Record {
         let table: TableName = "T".parse().unwrap();
-        let dot = Dot { node: NodeId(0), incarnation: Incarnation(1), counter: clock_us as u32 };
-        let time = HybridTime::of_clock(clock_us);
-        let version = Version::new(Stamp { time, dot }, None);
+        let version = Version::new(Stamp::at(clock_us), None);
         Record::Own { key: ItemKey::new(table, Key::from_text(key).unwrap()), version }
     }
 

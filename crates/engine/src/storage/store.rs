@@ -8,7 +8,7 @@ use super::version::Size;
 use super::{Applied, BallotBook, ChangeLog, ClusterState, Held, Hints, ItemKey, Record, Version};
 use crate::base::{Mutation, NodeId, SortedMap, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
-use crate::data::TableName;
+use crate::data::{TableName, TableSchema};
 use crate::ring::Token;
 
 /// The indexes that a disk knows, by the name of their entries: the number of the definition, and
@@ -195,9 +195,18 @@ impl Store {
         &self.changes
     }
 
+    /// Keeps the replaced versions of a table while its past can be read. This takes no log
+    /// record, and the change log counts as complete from the time that the schema names.
+    pub(crate) fn keep_changes(&mut self, table: &TableName, schema: Option<&TableSchema>) {
+        let since = schema.and_then(TableSchema::versions_since);
+        if since.is_some() != self.changes.since(table).is_some() {
+            self.changes.keep(table, since.map(|since| HybridTime::of_clock(since.0)));
+        }
+    }
+
     /// Loses the change log, for [`Mutation::ChangesLost`].
     pub fn lose_changes(&mut self) {
-        self.changes.lose();
+        self.changes.forget(|_| true);
     }
 
     /// Collects the tombstone with this stamp if it is the item's only version; of an index entry,
@@ -392,13 +401,10 @@ impl Store {
     pub fn facts(&self) -> impl Iterator<Item = Record> {
         let floor = (self.floor > HybridTime::default()).then_some(Record::Floor(self.floor));
         let ballots = self.ballots.iter().flat_map(|(key, ballots)| {
-            let promised = ballots.promised.map(|ballot| (key, ballot, false));
-            let accepted = ballots.votes().map(move |ballot| (key, ballot, true));
-            promised.into_iter().chain(accepted)
-        });
-        let ballots = ballots.map(|(key, ballot, is_vote)| match is_vote {
-            false => Record::Promised { key: key.clone(), ballot },
-            true => Record::Accepted { key: key.clone(), ballot },
+            let promised =
+                ballots.promised.map(|ballot| Record::Promised { key: key.clone(), ballot });
+            let votes = ballots.votes().map(|ballot| Record::Accepted { key: key.clone(), ballot });
+            promised.into_iter().chain(votes)
         });
         let indexes = self.indexes.iter().map(|(index, (definition, filled))| Record::Indexed {
             index: index.clone(),

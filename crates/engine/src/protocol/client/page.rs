@@ -230,14 +230,7 @@ impl PageRequest {
 impl Span {
     /// Returns the first and the last position of a segment.
     pub fn arc(number: u32, of: u32) -> (Token, Token) {
-        // The ring has 2^128 positions, one more than an integer can count. So the remainder has
-        // one added, and the segment after the last one would begin at 0 again.
-        let (each, rest) = (u128::MAX / u128::from(of), u128::MAX % u128::from(of) + 1);
-        let begin = |number: u32| {
-            let number = u128::from(number);
-            (each * number).wrapping_add(rest * number / u128::from(of))
-        };
-        (Token(begin(number)), Token(begin(number + 1).wrapping_sub(1)))
+        (Token::after_arcs(number, of), Token::after_arcs(number + 1, of).previous())
     }
 }
 
@@ -315,10 +308,6 @@ impl fmt::Display for Page {
 mod tests {
     use super::*;
 
-    fn text(text: &str) -> KeyValue {
-        KeyValue::S(text.into())
-    }
-
     #[test]
     fn segments_are_the_whole_ring_without_gaps() {
         for of in [1u32, 2, 3, 7, 1_000_000] {
@@ -336,17 +325,9 @@ mod tests {
     #[test]
     fn invalid_page_requests_are_refused() {
         let source = TableName::new("T").unwrap();
-        let partition = text("p");
-        let page = PageRequest {
-            source: source.clone(),
-            span: Span::Collection { partition, sort: SortRange::ALL },
-            reverse: true,
-            after: None,
-            limit: 1,
-            bytes: 1,
-            freshness: Freshness::Eventual,
-            local: None,
-        };
+        let span = Span::Collection { partition: KeyValue::S("p".into()), sort: SortRange::ALL };
+        let all = PageRequest::of_table(source.clone(), Freshness::Eventual);
+        let page = PageRequest { span, reverse: true, limit: 1, bytes: 1, ..all };
         assert_eq!(page.check(), Ok(()));
         let key = |partition: &str| {
             ItemKey::new(source.clone(), Key::new(partition.into(), Some("s".into())).unwrap())
