@@ -92,6 +92,8 @@ impl Recording {
     /// may differ from the recorded one.
     pub fn show(self, session: &mut PageSession) -> Option<&'static str> {
         session.adopt(self.history);
+        // If its faulty request stayed selected, it would be in focus at all later times too.
+        session.select(None);
         (!self.is_same).then(|| {
             text!(
                 "Another version of Ringscope made this recording, so the run may differ from it."

@@ -13,14 +13,16 @@ use super::rows::{self, Kind};
 use super::scene::Scene;
 use super::shift::{Shift, boundaries};
 use super::suggestions::{Suggestion, suggestions};
+use crate::files::recording::Recording;
 use crate::item::stored_items;
 use crate::session::pace::Speed;
-use crate::session::{Action, PageSession, Query, opening};
+use crate::session::{Action, FollowedCluster, PageSession, Query, opening};
 use crate::story::Tone;
 use crate::views::log;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::Token;
+use ringscope_engine::travel::feed::{Message, RECORDING};
 
 const AIRPORTS: &str = "cluster vnodes=8 seed=7 data=airports";
 
@@ -150,6 +152,23 @@ fn news_replaces_the_request_also_after_travel() {
             session.act("goto end").unwrap();
         }
     }
+}
+
+#[test]
+fn the_status_of_a_recording_leaves_its_fault_at_the_end() {
+    let (mut cluster, _) = FollowedCluster::begin();
+    let mut bytes = RECORDING.to_vec();
+    let (happenings, snapshot) = (cluster.0.happenings(), cluster.0.snapshot());
+    Message::Origin { happenings, snapshot }.write(&mut bytes);
+    for line in ["table T id", "fail PutItem T as=lost-response times=1", "put T k", "put T k"] {
+        cluster.run(line).into_iter().for_each(|entry| Message::Entry(entry).write(&mut bytes));
+    }
+    let (mut recording, mut session) = (Recording::read(&bytes).unwrap(), opening::session());
+    assert!(recording.go_on(&mut || true));
+    recording.show(&mut session);
+    assert!(title(&session).starts_with("Response lost"), "{}", title(&session));
+    session.act("goto end").unwrap();
+    assert!(title(&session).starts_with("Write succeeded"), "{}", title(&session));
 }
 
 #[test]
