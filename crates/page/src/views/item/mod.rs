@@ -217,9 +217,11 @@ impl View<'_> {
         let Some(y) = self.axis.y(Instant::of_start(story)) else { return };
         let request = &story.client_request;
         let x = self.x(Address::Client(request.client));
-        let mut words = vec![request.action.verb().to_owned()];
-        words.extend(self.item.written_by(story).filter(|_| !story.is_delete()).map(|it| it.short));
-        let mut title = words.join(" ");
+        let mut title = request.action.verb().to_owned();
+        // Only a put sends a value. The result of an update would read as its argument.
+        if let Some(item) = request.action.item() {
+            title += &format!(" {}", self.item.values.of_item(Some(item)).short);
+        }
         if self.clients.is_empty() {
             title = format!("{}: {title}", self.scene.client_name(request.client));
         } else if let Some(quorum) = story.quorum().filter(|_| self.clients.len() == 1) {

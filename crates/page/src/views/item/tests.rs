@@ -43,6 +43,20 @@ fn a_stale_read_comes_from_an_amber_lane() {
 }
 
 #[test]
+fn an_update_is_not_labelled_with_its_result() {
+    let session = played(
+        r#"cluster
+        table Accounts id
+        put Accounts ada '{"balance":20}'
+        update Accounts ada 'SET balance = 40'"#,
+    );
+    let picture = picture(&Scene::of(&session), SIZE);
+    let requests = pills(&picture).into_iter().filter(|it| it.1 == Ink::Plain).map(|it| it.0);
+    assert_eq!(requests.collect::<Vec<_>>(), ["update", "put 20, W=2"]);
+    assert!(picture.texts().any(|it| it == "40"), "the replicas show the result");
+}
+
+#[test]
 fn the_picture_is_the_same_after_travelling_back_and_forth() {
     let mut session = played(STALE_READ);
     let before = picture(&Scene::of(&session), SIZE);
