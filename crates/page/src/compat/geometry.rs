@@ -1,10 +1,13 @@
-//! The measures of a ring with its nodes inside, in a square of 1000 × 1000 units. The page does not use them.
+//! The measures of a ring with its nodes inside, in a square of 1000 × 1000 units, and former ways to place
+//! a label. The page does not use them.
 
 use std::f64::consts::{PI, TAU};
 
 pub use crate::drawing::geometry::{
     CENTRE, DETAILED_NODES, FlightPath, Point, at_turn, beside, node_turn,
 };
+
+use crate::drawing::labels::Placer;
 
 pub const SCENE: f64 = 1000.0;
 pub const BAND_INNER: f64 = 372.0;
@@ -158,9 +161,45 @@ fn clear_bend(bend: f64, centre: f64) -> f64 {
     }
 }
 
+impl Placer {
+    /// Takes a free box to the left or right of a vertical line, at this height or a little below.
+    /// Returns its centre.
+    pub fn take_beside(&mut self, x: f64, y: f64, size: [f64; 2], away: f64) -> Option<(f64, f64)> {
+        let mut places = heights(y).take(30).flat_map(|y| [(x - away, y), (x + away, y)]);
+        places.find(|&(x, y)| self.take(x, y, size[0], size[1]))
+    }
+
+    /// Takes the first free box at this height or up to `reach` below. Returns its height.
+    pub fn take_below(
+        &mut self,
+        x: f64,
+        y: f64,
+        width: f64,
+        height: f64,
+        reach: f64,
+    ) -> Option<f64> {
+        heights(y).take_while(|it| *it <= y + reach).find(|y| self.take(x, *y, width, height))
+    }
+}
+
+/// The heights that a label tries, from `y` downwards.
+fn heights(y: f64) -> impl Iterator<Item = f64> {
+    (0u32..).map(move |step| y + 3.0 * f64::from(step))
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_label_takes_the_next_free_place() {
+        let mut placer = Placer::default();
+        assert!(placer.take(10.0, 10.0, 20.0, 10.0));
+        assert!(!placer.take(15.0, 12.0, 20.0, 10.0));
+        assert_eq!(placer.take_below(15.0, 12.0, 20.0, 10.0, 6.0), None);
+        assert_eq!(placer.take_below(15.0, 12.0, 20.0, 10.0, 9.0), Some(21.0));
+        assert_eq!(placer.take_beside(30.0, 10.0, [20.0, 10.0], 20.0), Some((50.0, 10.0)));
+    }
 
     #[test]
     fn a_line_divides_the_nodes() {

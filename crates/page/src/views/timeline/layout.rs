@@ -216,7 +216,6 @@ pub fn node_of(who: Address) -> Option<NodeId> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::drawing::labels::Placer;
 
     #[test]
     fn time_runs_downwards_evenly() {
@@ -257,13 +256,5 @@ mod tests {
             let heights: Vec<f64> = ticks.iter().map(|us| scale.y(*us)).collect();
             assert!(heights.windows(2).all(|pair| pair[1] - pair[0] > 39.0), "{heights:?}");
         }
-    }
-
-    #[test]
-    fn labels_never_overlap() {
-        let mut placer = Placer::default();
-        assert!(placer.take(10.0, 10.0, 20.0, 10.0));
-        assert!(!placer.take(15.0, 12.0, 20.0, 10.0));
-        assert!(placer.take(15.0, 24.0, 20.0, 10.0));
     }
 }
