@@ -113,15 +113,11 @@ fn entries(world: &World, key: &ItemKey, replicas: &[Replica]) -> Vec<EntryMark>
 }
 
 /// Everything on the ring that is drawn in the virtual DOM.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     /// The number of the cluster on this page. A change redraws the whole ring.
     pub cluster: u64,
-    /// With leaders, the ranges are the partitions of one table.
-    pub lists: Arc<PreferenceLists>,
     pub protocol: ReplicationMode,
-    /// The partition of each range. Empty without leaders.
-    pub partitions: Vec<PartitionId>,
     pub nodes: Vec<NodeStatus>,
     pub trouble: Faults,
     /// The node that stores the hints, the replica that they are for, and their number.
@@ -174,37 +170,10 @@ pub struct Scene {
     /// With leaders: the replicas of the partition in focus.
     #[doc(hidden)]
     pub roles: Vec<(NodeId, ReplicaRole)>,
-}
-
-impl PartialEq for Scene {
-    fn eq(&self, other: &Self) -> bool {
-        self.cluster == other.cluster
-            && self.nodes == other.nodes
-            && self.trouble == other.trouble
-            && self.hints == other.hints
-            && self.served == other.served
-            && self.weighs_bytes == other.weighs_bytes
-            && self.is_plain == other.is_plain
-            && self.names_replicas == other.names_replicas
-            && self.focus == other.focus
-            && self.subject == other.subject
-            && self.story == other.story
-            && self.selected == other.selected
-            && self.elastic == other.elastic
-            && self.item == other.item
-            && self.at_stake == other.at_stake
-            && self.stale_reads == other.stale_reads
-            && self.items == other.items
-            && self.hot == other.hot
-            && self.item_counts == other.item_counts
-            && self.clients == other.clients
-            && self.board == other.board
-            && self.is_stage == other.is_stage
-            && self.newcomer == other.newcomer
-            && self.roles == other.roles
-            && self.lists == other.lists
-            && self.partitions == other.partitions
-    }
+    /// With leaders, the ranges are the partitions of one table.
+    pub lists: Arc<PreferenceLists>,
+    /// The partition of each range. Empty without leaders.
+    pub partitions: Vec<PartitionId>,
 }
 
 impl Scene {

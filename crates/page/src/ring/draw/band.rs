@@ -33,21 +33,12 @@ const LINES: [&str; TEXTURES] = [
 ];
 
 /// The pale band, with its tokens.
-#[derive(Clone)]
+#[derive(Clone, PartialEq)]
 pub struct Ground {
-    lists: Arc<PreferenceLists>,
     band: Band,
     has_ranges: bool,
     has_handles: bool,
-}
-
-/// Compares the lists by pointer first, since they rarely change.
-impl PartialEq for Ground {
-    fn eq(&self, other: &Self) -> bool {
-        (self.band, self.has_ranges, self.has_handles)
-            == (other.band, other.has_ranges, other.has_handles)
-            && (Arc::ptr_eq(&self.lists, &other.lists) || self.lists == other.lists)
-    }
+    lists: Arc<PreferenceLists>,
 }
 
 impl Ground {

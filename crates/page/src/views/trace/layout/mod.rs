@@ -54,6 +54,7 @@ pub struct Row {
 }
 
 /// The heights of the trace's events.
+#[derive(Default)]
 pub struct Layout {
     filter: Filter,
     /// Height of one microsecond.
@@ -81,20 +82,7 @@ pub struct Layout {
 impl Layout {
     /// Creates an empty layout. `per_us` is the height of one microsecond.
     pub fn new(filter: Filter, per_us: f64) -> Self {
-        Self {
-            filter,
-            per_us,
-            base: EventSeq(0),
-            next: EventSeq(0),
-            newest: [None, None],
-            rows: Vec::new(),
-            arrows: Arrows::default(),
-            lives: Absences::default(),
-            reach: Vec::new(),
-            stacks: Vec::new(),
-            writes: Vec::new(),
-            clients: Vec::new(),
-        }
+        Self { filter, per_us, ..Self::default() }
     }
 
     /// Adds new events. Returns false if the trace has another past than the layout, or has dropped
