@@ -160,18 +160,6 @@ pub enum Shape {
     },
 }
 
-impl Shape {
-    /// A text around its centre.
-    pub fn text(at: Point, text: impl Into<String>, ink: Ink) -> Self {
-        Self::Text { at, text: text.into(), ink, anchor: Anchor::Middle, has_halo: true }
-    }
-
-    /// A thin, grey line.
-    pub fn line(from: Point, to: Point) -> Self {
-        Self::Line { ends: [from, to], ink: Ink::Plain, is_solid: true }
-    }
-}
-
 /// An area with a tooltip.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Spot {
@@ -185,14 +173,6 @@ pub struct Spot {
 pub enum Subject {
     Node(NodeId),
     Item(ItemKey),
-}
-
-impl Spot {
-    pub fn of_node(at: Point, radius: f64, node: NodeId) -> Self {
-        let (area, words) =
-            (around(at, 2.0 * radius, 2.0 * radius), crate::text!("Node {node}", node));
-        Self { area, words, subject: Some(Subject::Node(node)) }
-    }
 }
 
 /// A cursor that can be dragged across an area.
@@ -221,10 +201,6 @@ pub struct Facts {
 }
 
 impl Facts {
-    pub fn with_columns(columns: &[&str]) -> Self {
-        Self { columns: columns.iter().map(|&it| it.to_owned()).collect(), rows: Vec::new() }
-    }
-
     pub fn add(&mut self, row: &[&dyn std::fmt::Display]) {
         self.rows.push(row.iter().map(ToString::to_string).collect());
     }

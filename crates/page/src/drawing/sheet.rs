@@ -4,9 +4,10 @@
 use super::geometry::Point;
 use super::labels::{Placer, shortened, text_width};
 use super::picture::{
-    Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject, band,
-    pill_width,
+    Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject, around,
+    band, pill_width,
 };
+use crate::text;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::storage::ItemKey;
 
@@ -71,7 +72,8 @@ pub struct Sheet {
 impl Sheet {
     /// `columns` are those of the picture's facts.
     pub fn new([width, height]: [f64; 2], columns: &[&str]) -> Self {
-        Self { width, height, facts: Facts::with_columns(columns), ..Self::default() }
+        let columns = columns.iter().map(|&it| it.to_owned()).collect();
+        Self { width, height, facts: Facts { columns, rows: Vec::new() }, ..Self::default() }
     }
 
     pub fn finish(mut self, title: impl Into<String>, sentence: impl Into<String>) -> Picture {
@@ -105,9 +107,18 @@ impl Sheet {
         self.add(Shape::Line { ends, ink, is_solid });
     }
 
+    pub fn dot(&mut self, at: Point, ink: Ink, is_filled: bool) {
+        self.add(Shape::Dot { at, ink, is_filled });
+    }
+
     /// A dashed vertical line.
     pub fn marker(&mut self, x: f64, heights: [f64; 2], ink: Ink) {
         self.line(heights.map(|y| Point::new(x, y)), ink, false);
+    }
+
+    /// A thin horizontal line from `left` to the right edge.
+    pub fn rule(&mut self, left: f64, y: f64) {
+        self.line(band(left, self.width, y, 0.0), Ink::Plain, true);
     }
 
     /// A dashed line from `top` down to a new row, which has its name.
@@ -246,7 +257,8 @@ impl Sheet {
     pub fn node(&mut self, at: Point, radius: f64, node: NodeId, is_up: bool) {
         self.placer.reserve(at.x, at.y, 2.0 * radius, 2.0 * radius);
         self.labels.push(Shape::Node { at, radius, node, is_up });
-        self.spots.push(Spot::of_node(at, radius, node));
+        let (area, words) = (around(at, 2.0 * radius, 2.0 * radius), text!("Node {node}", node));
+        self.spots.push(Spot { area, words, subject: Some(Subject::Node(node)) });
     }
 
     /// Says what an area is. With an item, a click selects that.
@@ -286,7 +298,7 @@ impl Sheet {
         for (number, (text, progress)) in steps.iter().enumerate() {
             let at = Point::new(8.0, self.row(height));
             if number + 1 < steps.len() {
-                self.add(Shape::line(at, Point::new(at.x, at.y + height)));
+                self.lane(at.x, [at.y, at.y + height]);
             }
             self.add(progress.dot(at));
             self.left(

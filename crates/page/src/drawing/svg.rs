@@ -17,48 +17,22 @@ pub fn elements(shapes: &[Shape]) -> Element {
     shapes.iter().fold(Element::new("g"), with_shape)
 }
 
-/// Returns a picture of this width as a file, below its title and its sentence.
-pub fn file(picture: &Picture, width: f64, colours: Colours) -> String {
-    stacked(std::slice::from_ref(picture), width, colours)
-}
-
-/// Returns pictures of this width as one file, each below its title and its sentence.
+/// Returns pictures of this width as one file, each below its title and its sentence. A picture is clipped,
+/// as it is in the page.
 pub fn stacked(pictures: &[Picture], width: f64, colours: Colours) -> String {
     let (mut all, mut y) = (Element::new("g"), MARGIN);
     for Picture { title, sentence, shapes, height, .. } in pictures {
-        all.children.extend(captioned(
-            elements(shapes),
-            [width, *height],
-            [title, sentence],
-            &mut y,
-        ));
+        let mut head = Sheet::new([width, 0.0], &[]);
+        head.y = y;
+        head.paragraph(title, Ink::Strong);
+        head.paragraph(sentence, Ink::Plain);
+        let frame = Element::new("svg").length("x", MARGIN).length("y", head.y + MARGIN / 2.0);
+        let frame = frame.length("width", width).length("height", *height).child(elements(shapes));
+        y = head.y + height + 1.5 * MARGIN;
+        let head = elements(&head.finish("", "").shapes).set("transform", &translate(MARGIN, 0.0));
+        all.children.extend([head, frame]);
     }
     bare(all, Point::new(width + 2.0 * MARGIN, y), colours)
-}
-
-/// Returns a drawing of this size as a file, below a title and a sentence.
-pub fn document(drawing: Element, size: [f64; 2], caption: [&str; 2], colours: Colours) -> String {
-    let (mut all, mut y) = (Element::new("g"), MARGIN);
-    all.children.extend(captioned(drawing, size, caption, &mut y));
-    bare(all, Point::new(size[0] + 2.0 * MARGIN, y), colours)
-}
-
-/// Places a caption and its drawing at the height `y`, and advances that. The drawing is clipped, as it
-/// is in the page.
-fn captioned(
-    drawing: Element,
-    [width, height]: [f64; 2],
-    [title, sentence]: [&str; 2],
-    y: &mut f64,
-) -> [Element; 2] {
-    let mut head = Sheet::new([width, 0.0], &[]);
-    head.y = *y;
-    head.paragraph(title, Ink::Strong);
-    head.paragraph(sentence, Ink::Plain);
-    let frame = Element::new("svg").length("x", MARGIN).length("y", head.y + MARGIN / 2.0);
-    *y = head.y + height + 1.5 * MARGIN;
-    let head = elements(&head.finish("", "").shapes).set("transform", &translate(MARGIN, 0.0));
-    [head, frame.length("width", width).length("height", height).child(drawing)]
 }
 
 /// Returns a drawing as a file, without a margin or a caption.

@@ -6,7 +6,7 @@
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{End, Ink, Picture, Shape, Sheet, band, width_of};
+use crate::drawing::picture::{End, Ink, Picture, Sheet, band, width_of};
 use crate::drawing::sheet::entry_height;
 use crate::item::{keep_last, keys_of, newest};
 use crate::session::{Journal, PageSession};
@@ -341,7 +341,7 @@ fn columns(
         let from = items.iter().position(|it| it == item).expect("each entry has its item");
         let ends = [Point::new(card, y_of(from)), Point::new(right, y_of(row))];
         match lack {
-            None => sheet.add(Shape::Line { ends, ink, is_solid: true }),
+            None => sheet.line(ends, ink, true),
             Some(_) => arrows.push((ends, verb)),
         }
     }

@@ -7,7 +7,7 @@ use ringscope_engine::sim::World;
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, band};
+use crate::drawing::picture::{Anchor, Ink, Picture, Sheet, band};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -63,7 +63,7 @@ fn row(sheet: &mut Sheet, world: &World, partition: &Partition, height: f64) {
     };
     sheet.left(0.0, y, &partition.id.to_string(), Ink::Strong);
     sheet.node(Point::new(NAMES - 18.0, y), 11.0, partition.leader, world.is_up(partition.leader));
-    sheet.add(Shape::line(Point::new(NAMES, y + 7.0), Point::new(sheet.width, y + 7.0)));
+    sheet.rule(NAMES, y + 7.0);
     if share > 0.0 {
         sheet.bar(
             band(NAMES, NAMES + share * (sheet.width - 1.0 - NAMES), y + 7.0, 9.0),

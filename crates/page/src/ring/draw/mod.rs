@@ -28,6 +28,7 @@ use super::sprites::Sprite;
 use super::touch::Highlight;
 use crate::drawing::element::{Colours, Element};
 use crate::drawing::paths::translate;
+use crate::drawing::picture::{Picture, Shape};
 use crate::drawing::{palette, svg};
 use crate::session::{PageSession, Query};
 use crate::text;
@@ -92,7 +93,9 @@ impl Query for File<'_> {
         let title = scene.story.as_ref().map_or(text!("Ring").into(), |it| it.title()) + " " + &at;
         let status = super::headline::Headline::of(session, scene).status;
         let sentence = format!("{}. {}", status.title, status.detail);
-        svg::document(Element::new("g").child(all), room.size, [&title, &sentence], colours)
+        let (shapes, [width, height]) = (vec![Shape::Element(all)], room.size);
+        let picture = Picture { title, sentence, shapes, height, ..Picture::default() };
+        svg::stacked(&[picture], width, colours)
     }
 }
 

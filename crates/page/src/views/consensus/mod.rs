@@ -6,7 +6,7 @@ mod phases;
 use super::Frame;
 use super::offer::{Offer, new_table, running_replicas, via};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet};
+use crate::drawing::picture::{Anchor, Ink, Picture, Sheet, pill_width};
 use crate::item::Values;
 use crate::session::PageSession;
 use crate::text;
@@ -73,8 +73,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             true => text!("Ballot {number}: accept ({client})", number, client),
         };
         let (result, ink) = result(phase);
-        let top = y - height / 2.0;
-        sheet.add(Shape::line(Point::new(0.0, top), Point::new(sheet.width, top)));
+        sheet.rule(0.0, y - height / 2.0);
         let room = sheet.right(y - 12.0, &result, ink);
         sheet.text(Point::new(0.0, y - 12.0), Anchor::Start, &name, Ink::Plain, room);
         let mut facts = vec![name, result];
@@ -93,7 +92,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
                 Some(Reply::Silent) => (text!("timeout").into(), "–".into(), Ink::Plain),
                 None => (String::new(), String::new(), Ink::Plain),
             };
-            let fits = crate::drawing::picture::pill_width(&words) <= lane - 3.0;
+            let fits = pill_width(&words) <= lane - 3.0;
             sheet.pill(Point::new(x, y + 8.0), if fits { &words } else { &short }, ink, lane - 3.0);
             facts.push(words);
         }

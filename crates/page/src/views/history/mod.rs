@@ -6,7 +6,7 @@ mod past;
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, Picture, Shape, Sheet, Slider, band, width_of};
+use crate::drawing::picture::{Anchor, Ink, Picture, Sheet, Slider, band, width_of};
 use crate::item::{Values, keys_of, newest};
 use crate::session::PageSession;
 use crate::text;
@@ -134,7 +134,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let axis_y = time_axis(&mut sheet, &axis, &backups);
     let x = if at == now { axis.right } else { axis.x(at) };
     sheet.line([cursor_y, axis_y].map(|y| Point::new(x, y)), Ink::Accent, true);
-    sheet.add(Shape::Dot { at: Point::new(x, axis_y), ink: Ink::Accent, is_filled: true });
+    sheet.dot(Point::new(x, axis_y), Ink::Accent, true);
     sheet.pill(Point::new(x, cursor_y), &format!("◂ {} ▸", time(at)), Ink::Accent, sheet.width);
     if let Some(words) = restore_words(world, &writes, schema) {
         sheet.paragraph(&words, Ink::Good);
@@ -192,11 +192,7 @@ fn time_axis(sheet: &mut Sheet, axis: &Axis, backups: &[&Backup]) -> f64 {
         let (x, name) = (axis.x(backup.created), text!("backup {name}", name = backup.name));
         sheet.facts.add(&[&name, &time(backup.created)]);
         if backup.created >= axis.knots[0] {
-            sheet.add(Shape::Dot {
-                at: Point::new(x, y),
-                ink: Ink::Good,
-                is_filled: backup.content.is_some(),
-            });
+            sheet.dot(Point::new(x, y), Ink::Good, backup.content.is_some());
             sheet.centred(x, backups_y, &name, Ink::Good);
         }
     }

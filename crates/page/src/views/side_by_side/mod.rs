@@ -146,11 +146,7 @@ fn draw(world: &World, key: &ItemKey, size: [f64; 2]) -> Picture {
             node: vnode.node,
         });
     }
-    sheet.add(Shape::Dot {
-        at: at(key.position.turn(), radius + 11.0),
-        ink: Ink::Accent,
-        is_filled: true,
-    });
+    sheet.dot(at(key.position.turn(), radius + 11.0), Ink::Accent, true);
     let contents: Vec<_> = replicas.iter().filter_map(|it| stored(it)?.item.as_deref()).collect();
     let values = Values::of(world.table(key.table()), &contents);
     let disc = (1.6 * radius / members.len() as f64).min(18.0);

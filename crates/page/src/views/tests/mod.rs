@@ -218,7 +218,7 @@ fn an_address_names_a_view_or_gets_the_list() {
 #[test]
 fn a_saved_picture_has_values_as_text() {
     let session = staged(r#"put Airports '<b>' '{"a":"<i>&\u0001"}'"#);
-    let file = svg::file(&drawn(Kind::Versions, &session), 320.0, &|_| "#000".to_owned());
+    let file = svg::stacked(&[drawn(Kind::Versions, &session)], 320.0, &|_| "#000".to_owned());
     assert!(
         file.contains("&lt;b&gt;: the last writer wins") && file.contains("a &lt;i&gt;&amp; <"),
         "{file}"

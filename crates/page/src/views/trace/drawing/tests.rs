@@ -65,7 +65,7 @@ fn an_exported_picture_is_complete() {
     let mut lines = PUT.to_vec();
     lines.extend(["crash B", "split A", "run 30s", "heal", "put Airports 'A&B' '{}'", "run 3ms"]);
     let picture = drawn(&lines, &Looks::default());
-    let svg = svg::file(&picture, 700.0, &|_| "#000".into());
+    let svg = svg::stacked(&[picture], 700.0, &|_| "#000".into());
     assert!(svg.starts_with("<svg xmlns="));
     assert!(svg.ends_with("</svg>\n"));
     for wanted in
