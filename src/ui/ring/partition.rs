@@ -23,14 +23,13 @@ use crate::scenario::Line;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::ring::draw::cut_preview;
 use ringscope_page::text;
+use ringscope_page::text::counts::names;
 
 /// The window event that activates the tool.
 pub const CALL: &str = "partition-network";
 
 /// Length in pixels below which a line counts as an accident.
 const MIN_LENGTH: f64 = 30.0;
-/// Number of nodes that are named per side. The text gives the number of the others.
-const MAX_NAMED: usize = 12;
 
 /// The state of the tool: whether touch input draws as well, the current line, and the error of the
 /// last command.
@@ -72,14 +71,6 @@ fn sides(line @ [from, to]: [Point; 2], layout: &Layout) -> Option<[Vec<NodeId>;
 fn command(line: [Point; 2], driver: &Handle) -> Option<Line> {
     let [nodes, _] = sides(line, &*RingCanvas::of(driver).layout()?)?;
     Some(Line::Split { nodes, from: None, oneway: None })
-}
-
-fn names_of(side: &[NodeId]) -> String {
-    let names: Vec<String> = side.iter().take(MAX_NAMED).map(NodeId::to_string).collect();
-    match side.len().saturating_sub(MAX_NAMED) {
-        0 => names.join(", "),
-        more => text!("{names} and {more} more", names = names.join(", "), more),
-    }
 }
 
 /// Sets up the tool and the ring's pointer input, which draws lines and selects messages.
@@ -157,8 +148,8 @@ pub(super) fn words(tool: &PartitionTool, layout: &Layout) -> Html {
         Some([near, far]) => html! {
             <p class="ring-told">
                 { with_nodes(text!("Release to partition {near} from {far}"), &[
-                    ("near", html! { <b class="side-near">{ names_of(&near) }</b> }),
-                    ("far", html! { <b class="side-far">{ names_of(&far) }</b> }),
+                    ("near", html! { <b class="side-near">{ names(&near) }</b> }),
+                    ("far", html! { <b class="side-far">{ names(&far) }</b> }),
                 ]) }
             </p>
         },

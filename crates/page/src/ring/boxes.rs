@@ -304,55 +304,40 @@ fn describe(
     has_zones: bool,
     scene: &Scene,
 ) -> String {
-    let mut description = text!(
-        "Node {node}, {state}, {load}",
-        node = status.node,
-        state = state_words(status),
-        load = load.words()
-    );
-    if has_zones {
-        description += &format!(", {}", status.zone);
-    }
+    let (node, state) = (status.node, state_words(status));
+    let mut parts = vec![text!("Node {node}, {state}, {load}", node, state, load = load.words())];
+    parts.extend(has_zones.then(|| status.zone.to_string()));
     let rows = card.iter().map(|it| format!("{} {}", it.tag, it.texts[0]));
     let rows: Vec<String> = rows.map(|row| row.trim_start().to_owned()).collect();
     if !rows.is_empty() {
-        description += &format!(", {}", text!("selected item: {rows}", rows = rows.join(", ")));
+        parts.push(text!("selected item: {rows}", rows = rows.join(", ")));
     }
-    if replica.is_some_and(|it| it.stale) {
-        description += &format!(", {}", text!("stale"));
-    }
-    if let Some(suspicion) = suspicion_words(status.node, &scene.nodes) {
-        description += &format!(", {suspicion}");
-    }
+    parts.extend(replica.filter(|it| it.stale).map(|_| text!("stale").to_owned()));
+    parts.extend(suspicion_words(node, &scene.nodes));
     if status.hints > 0 {
-        for (owner, hints) in scene.hints_of(status.node) {
-            description += &format!(", {}", text!("hints for {owner}: {hints}", hints, owner));
-        }
+        let words = |(owner, hints)| text!("hints for {owner}: {hints}", hints, owner);
+        parts.extend(scene.hints_of(node).map(words));
     }
     if !status.clock.is_right() {
-        description +=
-            &format!(", {}", text!("clock: {error}", error = scene.trouble.clock_words(status)));
+        parts.push(text!("clock: {error}", error = scene.trouble.clock_words(status)));
     }
     if status.slow_by > Duration::default() {
-        description += &format!(", {}", text!("slowed down by {span}", span = status.slow_by));
+        parts.push(text!("slowed down by {span}", span = status.slow_by));
     }
-    description
+    parts.join(", ")
 }
 
 /// Whether the node is up, and whether it votes.
 pub fn state_words(status: &NodeStatus) -> &'static str {
-    match (status.standing, status.up) {
-        (NodeRole::Gone, _) => return text!("removed"),
-        (NodeRole::Replaced, _) => return text!("replaced"),
-        (NodeRole::Joining, true) => return text!("joining"),
-        (NodeRole::Leaving, true) => return text!("leaving"),
-        _ => {}
-    }
-    match (status.up, status.paused, status.whole) {
-        (true, true, _) => text!("paused"),
-        (true, false, true) => text!("up"),
-        (true, false, false) => text!("rebuilding after disk loss"),
-        (false, _, true) => text!("down"),
-        (false, _, false) => text!("down, disk lost"),
+    match status.standing {
+        NodeRole::Gone => text!("removed"),
+        NodeRole::Replaced => text!("replaced"),
+        _ if !status.up && status.whole => text!("down"),
+        _ if !status.up => text!("down, disk lost"),
+        NodeRole::Joining => text!("joining"),
+        NodeRole::Leaving => text!("leaving"),
+        _ if status.paused => text!("paused"),
+        _ if status.whole => text!("up"),
+        _ => text!("rebuilding after disk loss"),
     }
 }

@@ -1,12 +1,15 @@
 //! The status above the ring. It is about the same thing as the ring: the latest that the user did, or
 //! that matters.
 
+use std::mem::discriminant;
+
 use super::commanded::of_command;
 use super::scene::Scene;
 use crate::item::{Failover, ItemState};
 use crate::load::activity;
 use crate::session::PageSession;
 use crate::session::forecast::title;
+use crate::session::selection::node_of;
 use crate::story::{Status, Story, Tone, sentence};
 use crate::text;
 use crate::text::counts;
@@ -140,29 +143,22 @@ fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
 
 fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status> {
     // One command can crash several nodes.
-    let together = |node_of: fn(&EventKind) -> Option<NodeId>| {
+    let together = || {
         let events = session.events();
         let before = (0..=event.seq.0).rev().map_while(|seq| events.get(EventSeq(seq)));
         let same_time = before.take_while(|it| it.at == event.at);
-        let mut nodes: Vec<NodeId> = same_time.filter_map(|it| node_of(&it.kind)).collect();
-        nodes.reverse();
-        names(nodes.into_iter())
+        let alike = same_time.filter(|it| discriminant(&it.kind) == discriminant(&event.kind));
+        let nodes: Vec<NodeId> = alike.filter_map(|it| node_of(&it.kind)).collect();
+        names(nodes.into_iter().rev())
     };
     let of_item = || item_words(scene).unwrap_or_default();
     Some(match &event.kind {
         EventKind::Crashed { .. } => {
-            let nodes =
-                together(
-                    |it| if let EventKind::Crashed { node, .. } = it { Some(*node) } else { None },
-                );
             let detail = item_words(scene).unwrap_or_else(|| text!("Its disk is intact.").into());
-            Status::new(Tone::Warn, text!("Crashed: {nodes}", nodes), detail)
+            Status::new(Tone::Warn, text!("Crashed: {nodes}", nodes = together()), detail)
         }
         EventKind::Restarted { .. } => {
-            let nodes = together(|it| {
-                if let EventKind::Restarted { node, .. } = it { Some(*node) } else { None }
-            });
-            plain(text!("Restarted: {nodes}", nodes), of_item())
+            plain(text!("Restarted: {nodes}", nodes = together()), of_item())
         }
         EventKind::Wiped { node, .. } => {
             Status::new(Tone::Warn, text!("{node} has lost its disk", node), of_item())

@@ -3,6 +3,7 @@
 use crate::drawing::element::Element;
 use crate::drawing::geometry::Point;
 use crate::drawing::paths::translate;
+use crate::drawing::picture::Ink;
 use crate::story::ReplicaVote;
 use crate::text;
 use ringscope_engine::base::hundredths;
@@ -49,19 +50,19 @@ impl Mark {
         }
     }
 
-    /// The variable of the style sheet with its colour.
-    pub fn colour(self) -> &'static str {
+    pub(crate) fn ink(self) -> Ink {
         match self {
-            Self::Counted => "good",
-            Self::Stale => "warn",
-            Self::Late | Self::Rebuilding | Self::OnlyHint => "muted",
-            Self::Refused | Self::TimedOut | Self::Preempted => "bad",
+            Self::Counted => Ink::Good,
+            Self::Stale => Ink::Warn,
+            Self::Late | Self::Rebuilding | Self::OnlyHint => Ink::Plain,
+            Self::Refused | Self::TimedOut | Self::Preempted => Ink::Bad,
         }
     }
 
     /// Draws the mark around a point. `size` is the distance from its centre to its edge.
     pub fn element(self, at: Point, size: f64) -> Element {
-        icon(self.strokes(), at, size, self.colour()).class(&format!("mark {}", self.class()))
+        let [colour, ..] = self.ink().variables();
+        icon(self.strokes(), at, size, &colour).class(&format!("mark {}", self.class()))
     }
 
     pub fn class(self) -> &'static str {
@@ -69,10 +70,9 @@ impl Mark {
             Self::Counted => "is-counted",
             Self::Stale => "is-stale",
             Self::Late => "is-late",
-            Self::Refused => "is-refused",
+            Self::Refused | Self::Preempted => "is-refused",
             Self::TimedOut => "is-timed-out",
             Self::Rebuilding => "is-rebuilding",
-            Self::Preempted => "is-refused",
             Self::OnlyHint => "is-hint",
         }
     }

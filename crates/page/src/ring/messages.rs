@@ -44,11 +44,6 @@ fn is_quiet(kind: MessageKind) -> bool {
     )
 }
 
-/// Whether a kind of message is about the copies that old replicas delete after a change of ownership.
-pub fn is_clean_up(kind: MessageKind) -> bool {
-    matches!(kind, MessageKind::StraysOffer | MessageKind::StraysAnswer)
-}
-
 /// A message, while it is in flight.
 pub struct FlightOf(pub MessageId);
 

@@ -6,7 +6,6 @@
 
 use super::cargo::Cargo;
 use super::layout::Layout;
-use super::messages::is_clean_up;
 use super::shapes::Shape;
 use crate::drawing::clients::Clients;
 use crate::drawing::geometry::{FlightPath, Point, Rect};
@@ -20,7 +19,7 @@ use crate::story::Tone;
 use crate::text;
 use crate::text::protocol::message_name;
 use ringscope_engine::base::{MessageId, RequestId};
-use ringscope_engine::protocol::{Address, MessageKind};
+use ringscope_engine::protocol::MessageKind;
 
 /// Number of messages above which those outside the focus are smaller, and have no labels.
 const CROWD: usize = 120;
@@ -145,11 +144,7 @@ impl Traffic {
             shape,
             kind: flight.kind,
             label: None,
-            ink: match flight.from {
-                _ if shape == Shape::Cross => Ink::Bad,
-                Address::Client(_) => Ink::Strong,
-                Address::Node(node) => Ink::Node(node),
-            },
+            ink: if shape == Shape::Cross { Ink::Bad } else { flight.from.into() },
             is_lost,
             is_delayed: self.is_game && motion.is_rescheduled(),
             is_strong: self.is_game
@@ -201,7 +196,7 @@ impl Sprite {
             _ if self.is_lost => text!("lost"),
             (Shape::Cross, _) => text!("refused"),
             (Shape::Envelope, MessageKind::Write | MessageKind::Repair) => text!("hint"),
-            (_, kind) if is_clean_up(kind) => text!("old copies"),
+            (_, MessageKind::StraysOffer | MessageKind::StraysAnswer) => text!("old copies"),
             (_, kind) => message_name(kind),
         };
         // The colours of nodes look too much like those for new, stale and failed.

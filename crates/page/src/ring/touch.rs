@@ -10,6 +10,7 @@ use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, tenths};
+use ringscope_engine::partition::Partition;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{PreferenceLists, Ring, Token};
 use ringscope_engine::sim::World;
@@ -115,18 +116,15 @@ impl Query for Touch {
             Self::Range(token) => {
                 let (node, at) = (owner(token), ring.successor(token));
                 let arcs = vec![Span::of(ring, at, node)];
-                let items = items_in(world, &arcs);
                 let words =
                     match session.partition().and_then(|it| world.directory().at(&it.table, token))
                     {
-                        Some(it) => text!(
-                            "Partition {id} of {table}. Leader: {node}. Replicas: {nodes}",
-                            id = it.id,
-                            table = it.table,
+                        Some(partition) => partition_words(partition, node),
+                        None => text!(
+                            "Token range of {node}: {items}",
                             node,
-                            nodes = counts::names(&it.nodes)
+                            items = items_in(world, &arcs)
                         ),
-                        None => text!("Token range of {node}: {items}", node, items),
                     };
                 Highlight { items: arcs.clone(), arcs, words, ..Highlight::default() }
             }
@@ -158,6 +156,14 @@ impl Query for Touch {
             }
         }
     }
+}
+
+pub(crate) fn partition_words(
+    Partition { id, table, nodes, .. }: &Partition,
+    node: NodeId,
+) -> String {
+    let nodes = counts::names(nodes);
+    text!("Partition {id} of {table}. Leader: {node}. Replicas: {nodes}", id, table, node, nodes)
 }
 
 fn of_node(world: &World, lists: &PreferenceLists, node: NodeId) -> Highlight {

@@ -8,6 +8,7 @@ use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, Ink, Picture, Sheet, band};
+use crate::ring::touch::partition_words;
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -84,9 +85,8 @@ fn row(sheet: &mut Sheet, world: &World, partition: &Partition, height: f64) {
 /// Draws the partitions of a table side by side, each as wide as its range. A click selects an item of it.
 pub(super) fn key_ranges(sheet: &mut Sheet, world: &World, chosen: &Partition) {
     let (y, width) = (sheet.row(30.0) - 2.0, sheet.width);
-    for Partition { id, table, range, leader, nodes, .. } in
-        world.directory().of_table(&chosen.table)
-    {
+    for partition in world.directory().of_table(&chosen.table) {
+        let Partition { id, table, range, leader, .. } = partition;
         let left = range.first.turn() * (width - 2.0) + 0.5;
         let area = band(left, (range.last.turn() * (width - 2.0) - 1.5).max(left + 1.0), y, 22.0);
         sheet.card(
@@ -98,14 +98,7 @@ pub(super) fn key_ranges(sheet: &mut Sheet, world: &World, chosen: &Partition) {
         let first = world
             .store(*leader)
             .and_then(|it| it.range_of(table, range.before(), range.last).next());
-        let words = text!(
-            "Partition {id} of {table}. Leader: {node}. Replicas: {nodes}",
-            id,
-            table,
-            node = leader,
-            nodes = counts::names(nodes)
-        );
-        sheet.spot(area, words, first.map(|(key, _)| key));
+        sheet.spot(area, partition_words(partition, *leader), first.map(|(key, _)| key));
     }
 }
 

@@ -126,7 +126,7 @@ fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
 fn vote(mark: Mark, at: Point) -> Element {
     Element::group(&format!("vote {}", mark.class()))
         .title(mark.words())
-        .child(Element::circle(at, 7.5).fill(mark.colour()).stroke("surface", 1.0))
+        .child(Element::circle(at, 7.5).fill(&mark.ink().variables()[0]).stroke("surface", 1.0))
         .child(icon(mark.strokes(), at, 4.0, "surface"))
 }
 

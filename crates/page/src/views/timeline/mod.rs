@@ -241,12 +241,7 @@ impl Diagram<'_> {
         heap_sort(&mut ballots, |a, b| a.at.cmp(&b.at));
         for ballot in &ballots {
             let (Some(time), Some(mark)) = (ballot.at, Mark::of(ballot)) else { continue };
-            let ink = match mark {
-                Mark::Counted => Ink::Good,
-                Mark::Stale => Ink::Warn,
-                Mark::Late | Mark::Rebuilding | Mark::OnlyHint => Ink::Plain,
-                Mark::Refused | Mark::TimedOut | Mark::Preempted => Ink::Bad,
-            };
+            let ink = mark.ink();
             let (lane, text) =
                 (self.at(Address::Node(coordinator), time), ballot.replica.to_string());
             let (width, mut place) = (width_of(&text, Ink::Strong) + 21.0, None);
