@@ -9,7 +9,6 @@ use crate::base::{MessageId, NodeId};
 use crate::browser::driver::Feature;
 use ringscope_page::later;
 use ringscope_page::ring::items::ItemNear;
-use ringscope_page::ring::scene::Scene;
 
 pub(super) const KEYS: &str = later!(
     "Arrow keys: select a node. Enter: inspect it. m: open a message. Page Up and Page Down: select an \
@@ -29,78 +28,49 @@ pub(super) struct Keys {
 }
 
 impl Keys {
+    /// Combinations with Alt, Ctrl or Meta belong to the browser.
     pub fn press(&self, event: &KeyboardEvent) {
-        let Some(pressed) = Key::of(event) else { return };
-        event.prevent_default();
-        let (current, toucher) = (self.current, &self.toucher);
-        let Toucher { scene, driver, .. } = toucher;
-        match pressed {
-            Key::Open if toucher.drop_token() => {}
-            Key::Leave if toucher.cancel() => event.stop_propagation(),
-            Key::Move(step) if toucher.nudge_token(step as f64 * TOKEN_STEP) => {}
-            Key::Token => toucher.take_token(),
-            Key::NextItem => toucher.select(ItemNear::After(toucher.position())),
-            Key::ItemBefore => toucher.select(ItemNear::Before(toucher.position())),
-            Key::Open => {
+        if event.alt_key() || event.ctrl_key() || event.meta_key() {
+            return;
+        }
+        let toucher = &self.toucher;
+        match event.key().as_str() {
+            "ArrowRight" | "ArrowDown" => self.step(1),
+            "ArrowLeft" | "ArrowUp" => self.step(-1),
+            "Home" => self.go_to(0),
+            "Enter" | " " if toucher.drop_token() => {}
+            "Enter" | " " => {
                 // A screen reader can put the focus on any node.
-                if let Some(node) = node_of(event).or(scene.seats().node(current)) {
+                if let Some(node) = node_of(event).or(toucher.scene.seats().node(self.current)) {
                     self.on_node.emit(node);
                 }
             }
-            Key::Leave => blur(event),
-            Key::Message => self.on_message.emit(RingCanvas::of(driver).message_after(None)),
-            Key::Item => toucher.inspect_item(),
-            Key::Move(step) => {
-                let seats = toucher.layout.clockwise();
-                let at = seats.iter().position(|seat| *seat == current).unwrap_or(0) as isize;
-                self.go_to(seats[(at + step).rem_euclid(seats.len() as isize) as usize], scene);
-            }
-            Key::First => self.go_to(0, scene),
+            "Escape" if toucher.cancel() => event.stop_propagation(),
+            "Escape" => blur(event),
+            "m" => self.on_message.emit(RingCanvas::of(&toucher.driver).message_after(None)),
+            "i" => toucher.inspect_item(),
+            "PageDown" => toucher.select(ItemNear::After(toucher.position())),
+            "PageUp" => toucher.select(ItemNear::Before(toucher.position())),
+            "t" => toucher.take_token(),
+            _ => return,
+        }
+        event.prevent_default();
+    }
+
+    /// Moves the token that is held, or else the focus to the next node. Positive steps go clockwise.
+    fn step(&self, step: isize) {
+        if !self.toucher.nudge_token(step as f64 * TOKEN_STEP) {
+            let seats = self.toucher.layout.clockwise();
+            let at = seats.iter().position(|seat| *seat == self.current).unwrap_or(0) as isize;
+            self.go_to(seats[(at + step).rem_euclid(seats.len() as isize) as usize]);
         }
     }
 
-    fn go_to(&self, seat: usize, scene: &Scene) {
+    fn go_to(&self, seat: usize) {
         self.at.set(seat);
-        if let Some(node) = scene.seats().node(seat) {
+        if let Some(node) = self.toucher.scene.seats().node(seat) {
             focus(&self.toucher.square, node.index());
         }
-    }
-}
-
-enum Key {
-    Move(isize),
-    First,
-    Open,
-    Leave,
-    /// Opens a message. Those of the request in focus come first.
-    Message,
-    /// Opens the item in focus.
-    Item,
-    NextItem,
-    ItemBefore,
-    /// Takes hold of a token, which the arrow keys then move.
-    Token,
-}
-
-impl Key {
-    /// Returns none for combinations with Alt, Ctrl or Meta, which belong to the browser.
-    fn of(event: &KeyboardEvent) -> Option<Self> {
-        if event.alt_key() || event.ctrl_key() || event.meta_key() {
-            return None;
-        }
-        Some(match event.key().as_str() {
-            "ArrowRight" | "ArrowDown" => Self::Move(1),
-            "ArrowLeft" | "ArrowUp" => Self::Move(-1),
-            "Home" => Self::First,
-            "Enter" | " " => Self::Open,
-            "Escape" => Self::Leave,
-            "m" => Self::Message,
-            "i" => Self::Item,
-            "PageDown" => Self::NextItem,
-            "PageUp" => Self::ItemBefore,
-            "t" => Self::Token,
-            _ => return None,
-        })
     }
 }
 
@@ -114,8 +84,7 @@ fn focus(square: &NodeRef, node: usize) {
 }
 
 fn blur(event: &KeyboardEvent) {
-    let target = event.target().and_then(|target| target.dyn_into::<web_sys::SvgElement>().ok());
-    if let Some(element) = target {
+    if let Some(element) = event.target_dyn_into::<web_sys::SvgElement>() {
         let _ = element.blur();
     }
 }

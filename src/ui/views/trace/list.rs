@@ -6,13 +6,12 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use super::screen::Screen;
-use super::{go, on};
+use super::{on, select, travel_to};
 use crate::base::EventSeq;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::use_flag;
 use crate::browser::widgets::roving::rove;
-use ringscope_page::session::selection::selection;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 
@@ -45,9 +44,7 @@ pub fn EventList(props: &EventListProps) -> Html {
     let rows = if *open { Screen::of(&driver).list() } else { Vec::new() };
     let row = |(at, (seq, words)): (usize, (EventSeq, String))| {
         let tabindex = if at == 0 { "0" } else { "-1" };
-        let onclick = driver.on_click(move |driver| {
-            driver.select(Screen::of(driver).event(seq).and_then(|event| selection(&event.kind)));
-        });
+        let onclick = driver.on_click(move |driver| select(driver, seq));
         let onfocus = on(&driver, move |screen| screen.hover(Some(seq)));
         let onkeydown = {
             let driver = driver.clone();
@@ -57,7 +54,8 @@ pub fn EventList(props: &EventListProps) -> Html {
                 {
                     event.prevent_default();
                     event.stop_propagation();
-                    go(&driver, at.at);
+                    Screen::of(&driver).follow(true);
+                    travel_to(&driver, at.at);
                 }
             }
         };

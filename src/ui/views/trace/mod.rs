@@ -9,7 +9,7 @@ use web_sys::{Element, PointerEvent};
 use yew::prelude::*;
 
 use super::travel_to;
-use crate::base::{EventSeq, RequestId, VirtualTime, tenths};
+use crate::base::{EventSeq, RequestId, tenths};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
@@ -72,7 +72,7 @@ pub fn Everything(props: &PanelProps) -> Html {
                     role="region" aria-label={text!("Trace of all events, time running downwards")}>
                     <div class="trace-whole" ref={elements.whole.clone()}>
                         <div class="trace-pin">
-                            { canvas(driver, &elements, &frame.lanes.axis, &tip, &summary) }
+                            { canvas(driver, &elements, frame.lanes.axis, &tip, &summary) }
                             { grip(driver, &elements) }
                         </div>
                         { heads(&frame, &filter, &stretch) }
@@ -204,11 +204,10 @@ fn heads(frame: &Frame, filter: &UseStateHandle<Filter>, stretch: &UseStateHandl
 fn canvas(
     driver: &Handle,
     elements: &Elements,
-    axis: &f64,
+    axis: f64,
     tip: &UseStateHandle<Option<Tip>>,
     summary: &str,
 ) -> Html {
-    let axis = *axis;
     let at = |event: &MouseEvent| Point::new(event.offset_x().into(), event.offset_y().into());
     let point = {
         let (driver, tip) = (driver.clone(), tip.clone());
@@ -230,22 +229,17 @@ fn canvas(
             }
         }
     };
-    let leave = {
-        let (driver, tip) = (driver.clone(), tip.clone());
-        move |_: PointerEvent| {
-            Screen::of(&driver).hover(None);
-            Screen::of(&driver).repaint();
-            tip.set(None);
-        }
-    };
+    let show_tip = tip.setter();
+    let leave = on(driver, move |screen| {
+        screen.hover(None);
+        show_tip.set(None);
+    });
     let choose = {
         let driver = driver.clone();
         move |event: MouseEvent| {
             let at = at(&event);
             match Screen::of(&driver).pick(at) {
-                Some(hit) => driver.select(
-                    Screen::of(&driver).event(hit.seq).and_then(|event| selection(&event.kind)),
-                ),
+                Some(hit) => select(&driver, hit.seq),
                 None if at.x < axis => {
                     if let Some(instant) = Screen::of(&driver).time_at(at.y) {
                         travel_to(&driver, instant);
@@ -308,10 +302,9 @@ fn tooltip(tip: &UseStateHandle<Option<Tip>>, elements: &Elements) -> Html {
     html! { <p class="trace-tip" role="tooltip" {style}>{ tip.words.clone() }</p> }
 }
 
-/// Goes to a time that was clicked in the list of events.
-fn go(driver: &Handle, at: VirtualTime) {
-    Screen::of(driver).follow(true);
-    travel_to(driver, at);
+/// Selects the message, the request or the node of an event.
+fn select(driver: &Handle, seq: EventSeq) {
+    driver.select(Screen::of(driver).event(seq).and_then(|event| selection(&event.kind)));
 }
 
 /// Returns an event handler that changes the screen, and then repaints it.

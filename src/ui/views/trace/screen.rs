@@ -5,7 +5,7 @@
 //! the whole trace, and paints the visible part. Browsers support elements of up to about ten
 //! million pixels, so a higher trace is scrolled in larger steps.
 
-use std::cell::RefCell;
+use std::cell::{Ref, RefCell};
 
 use web_sys::{Element, HtmlCanvasElement};
 use yew::{Callback, NodeRef};
@@ -154,6 +154,10 @@ impl Screen {
         *self.shown.borrow_mut() = None;
     }
 
+    fn shown(&self) -> Option<Ref<'_, Shown>> {
+        Ref::filter_map(self.shown.borrow(), Option::as_ref).ok()
+    }
+
     fn change(&self, change: impl FnOnce(&mut Shown)) {
         if let Some(shown) = self.shown.borrow_mut().as_mut() {
             change(shown);
@@ -201,46 +205,37 @@ impl Screen {
 
     /// Finds the drawn object at a point of the canvas.
     pub fn pick(&self, at: Point) -> Option<Hit> {
-        if at.y < HEAD {
-            return None;
-        }
-        self.shown.borrow().as_ref()?.hits.pick(at)
+        self.shown().filter(|_| at.y >= HEAD)?.hits.pick(at)
     }
 
     /// The time at a height of the canvas, rounded to the nearest microsecond. Two times a
     /// microsecond apart may have labels between them.
     pub fn time_at(&self, y: f64) -> Option<VirtualTime> {
-        let shown = self.shown.borrow();
-        let shown = shown.as_ref()?;
+        let shown = self.shown()?;
         Some(VirtualTime(shown.layout.time_at(y - HEAD + shown.top()).round() as u64))
     }
 
     /// The time at the height to which the time cursor was dragged.
     pub fn held_at(&self, y: f64) -> Option<VirtualTime> {
-        let shown = self.shown.borrow();
-        let shown = shown.as_ref()?;
+        let shown = self.shown()?;
         Some(VirtualTime(shown.layout.instant_at(y - HEAD + shown.top()).round() as u64))
     }
 
     /// Number of visible events, and of all events.
     pub fn counts(&self) -> (usize, usize) {
-        self.shown.borrow().as_ref().map_or((0, 0), |shown| shown.layout.counts())
+        self.shown().map_or((0, 0), |shown| shown.layout.counts())
     }
 
     /// Describes an event. For a sent message, that is its outcome.
     pub fn describe(&self, seq: EventSeq) -> Option<String> {
-        let session = self.driver.session();
-        let events = &session.events();
-        let shown = self.shown.borrow();
-        labels::describe(seq, &shown.as_ref()?.layout, events)
+        labels::describe(seq, &self.shown()?.layout, &self.driver.session().events())
     }
 
     /// Describes the events in the window.
     pub fn list(&self) -> Vec<(EventSeq, String)> {
         let session = self.driver.session();
         let events = &session.events();
-        let shown = self.shown.borrow();
-        let Some(shown) = shown.as_ref() else { return Vec::new() };
+        let Some(shown) = self.shown() else { return Vec::new() };
         let (top, bottom) = (shown.top(), shown.top() + shown.height);
         let rows = shown.layout.rows_between(top, bottom).iter();
         let rows = rows.filter(|row| (top..=bottom).contains(&row.y)).take(LISTED);
@@ -252,8 +247,7 @@ impl Screen {
 
     /// The window, with the heads of its lanes.
     pub fn saved(&self) -> Option<Saved> {
-        let shown = self.shown.borrow();
-        let Shown { picture, frame, scroller, width, .. } = shown.as_ref()?;
+        let Shown { picture, frame, scroller, width, .. } = &*self.shown()?;
         let left = f64::from(scroller.scroll_left());
         Some((vec![with_heads(picture.clone(), &frame.lanes, left, *width)], *width))
     }
