@@ -32,14 +32,14 @@ pub enum Part {
 pub fn legs(story: &Story, events: &[&Event]) -> Vec<Leg> {
     let Some((_, took)) = &story.answer else { return Vec::new() };
     let end = story.began + *took;
-    let at_note = |is_match: fn(&Note) -> bool| {
-        events.iter().find_map(|event| match &event.kind {
+    let noted = |is_match: fn(&Note) -> bool| {
+        events.iter().filter_map(move |event| match &event.kind {
             EventKind::Noted { note, .. } if is_match(note) => Some(event.at),
             _ => None,
         })
     };
     let mut breakdown = Breakdown { at: story.began, legs: Vec::new() };
-    let Some(coordinated_at) = at_note(|note| matches!(note, Note::Coordinates { .. })) else {
+    let Some(coordinated_at) = noted(|it| matches!(it, Note::Coordinates { .. })).next() else {
         breakdown.until(end, Part::Client, text!("total time; no breakdown available"));
         return breakdown.legs;
     };
@@ -49,20 +49,20 @@ pub fn legs(story: &Story, events: &[&Event]) -> Vec<Leg> {
         Part::Client,
         text!("request from the client to coordinator {coordinator}", coordinator),
     );
-    if let Some(at) = at_note(|note| matches!(note, Note::Surpasses { .. })) {
+    if let Some(at) = noted(|it| matches!(it, Note::Surpasses { .. })).next() {
         breakdown.until(at, Part::Replica, text!("reading the latest timestamp from the replicas"));
     }
-    if story.round.is_some() {
-        let promised_at = events.iter().rev().find_map(|event| match &event.kind {
-            EventKind::Noted { note: Note::Proposes { .. }, .. } => Some(event.at),
-            _ => None,
-        });
-        if let Some(at) = promised_at {
-            breakdown.until(at, Part::Replica, text!("consensus prepare phase"));
-        }
+    if let Some(at) = noted(|it| matches!(it, Note::Proposes { .. })).next_back() {
+        breakdown.until(at, Part::Replica, text!("consensus prepare phase"));
     }
     let quorum_at = match story.standing {
-        QuorumState::Reached { at } => Some(at),
+        QuorumState::Reached { at } => {
+            // The quorum was complete when the last vote that counted arrived.
+            if let Some(slowest) = story.ballots_with(Vote::Counted).max_by_key(|it| it.at) {
+                replica_legs(story, slowest, at, &mut breakdown);
+            }
+            Some(at)
+        }
         QuorumState::Missed { at, .. } => {
             breakdown.until(
                 at,
@@ -73,23 +73,12 @@ pub fn legs(story: &Story, events: &[&Event]) -> Vec<Leg> {
         }
         QuorumState::Open => None,
     };
-    if let (QuorumState::Reached { at }, Some(slowest)) = (&story.standing, slowest(story)) {
-        replica_legs(story, slowest, *at, &mut breakdown);
-    }
-    let replied = story
-        .arrows
-        .iter()
-        .find(|arrow| arrow.kind == MessageKind::Reply && Some(arrow.sent_at) >= quorum_at);
-    if let (Some(reply), Some(_)) = (replied, quorum_at) {
+    let mut replies = story.arrows.iter().filter(|arrow| arrow.kind == MessageKind::Reply);
+    if let Some(reply) = quorum_at.and_then(|at| replies.find(|arrow| arrow.sent_at >= at)) {
         breakdown.until(reply.sent_at, Part::Coordinator, text!("waiting for read repair"));
     }
     breakdown.until(end, Part::Client, text!("response to the client"));
     breakdown.legs
-}
-
-/// The last vote that counted: the quorum was complete when it arrived.
-fn slowest(story: &Story) -> Option<&ReplicaVote> {
-    story.ballots.iter().filter(|b| b.vote == Some(Vote::Counted)).max_by_key(|b| b.at)
 }
 
 /// Adds the parts of the slowest counted vote: message to the replica, work there, message back.
@@ -99,21 +88,13 @@ fn replica_legs(
     reached: VirtualTime,
     breakdown: &mut Breakdown,
 ) {
+    use MessageKind::{Accept, Accepted, Page, Query, Read, ReadResult, Write, WriteAck};
     let name = slowest.name();
     let replica = Address::Node(slowest.replica);
-    let is_request = |arrow: &&Arrow| {
-        use MessageKind::{Accept, Query, Read, Write};
-        arrow.to == replica && matches!(arrow.kind, Write | Read | Query | Accept)
-    };
-    let is_vote = |arrow: &&Arrow| {
-        arrow.from == replica
-            && matches!(
-                arrow.kind,
-                MessageKind::WriteAck
-                    | MessageKind::ReadResult
-                    | MessageKind::Page
-                    | MessageKind::Accepted
-            )
+    let is_request =
+        |it: &&Arrow| it.to == replica && matches!(it.kind, Write | Read | Query | Accept);
+    let is_vote = |it: &&Arrow| {
+        it.from == replica && matches!(it.kind, WriteAck | ReadResult | Page | Accepted)
     };
     let work = match story.is_write() {
         true => text!("writing to disk on {name}", name),

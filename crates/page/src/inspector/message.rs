@@ -51,8 +51,7 @@ impl MessageFacts {
         if let Some(in_flight) = world.message(message) {
             facts.is_under_way = true;
             facts.carries = Some(content(in_flight, &|it| VersionName(it).view(session)));
-            let flight = world.flights().find(|flight| flight.message == message);
-            facts.arrives_at = flight.map_or(facts.arrives_at, |flight| flight.arrives_at);
+            facts.arrives_at = world.flight(message).map_or(facts.arrives_at, |it| it.arrives_at);
         }
         Some(facts)
     }
@@ -138,13 +137,16 @@ type Namer<'a> = &'a dyn Fn(Stamp) -> String;
 fn content(message: &Message, name: Namer<'_>) -> String {
     match &message.body {
         Body::Request(request) | Body::Forward(request) => decoded(request).to_string(),
-        Body::Write { key, version, .. } => format!("{key}: {}", version_text(version, name)),
+        Body::Write { key, version, .. } | Body::Accept { key, version, .. } => {
+            format!("{key}: {}", version_text(version, name))
+        }
         Body::WriteAck | Body::RepairAck => text!("Written to disk.").to_owned(),
         Body::Read { key } | Body::ReadStamp { key } => key.to_string(),
         Body::ReadResult { held: Some(held) } => held_text(held, name),
-        Body::ReadResult { held: None } => text!("No version of this item.").to_owned(),
         Body::StampResult { stamp: Some(stamp), .. } => name(*stamp),
-        Body::StampResult { stamp: None, .. } => text!("No version of this item.").to_owned(),
+        Body::ReadResult { held: None } | Body::StampResult { stamp: None, .. } => {
+            text!("No version of this item.").to_owned()
+        }
         Body::Rebuilding => text!("Disk lost, being rebuilt.").to_owned(),
         Body::Repair { key, held, .. } | Body::RepairConsistent { key, held } => {
             format!("{key}: {}", held_text(held, name))
@@ -167,10 +169,8 @@ fn content(message: &Message, name: Namer<'_>) -> String {
         Body::Stream(Stream::Ask { ranges, .. }) => {
             text!("Token ranges: {ranges}", ranges = ranges.len())
         }
-        Body::Stream(Stream::Part { entries, .. }) => {
-            text!("Items: {items}", items = entries.len())
-        }
-        Body::Strays(Strays::Offer { entries }) => text!("Items: {items}", items = entries.len()),
+        Body::Stream(Stream::Part { entries, .. }) => items(entries.len()),
+        Body::Strays(Strays::Offer { entries }) => items(entries.len()),
         Body::Strays(Strays::Answer { have, lack }) => {
             text!("Items present: {have}, missing: {lack}", have = have.len(), lack = lack.len())
         }
@@ -178,8 +178,8 @@ fn content(message: &Message, name: Namer<'_>) -> String {
             text!("Token ranges in this report: {ranges}", ranges = report.ranges.len())
         }
         Body::PageAsk(ask) => decoded_page(&ask.page).to_string(),
-        Body::PagePart { part, .. } => text!("Items: {items}", items = part.entries.len()),
-        Body::PageRepair { entries, .. } => text!("Items: {items}", items = entries.len()),
+        Body::PagePart { part, .. } => items(part.entries.len()),
+        Body::PageRepair { entries, .. } => items(entries.len()),
         Body::PageRepaired { .. } => text!("All items written to disk.").to_owned(),
         Body::Parcel(parcel) => match parcel.version() {
             Some((key, version)) => format!("{key}: {}", version_text(version, name)),
@@ -187,6 +187,10 @@ fn content(message: &Message, name: Namer<'_>) -> String {
         },
         round => round_text(round, name),
     }
+}
+
+fn items(items: usize) -> String {
+    text!("Items: {items}", items)
 }
 
 /// Lists what a message contains. Only the first parts are written out: there may be hundreds.
@@ -209,7 +213,6 @@ fn round_text(body: &Body, name: Namer<'_>) -> String {
             ),
             None => text!("Promised. No version of this item.").to_owned(),
         },
-        Body::Accept { key, version, .. } => format!("{key}: {}", version_text(version, name)),
         Body::Accepted { ballot } => text!("Accepted ballot {ballot}.", ballot),
         Body::Preempted { highest, .. } => text!("Highest known ballot: {highest}", highest),
         Body::ReadConsistent { key } => text!("{key}, unless it requires consensus", key),
@@ -230,9 +233,7 @@ fn sync_text(sync: &Sync) -> String {
             )
         }
         Sync::Leaves { trees, .. } => text!("Merkle trees: {trees}", trees = trees.len()),
-        Sync::Entries { entries, .. } | Sync::Missing { entries, .. } => {
-            text!("Items: {items}", items = entries.len())
-        }
+        Sync::Entries { entries, .. } | Sync::Missing { entries, .. } => items(entries.len()),
         Sync::MayCollect { tombstones, .. } | Sync::Collect { tombstones } => {
             text!("Tombstones: {tombstones}", tombstones = tombstones.len())
         }
@@ -273,7 +274,7 @@ fn answer_text(answer: &Answer, name: Namer<'_>) -> String {
         Answer::Rejected { rejection, .. } => {
             text!("Not written: {rejection}.", rejection = rejection.message())
         }
-        Answer::Page(page) => text!("Items: {items}", items = page.items.len()),
+        Answer::Page(page) => items(page.items.len()),
         Answer::Transacted(outcome) => format!("{outcome}."),
     }
 }

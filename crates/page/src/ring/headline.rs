@@ -92,8 +92,7 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
     let with_values = |item: &ItemState| {
         let value = item.read_in(&story.answer.as_ref()?.0)?.long;
         let (newest, r) = (item.value_of(item.newest.as_ref()?).long, story.needed);
-        let voters = story.ballots.iter().filter(|it| it.vote == Some(Vote::Counted));
-        let nodes = names(voters.map(|it| it.replica));
+        let nodes = names(story.ballots_with(Vote::Counted).map(|it| it.replica));
         let detail = text!(
             "With R = {r}, the read relied on {nodes}. The newest version is {newest}.",
             r,

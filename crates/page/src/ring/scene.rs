@@ -20,7 +20,7 @@ use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Action, Capability, Note, ReplicationMode};
+use ringscope_engine::protocol::{Capability, Note, ReplicationMode};
 use ringscope_engine::ring::{
     Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
 };
@@ -337,8 +337,7 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
 /// requests about the item in focus. The coordinator of a transaction sends requests as a client does.
 fn clients(session: &PageSession, requests: &[Story]) -> Clients {
     let is_transaction = |story: &Story| {
-        story.client_request.client == ClientId::TRANSACTIONS
-            || matches!(story.client_request.action, Action::Transact(_))
+        story.client_request.client == ClientId::TRANSACTIONS || story.is_transaction()
     };
     let coordinator = |is_needed: bool| is_needed.then_some(ClientId::TRANSACTIONS);
     if let Some(board) = session.board().filter(|it| it.shows == Shows::Turns) {

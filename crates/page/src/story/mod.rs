@@ -9,7 +9,6 @@ use std::sync::Arc;
 
 pub(crate) use status::sentence;
 pub use status::{Status, Tone, tone_class};
-pub use words::RoundPhase;
 
 use crate::text;
 use crate::text::protocol::message_name;
@@ -85,6 +84,10 @@ impl ReplicaVote {
         Self { owner, replica: owner, vote: None, stamp: None, at: None, stale: false }
     }
 
+    fn has_responded(&self) -> bool {
+        matches!(self.vote, Some(Vote::Counted | Vote::Late))
+    }
+
     /// Names the node that votes, and the owner that it replaces: `D`, or `D for B`.
     pub fn name(&self) -> String {
         match self.owner == self.replica {
@@ -128,6 +131,21 @@ pub enum QuorumState {
     Missed {
         at: VirtualTime,
         failure: Failure,
+    },
+}
+
+/// Phase of a consensus round.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum RoundPhase {
+    /// Not begun: the coordinator still holds a round for the same item, for the request `ahead`.
+    Queued {
+        ahead: RequestId,
+    },
+    Preparing,
+    /// `is_found`: the coordinator proposes the version that it found while preparing, not the one
+    /// that the request writes.
+    Accepting {
+        is_found: bool,
     },
 }
 
@@ -343,7 +361,55 @@ impl Story {
                 let (replicas, blocking) = (replicas.clone(), blocking.then_some(*needed));
                 self.repair = Some(Repair { replicas, blocking, done: Vec::new() });
             }
-            note => self.note_page(at, node, note),
+            Note::AsksForParts { owners, .. } => {
+                // A scan asks other nodes in each round. The responses of earlier rounds still count.
+                self.ballots.retain(|it| it.vote.is_some() && !owners.contains(&it.replica));
+                (self.coordinator, self.have) = (Some(node), self.ballots.len() as u8);
+                self.ballots.extend(owners.iter().copied().map(ReplicaVote::new));
+                self.needed = self.ballots.len() as u8;
+            }
+            Note::ToldPart { replica, .. } => {
+                self.have = self.have.saturating_add(1);
+                if let Some(ballot) = self.ballots.iter_mut().find(|b| b.replica == *replica) {
+                    (ballot.vote, ballot.at) = (Some(Vote::Counted), Some(at));
+                }
+            }
+            note => self.note_round(at, note),
+        }
+    }
+
+    fn note_round(&mut self, at: VirtualTime, note: &Note) {
+        match note {
+            Note::Prepares { needed, .. } => {
+                (self.needed, self.round) = (*needed, Some(RoundPhase::Preparing));
+                self.clear_votes();
+                // Only owners vote in a round, never fallbacks.
+                self.ballots.iter_mut().for_each(|ballot| ballot.replica = ballot.owner);
+            }
+            Note::Proposes { found, .. } => {
+                self.round = Some(RoundPhase::Accepting { is_found: found.is_some() });
+                self.clear_votes();
+            }
+            Note::Queued { ahead, .. } => self.round = Some(RoundPhase::Queued { ahead: *ahead }),
+            Note::TriesAgain { .. } => {
+                self.preempted = self.preempted.saturating_add(1);
+                self.round = Some(RoundPhase::Preparing);
+                self.clear_votes();
+            }
+            Note::FoundChosen { .. } => self.standing = QuorumState::Reached { at },
+            Note::ConditionFalse { .. } | Note::CannotChange { .. } => {
+                self.is_condition_false = true
+            }
+            _ => {}
+        }
+    }
+
+    /// Clears the votes for the next phase or the next attempt.
+    fn clear_votes(&mut self) {
+        self.have = 0;
+        self.standing = QuorumState::Open;
+        for ballot in &mut self.ballots {
+            (ballot.vote, ballot.stamp, ballot.at) = (None, None, None);
         }
     }
 
@@ -358,9 +424,7 @@ impl Story {
     }
 
     fn has_responded(&self, replica: NodeId) -> bool {
-        self.ballots.iter().any(|ballot| {
-            ballot.replica == replica && matches!(ballot.vote, Some(Vote::Counted | Vote::Late))
-        })
+        self.ballots.iter().any(|ballot| ballot.replica == replica && ballot.has_responded())
     }
 
     fn add_stale(&mut self, stale: &[NodeId]) {
@@ -373,11 +437,10 @@ impl Story {
         if self.keeps_siblings || self.is_write() {
             return;
         }
-        let answered =
-            |ballot: &ReplicaVote| matches!(ballot.vote, Some(Vote::Counted | Vote::Late));
-        let newest = self.ballots.iter().filter(|b| answered(b)).map(|b| b.stamp).max().flatten();
+        let newest =
+            self.ballots.iter().filter(|b| b.has_responded()).map(|b| b.stamp).max().flatten();
         for ballot in &mut self.ballots {
-            ballot.stale = answered(ballot) && ballot.stamp < newest;
+            ballot.stale = ballot.has_responded() && ballot.stamp < newest;
         }
     }
 
@@ -408,6 +471,10 @@ impl Story {
             Action::Page(page) => decoded_page(page).to_string(),
             _ => self.client_request.to_string(),
         }
+    }
+
+    pub(crate) fn ballots_with(&self, vote: Vote) -> impl Iterator<Item = &ReplicaVote> {
+        self.ballots.iter().filter(move |ballot| ballot.vote == Some(vote))
     }
 
     /// Number of votes that count: none of those after the quorum was reached or missed.

@@ -158,47 +158,34 @@ impl Story {
         Status::new(Tone::Plain, title, detail)
     }
 
-    /// Names the replicas whose votes counted, and those that answered later.
+    /// Names the replicas whose votes counted, those that answered later, and repairs and hints.
     fn votes_detail(&self) -> String {
-        let voters = |vote: Vote| -> Vec<String> {
-            self.ballots.iter().filter(|b| b.vote == Some(vote)).map(ReplicaVote::name).collect()
-        };
+        let voters = |vote| Vec::from_iter(self.ballots_with(vote).map(ReplicaVote::name));
         let (counted, late) = (voters(Vote::Counted), voters(Vote::Late));
         if counted.is_empty() {
             return String::new();
         }
         let names = counts::list(&counted);
-        let mut detail = match self.is_write() {
+        let mut sentences = Vec::from_iter(self.quorum().map(|quorum| quorum + "."));
+        sentences.push(match self.is_write() {
             true => text!("Acknowledged by {names}.", names),
             false if self.is_search() && counted.len() > 1 => {
                 text!("Merged from the nearest items of {names}.", names)
             }
             false if counted.len() == 1 => text!("Response from {names}.", names),
             false => text!("Responses from {names}.", names),
-        };
-        if let Some(quorum) = self.quorum() {
-            detail = format!("{quorum}. {detail}");
-        }
-        if !late.is_empty() {
-            detail.push(' ');
-            detail += &text!("Later: {names}.", names = counts::list(&late));
-        }
-        for sentence in self.repairs_and_hints() {
-            detail.push(' ');
-            detail += &sentence;
-        }
-        detail
-    }
-
-    /// Describes completed read repairs and stored hints, in short sentences.
-    fn repairs_and_hints(&self) -> Vec<String> {
-        let repaired = self.repair.as_ref().filter(|repair| !repair.done.is_empty());
-        let repaired =
-            repaired.map(|it| text!("Read repair updated {nodes}.", nodes = counts::all(&it.done)));
-        let hints = self.fallbacks.iter().filter(|hint| hint.kept).map(|hint| {
-            text!("{node} stores a hint for {owner}.", node = hint.fallback, owner = hint.owner)
         });
-        repaired.into_iter().chain(hints).collect()
+        if !late.is_empty() {
+            sentences.push(text!("Later: {names}.", names = counts::list(&late)));
+        }
+        if let Some(repair) = self.repair.as_ref().filter(|repair| !repair.done.is_empty()) {
+            sentences
+                .push(text!("Read repair updated {nodes}.", nodes = counts::all(&repair.done)));
+        }
+        sentences.extend(self.fallbacks.iter().filter(|hint| hint.kept).map(|hint| {
+            text!("{node} stores a hint for {owner}.", node = hint.fallback, owner = hint.owner)
+        }));
+        sentences.join(" ")
     }
 }
 

@@ -1,11 +1,11 @@
 //! Describes a request in sentences.
 
-use super::{QuorumState, ReplicaVote, Story};
+use super::{Fallback, QuorumState, Repair, ReplicaVote, RoundPhase, Story};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
-use ringscope_engine::base::{Duration, NodeId, RequestId, VirtualTime};
-use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Note, Page, Vote, Write};
+use ringscope_engine::base::{Duration, NodeId};
+use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Page, Vote, Write};
 use ringscope_engine::ring::Swap;
 
 /// Names the results of a vector search, the nearest one first.
@@ -17,18 +17,19 @@ fn nearest_words(page: &Page) -> String {
 impl Story {
     /// Describes the state of the request, with one sentence for each fact that matters.
     pub fn words(&self) -> String {
-        let mut text = match &self.answer {
+        let mut sentences = vec![match &self.answer {
             Some((answer, took)) => self.answer_words(answer, *took),
             None if self.is_transaction() => self.step_status().detail,
             None => self.open_words(),
-        };
-        self.attempt_words(&mut text);
-        self.moving_range_words(&mut text);
-        self.stale_words(&mut text);
-        self.repair_words(&mut text);
-        self.stand_in_words(&mut text);
-        self.rule_words().iter().for_each(|rule| text.extend([" ", rule]));
-        text
+        }];
+        sentences.extend(self.attempt_words());
+        sentences.extend(self.moving_range_words());
+        sentences.extend(self.stale_words());
+        sentences.extend(self.rebuilding_words());
+        sentences.extend(self.repair.iter().flat_map(repair_words).flatten());
+        sentences.extend(self.fallbacks.iter().map(|it| self.fallback_words(it)));
+        sentences.extend(self.rule_words());
+        sentences.join(" ")
     }
 
     /// Names the votes: `W` or `R`, or in a consensus round `promises` or `votes`.
@@ -118,20 +119,15 @@ impl Story {
         }
     }
 
-    fn attempt_words(&self, text: &mut String) {
-        match self.preempted {
-            0 => {}
-            1 => {
-                push(text, text!("Retried once because of a concurrent request for the same item."))
-            }
-            times => push(
-                text,
-                &text!(
-                    "Retried {times} times because of concurrent requests for the same item.",
-                    times
-                ),
+    fn attempt_words(&self) -> Option<String> {
+        Some(match self.preempted {
+            0 => return None,
+            1 => text!("Retried once because of a concurrent request for the same item.").into(),
+            times => text!(
+                "Retried {times} times because of concurrent requests for the same item.",
+                times
             ),
-        }
+        })
     }
 
     fn answer_words(&self, answer: &Answer, took: Duration) -> String {
@@ -157,13 +153,11 @@ impl Story {
             Answer::Read { stamp: Some(_), .. } => text!("Item not found: it was deleted"),
             Answer::Siblings { items, .. } if items.len() > 1 => {
                 let siblings = text!("{count} siblings", count = items.len());
-                let mut text = self.with_votes(&siblings, took);
                 let advice = text!(
                     "These versions were written concurrently. To replace them all, put a new \
                      version with the returned context."
                 );
-                push(&mut text, advice);
-                return text;
+                return self.with_votes(&siblings, took) + " " + advice;
             }
             Answer::Siblings { items, .. } if items.len() == 1 => text!("Read succeeded"),
             Answer::Read { .. } | Answer::Siblings { .. } => text!("Item not found"),
@@ -181,7 +175,7 @@ impl Story {
                     failure = reason(*failure)
                 );
                 if self.is_write() && failure.leaves_write_unknown() {
-                    push(&mut text, text!("It is unknown whether the write was applied."));
+                    text.extend([" ", text!("It is unknown whether the write was applied.")]);
                 }
                 return text;
             }
@@ -190,8 +184,8 @@ impl Story {
     }
 
     fn with_votes(&self, what: &str, took: Duration) -> String {
-        let counted = self.ballots.iter().filter(|b| b.vote == Some(Vote::Counted));
-        let voters = counted.map(ReplicaVote::name).collect::<Vec<_>>().join(", ");
+        let voters =
+            self.ballots_with(Vote::Counted).map(ReplicaVote::name).collect::<Vec<_>>().join(", ");
         match self.needed {
             0 if self.has_log => format!("{what} ({took:#})."),
             1 => {
@@ -207,172 +201,74 @@ impl Story {
         }
     }
 
-    fn moving_range_words(&self, text: &mut String) {
-        if let Some(Swap { leaves, joins }) = self.both_lists {
-            let sentence = text!(
-                "The token range of this item is moving from {leaves} to {joins}. The quorum needs \
-                 {needed} of the old and {needed} of the new replicas.",
-                needed = self.needed,
-                leaves,
-                joins
-            );
-            push(text, &sentence);
-        }
+    fn moving_range_words(&self) -> Option<String> {
+        let Swap { leaves, joins } = self.both_lists?;
+        Some(text!(
+            "The token range of this item is moving from {leaves} to {joins}. The quorum needs \
+             {needed} of the old and {needed} of the new replicas.",
+            needed = self.needed,
+            leaves,
+            joins
+        ))
     }
 
-    fn stale_words(&self, text: &mut String) {
-        let stale = self.ballots.iter().filter(|b| b.stale).map(|b| b.replica);
-        push_about(text, stale, |nodes, is_one| match is_one {
-            true => text!("{nodes} returned a stale version.", nodes),
-            false => text!("{nodes} returned stale versions.", nodes),
-        });
-        let rebuilding = self.ballots.iter().filter(|b| b.vote == Some(Vote::Rebuilding));
-        push_about(text, rebuilding.map(|b| b.replica), |nodes, is_one| match is_one {
-            true => text!("{nodes} is rebuilding after disk loss and cannot vote yet.", nodes),
-            false => text!("{nodes} are rebuilding after disk loss and cannot vote yet.", nodes),
-        });
+    fn stale_words(&self) -> Option<String> {
+        Some(match listed(self.ballots.iter().filter(|b| b.stale).map(|b| b.replica))? {
+            (nodes, 1) => text!("{nodes} returned a stale version.", nodes),
+            (nodes, _) => text!("{nodes} returned stale versions.", nodes),
+        })
     }
 
-    fn repair_words(&self, text: &mut String) {
-        let Some(repair) = &self.repair else { return };
-        let open = repair.replicas.iter().copied().filter(|node| !repair.done.contains(node));
-        let done = repair.done.iter().copied();
-        push_about(text, done, |nodes, _| match repair.blocking {
-            Some(needed) => {
-                text!(
-                    "Read repair updated {nodes} before the response, so that {needed} replicas \
-                     have this version.",
-                    nodes,
-                    needed
-                )
+    fn rebuilding_words(&self) -> Option<String> {
+        Some(match listed(self.ballots_with(Vote::Rebuilding).map(|b| b.replica))? {
+            (nodes, 1) => {
+                text!("{nodes} is rebuilding after disk loss and cannot vote yet.", nodes)
             }
-            None => text!("Read repair updated {nodes} after the response.", nodes),
-        });
-        push_about(text, open, |nodes, _| {
-            text!("Read repair is sending the latest version to {nodes}.", nodes)
-        });
+            (nodes, _) => {
+                text!("{nodes} are rebuilding after disk loss and cannot vote yet.", nodes)
+            }
+        })
     }
 
-    fn stand_in_words(&self, text: &mut String) {
-        for hint in &self.fallbacks {
-            let (fallback, owner) = (hint.fallback, hint.owner);
-            let sentence = match (self.is_write(), hint.kept, hint.counts) {
-                (false, ..) => {
-                    text!("Read request sent to {fallback} instead of {owner}.", fallback, owner)
-                }
-                (true, false, _) => {
-                    text!("{fallback} is storing a hint for {owner}.", fallback, owner)
-                }
-                (true, true, true) => {
-                    text!(
-                        "{fallback} stores a hint for {owner}. The hint counts towards the quorum \
-                         (sloppy quorum).",
-                        fallback,
-                        owner
-                    )
-                }
-                (true, true, false) => {
-                    text!(
-                        "{fallback} stores a hint for {owner}. Hints do not count towards the \
-                         quorum.",
-                        fallback,
-                        owner
-                    )
-                }
-            };
-            push(text, &sentence);
+    fn fallback_words(&self, &Fallback { owner, fallback, counts, kept }: &Fallback) -> String {
+        match (self.is_write(), kept, counts) {
+            (false, ..) => {
+                text!("Read request sent to {fallback} instead of {owner}.", fallback, owner)
+            }
+            (true, false, _) => text!("{fallback} is storing a hint for {owner}.", fallback, owner),
+            (true, true, true) => text!(
+                "{fallback} stores a hint for {owner}. The hint counts towards the quorum \
+                 (sloppy quorum).",
+                fallback,
+                owner
+            ),
+            (true, true, false) => text!(
+                "{fallback} stores a hint for {owner}. Hints do not count towards the quorum.",
+                fallback,
+                owner
+            ),
         }
     }
 }
 
-fn push(text: &mut String, sentence: &str) {
-    text.push(' ');
-    *text += sentence;
+/// Describes the replicas that a read repair has updated, and those that it has not updated yet.
+fn repair_words(Repair { replicas, blocking, done }: &Repair) -> [Option<String>; 2] {
+    let updated = listed(done.iter().copied()).map(|(nodes, _)| match blocking {
+        Some(needed) => text!(
+            "Read repair updated {nodes} before the response, so that {needed} replicas have this \
+             version.",
+            nodes,
+            needed
+        ),
+        None => text!("Read repair updated {nodes} after the response.", nodes),
+    });
+    let open = listed(replicas.iter().copied().filter(|node| !done.contains(node)))
+        .map(|(nodes, _)| text!("Read repair is sending the latest version to {nodes}.", nodes));
+    [updated, open]
 }
 
-/// Adds a sentence about nodes, if there are any. `sentence` gets their names, and whether there is
-/// only one.
-fn push_about(
-    text: &mut String,
-    nodes: impl Iterator<Item = NodeId>,
-    sentence: impl FnOnce(String, bool) -> String,
-) {
+/// Returns the names of nodes and their number, if there are any.
+fn listed(nodes: impl Iterator<Item = NodeId>) -> Option<(String, usize)> {
     let names: Vec<String> = nodes.map(|node| node.to_string()).collect();
-    if !names.is_empty() {
-        push(text, &sentence(names.join(", "), names.len() == 1));
-    }
-}
-
-impl Story {
-    /// Adds a note about a page of a query or scan, or about a consensus round.
-    pub(super) fn note_page(&mut self, at: VirtualTime, node: NodeId, note: &Note) {
-        match note {
-            Note::AsksForParts { owners, .. } => {
-                // A scan asks other nodes in each round. The responses of earlier rounds still count.
-                self.ballots.retain(|it| it.vote.is_some() && !owners.contains(&it.replica));
-                (self.coordinator, self.have) = (Some(node), self.ballots.len() as u8);
-                self.ballots.extend(owners.iter().copied().map(ReplicaVote::new));
-                self.needed = self.ballots.len() as u8;
-            }
-            Note::ToldPart { replica, .. } => {
-                self.have = self.have.saturating_add(1);
-                if let Some(ballot) = self.ballots.iter_mut().find(|b| b.replica == *replica) {
-                    (ballot.vote, ballot.at) = (Some(Vote::Counted), Some(at));
-                }
-            }
-            Note::ConditionFalse { .. } | Note::CannotChange { .. } => {
-                self.is_condition_false = true;
-            }
-            note => self.note_round(at, note),
-        }
-    }
-}
-
-/// Phase of a consensus round.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum RoundPhase {
-    /// Not begun: the coordinator still holds a round for the same item, for the request `ahead`.
-    Queued {
-        ahead: RequestId,
-    },
-    Preparing,
-    /// `is_found`: the coordinator proposes the version that it found while preparing, not the one
-    /// that the request writes.
-    Accepting {
-        is_found: bool,
-    },
-}
-
-impl Story {
-    pub(super) fn note_round(&mut self, at: VirtualTime, note: &Note) {
-        match note {
-            Note::Prepares { needed, .. } => {
-                (self.needed, self.round) = (*needed, Some(RoundPhase::Preparing));
-                self.clear_votes();
-                // Only owners vote in a round, never fallbacks.
-                self.ballots.iter_mut().for_each(|ballot| ballot.replica = ballot.owner);
-            }
-            Note::Proposes { found, .. } => {
-                self.round = Some(RoundPhase::Accepting { is_found: found.is_some() });
-                self.clear_votes();
-            }
-            Note::Queued { ahead, .. } => self.round = Some(RoundPhase::Queued { ahead: *ahead }),
-            Note::TriesAgain { .. } => {
-                self.preempted = self.preempted.saturating_add(1);
-                self.round = Some(RoundPhase::Preparing);
-                self.clear_votes();
-            }
-            Note::FoundChosen { .. } => self.standing = QuorumState::Reached { at },
-            _ => {}
-        }
-    }
-
-    /// Clears the votes for the next phase or the next attempt.
-    pub(super) fn clear_votes(&mut self) {
-        self.have = 0;
-        self.standing = QuorumState::Open;
-        for ballot in &mut self.ballots {
-            (ballot.vote, ballot.stamp, ballot.at) = (None, None, None);
-        }
-    }
+    (!names.is_empty()).then(|| (names.join(", "), names.len()))
 }

@@ -7,14 +7,12 @@ use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, End, Ink, Picture, Sheet, around, width_of};
-use crate::item::ItemState;
-use crate::item::timestamp;
+use crate::item::{ItemState, timestamp};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, heap_sort};
 use ringscope_engine::data::Item;
-use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Replica, World};
 use ringscope_engine::storage::{Held, Version};
 use ringscope_scenario::quoted;
@@ -194,9 +192,7 @@ fn edges(
         ];
         sheet.arrow(ends, Ink::Plain, End::Arrived);
     }
-    let writer = item.log.requests.iter().find(|story| {
-        matches!(story.answer, Some((Answer::Written { stamp } | Answer::Changed { stamp, .. }, _)) if stamp == new.stamp)
-    });
+    let writer = item.log.requests.iter().find(|story| story.written() == Some(new.stamp));
     if let Some((story, from)) = writer.zip(parents.last()) {
         let client = story.client_request.client;
         let words = if parents.len() > 1 {
