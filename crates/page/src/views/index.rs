@@ -270,12 +270,14 @@ fn cost(sheet: &mut Sheet, index: &Index) -> Option<&'static str> {
     Some(sentence)
 }
 
+/// The entry that an item should have.
+fn entry_of<'a>(item: &ItemKey, entries: &'a [FocusedEntry]) -> Option<&'a FocusedEntry> {
+    entries.iter().find(|it| it.item == *item && it.lack != Some(Lack::Remove))
+}
+
 /// The height of a row at which no card is cut.
 fn needed_height(width: f64, items: &[ItemKey], entries: &[FocusedEntry]) -> f64 {
-    let has_entry = |item: &&ItemKey| {
-        entries.iter().any(|it| it.item == **item && it.lack != Some(Lack::Remove))
-    };
-    let bare = items.iter().filter(|it| !has_entry(it));
+    let bare = items.iter().filter(|it| entry_of(it, entries).is_none());
     let bare = bare.map(|it| (it, text!("no entry")));
     let cards = bare.chain(entries.iter().map(|it| (&it.item, &*it.value)));
     let heights =
@@ -300,10 +302,7 @@ fn columns(
     let is_beside = width_of(&format!("{table}  {name}"), Ink::Strong) <= sheet.width;
     let y = if is_beside { y } else { sheet.row(18.0) };
     sheet.right(y, name, Ink::Strong);
-    let value_of = |item: &ItemKey| match entries
-        .iter()
-        .find(|it| it.item == *item && it.lack != Some(Lack::Remove))
-    {
+    let value_of = |item: &ItemKey| match entry_of(item, entries) {
         Some(entry) => &entry.value,
         None if newest(index.world, item).is_none_or(|it| it.is_tombstone()) => text!("deleted"),
         None => text!("no entry"),

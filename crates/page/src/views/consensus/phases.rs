@@ -109,16 +109,15 @@ impl Phases {
                 let request = Arc::clone(&self.requests.iter().rfind(|it| it.0 == id)?.1);
                 // The rounds of a consistent query do not name their item.
                 if !matches!(request.action, Action::Page(_)) {
-                    let (content, replies, outcome) = Default::default();
                     self.all.push(Phase {
                         id,
                         request,
                         ballot,
                         needed,
                         is_accept: false,
-                        content,
-                        replies,
-                        outcome,
+                        content: None,
+                        replies: Vec::new(),
+                        outcome: None,
                     });
                     keep_last(&mut self.all, PHASES);
                 }

@@ -349,11 +349,7 @@ impl Axis {
         let interval = self.knots[..count].partition_point(|knot| *knot <= at).saturating_sub(1);
         let (from, to) = (self.knots[interval], self.knots[interval + 1]);
         let share = (at.since(from).0 as f64 / to.since(from).0.max(1) as f64).min(1.0);
-        self.at_share((interval as f64 + share) / count as f64)
-    }
-
-    pub fn at_share(&self, share: f64) -> f64 {
-        self.left + (self.right - self.left) * share
+        self.left + (self.right - self.left) * ((interval as f64 + share) / count as f64)
     }
 
     /// The times at evenly spaced positions, from the left end to the right one.

@@ -27,14 +27,9 @@ impl Hits {
 
     /// Returns the event nearest to a point. If two are equally near, the one drawn later wins.
     pub fn pick(&self, at: Point) -> Option<Hit> {
-        let mut best: Option<(f64, Hit)> = None;
-        for hit in self.0.iter().rev() {
-            let gap = (distance(at, hit.from, hit.to) - hit.around).max(0.0);
-            if gap <= NEAR && best.is_none_or(|(least, _)| gap < least) {
-                best = Some((gap, *hit));
-            }
-        }
-        best.map(|(_, hit)| hit)
+        let gap = |hit: &Hit| (distance(at, hit.from, hit.to) - hit.around).max(0.0);
+        let near = self.0.iter().rev().filter(|hit| gap(hit) <= NEAR);
+        near.min_by(|a, b| gap(a).total_cmp(&gap(b))).copied()
     }
 }
 

@@ -99,7 +99,7 @@ fn has_label(note: &Note) -> bool {
 /// Returns an event's label. Labels beside a lane have at most seven characters; those beside the
 /// axis may be longer.
 pub fn label(kind: &EventKind, is_write: bool) -> (String, Tone) {
-    let (text, tone) = match kind {
+    match kind {
         EventKind::Started(_) => ("cluster".into(), Tone::Plain),
         EventKind::Commanded(command) => (command.to_string(), Tone::Plain),
         EventKind::RuleActed { rule, .. } => (rule.clone(), Tone::Warn),
@@ -121,10 +121,9 @@ pub fn label(kind: &EventKind, is_write: bool) -> (String, Tone) {
         EventKind::ClockSet { .. } => ("clock".into(), Tone::Warn),
         EventKind::Wiped { .. } => ("wiped".into(), Tone::Bad),
         EventKind::TornRecordCut { .. } => ("torn".into(), Tone::Warn),
-        EventKind::Noted { note, .. } => return of_note(note, is_write),
+        EventKind::Noted { note, .. } => of_note(note, is_write),
         _ => (String::new(), Tone::Quiet),
-    };
-    (text, tone)
+    }
 }
 
 fn of_note(note: &Note, is_write: bool) -> (String, Tone) {

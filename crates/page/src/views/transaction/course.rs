@@ -112,29 +112,23 @@ impl Journal for Courses {
         match &event.kind {
             EventKind::Asked { request: id, client_request: request } => match &request.action {
                 Action::Transact(transaction) if transaction.is_write() => {
-                    let parts = transaction.parts.iter().map(|part| {
-                        let (lock, refusal, is_confirmed, is_unlocked, blocked) =
-                            Default::default();
-                        Part {
-                            key: part.key.clone(),
-                            lock,
-                            refusal,
-                            is_confirmed,
-                            is_unlocked,
-                            blocked,
-                        }
+                    let parts = transaction.parts.iter().map(|part| Part {
+                        key: part.key.clone(),
+                        lock: None,
+                        refusal: None,
+                        is_confirmed: false,
+                        is_unlocked: false,
+                        blocked: None,
                     });
-                    let (is_open, decision, crash, has_successor, waiting) = Default::default();
-                    let (request, parts) = (Arc::clone(request), parts.collect());
                     self.0.push(Course {
                         id: *id,
-                        request,
-                        parts,
-                        is_open,
-                        decision,
-                        crash,
-                        has_successor,
-                        waiting,
+                        request: Arc::clone(request),
+                        parts: parts.collect(),
+                        is_open: false,
+                        decision: None,
+                        crash: None,
+                        has_successor: false,
+                        waiting: Vec::new(),
                     });
                     keep_last(&mut self.0, KEPT);
                 }

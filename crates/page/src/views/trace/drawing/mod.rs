@@ -300,11 +300,8 @@ fn ticks(window: &Window, sheet: &mut Sheet) {
 fn round_within(from: f64, to: f64) -> u64 {
     let (from, to) = (from.max(0.0).ceil() as u64, to.max(0.0) as u64);
     let mut unit = 1u64;
-    while from.next_multiple_of(unit * 10) <= to {
+    while unit <= to.max(1) && from.next_multiple_of(unit * 10) <= to {
         unit *= 10;
-        if unit > to.max(1) {
-            break;
-        }
     }
     from.next_multiple_of(unit)
 }
