@@ -13,6 +13,7 @@ use crate::scenario::Line;
 use crate::sim::Replica;
 use crate::storage::{Applied, Version};
 use ringscope_page::inspector::VersionName;
+use ringscope_page::item::copies;
 use ringscope_page::ring::scene::{EntryMark, Focus, Scene};
 use ringscope_page::session::{Action, lines};
 use ringscope_page::text;
@@ -118,10 +119,8 @@ fn lack_words(focus: &Focus, driver: &Handle) -> Vec<String> {
 /// Returns a version that a stale replica is missing, and a node that has it.
 fn missing_version<'a>(replica: &Replica, focus: &'a Focus) -> Option<(NodeId, &'a Version)> {
     let others = focus.replicas.iter().filter(|other| other.node != replica.node);
-    let mut held = others.flat_map(|other| {
-        let copies = other.held.iter().chain(other.hints.iter().map(|(_, held)| held));
-        copies.flat_map(|held| held.versions()).map(move |version| (other.node, version))
-    });
+    let mut held =
+        others.flat_map(|other| copies(std::slice::from_ref(other)).map(|it| (other.node, it)));
     let is_missing = |version: &Version| match &replica.held {
         Some(stored) => stored.outcome_of(version) == Applied::Stored,
         None => true,

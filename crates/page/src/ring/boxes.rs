@@ -125,13 +125,13 @@ impl Row {
     }
 
     pub fn is_bold(&self) -> bool {
-        !self.kind.has_icon() && self.kind != Kind::Load
+        self.kind.icon().is_none() && self.kind != Kind::Load
     }
 
     /// The widths of its icon, its tag and its text, each with the space after it.
     pub fn widths(&self, form: Form) -> [f64; 3] {
         [
-            if self.kind.has_icon() { 14.0 } else { 0.0 },
+            if self.kind.icon().is_some() { 14.0 } else { 0.0 },
             if self.tag.is_empty() { 0.0 } else { width_of(&self.tag, Ink::Plain) + PADDING },
             width_of(self.text(form), if self.is_bold() { Ink::Strong } else { Ink::Plain }),
         ]

@@ -42,9 +42,23 @@ pub enum Kind {
 }
 
 impl Kind {
-    pub fn has_icon(self) -> bool {
-        use Kind::{Clock, Disk, Hints, Lock, Paused, Slow, Suspected, TimeToLive};
-        matches!(self, TimeToLive | Lock | Hints | Suspected | Paused | Clock | Slow | Disk)
+    /// The icon as an SVG path in a square from -1 to 1.
+    pub(super) fn icon(self) -> Option<&'static str> {
+        Some(match self {
+            Self::Hints => "M-.95 -.65H.95V.65H-.95ZM-.95 -.65L0 .15L.95 -.65",
+            Self::Suspected => "M-.55 -.45C-.55 -1.1 .6 -1.1 .6 -.4C.6 .05 0 .05 0 .5M0 .85V.9",
+            Self::Paused => "M-.4 -.75V.75M.4 -.75V.75",
+            Self::Clock => "M-.85 0A.85 .85 0 1 1 .85 0A.85 .85 0 1 1 -.85 0M0 -.5V0L.4 .25",
+            Self::Slow => "M-.65 -.9H.65L-.65 .9H.65ZM-.65 -.9L.65 .9",
+            Self::Disk => {
+                "M-.8 -.55C-.8 -.95 .8 -.95 .8 -.55V.55C.8 .95 -.8 .95 -.8 .55ZM-.8 -.55C-.8 -.15 .8 -.15 .8 -.55"
+            }
+            Self::TimeToLive => {
+                "M-.75 .2A.75 .75 0 1 1 .75 .2A.75 .75 0 1 1 -.75 .2M0 .2L.3 -.15M-.3 -.95H.3"
+            }
+            Self::Lock => "M-.75 -.1H.75V.9H-.75ZM-.45 -.1V-.45A.45 .45 0 0 1 .45 -.45V-.1",
+            _ => return None,
+        })
     }
 
     pub fn has_frame(self) -> bool {

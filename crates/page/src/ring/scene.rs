@@ -188,57 +188,56 @@ impl Scene {
 
     /// Returns the scene to draw until the next event.
     pub fn of(session: &PageSession) -> Self {
-        let mut focus = session.focused_item().map(|key| Focus::of(session.world(), key));
-        if let (Some(focus), Some(Shows::Replicas(count))) =
-            (&mut focus, session.board().map(|it| &it.shows))
+        let (world, board) = (session.world(), session.board());
+        let mut focus = session.focused_item().map(|key| Focus::of(world, key));
+        if let (Some(focus), Some(Shows::Replicas(count))) = (&mut focus, board.map(|it| &it.shows))
         {
             focus.keep_replicas(*count);
         }
         let item = focus.as_ref().map(|it| session.item_state(&it.key, &it.replicas));
         // The end of a value may be the point of a game.
-        let item =
-            item.map(|it| Rc::new(if session.board().is_some() { it.widened() } else { it }));
+        let item = item.map(|it| Rc::new(if board.is_some() { it.widened() } else { it }));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
         let is_stale = |request: &RequestId| session.history().metrics().is_stale(*request);
-        let nodes = session.world().node_statuses();
+        let nodes = world.node_statuses();
         let partition = focus.as_ref().and_then(|focus| focus.partition);
-        let roles = partition.map(|(id, _)| session.world().partition_replicas(id));
-        let at_stake = session.board().into_iter().flat_map(|it| &it.items).map(|key| {
-            let replicas = session.world().replicas(key);
+        let roles = partition.map(|(id, _)| world.partition_replicas(id));
+        let at_stake = board.into_iter().flat_map(|it| &it.items).map(|key| {
+            let replicas = world.replicas(key);
             (session.item_state(key, &replicas), replicas)
         });
         Self {
             subject: subject(session),
-            counts_versions: session.world().numbers_versions(),
+            counts_versions: world.numbers_versions(),
             at_stake: at_stake.collect(),
-            is_stage: session.board().is_some_and(|it| {
+            is_stage: board.is_some_and(|it| {
                 it.shows == Shows::Stage || it.shows == Shows::Turns && nodes.len() <= FEW_NODES
             }),
             newcomer: newcomer(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
             stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
             clients: clients(session, requests),
-            board: session.board().cloned(),
-            items: Items::of(session.world()),
+            board: board.cloned(),
+            items: Items::of(world),
             hot: hot(session),
-            item_counts: nodes.iter().map(|it| count_on(session.world(), it.node)).collect(),
+            item_counts: nodes.iter().map(|it| count_on(world, it.node)).collect(),
             item,
             cluster: session.cluster(),
             lists: session.ranges(),
             partitions: session.partitions(),
-            protocol: session.world().config().modes.replication,
+            protocol: world.config().modes.replication,
             nodes,
-            trouble: Faults::of(session.world()),
-            hints: hints(session.world()),
+            trouble: Faults::of(world),
+            hints: hints(world),
             served: served(session),
             is_plain: session.is_plain,
-            names_replicas: !session.is_figure || session.world().config().n > 1,
-            weighs_bytes: session.world().config().modes.balancer == Policy::Storage,
+            names_replicas: !session.is_figure || world.config().n > 1,
+            weighs_bytes: world.config().modes.balancer == Policy::Storage,
             focus,
             story: session.story().cloned().map(Rc::new),
             selected: session.selected().cloned(),
-            elastic: OwnershipChanges::of(session.world())
-                .filter(|_| session.world().config().modes.has(Capability::Tokens))
+            elastic: OwnershipChanges::of(world)
+                .filter(|_| world.config().modes.has(Capability::Tokens))
                 .map(Rc::new),
         }
     }

@@ -165,7 +165,7 @@ fn row(row: &Row, form: Form, area @ [from, to]: [Point; 2], own: &str) -> Eleme
         }));
     }
     let at = |x: f64| Point::new(centre.x - (icon_width + tag + words) / 2.0 + x, centre.y);
-    all.children.extend(strokes(row.kind).map(|it| icon(it, at(5.5), 5.0, &colour)));
+    all.children.extend(row.kind.icon().map(|it| icon(it, at(5.5), 5.0, &colour)));
     // Tag and text meet at one point, so a narrower font leaves no gap between them.
     let (x, anchor) = match row.tag.is_empty() {
         true => (icon_width + words / 2.0, Anchor::Middle),
@@ -205,25 +205,6 @@ fn class(kind: Kind) -> &'static str {
     }
 }
 
-/// The icon as an SVG path in a square from -1 to 1.
-fn strokes(kind: Kind) -> Option<&'static str> {
-    Some(match kind {
-        Kind::Hints => "M-.95 -.65H.95V.65H-.95ZM-.95 -.65L0 .15L.95 -.65",
-        Kind::Suspected => "M-.55 -.45C-.55 -1.1 .6 -1.1 .6 -.4C.6 .05 0 .05 0 .5M0 .85V.9",
-        Kind::Paused => "M-.4 -.75V.75M.4 -.75V.75",
-        Kind::Clock => "M-.85 0A.85 .85 0 1 1 .85 0A.85 .85 0 1 1 -.85 0M0 -.5V0L.4 .25",
-        Kind::Slow => "M-.65 -.9H.65L-.65 .9H.65ZM-.65 -.9L.65 .9",
-        Kind::Disk => {
-            "M-.8 -.55C-.8 -.95 .8 -.95 .8 -.55V.55C.8 .95 -.8 .95 -.8 .55ZM-.8 -.55C-.8 -.15 .8 -.15 .8 -.55"
-        }
-        Kind::TimeToLive => {
-            "M-.75 .2A.75 .75 0 1 1 .75 .2A.75 .75 0 1 1 -.75 .2M0 .2L.3 -.15M-.3 -.95H.3"
-        }
-        Kind::Lock => "M-.75 -.1H.75V.9H-.75ZM-.45 -.1V-.45A.45 .45 0 0 1 .45 -.45V-.1",
-        _ => return None,
-    })
-}
-
 /// The icon of each badge with its explanation, for the legend.
 pub fn badge_key() -> impl Iterator<Item = (&'static str, &'static str)> {
     let badges = [
@@ -236,5 +217,5 @@ pub fn badge_key() -> impl Iterator<Item = (&'static str, &'static str)> {
         (Kind::Clock, text!("clock error")),
         (Kind::Slow, text!("slowed down: added delay")),
     ];
-    badges.into_iter().filter_map(|(kind, words)| Some((strokes(kind)?, words)))
+    badges.into_iter().filter_map(|(kind, words)| Some((kind.icon()?, words)))
 }
