@@ -91,7 +91,6 @@ fn facts<const COUNT: usize>(facts: [(&'static str, Html); COUNT]) -> Html {
     }
 }
 
-/// The head of a table.
 fn head(names: &[&str]) -> Html {
     html! { <thead><tr>{ for names.iter().map(|name| html! { <th>{ *name }</th> }) }</tr></thead> }
 }

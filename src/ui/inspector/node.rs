@@ -28,7 +28,6 @@ use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped, names};
 use ringscope_page::text::number;
 
-/// At most this many token ranges are listed.
 const MAX_RANGES: usize = 64;
 
 pub(super) fn details(node: NodeId, facts: &NodeFacts, view: &Rc<View>, driver: &Handle) -> Html {

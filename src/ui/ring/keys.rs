@@ -17,7 +17,6 @@ pub(super) const KEYS: &str = later!(
 /// The angle by which an arrow key moves a token, in turns.
 const TOKEN_STEP: f64 = 0.004;
 
-/// State for keyboard commands on the ring.
 pub(super) struct Keys {
     pub at: UseStateHandle<usize>,
     /// The position of the selected node.

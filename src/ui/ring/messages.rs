@@ -135,7 +135,6 @@ impl MessagePainter {
         sprites.get(next).map(|sprite| sprite.message)
     }
 
-    /// The painted messages as SVG.
     pub fn to_svg(&self) -> String {
         let mut svg = String::new();
         draw::messages(&self.sprites).write(&mut svg, &|name| self.variable(name));

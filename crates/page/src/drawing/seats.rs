@@ -37,7 +37,6 @@ impl Seats {
         self.gone[node / 64] >> (node % 64) & 1 == 1
     }
 
-    /// Number of seats.
     pub fn count(self) -> usize {
         self.nodes - self.gone.iter().map(|word| word.count_ones() as usize).sum::<usize>()
     }
@@ -58,7 +57,6 @@ impl Seats {
         (0..self.nodes).filter(move |node| !self.is_gone(*node)).map(|node| NodeId(node as u16))
     }
 
-    /// The node at a seat.
     pub fn node(self, seat: usize) -> Option<NodeId> {
         self.nodes().nth(seat)
     }

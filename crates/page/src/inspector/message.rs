@@ -15,7 +15,6 @@ use ringscope_engine::protocol::{
 use ringscope_engine::sim::{Event, EventKind};
 use ringscope_engine::storage::{Held, Version};
 
-/// Facts about a message.
 #[derive(Clone, Debug, PartialEq)]
 pub struct MessageFacts {
     pub message: MessageId,
@@ -133,7 +132,6 @@ impl MessageFacts {
 
 type Namer<'a> = &'a dyn Fn(Stamp) -> String;
 
-/// Describes the content of a message.
 fn content(message: &Message, name: Namer<'_>) -> String {
     match &message.body {
         Body::Request(request) | Body::Forward(request) => decoded(request).to_string(),

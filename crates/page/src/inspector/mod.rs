@@ -33,7 +33,6 @@ use ringscope_engine::protocol::Phi;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::{Held, ItemKey};
 
-/// The facts about the selection.
 #[derive(Clone, Debug, PartialEq)]
 pub enum Inspected {
     Node(NodeFacts),

@@ -8,7 +8,6 @@ use ringscope_engine::base::{EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind};
 
-/// Facts about a request.
 #[derive(Clone, Debug, PartialEq)]
 pub struct RequestFacts {
     /// The request's state at the cursor.

@@ -5,7 +5,6 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::sim::NodeStatus;
 
-/// The load of one node.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub struct Load {
     /// Without index entries.

@@ -139,7 +139,6 @@ pub struct Scene {
     pub subject: Subject,
     /// The request in focus.
     pub story: Option<Rc<Story>>,
-    /// The selection.
     pub selected: Option<Selection>,
     /// The current change of ownership, if any.
     pub elastic: Option<Rc<OwnershipChanges>>,

@@ -41,7 +41,6 @@ pub struct Look {
     pub clients: Clients,
     /// The request in focus. Its messages are larger and opaque.
     pub highlighted: Option<RequestId>,
-    /// The selected message.
     pub selected: Option<MessageId>,
 }
 

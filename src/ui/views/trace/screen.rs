@@ -44,7 +44,6 @@ const BELOW: f64 = 36.0;
 /// Largest number of events in the text list.
 const LISTED: usize = 60;
 
-/// The elements of the component.
 #[derive(Clone, Default, PartialEq)]
 pub struct Elements {
     pub scroller: NodeRef,
@@ -173,7 +172,6 @@ impl Screen {
         });
     }
 
-    /// Sets whether the window follows the time cursor.
     pub fn follow(&self, follows: bool) {
         self.change(|shown| shown.frame.follows = follows);
     }
@@ -193,12 +191,10 @@ impl Screen {
         self.change(|shown| shown.looks.hovered = hovered);
     }
 
-    /// Repaints the window.
     pub fn repaint(&self) {
         self.paint(&self.driver.session());
     }
 
-    /// Returns an event of the trace.
     pub fn event(&self, seq: EventSeq) -> Option<Event> {
         self.driver.session().events().get(seq).cloned()
     }

@@ -80,7 +80,6 @@ impl Arrows {
         blocks.filter(move |((_, last), _)| *last >= from).flat_map(|(_, arrows)| arrows)
     }
 
-    /// Returns a message by its number.
     pub fn of(&self, message: MessageId) -> Option<&Arrow> {
         let at = self.all.binary_search_by_key(&message, |arrow| arrow.message).ok()?;
         Some(&self.all[at])

@@ -54,7 +54,6 @@ impl Lanes {
         Self { axis, gap, clients: clients.to_vec(), nodes }
     }
 
-    /// The total width of all lanes.
     pub fn width(&self) -> f64 {
         self.node(self.nodes.saturating_sub(1)) + RIGHT
     }

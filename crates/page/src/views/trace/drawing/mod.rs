@@ -29,7 +29,6 @@ pub struct Looks {
     pub request: Option<RequestId>,
     pub message: Option<MessageId>,
     pub node: Option<NodeId>,
-    /// The event under the pointer.
     pub hovered: Option<EventSeq>,
 }
 

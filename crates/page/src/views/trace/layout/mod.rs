@@ -219,7 +219,6 @@ impl Layout {
         (self.rows.len(), (self.next.0 - self.base.0) as usize)
     }
 
-    /// Clients in the visible events.
     pub fn clients(&self) -> &[Address] {
         &self.clients
     }
@@ -232,7 +231,6 @@ impl Layout {
         self.per_us
     }
 
-    /// The total height.
     pub fn height(&self) -> f64 {
         let lowest = self.reach.iter().copied().fold(0.0, f64::max);
         self.rows.last().map_or(TOP, |row| row.y).max(lowest)
@@ -291,7 +289,6 @@ impl Layout {
         after.at.since(before.at).0 as f64 * self.per_us > LONGEST
     }
 
-    /// The event of a row.
     pub fn seq(&self, row: &Row) -> EventSeq {
         EventSeq(self.base.0 + u64::from(row.offset))
     }
