@@ -20,7 +20,7 @@ use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Action, Capability, Note, ReplicationMode};
+use ringscope_engine::protocol::{Capability, Note, ReplicationMode};
 use ringscope_engine::ring::{
     Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
 };
@@ -113,15 +113,11 @@ fn entries(world: &World, key: &ItemKey, replicas: &[Replica]) -> Vec<EntryMark>
 }
 
 /// Everything on the ring that is drawn in the virtual DOM.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq)]
 pub struct Scene {
     /// The number of the cluster on this page. A change redraws the whole ring.
     pub cluster: u64,
-    /// With leaders, the ranges are the partitions of one table.
-    pub lists: Arc<PreferenceLists>,
     pub protocol: ReplicationMode,
-    /// The partition of each range. Empty without leaders.
-    pub partitions: Vec<PartitionId>,
     pub nodes: Vec<NodeStatus>,
     pub trouble: Faults,
     /// The node that stores the hints, the replica that they are for, and their number.
@@ -143,7 +139,6 @@ pub struct Scene {
     pub subject: Subject,
     /// The request in focus.
     pub story: Option<Rc<Story>>,
-    /// The selection.
     pub selected: Option<Selection>,
     /// The current change of ownership, if any.
     pub elastic: Option<Rc<OwnershipChanges>>,
@@ -174,37 +169,10 @@ pub struct Scene {
     /// With leaders: the replicas of the partition in focus.
     #[doc(hidden)]
     pub roles: Vec<(NodeId, ReplicaRole)>,
-}
-
-impl PartialEq for Scene {
-    fn eq(&self, other: &Self) -> bool {
-        self.cluster == other.cluster
-            && self.nodes == other.nodes
-            && self.trouble == other.trouble
-            && self.hints == other.hints
-            && self.served == other.served
-            && self.weighs_bytes == other.weighs_bytes
-            && self.is_plain == other.is_plain
-            && self.names_replicas == other.names_replicas
-            && self.focus == other.focus
-            && self.subject == other.subject
-            && self.story == other.story
-            && self.selected == other.selected
-            && self.elastic == other.elastic
-            && self.item == other.item
-            && self.at_stake == other.at_stake
-            && self.stale_reads == other.stale_reads
-            && self.items == other.items
-            && self.hot == other.hot
-            && self.item_counts == other.item_counts
-            && self.clients == other.clients
-            && self.board == other.board
-            && self.is_stage == other.is_stage
-            && self.newcomer == other.newcomer
-            && self.roles == other.roles
-            && self.lists == other.lists
-            && self.partitions == other.partitions
-    }
+    /// With leaders, the ranges are the partitions of one table.
+    pub lists: Arc<PreferenceLists>,
+    /// The partition of each range. Empty without leaders.
+    pub partitions: Vec<PartitionId>,
 }
 
 impl Scene {
@@ -219,57 +187,56 @@ impl Scene {
 
     /// Returns the scene to draw until the next event.
     pub fn of(session: &PageSession) -> Self {
-        let mut focus = session.focused_item().map(|key| Focus::of(session.world(), key));
-        if let (Some(focus), Some(Shows::Replicas(count))) =
-            (&mut focus, session.board().map(|it| &it.shows))
+        let (world, board) = (session.world(), session.board());
+        let mut focus = session.focused_item().map(|key| Focus::of(world, key));
+        if let (Some(focus), Some(Shows::Replicas(count))) = (&mut focus, board.map(|it| &it.shows))
         {
             focus.keep_replicas(*count);
         }
         let item = focus.as_ref().map(|it| session.item_state(&it.key, &it.replicas));
         // The end of a value may be the point of a game.
-        let item =
-            item.map(|it| Rc::new(if session.board().is_some() { it.widened() } else { it }));
+        let item = item.map(|it| Rc::new(if board.is_some() { it.widened() } else { it }));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
         let is_stale = |request: &RequestId| session.history().metrics().is_stale(*request);
-        let nodes = session.world().node_statuses();
+        let nodes = world.node_statuses();
         let partition = focus.as_ref().and_then(|focus| focus.partition);
-        let roles = partition.map(|(id, _)| session.world().partition_replicas(id));
-        let at_stake = session.board().into_iter().flat_map(|it| &it.items).map(|key| {
-            let replicas = session.world().replicas(key);
+        let roles = partition.map(|(id, _)| world.partition_replicas(id));
+        let at_stake = board.into_iter().flat_map(|it| &it.items).map(|key| {
+            let replicas = world.replicas(key);
             (session.item_state(key, &replicas), replicas)
         });
         Self {
             subject: subject(session),
-            counts_versions: session.world().numbers_versions(),
+            counts_versions: world.numbers_versions(),
             at_stake: at_stake.collect(),
-            is_stage: session.board().is_some_and(|it| {
+            is_stage: board.is_some_and(|it| {
                 it.shows == Shows::Stage || it.shows == Shows::Turns && nodes.len() <= FEW_NODES
             }),
             newcomer: newcomer(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
             stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
             clients: clients(session, requests),
-            board: session.board().cloned(),
-            items: Items::of(session.world()),
+            board: board.cloned(),
+            items: Items::of(world),
             hot: hot(session),
-            item_counts: nodes.iter().map(|it| count_on(session.world(), it.node)).collect(),
+            item_counts: nodes.iter().map(|it| count_on(world, it.node)).collect(),
             item,
             cluster: session.cluster(),
             lists: session.ranges(),
             partitions: session.partitions(),
-            protocol: session.world().config().modes.replication,
+            protocol: world.config().modes.replication,
             nodes,
-            trouble: Faults::of(session.world()),
-            hints: hints(session.world()),
+            trouble: Faults::of(world),
+            hints: hints(world),
             served: served(session),
             is_plain: session.is_plain,
-            names_replicas: !session.is_figure || session.world().config().n > 1,
-            weighs_bytes: session.world().config().modes.balancer == Policy::Storage,
+            names_replicas: !session.is_figure || world.config().n > 1,
+            weighs_bytes: world.config().modes.balancer == Policy::Storage,
             focus,
             story: session.story().cloned().map(Rc::new),
             selected: session.selected().cloned(),
-            elastic: OwnershipChanges::of(session.world())
-                .filter(|_| session.world().config().modes.has(Capability::Tokens))
+            elastic: OwnershipChanges::of(world)
+                .filter(|_| world.config().modes.has(Capability::Tokens))
                 .map(Rc::new),
         }
     }
@@ -368,8 +335,7 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
 /// requests about the item in focus. The coordinator of a transaction sends requests as a client does.
 fn clients(session: &PageSession, requests: &[Story]) -> Clients {
     let is_transaction = |story: &Story| {
-        story.client_request.client == ClientId::TRANSACTIONS
-            || matches!(story.client_request.action, Action::Transact(_))
+        story.client_request.client == ClientId::TRANSACTIONS || story.is_transaction()
     };
     let coordinator = |is_needed: bool| is_needed.then_some(ClientId::TRANSACTIONS);
     if let Some(board) = session.board().filter(|it| it.shows == Shows::Turns) {

@@ -54,6 +54,7 @@ pub struct Row {
 }
 
 /// The heights of the trace's events.
+#[derive(Default)]
 pub struct Layout {
     filter: Filter,
     /// Height of one microsecond.
@@ -81,20 +82,7 @@ pub struct Layout {
 impl Layout {
     /// Creates an empty layout. `per_us` is the height of one microsecond.
     pub fn new(filter: Filter, per_us: f64) -> Self {
-        Self {
-            filter,
-            per_us,
-            base: EventSeq(0),
-            next: EventSeq(0),
-            newest: [None, None],
-            rows: Vec::new(),
-            arrows: Arrows::default(),
-            lives: Absences::default(),
-            reach: Vec::new(),
-            stacks: Vec::new(),
-            writes: Vec::new(),
-            clients: Vec::new(),
-        }
+        Self { filter, per_us, ..Self::default() }
     }
 
     /// Adds new events. Returns false if the trace has another past than the layout, or has dropped
@@ -231,7 +219,6 @@ impl Layout {
         (self.rows.len(), (self.next.0 - self.base.0) as usize)
     }
 
-    /// Clients in the visible events.
     pub fn clients(&self) -> &[Address] {
         &self.clients
     }
@@ -244,7 +231,6 @@ impl Layout {
         self.per_us
     }
 
-    /// The total height.
     pub fn height(&self) -> f64 {
         let lowest = self.reach.iter().copied().fold(0.0, f64::max);
         self.rows.last().map_or(TOP, |row| row.y).max(lowest)
@@ -303,7 +289,6 @@ impl Layout {
         after.at.since(before.at).0 as f64 * self.per_us > LONGEST
     }
 
-    /// The event of a row.
     pub fn seq(&self, row: &Row) -> EventSeq {
         EventSeq(self.base.0 + u64::from(row.offset))
     }
