@@ -6,7 +6,9 @@ use yew::prelude::*;
 
 use super::settings::quorum;
 use crate::base::{Error, Result};
-use crate::browser::widgets::fields::{chosen, edit, list, problem, typed_value, unlabelled};
+use crate::browser::widgets::fields::{
+    attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
+};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::browser::widgets::{PanelProps, popovers};
 use crate::ring::Placement;
@@ -44,18 +46,11 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
     let replication = use_text(&default.modes.replication.to_string());
     let protocol: ReplicationMode = replication.parse().unwrap_or_default();
     let error = use_message();
-    let submit = {
-        let (driver, error) = (driver.clone(), error.clone());
-        let line = cluster_line(&values, [&network, &placement, &data], protocol);
-        Callback::from(move |_: SubmitEvent| {
-            let result = line.clone().and_then(|line| driver.run(&line));
-            if result.is_ok() {
-                popovers::close_all();
-                driver.perform(Action::OfferUndo(true));
-            }
-            error.set(result.err().map(|error| error.message));
-        })
-    };
+    let line = cluster_line(&values, [&network, &placement, &data], protocol);
+    let submit = attempt_then(driver, line, &error, |driver| {
+        popovers::close_all();
+        driver.perform(Action::OfferUndo(true));
+    });
     let fields =
         |range: std::ops::Range<usize>| range.map(|at| field(at, &values)).collect::<Html>();
     html! {

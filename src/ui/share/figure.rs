@@ -10,7 +10,7 @@ use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::views::Views;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::options;
+use crate::browser::widgets::fields::{edit, options};
 use ringscope_page::figure::Control;
 use ringscope_page::figure::markup::{Markup, OfScreen};
 use ringscope_page::text;
@@ -82,11 +82,8 @@ fn Preview(props: &PreviewProps) -> Html {
 
 /// Returns the handler of a field, which passes on its value.
 fn change(markup: &UseStateHandle<Markup>, change: fn(&mut Markup, String)) -> Callback<Event> {
-    let markup = markup.clone();
-    Callback::from(move |event: Event| {
-        let mut changed = (*markup).clone();
-        change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
-        markup.set(changed);
+    edit(markup, move |markup, event: Event| {
+        change(markup, event.target_unchecked_into::<HtmlInputElement>().value());
     })
 }
 

@@ -17,15 +17,26 @@ pub fn problem(id: &'static str, error: Option<&String>) -> Html {
     }
 }
 
-/// Returns a click handler that runs a command. If that is invalid or refused, `error` gets the reason.
-pub fn attempt(
+/// Returns an event handler that runs a command. If that is invalid or refused, `error` gets the reason.
+pub fn attempt<E: 'static>(
     driver: &Handle,
     line: Result<Line>,
     error: &UseStateHandle<Option<String>>,
-) -> Callback<MouseEvent> {
-    let error = error.setter();
-    driver.on_click(move |driver| {
-        error.set(line.clone().and_then(|line| driver.run(&line)).err().map(|it| it.message));
+) -> Callback<E> {
+    attempt_then(driver, line, error, |_| ())
+}
+
+/// As [`attempt`], and calls `done` if the command has run.
+pub fn attempt_then<E: 'static>(
+    driver: &Handle,
+    line: Result<Line>,
+    error: &UseStateHandle<Option<String>>,
+    done: impl Fn(&Handle) + 'static,
+) -> Callback<E> {
+    let (driver, error) = (driver.clone(), error.setter());
+    Callback::from(move |_| {
+        let result = line.clone().and_then(|line| driver.run(&line));
+        error.set(result.map(|()| done(&driver)).err().map(|it| it.message));
     })
 }
 

@@ -7,7 +7,7 @@ use yew::prelude::*;
 use super::{Restore, problem};
 use crate::backup::Backup;
 use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{attempt, typed};
+use crate::browser::widgets::fields::{attempt, attempt_then, typed};
 use crate::browser::widgets::hooks::{reveal, use_message, use_text};
 use crate::data::TableSchema;
 use crate::scenario::Line;
@@ -37,17 +37,11 @@ pub fn BackUp(props: &BackUpProps) -> Html {
         name: Some(chosen.to_owned()),
         wait: None,
     };
-    let submit = {
-        let (driver, name, error) = (props.driver.clone(), name.clone(), error.clone());
-        move |_: SubmitEvent| {
-            let result = driver.run(&line);
-            if result.is_ok() {
-                name.set(String::new());
-                reveal("#backups > li");
-            }
-            error.set(result.err().map(|error| error.message));
-        }
-    };
+    let field = name.setter();
+    let submit = attempt_then(&props.driver, Ok(line), &error, move |_| {
+        field.set(String::new());
+        reveal("#backups > li");
+    });
     html! {
         <form class="restore-form" onsubmit={submit}>
             <h3>{ text!("Backups") }</h3>

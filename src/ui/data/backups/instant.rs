@@ -10,7 +10,7 @@ use super::{Restore, grouped, pitr, problem};
 use crate::base::{Duration, VirtualTime};
 use crate::browser::driver::Handle;
 use crate::browser::platform;
-use crate::browser::widgets::fields::attempt;
+use crate::browser::widgets::fields::{attempt, edit};
 use crate::browser::widgets::hooks::use_message;
 use crate::data::TableSchema;
 use crate::sim::TableHistory;
@@ -72,10 +72,7 @@ pub fn Instant(props: &InstantProps) -> Html {
     let at = chosen.unwrap_or(latest).clamp(past.earliest, latest);
     let preview = Preview::of(&past, at, MAX_LISTED);
     let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
-    let choose = {
-        let chosen = chosen.clone();
-        Callback::from(move |at| chosen.set(Some(at)))
-    };
+    let choose = edit(&chosen, |chosen, at| *chosen = Some(at));
     let changes = past.changes();
     let slide = Chosen { changes: &changes, earliest: past.earliest, latest, at, choose };
     html! {

@@ -19,7 +19,7 @@ use crate::backup::{Job, Task};
 use crate::base::Duration;
 use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::fields::{attempt_then, edit, problem, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::data::{Resolution, TableSchema};
 use crate::scenario::Line;
@@ -40,10 +40,7 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
     }
     let Some(view) = &*shown.borrow() else { return Html::default() };
     let schema = driver.ask(CurrentTable);
-    let restored = {
-        let restored_name = restored_name.clone();
-        Callback::from(move |name: String| restored_name.set(Some(name)))
-    };
+    let restored = edit(&restored_name, |last, name| *last = Some(name));
     let jobs = driver.ask(Jobs);
     html! {
         <section id="recovery">
@@ -142,18 +139,11 @@ fn Restore(props: &RestoreProps) -> Html {
         at: props.at,
         wait: None,
     };
-    let submit = {
-        let (driver, name, error) = (props.driver.clone(), name.clone(), error.clone());
-        let (new_table, restored) = (chosen.to_owned(), props.restored.clone());
-        move |_: SubmitEvent| {
-            let result = driver.run(&line);
-            if result.is_ok() {
-                restored.emit(new_table.clone());
-                name.set(String::new());
-            }
-            error.set(result.err().map(|error| error.message));
-        }
-    };
+    let (new_table, restored, field) = (chosen.to_owned(), props.restored.clone(), name.setter());
+    let submit = attempt_then(&props.driver, Ok(line), &error, move |_| {
+        restored.emit(new_table.clone());
+        field.set(String::new());
+    });
     html! {
         <form class="restore-form" onsubmit={submit}>
             <label>{ text!("New table name") }

@@ -25,13 +25,9 @@ pub struct Chosen<'a> {
 pub fn slider(chosen: &Chosen<'_>) -> Html {
     let Chosen { changes, earliest, latest, at, choose } = chosen;
     let (before, after) = (before_change(changes, *at), next_change(changes, *at));
-    let oninput = {
-        let choose = choose.clone();
-        move |event: InputEvent| {
-            let us = event.target_unchecked_into::<HtmlInputElement>().value_as_number();
-            choose.emit(VirtualTime(us as u64));
-        }
-    };
+    let oninput = choose.reform(|event: InputEvent| {
+        VirtualTime(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64)
+    });
     // The slider's step of one microsecond is too small for the arrow keys: they go from change to
     // change.
     let onkeydown = {

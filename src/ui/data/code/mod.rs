@@ -14,7 +14,7 @@ use yew::prelude::*;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::code_field::CodeField;
-use crate::browser::widgets::fields::{check, chosen_value, options};
+use crate::browser::widgets::fields::{check, chosen_value, edit, options};
 use crate::browser::widgets::hooks::use_flag;
 use ringscope_page::data::code::SAMPLES;
 use ringscope_page::text;
@@ -26,7 +26,8 @@ const EDITOR: &str = "code-text";
 
 #[component]
 pub fn CodePanel(props: &PanelProps) -> Html {
-    let code = use_code();
+    let kept = || platform::text_storage().read(KEPT);
+    let code = use_state(|| kept().unwrap_or_else(|| SAMPLES[0].code.to_owned()));
     let update = use_force_update();
     let run = use_mut_ref(Run::default);
     let indents = use_flag(false);
@@ -43,7 +44,10 @@ pub fn CodePanel(props: &PanelProps) -> Html {
         let runs = runs.clone();
         move |_: MouseEvent| runs.stop()
     };
-    let on_change = on_change(&code);
+    let on_change = edit(&code, |code, typed: String| {
+        platform::keep(KEPT, &typed);
+        *code = typed;
+    });
     let run = run.borrow();
     html! {
         <>
@@ -70,20 +74,6 @@ pub fn CodePanel(props: &PanelProps) -> Html {
             </p>
         </>
     }
-}
-
-/// Returns the code that the reader last wrote, or a sample.
-#[hook]
-fn use_code() -> UseStateHandle<String> {
-    use_state(|| platform::text_storage().read(KEPT).unwrap_or_else(|| SAMPLES[0].code.to_owned()))
-}
-
-fn on_change(code: &UseStateHandle<String>) -> Callback<String> {
-    let code = code.clone();
-    Callback::from(move |typed: String| {
-        platform::keep(KEPT, &typed);
-        code.set(typed);
-    })
 }
 
 /// Lists the samples. A chosen one replaces the code, and the editor can undo that.
@@ -128,14 +118,11 @@ struct OutputProps {
 #[component]
 fn Output(props: &OutputProps) -> Html {
     let list = use_node_ref();
-    {
-        let list = list.clone();
-        use_effect_with(props.output.len(), move |_| {
-            if let Some(list) = list.cast::<web_sys::Element>() {
-                list.set_scroll_top(list.scroll_height());
-            }
-        });
-    }
+    use_effect_with((list.clone(), props.output.len()), |(list, _)| {
+        if let Some(list) = list.cast::<web_sys::Element>() {
+            list.set_scroll_top(list.scroll_height());
+        }
+    });
     let one = |entry: &OutputLine| {
         let line = entry.line;
         let look = move |_: MouseEvent| platform::select_line(EDITOR, line as usize);

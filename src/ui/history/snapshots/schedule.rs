@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use crate::base::{Error, Result};
 use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{problem, typed};
+use crate::browser::widgets::fields::{attempt, problem, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::scenario::Line;
 use ringscope_page::history::snapshots::Scheduled;
@@ -19,20 +19,9 @@ pub struct ScheduleProps {
 #[component]
 pub fn ScheduleForm(props: &ScheduleProps) -> Html {
     let (every, keep, error) = (use_text("10s"), use_text("5"), use_message());
-    let act = {
-        let (driver, error) = (props.driver.clone(), error.clone());
-        move |line: Result<Line>| {
-            let done = line.and_then(|line| driver.run(&line));
-            error.set(done.err().map(|error| error.message));
-        }
-    };
-    let start = {
-        let (act, every, keep) = (act.clone(), every.clone(), keep.clone());
-        move |_| act(schedule(&every, &keep))
-    };
-    let stop = move |_: MouseEvent| {
-        act(Ok(Line::Snapshots { switch: Some("off".to_owned()), every: None, keep: None }));
-    };
+    let start = attempt(&props.driver, schedule(&every, &keep), &error);
+    let off = Line::Snapshots { switch: Some("off".to_owned()), every: None, keep: None };
+    let stop = attempt(&props.driver, Ok(off), &error);
     let words = props.schedule.as_ref().map(words);
     html! {
         <details class="schedule" id="schedule" open={props.schedule.is_some()}>
