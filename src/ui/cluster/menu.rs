@@ -45,6 +45,7 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
     let data = use_text(&SampleData::Airports.to_string());
     let replication = use_text(&default.modes.replication.to_string());
     let protocol: ReplicationMode = replication.parse().unwrap_or_default();
+    let has_quorums = protocol.has(Capability::Quorums);
     let error = use_message();
     let line = cluster_line(&values, [&network, &placement, &data], protocol);
     let submit = attempt_then(driver, line, &error, |driver| {
@@ -64,10 +65,14 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
                 <details class="more">
                     <summary>{ text!("More options") }</summary>
                     <div>
-                        if !protocol.has(Capability::Quorums) {
-                            <div class="triple">{ fields(5..FIELDS.len()) }{ word_choices(&network, None) }</div>
-                        } else {
-                            <div class="triple">{ fields(2..FIELDS.len()) }{ word_choices(&network, Some(&placement)) }</div>
+                        <div class="triple">
+                            { fields(if has_quorums { 2..FIELDS.len() } else { 5..FIELDS.len() }) }
+                            { list("new-network", text!("Network"), &network, unlabelled(NetworkPreset::ALL), chosen(&network)) }
+                            if has_quorums {
+                                { list("new-placement", text!("Token placement"), &placement, unlabelled(Placement::ALL), chosen(&placement)) }
+                            }
+                        </div>
+                        if has_quorums {
                             <p class="hint">{ text!("Token placement: random gives each node tokens at random \
                                positions; equal gives ranges of equal size, assigned to the nodes in turn.") }</p>
                         }
@@ -85,26 +90,14 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
 fn protocol_choice(replication: &UseStateHandle<String>) -> Html {
     let names =
         [text!("Dynamo (2007): no leader"), text!("DynamoDB (2022): a leader for each partition")];
-    let choices = ReplicationMode::ALL.iter().map(ToString::to_string).zip(names.map(String::from));
+    let choices = ReplicationMode::ALL.iter().map(ToString::to_string).zip(names);
     list("new-replication", text!("Replication"), replication, choices, chosen(replication))
 }
 
 fn sample_choice(data: &UseStateHandle<String>) -> Html {
-    let none = (SampleData::None.to_string(), text!("none").to_owned());
-    let airports = (SampleData::Airports.to_string(), text!("40 airports").to_owned());
+    let none = (SampleData::None.to_string(), text!("none"));
+    let airports = (SampleData::Airports.to_string(), text!("40 airports"));
     list("new-data", text!("Sample data"), data, [none, airports], chosen(data))
-}
-
-fn word_choices(
-    network: &UseStateHandle<String>,
-    placement: Option<&UseStateHandle<String>>,
-) -> Html {
-    html! {
-        <>
-            { list("new-network", text!("Network"), network, unlabelled(NetworkPreset::ALL), chosen(network)) }
-            { placement.map(|it| list("new-placement", text!("Token placement"), it, unlabelled(Placement::ALL), chosen(it))) }
-        </>
-    }
 }
 
 /// Returns the command that creates the cluster.

@@ -95,47 +95,37 @@ const SPLIT_AFTER: Setting = (
 
 /// Shows the settings of replication. A choice takes effect at once.
 pub fn modes(modes: &Modes, driver: &Handle) -> Html {
-    let spans = |now: &dyn ToString, spans: [&str; 4]| {
+    let row = |(label, name, title): Setting, now: &dyn ToString, choices| {
+        let words = (text::of(label), name, text::of(title));
+        modes.uses(name).then(|| setting("set", words, now, choices, driver))
+    };
+    // A command can set a value that is not among the usual ones.
+    let open_row = |setting: Setting, now: &dyn ToString, usual: [&str; 4]| {
         let now = now.to_string();
-        unlabelled((!spans.contains(&&*now)).then_some(&*now).into_iter().chain(spans))
+        let other = (!usual.contains(&&*now)).then_some(&*now);
+        row(setting, &now, unlabelled(other.into_iter().chain(usual)))
     };
     let collection = modes.grace.0.map_or(modes.collection.to_string(), |_| "grace".to_owned());
     let rows = [
-        (QUORUM, modes.quorum.to_string(), unlabelled(QuorumMode::ALL)),
-        (HANDOFF, modes.handoff.to_string(), unlabelled(Switch::ALL)),
-        (REPAIR, modes.repair.to_string(), unlabelled(ReadRepair::ALL)),
-        (TIMESTAMPS, modes.timestamps.to_string(), unlabelled(Timestamps::ALL)),
-        (GOSSIP, modes.gossip.to_string(), spans(&modes.gossip, ["off", "200ms", "1s", "5s"])),
-        (
-            ANTI_ENTROPY,
-            modes.anti_entropy.to_string(),
-            spans(&modes.anti_entropy, ["off", "1s", "10s", "60s"]),
-        ),
-        (COLLECTION, collection, unlabelled(["on", "grace", "off"])),
-        (BALANCER, modes.balancer.to_string(), unlabelled(Policy::ALL)),
-        (LEASE, modes.lease.to_string(), spans(&modes.lease, ["off", "500ms", "2s", "10s"])),
-        (MARGIN, modes.margin.to_string(), spans(&modes.margin, ["0", "1", "10", "50"])),
-        (ASK_PEERS, modes.ask_peers.to_string(), unlabelled(Switch::ALL)),
-        (
-            PARTITION_WRITES,
-            modes.partition_writes.to_string(),
-            spans(&modes.partition_writes, ["20", "100", "1000", "10000"]),
-        ),
-        (
-            SPLIT_AFTER,
-            modes.split_after.to_string(),
-            spans(&modes.split_after, ["off", "2s", "5s", "60s"]),
-        ),
+        row(QUORUM, &modes.quorum, unlabelled(QuorumMode::ALL)),
+        row(HANDOFF, &modes.handoff, unlabelled(Switch::ALL)),
+        row(REPAIR, &modes.repair, unlabelled(ReadRepair::ALL)),
+        row(TIMESTAMPS, &modes.timestamps, unlabelled(Timestamps::ALL)),
+        open_row(GOSSIP, &modes.gossip, ["off", "200ms", "1s", "5s"]),
+        open_row(ANTI_ENTROPY, &modes.anti_entropy, ["off", "1s", "10s", "60s"]),
+        row(COLLECTION, &collection, unlabelled(["on", "grace", "off"])),
+        row(BALANCER, &modes.balancer, unlabelled(Policy::ALL)),
+        open_row(LEASE, &modes.lease, ["off", "500ms", "2s", "10s"]),
+        open_row(MARGIN, &modes.margin, ["0", "1", "10", "50"]),
+        row(ASK_PEERS, &modes.ask_peers, unlabelled(Switch::ALL)),
+        open_row(PARTITION_WRITES, &modes.partition_writes, ["20", "100", "1000", "10000"]),
+        open_row(SPLIT_AFTER, &modes.split_after, ["off", "2s", "5s", "60s"]),
     ];
-    let rows = rows.into_iter().filter(|((_, name, _), ..)| modes.uses(name));
-    let row = |((label, name, title), now, choices): (Setting, String, _)| {
-        setting("set", (text::of(label), name, text::of(title)), &now, choices, driver)
-    };
     html! {
         <>
             <fieldset class="modes">
                 <legend>{ text!("Replication") }</legend>
-                { for rows.map(row) }
+                { for rows.into_iter().flatten() }
                 <p class="hint">{ modes_words(modes) }</p>
             </fieldset>
             if modes.balancer != Policy::Off {

@@ -7,7 +7,7 @@ use yew::prelude::*;
 
 use crate::browser::driver::Handle;
 use crate::browser::views::picture::take_offer;
-use crate::browser::widgets::fields::{chosen_value, typed_value};
+use crate::browser::widgets::fields::{chosen_value, options, typed_value};
 use ringscope_page::data::items::TYPES;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::text;
@@ -55,14 +55,9 @@ pub fn select(
     choices: &[(&str, &str)],
     set: Callback<String>,
 ) -> Html {
-    // An option that the user has chosen ignores its attribute `selected`, so the key replaces it.
-    let option = |&(choice, label): &(&str, &str)| {
-        let selected = choice == value;
-        html! { <option key={format!("{selected}{choice}")} value={choice.to_owned()} {selected}>{ label }</option> }
-    };
     html! {
         <select id={id.to_owned()} aria-label={label.to_owned()} onchange={set.reform(|event| chosen_value(&event))}>
-            { for choices.iter().map(option) }
+            { options(value, choices.iter().copied()) }
         </select>
     }
 }

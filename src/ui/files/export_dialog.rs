@@ -54,7 +54,6 @@ pub fn SaveTable(props: &PanelProps) -> Html {
         ("csv", "CSV"),
         ("csv.gz", text!("CSV, gzip")),
     ];
-    let formats = formats.map(|(value, label)| (value.to_owned(), label.to_owned()));
     let going =
         Files::of(driver).state(|files| files.going.as_ref().map(|going| saving(going, driver)));
     html! {

@@ -9,7 +9,7 @@ use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::ring::picture;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::chosen_value;
+use crate::browser::widgets::fields::{chosen_value, edit, list};
 use ringscope_page::address::{Destination, Panel};
 use ringscope_page::session::Cursor;
 use ringscope_page::share::{
@@ -258,15 +258,7 @@ fn images(driver: &Handle) -> Html {
 /// Options for the page that opens the copy.
 fn choices(options: &UseStateHandle<Wishes>) -> Html {
     let change = |change: fn(&mut Wishes, &str)| {
-        let options = options.clone();
-        move |event: Event| {
-            let mut changed = (*options).clone();
-            change(&mut changed, &chosen_value(&event));
-            options.set(changed);
-        }
-    };
-    let option = |value: &'static str, is_chosen: bool, label: &str| {
-        html! { <option {value} selected={is_chosen}>{ label.to_owned() }</option> }
+        edit(options, move |options, event: Event| change(options, &chosen_value(&event)))
     };
     let begins = change(|options, value| options.plays = value == "plays");
     let shows = change(|options, value| {
@@ -280,30 +272,28 @@ fn choices(options: &UseStateHandle<Wishes>) -> Html {
             _ => (Look::System, false),
         };
     });
-    let panel = |panel: Panel| option(panel.id(), options.panel == Some(panel), &label_of(panel));
+    let playback = if options.plays { "plays" } else { "waits" };
+    let playbacks = [("waits", text!("paused")), ("plays", text!("running"))];
+    let panels = panels_in_order().map(|panel| (panel.id(), label_of(panel)));
+    let panels = std::iter::once(("", text!("all").to_owned())).chain(panels);
+    let theme = match options.look {
+        _ if options.projector => "projector",
+        Look::System => "",
+        Look::Light => "light",
+        Look::Dark => "dark",
+    };
+    let themes = [
+        ("", text!("system default")),
+        ("light", text!("light")),
+        ("dark", text!("dark")),
+        ("projector", text!("presentation")),
+    ];
     html! {
         <fieldset class="copy-choices">
             <legend>{ text!("Display options") }</legend>
-            <label>{ text!("Playback") }
-                <select id="share-begins" onchange={begins}>
-                    { option("waits", !options.plays, text!("paused")) }
-                    { option("plays", options.plays, text!("running")) }
-                </select>
-            </label>
-            <label>{ text!("Panels") }
-                <select id="share-panels" onchange={shows}>
-                    { option("", options.panel.is_none(), text!("all")) }
-                    { for panels_in_order().map(panel) }
-                </select>
-            </label>
-            <label>{ text!("Theme") }
-                <select id="share-look" onchange={looks}>
-                    { option("", options.look == Look::System && !options.projector, text!("system default")) }
-                    { option("light", options.look == Look::Light, text!("light")) }
-                    { option("dark", options.look == Look::Dark, text!("dark")) }
-                    { option("projector", options.projector, text!("presentation")) }
-                </select>
-            </label>
+            { list("share-begins", text!("Playback"), playback, playbacks, begins) }
+            { list("share-panels", text!("Panels"), options.panel.map_or("", Panel::id), panels, shows) }
+            { list("share-look", text!("Theme"), theme, themes, looks) }
         </fieldset>
     }
 }

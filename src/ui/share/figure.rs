@@ -88,7 +88,6 @@ fn change(markup: &UseStateHandle<Markup>, change: fn(&mut Markup, String)) -> C
 }
 
 fn choices(markup: &UseStateHandle<Markup>) -> Html {
-    let owned = |(value, label): (&str, &str)| (value.to_owned(), label.to_owned());
     let views = [("ring", text!("Ring")), ("nodes", text!("Nodes")), ("quorum", text!("Quorum"))]
         .into_iter()
         .chain(Kind::ALL.map(|it| (it.name(), it.label())));
@@ -107,10 +106,10 @@ fn choices(markup: &UseStateHandle<Markup>) -> Html {
         <>
             <div class="copy-choices">
                 <label>{ text!("View") }
-                    <select id="figure-view" onchange={change(markup, |it, value| it.view = value)}>{ options(&markup.view, views.map(owned)) }</select>
+                    <select id="figure-view" onchange={change(markup, |it, value| it.view = value)}>{ options(&markup.view, views) }</select>
                 </label>
                 <label>{ text!("Playback") }
-                    <select id="figure-play" onchange={change(markup, |it, value| it.play = value)}>{ options(&markup.play, plays.map(owned)) }</select>
+                    <select id="figure-play" onchange={change(markup, |it, value| it.play = value)}>{ options(&markup.play, plays) }</select>
                 </label>
             </div>
             <fieldset id="figure-controls"><legend>{ text!("Controls") }</legend>{ for controls }</fieldset>

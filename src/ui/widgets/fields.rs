@@ -79,8 +79,11 @@ pub fn chosen_value(event: &Event) -> String {
 }
 
 /// Returns option elements for values and their labels.
-pub fn options(selected: &str, choices: impl IntoIterator<Item = (String, String)>) -> Html {
-    choices.into_iter().map(|(value, label)| option(selected, value, label)).collect()
+pub fn options(
+    selected: &str,
+    choices: impl IntoIterator<Item = (impl Into<String>, impl Into<String>)>,
+) -> Html {
+    choices.into_iter().map(|(value, label)| option(selected, value.into(), label.into())).collect()
 }
 
 fn option(selected: &str, value: String, label: String) -> Html {
@@ -101,7 +104,7 @@ pub fn list(
     id: &'static str,
     label: &'static str,
     selected: &str,
-    choices: impl IntoIterator<Item = (String, String)>,
+    choices: impl IntoIterator<Item = (impl Into<String>, impl Into<String>)>,
     onchange: Callback<Event>,
 ) -> Html {
     html! { <label>{ label }<select {id} {onchange}>{ options(selected, choices) }</select></label> }

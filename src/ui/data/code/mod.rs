@@ -85,8 +85,8 @@ fn samples(code: &str) -> Html {
         }
     };
     let chosen = SAMPLES.iter().find(|sample| sample.code == code).map_or("", |sample| sample.id);
-    let own = (chosen.is_empty()).then(|| (String::new(), text!("Your own code").to_owned()));
-    let samples = SAMPLES.iter().map(|it| (it.id.to_owned(), text::of(it.label).to_owned()));
+    let own = chosen.is_empty().then(|| ("", text!("Your own code")));
+    let samples = SAMPLES.iter().map(|it| (it.id, text::of(it.label)));
     html! {
         <select id="code-sample" aria-label={text!("Sample")} onchange={choose}>
             { options(chosen, own.into_iter().chain(samples)) }

@@ -93,9 +93,8 @@ pub fn further_options(view: &View, fields: &Options, keeps_siblings: bool) -> H
     let n = view.config.n;
     let counts = std::iter::once((String::new(), text!("default").to_owned()))
         .chain((1..=n).map(|votes| (votes.to_string(), text!("{votes} of {n}", votes, n))));
-    let clients = CLIENTS.iter().enumerate().map(|(at, name)| (at.to_string(), (*name).to_owned()));
-    let conditions =
-        CONDITIONS.map(|(value, label)| (value.to_owned(), text::of(label).to_owned()));
+    let clients = CLIENTS.iter().enumerate().map(|(at, name)| (at.to_string(), *name));
+    let conditions = CONDITIONS.map(|(value, label)| (value, text::of(label)));
     html! {
         <details class="more-options" id="item-options">
             <summary>{ text!("Consistency, condition, client") }</summary>

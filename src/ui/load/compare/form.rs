@@ -15,8 +15,8 @@ use ringscope_page::{later, text};
 type Setting =
     (&'static str, &'static str, fn(&ClusterConfig) -> String, fn(&ClusterConfig) -> Vec<String>);
 
-fn names<T: ToString>(all: &[T]) -> Vec<String> {
-    all.iter().map(ToString::to_string).collect()
+fn names(all: impl IntoIterator<Item: ToString>) -> Vec<String> {
+    all.into_iter().map(|it| it.to_string()).collect()
 }
 
 const SETTINGS: [Setting; 9] = [
@@ -35,28 +35,18 @@ const SETTINGS: [Setting; 9] = [
             if !counts.contains(&it.nodes) {
                 counts.insert(0, it.nodes);
             }
-            names(&counts)
+            names(counts)
         },
     ),
     (
         "n",
         later!("Replicas (N)"),
         |it| it.n.to_string(),
-        |it| (1..=it.nodes.min(7).max(it.n.into())).map(|n| n.to_string()).collect(),
+        |it| names(1..=it.nodes.min(7).max(it.n.into())),
     ),
-    (
-        "r",
-        later!("Read quorum (R)"),
-        |it| it.r.to_string(),
-        |it| (1..=it.n).map(|r| r.to_string()).collect(),
-    ),
-    (
-        "w",
-        later!("Write quorum (W)"),
-        |it| it.w.to_string(),
-        |it| (1..=it.n).map(|w| w.to_string()).collect(),
-    ),
-    ("network", later!("Network"), |it| it.network.to_string(), |_| names(&NetworkPreset::ALL)),
+    ("r", later!("Read quorum (R)"), |it| it.r.to_string(), |it| names(1..=it.n)),
+    ("w", later!("Write quorum (W)"), |it| it.w.to_string(), |it| names(1..=it.n)),
+    ("network", later!("Network"), |it| it.network.to_string(), |_| names(NetworkPreset::ALL)),
     ("quorum", later!("Quorum"), |it| it.modes.quorum.to_string(), |_| names(QuorumMode::ALL)),
     ("repair", later!("Read repair"), |it| it.modes.repair.to_string(), |_| names(ReadRepair::ALL)),
     (
@@ -130,9 +120,9 @@ fn preset(
             draft.choose(presets, which);
         }
     });
-    let own = chosen.is_none().then(|| (String::new(), text!("custom").to_owned()));
+    let own = chosen.is_none().then(|| (String::new(), text!("custom")));
     let choices = presets.iter().enumerate();
-    let choices = choices.map(|(at, preset)| (at.to_string(), text::of(preset.name).to_owned()));
+    let choices = choices.map(|(at, preset)| (at.to_string(), text::of(preset.name)));
     let selected = chosen.map_or_else(String::new, |at| at.to_string());
     list(id, label, &selected, own.into_iter().chain(choices), onchange)
 }
@@ -179,9 +169,8 @@ fn row(
                 }
             }
         };
-        let choices = choices(cluster)
-            .into_iter()
-            .map(|word| (word.clone(), comparison::label(&word).to_owned()));
+        let words = choices(cluster);
+        let choices = words.iter().map(|word| (word, comparison::label(word)));
         html! {
             <td>
                 <select id={format!("compare-{name}-{}", at + 1)} {onchange}
