@@ -6,7 +6,7 @@ use yew::prelude::*;
 
 use crate::base::Error;
 use crate::browser::driver::Handle;
-use crate::browser::platform;
+use crate::browser::platform::{self, page_address};
 use crate::browser::ring::picture;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_value, edit, list};
@@ -18,7 +18,7 @@ use ringscope_page::share::{
 use ringscope_page::shell::places::{label_of, panels_in_order};
 use ringscope_page::shell::view::View;
 use ringscope_page::text::counts::clock_text;
-use ringscope_page::{history, text};
+use ringscope_page::{history, later, text};
 
 /// The history in the forms that can be copied, made when the simulation last stood still.
 #[derive(PartialEq)]
@@ -36,79 +36,62 @@ impl ShareTexts {
         let at = clock_text(driver.ask(Cursor).shown_us);
         Rc::new(Self { run: run.map_err(|error| error.message), scenario: driver.ask(Script), at })
     }
-
-    fn copy(&self, form: Form, options: &Wishes) -> Option<String> {
-        let page = platform::page_address();
-        let run = self.run.as_ref().ok();
-        match form {
-            Form::Task => task_link(&page, &platform::query(), options),
-            Form::TaskFrame => task_frame(&page, &platform::query(), options),
-            Form::Link => Some(link(&page, run?, options)),
-            Form::Frame => Some(frame(&page, run?, options)),
-            Form::Element => Some(element(&page, run?, options)),
-            Form::Scenario => Some(self.scenario.clone()),
-        }
-    }
 }
 
-/// A form in which the history can be copied.
-#[derive(Clone, Copy, PartialEq, Eq)]
-enum Form {
-    /// A link to the open lesson or challenge, instead of the history.
-    Task,
-    TaskFrame,
-    Link,
-    Scenario,
-    Frame,
-    Element,
+/// A form in which the history, or the open lesson or challenge, can be copied.
+#[derive(Clone, Copy)]
+struct Form {
+    id: &'static str,
+    name: &'static str,
+    hint: &'static str,
+    /// Returns the text, or none if there is nothing to copy in this form.
+    text: fn(&ShareTexts, &Wishes) -> Option<String>,
 }
 
-impl Form {
-    const ALL: [Form; 6] =
-        [Form::Task, Form::TaskFrame, Form::Link, Form::Frame, Form::Element, Form::Scenario];
+/// The id of the only form whose text has many lines.
+const SCRIPT: &str = "share-scenario";
 
-    fn id(self) -> &'static str {
-        match self {
-            Form::Task => "share-task",
-            Form::TaskFrame => "share-task-frame",
-            Form::Link => "share-link",
-            Form::Scenario => "share-scenario",
-            Form::Frame => "share-frame",
-            Form::Element => "share-element",
-        }
-    }
-
-    fn label_and_hint(self) -> [&'static str; 2] {
-        match self {
-            Form::Task => {
-                [text!("Link to this lesson or challenge"), text!("Opens its text and tasks.")]
-            }
-            Form::TaskFrame => [
-                text!("HTML iframe with this lesson or challenge"),
-                text!("Embeds its text and tasks in your own web page."),
-            ],
-            Form::Link => [
-                text!("Link"),
-                text!("Opens the simulator at the current time, with the full history."),
-            ],
-            Form::Frame => [
-                text!("HTML iframe"),
-                text!("Embeds the simulator in your own web page, with a fixed height."),
-            ],
-            Form::Element => [
-                text!("Web component"),
-                text!(
-                    "Embeds the simulator and adjusts its height to the content. Include the \
-                     script only once per page."
-                ),
-            ],
-            Form::Scenario => [
-                text!("Ringscope script"),
-                text!("All commands as editable text. You can also run it on the command line."),
-            ],
-        }
-    }
-}
+const FORMS: [Form; 6] = [
+    Form {
+        id: "share-task",
+        name: later!("Link to this lesson or challenge"),
+        hint: later!("Opens its text and tasks."),
+        text: |_, options| task_link(&page_address(), &platform::query(), options),
+    },
+    Form {
+        id: "share-task-frame",
+        name: later!("HTML iframe with this lesson or challenge"),
+        hint: later!("Embeds its text and tasks in your own web page."),
+        text: |_, options| task_frame(&page_address(), &platform::query(), options),
+    },
+    Form {
+        id: "share-link",
+        name: later!("Link"),
+        hint: later!("Opens the simulator at the current time, with the full history."),
+        text: |it, options| Some(link(&page_address(), it.run.as_ref().ok()?, options)),
+    },
+    Form {
+        id: "share-frame",
+        name: later!("HTML iframe"),
+        hint: later!("Embeds the simulator in your own web page, with a fixed height."),
+        text: |it, options| Some(frame(&page_address(), it.run.as_ref().ok()?, options)),
+    },
+    Form {
+        id: "share-element",
+        name: later!("Web component"),
+        hint: later!(
+            "Embeds the simulator and adjusts its height to the content. Include the script only \
+             once per page."
+        ),
+        text: |it, options| Some(element(&page_address(), it.run.as_ref().ok()?, options)),
+    },
+    Form {
+        id: SCRIPT,
+        name: later!("Ringscope script"),
+        hint: later!("All commands as editable text. You can also run it on the command line."),
+        text: |it, _| Some(it.scenario.clone()),
+    },
+];
 
 #[component]
 pub fn SharePanel(props: &PanelProps) -> Html {
@@ -123,19 +106,20 @@ pub fn SharePanel(props: &PanelProps) -> Html {
     }
     let Some(current) = (*texts).clone() else { return Html::default() };
     let block = |form: Form| {
-        let (text, [name, hint]) = (current.copy(form, &options)?, form.label_and_hint());
+        let (text, [name, hint]) =
+            ((form.text)(&current, &options)?, [form.name, form.hint].map(text::of));
         let (driver, texts, options) = (driver.clone(), texts.clone(), options.clone());
         let latest = Callback::from(move |()| {
             let current = ShareTexts::of(&driver);
             texts.set(Some(Rc::clone(&current)));
-            current.copy(form, &options).unwrap_or_default()
+            (form.text)(&current, &options).unwrap_or_default()
         });
-        let (id, rows) = (form.id(), if form == Form::Scenario { "6" } else { "3" });
+        let (id, rows) = (form.id, if form.id == SCRIPT { "6" } else { "3" });
         Some(html! { <CopyBlock key={id} {id} {name} {hint} {rows} {text} {latest} /> })
     };
     let snapshots = driver.on_click(|driver| driver.open(Destination::Tab(history::SNAPSHOTS)));
     // The link to an open lesson or challenge, or else to the run. Without a link, the script.
-    let mut blocks = Form::ALL.into_iter().filter_map(block);
+    let mut blocks = FORMS.into_iter().filter_map(block);
     let first = blocks.next();
     html! {
         <>
@@ -228,28 +212,22 @@ pub fn CopyBlock(props: &CopyProps) -> Html {
 
 /// Buttons that save the ring as an image.
 fn images(driver: &Handle) -> Html {
-    let save =
-        |id: &'static str, label: &'static str, save: fn(&Handle, Callback<Option<String>>)| {
-            let driver = driver.clone();
-            let onclick = move |_: MouseEvent| {
-                let handle = driver.clone();
-                save(
-                    &driver,
-                    Callback::from(move |problem: Option<String>| {
-                        if let Some(problem) = problem {
-                            handle.refuse_field(&Error::refused(problem));
-                        }
-                    }),
-                );
-            };
-            html! { <button type="button" {id} {onclick}>{ label }</button> }
-        };
+    let handle = driver.clone();
+    let report = Callback::from(move |problem: Option<String>| {
+        if let Some(problem) = problem {
+            handle.refuse_field(&Error::refused(problem));
+        }
+    });
+    let on_save = |save: fn(&Handle, Callback<Option<String>>)| {
+        let report = report.clone();
+        driver.on_click(move |driver| save(driver, report.clone()))
+    };
     html! {
         <section class="details copy">
             <div class="row">
                 <h3>{ text!("Image of the ring") }</h3>
-                { save("save-svg", "SVG", picture::save_svg) }
-                { save("save-png", "PNG", picture::save_png) }
+                <button type="button" id="save-svg" onclick={on_save(picture::save_svg)}>{ "SVG" }</button>
+                <button type="button" id="save-png" onclick={on_save(picture::save_png)}>{ "PNG" }</button>
             </div>
         </section>
     }
