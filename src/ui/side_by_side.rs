@@ -187,9 +187,9 @@ async fn film(
 
 /// Continues until the slice is over. Returns whether anything is left.
 pub fn run_slice(advance: &mut dyn FnMut(u64) -> Result<bool>) -> Result<bool> {
-    let began_ms = platform::clock_ms();
+    let time_left = platform::slice(SLICE_MS);
     while advance(STEPS)? {
-        if platform::clock_ms() - began_ms > SLICE_MS {
+        if !time_left() {
             return Ok(true);
         }
     }

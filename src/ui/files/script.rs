@@ -66,7 +66,7 @@ impl Scripts {
         name: &str,
         commands: &[(usize, &str)],
     ) -> Result<String> {
-        let mut began_ms = platform::clock_ms();
+        let mut time_left = platform::slice(SLICE_MS);
         for (at, (number, line)) in commands.iter().enumerate() {
             let done = self.driver.session_mut().act_and_wait(line);
             if let Err(error) = done {
@@ -77,13 +77,13 @@ impl Scripts {
                     error = error.message
                 )));
             }
-            if platform::clock_ms() - began_ms > SLICE_MS {
+            if !time_left() {
                 if let Some(script) = &mut *self.running.borrow_mut() {
                     script.done = at + 1;
                 }
                 self.driver.redraw();
                 platform::breathe().await;
-                began_ms = platform::clock_ms();
+                time_left = platform::slice(SLICE_MS);
                 if self.running.borrow().as_ref().is_some_and(|it| it.is_cancelled) {
                     let (count, all) = (at + 1, commands.len());
                     return Ok(text!(

@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use js_sys::Uint8Array;
 use wasm_bindgen::JsCast;
+use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use crate::base::{Error, Result};
@@ -43,11 +44,7 @@ impl Background {
             let (task, is_wanted, on_report) =
                 (Rc::clone(&task), Rc::clone(&is_wanted), on_report.clone());
             move || {
-                let (task, is_wanted) = (Rc::clone(&task), Rc::clone(&is_wanted));
-                let on_report = on_report.clone();
-                wasm_bindgen_futures::spawn_local(async move {
-                    carry_out(&task, &is_wanted, &on_report).await;
-                });
+                spawn_local(carry_out(Rc::clone(&task), Rc::clone(&is_wanted), on_report.clone()))
             }
         };
         let failed = {
@@ -77,14 +74,17 @@ impl Background {
 }
 
 /// Runs a task between the frames of the page.
-async fn carry_out(task: &[u8], is_wanted: &Cell<bool>, on_report: &Callback<Result<Vec<u8>>>) {
-    let mut work = match open_task(task).await {
+async fn carry_out(
+    task: Rc<[u8]>,
+    is_wanted: Rc<Cell<bool>>,
+    on_report: Callback<Result<Vec<u8>>>,
+) {
+    let mut work = match open_task(&task).await {
         Ok(work) => work,
         Err(error) => return on_report.emit(Err(error)),
     };
     while is_wanted.get() && !work.is_over() {
-        let began_ms = platform::clock_ms();
-        on_report.emit(Ok(work.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS)));
+        on_report.emit(Ok(work.go_on(&mut platform::slice(SLICE_MS))));
         platform::breathe().await;
     }
 }

@@ -27,7 +27,7 @@ use web_sys::Storage;
 pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
 pub use editor::{load_editor, replace_text, select_line, type_text};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
-pub use timers::{after, breathe, every, pause, when_idle};
+pub use timers::{after, breathe, every, pause, slice, when_idle};
 pub use workers::PageWorker;
 
 pub fn window() -> web_sys::Window {

@@ -5,7 +5,13 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::IdleRequestOptions;
 
-use super::window;
+use super::{clock_ms, window};
+
+/// Begins a slice of work of `ms` milliseconds. The result returns whether there is time left.
+pub fn slice(ms: f64) -> impl Fn() -> bool {
+    let began_ms = clock_ms();
+    move || clock_ms() - began_ms < ms
+}
 
 /// Waits until the browser has painted and handled input.
 pub async fn breathe() {

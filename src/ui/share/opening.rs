@@ -175,11 +175,7 @@ async fn open_run(
     let run = Run::parse(text)?;
     let sample = load_for(&run).await?;
     let mut replay = Driver::with_protocol(|| Replay::new(run.clone(), sample.clone())).await?;
-    loop {
-        let began_ms = platform::clock_ms();
-        if replay.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS)? {
-            break;
-        }
+    while !replay.go_on(&mut platform::slice(SLICE_MS))? {
         platform::show_loading(text!("Loading the simulation…"), replay.progress());
         platform::breathe().await;
     }
@@ -216,7 +212,7 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
         }
     };
     let mut session = PageSession::new(World::new(config)?);
-    let mut began_ms = platform::clock_ms();
+    let mut time_left = platform::slice(SLICE_MS);
     for (at, (number, line)) in lines.iter().enumerate() {
         if let Err(error) = session.act_and_wait(line) {
             messages.push(text!(
@@ -226,11 +222,11 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
             ));
             break;
         }
-        if platform::clock_ms() - began_ms > SLICE_MS {
+        if !time_left() {
             let share = at as f64 / lines.len() as f64;
             platform::show_loading(text!("Loading the simulation…"), share);
             platform::breathe().await;
-            began_ms = platform::clock_ms();
+            time_left = platform::slice(SLICE_MS);
         }
     }
     Ok(session)

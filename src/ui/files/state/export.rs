@@ -78,8 +78,8 @@ impl Files {
         let parts = Array::new();
         let mut told_ms = platform::clock_ms();
         while !export.is_over() {
-            let began_ms = platform::clock_ms();
-            while !export.is_over() && platform::clock_ms() - began_ms < SLICE_MS {
+            let time_left = platform::slice(SLICE_MS);
+            while !export.is_over() && time_left() {
                 export.go_on(1);
             }
             parts.push(&Uint8Array::from(&export.take()[..]));

@@ -229,17 +229,12 @@ impl Files {
     async fn open_recording(self: &Rc<Self>, name: &str, bytes: &[u8]) -> Result<String> {
         let mut recording = Driver::with_protocol(|| Recording::read(bytes)).await?;
         let number = self.begin_looking(name, recording.progress().1 as u64);
-        loop {
-            let began_ms = platform::clock_ms();
-            let is_whole = recording.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS);
-            if !self.is_looking(number) {
-                return Ok(String::new());
-            }
-            if is_whole {
-                break;
-            }
+        while self.is_looking(number) && !recording.go_on(&mut platform::slice(SLICE_MS)) {
             self.has_read(recording.progress().0 as u64);
             platform::breathe().await;
+        }
+        if !self.is_looking(number) {
+            return Ok(String::new());
         }
         self.state.borrow_mut().looking = None;
         let notice = recording.show(&mut self.driver.session_mut()).unwrap_or_default();
@@ -332,7 +327,7 @@ impl Files {
         number: u32,
     ) -> Result<Preview> {
         let (mut survey, mut abouts) = (Survey::default(), Vec::new());
-        let (mut began_ms, mut read_before) = (platform::clock_ms(), 0);
+        let (mut time_left, mut read_before) = (platform::slice(SLICE_MS), 0);
         for Given { path, file } in files {
             let (mut reader, mut from) = (Reader::with(options.clone()), 0);
             loop {
@@ -353,13 +348,13 @@ impl Files {
                 if batch.is_last {
                     break;
                 }
-                if platform::clock_ms() - began_ms > SLICE_MS {
+                if !time_left() {
                     if !self.is_looking(number) {
                         return Ok(Preview::of(survey, abouts));
                     }
                     self.has_read(read_before + from);
                     platform::breathe().await;
-                    began_ms = platform::clock_ms();
+                    time_left = platform::slice(SLICE_MS);
                 }
             }
             read_before += file.size();
