@@ -1,4 +1,5 @@
-//! Files as blobs: files to save, and files that the user chose.
+//! Files as blobs: files to save, and files that the user chose. Creating or saving a blob fails if the
+//! browser refuses it.
 
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
@@ -9,17 +10,11 @@ use crate::base::{Error, Result};
 use ringscope_page::text;
 
 /// Returns a blob with these bytes.
-///
-/// # Errors
-/// If the browser refuses to create it.
 pub fn blob(bytes: &[u8], media_type: &str) -> Result<Blob> {
     blob_of(&js_sys::Array::of1(&js_sys::Uint8Array::from(bytes)), media_type)
 }
 
 /// Returns a blob made of several pieces.
-///
-/// # Errors
-/// If the browser refuses to create it.
 pub fn blob_of(parts: &js_sys::Array, media_type: &str) -> Result<Blob> {
     let options = BlobPropertyBag::new();
     options.set_type(media_type);
@@ -38,17 +33,11 @@ pub async fn bytes_of(blob: &Blob) -> Option<Vec<u8>> {
 }
 
 /// Saves bytes as a file.
-///
-/// # Errors
-/// If the browser refuses to create the file.
 pub fn save_file(name: &str, bytes: &[u8]) -> Result<()> {
     save_blob(name, &blob(bytes, "application/octet-stream")?)
 }
 
 /// Saves a blob as a file.
-///
-/// # Errors
-/// If the browser refuses to create the file.
 pub fn save_blob(name: &str, blob: &Blob) -> Result<()> {
     let address = Url::create_object_url_with_blob(blob).map_err(no_file)?;
     let anchor = document().create_element("a").map_err(no_file)?;

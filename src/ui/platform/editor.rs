@@ -3,7 +3,7 @@
 use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::HtmlTextAreaElement;
 
-use super::{document, element, focus};
+use super::{document, element, focus, is_one_file};
 
 #[wasm_bindgen]
 extern "C" {
@@ -19,8 +19,7 @@ const SCRIPT: &str = "editor.js";
 /// Loads the code editor, once. The single-file page has none, and its text areas stay plain.
 pub fn load_editor() {
     let document = document();
-    let has = |id: &str| document.get_element_by_id(id).is_some();
-    if has("engine") || has("editor-script") {
+    if is_one_file() || document.get_element_by_id("editor-script").is_some() {
         return;
     }
     if let (Ok(script), Some(head)) = (document.create_element("script"), document.head()) {

@@ -59,7 +59,7 @@ impl InitialRun {
                 Err(error) => messages.push(cannot_open(&error)),
             }
         }
-        let session = default_stage(&mut messages);
+        let session = default_stage(&options, &mut messages);
         Self::with_playback(session, messages, &options, false)
     }
 
@@ -97,9 +97,9 @@ impl InitialRun {
             Some(Ok(session)) => session,
             Some(Err(error)) => {
                 messages.push(cannot_open(&error));
-                default_stage(&mut messages)
+                default_stage(&options, &mut messages)
             }
-            None => default_stage(&mut messages),
+            None => default_stage(&options, &mut messages),
         };
         let run = Self::with_playback(session, messages, &options, is_from_address);
         LinkRemark::of(&run.driver).0.replace(remark);
@@ -114,10 +114,8 @@ impl InitialRun {
         options: &RunOptions,
         is_from_address: bool,
     ) -> Self {
-        match (options.autoplay, is_from_address) {
-            (Some(plays), _) => session.set_playback(plays),
-            (None, true) => session.set_playback(false),
-            (None, false) => {}
+        if let Some(plays) = options.autoplay.or(is_from_address.then_some(false)) {
+            session.set_playback(plays);
         }
         if let Some(speed) = options.speed {
             session.pace.speed = speed;
@@ -134,8 +132,7 @@ fn cannot_open(error: &Error) -> String {
 }
 
 /// Creates the default run, with the cluster settings of the address.
-fn default_stage(messages: &mut Vec<String>) -> PageSession {
-    let options = Address::of_query(&platform::query()).run_options;
+fn default_stage(options: &RunOptions, messages: &mut Vec<String>) -> PageSession {
     let config = options.cluster(opening::cluster()).unwrap_or_else(|mistake| {
         messages.push(mistake);
         opening::cluster()
@@ -196,11 +193,8 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
     }
     let mut lines = commands(&text);
     Driver::fetch_code(&Code::missing(lines.iter().map(|(_, line)| *line))).await;
-    let mut config = None;
-    if let Some((_, first)) = lines.first() {
-        config = scenario::parse(first).ok().and_then(|(line, _)| scenario::cluster_config(&line));
-    }
-    let config = match config {
+    let first = lines.first().and_then(|(_, line)| scenario::parse(line).ok());
+    let config = match first.and_then(|(line, _)| scenario::cluster_config(&line)) {
         Some(config) => {
             lines.remove(0);
             config

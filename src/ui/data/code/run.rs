@@ -125,7 +125,7 @@ impl Runs {
         if let Some(sdk) = self.run.borrow().sdk.clone() {
             return Ok(sdk);
         }
-        if platform::document().get_element_by_id("engine").is_some() {
+        if platform::is_one_file() {
             return Err(Denied::OneFile);
         }
         let sdk: Rc<str> = platform::fetch_text(SDK).await.map_err(|_| Denied::Away)?.into();
