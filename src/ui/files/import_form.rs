@@ -47,26 +47,17 @@ pub fn ImportForm(props: &FormProps) -> Html {
     let (stops, numbers, keeps) = (use_flag(false), use_flag(false), use_flag(false));
     let error = use_message();
     let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
-    let import = {
-        let (driver, chosen, error) = (props.driver.clone(), props.chosen.clone(), error.clone());
-        let (table, partition, sort) = (table.clone(), partition.clone(), sort.clone());
-        let (stops, numbers, keeps_empty_strings) = (*stops, *numbers, *keeps);
-        Callback::from(move |_: SubmitEvent| {
-            let candidates = &chosen.preview.proposal.candidates;
-            let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
-            let (partition, sort) = (named(&partition), named(&sort));
-            let table = table.to_string();
-            let begun = Files::of(&driver).begin_import(Choice {
-                table,
-                partition,
-                sort,
-                stops,
-                numbers,
-                keeps_empty_strings,
-            });
-            error.set(begun.err().map(|error| error.message));
-        })
+    let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
+    let choice = Choice {
+        table: table.to_string(),
+        partition: named(&partition),
+        sort: named(&sort),
+        stops: *stops,
+        numbers: *numbers,
+        keeps_empty_strings: *keeps,
     };
+    let (files, report) = (Files::of(&props.driver), error.setter());
+    let import = move |_| report.set(files.begin_import(&choice).err().map(|error| error.message));
     let keys = match known {
         Some(schema) => schema.key_attributes().map(ToString::to_string).collect(),
         None => vec![partition.to_string(), sort.to_string()],

@@ -105,10 +105,8 @@ impl Preview {
     pub fn options(&self, given: &ReadOptions, schema: &TableSchema, numbers: bool) -> ReadOptions {
         let mut typed = ringscope_files::typed_attributes(schema);
         let columns = if numbers { self.survey.number_columns() } else { Vec::new() };
-        let is_typed =
-            |typed: &[KeyAttribute], it: &KeyAttribute| typed.iter().any(|key| key.name == it.name);
         for column in columns {
-            if !is_typed(&typed, &column) {
+            if typed.iter().all(|key| key.name != column.name) {
                 typed.push(column);
             }
         }

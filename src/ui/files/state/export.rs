@@ -68,7 +68,7 @@ impl Files {
         wasm_bindgen_futures::spawn_local(async move {
             let saved = this.write(export).await;
             this.state.borrow_mut().going = None;
-            this.show_file_result(saved.map_err(|error| error.message));
+            this.show_file_result(saved);
         });
         self.driver.redraw();
         Ok(())
@@ -125,9 +125,6 @@ impl Files {
             }
         };
         let saved = platform::save_file(name, text.as_bytes());
-        self.show_file_result(match saved {
-            Ok(()) => Ok(text!("Saved {name}.", name)),
-            Err(error) => Err(error.message),
-        });
+        self.show_file_result(saved.map(|()| text!("Saved {name}.", name)));
     }
 }

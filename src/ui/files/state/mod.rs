@@ -31,8 +31,8 @@ pub use export::Exporting;
 pub use opening::{Chosen, Looking};
 use ringscope_page::item_loader::{Loader, Refusal};
 use ringscope_page::text;
-use source::Source;
 pub use source::{Rows, open_rows};
+use source::{Source, unreadable};
 
 /// Imports and exports of files.
 pub struct Files {
@@ -78,6 +78,7 @@ pub struct Choice {
 }
 
 /// Files that are being read into a table.
+#[derive(Default)]
 pub struct Importing {
     pub name: String,
     pub bytes: u64,
@@ -112,8 +113,8 @@ impl Files {
         look(&self.state.borrow())
     }
 
-    fn show_file_result(self: &Rc<Self>, result: std::result::Result<String, String>) {
-        self.state.borrow_mut().result = Some(result);
+    fn show_file_result(self: &Rc<Self>, result: Result<String>) {
+        self.state.borrow_mut().result = Some(result.map_err(|error| error.message));
         self.driver.redraw();
     }
 
@@ -121,7 +122,7 @@ impl Files {
     ///
     /// # Errors
     /// If the table's name or keys are invalid, or another import is in progress.
-    pub fn begin_import(self: &Rc<Self>, choice: Choice) -> Result<()> {
+    pub fn begin_import(self: &Rc<Self>, choice: &Choice) -> Result<()> {
         let mut files = self.state.borrow_mut();
         if files.importing.as_ref().is_some_and(|importing| !importing.is_over) {
             return Err(Error::refused(text!(
@@ -129,7 +130,7 @@ impl Files {
             )));
         }
         let Some(chosen) = files.chosen.clone() else { return Ok(()) };
-        let schema = self.schema_for(&choice)?;
+        let schema = self.schema_for(choice)?;
         files.count += 1;
         let number = files.count;
         let given = Rc::clone(&chosen.files);
@@ -143,22 +144,12 @@ impl Files {
         files.importing = Some(Importing {
             name: chosen.name.clone(),
             bytes: given.iter().map(|given| given.file.size()).sum(),
-            read: 0,
-            progress: (0, 0, 0),
-            replaced: 0,
-            refusals: Vec::new(),
-            was_stopped: false,
-            fault: None,
-            is_over: false,
-            mark: String::new(),
             loader: Some(loader),
             files: given,
-            at: 0,
-            read_before: 0,
             options,
             source,
-            waits: false,
             number,
+            ..Importing::default()
         });
         (files.chosen, files.result) = (None, None);
         drop(files);
@@ -238,19 +229,12 @@ impl Files {
         }
     }
 
-    /// Receives a batch of rows from the worker.
-    fn take_worker_batch(self: &Rc<Self>, number: u32, batch: Batch) {
-        if let Some(importing) = &self.state.borrow().importing {
-            importing.source.has_told();
-        }
-        self.take_batch(number, batch);
-    }
-
     /// Receives a batch of rows, and requests the next one if the loader has room.
     fn take_batch(self: &Rc<Self>, number: u32, batch: Batch) {
         let mut files = self.state.borrow_mut();
         let importing = files.importing.as_mut().filter(|it| it.number == number && !it.is_over);
         let Some(importing) = importing else { return };
+        importing.source.has_told();
         importing.waits = false;
         importing.read = importing.read_before + batch.read;
         let mut session = self.driver.session_mut();
@@ -287,9 +271,7 @@ impl Files {
             return;
         }
         drop(files);
-        let fault =
-            Some(text!("the rest of the file could not be read: import it again").to_owned());
-        self.take_batch(number, Batch { is_last: true, fault, ..Batch::default() });
+        self.take_batch(number, unreadable());
     }
 
     /// Goes back to just before the last import.

@@ -65,7 +65,7 @@ impl Files {
         wasm_bindgen_futures::spawn_local(async move {
             let given = files_in(dropped).await;
             let opened = this.open_all(given, opens_dialog).await;
-            this.show_file_result(opened.map_err(|error| error.message));
+            this.show_file_result(opened);
         });
     }
 
@@ -114,11 +114,8 @@ impl Files {
                     notices.push(self.run_model(&name, &text_in(&name, &given.file).await?).await?);
                 }
                 Content::Scenario => {
-                    notices.push(
-                        Scripts::of(&self.driver)
-                            .run_script(&name, &text_in(&name, &given.file).await?)
-                            .await?,
-                    );
+                    let text = text_in(&name, &given.file).await?;
+                    notices.push(Scripts::of(&self.driver).run_script(&name, &text).await?);
                 }
                 Content::Snapshot => notices.push(self.open_snapshot(&name, &given.file).await?),
                 Content::Lesson => {
@@ -251,7 +248,7 @@ impl Files {
         let table = chosen.tables.is_empty().then(|| chosen.table.as_str().into());
         wasm_bindgen_futures::spawn_local(async move {
             let read = this.look_through(given, options, table).await;
-            this.show_file_result(read.map(|()| String::new()).map_err(|error| error.message));
+            this.show_file_result(read.map(|()| String::new()));
         });
     }
 

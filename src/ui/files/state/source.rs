@@ -20,9 +20,14 @@ const LARGE: u64 = 1 << 20;
 const PIECE: u64 = 64 << 10;
 
 /// The source of a file's rows. With a worker, `pieces` is the fallback if it fails.
+#[derive(Default)]
 pub enum Source {
-    Worker { worker: PageWorker, pieces: Rc<Pieces> },
+    Worker {
+        worker: PageWorker,
+        pieces: Rc<Pieces>,
+    },
     Pieces(Rc<Pieces>),
+    #[default]
     Gone,
 }
 
@@ -115,7 +120,7 @@ impl Source {
         is_unread
     }
 
-    /// Notes that the worker has sent rows. From then on the page can no longer take over.
+    /// Notes that rows have arrived. If a worker has sent them, the page can no longer take over.
     pub fn has_told(&self) {
         if let Self::Worker { pieces, .. } = self {
             pieces.state.borrow_mut().1 = 1;
@@ -132,12 +137,7 @@ impl Pieces {
                 true => platform::bytes_of((*self.file.slice(from, to)).as_ref()).await,
                 false => Some(Vec::new()),
             };
-            let Some(piece) = piece else {
-                let fault = Some(
-                    text!("the rest of the file could not be read: import it again").to_owned(),
-                );
-                return Batch { is_last: true, fault, ..Batch::default() };
-            };
+            let Some(piece) = piece else { return unreadable() };
             let mut state = self.state.borrow_mut();
             match piece.is_empty() {
                 true => state.0.end(),
@@ -147,6 +147,12 @@ impl Pieces {
         }
         self.state.borrow_mut().0.batch()
     }
+}
+
+/// The last batch of a file that cannot be read to its end.
+pub fn unreadable() -> Batch {
+    let fault = text!("the rest of the file could not be read: import it again");
+    Batch { is_last: true, fault: Some(fault.to_owned()), ..Batch::default() }
 }
 
 /// Starts a worker that reads a file.
@@ -161,7 +167,7 @@ fn start_worker(
         move |event: MessageEvent| {
             let bytes = Uint8Array::new(&event.data()).to_vec();
             match Batch::from_bytes(&bytes) {
-                Ok(batch) => files.take_worker_batch(number, batch),
+                Ok(batch) => files.take_batch(number, batch),
                 Err(_) => files.read_without_worker(number),
             }
         }
