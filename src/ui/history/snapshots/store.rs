@@ -20,7 +20,7 @@ use crate::scenario::{ActiveSchedule, Schedule, scheduled_name};
 use crate::sim::World;
 use ringscope_page::history::snapshots::entry::About;
 use ringscope_page::history::snapshots::{
-    Listed, MemoryStore, Scheduled, SnapshotEntry, SnapshotStore, SnapshotsState, TextStore,
+    MemoryStore, Scheduled, SnapshotEntry, SnapshotStore, SnapshotsState, TextStore,
     UnsavedSnapshot, gone, weight,
 };
 use ringscope_page::session::FollowUp;
@@ -42,9 +42,6 @@ type Taken = (SnapshotEntry, Vec<u8>);
 pub struct Snapshots {
     driver: Access,
     store: RefCell<Box<dyn SnapshotStore>>,
-    /// The list of stored snapshots when it was last read. Reading the storage is too slow to do
-    /// after every event.
-    listed: RefCell<Listed>,
     /// Snapshots that did not fit into the storage, with the reason. The oldest is first.
     waiting: RefCell<Vec<(Taken, String)>>,
     deleted: RefCell<Vec<Taken>>,
@@ -59,6 +56,8 @@ pub struct Snapshots {
     tab: u32,
     taken: Cell<u32>,
     has_saved: Cell<bool>,
+    /// The state with the list of stored snapshots as it was last read. Reading the storage is too slow to do
+    /// after every event.
     state: RefCell<Rc<SnapshotsState>>,
 }
 
@@ -74,15 +73,11 @@ impl Feature for Snapshots {
             Some(storage) => Box::new(TextStore::new(storage)),
             None => Box::new(MemoryStore::default()),
         };
-        let listed = store.list();
+        let state = SnapshotsState { listed: store.list(), ..SnapshotsState::default() };
         Self {
             driver,
-            state: RefCell::new(Rc::new(SnapshotsState {
-                listed: listed.clone(),
-                ..SnapshotsState::default()
-            })),
+            state: RefCell::new(Rc::new(state)),
             store: RefCell::new(store),
-            listed: RefCell::new(listed),
             waiting: RefCell::default(),
             deleted: RefCell::default(),
             schedule: RefCell::default(),
@@ -140,21 +135,15 @@ impl Snapshots {
         deleted.drain(..too_many);
     }
 
-    /// How much storage is missing to save a snapshot, in UTF-16 code units.
-    fn lacks(&self, (entry, bytes): &Taken) -> usize {
-        self.listed.borrow().room.map_or(0, |room| room.missing_units(weight(entry, bytes.len())))
-    }
-
     fn refresh(&self) {
         let listed = self.store.borrow().list();
         let is_there = |id: &String| listed.entries.iter().any(|entry| entry.id == *id);
         self.scheduled.borrow_mut().retain(is_there);
-        *self.listed.borrow_mut() = listed;
         let waiting = self.waiting.borrow();
-        let first = waiting.first().map(|(taken, why)| UnsavedSnapshot {
-            entry: taken.0.clone(),
+        let first = waiting.first().map(|((entry, bytes), why)| UnsavedSnapshot {
+            entry: entry.clone(),
             why: why.clone(),
-            lacks: self.lacks(taken),
+            lacks: listed.room.map_or(0, |room| room.missing_units(weight(entry, bytes.len()))),
             behind: waiting.len() - 1,
         });
         let scheduled = self.schedule.borrow().map(|active| Scheduled {
@@ -163,7 +152,7 @@ impl Snapshots {
             paused: self.paused.borrow().clone(),
         });
         self.state.replace(Rc::new(SnapshotsState {
-            listed: self.listed.borrow().clone(),
+            listed,
             homeless: first,
             deleted: self.deleted.borrow().last().map(|(entry, _)| entry.name.clone()),
             schedule: scheduled,
@@ -188,7 +177,7 @@ impl Snapshots {
     }
 
     fn with_entry(&self, name: &str, bytes: Vec<u8>, about: About) -> Taken {
-        let listed = self.listed.borrow();
+        let listed = &self.state().listed;
         let taken_ms = js_sys::Date::now() as u64;
         let number = self.taken.replace(self.taken.get() + 1);
         let id = format!("{taken_ms}-{:x}-{number}", self.tab);
@@ -257,7 +246,7 @@ impl Snapshots {
     }
 
     fn restore_by_name(self: &Rc<Self>, name: &str) -> Result<()> {
-        let entries = self.listed.borrow().entries.clone();
+        let entries = &self.state().listed.entries;
         let entry = entries.iter().find(|entry| entry.name == name).ok_or_else(|| {
             Error::not_found(text!(
                 "no snapshot is named {name}: see the list under History → Snapshots",
@@ -403,7 +392,7 @@ impl Snapshots {
             return;
         }
         let due = {
-            let (session, listed) = (self.driver.session(), self.listed.borrow());
+            let (session, listed) = (self.driver.session(), &self.state().listed);
             let exists = |name: &str| listed.entries.iter().any(|entry| entry.name == name);
             let mut schedule = self.schedule.borrow_mut();
             let active = schedule.as_mut();

@@ -59,10 +59,8 @@ impl About {
         let branch = history.branch();
         let commands = history.moment().commands;
         let last = branch.lines().rfind(|step| step.happenings <= history.moment().happenings);
-        let after = match (commands, last) {
-            (0, _) | (_, None) => String::new(),
-            (_, Some(step)) => shortened(readable(&step.command)),
-        };
+        let last = last.filter(|_| commands > 0);
+        let after = last.map(|step| shortened(readable(&step.command))).unwrap_or_default();
         Self { branch: branch.name.clone(), after, ..Self::of_world(history.world(), summary) }
     }
 
