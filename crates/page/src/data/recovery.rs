@@ -97,12 +97,9 @@ impl Preview {
 /// An item then and now, as JSON. If it exists at both times, only the attributes that differ.
 fn contents(was: Option<&Arc<Item>>, is: Option<&Arc<Item>>) -> [Option<String>; 2] {
     let differing_attributes = |item: &Item, other: Option<&Arc<Item>>| {
-        let Some(other) = other else { return item.to_json().to_string() };
-        let mut differing = Item::new();
-        for (name, value) in item.iter().filter(|(name, value)| other.get(name) != Some(value)) {
-            differing.insert(name, value.clone());
-        }
-        differing.to_json().to_string()
+        let differing =
+            item.iter().filter(|(name, value)| other.and_then(|it| it.get(name)) != Some(value));
+        differing.map(|(name, value)| (name, value.clone())).collect::<Item>().to_json()
     };
     [was.map(|item| differing_attributes(item, is)), is.map(|item| differing_attributes(item, was))]
 }

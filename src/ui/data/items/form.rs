@@ -22,13 +22,9 @@ pub fn form(
 ) -> Html {
     let type_json =
         context.on(|context, json| context.state().tab.draft.type_json(json, &context.schema));
-    let add = context.on(|context, _| {
-        context
-            .state()
-            .tab
-            .draft
-            .edit_rows(&context.schema, |rows| rows.push(Attribute::default()));
-        let id = format!("item-name-{}", context.read().tab.draft.rows().len());
+    let add = edit_rows(context, |rows, _| {
+        rows.push(Attribute::default());
+        let id = format!("item-name-{}", rows.len());
         platform::after(0, move || platform::focus(&id));
     });
     let switch = context.on(|context, _| {
@@ -78,21 +74,23 @@ pub fn form(
     }
 }
 
+/// Returns an event handler that changes the rows of attributes.
+fn edit_rows<E: 'static>(
+    context: &Context,
+    change: impl Fn(&mut Vec<Attribute>, E) + 'static,
+) -> Callback<E> {
+    context.on(move |context, event| {
+        context.state().tab.draft.edit_rows(&context.schema, |rows| change(rows, event));
+    })
+}
+
 fn attribute(context: &Context, at: usize, row: &Attribute) -> Html {
     let number = at + 1;
     let id = |name| format!("item-{name}-{number}");
     let set = |change: fn(&mut Attribute, String)| {
-        context.on(move |context, text| {
-            context
-                .state()
-                .tab
-                .draft
-                .edit_rows(&context.schema, |rows| change(&mut rows[at], text));
-        })
+        edit_rows(context, move |rows, text| change(&mut rows[at], text))
     };
-    let delete = context.on(move |context, _| {
-        context.state().tab.draft.edit_rows(&context.schema, |rows| drop(rows.remove(at)));
-    });
+    let delete = edit_rows(context, move |rows, _| drop(rows.remove(at)));
     let name = text!("Attribute {number}", number);
     html! {
         <div class="field-row">

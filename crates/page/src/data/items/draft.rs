@@ -2,7 +2,7 @@
 
 use super::attribute::{Attribute, guess};
 use super::row::{merged, without_key};
-use crate::data::tables::literal;
+use crate::data::tables::{literal, spaced};
 use crate::{later, text};
 use ringscope_engine::base::{Date, Error, Result};
 use ringscope_engine::causality::Stamp;
@@ -34,18 +34,10 @@ pub struct Draft {
     json: Option<String>,
     /// One of [`EXPIRIES`].
     expiry: String,
-    source: Source,
+    /// The stored item that the text follows, with the version that is shown. None for the user's text.
+    stored: Option<(ItemKey, Option<Stamp>)>,
     has_unsent_key: bool,
     has_unsent_item: bool,
-}
-
-/// Where the text comes from.
-#[derive(Clone, Debug, Default, PartialEq, Eq)]
-enum Source {
-    /// A stored item, with the version that is shown. The text follows its newest version.
-    Stored(ItemKey, Option<Stamp>),
-    #[default]
-    User,
 }
 
 impl Draft {
@@ -118,7 +110,7 @@ impl Draft {
     }
 
     pub fn type_key(&mut self, at: usize, text: String) {
-        (self.key[at], self.source, self.has_unsent_key) = (text, Source::User, true);
+        (self.key[at], self.stored, self.has_unsent_key) = (text, None, true);
     }
 
     pub fn type_json(&mut self, json: String, schema: &TableSchema) {
@@ -139,12 +131,12 @@ impl Draft {
         if new.is_some() && new != old && (old.is_some() || self.expiry == "never") {
             self.expiry.clear();
         }
-        (self.source, self.has_unsent_item) = (Source::User, true);
+        (self.stored, self.has_unsent_item) = (None, true);
     }
 
     /// Takes one of [`EXPIRIES`], and writes it into the item.
     pub fn choose_expiry(&mut self, expiry: String, schema: &TableSchema, date: Date) {
-        (self.expiry, self.source, self.has_unsent_item) = (expiry, Source::User, true);
+        (self.expiry, self.stored, self.has_unsent_item) = (expiry, None, true);
         self.renew_expiry(schema, date);
     }
 
@@ -167,7 +159,7 @@ impl Draft {
     pub fn note_sent(&mut self, is_put: bool) {
         self.has_unsent_key = false;
         if is_put {
-            (self.source, self.has_unsent_item) = (Source::User, false);
+            (self.stored, self.has_unsent_item) = (None, false);
         }
     }
 
@@ -184,19 +176,19 @@ impl Draft {
         self.clear(&[]);
         let parts = [Some(key.key().partition()), key.key().sort()];
         self.key = parts.map(|part| part.map(ToString::to_string).unwrap_or_default());
-        self.source = Source::Stored(key, None);
+        self.stored = Some((key, None));
     }
 
     /// Whether an item that has come into focus may replace the text. It may not if the form itself
     /// has put it there.
     pub(super) fn accepts(&self, schema: &TableSchema, key: &ItemKey) -> bool {
-        let is_own = self.source == Source::User && self.item_key(schema).as_ref() == Ok(key);
+        let is_own = self.stored.is_none() && self.item_key(schema).as_ref() == Ok(key);
         !(self.has_unsent_key || self.has_unsent_item || is_own)
     }
 
     /// Shows the newest version of the stored item. After a delete the text stays, for a new put.
     pub(super) fn follow_item(&mut self, world: &World, schema: &TableSchema) {
-        let Source::Stored(key, shown) = &mut self.source else { return };
+        let Some((key, shown)) = &mut self.stored else { return };
         let held = merged(&world.replicas(key));
         let Some((version, item)) = held.as_ref().and_then(|held| held.live().last()) else {
             return;
@@ -212,18 +204,4 @@ pub fn text_of(item: &Item) -> String {
     let plain = item.to_json();
     let is_exact = Item::parse(&plain).is_ok_and(|parsed| parsed == *item);
     spaced(&if is_exact { plain } else { item.to_dynamodb_json() })
-}
-
-/// Adds a space after each colon and comma of compact JSON, so that long lines wrap there.
-fn spaced(json: &str) -> String {
-    let (mut text, mut is_in_string, mut is_escaped) = (String::new(), false, false);
-    for c in json.chars() {
-        text.push(c);
-        is_in_string ^= c == '"' && !is_escaped;
-        is_escaped = c == '\\' && !is_escaped;
-        if !is_in_string && matches!(c, ':' | ',') {
-            text.push(' ');
-        }
-    }
-    text
 }

@@ -12,25 +12,24 @@ use ringscope_engine::data::{Item, TableSchema};
 const COLUMNS: usize = 7;
 
 #[derive(Deserialize)]
+#[serde(rename_all = "PascalCase")]
 struct Wire<'a> {
     #[serde(rename = "__type")]
     kind: Option<String>,
-    #[serde(alias = "Message")]
+    #[serde(alias = "message")]
     message: Option<String>,
-    #[serde(rename = "Items", borrow, default)]
+    #[serde(borrow, default)]
     items: Vec<&'a RawValue>,
-    #[serde(rename = "Item", borrow)]
+    #[serde(borrow)]
     item: Option<&'a RawValue>,
-    #[serde(rename = "Attributes", borrow)]
+    #[serde(borrow)]
     attributes: Option<&'a RawValue>,
-    #[serde(rename = "Count")]
     count: Option<usize>,
-    #[serde(rename = "ScannedCount")]
-    scanned: Option<usize>,
-    #[serde(rename = "LastEvaluatedKey", borrow)]
-    last: Option<&'a RawValue>,
-    #[serde(rename = "ConsumedCapacity", borrow)]
-    capacity: Option<&'a RawValue>,
+    scanned_count: Option<usize>,
+    #[serde(borrow)]
+    last_evaluated_key: Option<&'a RawValue>,
+    #[serde(borrow)]
+    consumed_capacity: Option<&'a RawValue>,
 }
 
 /// The parts of a response that the page shows.
@@ -60,15 +59,14 @@ impl Reply {
         let raw = wire.items.into_iter().chain(wire.item).chain(wire.attributes);
         let items: Vec<Item> =
             raw.filter_map(|raw| Item::from_dynamodb_json(raw.get()).ok()).collect();
-        let count = wire.count;
-        let capacity = wire.capacity.and_then(|raw| Item::from_json(raw.get()).ok());
+        let capacity = wire.consumed_capacity.and_then(|raw| Item::from_json(raw.get()).ok());
         Self {
             units: capacity.and_then(|it| Some(it.get("CapacityUnits")?.to_json())),
             error,
             columns: columns(&items, schema, form),
             items,
-            counts: count.map(|count| [count, wire.scanned.unwrap_or(count)]),
-            next: wire.last.map(|last| last.get().to_owned()),
+            counts: wire.count.map(|count| [count, wire.scanned_count.unwrap_or(count)]),
+            next: wire.last_evaluated_key.map(|last| last.get().to_owned()),
         }
     }
 

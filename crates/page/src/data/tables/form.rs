@@ -202,24 +202,18 @@ impl Form {
         source: &Source,
         placeholders: &mut PlaceholderWriter,
     ) -> Result<String> {
-        let mut terms = Vec::new();
-        for (attribute, value) in source.partition.iter().zip(&self.partition) {
-            let clause = Clause {
-                attribute: attribute.name.to_string(),
-                test: "=".to_owned(),
-                value: value.clone(),
-                other: String::new(),
-            };
-            terms.push(clause.expression(placeholders, Some(attribute.kind))?);
-        }
-        for (attribute, test) in source.sort.iter().zip(&self.sort) {
-            if test.value.is_empty() {
-                break;
-            }
-            let clause = Clause { attribute: attribute.name.to_string(), ..test.clone() };
-            terms.push(clause.expression(placeholders, Some(attribute.kind))?);
-        }
-        Ok(terms.join(" AND "))
+        let equal = |value: &String| Clause {
+            test: "=".to_owned(),
+            value: value.clone(),
+            ..Clause::default()
+        };
+        let partition = source.partition.iter().zip(self.partition.iter().map(equal));
+        let sort = self.sort.iter().take_while(|clause| !clause.value.is_empty()).cloned();
+        let terms = partition.chain(source.sort.iter().zip(sort)).map(|(key, clause)| {
+            let clause = Clause { attribute: key.name.to_string(), ..clause };
+            clause.expression(placeholders, Some(key.kind))
+        });
+        Ok(terms.collect::<Result<Vec<_>>>()?.join(" AND "))
     }
 
     fn joined_clauses(&self, placeholders: &mut PlaceholderWriter) -> Result<String> {
@@ -254,16 +248,11 @@ impl Form {
 
     fn write_key(&self, object: &mut Object, schema: Option<&TableSchema>) -> Result<()> {
         let Some(schema) = schema else { return Ok(()) };
-        let source = Source::of(schema, "");
+        let texts = self.partition.iter().take(1).chain(self.sort.iter().map(|it| &it.value));
         let mut key = Object::new();
-        let mut put = |attribute: &KeyAttribute, value: &str| -> Result<()> {
-            let value = literal(&attribute.name, value, Some(attribute.kind))?;
+        for (attribute, text) in schema.key_attributes().zip(texts) {
+            let value = literal(&attribute.name, text, Some(attribute.kind))?;
             key.member(&attribute.name, &value.to_dynamodb_json());
-            Ok(())
-        };
-        put(&source.partition[0], &self.partition[0])?;
-        if let Some(sort) = source.sort.first() {
-            put(sort, &self.sort[0].value)?;
         }
         object.member("Key", &key.end());
         Ok(())

@@ -60,6 +60,18 @@ pub fn on_one_line(json: &str) -> String {
     line
 }
 
+/// Adds a space after each colon and comma of compact JSON, so that long lines wrap there.
+pub fn spaced(json: &str) -> String {
+    let mut text = String::new();
+    each_part(json, |c, is_inside, _| {
+        text.push(c);
+        if !is_inside && matches!(c, ':' | ',') {
+            text.push(' ');
+        }
+    });
+    text
+}
+
 /// Breaks JSON into lines, indented by depth. Short objects and lists stay on one line.
 pub fn pretty(json: &str) -> String {
     let json = on_one_line(json);
@@ -129,10 +141,7 @@ fn each_part(json: &str, mut each: impl FnMut(char, bool, usize)) {
     let (mut is_inside, mut is_escaped) = (false, false);
     for (at, c) in json.char_indices() {
         let was_inside = is_inside;
-        match c {
-            '"' if !is_escaped => is_inside = !is_inside,
-            _ => {}
-        }
+        is_inside ^= c == '"' && !is_escaped;
         is_escaped = was_inside && c == '\\' && !is_escaped;
         each(c, was_inside || is_inside, at);
     }

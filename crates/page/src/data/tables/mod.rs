@@ -10,7 +10,7 @@ pub use answer::Reply;
 pub(super) use clause::literal;
 pub use clause::{Clause, PlaceholderWriter, TESTS};
 pub use form::{Form, IndexRow, VERBS, Verb};
-pub(super) use json::Object;
+pub(super) use json::{Object, spaced};
 pub use json::{on_one_line, pretty};
 pub use parts::Source;
 
