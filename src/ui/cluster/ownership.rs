@@ -1,6 +1,7 @@
 //! Ownership changes: the stages of the current one, the queued ones, and buttons that show what a
 //! change would move before it starts.
 
+use std::cmp::Ordering;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -40,44 +41,40 @@ pub struct ChoicesProps {
 /// applies it.
 #[component]
 pub fn Choices(props: &ChoicesProps) -> Html {
-    let chosen = use_state_eq(|| None::<Line>);
-    let forecast = use_state_eq(|| None::<std::result::Result<String, String>>);
+    // The chosen command with its forecast, or why it cannot run.
+    let chosen = use_state_eq(|| None::<Result<(Line, String)>>);
     let choose = |line: &Result<Line>| {
-        let (driver, chosen, forecast) = (props.driver.clone(), chosen.clone(), forecast.clone());
-        let line = line.clone();
-        move |_: MouseEvent| {
-            let plan =
-                line.as_ref().map_err(Clone::clone).and_then(|line| driver.ask(PlanOf(line)));
-            let description =
-                plan.map(|plan| plan.map_or_else(without_forecast, |plan| plan.words()));
-            chosen.set(line.clone().ok().filter(|_| description.is_ok()));
-            forecast.set(Some(description.map_err(|error| error.message)));
+        let (line, chosen) = (line.clone(), chosen.setter());
+        props.driver.on_click(move |driver| {
+            chosen.set(Some(line.clone().and_then(|line| {
+                let plan = driver.ask(PlanOf(&line))?;
+                Ok((line, plan.map_or_else(without_forecast, |plan| plan.words())))
+            })));
             reveal(".elastic-plan, #elastic-problem:not([hidden])");
-        }
+        })
     };
     let close = |line: Option<Line>| {
-        let (driver, chosen, forecast) = (props.driver.clone(), chosen.clone(), forecast.clone());
-        move |_: MouseEvent| {
+        let chosen = chosen.setter();
+        props.driver.on_click(move |driver| {
             if let Some(line) = &line {
                 driver.begin(line);
                 reveal(".elastic-now");
             }
             chosen.set(None);
-            forecast.set(None);
-        }
+        })
     };
     let button = |choice: &Choice| {
-        let is_chosen = chosen.as_ref().is_some_and(|chosen| choice.line.as_ref() == Ok(chosen));
+        let is_chosen = matches!(&*chosen, Some(Ok((line, _))) if choice.line.as_ref() == Ok(line));
         html! {
             <button type="button" id={choice.id} aria-pressed={is_chosen.to_string()}
                 onclick={choose(&choice.line)}>{ choice.label }</button>
         }
     };
-    let refused = forecast.as_ref().and_then(|forecast| forecast.as_ref().err());
+    let refused = chosen.as_ref().and_then(|it| Some(&it.as_ref().err()?.message));
     html! {
         <div class="elastic-choices">
             <div class="buttons">{ for props.choices.iter().map(button) }{ props.children.clone() }</div>
-            if let (Some(line), Some(Ok(description))) = (&*chosen, &*forecast) {
+            if let Some(Ok((line, description))) = &*chosen {
                 <div class="elastic-plan" role="status">
                     <p>{ description }</p>
                     <div class="buttons">
@@ -193,17 +190,15 @@ fn under_way(elastic: &OwnershipChanges) -> Html {
 fn stages(moving: &ChangeInProgress) -> Html {
     let [copied, all] = moving.items();
     let stage = |stage: ChangeStage| {
-        let class = match stage.cmp(&moving.stage) {
-            std::cmp::Ordering::Less => "is-over",
-            std::cmp::Ordering::Equal => "is-now",
-            std::cmp::Ordering::Greater => "is-to-come",
+        let (class, part) = match stage.cmp(&moving.stage) {
+            Ordering::Less => ("is-over", 100),
+            Ordering::Equal if stage == ChangeStage::Stream => {
+                ("is-now", copied * 100 / all.max(1))
+            }
+            Ordering::Equal => ("is-now", 0),
+            Ordering::Greater => ("is-to-come", 0),
         };
         let current = (stage == moving.stage).then_some("step");
-        let part = match stage.cmp(&moving.stage) {
-            std::cmp::Ordering::Equal if stage == ChangeStage::Stream => copied * 100 / all.max(1),
-            std::cmp::Ordering::Less => 100,
-            _ => 0,
-        };
         html! {
             <li {class} aria-current={current} style={format!("--part:{part}")}>{ stage.to_string() }</li>
         }

@@ -100,70 +100,65 @@ impl Faults {
 
     /// Lists all active faults.
     pub fn in_force(&self, nodes: &[NodeStatus]) -> Vec<ActiveFault> {
-        let end =
-            |description: String, end: Line| ActiveFault { words: description, end: Some(end) };
-        let mut all: Vec<ActiveFault> = Vec::new();
+        let mut all = Vec::new();
+        let mut add = |words: String, end: Option<Line>| all.push(ActiveFault { words, end });
         for split in &self.splits {
-            all.push(end(
-                split_words(split, Seats::of(nodes.iter().map(|status| status.standing))),
-                Line::Heal,
-            ));
+            let seats = Seats::of(nodes.iter().map(|status| status.standing));
+            add(split_words(split, seats), Some(Line::Heal));
         }
-        all.extend(self.links.iter().map(|link| end(link.words(), link.end())));
+        self.links.iter().for_each(|link| add(link.words(), Some(link.end())));
         for (number, rule) in (1_usize..).zip(&self.rules) {
-            all.push(end(
-                text!("Rule {number}: {rule}", number, rule = rule_words(rule)),
-                Line::Heal,
-            ));
+            add(text!("Rule {number}: {rule}", number, rule = rule_words(rule)), Some(Line::Heal));
         }
         for &(region, fault) in &self.regions {
-            all.extend(fault.map(|fault| match fault {
-                RegionFault::Isolated => {
-                    end(text!("{region} is isolated from the other regions", region), Line::Heal)
-                }
-                RegionFault::Lag(span) => end(
-                    text!("Messages from and to {region} take {span} longer", region, span),
-                    Line::Lag { region, by: Duration::default() },
+            match fault {
+                Some(RegionFault::Isolated) => add(
+                    text!("{region} is isolated from the other regions", region),
+                    Some(Line::Heal),
                 ),
-            }));
+                Some(RegionFault::Lag(span)) => add(
+                    text!("Messages from and to {region} take {span} longer", region, span),
+                    Some(Line::Lag { region, by: Duration::default() }),
+                ),
+                None => {}
+            }
         }
         for status in nodes.iter().filter(|status| !status.standing.is_over()) {
-            let node = status.node;
+            let NodeStatus { node, waiting, slow_by: span, .. } = *status;
+            let restart = || Some(lines::restart(&[node]));
             match (status.up, status.whole) {
-                (false, true) => {
-                    all.push(end(text!("{node} is down", node), lines::restart(&[node])))
+                (false, true) => add(text!("{node} is down", node), restart()),
+                (false, false) => {
+                    add(text!("{node} is down and has lost its disk", node), restart())
                 }
-                (false, false) => all.push(end(
-                    text!("{node} is down and has lost its disk", node),
-                    lines::restart(&[node]),
-                )),
-                (true, false) => all.push(ActiveFault {
-                    words: text!("{node} is rebuilding after disk loss", node),
-                    end: None,
-                }),
+                (true, false) => add(text!("{node} is rebuilding after disk loss", node), None),
                 (true, true) => {}
             }
             if status.paused {
-                let description = text!(
-                    "{node} is paused (messages and timers waiting: {waiting})",
-                    node,
-                    waiting = status.waiting
+                add(
+                    text!(
+                        "{node} is paused (messages and timers waiting: {waiting})",
+                        node,
+                        waiting
+                    ),
+                    Some(Line::Resume(vec![node])),
                 );
-                all.push(end(description, Line::Resume(vec![node])));
             }
-            if status.slow_by > Duration::default() {
-                let description = text!(
-                    "{node} is slow: messages and disk writes take {span} longer",
-                    node,
-                    span = status.slow_by
+            if span > Duration::default() {
+                add(
+                    text!(
+                        "{node} is slow: messages and disk writes take {span} longer",
+                        node,
+                        span
+                    ),
+                    Some(Line::Slow { node, by: Duration::default() }),
                 );
-                all.push(end(description, Line::Slow { node, by: Duration::default() }));
             }
             if !status.clock.is_right() {
-                let description =
-                    text!("Clock of {node}: {error}", node, error = self.clock_words(status));
-                let (skew, drift) = (Some(Skew::default()), Some(0));
-                all.push(end(description, Line::Clock { node, skew, drift }));
+                add(
+                    text!("Clock of {node}: {error}", node, error = self.clock_words(status)),
+                    Some(Line::Clock { node, skew: Some(Skew::default()), drift: Some(0) }),
+                );
             }
         }
         all
