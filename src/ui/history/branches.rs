@@ -126,15 +126,10 @@ fn compared(comparison: &Comparison) -> Html {
 
 /// An item whose content differs.
 fn differing(difference: &Difference) -> Html {
-    let content = |at: usize| {
-        let all = difference.contents[at].iter().map(|item| {
-            html! {
-                <code class="json">{ item.to_json() }</code>
-            }
-        });
-        match difference.contents[at].is_empty() {
-            true => html! { text!("not stored") },
-            false => html! { <>{ for all }</> },
+    let content = |at: usize| match &difference.contents[at][..] {
+        [] => html! { text!("not stored") },
+        items => {
+            items.iter().map(|it| html! { <code class="json">{ it.to_json() }</code> }).collect()
         }
     };
     html! {

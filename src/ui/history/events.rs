@@ -20,7 +20,7 @@ use ringscope_page::{share, text};
 #[component]
 pub fn EventsPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
-    let name = use_text("");
+    let (name, shown_script) = (use_text(""), use_message());
     let bar = driver.ask(Listed);
     let undoes = bar.undoes.map(|line| text!("Undo: {line}", line));
     let mark = {
@@ -44,25 +44,16 @@ pub fn EventsPanel(props: &PanelProps) -> Html {
             </form>
             { verdict(view, driver) }
             { ticks(&bar.ticks, driver) }
-            <Script driver={driver.clone()} />
+            { script(&shown_script, driver) }
         </>
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct ScriptProps {
-    driver: Handle,
-}
-
 /// Shows the commands so far as a script that replays them.
-#[component]
-fn Script(props: &ScriptProps) -> Html {
-    let shown = use_message();
-    let driver = props.driver.clone();
-    let toggle =
-        edit(&shown, move |log, _| *log = log.is_none().then(|| driver.ask(share::Script)));
-    let show = shown.setter();
-    let copy = props.driver.on_click(move |driver| {
+fn script(shown: &UseStateHandle<Option<String>>, driver: &Handle) -> Html {
+    let (asked, show) = (driver.clone(), shown.setter());
+    let toggle = edit(shown, move |log, _| *log = log.is_none().then(|| asked.ask(share::Script)));
+    let copy = driver.on_click(move |driver| {
         let log = driver.ask(share::Script);
         if !platform::copy_text(&log) {
             show.set(Some(log));
@@ -77,7 +68,7 @@ fn Script(props: &ScriptProps) -> Html {
                     { if shown.is_some() { text!("Hide script") } else { text!("Show as script") } }
                 </button>
             </div>
-            if let Some(log) = &*shown {
+            if let Some(log) = &**shown {
                 <textarea id="session-log" readonly=true rows="8" aria-label={text!("Command history as a script")}
                     value={log.clone()} />
             }

@@ -70,25 +70,16 @@ impl Runs {
         self.replace(ComparisonRun::Running(0.0));
         let (runs, draft, number) = (self.clone(), draft.clone(), self.last.get());
         wasm_bindgen_futures::spawn_local(async move {
-            let done = runs.compare(&draft, number).await;
-            if runs.last.get() == number {
-                runs.state.set(match done {
-                    Ok(Some((configurations, compared))) => {
-                        ComparisonRun::Done(Rc::new(Finished { draft, configurations, compared }))
-                    }
-                    Ok(None) => ComparisonRun::Idle,
-                    Err(error) => ComparisonRun::Failed(error.message),
-                });
+            match runs.compare(draft, number).await {
+                Ok(Some(finished)) => runs.state.set(ComparisonRun::Done(Rc::new(finished))),
+                Err(error) if runs.last.get() == number => runs.refuse(error.message),
+                _ => {}
             }
         });
     }
 
     /// Runs each configuration. Returns `None` if another comparison has begun since.
-    async fn compare(
-        &self,
-        draft: &Draft,
-        number: u32,
-    ) -> Result<Option<(Vec<Configuration>, Vec<Compared>)>> {
+    async fn compare(&self, draft: Draft, number: u32) -> Result<Option<Finished>> {
         let configurations = draft.configurations()?;
         let mut compared: Vec<Compared> = Vec::new();
         for configuration in &configurations {
@@ -103,6 +94,6 @@ impl Runs {
             }
             compared.push(comparing.finish());
         }
-        Ok(Some((configurations, compared)))
+        Ok((self.last.get() == number).then_some(Finished { draft, configurations, compared }))
     }
 }

@@ -83,6 +83,12 @@ pub(super) struct Finder {
 }
 
 impl Finder {
+    /// Returns the click handler of a button.
+    fn on_click(&self, act: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+        let finder = self.clone();
+        Callback::from(move |_| act(&finder))
+    }
+
     /// The reader's own cluster, if the page shows a run that was found.
     fn own(&self) -> Option<Own> {
         self.shared.own.borrow().filter(|own| self.driver.ask(Cursor).cluster == own.found)
@@ -234,8 +240,7 @@ pub fn FindPanel(props: &PanelProps) -> Html {
 
 /// The way back from a run that was found.
 fn back(finder: &Finder) -> Html {
-    let finder = finder.clone();
-    let onclick = move |_: MouseEvent| finder.return_to_own_run();
+    let onclick = finder.on_click(Finder::return_to_own_run);
     html! { <button id="find-back" type="button" {onclick}>{ text!("Back to my cluster") }</button> }
 }
 
@@ -260,15 +265,11 @@ fn search_state(progress: &Progress, finder: &Finder) -> Html {
         }
         _ => (all, text!("Found one. Removing the steps that it does not need …").to_owned()),
     };
-    let cancel = {
-        let finder = finder.clone();
-        move |_: MouseEvent| finder.cancel()
-    };
     html! {
         <div class="find-progress">
             <progress value={done.to_string()} max={all.to_string()} aria-label={text!("Search")} />
             <p aria-live="off">{ words }</p>
-            <button type="button" id="find-cancel" onclick={cancel}>{ text!("Cancel") }</button>
+            <button type="button" id="find-cancel" onclick={finder.on_click(Finder::cancel)}>{ text!("Cancel") }</button>
         </div>
     }
 }

@@ -43,10 +43,8 @@ pub fn result(progress: &Progress, finder: &Finder) -> Html {
 fn found(finding: &Finding, progress: &Progress, finder: &Finder) -> Html {
     let search = &progress.search;
     let anomaly = search.anomaly;
-    let open = {
-        let (finder, progress) = (finder.clone(), progress.clone());
-        move |_: MouseEvent| finder.open(progress.clone())
-    };
+    let shown = progress.clone();
+    let open = finder.on_click(move |finder| finder.open(shown.clone()));
     html! {
         <>
             <p id="find-incident">{ words::incident(finding) }</p>
@@ -149,7 +147,7 @@ fn not_found(search: &Search, finder: &Finder) -> Html {
 /// A button that repeats the search with other settings.
 fn try_with(other: Alternative, search: &Search, finder: &Finder) -> Html {
     let label = text!("Search with {settings}", settings = words::changes(&other));
-    let (finder, anomaly) = (finder.clone(), search.anomaly);
-    let onclick = move |_: MouseEvent| finder.start(anomaly, Some(other.clone()));
+    let anomaly = search.anomaly;
+    let onclick = finder.on_click(move |finder| finder.start(anomaly, Some(other.clone())));
     html! { <button type="button" id="find-other" {onclick}>{ label }</button> }
 }
