@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { after, afterEach, before } from "node:test";
-import { mkdtemp, rm } from "node:fs/promises";
+import { mkdtemp, readFile, rm } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -188,15 +188,19 @@ test("the run of a failed test opens as a file", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("a recording with a rule opens at its fault", async () => {
+test("a dropped recording with a rule opens at its fault, without the dialog", async () => {
   const rule = "fail PutItem Notes as=lost-response";
   await server.tell("reset", "put Notes a", rule, "put Notes b", "put Notes c", "crash B", "record lost");
   const page = await newPage(browser);
   await page.goto(address());
   await ready(page);
-  await openDialog(page, "import");
-  await page.setInputFiles("#choose-file", join(runs, "lost.ringscope"));
+  await page.evaluate((bytes) => {
+    const dataTransfer = new DataTransfer();
+    dataTransfer.items.add(new File([new Uint8Array(bytes)], "lost.ringscope"));
+    dispatchEvent(new DragEvent("drop", { dataTransfer }));
+  }, [...(await readFile(join(runs, "lost.ringscope")))]);
   await page.locator("#status", { hasText: "Rule applied: Lost response for PutItem on Notes" }).waitFor();
+  await page.locator("#dialog").waitFor({ state: "hidden" });
   assert.doesNotMatch(await node(page, "B"), /down/);
   assert.deepEqual(page.complaints, []);
 });

@@ -24,7 +24,7 @@ use crate::travel::feed::RECORDING;
 use ringscope_page::address::Destination;
 use ringscope_page::files::preview::Preview;
 use ringscope_page::files::recording::Recording;
-use ringscope_page::{homework, lessons, text};
+use ringscope_page::{history, homework, lessons, text};
 
 /// Largest snapshot or script, in bytes. A larger file is refused before it is read.
 const LARGEST_WHOLE: u64 = 64 << 20;
@@ -117,7 +117,11 @@ impl Files {
                     let text = text_in(&name, &given.file).await?;
                     notices.push(Scripts::of(&self.driver).run_script(&name, &text).await?);
                 }
-                Content::Snapshot => notices.push(self.open_snapshot(&name, &given.file).await?),
+                Content::Snapshot => {
+                    notices.push(
+                        self.open_snapshot(&name, &given.file, opens_dialog && is_one).await?,
+                    );
+                }
                 Content::Lesson => {
                     self.driver.open(Destination::Tab(lessons::LESSONS));
                     Lessons::of(&self.driver).open_lesson_file(&given.file).await;
@@ -213,17 +217,28 @@ impl Files {
         })
     }
 
-    async fn open_snapshot(self: &Rc<Self>, name: &str, file: &Blob) -> Result<String> {
+    async fn open_snapshot(
+        self: &Rc<Self>,
+        name: &str,
+        file: &Blob,
+        may_close: bool,
+    ) -> Result<String> {
         let bytes = bytes_of(name, file).await?;
         if bytes.starts_with(RECORDING) {
-            return self.open_recording(name, &bytes).await;
+            return self.open_recording(name, &bytes, may_close).await;
         }
         let notice = Snapshots::of(&self.driver).import_snapshot(name, &bytes)?.unwrap_or_default();
         Ok(text!("Imported {name}. Restore it under History → Snapshots. {notice}", name, notice))
     }
 
-    /// Carries out the run of a recording in slices, and then shows it.
-    async fn open_recording(self: &Rc<Self>, name: &str, bytes: &[u8]) -> Result<String> {
+    /// Carries out the run of a recording in slices, and then shows it. With `may_close`, the dialog
+    /// gives way to the run's events, unless it has a notice to show.
+    async fn open_recording(
+        self: &Rc<Self>,
+        name: &str,
+        bytes: &[u8],
+        may_close: bool,
+    ) -> Result<String> {
         let mut recording = Driver::with_protocol(|| Recording::read(bytes)).await?;
         let number = self.begin_looking(name, recording.progress().1 as u64);
         while self.is_looking(number) && !recording.go_on(&mut platform::slice(SLICE_MS)) {
@@ -235,6 +250,9 @@ impl Files {
         }
         self.state.borrow_mut().looking = None;
         let notice = recording.show(&mut self.driver.session_mut()).unwrap_or_default();
+        if may_close && notice.is_empty() {
+            self.driver.open(Destination::Tab(history::EVENTS));
+        }
         self.driver.redraw();
         Ok(text!("Opened the recording {name}. {notice}", name, notice))
     }
