@@ -34,6 +34,7 @@ test.main("a skewed workload puts more load on some nodes, until it is stopped",
   await page.selectOption("#speed", "real time");
   await asked(page, 1_000);
   await page.click("#play");
+  await page.locator("#result", { hasText: /^Paused:/ }).waitFor();
 
   const [rate, done, failed] = await tiles(page);
   assert.ok(rate > 400 && rate < 600, `${rate} requests a second`);

@@ -49,12 +49,13 @@ fn result(props: &PanelProps) -> Html {
 }
 
 fn load(view: &View) -> Status {
-    match view.workloads.is_empty() {
-        true => Status::new(Tone::Plain, text!("No workload is running."), ""),
-        false => {
-            let summary = activity::words(view.metrics.activity(), view.now);
-            Status::new(Tone::Good, text!("Running:"), summary)
-        }
+    if view.workloads.is_empty() {
+        return Status::new(Tone::Plain, text!("No workload is running."), "");
+    }
+    let summary = activity::words(view.metrics.activity(), view.now);
+    match view.playing {
+        true => Status::new(Tone::Good, text!("Running:"), summary),
+        false => Status::new(Tone::Plain, text!("Paused:"), summary),
     }
 }
 
