@@ -161,6 +161,9 @@ impl ChangeInProgress {
                  group. New replicas: {new}.",
                 new
             ),
+            ChangeStage::Stream if all == 0 => {
+                text!("The token ranges that move have no items to copy.").to_owned()
+            }
             ChangeStage::Stream if owners.len() == 1 => {
                 text!("{new} is copying its data: {there} of {all} items.", new, there, all)
             }

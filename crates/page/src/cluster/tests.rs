@@ -1,8 +1,14 @@
-//! Tests of the status and the events that the page shows for each fault of a node.
+//! Tests of the status and the events that the page shows for each fault of a node, and for a new node.
 
+use super::ownership::OwnershipChanges;
 use crate::ring::tests::played;
 use crate::session::PageSession;
 use crate::session::transcript::Outcome;
+use ringscope_engine::base::ClientId;
+use ringscope_engine::ring::ChangeStage;
+use ringscope_engine::sim::{ClusterConfig, World};
+use ringscope_engine::travel::{History, Keep};
+use ringscope_scenario::{Line, cluster_commands};
 
 /// Plays a script in a cluster with the item `T/k`, of which B is a replica.
 fn after(script: &str) -> PageSession {
@@ -44,4 +50,18 @@ fn a_node_with_a_wiped_disk_is_rebuilt_before_it_votes() {
     }
     let status = &session.world().node_statuses()[1];
     assert!(status.up && status.whole && status.items == 1, "{status:?}");
+}
+
+#[test]
+fn a_new_node_counts_no_copies_in_a_cluster_without_items() {
+    let mut history = History::new(World::new(ClusterConfig::default()).unwrap(), Keep::PAGE);
+    let add = Line::Add { node: None, weight: None };
+    for command in cluster_commands(&history, &add, ClientId(0)).unwrap() {
+        history.apply(command).unwrap();
+    }
+    let copying = (0..10_000).find_map(|_| {
+        history.step();
+        OwnershipChanges::of(history.world())?.moving.filter(|it| it.stage == ChangeStage::Stream)
+    });
+    assert_eq!(copying.unwrap().words(), "The token ranges that move have no items to copy.");
 }
