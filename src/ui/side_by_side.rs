@@ -294,18 +294,15 @@ pub struct CopyLinkProps {
 #[component]
 pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
     let copied = use_state(|| None::<bool>);
-    let onclick = {
-        let (fragment, copied) = (fragment.clone(), copied.clone());
-        move |_: MouseEvent| {
-            let (fragment, copied) = (fragment.clone(), copied.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                let is_copied = platform::copied(&(platform::page_address() + &fragment)).await;
-                copied.set(Some(is_copied));
-                if !is_copied {
-                    platform::set_fragment(|_| fragment);
-                }
-            });
-        }
+    let (fragment, setter) = (fragment.clone(), copied.setter());
+    let onclick = move |_: MouseEvent| {
+        let (fragment, setter) = (fragment.clone(), setter.clone());
+        platform::copy(&(platform::page_address() + &fragment), move |is_copied| {
+            setter.set(Some(is_copied));
+            if !is_copied {
+                platform::set_fragment(|_| fragment);
+            }
+        });
     };
     let message = match *copied {
         None => "",

@@ -82,6 +82,17 @@ test.long("a table is exported compressed, and imported again under another name
   assert.deepEqual(page.complaints, []);
 });
 
+test.main("the script is shown if the browser refuses to copy it", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await show(page, "events");
+  await page.evaluate(() => {
+    navigator.clipboard.writeText = () => Promise.reject(new Error("denied"));
+  });
+  await page.click("#copy-session");
+  assert.match(await page.inputValue("#session-log"), /^cluster /m);
+});
+
 test.main("losses in a CSV export are listed before the file is saved", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);

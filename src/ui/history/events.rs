@@ -54,10 +54,12 @@ fn script(shown: &UseStateHandle<Option<String>>, driver: &Handle) -> Html {
     let (asked, show) = (driver.clone(), shown.setter());
     let toggle = edit(shown, move |log, _| *log = log.is_none().then(|| asked.ask(share::Script)));
     let copy = driver.on_click(move |driver| {
-        let log = driver.ask(share::Script);
-        if !platform::copy_text(&log) {
-            show.set(Some(log));
-        }
+        let (log, show) = (driver.ask(share::Script), show.clone());
+        platform::copy(&log.clone(), move |is_copied| {
+            if !is_copied {
+                show.set(Some(log));
+            }
+        });
     });
     html! {
         <section class="details">

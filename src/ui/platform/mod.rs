@@ -102,26 +102,15 @@ pub async fn fetch_or_status(address: &str) -> std::result::Result<String, Optio
     text.as_string().ok_or(None)
 }
 
-/// Begins to copy text. None if the page has no clipboard, as outside of secure contexts.
-fn begin_copying(text: &str) -> Option<JsFuture> {
+/// Copies text to the clipboard, and calls back with whether that worked. It fails in a frame without
+/// the permission, and outside of secure contexts, which have no clipboard.
+pub fn copy(text: &str, done: impl FnOnce(bool) + 'static) {
     let clipboard = window().navigator().clipboard();
-    clipboard.is_object().then(|| clipboard.write_text(text).into())
-}
-
-/// Copies text to the clipboard. Returns false if the page has none.
-pub fn copy_text(text: &str) -> bool {
-    let Some(copying) = begin_copying(text) else { return false };
-    // In a frame without the permission this fails. The text is also shown, so the user can
-    // copy it from there.
-    wasm_bindgen_futures::spawn_local(async move { drop(copying.await) });
-    true
-}
-
-/// Copies text to the clipboard, and returns whether that worked. It fails in a frame without the
-/// permission.
-pub async fn copied(text: &str) -> bool {
-    let Some(copying) = begin_copying(text) else { return false };
-    copying.await.is_ok()
+    let copying = clipboard.is_object().then(|| JsFuture::from(clipboard.write_text(text)));
+    wasm_bindgen_futures::spawn_local(async move {
+        let Some(copying) = copying else { return done(false) };
+        done(copying.await.is_ok());
+    });
 }
 
 /// Selects all text of the text area with this id, and focuses it.

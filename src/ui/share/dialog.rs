@@ -177,10 +177,7 @@ pub fn CopyBlock(props: &CopyProps) -> Html {
         let text = latest.as_ref().map_or_else(|| shown.clone(), |it| it.emit(()));
         let setter = setter.clone();
         setter.set(None);
-        wasm_bindgen_futures::spawn_local(async move {
-            let is_copied = platform::copied(&text).await;
-            setter.set(Some((text, is_copied)));
-        });
+        platform::copy(&text.clone(), move |is_copied| setter.set(Some((text, is_copied))));
     };
     let is_copied = result.as_ref().filter(|it| it.0 == props.text).map(|it| it.1);
     use_effect_with(is_copied, move |is_copied| {

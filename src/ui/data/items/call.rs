@@ -119,8 +119,7 @@ pub fn editor(context: &Context) -> Html {
         context.state().editor.call = Some(Call::send(context, &request));
     });
     // If the browser denies access to the clipboard, the reader can still select the text.
-    let copy =
-        context.shared.set(|state, _| _ = platform::copy_text(&state.editor.request().line()));
+    let copy = context.shared.set(|state, _| platform::copy(&state.editor.request().line(), drop));
     let edit = context.shared.set(|state, body| state.editor.body = body);
     let Editor { verb, body, call } = &context.read().editor;
     let json =
