@@ -93,6 +93,19 @@ test.main("the script is shown if the browser refuses to copy it", async () => {
   assert.match(await page.inputValue("#session-log"), /^cluster /m);
 });
 
+test.main("a second export is refused while the first one is in progress", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await openDialog(page, "export");
+  const download = page.waitForEvent("download");
+  await page.locator("#save-table").evaluate((button) => {
+    button.click();
+    button.click();
+  });
+  assert.equal((await download).suggestedFilename(), "Airports.json.gz");
+  assert.match(await page.locator("#save-problem").textContent(), /another export is in progress/);
+});
+
 test.main("losses in a CSV export are listed before the file is saved", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);

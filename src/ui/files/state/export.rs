@@ -41,7 +41,7 @@ impl Files {
     /// that a spreadsheet would take for formulas.
     ///
     /// # Errors
-    /// If there is no such table.
+    /// If there is no such table, or another export is in progress.
     pub fn save_table(
         self: &Rc<Self>,
         table: &str,
@@ -49,6 +49,11 @@ impl Files {
         packs: bool,
         marks_formulas: bool,
     ) -> Result<()> {
+        if self.state(|files| files.going.is_some()) {
+            return Err(Error::refused(text!(
+                "another export is in progress: wait for it to finish, or cancel it"
+            )));
+        }
         let export = {
             let session = self.driver.session();
             let (world, name) = (session.world(), TableName::new(table)?);
@@ -60,13 +65,13 @@ impl Files {
         };
         let ending = if format == Format::Csv { "csv" } else { "json" };
         let file = format!("{table}.{ending}{}", if packs { ".gz" } else { "" });
-        let going = Exporting { file, progress: export.progress() };
+        let going = Exporting { file: file.clone(), progress: export.progress() };
         let mut files = self.state.borrow_mut();
         (files.going, files.result) = (Some(going), None);
         drop(files);
         let this = Rc::clone(self);
         wasm_bindgen_futures::spawn_local(async move {
-            let saved = this.write(export).await;
+            let saved = this.write(export, &file).await;
             this.state.borrow_mut().going = None;
             this.show_file_result(saved);
         });
@@ -74,7 +79,7 @@ impl Files {
         Ok(())
     }
 
-    async fn write(self: &Rc<Self>, mut export: Export) -> Result<String> {
+    async fn write(self: &Rc<Self>, mut export: Export, file: &str) -> Result<String> {
         let parts = Array::new();
         let mut told_ms = platform::clock_ms();
         while !export.is_over() {
@@ -83,21 +88,17 @@ impl Files {
                 export.go_on(1);
             }
             parts.push(&Uint8Array::from(&export.take()[..]));
-            match &mut self.state.borrow_mut().going {
-                Some(going) => going.progress = export.progress(),
-                None => return Ok(text!("Export stopped: no file was saved.").to_owned()),
-            }
             if platform::clock_ms() - told_ms > TELL_MS {
                 told_ms = platform::clock_ms();
                 self.driver.redraw();
             }
             platform::breathe().await;
+            match &mut self.state.borrow_mut().going {
+                Some(going) => going.progress = export.progress(),
+                None => return Ok(text!("Export stopped: no file was saved.").to_owned()),
+            }
         }
-        let file = self.state(|files| files.going.as_ref().map(|going| going.file.clone()));
-        let Some(file) = file else {
-            return Ok(text!("Export stopped: no file was saved.").to_owned());
-        };
-        platform::save_blob(&file, &platform::blob_of(&parts, "application/octet-stream")?)?;
+        platform::save_blob(file, &platform::blob_of(&parts, "application/octet-stream")?)?;
         Ok(text!("Saved {count} of {count} items to {file}.", file, count = export.progress().1))
     }
 
