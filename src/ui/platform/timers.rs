@@ -1,4 +1,4 @@
-//! Timers: after a delay, repeatedly, or when the browser is idle.
+//! Slices of work, and timers: after a delay, repeatedly, or when the browser is idle.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -7,7 +7,7 @@ use web_sys::IdleRequestOptions;
 
 use super::{clock_ms, window};
 
-/// Begins a slice of work of `ms` milliseconds. The result returns whether there is time left.
+/// Begins a slice of work of `ms` milliseconds. Returns a function that says whether time is left.
 pub fn slice(ms: f64) -> impl Fn() -> bool {
     let began_ms = clock_ms();
     move || clock_ms() - began_ms < ms

@@ -1,7 +1,7 @@
 //! The preview of the items of imported files.
 
 use crate::text;
-use ringscope_engine::data::{KeyAttribute, TableSchema};
+use ringscope_engine::data::TableSchema;
 use ringscope_files::{
     About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, Survey, separator,
     separator_name,
@@ -241,7 +241,7 @@ fn sign_name(name: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::data::{KeyKind, Resolution, TableName};
+    use ringscope_engine::data::{KeyAttribute, KeyKind, Resolution, TableName};
     use ringscope_files::Reader;
 
     fn preview(file: &[u8], options: &ReadOptions) -> Preview {

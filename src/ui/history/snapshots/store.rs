@@ -56,8 +56,8 @@ pub struct Snapshots {
     tab: u32,
     taken: Cell<u32>,
     has_saved: Cell<bool>,
-    /// The state with the list of stored snapshots as it was last read. Reading the storage is too slow to do
-    /// after every event.
+    /// What the panel shows, with the list of stored snapshots as it was last read. Reading the
+    /// storage is too slow to do after every event.
     state: RefCell<Rc<SnapshotsState>>,
 }
 
