@@ -187,9 +187,9 @@ async fn film(
 
 /// Continues until the slice is over. Returns whether anything is left.
 pub fn run_slice(advance: &mut dyn FnMut(u64) -> Result<bool>) -> Result<bool> {
-    let began_ms = platform::clock_ms();
+    let time_left = platform::slice(SLICE_MS);
     while advance(STEPS)? {
-        if platform::clock_ms() - began_ms > SLICE_MS {
+        if !time_left() {
             return Ok(true);
         }
     }
@@ -294,18 +294,15 @@ pub struct CopyLinkProps {
 #[component]
 pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
     let copied = use_state(|| None::<bool>);
-    let onclick = {
-        let (fragment, copied) = (fragment.clone(), copied.clone());
-        move |_: MouseEvent| {
-            let (fragment, copied) = (fragment.clone(), copied.clone());
-            wasm_bindgen_futures::spawn_local(async move {
-                let is_copied = platform::copied(&(platform::page_address() + &fragment)).await;
-                copied.set(Some(is_copied));
-                if !is_copied {
-                    platform::set_fragment(|_| fragment);
-                }
-            });
-        }
+    let (fragment, setter) = (fragment.clone(), copied.setter());
+    let onclick = move |_: MouseEvent| {
+        let (fragment, setter) = (fragment.clone(), setter.clone());
+        platform::copy(&(platform::page_address() + &fragment), move |is_copied| {
+            setter.set(Some(is_copied));
+            if !is_copied {
+                platform::set_fragment(|_| fragment);
+            }
+        });
     };
     let message = match *copied {
         None => "",

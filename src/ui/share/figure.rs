@@ -10,7 +10,7 @@ use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::views::Views;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::options;
+use crate::browser::widgets::fields::{edit, options};
 use ringscope_page::figure::Control;
 use ringscope_page::figure::markup::{Markup, OfScreen};
 use ringscope_page::text;
@@ -82,16 +82,12 @@ fn Preview(props: &PreviewProps) -> Html {
 
 /// Returns the handler of a field, which passes on its value.
 fn change(markup: &UseStateHandle<Markup>, change: fn(&mut Markup, String)) -> Callback<Event> {
-    let markup = markup.clone();
-    Callback::from(move |event: Event| {
-        let mut changed = (*markup).clone();
-        change(&mut changed, event.target_unchecked_into::<HtmlInputElement>().value());
-        markup.set(changed);
+    edit(markup, move |markup, event: Event| {
+        change(markup, event.target_unchecked_into::<HtmlInputElement>().value());
     })
 }
 
 fn choices(markup: &UseStateHandle<Markup>) -> Html {
-    let owned = |(value, label): (&str, &str)| (value.to_owned(), label.to_owned());
     let views = [("ring", text!("Ring")), ("nodes", text!("Nodes")), ("quorum", text!("Quorum"))]
         .into_iter()
         .chain(Kind::ALL.map(|it| (it.name(), it.label())));
@@ -110,10 +106,10 @@ fn choices(markup: &UseStateHandle<Markup>) -> Html {
         <>
             <div class="copy-choices">
                 <label>{ text!("View") }
-                    <select id="figure-view" onchange={change(markup, |it, value| it.view = value)}>{ options(&markup.view, views.map(owned)) }</select>
+                    <select id="figure-view" onchange={change(markup, |it, value| it.view = value)}>{ options(&markup.view, views) }</select>
                 </label>
                 <label>{ text!("Playback") }
-                    <select id="figure-play" onchange={change(markup, |it, value| it.play = value)}>{ options(&markup.play, plays.map(owned)) }</select>
+                    <select id="figure-play" onchange={change(markup, |it, value| it.play = value)}>{ options(&markup.play, plays) }</select>
                 </label>
             </div>
             <fieldset id="figure-controls"><legend>{ text!("Controls") }</legend>{ for controls }</fieldset>

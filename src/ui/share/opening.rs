@@ -59,7 +59,7 @@ impl InitialRun {
                 Err(error) => messages.push(cannot_open(&error)),
             }
         }
-        let session = default_stage(&mut messages);
+        let session = default_stage(&options, &mut messages);
         Self::with_playback(session, messages, &options, false)
     }
 
@@ -97,9 +97,9 @@ impl InitialRun {
             Some(Ok(session)) => session,
             Some(Err(error)) => {
                 messages.push(cannot_open(&error));
-                default_stage(&mut messages)
+                default_stage(&options, &mut messages)
             }
-            None => default_stage(&mut messages),
+            None => default_stage(&options, &mut messages),
         };
         let run = Self::with_playback(session, messages, &options, is_from_address);
         LinkRemark::of(&run.driver).0.replace(remark);
@@ -114,10 +114,8 @@ impl InitialRun {
         options: &RunOptions,
         is_from_address: bool,
     ) -> Self {
-        match (options.autoplay, is_from_address) {
-            (Some(plays), _) => session.set_playback(plays),
-            (None, true) => session.set_playback(false),
-            (None, false) => {}
+        if let Some(plays) = options.autoplay.or(is_from_address.then_some(false)) {
+            session.set_playback(plays);
         }
         if let Some(speed) = options.speed {
             session.pace.speed = speed;
@@ -134,8 +132,7 @@ fn cannot_open(error: &Error) -> String {
 }
 
 /// Creates the default run, with the cluster settings of the address.
-fn default_stage(messages: &mut Vec<String>) -> PageSession {
-    let options = Address::of_query(&platform::query()).run_options;
+fn default_stage(options: &RunOptions, messages: &mut Vec<String>) -> PageSession {
     let config = options.cluster(opening::cluster()).unwrap_or_else(|mistake| {
         messages.push(mistake);
         opening::cluster()
@@ -175,11 +172,7 @@ async fn open_run(
     let run = Run::parse(text)?;
     let sample = load_for(&run).await?;
     let mut replay = Driver::with_protocol(|| Replay::new(run.clone(), sample.clone())).await?;
-    loop {
-        let began_ms = platform::clock_ms();
-        if replay.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS)? {
-            break;
-        }
+    while !replay.go_on(&mut platform::slice(SLICE_MS))? {
         platform::show_loading(text!("Loading the simulation…"), replay.progress());
         platform::breathe().await;
     }
@@ -200,11 +193,8 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
     }
     let mut lines = commands(&text);
     Driver::fetch_code(&Code::missing(lines.iter().map(|(_, line)| *line))).await;
-    let mut config = None;
-    if let Some((_, first)) = lines.first() {
-        config = scenario::parse(first).ok().and_then(|(line, _)| scenario::cluster_config(&line));
-    }
-    let config = match config {
+    let first = lines.first().and_then(|(_, line)| scenario::parse(line).ok());
+    let config = match first.and_then(|(line, _)| scenario::cluster_config(&line)) {
         Some(config) => {
             lines.remove(0);
             config
@@ -216,7 +206,7 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
         }
     };
     let mut session = PageSession::new(World::new(config)?);
-    let mut began_ms = platform::clock_ms();
+    let mut time_left = platform::slice(SLICE_MS);
     for (at, (number, line)) in lines.iter().enumerate() {
         if let Err(error) = session.act_and_wait(line) {
             messages.push(text!(
@@ -226,11 +216,11 @@ async fn open_scenario(scenario: &Scenario, messages: &mut Vec<String>) -> Resul
             ));
             break;
         }
-        if platform::clock_ms() - began_ms > SLICE_MS {
+        if !time_left() {
             let share = at as f64 / lines.len() as f64;
             platform::show_loading(text!("Loading the simulation…"), share);
             platform::breathe().await;
-            began_ms = platform::clock_ms();
+            time_left = platform::slice(SLICE_MS);
         }
     }
     Ok(session)

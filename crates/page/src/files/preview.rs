@@ -1,7 +1,7 @@
 //! The preview of the items of imported files.
 
 use crate::text;
-use ringscope_engine::data::{KeyAttribute, TableSchema};
+use ringscope_engine::data::TableSchema;
 use ringscope_files::{
     About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, Survey, separator,
     separator_name,
@@ -105,10 +105,8 @@ impl Preview {
     pub fn options(&self, given: &ReadOptions, schema: &TableSchema, numbers: bool) -> ReadOptions {
         let mut typed = ringscope_files::typed_attributes(schema);
         let columns = if numbers { self.survey.number_columns() } else { Vec::new() };
-        let is_typed =
-            |typed: &[KeyAttribute], it: &KeyAttribute| typed.iter().any(|key| key.name == it.name);
         for column in columns {
-            if !is_typed(&typed, &column) {
+            if typed.iter().all(|key| key.name != column.name) {
                 typed.push(column);
             }
         }
@@ -243,7 +241,7 @@ fn sign_name(name: &str) -> &'static str {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::data::{KeyKind, Resolution, TableName};
+    use ringscope_engine::data::{KeyAttribute, KeyKind, Resolution, TableName};
     use ringscope_files::Reader;
 
     fn preview(file: &[u8], options: &ReadOptions) -> Preview {

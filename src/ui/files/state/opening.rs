@@ -24,7 +24,7 @@ use crate::travel::feed::RECORDING;
 use ringscope_page::address::Destination;
 use ringscope_page::files::preview::Preview;
 use ringscope_page::files::recording::Recording;
-use ringscope_page::{homework, lessons, text};
+use ringscope_page::{history, homework, lessons, text};
 
 /// Largest snapshot or script, in bytes. A larger file is refused before it is read.
 const LARGEST_WHOLE: u64 = 64 << 20;
@@ -65,7 +65,7 @@ impl Files {
         wasm_bindgen_futures::spawn_local(async move {
             let given = files_in(dropped).await;
             let opened = this.open_all(given, opens_dialog).await;
-            this.show_file_result(opened.map_err(|error| error.message));
+            this.show_file_result(opened);
         });
     }
 
@@ -114,13 +114,14 @@ impl Files {
                     notices.push(self.run_model(&name, &text_in(&name, &given.file).await?).await?);
                 }
                 Content::Scenario => {
+                    let text = text_in(&name, &given.file).await?;
+                    notices.push(Scripts::of(&self.driver).run_script(&name, &text).await?);
+                }
+                Content::Snapshot => {
                     notices.push(
-                        Scripts::of(&self.driver)
-                            .run_script(&name, &text_in(&name, &given.file).await?)
-                            .await?,
+                        self.open_snapshot(&name, &given.file, opens_dialog && is_one).await?,
                     );
                 }
-                Content::Snapshot => notices.push(self.open_snapshot(&name, &given.file).await?),
                 Content::Lesson => {
                     self.driver.open(Destination::Tab(lessons::LESSONS));
                     Lessons::of(&self.driver).open_lesson_file(&given.file).await;
@@ -216,33 +217,42 @@ impl Files {
         })
     }
 
-    async fn open_snapshot(self: &Rc<Self>, name: &str, file: &Blob) -> Result<String> {
+    async fn open_snapshot(
+        self: &Rc<Self>,
+        name: &str,
+        file: &Blob,
+        may_close: bool,
+    ) -> Result<String> {
         let bytes = bytes_of(name, file).await?;
         if bytes.starts_with(RECORDING) {
-            return self.open_recording(name, &bytes).await;
+            return self.open_recording(name, &bytes, may_close).await;
         }
         let notice = Snapshots::of(&self.driver).import_snapshot(name, &bytes)?.unwrap_or_default();
         Ok(text!("Imported {name}. Restore it under History → Snapshots. {notice}", name, notice))
     }
 
-    /// Carries out the run of a recording in slices, and then shows it.
-    async fn open_recording(self: &Rc<Self>, name: &str, bytes: &[u8]) -> Result<String> {
+    /// Carries out the run of a recording in slices, and then shows it. With `may_close`, the dialog
+    /// gives way to the run's events, unless it has a notice to show.
+    async fn open_recording(
+        self: &Rc<Self>,
+        name: &str,
+        bytes: &[u8],
+        may_close: bool,
+    ) -> Result<String> {
         let mut recording = Driver::with_protocol(|| Recording::read(bytes)).await?;
         let number = self.begin_looking(name, recording.progress().1 as u64);
-        loop {
-            let began_ms = platform::clock_ms();
-            let is_whole = recording.go_on(&mut || platform::clock_ms() - began_ms < SLICE_MS);
-            if !self.is_looking(number) {
-                return Ok(String::new());
-            }
-            if is_whole {
-                break;
-            }
+        while self.is_looking(number) && !recording.go_on(&mut platform::slice(SLICE_MS)) {
             self.has_read(recording.progress().0 as u64);
             platform::breathe().await;
         }
+        if !self.is_looking(number) {
+            return Ok(String::new());
+        }
         self.state.borrow_mut().looking = None;
         let notice = recording.show(&mut self.driver.session_mut()).unwrap_or_default();
+        if may_close && notice.is_empty() {
+            self.driver.open(Destination::Tab(history::EVENTS));
+        }
         self.driver.redraw();
         Ok(text!("Opened the recording {name}. {notice}", name, notice))
     }
@@ -256,7 +266,7 @@ impl Files {
         let table = chosen.tables.is_empty().then(|| chosen.table.as_str().into());
         wasm_bindgen_futures::spawn_local(async move {
             let read = this.look_through(given, options, table).await;
-            this.show_file_result(read.map(|()| String::new()).map_err(|error| error.message));
+            this.show_file_result(read.map(|()| String::new()));
         });
     }
 
@@ -332,7 +342,7 @@ impl Files {
         number: u32,
     ) -> Result<Preview> {
         let (mut survey, mut abouts) = (Survey::default(), Vec::new());
-        let (mut began_ms, mut read_before) = (platform::clock_ms(), 0);
+        let (mut time_left, mut read_before) = (platform::slice(SLICE_MS), 0);
         for Given { path, file } in files {
             let (mut reader, mut from) = (Reader::with(options.clone()), 0);
             loop {
@@ -353,13 +363,13 @@ impl Files {
                 if batch.is_last {
                     break;
                 }
-                if platform::clock_ms() - began_ms > SLICE_MS {
+                if !time_left() {
                     if !self.is_looking(number) {
                         return Ok(Preview::of(survey, abouts));
                     }
                     self.has_read(read_before + from);
                     platform::breathe().await;
-                    began_ms = platform::clock_ms();
+                    time_left = platform::slice(SLICE_MS);
                 }
             }
             read_before += file.size();
