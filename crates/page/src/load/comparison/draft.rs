@@ -48,7 +48,10 @@ impl Draft {
     /// Compares a cluster with a copy that has R = W = 1 or, if the cluster itself has these, a
     /// majority for both. One with leaders is compared with quorums.
     pub fn beside(cluster: ClusterConfig) -> Self {
-        let mine = ClusterConfig { data: SampleData::None, ..cluster };
+        // The form does not show the routing. With `token-aware`, the coordinator is always a replica,
+        // which answers itself in no time on a measured network.
+        let routing = ClusterConfig::default().routing;
+        let mine = ClusterConfig { data: SampleData::None, routing, ..cluster };
         let mine = ClusterConfig { coordinator: usual_coordinator(&mine), ..mine };
         if !mine.modes.has(Capability::Quorums) {
             let columns = [mine.with_replication(ReplicationMode::default()), mine]
@@ -211,6 +214,13 @@ mod tests {
         assert_eq!(Draft::of_text(&draft.text()), Ok(draft.clone()));
         assert!(draft.text().contains("\ncluster r=1 w=1 network=lnkd-disk\n"), "{}", draft.text());
         assert_eq!(draft.configurations().expect("it is valid").len(), 2);
+    }
+
+    #[test]
+    fn the_routing_of_the_cluster_does_not_reach_the_comparison() {
+        let usual = ClusterConfig::default();
+        let of_lesson = ClusterConfig { routing: "token-aware".parse().unwrap(), ..usual };
+        assert_eq!(Draft::beside(of_lesson), Draft::beside(usual));
     }
 
     #[test]
