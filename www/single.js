@@ -13,10 +13,15 @@
     return new Response(bytes, { headers: { "content-type": "application/wasm" } });
   };
 
+  /** Returns the HTML of the elements that hold the engine, the files and this script. */
+  const engineElements = () =>
+    [...body.querySelectorAll(':scope > script:is([type="text/plain"], #files, [type="module"])')].map((it) => it.outerHTML).join("");
+
   const files = JSON.parse(textOf("files"));
   const originalFetch = window.fetch;
   window.fetch = async (wanted, ...options) => {
     const name = String(wanted).replace(/^\.\//, "");
+    if (name === "ringscope.html") return new Response(files[name].join(engineElements()));
     if (name in files) return new Response(files[name]);
     if (/^[^/]+\.wasm$/.test(name)) return wasm(name);
     return originalFetch(wanted, ...options);

@@ -174,19 +174,7 @@ fn outputs(homework: &Rc<Homework>) -> Html {
 }
 
 async fn save(assignment: &Assignment, ending: &str) -> Result<()> {
-    let page = async {
-        let address = if platform::is_one_file() {
-            platform::page_address()
-        } else {
-            "ringscope.html".to_owned()
-        };
-        if address.starts_with("file:") {
-            return Err(Error::refused(text!(
-                "A page on a disk cannot copy itself. Open it from a web server, or use ringscope assign."
-            )));
-        }
-        platform::fetch_text(&address).await
-    };
+    let page = platform::fetch_text("ringscope.html");
     let bytes = match ending {
         "json" => assignment.to_text().into_bytes(),
         "html" => package::html(assignment, &page.await?)?.into_bytes(),

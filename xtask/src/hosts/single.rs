@@ -42,13 +42,14 @@ pub fn write_page(www: &Path, folder: &Path) -> Result<()> {
     let html = html.replacen("<html", "<html data-one-file", 1);
     let end = html.rfind("</body>").unwrap_or(html.len());
     let (page, rest) = html.split_at(end);
-    write(&folder.join(NAME), &[page, &engine(www, folder)?, rest].concat())
+    write(&folder.join(NAME), &[page, &engine(www, folder, [page, rest])?, rest].concat())
 }
 
 /// Returns the elements that hold the engine and the other files, and the script that starts the
-/// page.
-fn engine(www: &Path, folder: &Path) -> Result<String> {
-    let (mut glue, mut packed, mut texts) = (None, String::new(), Map::new());
+/// page. They include the text `around` them, so that a page on a disk can copy itself for homework.
+fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
+    let (mut glue, mut packed) = (None, String::new());
+    let mut texts = Map::from_iter([(NAME.to_owned(), Value::from(&around[..]))]);
     let files = files_of_page(folder)?;
     for (name, bytes) in files.iter().filter(|(name, _)| !name.starts_with(SDK)) {
         if name.ends_with(".wasm") {
