@@ -129,6 +129,12 @@ pub fn SharePanel(props: &PanelProps) -> Html {
                     <button type="button" onclick={snapshots}>{ text!("Open Snapshots") }</button>
                 </div>
             }
+            if page_address().starts_with("file:") {
+                <p class="notice" id="share-on-disk">
+                    { text!("This page is a file on your disk, so its links work only on this computer. For \
+                       links and figures that others can open, use Ringscope on a web server.") }
+                </p>
+            }
             { for first }
             <details class="more" id="share-more">
                 <summary>{ text!("Options, embedding, script and image") }</summary>
@@ -197,8 +203,8 @@ pub fn CopyBlock(props: &CopyProps) -> Html {
             if hint_id.is_some() { <p class="hint" id={hint_id.clone()}>{ hint }</p> }
             if is_copied == Some(false) {
                 <p class="hint" role="alert">
-                    { text!("The browser blocked access to the clipboard. The text is selected: press Ctrl+C \
-                       (⌘C on a Mac) to copy it.") }
+                    { text!("The browser blocked access to the clipboard. The text is selected, so that \
+                       you can copy it.") }
                 </p>
             }
             <textarea {id} readonly=true {rows} value={props.text.clone()} spellcheck="false" aria-label={name}
