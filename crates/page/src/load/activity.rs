@@ -102,6 +102,10 @@ fn a_second(rate: f64) -> String {
     text!("{rate}/s", rate = grouped(rate as usize))
 }
 
+pub fn title(is_playing: bool) -> &'static str {
+    if is_playing { text!("Workload is running") } else { text!("Workload is paused") }
+}
+
 /// Summarises the results of a workload in a sentence.
 pub fn words(activity: &Activity, now: VirtualTime) -> String {
     let (slot, span) = activity.of_late(now);

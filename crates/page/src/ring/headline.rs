@@ -130,7 +130,7 @@ fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
     }
     if world.has_workload() {
         let summary = activity::words(session.history().metrics().activity(), world.now());
-        return Some(plain(text!("Workload is running"), summary));
+        return Some(plain(activity::title(session.playing), summary));
     }
     let loader = session.loader_here().filter(|_| session.loads())?;
     let written = counts::items(loader.progress().0);

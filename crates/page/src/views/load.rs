@@ -5,7 +5,7 @@ use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, width_of};
-use crate::load::activity::per_second;
+use crate::load::activity::{self, per_second};
 use crate::load::balancer::{Latest, Moves, Verdict, times};
 use crate::session::{PageSession, Query};
 use crate::text;
@@ -125,7 +125,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     // The verdict on a hot key has no figure with which the title would have to agree.
     let title = match verdict.busiest.filter(|_| verdict.ink != Ink::Bad).or(measured) {
         Some(load) => text!("Busiest node: {times} × the mean", times = times(load)),
-        None => text!("Workload is running").into(),
+        None => activity::title(session.playing).into(),
     };
     let sentence = match count > shown {
         true => text!("Requests/s on the {count} busiest nodes.", count = shown),
