@@ -86,6 +86,18 @@ test("the command line makes the same files", async () => {
   assert.match(ringscope("assign", "no-eggs", ...options).stderr, /no-eggs: there is no such/);
 });
 
+test("the page in one file makes the same files from a disk", async () => {
+  const page = await visit(pathToFileURL(site.path("ringscope/ringscope.html")) + "#panel=assign");
+  await page.setInputFiles("#add-task-files", site.path("week.json"));
+  await page.locator("#assigned li").nth(1).waitFor();
+  for (const ending of ["html", "zip"]) {
+    await download(page, `#save-assignment-${ending}`, `disk.${ending}`);
+    assert.ok(read(`disk.${ending}`) === read(`week.${ending}`), ending);
+  }
+  await page.click("#share");
+  await page.locator("#share-on-disk").waitFor();
+});
+
 test.main("Ada drops the assignment onto the page, and solves all of it", async () => {
   const page = await visit("ringscope/");
   await drop(page, ["week.json"]);
