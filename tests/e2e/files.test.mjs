@@ -233,6 +233,19 @@ test("items with a definition get its keys, index, capacity and stream", async (
   assert.deepEqual(page.complaints, []);
 });
 
+test("an import names its table without accents, warns of nodes that are down, and lists rejected rows in order", async () => {
+  const page = await sharedPage(browser);
+  await openLoaded(page);
+  await commands(page, "cluster nodes=3", "crash B C");
+  await choose(page, "Städte.csv", "Stadt\nMünchen\nKöln\nGießen\nBad Tölz\n");
+  assert.equal(await page.inputValue("#import-table"), "Stadte");
+  await page.locator("#import-down").waitFor();
+  await page.click("#import-begin");
+  assert.match(await imported(page), /rejected 4/);
+  const reasons = await page.locator(".refusals li").allTextContents();
+  assert.deepEqual(reasons.map((it) => it.split(":")[0]), ["line 2", "line 3", "line 4", "line 5"]);
+});
+
 test.main("files are dropped: a table, a scenario, a snapshot", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);

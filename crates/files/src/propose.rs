@@ -17,6 +17,8 @@ use ringscope_engine::data::{
     Number,
 };
 
+use crate::csv::{decimal_of, is_ambiguous};
+
 /// Proposed keys for a table.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Proposal {
@@ -130,6 +132,8 @@ struct Attribute {
     /// Whether all values are numbers, or texts of numbers; and whether one has a fraction.
     is_number: bool,
     is_fraction: bool,
+    /// Whether all values are numbers as a spreadsheet may write them, such as `1.512.491`.
+    is_figure: bool,
 }
 
 impl KeySearch {
@@ -254,7 +258,7 @@ impl KeySearch {
         let name = key.name.to_ascii_lowercase();
         let named = names(key, &PARTITION_NAMES).map(|at| 20 - at);
         let ending = ENDINGS.iter().any(|ending| name.ends_with(ending)).then_some(10);
-        let is_text = key.kind == KeyKind::S && !(self.is_text && attribute.is_number);
+        let is_text = key.kind == KeyKind::S && !(self.is_text && attribute.is_figure);
         let is_sort = names(key, &SORT_NAMES).is_some();
         let points = named.or(ending).unwrap_or(0) + usize::from(is_text);
         let distinct = distinct(&[attribute]);
@@ -299,6 +303,7 @@ impl Attribute {
             longest: 0,
             is_number: true,
             is_fraction: false,
+            is_figure: true,
         }
     }
 
@@ -318,6 +323,8 @@ impl Attribute {
                     self.is_number = text.trim().parse::<Number>().is_ok();
                     self.is_fraction |= text.contains(['.', ',']) && self.is_number;
                 }
+                self.is_figure = self.is_figure
+                    && (self.is_number || decimal_of(text).is_some() || is_ambiguous(text));
                 self.longest = self.longest.max(text.len());
                 hash(text.as_bytes())
             }
@@ -431,6 +438,18 @@ mod tests {
             ("artist".into(), Some("song".into()))
         );
         assert_eq!(proposed(&[r#"{"Id":7,"name":"x"}"#]), ("Id:N".into(), None));
+    }
+
+    #[test]
+    fn a_column_of_figures_is_a_less_likely_key_than_one_of_names() {
+        let rows = [("1.512.491", "München"), ("94.146", "Gießen")];
+        let mut search = KeySearch::new(true);
+        for (people, town) in rows {
+            let item = format!(r#"{{"Einwohner":"{people}","Stadt":"{town}"}}"#);
+            search.add(&Item::parse(&item).expect("an item"));
+        }
+        let proposal = search.proposal();
+        assert_eq!(&*proposal.candidates[proposal.partition].name, "Stadt");
     }
 
     #[test]

@@ -99,6 +99,11 @@ pub fn ImportForm(props: &FormProps) -> Html {
                            keep them apart.", count = grouped(*replaced)) }
                     </p>
                 }
+                if props.view.scene.nodes.iter().any(|node| !node.up) {
+                    <p class="notice" id="import-down">
+                        { text!("A node is down, so items may be rejected. You can restart it under Cluster → Faults.") }
+                    </p>
+                }
                 { check("import-stops", &stops, text!("Stop on first error")) }
                 { problem("import-problem", error.as_ref()) }
                 { buttons(&props.driver, props.is_outdated) }

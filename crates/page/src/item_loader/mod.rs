@@ -248,7 +248,9 @@ impl Loader {
         let Some(import) = &mut self.import else { return };
         if import.refusals.len() < Self::REFUSALS {
             let (file, line) = (Rc::clone(&origin.file), origin.line);
-            import.refusals.push(Refusal { file, line, why });
+            // Writes fail in another order than that of their rows.
+            let before = import.refusals.iter().rposition(|it| it.file != file || it.line <= line);
+            import.refusals.insert(before.map_or(0, |at| at + 1), Refusal { file, line, why });
         }
         if import.stops {
             // Rows before the refused one are still written.

@@ -303,7 +303,7 @@ impl Files {
         let described = preview.abouts.iter().find_map(|it| it.description.as_deref());
         let described = described.filter(|it| it.is_named).map(|it| it.schema.name.as_str().into());
         let table = options.table.clone().or(table).or(in_file).or(described);
-        let table = table.map_or_else(|| table_name(&own_name), String::from);
+        let table = table.map_or_else(|| table_name(&without_accents(&own_name)), String::from);
         let chosen = Chosen { files, options, name, table, preview, tables, number };
         self.state.borrow_mut().chosen = Some(Rc::new(chosen));
         Ok(())
@@ -406,6 +406,12 @@ impl Files {
         drop(files);
         self.driver.redraw();
     }
+}
+
+/// Returns "Stadte" for "Städte", because the name of a table has only letters of ASCII.
+fn without_accents(name: &str) -> String {
+    let apart = String::from(js_sys::JsString::from(name).normalize("NFD"));
+    apart.replace(|it| matches!(it, '\u{300}'..='\u{36f}'), "")
 }
 
 async fn text_in(name: &str, file: &Blob) -> Result<String> {
