@@ -108,6 +108,22 @@ test.main("a student predicts, tries, reaches the goals, and opens the event tha
   assert.deepEqual(page.complaints, []);
 });
 
+test("the announcement of a goal ends with its lesson", async () => {
+  const page = await sharedPage(browser);
+  const announcement = () => text(page, "#panel-lessons p.aloud[role=status]");
+  await open(page, "?lesson=05-stale-read");
+  await page.locator("#question-1 input").first().check();
+  await page.click("#question-1 button");
+  await until(page, "#try-1");
+  await page.click("#step-next");
+  await page.waitForSelector("#goal-1.is-reached");
+  assert.equal(await announcement(), "Goal 1 of 2 reached.");
+  await page.click("#all-lessons");
+  await page.click("#lesson-01-ring");
+  await page.waitForSelector("#lesson-step");
+  assert.equal(await announcement(), "");
+});
+
 test("Next waits for the commands that later steps build on, and commands are hidden until they are wanted", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=05-stale-read");

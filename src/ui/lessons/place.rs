@@ -94,6 +94,7 @@ impl Lessons {
             self.update_goals();
         }
         let mut lessons = self.state.borrow_mut();
+        lessons.news = None;
         if let (Some(open), Some(text)) = (lessons.open.take(), lessons.open_text.take()) {
             lessons.left.retain(|(left, _)| left.origin.name() != open.origin.name());
             lessons.left.push((open, text));

@@ -107,7 +107,7 @@ pub struct LessonsState {
     pub text: Option<Rc<str>>,
     /// The error in the open lesson's solution.
     pub flaw: Option<String>,
-    /// The goal that was reached or spoiled last.
+    /// The goal of the open lesson that was reached or spoiled last. Screen readers announce it.
     pub news: Option<GoalNews>,
     /// The text that the editor opens with.
     pub(super) wants_to_edit: Option<Rc<str>>,
