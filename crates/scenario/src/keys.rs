@@ -38,14 +38,14 @@ pub(crate) fn key_from_text(schema: &TableSchema, text: &str) -> Result<Key> {
     let Some(sort_key) = &schema.sort_key else {
         return Key::new(value(&schema.partition_key, text)?, None);
     };
-    let (partition, sort) = split(text).ok_or_else(|| {
+    let (partition, sort) = text.split_once(separator('/')).ok_or_else(|| {
         Error::invalid(format!(
             "table {} has a sort key: write both parts of the key with a slash between them, such \
              as {}/{}",
             schema.name, schema.partition_key.name, sort_key.name
         ))
     })?;
-    Key::new(value(&schema.partition_key, &partition)?, Some(value(sort_key, sort)?))
+    Key::new(value(&schema.partition_key, &unescaped(partition))?, Some(value(sort_key, sort)?))
 }
 
 /// Parses the key of an index entry, as the trace shows it.
@@ -54,31 +54,24 @@ pub(crate) fn entry_from_text(
     index: &IndexSchema,
     text: &str,
 ) -> Result<ItemKey> {
-    let own: Vec<&KeyAttribute> = index.sort.iter().chain(schema.key_attributes()).collect();
-    let parts = split_all(text, '/');
-    let partition = match (index.partition.len(), parts.first()) {
-        (1, Some(part)) => vec![*part],
-        (_, part) => part.map_or(Vec::new(), |part| split_all(part, '+')),
+    let mut parts = text.split(separator('/'));
+    let partition = parts.next().unwrap_or_default();
+    let texts: Vec<&str> = match index.partition.len() {
+        1 => [partition].into_iter().chain(parts).collect(),
+        _ => partition.split(separator('+')).chain(parts).collect(),
     };
-    let attributes: Vec<&KeyAttribute> = index.partition.iter().chain(own).collect();
-    let texts: Vec<&str> = partition.into_iter().chain(parts.into_iter().skip(1)).collect();
+    let attributes: Vec<_> = index.key_attributes().chain(schema.key_attributes()).collect();
     let item = item_of(&attributes, &texts)?;
     let entry = match &item {
         Some(item) => entry_key(schema, index, &schema.key_of(item)?, item),
         None => None,
     };
     entry.ok_or_else(|| {
-        let names = |attributes: &[KeyAttribute], sign: &str| {
-            attributes.iter().map(|it| &*it.name).collect::<Vec<_>>().join(sign)
-        };
-        let own = schema.key_attributes().map(|it| &*it.name).collect::<Vec<_>>().join("/");
-        let sort = names(&index.sort, "/");
-        let between = if sort.is_empty() { "" } else { "/" };
+        let partition = names(&index.partition, "+");
+        let rest = names(index.sort.iter().chain(schema.key_attributes()), "/");
         Error::invalid(format!(
-            "after= in index {} needs the values of {}/{sort}{between}{own}, as the trace shows \
-             them",
-            index.name,
-            names(&index.partition, "+"),
+            "after= in index {} needs the values of {partition}/{rest}, as the trace shows them",
+            index.name
         ))
     })
 }
@@ -92,22 +85,19 @@ pub(crate) fn local_from_text(
 ) -> Result<(Key, KeyValue)> {
     let attributes: Vec<&KeyAttribute> =
         [&schema.partition_key].into_iter().chain(&index.sort).chain(&schema.sort_key).collect();
-    let place = |item: &Item| item.get(&index.sort.first()?.name).cloned();
-    match item_of(&attributes, &split_all(text, '/'))? {
-        Some(item) => {
-            let place = place(&item).map(KeyValue::try_from).transpose()?;
-            let place = place.ok_or_else(|| Error::invalid("the index has no sort key"))?;
-            Ok((schema.key_of(&item)?, place))
-        }
-        None => {
-            let names: Vec<&str> = attributes.iter().map(|it| &*it.name).collect();
-            Err(Error::invalid(format!(
-                "after= in index {} needs the values of {}",
-                index.name,
-                names.join("/")
-            )))
-        }
-    }
+    let texts: Vec<&str> = text.split(separator('/')).collect();
+    let Some(item) = item_of(&attributes, &texts)? else {
+        let (name, names) = (&index.name, names(attributes, "/"));
+        return Err(Error::invalid(format!("after= in index {name} needs the values of {names}")));
+    };
+    let place = index.sort.first().and_then(|sort| item.get(&sort.name)).cloned();
+    let place = place.ok_or_else(|| Error::invalid("the index has no sort key"))?;
+    let place = KeyValue::try_from(place)?;
+    Ok((schema.key_of(&item)?, place))
+}
+
+fn names<'a>(attributes: impl IntoIterator<Item = &'a KeyAttribute>, sign: &str) -> String {
+    attributes.into_iter().map(|it| &*it.name).collect::<Vec<_>>().join(sign)
 }
 
 /// Returns an item with these attributes, or `None` if there are more or fewer texts than
@@ -123,18 +113,14 @@ fn item_of(attributes: &[&KeyAttribute], texts: &[&str]) -> Result<Option<Item>>
     Ok(Some(item))
 }
 
-/// Splits a text at every `sign` that is not escaped by a backslash.
-fn split_all(text: &str, sign: char) -> Vec<&str> {
-    let (mut parts, mut begin, mut is_escaped) = (Vec::new(), 0, false);
-    for (at, c) in text.char_indices() {
-        if c == sign && !is_escaped {
-            parts.push(&text[begin..at]);
-            begin = at + c.len_utf8();
-        }
+/// Returns a pattern for each `sign` that no backslash escapes. It must read a text from its start.
+fn separator(sign: char) -> impl FnMut(char) -> bool {
+    let mut is_escaped = false;
+    move |c| {
+        let separates = c == sign && !is_escaped;
         is_escaped = c == '\\' && !is_escaped;
+        separates
     }
-    parts.push(&text[begin..]);
-    parts
 }
 
 fn unescaped(text: &str) -> String {
@@ -143,21 +129,6 @@ fn unescaped(text: &str) -> String {
         plain.push(if c == '\\' { rest.next().unwrap_or(c) } else { c });
     }
     plain
-}
-
-/// Splits a key at its first slash that is not escaped: the partition key, without escapes, and the
-/// rest.
-fn split(text: &str) -> Option<(String, &str)> {
-    let mut partition = String::new();
-    let mut rest = text.chars();
-    while let Some(c) = rest.next() {
-        match c {
-            '/' => return Some((partition, rest.as_str())),
-            '\\' => partition.push(rest.next()?),
-            c => partition.push(c),
-        }
-    }
-    None
 }
 
 fn value(attribute: &KeyAttribute, text: &str) -> Result<AttributeValue> {
