@@ -7,11 +7,6 @@ use ringscope_engine::sim::World;
 /// Partition key of a table that is used without having been declared.
 pub(crate) const DEFAULT_PARTITION_KEY: &str = "id";
 
-/// Returns the schema of a table that is used without having been declared.
-pub(crate) fn undeclared(name: &str) -> Result<TableSchema> {
-    schema(name, (DEFAULT_PARTITION_KEY, None), Resolution::default())
-}
-
 pub(crate) fn schema(
     name: &str,
     (partition_key, sort_key): (&str, Option<&str>),
@@ -30,17 +25,21 @@ pub(crate) fn schema(
 /// Parses the declaration of a key attribute: a name, such as `iata`, and optionally a type, such
 /// as `year:N`.
 pub(crate) fn key_attribute(text: &str) -> Result<KeyAttribute> {
-    let (name, kind) = match text.rsplit_once(':') {
-        Some((name, "S")) => (name, KeyKind::S),
-        Some((name, "N")) => (name, KeyKind::N),
-        Some((name, "B")) => (name, KeyKind::B),
-        _ => (text, KeyKind::S),
-    };
+    let (name, kind) = name_and_type(text);
     match name.len() {
-        1..=255 => Ok(KeyAttribute::new(name, kind)),
+        1..=255 => Ok(KeyAttribute::new(name, kind.unwrap_or(KeyKind::S))),
         _ => Err(Error::invalid(
             "the name of a key attribute must have 1 to 255 bytes, such as iata",
         )),
+    }
+}
+
+pub(crate) fn name_and_type(text: &str) -> (&str, Option<KeyKind>) {
+    match text.rsplit_once(':') {
+        Some((name, "S")) => (name, Some(KeyKind::S)),
+        Some((name, "N")) => (name, Some(KeyKind::N)),
+        Some((name, "B")) => (name, Some(KeyKind::B)),
+        _ => (text, None),
     }
 }
 
@@ -48,6 +47,6 @@ pub(crate) fn key_attribute(text: &str) -> Result<KeyAttribute> {
 pub(crate) fn schema_of(world: &World, table: &str) -> Result<(TableSchema, bool)> {
     match world.table(&TableName::new(table)?) {
         Some(schema) => Ok((schema.clone(), false)),
-        None => Ok((undeclared(table)?, true)),
+        None => Ok((schema(table, (DEFAULT_PARTITION_KEY, None), Resolution::default())?, true)),
     }
 }

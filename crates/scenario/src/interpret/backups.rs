@@ -6,14 +6,10 @@ use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Alteration, Archiving, Command, Source, World};
 use ringscope_syntax::Line;
 
-/// Returns the engine's commands for a line about backups, or `None` for any other line.
-pub(super) fn archiving(
-    world: &World,
-    line: &Line,
-    client: ClientId,
-) -> Result<Option<Vec<Command>>> {
+/// Returns the engine's commands for a `pitr`, `backup` or `restore` line.
+pub(super) fn archiving(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
     let archiving = match line {
-        Line::Pitr { table, switch, days } => return continuous(table, switch, *days).map(Some),
+        Line::Pitr { table, switch, days } => return continuous(table, switch, *days),
         Line::Backup { table, which, name: None, .. } if table == "drop" => {
             let which = which.as_deref().ok_or_else(|| {
                 Error::invalid("name the backup to delete, such as: backup drop before-lunch")
@@ -42,9 +38,9 @@ pub(super) fn archiving(
                 "name the new table, such as: restore {name} at=2s as=Music2"
             )));
         }
-        _ => return Ok(None),
+        _ => return Ok(Vec::new()),
     };
-    Ok(Some(vec![Command::Archive(archiving)]))
+    Ok(vec![Command::Archive(archiving)])
 }
 
 fn known<'w>(world: &'w World, name: &str) -> Result<&'w Backup> {

@@ -15,7 +15,7 @@ mod workloads;
 
 pub(crate) use pages::{Shown, shown};
 pub use settings::cluster_config;
-pub(crate) use topology::changes;
+pub(crate) use topology::change_of;
 
 use crate::schema::{DEFAULT_PARTITION_KEY, schema};
 use backups::archiving;
@@ -28,7 +28,7 @@ use ringscope_dynamodb::Call;
 use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
 use ringscope_engine::global::Regions;
 use ringscope_engine::protocol::{Action, Overrides};
-use ringscope_engine::sim::{Command, World};
+use ringscope_engine::sim::Command;
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, asked_as_logged, parse, table_as_logged};
 use settings::{settings, suspension};
@@ -81,13 +81,14 @@ fn checked(history: &History, commands: Vec<Command>) -> Result<Vec<Command>> {
     Ok(commands)
 }
 
+/// Also translates `call`, for a caller that does not need the response.
 fn with_api(history: &History, line: &Line, client: ClientId) -> Result<Vec<Command>> {
-    match line {
-        Line::Call { operation, input, .. } => {
-            commands_of_call(history.world(), (operation, input.as_deref()), client)
-        }
-        line => with_logged(history, line, client),
-    }
+    let Line::Call { operation, input, .. } = line else {
+        return with_logged(history, line, client);
+    };
+    let input = input.as_deref().unwrap_or(NO_INPUT);
+    let call = Call::parse_for(client, operation, input, history.world());
+    Ok(call.map_err(|error| Error::invalid(error.to_json()))?.commands(client))
 }
 
 /// Also decodes the lines in which a session log has requests and tables that no other line expresses.
@@ -152,17 +153,11 @@ fn translate(history: &History, line: &Line, client: ClientId) -> Result<Vec<Com
         Line::Suspend { switch, until } => Ok(vec![suspension(switch.as_deref(), *until)?]),
         Line::Set { .. } => settings(history.world(), line),
         Line::Workload { .. } => workload(history.world(), line),
-        line => match table_commands(history.world(), line, client)? {
-            Some(commands) => Ok(commands),
-            None => faults(line),
-        },
-    }
-}
-
-fn table_commands(world: &World, line: &Line, client: ClientId) -> Result<Option<Vec<Command>>> {
-    match alterations(world, line)?.or(changes(world, line)?) {
-        None => archiving(world, line, client),
-        commands => Ok(commands),
+        Line::Expire { .. } | Line::Index { .. } => alterations(history.world(), line),
+        Line::Pitr { .. } | Line::Backup { .. } | Line::Restore { .. } => {
+            archiving(history.world(), line, client)
+        }
+        line => change_of(history.world(), line)?.map_or_else(|| faults(line), |it| Ok(vec![it])),
     }
 }
 
@@ -207,24 +202,10 @@ fn with_scheduling(
 /// The input of a request for which none is given.
 pub(crate) const NO_INPUT: &str = "{}";
 
-/// Returns the engine's commands for a DynamoDB request, if the caller does not need its response.
-///
-/// # Errors
-/// If DynamoDB would refuse the request.
-fn commands_of_call(
-    world: &World,
-    (operation, input): (&str, Option<&str>),
-    client: ClientId,
-) -> Result<Vec<Command>> {
-    let call = Call::parse_for(client, operation, input.unwrap_or(NO_INPUT), world);
-    let call = call.map_err(|error| Error::invalid(error.to_json()))?;
-    Ok(call.commands(client))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::sim::ClusterConfig;
+    use ringscope_engine::sim::{ClusterConfig, World};
     use ringscope_engine::travel::Keep;
 
     #[test]

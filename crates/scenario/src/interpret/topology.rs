@@ -7,9 +7,9 @@ use ringscope_engine::ring::{Change, OperatorRequest, Weight, Zone};
 use ringscope_engine::sim::{Command, World};
 use ringscope_syntax::Line;
 
-/// Returns the engine's commands for a line that changes the topology, or `None` for any other
+/// Returns the engine's command for a line that changes the topology, or `None` for any other
 /// line.
-pub(crate) fn changes(world: &World, line: &Line) -> Result<Option<Vec<Command>>> {
+pub(crate) fn change_of(world: &World, line: &Line) -> Result<Option<Command>> {
     // The cluster assigns a new node its number, which is always the next one, and its zone.
     let (next, zone) = (NodeId(world.config().nodes), Zone::default());
     let named = |name: Option<NodeId>| match name.filter(|name| *name < next) {
@@ -18,33 +18,20 @@ pub(crate) fn changes(world: &World, line: &Line) -> Result<Option<Vec<Command>>
         ))),
         None => Ok(next),
     };
-    let wish = match line {
+    let change = |change| Command::ChangeTopology(OperatorRequest::Change(change));
+    Ok(Some(match *line {
         Line::Add { node, weight } => {
-            let (node, weight) = (named(*node)?, weight.unwrap_or(Weight::ONE));
-            OperatorRequest::Change(Change::Add { node, zone, weight })
+            change(Change::Add { node: named(node)?, zone, weight: weight.unwrap_or(Weight::ONE) })
         }
-        Line::Remove(node) => OperatorRequest::Change(Change::Remove { node: *node }),
-        Line::Replace { node, by } => {
-            OperatorRequest::Change(Change::Replace { node: *node, by: named(*by)?, zone })
-        }
-        Line::Weigh { node, weight } => {
-            OperatorRequest::Change(Change::Weigh { node: *node, weight: *weight })
-        }
-        Line::Vnodes(count) => OperatorRequest::Change(Change::Vnodes { count: *count }),
-        Line::Move { token, to } => {
-            OperatorRequest::Change(Change::Move { token: *token, to: *to })
-        }
-        Line::Cut { token, at, to } => {
-            OperatorRequest::Change(Change::Split { token: *token, at: *at, to: *to })
-        }
-        Line::Divide { table, key } => {
-            return Ok(Some(vec![Command::Divide(item_key(world, table, key)?)]));
-        }
-        Line::Handover { node, to } => {
-            return Ok(Some(vec![Command::HandOver(Handover { from: *node, to: *to })]));
-        }
-        Line::Cancel => OperatorRequest::Cancel,
+        Line::Remove(node) => change(Change::Remove { node }),
+        Line::Replace { node, by } => change(Change::Replace { node, by: named(by)?, zone }),
+        Line::Weigh { node, weight } => change(Change::Weigh { node, weight }),
+        Line::Vnodes(count) => change(Change::Vnodes { count }),
+        Line::Move { token, to } => change(Change::Move { token, to }),
+        Line::Cut { token, at, to } => change(Change::Split { token, at, to }),
+        Line::Cancel => Command::ChangeTopology(OperatorRequest::Cancel),
+        Line::Divide { ref table, ref key } => Command::Divide(item_key(world, table, key)?),
+        Line::Handover { node, to } => Command::HandOver(Handover { from: node, to }),
         _ => return Ok(None),
-    };
-    Ok(Some(vec![Command::ChangeTopology(wish)]))
+    }))
 }

@@ -1,8 +1,7 @@
 //! The line that starts or stops a workload.
 
-use crate::schema::undeclared;
+use crate::schema::schema_of;
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Command, Exponent, HotSet, KeyPattern, Keys, Workload, World};
 use ringscope_syntax::{Line, Term};
 
@@ -11,16 +10,31 @@ const TABLE: &str = "Load";
 
 /// Returns the engine's commands for a `workload` line.
 pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
-    let Line::Workload { term, which, rate, reads, items, size, table, clients, .. } = line else {
+    let Line::Workload {
+        term,
+        which,
+        rate,
+        reads,
+        items,
+        keys,
+        exponent,
+        hot,
+        size,
+        table,
+        clients,
+    } = line
+    else {
         return Ok(Vec::new());
     };
     let span = match term {
         Some(Term::Stop) => {
-            return match names_anything(line) {
-                true => Err(Error::invalid(
+            return match (rate, reads, items, keys, exponent, hot, size, table, clients) {
+                (None, None, None, None, None, None, None, None, None) => {
+                    Ok(vec![Command::StopWorkload(*which)])
+                }
+                _ => Err(Error::invalid(
                     "stop takes no settings: write workload stop, or workload stop w1",
                 )),
-                false => Ok(vec![Command::StopWorkload(*which)]),
             };
         }
         Some(Term::For(span)) => Some(*span),
@@ -29,42 +43,27 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
     if let Some(id) = which {
         return Err(Error::invalid(format!("{id} can only follow stop, as in workload stop {id}")));
     }
-    let name = TableName::new(table.as_deref().unwrap_or(TABLE))?;
-    let mut commands = Vec::new();
-    if world.table(&name).is_none() {
-        commands.push(Command::DefineTable(undeclared(name.as_str())?));
-    }
-    let usual = Workload::of(name);
-    commands.push(Command::StartWorkload(Workload {
+    let (schema, is_new) = schema_of(world, table.as_deref().unwrap_or(TABLE))?;
+    let usual = Workload::of(schema.name.clone());
+    let start = Command::StartWorkload(Workload {
         span,
         rate: rate.unwrap_or(usual.rate),
         reads: reads.unwrap_or(usual.reads),
         items: items.unwrap_or(usual.items),
-        keys: keys(line)?,
+        keys: distribution(*keys, *exponent, *hot)?,
         size: size.unwrap_or(usual.size),
         clients: clients.unwrap_or(usual.clients),
         ..usual
-    }));
-    Ok(commands)
-}
-
-/// Whether a line has any option of a new workload.
-fn names_anything(line: &Line) -> bool {
-    let Line::Workload { rate, reads, items, keys, exponent, hot, size, table, clients, .. } = line
-    else {
-        return false;
-    };
-    let numbers = [*rate, reads.map(u32::from), *items, *size, clients.map(u32::from)];
-    numbers.iter().any(Option::is_some)
-        || keys.is_some()
-        || exponent.is_some()
-        || hot.is_some()
-        || table.is_some()
+    });
+    Ok(is_new.then_some(Command::DefineTable(schema)).into_iter().chain([start]).collect())
 }
 
 /// Returns the distribution of keys. An option that belongs to one distribution also selects it.
-fn keys(line: &Line) -> Result<Keys> {
-    let Line::Workload { keys, exponent, hot, .. } = *line else { return Ok(Keys::Uniform) };
+fn distribution(
+    keys: Option<KeyPattern>,
+    exponent: Option<Exponent>,
+    hot: Option<HotSet>,
+) -> Result<Keys> {
     match (keys, exponent, hot) {
         (None, None, None) | (Some(KeyPattern::Uniform), None, None) => Ok(Keys::Uniform),
         (Some(KeyPattern::Sequential), None, None) => Ok(Keys::Sequential),

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::interpret::changes;
+use crate::interpret::change_of;
 use ringscope_engine::base::{Error, NodeId, Result, heap_sort, hundredths, tenths};
 use ringscope_engine::ring::{
     Basis, Bound, Change, Forecast, OperatorRequest, PreferenceLists, figure8,
@@ -46,8 +46,8 @@ fn percent(share: f64) -> String {
 /// # Errors
 /// If the line does not change the topology, or the change is impossible.
 pub fn plan(world: &World, line: &str) -> Result<String> {
-    let wished = changes(world, &parse(line)?.0)?;
-    let Some([Command::ChangeTopology(OperatorRequest::Change(change))]) = wished.as_deref() else {
+    let wished = change_of(world, &parse(line)?.0)?;
+    let Some(Command::ChangeTopology(OperatorRequest::Change(change))) = &wished else {
         return Err(Error::invalid(
             "plan needs a command that changes the ring, such as: plan 'add'",
         ));
