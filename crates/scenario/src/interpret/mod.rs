@@ -13,7 +13,7 @@ mod settings;
 mod topology;
 mod workloads;
 
-pub(crate) use pages::{Shown, shown};
+pub(crate) use pages::filter_and_projection;
 pub use settings::cluster_config;
 pub(crate) use topology::change_of;
 
@@ -140,7 +140,7 @@ fn translate(history: &History, line: &Line, client: ClientId) -> Result<Vec<Com
             })
         }
         Line::Query { .. } | Line::Scan { .. } => pages(history.world(), line, client),
-        Line::Search { .. } => pages::commands(history.world(), line, client),
+        Line::Search { .. } => pages::search(history.world(), line, client),
         Line::Call { .. } => Err(Error::refused("call needs DynamoDB's API, which is not loaded")),
         _ if needs_parser(line) => {
             Err(Error::refused("this command needs the parser of commands, which is not loaded"))

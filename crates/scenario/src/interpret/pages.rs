@@ -10,7 +10,7 @@ use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{
     IndexKind, IndexName, IndexSchema, KeyAttribute, KeyValue, TableName, TableSchema,
 };
-use ringscope_engine::expression::{KeyCondition, Projection};
+use ringscope_engine::expression::{Condition, KeyCondition, Projection};
 use ringscope_engine::protocol::{ClientRequest, Freshness, LocalOrder, PageRequest, Span};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
@@ -20,7 +20,7 @@ use ringscope_syntax::{Line, Segment, search_of};
 /// Returns the engine's commands for a `query` or `scan` line.
 pub(super) fn pages(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
     // Only checked here: a wrong filter or projection is reported before the request is sent.
-    shown(line)?;
+    filter_and_projection(line)?;
     let (table, index, limit, consistent, after) = match line {
         Line::Query { table, index, limit, consistent, after, .. }
         | Line::Scan { table, index, limit, consistent, after, .. } => {
@@ -94,13 +94,12 @@ fn source(schema: &TableSchema, index: Option<&IndexSchema>) -> TableName {
 
 /// Returns the range of items that a key condition selects.
 fn collection(schema: &TableSchema, index: Option<&IndexSchema>, condition: &str) -> Result<Span> {
-    let (text, mut placeholders) = with_placeholders(&named(schema, index, condition))?;
-    let table: Vec<KeyAttribute> = schema.sort_key.iter().cloned().collect();
-    let own = [schema.partition_key.clone()];
     let (partition, sort) = match index {
         Some(index) => (&index.partition[..], &index.sort[..]),
-        None => (&own[..], &table[..]),
+        None => (std::slice::from_ref(&schema.partition_key), schema.sort_key.as_slice()),
     };
+    let (text, mut placeholders) =
+        with_placeholders(&named(condition, [partition.first(), sort.first()]))?;
     let range = KeyCondition::parse(&text, &mut placeholders)?.on(partition, sort)?;
     span_of(index, range).map_err(|error| Error::invalid(error.message))
 }
@@ -131,22 +130,13 @@ fn behind(
 }
 
 /// Replaces `pk` and `sk` in a key condition by the names of the key attributes.
-fn named(schema: &TableSchema, index: Option<&IndexSchema>, condition: &str) -> String {
-    let sort = match index {
-        Some(index) => index.sort.first(),
-        None => schema.sort_key.as_ref(),
-    };
-    let partition = index.map_or(Some(&schema.partition_key), |index| index.partition.first());
-    let is_name = |alias: &str| {
-        let mut names = partition.into_iter().chain(sort).map(|attribute| &*attribute.name);
-        names.any(|name| name == alias)
-    };
-    let replaced = |text: String, alias: &str, attribute: Option<&KeyAttribute>| match attribute {
-        Some(attribute) if !is_name(alias) => replace_word(&text, alias, &attribute.name),
+fn named(condition: &str, keys: [Option<&KeyAttribute>; 2]) -> String {
+    let is_name = |alias: &str| keys.iter().flatten().any(|key| *key.name == *alias);
+    let replaced = |text: String, (alias, key): (&str, Option<&KeyAttribute>)| match key {
+        Some(key) if !is_name(alias) => replace_word(&text, alias, &key.name),
         _ => text,
     };
-    let text = replaced(condition.to_owned(), PARTITION, partition);
-    replaced(text, SORT, sort)
+    [PARTITION, SORT].into_iter().zip(keys).fold(condition.to_owned(), replaced)
 }
 
 /// Replaces a word everywhere except in strings.
@@ -155,44 +145,40 @@ fn replace_word(text: &str, word: &str, by: &str) -> String {
     let (mut in_string, mut rest) = (false, text);
     let is_of_word = |c: char| c.is_alphanumeric() || c == '_';
     while let Some(c) = rest.chars().next() {
-        let is_first = !replaced.ends_with(is_of_word);
-        let is_word = rest.strip_prefix(word).is_some_and(|rest| !rest.starts_with(is_of_word));
-        let taken = if is_word && is_first && !in_string { word.len() } else { c.len_utf8() };
-        if taken == word.len() && is_word && is_first && !in_string {
+        let after = rest.strip_prefix(word).filter(|after| !after.starts_with(is_of_word));
+        if let Some(after) = after.filter(|_| !in_string && !replaced.ends_with(is_of_word)) {
             replaced += by;
+            rest = after;
         } else {
             in_string ^= c == '"' && !replaced.ends_with('\\');
             replaced.push(c);
+            rest = &rest[c.len_utf8()..];
         }
-        rest = &rest[taken..];
     }
     replaced
 }
 
-/// The filter and the projection of a line.
-pub(crate) struct Shown {
-    pub filter: Option<ringscope_engine::expression::Condition>,
-    pub project: Option<Projection>,
-}
-
-/// Parses the filter and the projection of a line.
-pub(crate) fn shown(line: &Line) -> Result<Shown> {
-    let (Line::Query { filter, project, .. } | Line::Scan { filter, project, .. }) = line else {
-        return Ok(Shown { filter: None, project: None });
+/// Parses the arguments of a line that say which of its results are shown, and how.
+pub(crate) fn filter_and_projection(
+    line: &Line,
+) -> Result<(Option<Condition>, Option<Projection>)> {
+    let (filter, project) = match line {
+        Line::Query { filter, project, .. } | Line::Scan { filter, project, .. } => {
+            (filter.as_deref(), project.as_deref())
+        }
+        Line::Search { project, .. } => (None, project.as_deref()),
+        _ => (None, None),
     };
-    Ok(Shown {
-        filter: filter.as_deref().map(condition).transpose()?,
-        project: project.as_deref().map(projection).transpose()?,
-    })
+    Ok((filter.map(condition).transpose()?, project.map(projection).transpose()?))
 }
 
 /// Returns the engine's commands for a `search` line.
-pub(super) fn commands(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
-    let (Line::Search { table, project, .. }, Some(search)) = (line, search_of(line)) else {
+pub(super) fn search(world: &World, line: &Line, client: ClientId) -> Result<Vec<Command>> {
+    let (Line::Search { table, .. }, Some(search)) = (line, search_of(line)) else {
         return Ok(Vec::new());
     };
     // Only checked here: a wrong projection is reported before the request is sent.
-    project.as_deref().map(projection).transpose()?;
+    filter_and_projection(line)?;
     let table = TableName::new(table)?;
     if world.table(&table).is_none() {
         return Err(Error::not_found(format!("there is no table {table}")));

@@ -10,7 +10,7 @@ mod replicas;
 mod ring;
 
 use crate::check::check_run;
-use crate::interpret::{Shown, shown};
+use crate::interpret::filter_and_projection;
 use crate::keys::item_key;
 use backups::backups;
 use balancer::{balancer, workloads};
@@ -23,7 +23,6 @@ use ringscope_engine::base::Result;
 use ringscope_engine::protocol::{Capability, Page};
 use ringscope_engine::sim::World;
 use ringscope_engine::travel::History;
-use ringscope_syntax::expression::projection;
 use ringscope_syntax::{Line, LineKind, help, search_of};
 use std::fmt::Write as _;
 
@@ -84,39 +83,22 @@ fn digests(world: &World) -> String {
     format!("trace {}\nstate {}\n", world.trace().digest(), world.state_digest())
 }
 
-/// Writes the items that a `query`, `scan` or `search` returned, one per line.
+/// Writes the items that a `query`, `scan` or `search` returned, one per line. The items of a search
+/// follow their scores.
 ///
 /// # Errors
 /// If the filter or the projection is invalid.
 pub(crate) fn results(line: &Line, page: &Page) -> Result<String> {
-    if let Line::Search { .. } = line {
-        return nearest(line, page);
-    }
-    let Shown { filter, project } = shown(line)?;
+    let ((filter, project), search) = (filter_and_projection(line)?, search_of(line));
     let mut text = String::new();
     for (_, item) in &page.items {
         if filter.as_ref().is_none_or(|filter| filter.holds(Some(item))) {
-            let item = match &project {
-                Some(project) => project.of(item).to_json(),
-                None => item.to_json(),
-            };
+            if let Some(search) = &search {
+                let _ = write!(text, "{:.3} ", search.score(item).unwrap_or_default());
+            }
+            let item = project.as_ref().map_or_else(|| item.to_json(), |it| it.of(item).to_json());
             let _ = writeln!(text, "{item}");
         }
-    }
-    Ok(text)
-}
-
-/// Writes the items that a `search` returned, one per line behind its score.
-fn nearest(line: &Line, page: &Page) -> Result<String> {
-    let (Line::Search { project, .. }, Some(search)) = (line, search_of(line)) else {
-        return Ok(String::new());
-    };
-    let project = project.as_deref().map(projection).transpose()?;
-    let mut text = String::new();
-    for (_, item) in &page.items {
-        let score = search.score(item).unwrap_or_default();
-        let item = project.as_ref().map_or_else(|| item.to_json(), |it| it.of(item).to_json());
-        let _ = writeln!(text, "{score:.3} {item}");
     }
     Ok(text)
 }
