@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::text::counted;
-use ringscope_engine::backup::{Backup, Job, Task};
+use ringscope_engine::backup::{Backup, Task};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::sim::World;
 
@@ -29,13 +29,14 @@ pub(super) fn backups(world: &World) -> String {
     }
     for job in world.archive().jobs() {
         if let Task::Restore(schema) = &job.task {
-            let _ = writeln!(text, "{} is being restored{}", schema.name, progress(job));
+            let _ = write!(text, "{} is being restored", schema.name);
+            if let Some((written, all)) = job.progress() {
+                let _ = write!(text, ", {written} of {} written", counted(all, "item", "items"));
+            }
+            text.push('\n');
         }
     }
-    match text.is_empty() {
-        true => "no backups\n".to_owned(),
-        false => text,
-    }
+    text
 }
 
 /// Writes how many old versions a node keeps for point-in-time recovery; empty if it keeps none.
@@ -46,12 +47,5 @@ pub(super) fn remembered(world: &World, node: NodeId) -> String {
             let versions = counted(versions, "old version", "old versions");
             format!(", {versions}, {}", counted(bytes, "byte", "bytes"))
         }
-    }
-}
-
-fn progress(job: &Job) -> String {
-    match job.progress() {
-        Some((written, all)) => format!(", {written} of {} written", counted(all, "item", "items")),
-        None => String::new(),
     }
 }

@@ -3,9 +3,10 @@
 use std::fmt::Write as _;
 
 use crate::text::counted;
-use ringscope_engine::base::VirtualTime;
 use ringscope_engine::sim::{IndexStatus, World};
-use ringscope_engine::storage::{Held, ItemKey};
+
+/// Number of updates that are listed.
+const MAX_UPDATES: usize = 20;
 
 /// Reports the state of every index, one per line, and the updates that are not acknowledged yet.
 pub(super) fn indexes(world: &World) -> String {
@@ -27,25 +28,15 @@ pub(super) fn indexes(world: &World) -> String {
         text.push('\n');
     }
     for (node, owner, key, held) in world.index_updates().take(MAX_UPDATES) {
-        let _ = writeln!(text, "{node} sends {owner} an index update: {}", update(key, held));
+        let version = held.newest();
+        let change = if version.is_tombstone() { "delete" } else { "put" };
+        let update = format!("{change} {key}, version {}", version.stamp);
+        let _ = writeln!(text, "{node} sends {owner} an index update: {update}");
     }
-    let since = world.oldest_index_update();
-    if let Some(lag) = since.map(|since: VirtualTime| world.now().since(since)) {
+    if let Some(lag) = world.oldest_index_update().map(|since| world.now().since(since)) {
         let _ = writeln!(text, "the oldest update has waited for {}", lag.readable());
     }
-    match text.is_empty() {
-        true => "no indexes\n".to_owned(),
-        false => text,
-    }
-}
-
-/// Number of updates that are listed.
-const MAX_UPDATES: usize = 20;
-
-fn update(entry: &ItemKey, held: &Held) -> String {
-    let version = held.newest();
-    let change = if version.is_tombstone() { "delete" } else { "put" };
-    format!("{change} {entry}, version {}", version.stamp)
+    text
 }
 
 #[cfg(test)]

@@ -59,28 +59,30 @@ pub fn report(history: &History, line: &Line) -> Result<Option<String>> {
         }
         Line::Nodes => nodes(world),
         Line::Network => network(world),
-        Line::Messages => messages(world),
+        Line::Messages => or_no("messages", messages(world)),
         Line::Ring => ring(world),
         Line::Topology => topology(world),
         Line::Balancer => balancer(world),
-        Line::Indexes => indexes(world),
-        Line::Backups => backups(world),
+        Line::Indexes => or_no("indexes", indexes(world)),
+        Line::Backups => or_no("backups", backups(world)),
         Line::Plan(line) => plan(world, line)?,
         Line::Placements => placements(),
         Line::Regions { table, key } => regions(world, table.as_deref(), key.as_deref())?,
-        Line::Hints => hints(world),
+        Line::Hints => or_no("hints", hints(world)),
         Line::Views => views(world),
         Line::Traffic => traffic(world),
-        Line::Digest => digests(world),
+        Line::Digest => {
+            format!("trace {}\nstate {}\n", world.trace().digest(), world.state_digest())
+        }
         Line::Help(name) => help(name.as_deref())?,
         Line::Workloads => workloads(history),
         _ => return Ok(None),
     }))
 }
 
-/// Reports the digests of trace and state.
-fn digests(world: &World) -> String {
-    format!("trace {}\nstate {}\n", world.trace().digest(), world.state_digest())
+/// Returns a list, or says that there are no such things.
+fn or_no(things: &str, list: String) -> String {
+    if list.is_empty() { format!("no {things}\n") } else { list }
 }
 
 /// Writes the items that a `query`, `scan` or `search` returned, one per line. The items of a search

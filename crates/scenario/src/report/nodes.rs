@@ -64,16 +64,12 @@ pub fn messages(world: &World) -> String {
     heap_sort(&mut under_way, |a, b| (a.arrives_at, a.message).cmp(&(b.arrives_at, b.message)));
     let mut text = String::new();
     for flight in under_way {
-        let Flight { arrives_at, .. } = flight;
-        let _ = writeln!(text, "{}, due at {arrives_at}", message(&flight));
+        let _ = writeln!(text, "{}, due at {}", message(&flight), flight.arrives_at);
     }
     for flight in world.waiting_flights() {
         let _ = writeln!(text, "{} waits, {} is paused", message(&flight), flight.to);
     }
-    match text.is_empty() {
-        true => "no messages\n".to_owned(),
-        false => text,
-    }
+    text
 }
 
 fn message(Flight { message, request, kind, from, to, refusal, .. }: &Flight) -> String {

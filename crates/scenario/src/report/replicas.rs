@@ -49,10 +49,7 @@ pub fn hints(world: &World) -> String {
     for (node, owner, key, held) in world.hints() {
         let _ = writeln!(text, "{node} stores {key} as a hint for {owner}: {}", versions(held));
     }
-    match text.is_empty() {
-        true => "no hints\n".to_owned(),
-        false => text,
-    }
+    text
 }
 
 /// Reports an item's position, and the search along the ring for its owners.
