@@ -51,20 +51,13 @@ pub struct SessionStep<'a> {
     pub stamp: Stamp,
 }
 
-/// The newest version that a client knew after a response.
-struct Known {
-    ended: EventSeq,
-    stamp: Stamp,
-    request: RequestId,
-    is_write: bool,
-}
-
 /// Returns the reads that returned an older version than their client knew when they began. Takes
 /// the steps, and returns the reads, in the order of their responses.
 pub fn session_faults<'a>(
     steps: impl IntoIterator<Item = SessionStep<'a>>,
 ) -> impl Iterator<Item = SessionFault> {
-    let mut all: BTreeMap<(ClientId, &ItemKey), Vec<Known>> = BTreeMap::new();
+    // For each response, the step with the newest version that its client knew from then on.
+    let mut all: BTreeMap<(ClientId, &ItemKey), Vec<SessionStep>> = BTreeMap::new();
     steps.into_iter().filter_map(move |step| {
         let SessionStep { request, client, key, is_write, began, ended, stamp } = step;
         let known = all.entry((client, key)).or_default();
@@ -74,9 +67,7 @@ pub fn session_faults<'a>(
             SessionFault { client, read: request, before, is_own_write }
         });
         let newest = known.last().filter(|newest| newest.stamp >= stamp);
-        let (stamp, request, is_write) =
-            newest.map_or((stamp, request, is_write), |it| (it.stamp, it.request, it.is_write));
-        known.push(Known { ended, stamp, request, is_write });
+        known.push(SessionStep { ended, ..*newest.unwrap_or(&step) });
         fault
     })
 }

@@ -1,10 +1,8 @@
 //! Runs a `call` line until it has its response.
 
-use crate::interpret::NO_INPUT;
+use super::answer_to;
 use ringscope_dynamodb::Call;
-use ringscope_engine::base::{ClientId, RequestId, Result};
-use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::EventKind;
+use ringscope_engine::base::{ClientId, Result};
 use ringscope_engine::travel::{Budget, Goal, History, Wait};
 
 /// Sends a DynamoDB request and waits for it. Returns the response, or the error, as a line of
@@ -14,12 +12,12 @@ use ringscope_engine::travel::{Budget, Goal, History, Wait};
 /// If the cluster refuses a command of the request.
 pub(super) fn carry_out(
     history: &mut History,
-    (operation, input): (&str, Option<&str>),
+    operation: &str,
+    input: &str,
     client: ClientId,
     budget: Budget,
 ) -> Result<String> {
-    let call = match Call::parse_for(client, operation, input.unwrap_or(NO_INPUT), history.world())
-    {
+    let call = match Call::parse_for(client, operation, input, history.world()) {
         Ok(call) => call,
         Err(error) => return Ok(error.to_json() + "\n"),
     };
@@ -35,21 +33,7 @@ pub(super) fn carry_out(
     if let Some(report) = wait.finish(history) {
         return Ok(report);
     }
-    let response = call.finish(&answers(history, &begun), history.world());
+    let answers: Vec<_> = begun.iter().filter_map(|it| answer_to(history, *it)).cloned().collect();
+    let response = call.finish(&answers, history.world());
     Ok(response.map_or_else(|error| error.to_json(), |output| output.to_json()) + "\n")
-}
-
-/// Returns the answers to requests that have ended, from the trace.
-fn answers(history: &History, requests: &[RequestId]) -> Vec<Answer> {
-    let (events, now) = (history.events(), history.moment().events);
-    let found = |request: &RequestId| {
-        let mut happened = events.iter().rev().filter(|event| event.seq < now);
-        happened.find_map(|event| match &event.kind {
-            EventKind::Answered { request: of, answer, .. } if of == request => {
-                Some(answer.clone())
-            }
-            _ => None,
-        })
-    };
-    requests.iter().filter_map(found).collect()
 }

@@ -13,7 +13,7 @@ pub use travel::{comparison, go, travel};
 
 use std::error::Error as StdError;
 
-use crate::interpret::{cluster_config, commands};
+use crate::interpret::{NO_INPUT, cluster_config, commands};
 use crate::report::{report, results};
 use crate::text::counted;
 use ringscope_engine::base::{
@@ -86,14 +86,6 @@ impl Session {
         Self { budget, ..self }
     }
 
-    /// Saves the copies of the cluster that lines need to return to the past, for a script without
-    /// such lines.
-    fn never_returns(&mut self) {
-        if let Some(keep) = &mut self.keep {
-            keep.checkpoint_bytes = 0;
-        }
-    }
-
     /// Returns the world at the cursor, if there is a cluster.
     pub fn world(&self) -> Option<&World> {
         self.history.as_ref().map(History::world)
@@ -137,9 +129,7 @@ impl Session {
     /// # Errors
     /// If a line cannot be read, or fails without a `!` before it.
     pub fn run_script(&mut self, script: &str) -> Result<String> {
-        goldenscript::generate(self, &marked(script))
-            .map(without_marks)
-            .map_err(|error| unreadable_script(script, &error))
+        run_whole(self, script)
     }
 
     /// Runs one line for a client, and returns its output. If the line stops before its end, the
@@ -178,8 +168,8 @@ impl Session {
                 return Ok(String::new());
             }
             Line::Call { operation, input, .. } if line.waits() => {
-                let request = (operation.as_str(), input.as_deref());
-                call::carry_out(history, request, client, self.budget.clone())?
+                let input = input.as_deref().unwrap_or(NO_INPUT);
+                call::carry_out(history, operation, input, client, self.budget.clone())?
             }
             line => {
                 if let Some(report) = report(history, line)? {
@@ -229,10 +219,8 @@ impl Session {
     }
 
     fn restore(&mut self, name: &str) -> Result<String> {
-        let kept = self
-            .snapshots
-            .get(&name.to_owned())
-            .ok_or_else(|| Error::not_found(format!("there is no snapshot {name:?}")))?;
+        let missing = || Error::not_found(format!("there is no snapshot {name:?}"));
+        let kept = self.snapshots.get(name).ok_or_else(missing)?;
         self.begin(World::restore(&kept.bytes)?);
         Ok(String::new())
     }
@@ -318,6 +306,11 @@ impl Session {
     }
 }
 
+fn run_whole(runner: &mut impl goldenscript::Runner, script: &str) -> Result<String> {
+    let output = goldenscript::generate(runner, &marked(script));
+    output.map(without_marks).map_err(|error| unreadable_script(script, &error))
+}
+
 /// Writes events, one per line. A message is shown when it arrives, with the time that it took, not
 /// when it is sent.
 fn event_lines<'a>(events: impl Iterator<Item = &'a Event>) -> String {
@@ -330,15 +323,20 @@ fn found_by(history: &History, line: &Line, request: RequestId) -> Result<String
     if !matches!(line, Line::Query { .. } | Line::Scan { .. } | Line::Search { .. }) {
         return Ok(String::new());
     }
-    let (events, now) = (history.events(), history.moment().events);
-    let mut happened = events.iter().rev().filter(|event| event.seq < now);
-    let page = happened.find_map(|event| match &event.kind {
-        EventKind::Answered { request: of, answer: Answer::Page(page), .. } if *of == request => {
-            Some(page)
-        }
+    match answer_to(history, request) {
+        Some(Answer::Page(page)) => results(line, page),
+        _ => Ok(String::new()),
+    }
+}
+
+/// Returns the response to a request, if it is in the trace before the cursor.
+fn answer_to(history: &History, request: RequestId) -> Option<&Answer> {
+    let now = history.moment().events;
+    let mut happened = history.events().iter().rev().filter(|event| event.seq < now);
+    happened.find_map(|event| match &event.kind {
+        EventKind::Answered { request: of, answer, .. } if *of == request => Some(answer),
         _ => None,
-    });
-    page.map_or(Ok(String::new()), |page| results(line, page))
+    })
 }
 
 /// Runs the lines of a script. They are parsed here and not by `goldenscript`, so that a `!` line

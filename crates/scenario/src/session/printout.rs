@@ -23,7 +23,7 @@ use goldenscript::{Block, Command, Context, Runner};
 use miniz_oxide::deflate::compress_to_vec;
 use miniz_oxide::inflate::decompress_to_vec;
 
-use super::Session;
+use super::{Session, run_whole};
 use ringscope_engine::base::Result;
 use ringscope_syntax::{marked, unreadable_script, without_marks};
 
@@ -104,8 +104,9 @@ impl Session {
     }
 
     fn print_in_pieces<'a>(&mut self, script: &'a str, size: usize) -> Result<Printout<'a>> {
-        if !returns(script) {
-            self.never_returns();
+        if let Some(keep) = self.keep.as_mut().filter(|_| !returns(script)) {
+            // Only a return to the past needs copies of the cluster.
+            keep.checkpoint_bytes = 0;
         }
         let may_pack = !script.contains(PLACE);
         let (outputs, blocks) = (String::new(), Vec::new());
@@ -118,7 +119,7 @@ impl Session {
         let pieces = commands.and_then(|commands| divided(commands, size));
         let (script, text) = match pieces.filter(|pieces| pieces.len() > 1) {
             Some(pieces) => (script, printing.run_pieces(script, &pieces)?),
-            None => ("", printing.run_whole(script)?),
+            None => ("", run_whole(&mut printing, script)?),
         };
         printing.pack();
         Ok(Printout { script, text, blocks: printing.blocks })
@@ -189,12 +190,6 @@ struct Printing<'a> {
 }
 
 impl Printing<'_> {
-    fn run_whole(&mut self, script: &str) -> Result<String> {
-        goldenscript::generate(self, &marked(script))
-            .map(without_marks)
-            .map_err(|error| unreadable_script(script, &error))
-    }
-
     /// Runs the pieces of a block of commands, and returns their output.
     fn run_pieces(&mut self, script: &str, pieces: &[&str]) -> Result<String> {
         self.is_in_pieces = true;
