@@ -4,20 +4,13 @@
 use yew::prelude::*;
 
 use super::prose::{passages, with_events, words};
-use crate::lesson::{Block, Button, Expected, Lesson};
+use crate::lesson::{Button, Expected, Lesson};
 use ringscope_page::lessons::{Check, LessonView, Part};
 use ringscope_page::text;
 
 pub fn preview(lesson: &Lesson, check: Option<&Check>) -> Html {
     let sheet = LessonView::of(lesson);
-    let tries: Vec<&Vec<String>> = lesson
-        .blocks
-        .iter()
-        .filter_map(|block| match block {
-            Block::Try(lines) => Some(lines),
-            _ => None,
-        })
-        .collect();
+    let tries: Vec<_> = lesson.tries().collect();
     let part = |at: usize| match &sheet.parts[at] {
         Part::Heading(heading) => html! { <h4>{ words(heading) }</h4> },
         Part::Prose(prose) => passages(prose),

@@ -11,7 +11,7 @@ use crate::base::{Error, NodeId};
 use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::{host, platform, share};
 use crate::lab::Anomaly;
-use crate::lesson::{Block, Lesson};
+use crate::lesson::Lesson;
 use crate::travel::BranchId;
 use ringscope_page::address::{Destination, Tab};
 use ringscope_page::lessons::progress::Point;
@@ -231,7 +231,8 @@ impl Lessons {
             Ok(lesson) => Rc::new(lesson),
             Err(mistakes) => return self.show_error(LessonError::mistakes(&name, &text, mistakes)),
         };
-        Driver::fetch_code(&Code::missing(commands_of(&lesson))).await;
+        let commands = lesson.setup.iter().chain(lesson.tries().flatten()).chain(&lesson.solution);
+        Driver::fetch_code(&Code::missing(commands.map(String::as_str))).await;
         // The solutions of the page's own lessons are checked by tests, and those of tasks
         // when they are assigned.
         let is_checked = matches!(origin, Origin::Own(_) | Origin::Task { .. });
@@ -422,13 +423,4 @@ impl Lessons {
 async fn replayer(place: &SavedPlace) -> crate::base::Result<share::Replayer> {
     let run = place.run.clone().map_err(Error::refused)?;
     (share::RUNS.load().await?.prepare)(run).await
-}
-
-/// Returns all commands of a lesson.
-fn commands_of(lesson: &Lesson) -> impl Iterator<Item = &str> {
-    let tried = lesson.blocks.iter().flat_map(|block| match block {
-        Block::Try(lines) => &lines[..],
-        _ => &[],
-    });
-    lesson.setup.iter().chain(tried).chain(&lesson.solution).map(String::as_str)
 }

@@ -3,7 +3,7 @@
 use std::ops::Range;
 
 use super::prose::{Document, Passage, Span};
-use ringscope_scenario::lesson::{Block, Expected, ExpectedEvent, Goal, Lesson, Question};
+use ringscope_scenario::lesson::{Block, Expected, ExpectedEvent, Lesson, Question};
 
 /// The content of a lesson for display. It does not change while the lesson is open.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -68,7 +68,10 @@ impl LessonView {
         let prose: String = prose.collect();
         let document = Document::new(&prose, address);
         let (mut questions, mut groups) = (Vec::new(), 0);
-        let (names, events) = events(&lesson.goals);
+        // Of events with the same name, prose refers to the first.
+        let names: Vec<&str> = lesson.goals.iter().flat_map(|it| names_of(&it.sights)).collect();
+        let events = lesson.goals.iter().enumerate();
+        let events = events.flat_map(|(goal, it)| (0..it.sights.len()).map(move |at| (goal, at)));
         let part = |block: &Block| match block {
             Block::Heading(words) => Part::Heading(document.spans(words, &[])),
             Block::Prose(prose) => Part::Prose(document.passages(prose, &names)),
@@ -83,23 +86,16 @@ impl LessonView {
             Block::Goal(goal) => Part::Goal(*goal),
         };
         let parts: Vec<Part> = lesson.blocks.iter().map(part).collect();
-        let names = |sights: &[ExpectedEvent]| -> Vec<String> {
-            sights.iter().map(|sight| sight.name.clone()).collect()
-        };
-        let explanation = |words: &str, sights: &[ExpectedEvent]| {
-            let names = names(sights);
-            document.spans(words, &names.iter().map(String::as_str).collect::<Vec<_>>())
-        };
         let goals = lesson.goals.iter().map(|goal| GoalView {
             words: document.spans(&goal.words, &[]),
-            because: explanation(&goal.because, &goal.sights),
-            instead: explanation(&goal.instead, &goal.spoilers),
+            because: document.spans(&goal.because, &names_of(&goal.sights)),
+            instead: document.spans(&goal.instead, &names_of(&goal.spoilers)),
         });
         Self {
             title: lesson.title.clone(),
             source: document.spans(&lesson.source, &[]),
             goals: goals.collect(),
-            events,
+            events: events.collect(),
             steps: steps(&parts),
             parts,
             questions,
@@ -107,15 +103,8 @@ impl LessonView {
     }
 }
 
-/// Returns the names of all events that goals wait for, and their positions. Of events with the
-/// same name, prose refers to the first.
-fn events(goals: &[Goal]) -> (Vec<&str>, Vec<(usize, usize)>) {
-    let of_goal = |(number, goal): (usize, &'_ Goal)| -> Vec<(usize, usize)> {
-        (0..goal.sights.len()).map(|at| (number, at)).collect()
-    };
-    let positions: Vec<(usize, usize)> = goals.iter().enumerate().flat_map(of_goal).collect();
-    let names = positions.iter().map(|(goal, at)| goals[*goal].sights[*at].name.as_str()).collect();
-    (names, positions)
+fn names_of(events: &[ExpectedEvent]) -> Vec<&str> {
+    events.iter().map(|event| &*event.name).collect()
 }
 
 /// A step ends with a question, with the goal of its commands, or before a heading.

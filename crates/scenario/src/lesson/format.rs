@@ -50,7 +50,10 @@ impl Lesson {
                 Some(body) if is_code(line.1, &body) => {
                     reading.write(&lines[line.0 - 1..=line.0 + body.len()].join("\n"));
                 }
-                Some(body) => reading.block(line, &body),
+                Some(mut body) => {
+                    body.iter_mut().for_each(|(_, line)| *line = line.trim());
+                    reading.block(line, &body);
+                }
                 None => reading.prose(line),
             }
         }
@@ -61,6 +64,15 @@ impl Lesson {
     pub fn questions(&self) -> impl Iterator<Item = &Question> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Predict(question) => Some(question),
+            _ => None,
+        })
+    }
+
+    /// Returns the commands of each [`Block::Try`].
+    #[doc(hidden)]
+    pub fn tries(&self) -> impl Iterator<Item = &Vec<String>> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Try(lines) => Some(lines),
             _ => None,
         })
     }
@@ -144,7 +156,7 @@ impl Reading {
             Ok(view) => view,
             Err(error) => return self.refuse(number, error.message),
         };
-        for (number, line) in body.iter().map(|(number, line)| (*number, line.trim())) {
+        for &(number, line) in body {
             if let Some(text) = after(line, "shows:") {
                 view.shows.extend(self.pattern((number, text)));
             } else if let Some(text) = after(line, "ring:") {
@@ -162,7 +174,7 @@ impl Reading {
 
     fn try_block(&mut self, number: usize, body: &[Numbered<'_>]) {
         let (mut buttons, mut others, mut count) = (Vec::<Button>::new(), Vec::new(), 0);
-        for (number, line) in body.iter().map(|(number, line)| (*number, line.trim())) {
+        for &(number, line) in body {
             let turn = after(line, "turn:");
             if let Some(words) = turn.or(after(line, "button:")) {
                 let (words, is_turn) = (words.to_owned(), turn.is_some());
@@ -174,7 +186,7 @@ impl Reading {
                 }
             } else {
                 others.push((number, line));
-                count += usize::from(!line.is_empty() && !line.starts_with('#'));
+                count += usize::from(is_command(line));
                 buttons.last_mut().into_iter().for_each(|button| button.lines.end = count);
             }
         }
@@ -193,14 +205,10 @@ impl Reading {
     /// Parses the commands of a block.
     fn commands(&mut self, body: &[Numbered<'_>]) -> Vec<String> {
         let mut lines = Vec::new();
-        for (number, line) in body {
-            let line = line.trim();
-            if line.is_empty() || line.starts_with('#') {
-                continue;
-            }
+        for &(number, line) in body.iter().filter(|(_, line)| is_command(line)) {
             match parse(line) {
                 Ok(_) => lines.push(line.to_owned()),
-                Err(error) => self.refuse(*number, error.message),
+                Err(error) => self.refuse(number, error.message),
             }
         }
         lines
@@ -213,17 +221,9 @@ impl Reading {
     }
 
     fn goal(&mut self, number: usize, body: &[Numbered<'_>]) {
-        let mut goal = Goal {
-            line: number,
-            words: String::new(),
-            sights: Vec::new(),
-            conditions: Vec::new(),
-            spoilers: Vec::new(),
-            because: String::new(),
-            instead: String::new(),
-        };
+        let mut goal = Goal { line: number, ..Goal::default() };
         for (number, line) in body {
-            if let Err(error) = goal.read(*number, line.trim()) {
+            if let Err(error) = goal.read(*number, line) {
                 self.refuse(*number, error.message);
             }
         }
@@ -370,13 +370,17 @@ fn is_code(kind: &str, body: &[Numbered<'_>]) -> bool {
     kind == "markdown" || !(is_own || after(kind, "view").is_some() || body.iter().any(explains))
 }
 
+fn is_command(line: &str) -> bool {
+    !line.is_empty() && !line.starts_with('#')
+}
+
 /// Returns the comment above each command, which may be empty.
 fn captions(body: &[Numbered<'_>]) -> Vec<String> {
     let (mut captions, mut caption) = (Vec::new(), String::new());
     for (_, line) in body {
-        match line.trim().strip_prefix('#') {
+        match line.strip_prefix('#') {
             Some(comment) => join(&mut caption, comment.trim()),
-            None if line.trim().is_empty() => {}
+            None if line.is_empty() => {}
             None => captions.push(std::mem::take(&mut caption)),
         }
     }

@@ -25,26 +25,16 @@ impl Gaps {
             if !before.is_empty() {
                 pieces.push(Piece::Text(before.into()));
             }
-            match gap.strip_prefix('{') {
-                // JSON has braces too. Only letters between braces are a name.
-                Some(inner) => {
-                    let end = inner.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(inner.len());
-                    match inner[end..].strip_prefix('}') {
-                        Some(after) if end > 0 => {
-                            pieces.push(Piece::Name(inner[..end].into()));
-                            rest = after;
-                        }
-                        _ => {
-                            pieces.push(Piece::Text("{".into()));
-                            rest = inner;
-                        }
-                    }
-                }
-                None => {
-                    pieces.push(Piece::Any);
-                    rest = &gap[1..];
-                }
-            }
+            // JSON has braces too. Only letters between braces are a name.
+            let inner = &gap[1..];
+            let end = inner.find(|c: char| !c.is_ascii_alphabetic()).unwrap_or(inner.len());
+            let (piece, after) = match inner[end..].strip_prefix('}') {
+                _ if gap.starts_with('*') => (Piece::Any, inner),
+                Some(after) if end > 0 => (Piece::Name(inner[..end].into()), after),
+                _ => (Piece::Text("{".into()), inner),
+            };
+            pieces.push(piece);
+            rest = after;
         }
         if !rest.is_empty() {
             pieces.push(Piece::Text(rest.into()));
@@ -64,26 +54,21 @@ impl Gaps {
     /// excludes almost all events; only the others have to be matched in full, once for every
     /// partial match.
     pub fn could_match(&self, text: &str) -> bool {
-        let mut rest = text;
-        self.0.iter().all(|piece| match piece {
-            Piece::Text(wanted) => match rest.split_once(&**wanted) {
-                Some((_, after)) => {
-                    rest = after;
-                    true
-                }
-                None => false,
-            },
-            Piece::Any | Piece::Name(_) => true,
+        let mut fixed = self.fixed();
+        fixed.try_fold(text, |rest, wanted| Some(rest.split_once(wanted)?.1)).is_some()
+    }
+
+    fn fixed(&self) -> impl Iterator<Item = &str> + Clone {
+        self.0.iter().filter_map(|piece| match piece {
+            Piece::Text(text) => Some(&**text),
+            _ => None,
         })
     }
 
     /// Rates how near a text comes to matching, from 0 to 100: by the share of the pattern's fixed
     /// words that it contains.
     pub fn nearness(&self, text: &str, bound: &Bound) -> usize {
-        let words = self.0.iter().flat_map(|piece| match piece {
-            Piece::Text(fixed) => fixed.split_whitespace(),
-            Piece::Any | Piece::Name(_) => "".split_whitespace(),
-        });
+        let words = self.fixed().flat_map(str::split_whitespace);
         match self.matches(text, bound) {
             Some(_) => 100,
             None => {

@@ -124,7 +124,7 @@ impl Button {
 }
 
 /// A goal that the reader is to reach.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Default)]
 pub struct Goal {
     /// Number of the line at which it begins.
     pub line: usize,

@@ -23,7 +23,7 @@ use crate::text;
 use ringscope_engine::base::{Error, EventSeq, NodeId, Result, VirtualTime};
 use ringscope_engine::travel::{BranchId, Moment};
 use ringscope_scenario as scenario;
-use ringscope_scenario::lesson::{Block, Lesson, Standing, Watch};
+use ringscope_scenario::lesson::{Lesson, Standing, Watch};
 
 /// A command of the lesson that the reader can run.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -152,10 +152,6 @@ impl LessonProgress {
         session: &mut PageSession,
     ) -> Result<Self> {
         let solutions = set_up(&lesson, session)?;
-        let groups = lesson.blocks.iter().filter_map(|block| match block {
-            Block::Try(lines) => Some(lines),
-            _ => None,
-        });
         let group = |(at, lines): (usize, &Vec<String>)| -> Vec<TryLine> {
             let mut captions = lesson.captions.get(at).into_iter().flatten();
             let line = |text: &String| TryLine {
@@ -173,7 +169,7 @@ impl LessonProgress {
                 .filter(|answer| question.answers.is_empty() || *answer < question.answers.len());
         }
         let mut progress = Self {
-            groups: groups.chain([&lesson.solution]).enumerate().map(group).collect(),
+            groups: lesson.tries().chain([&lesson.solution]).enumerate().map(group).collect(),
             goals: vec![Shown::Open; sheet.goals.len()],
             watch: Watch::new(lesson.goals.clone(), session.history()),
             cluster: session.cluster(),
