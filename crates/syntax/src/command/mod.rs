@@ -67,7 +67,11 @@ fn archiving_line(archiving: &Archiving) -> Option<String> {
             (*client, format!("restore {from} as={}", quoted(name.as_str())))
         }
     };
-    let prefix = if client.0 > 0 { format!("{client}: ") } else { String::new() };
     let wait = if matches!(archiving, Archiving::DeleteBackup(_)) { "" } else { " wait=false" };
-    Some(prefix + &line + wait)
+    Some(prefix(client) + &line + wait)
+}
+
+/// Returns the prefix that names a client; empty for the first one.
+fn prefix(client: ClientId) -> String {
+    if client.0 > 0 { format!("{client}: ") } else { String::new() }
 }

@@ -3,6 +3,7 @@
 use std::fmt::Write as _;
 
 use super::encoded::ask_line;
+use super::prefix;
 use crate::expression::{PARTITION, SORT, condition, update};
 use crate::line::WriteCondition;
 use crate::{quoted, search};
@@ -28,15 +29,7 @@ pub(super) fn request_line(client_request: &ClientRequest) -> String {
         Action::Page(page) if is_usual => page_line(page),
         _ => None,
     };
-    client(client_request) + &line.unwrap_or_else(|| ask_line(client_request))
-}
-
-/// Returns the prefix that names the client; empty for the first one.
-fn client(client_request: &ClientRequest) -> String {
-    match client_request.client.0 {
-        0 => String::new(),
-        _ => format!("{}: ", client_request.client),
-    }
+    prefix(client_request.client) + &line.unwrap_or_else(|| ask_line(client_request))
 }
 
 fn verb_and_item(client_request: &ClientRequest) -> String {
@@ -78,8 +71,7 @@ fn expressions_text(write: &Write, guard: Option<&Guard>) -> Option<String> {
         if update(&written).as_ref() != Ok(wanted) {
             return None;
         }
-        text += " ";
-        text += &quoted(&written);
+        let _ = write!(text, " {}", quoted(&written));
     }
     match guard {
         Some(Guard::Version(_)) => return None,
@@ -89,8 +81,7 @@ fn expressions_text(write: &Write, guard: Option<&Guard>) -> Option<String> {
             if !is_read_so || condition(&written).as_ref() != Ok(wanted) {
                 return None;
             }
-            text += " if=";
-            text += &quoted(&written);
+            let _ = write!(text, " if={}", quoted(&written));
         }
         Some(Guard::ReturnItems) | None if matches!(write, Write::Update { .. }) => {}
         Some(Guard::ReturnItems) | None => text += " old=true",
@@ -158,9 +149,8 @@ fn page_line(page: &PageRequest) -> Option<String> {
 
 /// Writes a value of a key as a literal.
 fn literal(value: &KeyValue) -> String {
-    let value = AttributeValue::from(value.clone());
-    match value {
-        AttributeValue::B(_) => value.to_dynamodb_json(),
+    match AttributeValue::from(value.clone()) {
+        value @ AttributeValue::B(_) => value.to_dynamodb_json(),
         value => value.to_json(),
     }
 }

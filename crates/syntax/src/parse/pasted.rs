@@ -90,7 +90,6 @@ pub fn without_marks(output: String) -> String {
 
 /// Removes the marks from a command's arguments.
 pub fn command(command: &Command) -> Cow<'_, Command> {
-    let clean = |text: &mut String| text.retain(|c| c != MARK);
     let is_marked = |argument: &Argument| match argument {
         Argument::Positional(text) | Argument::KeyValue(_, text) => text.contains(MARK),
         _ => false,
@@ -100,9 +99,8 @@ pub fn command(command: &Command) -> Cow<'_, Command> {
     }
     let mut command = command.clone();
     for argument in &mut command.args {
-        match argument {
-            Argument::Positional(text) | Argument::KeyValue(_, text) => clean(text),
-            _ => {}
+        if let Argument::Positional(text) | Argument::KeyValue(_, text) = argument {
+            text.retain(|c| c != MARK);
         }
     }
     Cow::Owned(command)
