@@ -11,7 +11,7 @@ use crate::travel::BranchId;
 use ringscope_page::data::tables::Request;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::session::transcript::Outcome;
-use ringscope_page::session::{FollowUp, PageSession, Response};
+use ringscope_page::session::{FollowUp, Response};
 use ringscope_page::{host, text};
 
 /// Clients that wait for a result.
@@ -40,7 +40,6 @@ struct Client {
     /// The branch on which the line ran. If the page switches to another branch, the client
     /// receives an error.
     branch: BranchId,
-    /// The callback for the result.
     callback: Callback,
 }
 
@@ -97,44 +96,31 @@ impl Clients {
     /// Passes on all results that are known by now.
     fn answer_clients(&self) {
         let responses = self.driver.session_mut().take_responses();
-        let mut results = Vec::new();
-        {
-            let (session, mut clients) = (self.driver.session(), self.waiting.borrow_mut());
-            let here = session.history().branch().id;
-            let is_finished = |client: &mut Client| {
-                client.branch != here
-                    || match client.callback {
-                        Callback::Response(_) => {
-                            responses.iter().any(|(line, _)| *line == client.line)
-                        }
-                        Callback::Outcome(_) => {
-                            outcome(&session, client.line) != Some(&Outcome::Pending)
-                        }
-                    }
-            };
-            for client in clients.extract_if(.., is_finished) {
-                let response = responses.iter().find(|(line, _)| *line == client.line);
-                let outcome = outcome(&session, client.line).cloned();
-                results.push((client.callback, response.map(|(_, it)| it.clone()), outcome));
-            }
-        }
+        let response = |line| responses.iter().find(|it| it.0 == line).map(|it| it.1.clone());
+        let session = self.driver.session();
+        let outcome = |line| session.transcript.entry(line).map(|entry| &entry.outcome);
+        let is_finished = |client: &mut Client| match client.callback {
+            _ if client.branch != session.history().branch().id => true,
+            Callback::Response(_) => responses.iter().any(|(line, _)| *line == client.line),
+            Callback::Outcome(_) => outcome(client.line) != Some(&Outcome::Pending),
+        };
+        let result = |client: Client| {
+            let outcome = outcome(client.line).filter(|it| **it != Outcome::Pending);
+            (client.callback, response(client.line), outcome.cloned())
+        };
+        let results: Vec<_> =
+            self.waiting.borrow_mut().extract_if(.., is_finished).map(result).collect();
+        drop(session);
         // A callback may send further requests, so it runs after the borrows above have ended.
         for (callback, response, outcome) in results {
             match callback {
                 Callback::Response(callback) => callback(response.unwrap_or_else(no_response)),
-                Callback::Outcome(callback) => callback(
-                    outcome
-                        .filter(|outcome| *outcome != Outcome::Pending)
-                        .ok_or_else(|| Error::refused(no_response().body)),
-                ),
+                Callback::Outcome(callback) => {
+                    callback(outcome.ok_or_else(|| Error::refused(no_response().body)))
+                }
             }
         }
     }
-}
-
-fn outcome(session: &PageSession, line: u64) -> Option<&Outcome> {
-    let mut entries = session.transcript.entries();
-    entries.find(|entry| entry.number == line).map(|entry| &entry.outcome)
 }
 
 fn no_response() -> Response {

@@ -201,10 +201,8 @@ impl PageSession {
 
     /// Ends the game, and deletes its branch unless that is shown.
     pub fn clear_board(&mut self) {
-        let id = self.table.board.take().map(|(branch, _)| branch);
-        let branch = self.history.branches().iter().find(|branch| Some(branch.id) == id);
-        if let Some(name) = branch.map(|branch| branch.name.clone()) {
-            let _ = self.history.discard(&name);
+        if let Some((branch, _)) = self.table.board.take() {
+            self.discard(branch);
         }
     }
 

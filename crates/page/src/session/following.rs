@@ -61,14 +61,6 @@ impl PageSession {
         self.set_playing(true);
     }
 
-    fn discard(&mut self, branch: BranchId) {
-        let mut branches = self.history.branches().iter();
-        if let Some(name) = branches.find(|one| one.id == branch).map(|one| one.name.clone()) {
-            // The cursor can be on it. Then it stays.
-            let _ = self.history.discard(&name);
-        }
-    }
-
     /// Shows a history that has followed a cluster elsewhere, on a branch of its own and paused.
     pub(crate) fn adopt(&mut self, mut history: History) {
         let (start, followed) = (history.start(), history.take_followed());
@@ -153,11 +145,9 @@ impl PageSession {
                 || (session.following.sent.is_some() && session.history.has_feed())
                 || session.history.requests_ahead() > MAX_WAITING
         };
-        let is_silent = |session: &Self| session.world().next_motion_at().is_none();
-        if is_behind(self) || is_silent(self) {
-            let mut steps =
-                || (0..64).all(|_| (is_behind(self) || is_silent(self)) && self.history.step());
-            while steps() && time_left() {}
+        let hurries = |it: &Self| is_behind(it) || it.world().next_motion_at().is_none();
+        if hurries(self) {
+            while (0..64).all(|_| hurries(self) && self.history.step()) && time_left() {}
             self.cursor_us = self.world().now().0 as f64;
             return;
         }
@@ -188,8 +178,8 @@ pub(crate) mod tests {
     use crate::session::FollowUp;
     use ringscope_engine::base::{ClientId, Duration, NodeId};
     use ringscope_engine::sim::{ClusterConfig, TraceMode};
+    use ringscope_engine::travel::Keep;
     use ringscope_engine::travel::feed::Content;
-    use ringscope_engine::travel::{History, Keep};
     use ringscope_scenario as scenario;
 
     /// The cluster of a server.

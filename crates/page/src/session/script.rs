@@ -56,10 +56,8 @@ impl PageSession {
         }
         if line.waits() {
             // Other requests may end first. A call can send several, one after the other.
-            let own = self
-                .transcript
-                .request_of(number)
-                .filter(|it| self.is_own(*it) && !matches!(line, Line::Call { .. }));
+            let own = self.transcript.entry(number).and_then(|entry| entry.request);
+            let own = own.filter(|it| self.is_own(*it) && !matches!(line, Line::Call { .. }));
             let goal = own.map_or(Goal::Outstanding(count), Goal::Completed);
             let report = Wait::new(goal, self.world()).finish(&mut self.history);
             self.catch_up_with_world();

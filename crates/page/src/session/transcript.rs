@@ -58,14 +58,11 @@ impl Transcript {
             Some(_) => Outcome::Pending,
             None => Outcome::Done(output.trim_end().to_owned()),
         };
-        self.push(line, outcome, request);
-        if let Some(entry) = self.entries.back_mut() {
-            entry.branch = branch;
-        }
+        self.push(line, outcome, request, branch);
     }
 
     pub fn refuse(&mut self, line: &str, error: &Error) {
-        self.push(line, Outcome::Failed(error.message.clone()), None);
+        self.push(line, Outcome::Failed(error.message.clone()), None, BranchId(0));
     }
 
     /// Changes the last command's result into an error.
@@ -75,17 +72,10 @@ impl Transcript {
         }
     }
 
-    fn push(&mut self, line: &str, outcome: Outcome, request: Option<RequestId>) {
+    fn push(&mut self, line: &str, outcome: Outcome, request: Option<RequestId>, branch: BranchId) {
         self.count += 1;
-        let line = line.trim().to_owned();
-        self.entries.push_back(Entry {
-            number: self.count,
-            line,
-            outcome,
-            request,
-            response: None,
-            branch: BranchId(0),
-        });
+        let (number, line) = (self.count, line.trim().to_owned());
+        self.entries.push_back(Entry { number, line, outcome, request, response: None, branch });
         if self.entries.len() > MAX_ENTRIES {
             self.entries.pop_front();
         }
@@ -94,7 +84,7 @@ impl Transcript {
     /// Adds a background event. Events between two commands share one entry.
     pub fn happened(&mut self, event: String) {
         if !matches!(self.entries.back(), Some(Entry { outcome: Outcome::Happened(..), .. })) {
-            self.push("", Outcome::Happened(Vec::new(), 0), None);
+            self.push("", Outcome::Happened(Vec::new(), 0), None, BranchId(0));
         }
         let Some(Entry { outcome: Outcome::Happened(events, more), .. }) = self.entries.back_mut()
         else {
@@ -146,9 +136,7 @@ impl Transcript {
         let Some(entry) = self.entries.iter_mut().find(|entry| entry.number == number) else {
             return;
         };
-        let json = match &response {
-            Ok(json) | Err(json) => json,
-        };
+        let (Ok(json) | Err(json)) = &response;
         entry.response = Some(Rc::from(json.as_str()));
         let excerpt: String = json.chars().take(RESPONSE_SHOWN).collect();
         let more = if excerpt.len() < json.len() { " …" } else { "" };
@@ -158,9 +146,10 @@ impl Transcript {
         };
     }
 
-    /// Returns the request that the command with this number began.
-    pub(super) fn request_of(&self, number: u64) -> Option<RequestId> {
-        self.entries().find(|entry| entry.number == number)?.request
+    /// Returns the entry with this number, if it is still kept.
+    #[doc(hidden)]
+    pub fn entry(&self, number: u64) -> Option<&Entry> {
+        self.entries().find(|entry| entry.number == number)
     }
 
     /// The entries, newest first.

@@ -100,10 +100,7 @@ impl PageSession {
         if self.history.branch().id == branch {
             return true;
         }
-        let mut branches = self.history.branches().iter();
-        let name = branches
-            .find(|candidate| candidate.id == branch)
-            .map(|candidate| candidate.name.clone());
+        let name = self.name_of(branch);
         let is_found = name.is_some_and(|name| self.history.change_over(&name).is_ok());
         if is_found {
             self.pause_for_travel();
@@ -173,9 +170,18 @@ impl PageSession {
 
     /// The name of the replaced cluster's branch, if it still exists.
     pub fn replaced_name(&self) -> Option<String> {
-        let replaced =
-            self.history.branches().iter().find(|branch| Some(branch.id) == self.replaced);
-        replaced.map(|branch| branch.name.clone())
+        self.name_of(self.replaced?)
+    }
+
+    fn name_of(&self, branch: BranchId) -> Option<String> {
+        self.history.branches().iter().find(|it| it.id == branch).map(|it| it.name.clone())
+    }
+
+    /// Deletes a branch, unless the cursor is on it.
+    pub(super) fn discard(&mut self, branch: BranchId) {
+        if let Some(name) = self.name_of(branch) {
+            let _ = self.history.discard(&name);
+        }
     }
 
     /// Returns to the cluster that was replaced last.
@@ -194,11 +200,7 @@ impl PageSession {
         self.requests.stories.clear();
         (self.requests.focused, self.requests.is_key_chosen) = (None, false);
         self.checked = None;
-        let table =
-            |key: &ringscope_engine::storage::ItemKey| self.world().table(key.table()).is_some();
-        if !self.requests.key.as_ref().is_some_and(table) {
-            self.requests.key = None;
-        }
+        self.requests.key.take_if(|key| self.history.world().table(key.table()).is_none());
         self.requests.selected = None;
     }
 
@@ -239,8 +241,7 @@ impl PageSession {
             }
             altered_messages.tell(event, |message| departure(&events, event.seq, message));
         }
-        let at = self.history.world().now();
-        altered_messages.forget(at);
+        altered_messages.forget(self.world().now());
         self.altered_messages = altered_messages;
         self.requests.stories.append(&mut stories);
         heap_sort(&mut self.requests.stories, |a, b| a.request.cmp(&b.request));

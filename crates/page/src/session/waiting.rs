@@ -69,7 +69,7 @@ impl PageSession {
         let number = self.transcript.next_number();
         match is_allowed.then(|| self.run_and_log(text, &line, client)).transpose()? {
             Some(FollowUp::Done) => {
-                let request = self.transcript.request_of(number);
+                let request = self.transcript.entry(number).and_then(|entry| entry.request);
                 return Ok(request.filter(|_| line.waits()).map(Until::Answered));
             }
             Some(FollowUp::CodeNotLoaded) => return Err(not_loaded()),

@@ -290,9 +290,7 @@ impl LessonProgress {
 
     /// Records the outcome of a finished command.
     fn settle(&mut self, running: &RunningLine, session: &PageSession) {
-        let mut entries = session.transcript.entries();
-        let state = match entries.find(|entry| entry.number == running.number).map(|it| &it.outcome)
-        {
+        let state = match session.transcript.entry(running.number).map(|it| &it.outcome) {
             Some(Outcome::Done(output)) => LineState::Done(output.clone()),
             Some(Outcome::Failed(why)) => LineState::Failed(why.clone()),
             _ => LineState::Done(String::new()),
