@@ -35,10 +35,8 @@ pub fn mirror(session: &PageSession) {
     MIRROR.with_borrow_mut(|mirror| {
         let branch = session.history().branch().id;
         if mirror.branch != branch || mirror.head.is_empty() {
-            let world = session.world();
-            mirror.branch = branch;
-            mirror.steps = RunLog::new();
-            mirror.head = scenario::log_head(world);
+            let head = scenario::log_head(session.world());
+            *mirror = Mirror { branch, head, steps: RunLog::new() };
         }
         mirror.steps.extend(session.run_since(mirror.steps.len()));
     });

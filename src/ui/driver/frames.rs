@@ -10,6 +10,7 @@ use gloo::render::{AnimationFrame, request_animation_frame};
 
 use super::Driver;
 use crate::browser::platform;
+use ringscope_page::session::HOP_MS;
 use ringscope_page::session::pace::Speed;
 
 /// Time for the engine in one frame, in milliseconds.
@@ -30,8 +31,6 @@ const UPDATE_ROUTINE_MS: f64 = 1_000.0;
 /// Interval in clusters of more than [`LARGE`] nodes, whose components take a whole frame to draw.
 const UPDATE_LARGE_MS: f64 = 500.0;
 const LARGE: u16 = 30;
-/// How long each step stays on screen under reduced motion, in milliseconds.
-const HOP_MS: f64 = 700.0;
 
 #[derive(Default)]
 pub(super) struct Frames {
@@ -98,9 +97,11 @@ impl Driver {
         let has_news = frames.has_news.get() || happened;
         frames.has_news.set(has_news);
         let interval_ms = self.update_interval_ms();
-        let is_due = self.silent_ms() >= if has_news { interval_ms } else { UPDATE_ROUTINE_MS };
+        let silent_ms = platform::clock_ms() - frames.updated_ms.get();
+        let is_due = silent_ms >= if has_news { interval_ms } else { UPDATE_ROUTINE_MS };
         if is_at_rest || is_due && interval_ms == 0.0 {
-            self.update_components();
+            self.show_view();
+            self.paint();
         } else {
             self.paint();
             if is_due {
@@ -124,9 +125,7 @@ impl Driver {
         let is_bulk_writing = session.is_bulk_writing();
         let reduced = platform::wants_less_motion();
         if reduced && !is_bulk_writing && session.pace.speed != Speed::Max {
-            self.frames
-                .still_ms
-                .set(self.frames.still_ms.get() + elapsed_ms * session.pace.speed.factor());
+            self.frames.still_ms.update(|ms| ms + elapsed_ms * session.pace.speed.factor());
             if self.frames.still_ms.get() < HOP_MS {
                 return false;
             }
@@ -143,25 +142,17 @@ impl Driver {
         session.frame(elapsed_ms, &mut || platform::clock_ms() - began_ms < slice_ms)
     }
 
-    /// Time since the components were last updated, in milliseconds.
-    fn silent_ms(&self) -> f64 {
-        platform::clock_ms() - self.frames.updated_ms.get()
-    }
-
     /// Shortest interval between component updates, in milliseconds. Zero, unless more happens per
     /// frame than a person can read, or an update takes a whole frame.
     fn update_interval_ms(&self) -> f64 {
         let session = self.session.borrow();
-        match session.world().config().nodes > LARGE {
-            true => UPDATE_LARGE_MS,
-            false
-                if session.is_bulk_writing()
-                    || session.pace.speed == Speed::Max
-                    || session.is_rush() =>
-            {
-                UPDATE_EVERY_MS
-            }
-            false => 0.0,
+        if session.world().config().nodes > LARGE {
+            UPDATE_LARGE_MS
+        } else if session.is_bulk_writing() || session.pace.speed == Speed::Max || session.is_rush()
+        {
+            UPDATE_EVERY_MS
+        } else {
+            0.0
         }
     }
 }

@@ -174,11 +174,6 @@ impl Driver {
         self.request_frame();
     }
 
-    fn update_components(&self) {
-        self.show_view();
-        self.paint();
-    }
-
     /// The root component paints once it has drawn the view.
     fn show_view(&self) {
         failure::mirror(&self.session.borrow());

@@ -110,6 +110,7 @@ impl PageSession {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::tests::play_out;
     use crate::session::{Cursor, Query};
 
     #[test]
@@ -118,9 +119,7 @@ mod tests {
         session.perform(Action::PlayOrPause);
         assert!(!Cursor.view(&session).is_playing);
         session.perform(Action::PlayOrPause);
-        while session.is_animating() {
-            session.frame(16.0, &mut || true);
-        }
+        play_out(&mut session);
         let end = Cursor.view(&session).now;
         session.perform(Action::PlayOrPause);
         assert!(session.is_animating() && Cursor.view(&session).now < end);

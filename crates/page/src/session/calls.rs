@@ -122,33 +122,25 @@ impl PageSession {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::sim::ClusterConfig;
+    use crate::session::tests::{play_out, session};
 
     #[test]
     fn an_api_response_is_shown_once_all_its_requests_are_answered() {
-        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        let mut session = session();
         let newest = |session: &PageSession| {
             session.transcript.entries().next().expect("there is one").clone()
         };
         session.act("call CreateTable '{\"TableName\":\"Trips\",\"AttributeDefinitions\":[{\"AttributeName\":\"id\",\"AttributeType\":\"S\"}],\"KeySchema\":[{\"AttributeName\":\"id\",\"KeyType\":\"HASH\"}],\"BillingMode\":\"PAY_PER_REQUEST\"}'").unwrap();
-        assert!(
-            newest(&session)
-                .response
-                .expect("it is known at once")
-                .contains("\"TableName\":\"Trips\"")
-        );
+        let created = newest(&session).response.expect("it is known at once");
+        assert!(created.contains("\"TableName\":\"Trips\""));
         session
             .act("call PutItem '{\"TableName\":\"Trips\",\"Item\":{\"id\":{\"S\":\"1\"}}}'")
             .unwrap();
         assert_eq!(newest(&session).response, None);
-        while session.is_animating() {
-            session.frame(16.0, &mut || true);
-        }
+        play_out(&mut session);
         assert_eq!(newest(&session).response.as_deref(), Some("{}"));
         session.act("call BatchGetItem '{\"RequestItems\":{\"Trips\":{\"Keys\":[{\"id\":{\"S\":\"1\"}},{\"id\":{\"S\":\"2\"}}]}}}'").unwrap();
-        while session.is_animating() {
-            session.frame(16.0, &mut || true);
-        }
+        play_out(&mut session);
         assert!(newest(&session).response.unwrap().contains("\"Trips\":[{\"id\":{\"S\":\"1\"}}]"));
         let responses = session.take_responses();
         assert_eq!(responses.iter().map(|(line, _)| *line).collect::<Vec<_>>(), [1, 2, 3]);

@@ -113,10 +113,8 @@ impl PageSession {
         }
         match Scheduling::of(line)? {
             Some(Scheduling::Set(schedule)) => {
-                let output = schedule
-                    .map_or(text!("snapshot schedule: off").to_owned(), |schedule| {
-                        schedule.words()
-                    });
+                let off = text!("snapshot schedule: off");
+                let output = schedule.map_or(off.to_owned(), |schedule| schedule.words());
                 return Ok((FollowUp::Schedule(schedule), output, None));
             }
             Some(Scheduling::Ask) => {
@@ -127,24 +125,21 @@ impl PageSession {
             None => {}
         }
         match line {
-            Line::Snapshot(name) => return follow_up(FollowUp::TakeSnapshot(name.clone())),
+            Line::Snapshot(name) => follow_up(FollowUp::TakeSnapshot(name.clone())),
             Line::Restore { name, table: None, at: None, .. } => {
-                return follow_up(FollowUp::RestoreSnapshot(name.clone()));
+                follow_up(FollowUp::RestoreSnapshot(name.clone()))
             }
-            Line::Trace(_) => {
-                return Err(Error::refused(text!(
-                    "this page always records the full trace; the command is not needed"
-                )));
-            }
+            Line::Trace(_) => Err(Error::refused(text!(
+                "this page always records the full trace; the command is not needed"
+            ))),
             Line::Compare { one, other } => {
                 let comparison = self.history.compare([one, other])?;
                 let description = scenario::comparison(&comparison);
                 self.comparison = Some(Rc::new(comparison));
-                return Ok((FollowUp::Done, description, None));
+                Ok((FollowUp::Done, description, None))
             }
-            _ => {}
+            _ => self.apply_or_send(scenario::cluster_commands(&self.history, line, client)?),
         }
-        self.apply_or_send(scenario::cluster_commands(&self.history, line, client)?)
     }
 
     /// Applies the commands of one line, unless the line is for the cluster that the session follows.

@@ -33,8 +33,7 @@ impl PageSession {
         let (mut next, mut has_news) = (std::mem::replace(&mut self.next_event, end), false);
         let branch = self.history.branch().id;
         let loads_here = self.loading.branch == branch;
-        let index = self.logged_until.iter().position(|(id, _)| *id == branch);
-        let logged_end = index.map_or(EventSeq(0), |at| self.logged_until[at].1);
+        let logged_end = self.logged_until.get(&branch).copied().unwrap_or_default();
         loop {
             let new = self.history.events_since(next).since(next).take_while(|it| it.seq < end);
             let events: Vec<Event> = new.take(COPIED_AT_ONCE).cloned().collect();
@@ -49,13 +48,9 @@ impl PageSession {
                 has_news |= !event.kind.is_routine();
             }
         }
-        match index {
-            Some(at) => self.logged_until[at].1 = logged_end.max(end),
-            None => self.logged_until.push((branch, end)),
-        }
+        self.logged_until.insert(branch, logged_end.max(end));
         self.requests.forget_oldest();
-        let now = self.world().now();
-        self.altered_messages.forget(now);
+        self.altered_messages.forget(self.history.world().now());
         has_news
     }
 

@@ -33,9 +33,8 @@ impl PageSession {
         if self.first_versions(key).is_none() {
             let versions = copies(&self.world().replicas(key)).cloned().collect();
             let cluster = self.cluster();
-            let known = &mut self.items.first_versions;
-            known.drain(..known.len().saturating_sub(REMEMBERED));
-            known.push((cluster, key.clone(), versions));
+            keep_last(&mut self.items.first_versions, REMEMBERED);
+            self.items.first_versions.push((cluster, key.clone(), versions));
         }
     }
 
@@ -78,12 +77,10 @@ impl PageSession {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::sim::{ClusterConfig, World};
 
     #[test]
     fn after_a_jump_the_index_gives_the_same_log_as_all_events() {
-        let mut session =
-            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut session = crate::session::tests::session();
         let script = "put T a;put T b;crash A B;put T a;restart A B;run 20s;wipe C;restart C;\
             delete T a;run 2m;put T a;get T a";
         script.split(';').for_each(|line| session.act_and_wait(line).expect("it is possible"));

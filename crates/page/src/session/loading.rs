@@ -36,20 +36,25 @@ pub enum LoadAction {
     Stop,
 }
 
-/// Everything that sample-data loaders did on this page, in order.
-#[derive(Default)]
-struct LoadSpans {
+/// The loader, where it writes, and what the loaders of sample data have done.
+pub(super) struct Loading {
+    pub loader: Option<Loader>,
+    pub branch: BranchId,
+    cluster: u64,
+    /// In order.
     spans: Vec<LoadSpan>,
     /// Set when a new loader starts, until its first span is recorded. The value says whether the
     /// loader keeps existing items.
     begins: Option<bool>,
 }
 
-impl LoadSpans {
-    pub fn begin(&mut self, keeps: bool) {
-        self.begins = Some(keeps);
+impl Default for Loading {
+    fn default() -> Self {
+        Self { loader: None, branch: BranchId(0), cluster: 0, spans: Vec::new(), begins: None }
     }
+}
 
+impl Loading {
     fn record(&mut self, turns: u64, session: (Moment, bool), after: Moment, run: &RunLog) {
         let (before, mid_instant) = session;
         // Turns that follow each other without a gap extend the last span.
@@ -81,47 +86,30 @@ impl LoadSpans {
         };
         self.spans.push(LoadSpan { before, mid_instant, after, did, ends: Some(ends) });
     }
-
-    fn stop(&mut self, at: Moment, mid_instant: bool) {
-        if self.begins.is_none() {
-            let (before, after, did) = (at, at, LoadAction::Stop);
-            self.spans.push(LoadSpan { before, mid_instant, after, did, ends: None });
-        }
-    }
-}
-
-/// The loader, and where it writes.
-pub(super) struct Loading {
-    pub loader: Option<Loader>,
-    spans: LoadSpans,
-    pub branch: BranchId,
-    cluster: u64,
-}
-
-impl Default for Loading {
-    fn default() -> Self {
-        Self { loader: None, spans: LoadSpans::default(), branch: BranchId(0), cluster: 0 }
-    }
 }
 
 impl PageSession {
     /// Whether the loader has work to do at the cursor.
     pub fn loads(&self) -> bool {
-        self.loading.loader.as_ref().is_some_and(|loader| !loader.is_over())
+        let Some(loader) = &self.loading.loader else { return false };
+        !loader.is_over()
             && self.loading.branch == self.history.branch().id
-            && (self.history.is_at_end()
-                || self.loading.loader.as_ref().is_some_and(Loader::may_start_branch))
+            && (self.history.is_at_end() || loader.may_start_branch())
     }
 
     /// Starts to load sample data into the current branch.
     pub fn load(&mut self, loader: Loader) {
         self.end_requests();
-        (self.requests.focused, self.requests.table) = (None, Some(loader.table.clone()));
         if self.history.is_at_end() {
             // An earlier load may have set a bookmark with this name.
-            let _ = self.history.mark(&text!("before loading {table}", table = loader.table));
+            self.mark(&text!("before loading {table}", table = loader.table));
         }
-        self.loading.spans.begin(loader.keeps());
+        self.loading.begins = Some(loader.keeps());
+        self.begin_loading(loader);
+    }
+
+    fn begin_loading(&mut self, loader: Loader) {
+        (self.requests.focused, self.requests.table) = (None, Some(loader.table.clone()));
         self.loading.loader = Some(loader);
         (self.loading.branch, self.loading.cluster) = (self.history.branch().id, self.cluster());
     }
@@ -130,7 +118,6 @@ impl PageSession {
     /// of the bookmark set before the import.
     pub fn import(&mut self, loader: Loader, file: &str) -> String {
         self.end_requests();
-        (self.requests.focused, self.requests.table) = (None, Some(loader.table.clone()));
         let short: String = file.chars().take(23).collect();
         let mut mark = text!("before import of {short}", short);
         let mut count = 1;
@@ -139,8 +126,7 @@ impl PageSession {
             let short: String = file.chars().take(20).collect();
             mark = text!("before import of {short} {count}", short, count);
         }
-        self.loading.loader = Some(loader);
-        (self.loading.branch, self.loading.cluster) = (self.history.branch().id, self.cluster());
+        self.begin_loading(loader);
         self.set_playing(true);
         mark
     }
@@ -152,9 +138,13 @@ impl PageSession {
 
     /// Stops loading. Items that were written stay.
     pub fn stop_loading(&mut self) {
-        match self.loading.branch == self.history.branch().id {
-            true => self.give_up_loading(),
-            false => self.loading.loader = None,
+        self.loading.loader.take_if(|_| self.loading.branch != self.history.branch().id);
+        let Some(loader) = &mut self.loading.loader else { return };
+        loader.give_up();
+        if !loader.is_import() && self.loading.begins.is_none() {
+            let (before, mid_instant) = (self.history.moment(), self.world().is_mid_instant());
+            let (after, did) = (before, LoadAction::Stop);
+            self.loading.spans.push(LoadSpan { before, mid_instant, after, did, ends: None });
         }
     }
 
@@ -175,7 +165,7 @@ impl PageSession {
     /// loading.
     pub fn pieces_of(&self, run: &RunLog) -> Result<Vec<&LoadSpan>> {
         let mut spans: Vec<&LoadSpan> = Vec::new();
-        for span in &self.loading.spans.spans {
+        for span in &self.loading.spans {
             let covered = spans.last().map_or(0, |last| last.after.commands);
             if span.before.commands < covered {
                 // The span overlaps one already found: it is from another cluster that loaded the
@@ -211,21 +201,10 @@ impl PageSession {
         });
         if !loader.is_import() {
             let (after, run) = (self.history.moment(), self.history.branch().run());
-            self.loading.spans.record(turns, before, after, run);
+            self.loading.record(turns, before, after, run);
         }
         // If the cursor was in the past, the loader's first put has started a new branch.
         self.loading.branch = self.history.branch().id;
         self.cursor_us = self.world().now().0 as f64;
-    }
-
-    /// Stops the loader. It writes no further rows.
-    fn give_up_loading(&mut self) {
-        let (at, mid_instant) = (self.history.moment(), self.world().is_mid_instant());
-        if let Some(loader) = &mut self.loading.loader {
-            loader.give_up();
-            if !loader.is_import() {
-                self.loading.spans.stop(at, mid_instant);
-            }
-        }
     }
 }

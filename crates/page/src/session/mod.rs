@@ -59,6 +59,7 @@ pub use following::Live;
 #[cfg(test)]
 pub(crate) use following::tests::Cluster as FollowedCluster;
 pub use loading::{LoadAction, LoadSpan};
+pub use playback::HOP_MS;
 pub(crate) use query::Journal;
 pub use query::{Cursor, Position, Query};
 pub use replaying::Until;
@@ -67,7 +68,7 @@ use crate::item::Failover;
 use crate::story::Story;
 use motion::AlteredMessages;
 use pace::Pace;
-use ringscope_engine::base::{Duration, EventSeq, RequestId};
+use ringscope_engine::base::{Duration, EventSeq, RequestId, SortedMap};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::protocol::Capability;
@@ -113,7 +114,7 @@ pub struct PageSession {
     pub transcript: Transcript,
     loading: loading::Loading,
     /// For each branch, the event up to which the command history has been written.
-    logged_until: Vec<(BranchId, EventSeq)>,
+    logged_until: SortedMap<BranchId, EventSeq>,
     /// The last comparison of two branches.
     comparison: Option<Rc<Comparison>>,
     /// Whether the run is linearizable, as checked last.
@@ -142,7 +143,7 @@ impl PageSession {
             replaced: None,
             offers_undo: false,
             following: following::Following::default(),
-            logged_until: Vec::new(),
+            logged_until: SortedMap::default(),
             history: History::new(world, Keep::PAGE),
             cursor_us: 0.0,
             playing: true,

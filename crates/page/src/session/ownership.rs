@@ -40,9 +40,8 @@ impl PageSession {
     /// Resets the progress of the current change after the cursor moved. Epochs up to the current
     /// one count as announced.
     pub(super) fn forget_changes(&mut self) {
-        let announced = self.world().preference_lists().epoch();
-        let changes = std::mem::take(&mut self.changes);
-        self.changes = Changes { announced, outcome: None, ..changes };
+        self.changes.announced = self.world().preference_lists().epoch();
+        self.changes.outcome = None;
     }
 
     /// Processes a node's note about a change. Returns the text to announce, if any.

@@ -4,15 +4,14 @@
 use super::PageSession;
 use super::pace::Speed;
 use ringscope_engine::base::VirtualTime;
-use ringscope_engine::sim::World;
 
 /// Workload requests per second of real time above which single requests cannot be followed.
 const LEGIBLE_RATE: f64 = 40.0;
 /// Largest restore, in items, that is shown message by message.
 const LARGEST_ANIMATED: u32 = 50;
-/// Real time that one jump stands for while a workload is running under reduced motion, in
-/// milliseconds.
-pub(super) const HOP_MS: f64 = 700.0;
+/// How long each step stays on screen under reduced motion, in milliseconds. While a workload is
+/// running, a jump stands for this much real time.
+pub const HOP_MS: f64 = 700.0;
 
 impl PageSession {
     /// Advances virtual time to `us` microseconds without showing the events in between.
@@ -81,10 +80,9 @@ impl PageSession {
         if self.board().is_some() {
             return self.glide(elapsed_ms);
         }
-        let waits = self.requests.has_open();
         // A request that waits for a paused node does not complete by itself: it must not hold up
         // the loader.
-        let reader_waits = waits && !self.is_at_rest();
+        let reader_waits = self.requests.has_open() && !self.is_at_rest();
         if let Some(until) = self.line {
             self.line_ms += elapsed_ms * self.pace.speed.factor();
             let end_us = match self.pace.speed {
@@ -105,10 +103,7 @@ impl PageSession {
     /// Finishes the user's open requests at once. Called before bulk loading, which would otherwise
     /// wait while they are played.
     pub(super) fn end_requests(&mut self) {
-        while self.requests.has_open() && !self.is_at_rest() {
-            if !self.history.step() {
-                break;
-            }
+        while self.requests.has_open() && !self.is_at_rest() && self.history.step() {
             self.catch_up_with_world();
         }
     }
@@ -185,13 +180,11 @@ impl PageSession {
             self.cursor_us += us;
             return self.catch_up_until(|it| it.world().next_motion_at().is_some(), time_left);
         }
-        let is_silent = |world: &World, is_at_end: bool| {
-            world.next_motion_at().is_none() && !(is_at_end && world.is_idle())
+        let is_silent = |it: &Self| {
+            let world = it.world();
+            world.next_motion_at().is_none() && !(it.history.is_at_end() && world.is_idle())
         };
-        while is_silent(self.history.world(), self.history.is_at_end())
-            && time_left()
-            && self.history.step()
-        {}
+        while is_silent(self) && time_left() && self.history.step() {}
         self.cursor_us = self.cursor_us.max(self.world().now().0 as f64);
     }
 

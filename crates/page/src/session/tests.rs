@@ -7,7 +7,7 @@ use crate::item_loader::Loader;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::sim::ClusterConfig;
 
-fn session() -> PageSession {
+pub(super) fn session() -> PageSession {
     PageSession::new(World::new(ClusterConfig::default()).unwrap())
 }
 
