@@ -12,7 +12,7 @@ use super::state::{Lessons, Opened};
 use crate::base::Error;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::{platform, share};
-use ringscope_page::address::{Destination, lesson_of_query, panel_is_named, with_lesson};
+use ringscope_page::address::{Destination, lesson_of_query, opened_name, with_lesson};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
 use ringscope_page::session::on_demand::not_loaded;
 use ringscope_page::session::{Action, PageSession};
@@ -126,7 +126,7 @@ impl Lessons {
             (lessons.trouble, lessons.fetching, lessons.entry) = (None, None, wanted.clone());
         });
         let Some(name) = wanted else { return self.return_to_own_cluster() };
-        if !panel_is_named(&platform::fragment()) {
+        if opened_name(&platform::fragment()).is_none() {
             self.driver.open(Destination::Tab(lessons::LESSONS));
         }
         if !self.continue_left(&name) {

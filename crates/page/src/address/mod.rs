@@ -135,7 +135,7 @@ impl Address {
         let (mut embed, mut projector) = (false, false);
         let mut options = RunOptions::default();
         for (name, value) in pairs(query) {
-            match name {
+            let result = match name {
                 "show" => {
                     let shown = parse_panels(name, &value, &mut mistakes);
                     // The trace belongs to the ring, so it stays unless it is hidden explicitly.
@@ -143,33 +143,26 @@ impl Address {
                     if !shown.is_empty() {
                         panels.retain(stays);
                     }
+                    Ok(())
                 }
                 "hide" => {
                     let hidden = parse_panels(name, &value, &mut mistakes);
                     panels.retain(|panel| !hidden.contains(panel));
+                    Ok(())
                 }
                 "theme" if !matches!(&*value, "light" | "dark") => {
-                    mistakes.push(ignored(name, &value, text!("choose light or dark")));
+                    Err(text!("choose light or dark").to_owned())
                 }
                 "lang" if language::named(&value).is_none() => {
-                    let codes = language::ALL.map(|language| language.code).join(", ");
-                    mistakes.push(ignored(
-                        name,
-                        &value,
-                        &text!("choose among {names}", names = codes),
-                    ));
+                    Err(choose_among(&language::ALL.map(|language| language.code)))
                 }
-                "embed" => read_switch(name, &value, &mut embed, &mut mistakes),
-                "projector" => read_switch(name, &value, &mut projector, &mut mistakes),
-                _ => {
-                    let result = options.read(name, &value);
-                    mistakes.extend(result.err().map(|advice| ignored(name, &value, &advice)));
-                }
-            }
+                "embed" => switch(&value).map(|is_on| embed = is_on),
+                "projector" => switch(&value).map(|is_on| projector = is_on),
+                _ => options.read(name, &value),
+            };
+            mistakes.extend(result.err().map(|advice| ignored(name, &value, &advice)));
         }
-        if lesson_of_query(query).or(assignment_of_query(query)).is_some()
-            || challenge_of_query(query).is_some()
-        {
+        if pairs(query).any(|(name, _)| matches!(name, "lesson" | "assignment" | "challenge")) {
             // A lesson in the address needs the panel for lessons, even if `show` or `hide` removes
             // it.
             let shown = std::mem::replace(&mut panels, Panel::ALL.to_vec());
@@ -181,21 +174,18 @@ impl Address {
 
 /// The lesson in a query, by name or address.
 pub fn lesson_of_query(query: &str) -> Option<String> {
-    pairs(query).find(|(name, _)| *name == "lesson").map(|(_, value)| value)
+    value_of(query, "lesson")
 }
 
 /// The address of the assignment in a query.
 pub fn assignment_of_query(query: &str) -> Option<String> {
-    pairs(query).find(|(name, _)| *name == "assignment").map(|(_, value)| value)
+    value_of(query, "assignment")
 }
 
 /// The challenge in a query, by name or address, and the moves to play.
 pub fn challenge_of_query(query: &str) -> Option<(String, Option<String>)> {
-    let value = |wanted| pairs(query).find(|(name, _)| *name == wanted).map(|(_, value)| value);
-    Some((
-        value("challenge")?,
-        value("moves").map(|moves| moves.replace('.', " ").replace('_', ",")),
-    ))
+    let moves = value_of(query, "moves").map(|moves| moves.replace('.', " ").replace('_', ","));
+    Some((value_of(query, "challenge")?, moves))
 }
 
 /// Returns the query with another lesson, or with none, and without a challenge. Its other parameters
@@ -223,31 +213,29 @@ fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
     })
 }
 
-/// Whether a fragment names a tab or a panel.
-pub fn panel_is_named(fragment: &str) -> bool {
-    opened_name(fragment).is_some()
-}
-
 /// The panel that a fragment opens, or an error if its name is unknown. None if the fragment names
 /// no panel.
 pub fn panel_of_fragment(fragment: &str) -> Option<Result<Panel, String>> {
     let value = opened_name(fragment)?;
-    Some(Panel::named(&value).ok_or_else(|| ignored("panel", &value, &choices())))
+    Some(
+        Panel::named(&value)
+            .ok_or_else(|| ignored("panel", &value, &choose_among(&Panel::ALL.map(Panel::id)))),
+    )
 }
 
 /// The name of the tab or panel that a fragment opens.
 pub fn opened_name(fragment: &str) -> Option<String> {
-    pairs(fragment).find(|(name, _)| *name == "panel").map(|(_, value)| value)
+    value_of(fragment, "panel")
 }
 
 /// The run in a fragment, still encoded.
 pub fn run_of_fragment(fragment: &str) -> Option<String> {
-    pairs(fragment).find(|(name, _)| *name == "run").map(|(_, value)| value)
+    value_of(fragment, "run")
 }
 
 /// The text of a comparison in a fragment.
 pub fn comparison_of_fragment(fragment: &str) -> Option<String> {
-    pairs(fragment).find(|(name, _)| *name == "compare").map(|(_, value)| value)
+    value_of(fragment, "compare")
 }
 
 /// The two configurations of a comparison that a fragment shows side by side, counted from 0.
@@ -256,15 +244,13 @@ pub fn comparison_of_fragment(fragment: &str) -> Option<String> {
 ///
 /// A message for the reader, if the fragment does not name two of the `count` configurations.
 pub fn sides_of_fragment(fragment: &str, count: usize) -> Result<Option<[usize; 2]>, String> {
-    let Some((name, value)) = pairs(fragment).find(|(name, _)| *name == "sides") else {
-        return Ok(None);
-    };
+    let Some(value) = value_of(fragment, "sides") else { return Ok(None) };
     let place = |number: &str| {
         number.trim().parse::<usize>().ok()?.checked_sub(1).filter(|place| *place < count)
     };
     let sides = value.split_once(',').and_then(|(left, right)| Some([place(left)?, place(right)?]));
     sides.map(Some).ok_or_else(|| {
-        ignored(name, &value, &text!("choose two numbers from 1 to {count}, such as 1,2", count))
+        ignored("sides", &value, &text!("choose two numbers from 1 to {count}, such as 1,2", count))
     })
 }
 
@@ -287,21 +273,15 @@ pub fn with_panel(fragment: &str, panel: Panel) -> String {
 
 fn with_opened(fragment: &str, name: &str) -> String {
     let parameters = fragment.trim_start_matches('#').split('&');
-    let parameters =
-        parameters.filter(|parameter| !parameter.is_empty() && !parameter.starts_with("panel="));
-    let mut text = "#".to_owned();
-    for parameter in parameters {
-        text += parameter;
-        text.push('&');
-    }
-    text + "panel=" + name
+    let others = parameters.filter(|it| !it.is_empty() && !it.starts_with("panel="));
+    others.fold("#".to_owned(), |text, parameter| text + parameter + "&") + "panel=" + name
 }
 
-fn read_switch(name: &str, value: &str, state: &mut bool, mistakes: &mut Vec<String>) {
+fn switch(value: &str) -> Result<bool, String> {
     match value {
-        "true" | "" => *state = true,
-        "false" => *state = false,
-        _ => mistakes.push(ignored(name, value, text!("choose true or false"))),
+        "true" | "" => Ok(true),
+        "false" => Ok(false),
+        _ => Err(text!("choose true or false").to_owned()),
     }
 }
 
@@ -310,14 +290,15 @@ fn parse_panels(name: &str, value: &str, mistakes: &mut Vec<String>) -> Vec<Pane
     for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
         match Panel::named(panel_name) {
             Some(panel) => panels.push(panel),
-            None => mistakes.push(ignored(name, panel_name, &choices())),
+            None => {
+                mistakes.push(ignored(name, panel_name, &choose_among(&Panel::ALL.map(Panel::id))))
+            }
         }
     }
     panels
 }
 
-fn choices() -> String {
-    let names = Panel::ALL.map(Panel::id);
+pub(crate) fn choose_among(names: &[&str]) -> String {
     text!("choose among {names}", names = names.join(", "))
 }
 
@@ -333,6 +314,10 @@ pub(crate) fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
         let (name, value) = parameter.split_once('=').unwrap_or((parameter, ""));
         (name, decoded(value))
     })
+}
+
+fn value_of(text: &str, wanted: &str) -> Option<String> {
+    pairs(text).find(|(name, _)| *name == wanted).map(|(_, value)| value)
 }
 
 /// Encodes a value for a query. The slashes and colons of a URL stay readable.

@@ -8,6 +8,7 @@
 //!
 //! Must not depend on: the browser's window, the network.
 
+use super::{choose_among, switch};
 use crate::session::pace::Speed;
 use crate::text;
 use ringscope_engine::sim::ClusterConfig;
@@ -60,31 +61,18 @@ impl RunOptions {
             "seed" => number(value, &mut self.seed),
             "scenario" => {
                 let value = value.trim();
-                self.scenario = Some(match value.contains(char::is_whitespace) {
-                    true => Scenario::Text(value.to_owned()),
-                    false => Scenario::At(value.to_owned()),
-                });
-                match value.is_empty() {
-                    true => {
-                        self.scenario = None;
-                        Err(text!("give the URL of a script, or its commands").to_owned())
-                    }
-                    false => Ok(()),
-                }
-            }
-            "autoplay" => {
-                self.autoplay = match value {
-                    "true" | "" => Some(true),
-                    "false" => Some(false),
-                    _ => return Err(text!("choose true or false").to_owned()),
+                self.scenario = match value.contains(char::is_whitespace) {
+                    _ if value.is_empty() => None,
+                    true => Some(Scenario::Text(value.to_owned())),
+                    false => Some(Scenario::At(value.to_owned())),
                 };
-                Ok(())
+                let advice = text!("give the URL of a script, or its commands");
+                if value.is_empty() { Err(advice.to_owned()) } else { Ok(()) }
             }
+            "autoplay" => switch(value).map(|plays| self.autoplay = Some(plays)),
             "speed" => {
                 let speed = SPEEDS.iter().find(|(name, _)| *name == value);
-                let names = || SPEEDS.map(|(name, _)| name).join(", ");
-                self.speed =
-                    Some(speed.ok_or_else(|| text!("choose among {names}", names = names()))?.1);
+                self.speed = Some(speed.ok_or_else(|| choose_among(&SPEEDS.map(|it| it.0)))?.1);
                 Ok(())
             }
             // www/theme.js applies this parameter before the engine has loaded. It is only checked

@@ -1,6 +1,6 @@
 //! The five places beside the ring, and what a name in an address opens.
 
-use crate::address::{Destination, Panel, Place, Tab, ignored, opened_name};
+use crate::address::{Destination, Panel, Place, Tab, choose_among, ignored, opened_name};
 use crate::{cluster, data, history, lessons, load, text};
 use ringscope_lab::Anomaly;
 
@@ -79,8 +79,7 @@ pub fn label_of(panel: Panel) -> String {
 /// nothing.
 pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> {
     let name = opened_name(fragment)?;
-    let names = || tabs().map(|tab| tab.id).collect::<Vec<_>>().join(", ");
-    let advice = || text!("choose among {names}", names = names());
+    let advice = || choose_among(&tabs().map(|tab| tab.id).collect::<Vec<_>>());
     Some(destination_named(&name).ok_or_else(|| ignored("panel", &name, &advice())))
 }
 

@@ -51,14 +51,10 @@ pub fn speak(code: &'static str, catalogue: Option<&str>) {
             language::PSEUDO => catalogue::marked(file),
             _ => catalogue::read(file),
         };
-        let mut separators =
-            translated(&catalogue, NUMBER).chars().filter(|it| !it.is_alphanumeric());
-        // In the pseudo language, the number has marks around it, so its separators cannot be read
-        // from there. They are the English ones.
-        let separators = match code {
-            language::PSEUDO => [',', '.'],
-            _ => [separators.next().unwrap_or(','), separators.next().unwrap_or('.')],
-        };
+        // The pseudo language has marks around the number, and keeps the English separators.
+        let number = if code == language::PSEUDO { NUMBER } else { translated(&catalogue, NUMBER) };
+        let mut signs = number.chars().filter(|it| !it.is_alphanumeric());
+        let separators = [signs.next().unwrap_or(','), signs.next().unwrap_or('.')];
         // Leaked on purpose, since `text!` returns references that live forever. A user changes the
         // language only a few times.
         &*Box::leak(Box::new(Translation { code, catalogue, separators }))
