@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use gloo::file::File;
-use web_sys::{HtmlInputElement, HtmlSelectElement};
+use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::fields::{back, files, on, problem, use_homework};
@@ -13,6 +13,7 @@ use crate::browser::driver::Feature;
 use crate::browser::lessons::Lessons;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::fields::{checkbox, typed_value};
 use ringscope_page::address::Destination;
 use ringscope_page::homework::{Assignment, Exercise, Kind, Task, image_type, package};
 use ringscope_page::lessons::{ASSIGN, HOMEWORK, index, slips};
@@ -37,13 +38,11 @@ pub fn Author(props: &PanelProps) -> Html {
         return Html::default();
     }
     let (draft, typing) = (&homework.state.borrow().draft, Rc::clone(&homework));
-    let oninput = move |event: InputEvent| {
-        let title = event.target_unchecked_into::<HtmlInputElement>().value();
-        typing.change_draft(|draft| draft.title = title);
-    };
-    let onclick = on(&homework, |it| {
-        it.change_draft(|draft| draft.any_answer ^= true);
-        it.driver.redraw();
+    let oninput = move |event| typing.change_draft(|draft| draft.title = typed_value(&event));
+    let ticking = Rc::clone(&homework);
+    let set_any_answer = Callback::from(move |is_on| {
+        ticking.change_draft(|draft| draft.any_answer = is_on);
+        ticking.driver.redraw();
     });
     html! {
         <div class="lesson homework">
@@ -55,10 +54,7 @@ pub fn Author(props: &PanelProps) -> Html {
             <ol id="assigned">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
             { additions(&options, &homework) }
             { problem(&homework) }
-            <label class="check">
-                <input id="any-answer" type="checkbox" checked={draft.any_answer} {onclick} />
-                { text!("Give the point for any prediction, right or wrong") }
-            </label>
+            { checkbox("any-answer", draft.any_answer, text!("Give the point for any prediction, right or wrong"), set_any_answer) }
             if !draft.tasks.is_empty() { { outputs(&homework) } }
         </div>
     }
@@ -84,9 +80,9 @@ async fn bundled() -> Result<Html> {
 fn task(at: usize, task: &Task, homework: &Rc<Homework>) -> Html {
     let Ok(exercise) = Exercise::parse(&task.text) else { return Html::default() };
     let change = |change: fn(&mut Vec<Task>, usize)| {
-        on(homework, move |it| {
-            it.change_draft(|draft| change(&mut draft.tasks, at));
-            it.driver.redraw();
+        homework.driver.on_click(move |driver| {
+            Homework::of(driver).change_draft(|draft| change(&mut draft.tasks, at));
+            driver.redraw();
         })
     };
     html! {
@@ -113,17 +109,13 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
         let address = list.value();
         list.set_value("");
         choosing.spawn(async move |it| {
-            it.add(
-                address.rsplit('/').next().unwrap_or_default(),
-                platform::fetch_text(&address).await,
-            )
+            let name = address.rsplit('/').next().unwrap_or_default();
+            it.add(name, platform::fetch_text(&address).await)
         });
     };
-    let add_draft = on(homework, |it| {
-        it.spawn(async |it| {
-            let text = Lessons::of(&it.driver).draft().unwrap_or_default();
-            it.add(&platform::file_name(Exercise::parse(&text)?.title(), "md"), Ok(text))
-        })
+    let add_draft = on(homework, async |it| {
+        let text = Lessons::of(&it.driver).draft().unwrap_or_default();
+        it.add(&platform::file_name(Exercise::parse(&text)?.title(), "md"), Ok(text))
     });
     html! {
         <>
@@ -142,8 +134,7 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
 
 fn outputs(homework: &Rc<Homework>) -> Html {
     let output = |ending: &'static str, label: &'static str, about: &'static str| {
-        let onclick =
-            on(homework, move |it| it.spawn(async move |it| save(&it.drafted(), ending).await));
+        let onclick = on(homework, async move |it| save(&it.drafted(), ending).await);
         html! {
             <li>
                 <button type="button" id={format!("save-assignment-{ending}")} {onclick}>
@@ -153,12 +144,10 @@ fn outputs(homework: &Rc<Homework>) -> Html {
             </li>
         }
     };
-    let try_it = on(homework, |it| {
-        it.spawn(async |it| {
-            it.set_assignment(it.drafted()).await;
-            it.driver.open(Destination::Tab(HOMEWORK));
-            Ok(())
-        })
+    let try_it = on(homework, async |it| {
+        it.set_assignment(it.drafted()).await;
+        it.driver.open(Destination::Tab(HOMEWORK));
+        Ok(())
     });
     html! {
         <>

@@ -2,15 +2,16 @@
 
 use std::rc::Rc;
 
-use gloo::file::{File, FileList};
-use web_sys::HtmlInputElement;
+use gloo::file::File;
 use yew::prelude::*;
 
 use super::state::Homework;
+use crate::base::Result;
 use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
+use crate::browser::lessons::open_tab;
 use crate::browser::widgets::PanelProps;
-use ringscope_page::address::{Destination, Tab};
+use crate::browser::widgets::fields::chosen_files;
+use ringscope_page::address::Tab;
 use ringscope_page::lessons::LESSONS;
 use ringscope_page::text;
 
@@ -23,10 +24,13 @@ pub fn use_homework(props: &PanelProps, tab: Tab) -> Rc<Homework> {
     homework
 }
 
-/// Returns the click handler of a button.
-pub fn on(homework: &Rc<Homework>, act: impl Fn(&Rc<Homework>) + 'static) -> Callback<MouseEvent> {
+/// Returns the click handler of a button, which does its work by [`Homework::spawn`].
+pub fn on(
+    homework: &Rc<Homework>,
+    work: impl AsyncFnOnce(&Rc<Homework>) -> Result<()> + Copy + 'static,
+) -> Callback<MouseEvent> {
     let homework = Rc::clone(homework);
-    Callback::from(move |_| act(&homework))
+    Callback::from(move |_| homework.spawn(work))
 }
 
 pub fn back(driver: &Handle) -> Html {
@@ -34,11 +38,7 @@ pub fn back(driver: &Handle) -> Html {
 }
 
 pub fn back_to(tab: Tab, label: &'static str, driver: &Handle) -> Html {
-    let driver = driver.clone();
-    let onclick = move |_| {
-        driver.open(Destination::Tab(tab));
-        platform::focus("place-learn");
-    };
+    let onclick = open_tab(tab, driver);
     html! { <div class="lesson-place"><button type="button" class="link back" {onclick}>{ "← " }{ label }</button></div> }
 }
 
@@ -55,11 +55,7 @@ pub fn files(
 ) -> Html {
     let homework = Rc::clone(homework);
     let onchange = move |event: Event| {
-        let input = event.target_unchecked_into::<HtmlInputElement>();
-        if let Some(files) = input.files().map(FileList::from) {
-            take(&homework, files.iter().map(|file| (file.name(), file.clone())).collect());
-        }
-        input.set_value("");
+        take(&homework, chosen_files(&event).into_iter().map(|file| (file.name(), file)).collect());
     };
     html! { <label class="button">{ label }<input {id} type="file" multiple=true {onchange} /></label> }
 }

@@ -21,12 +21,8 @@ pub fn Grades(props: &PanelProps) -> Html {
     let (graded, count) = (state.graded, state.submissions.len());
     // The table is large, and the tab is drawn after each event of a run.
     let results = use_memo((state.assignment.clone(), count, graded == count), |_| {
-        state
-            .book
-            .as_ref()
-            .filter(|_| graded == count)
-            .map(|book| results(book, &homework))
-            .unwrap_or_default()
+        let complete = state.book.as_ref().filter(|_| graded == count);
+        complete.map(|book| results(book, &homework)).unwrap_or_default()
     });
     if props.is_hidden {
         return Html::default();
@@ -72,15 +68,11 @@ fn links(homework: &Rc<Homework>) -> Html {
 }
 
 fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
-    let save = on(homework, |it| {
-        it.spawn(async |it| {
-            let Some(book) = &it.state.borrow().book else { return Ok(()) };
-            // By the byte order mark, spreadsheets recognise UTF-8.
-            platform::save_file(
-                &platform::file_name(&book.assignment.title, "csv"),
-                format!("\u{FEFF}{}", book.to_csv()).as_bytes(),
-            )
-        })
+    let save = on(homework, async |it| {
+        let Some(book) = &it.state.borrow().book else { return Ok(()) };
+        // By the byte order mark, spreadsheets recognise UTF-8.
+        let csv = format!("\u{FEFF}{}", book.to_csv());
+        platform::save_file(&platform::file_name(&book.assignment.title, "csv"), csv.as_bytes())
     });
     let titles = book.assignment.tasks.iter().map(|task| {
         html! { <th scope="col" title={task.name.clone()}>{ Exercise::parse(&task.text).as_ref().map_or("", Exercise::title) }</th> }
@@ -124,7 +116,7 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
             match (*point, mark, submission.given(&task.name, *point).and_then(|it| exercise.words(*point, it))) {
                 (_, _, Some(words)) => html! { <span {class} title={format!("{label}: {words}")}>{ sign }</span> },
                 (Point::Proof(goal), Mark::Earned | Mark::Wrong, _) => {
-                    let onclick = on(homework, move |it| it.spawn(async move |it| it.show_run(at, number, goal).await));
+                    let onclick = on(homework, async move |it| it.show_run(at, number, goal).await);
                     html! { <button type="button" {class} title={label} {onclick}>{ sign }{ "▸" }</button> }
                 }
                 _ => html! { <span {class} title={label}>{ sign }</span> },

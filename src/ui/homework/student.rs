@@ -26,11 +26,8 @@ const IN_TASK: &str = "task=open";
 
 impl Homework {
     fn assignment(&self) -> Result<Rc<Assignment>> {
-        self.state
-            .borrow()
-            .assignment
-            .clone()
-            .ok_or_else(|| Error::invalid(text!("this is not an assignment")))
+        let assignment = self.state.borrow().assignment.clone();
+        assignment.ok_or_else(|| Error::invalid(text!("this is not an assignment")))
     }
 
     /// Continues with the student whom the course system names, or with the last one in this browser.

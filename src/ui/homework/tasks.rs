@@ -7,6 +7,7 @@ use yew::prelude::*;
 use super::fields::{back, back_to, files, on, problem, use_homework};
 use super::is_awaited;
 use super::state::Homework;
+use crate::browser::driver::Feature;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::typed;
@@ -80,7 +81,7 @@ fn list(student: &Student, homework: &Rc<Homework>) -> Html {
         };
         html! {
             <li>
-                <button type="button" id={format!("task-{}", at + 1)} onclick={on(homework, move |it| it.spawn(async move |it| it.open_task(at).await))}>
+                <button type="button" id={format!("task-{}", at + 1)} onclick={on(homework, async move |it| it.open_task(at).await)}>
                     <span class="number">{ at + 1 }</span>
                     <span class="what"><b>{ title }</b><span class="about">{ state }</span></span>
                     <span class="progress">{ format!("{} / {}", points(marks), marks.len()) }</span>
@@ -138,12 +139,10 @@ fn course_status(student: &Student, course: &CourseSystem, homework: &Rc<Homewor
             ),
         ),
     };
-    let onclick = on(homework, move |it| {
-        it.spawn(async move |it| {
-            let Some(student) = &mut it.state.borrow_mut().student else { return Ok(()) };
-            student.submission.is_handed_in |= hands_in;
-            student.store(true)
-        })
+    let onclick = on(homework, async move |it| {
+        let Some(student) = &mut it.state.borrow_mut().student else { return Ok(()) };
+        student.submission.is_handed_in |= hands_in;
+        student.store(true)
     });
     // In Moodle, an early click would end the attempt without a point.
     let disabled = hands_in && student.submission.tasks.is_empty();
@@ -160,21 +159,14 @@ fn course_status(student: &Student, course: &CourseSystem, homework: &Rc<Homewor
 }
 
 fn hand_in(student: &Student, homework: &Rc<Homework>) -> Html {
-    let save = on(homework, |it| {
-        it.spawn(async |it| {
-            let Some(Student { submission, .. }) = &it.state.borrow().student else {
-                return Ok(());
-            };
-            let name = platform::file_name(
-                &format!("{} {}", submission.assignment, submission.student),
-                "json",
-            );
-            platform::save_file(&name, submission.to_text().as_bytes())
-        })
+    let save = on(homework, async |it| {
+        let Some(Student { submission, .. }) = &it.state.borrow().student else { return Ok(()) };
+        let title = format!("{} {}", submission.assignment, submission.student);
+        platform::save_file(&platform::file_name(&title, "json"), submission.to_text().as_bytes())
     });
-    let leave = on(homework, |it| {
-        it.leave();
-        it.driver.redraw();
+    let leave = homework.driver.on_click(|driver| {
+        Homework::of(driver).leave();
+        driver.redraw();
     });
     let (is_alone, page) = (student.course.is_none(), platform::page_address());
     html! {

@@ -13,7 +13,7 @@ impl Lessons {
     pub(super) fn change_answer(self: &Rc<Self>, change: &dyn Fn(&mut LessonProgress)) {
         self.change(|lessons| {
             lessons.open.iter_mut().for_each(change);
-            lessons.keep();
+            self.keep(lessons);
         });
     }
 
@@ -23,7 +23,7 @@ impl Lessons {
             if let (Some(answer), Some(task)) = (answer, &lessons.task) {
                 task.on_answer.emit(answer);
             }
-            lessons.keep();
+            self.keep(lessons);
         });
     }
 

@@ -25,9 +25,8 @@ const DRAFT_KEY: &str = "ringscope/lesson-draft";
 impl Lessons {
     /// Opens the editor with the text of the lesson opened last, or with the user's draft.
     pub fn write_lesson(self: &Rc<Self>, is_opened: bool) {
-        let mut lessons = self.state.borrow_mut();
-        lessons.wants_to_edit = lessons.text.clone().filter(|_| is_opened);
-        drop(lessons);
+        let text = self.state(|lessons| lessons.text.clone().filter(|_| is_opened));
+        self.state.borrow_mut().wants_to_edit = text;
         self.driver.open(Destination::LessonEditor);
     }
 

@@ -5,12 +5,14 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::claims::Claims;
+use super::on;
 use super::preview::preview;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::code_field::CodeField;
+use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_text};
 use crate::lesson::{Lesson, Mistake};
 use ringscope_page::homework::Task;
@@ -24,32 +26,19 @@ const PAUSE_MS: i32 = 400;
 /// Names for events that the reader adds with a click.
 const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"];
 
-/// The text in the editor when it opens.
-struct InitialText {
-    text: String,
-    /// The reader's own draft, if the editor opened with another lesson instead.
-    replaced: Option<String>,
-}
-
-impl InitialText {
-    fn of(lessons: &Lessons) -> Self {
-        let own_draft = lessons.draft();
-        match lessons.take_text_to_edit() {
-            Some(lesson_text) => Self {
-                replaced: own_draft
-                    .filter(|own_draft| **own_draft != *lesson_text && own_draft != EXAMPLE),
-                text: lesson_text.to_string(),
-            },
-            None => Self { text: own_draft.unwrap_or_else(|| EXAMPLE.to_owned()), replaced: None },
-        }
+/// Returns the text that the editor opens with, and the reader's own draft if that is another one.
+fn initial_texts(lessons: &Lessons) -> (String, Option<String>) {
+    let own = lessons.draft();
+    match lessons.take_text_to_edit() {
+        Some(text) => (text.to_string(), own.filter(|own| **own != *text && own != EXAMPLE)),
+        None => (own.unwrap_or_else(|| EXAMPLE.to_owned()), None),
     }
 }
 
 #[component]
 pub fn LessonEditor(props: &PanelProps) -> Html {
-    let initial = use_memo((), |()| InitialText::of(&Lessons::of(&props.driver)));
-    let text = use_text(&initial.text);
-    let own_draft = use_state(|| initial.replaced.clone());
+    let initial = use_memo((), |()| initial_texts(&Lessons::of(&props.driver)));
+    let (text, own_draft) = (use_text(&initial.0), use_state(|| initial.1.clone()));
     let on_change = {
         let (text, lessons) = (text.clone(), Lessons::of(&props.driver));
         Callback::from(move |typed: String| {
@@ -60,15 +49,11 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
     let draft = use_memo((*text).clone(), |text| Draft::read(text));
     let check = use_check(&text, &draft);
     let shows_events = use_flag(false);
-    let restore = {
-        let own_draft = own_draft.clone();
-        move |_: MouseEvent| {
-            if let Some(text) = &*own_draft {
-                platform::replace_text(EDITOR, text);
-            }
-            own_draft.set(None);
+    let restore = edit(&own_draft, |own_draft, _| {
+        if let Some(text) = own_draft.take() {
+            platform::replace_text(EDITOR, &text);
         }
-    };
+    });
     html! {
         <div class="lesson-editor" id="lesson-editor">
             { unsaved(&text, &draft, &props.driver) }
@@ -136,10 +121,8 @@ fn save(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Callback<MouseEvent
 
 /// Buttons that open, save and reset the text.
 fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) -> Html {
-    let open = {
-        let (driver, text) = (driver.clone(), text.clone());
-        move |_: MouseEvent| Lessons::of(&driver).try_lesson(&text)
-    };
+    let typed = text.clone();
+    let open = on(driver, move |it| it.try_lesson(&typed));
     let save = save(text, draft);
     let new = |_: MouseEvent| platform::replace_text(EDITOR, EXAMPLE);
     html! {
@@ -159,17 +142,15 @@ fn use_check(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Rc<Option<Chec
     let check = use_state(|| Rc::new(None::<Check>));
     let latest = use_mut_ref(String::new);
     latest.replace((**text).clone());
-    {
-        let (check, draft) = (check.clone(), Rc::clone(draft));
-        use_effect_with((**text).clone(), move |text| {
-            let text = text.clone();
-            platform::after(PAUSE_MS, move || {
-                if *latest.borrow() == text {
-                    check.set(Rc::new(draft.lesson.as_ref().map(Check::of)));
-                }
-            });
+    let (setter, draft) = (check.setter(), Rc::clone(draft));
+    use_effect_with((**text).clone(), move |text| {
+        let text = text.clone();
+        platform::after(PAUSE_MS, move || {
+            if *latest.borrow() == text {
+                setter.set(Rc::new(draft.lesson.as_ref().map(Check::of)));
+            }
         });
-    }
+    });
     Rc::clone(&check)
 }
 

@@ -12,9 +12,8 @@ use ringscope_page::text;
 const MAX_LISTED: usize = 12;
 
 pub fn endpoint(props: &PanelProps) -> Html {
-    let mut requests = props.view.transcript.iter().filter(|entry| entry.request.is_some());
-    let listed: Vec<Html> =
-        requests.by_ref().take(MAX_LISTED).map(|entry| request(entry, props)).collect();
+    let requests = props.view.transcript.iter().filter(|entry| entry.request.is_some());
+    let listed: Vec<Html> = requests.take(MAX_LISTED).map(|entry| request(entry, props)).collect();
     let address = platform::window().location().origin().unwrap_or_default();
     html! {
         <section id="endpoint" aria-label={text!("Requests of your application")}>

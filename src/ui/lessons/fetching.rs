@@ -64,11 +64,10 @@ impl Lessons {
         let place = saved_place(&name);
         let loaded = match place.as_ref().and_then(|place| place.file.clone()) {
             Some(text) => Ok((Origin::File(name.clone()), text)),
-            None if platform::entry_note().is_some() => Err(LessonError {
-                name: name.clone(),
-                what: text!("The browser could not keep this file. Open it again.").to_owned(),
-                mistakes: Vec::new(),
-            }),
+            None if platform::entry_note().is_some() => {
+                let what = text!("The browser could not keep this file. Open it again.");
+                Err(LessonError::new(&name, what))
+            }
             None => self.load_lesson(&name).await,
         };
         match loaded {
@@ -80,44 +79,22 @@ impl Lessons {
     }
 
     /// Fetches a lesson by its name or address.
-    async fn load_lesson(
-        self: &Rc<Self>,
-        name_or_url: &str,
-    ) -> std::result::Result<(Origin, String), LessonError> {
-        self.change(|lessons| {
-            (lessons.trouble, lessons.fetching) = (None, Some(name_or_url.to_owned()))
-        });
+    async fn load_lesson(self: &Rc<Self>, name: &str) -> Result<(Origin, String), LessonError> {
+        self.change(|lessons| (lessons.trouble, lessons.fetching) = (None, Some(name.to_owned())));
         self.fetch_list().await;
-        self.fetch_lesson(name_or_url).await
-    }
-
-    async fn fetch_lesson(
-        &self,
-        name_or_url: &str,
-    ) -> std::result::Result<(Origin, String), LessonError> {
-        let error_of =
-            |what: String| LessonError { name: name_or_url.to_owned(), what, mistakes: Vec::new() };
-        let origin = Origin::of(name_or_url).map_err(|error| error_of(error.message))?;
+        let origin = Origin::of(name).map_err(|error| LessonError::new(name, error.message))?;
         let address = match &origin {
-            Origin::Own(name) => {
-                let path = self.state(|lessons| match &lessons.listed {
-                    Some(Ok(listed)) => {
-                        let found = listed.iter().find(|listed| listed.name() == name);
-                        found
-                            .map(|listed| listed.path.clone())
-                            .ok_or_else(|| text!("Lesson not found.").to_owned())
-                    }
-                    Some(Err(error)) => Err(error.clone()),
-                    None => Err(String::new()),
-                });
-                format!("lessons/{}", path.map_err(error_of)?)
+            Origin::Own(own) => {
+                let listed = self.state(|lessons| lessons.listed.clone());
+                let listed = listed.transpose().map_err(|why| LessonError::new(name, why))?;
+                let found = listed.iter().flat_map(|all| all.iter()).find(|it| it.name() == own);
+                let missing = || LessonError::new(name, text!("Lesson not found."));
+                format!("lessons/{}", found.ok_or_else(missing)?.path)
             }
             other => other.name().to_owned(),
         };
         let fetched = platform::fetch_or_status(&address).await;
-        fetched
-            .map(|text| (origin, text))
-            .map_err(|status| LessonError::unreachable(&address, status))
+        Ok((origin, fetched.map_err(|status| LessonError::unreachable(&address, status))?))
     }
 
     /// Opens a lesson from a file.
@@ -131,12 +108,10 @@ impl Lessons {
         match bytes.and_then(|bytes| text_of(&bytes).ok()) {
             Some(text) if challenge::File::is_in(&text) => self.pass_on_challenge(&name, &text),
             Some(text) => self.begin_lesson(Origin::File(name), &text).await,
-            None => self.show_error(LessonError {
-                name,
-                what: text!("This file is not a lesson. A lesson is a text file of up to 200 KB.")
-                    .to_owned(),
-                mistakes: Vec::new(),
-            }),
+            None => self.show_error(LessonError::new(
+                &name,
+                text!("This file is not a lesson. A lesson is a text file of up to 200 KB."),
+            )),
         }
     }
 }

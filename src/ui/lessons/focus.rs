@@ -59,13 +59,11 @@ pub fn reveal_next_button() {
 #[hook]
 pub fn use_focus_in_panel() {
     let focused: Focused = use_mut_ref(|| None);
-    {
-        let focused = Rc::clone(&focused);
-        use_effect_with((), move |()| {
-            let listeners = listen(&focused);
-            move || drop(listeners)
-        });
-    }
+    let watched = Rc::clone(&focused);
+    use_effect_with((), move |()| {
+        let listeners = listen(&watched);
+        move || drop(listeners)
+    });
     use_effect(move || recover(&focused));
 }
 

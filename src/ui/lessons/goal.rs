@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 
+use super::on;
 use super::prose::{with_events, words};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
@@ -20,7 +21,7 @@ pub fn goal(open: &LessonProgress, number: usize, driver: &Handle) -> Html {
         Shown::Open if open.has_used_all_buttons(&Lessons::of(driver).driver.session()) => html! {
             <p class="because" role="status">
                 { text!("The order of the actions matters.") }{ " " }
-                <button type="button" class="link" onclick={driver.on_click(|it| Lessons::of(it).restart_step())}>
+                <button type="button" class="link" onclick={on(driver, Lessons::restart_step)}>
                     { text!("Restart this step") }
                 </button>
             </p>
@@ -61,9 +62,9 @@ pub fn goal(open: &LessonProgress, number: usize, driver: &Handle) -> Html {
 
 /// Shows the time of an event, as a link that jumps there.
 pub fn link(point: &Point, driver: &Handle) -> Html {
-    let (driver, to) = (driver.clone(), point.clone());
+    let to = point.clone();
     html! {
         <button type="button" class="link event" title={point.words.clone()}
-            onclick={move |_| Lessons::of(&driver).go_to(&to)}>{ text::number(format!("{:#}", point.at)) }</button>
+            onclick={on(driver, move |it| it.go_to(&to))}>{ text::number(format!("{:#}", point.at)) }</button>
     }
 }

@@ -5,7 +5,8 @@ use yew::prelude::*;
 use super::focus;
 use super::goal::goal;
 use super::lines::{buttons, lines};
-use super::list::back;
+use super::list::{back, choose};
+use super::on;
 use super::prose::{live_passages, words};
 use super::question::question;
 use super::state::{Lessons, LessonsState};
@@ -14,7 +15,7 @@ use crate::browser::platform;
 use crate::browser::views::Views;
 use ringscope_page::address::{Destination, with_challenge};
 use ringscope_page::lessons::related::related;
-use ringscope_page::lessons::{LessonProgress, Origin, Part};
+use ringscope_page::lessons::{LessonProgress, Listed, Origin, Part};
 use ringscope_page::session::Action;
 use ringscope_page::text;
 use ringscope_page::views::Kind;
@@ -26,15 +27,13 @@ pub fn lesson(
     driver: &Handle,
 ) -> Html {
     let sheet = &open.sheet;
-    let (number, next) = lessons.next();
-    let position = match (number, &lessons.listed) {
-        (Some(number), Some(Ok(listed))) => {
-            text!("Lesson {number} of {count}", number, count = listed.len())
-        }
-        _ => open.origin.name().to_owned(),
+    let listed = lessons.place_in_list();
+    let position = match listed {
+        Some((all, at)) => text!("Lesson {number} of {count}", number = at + 1, count = all.len()),
+        None => open.origin.name().to_owned(),
     };
-    let language = lessons.language().map(str::to_owned);
-    let next = next.map(|next| (next.name(), &*next.title));
+    let language = listed.map(|(all, at)| all[at].language().to_owned());
+    let next = listed.and_then(|(all, at)| all.get(at + 1));
     html! {
         <>
             <article class="lesson">
@@ -54,10 +53,10 @@ pub fn lesson(
                 }
                 if open.is_solution {
                     { solution(open, driver) }
+                    { end(open, next, driver) }
                 } else {
                     { step(open, language.as_deref(), driver) }
                 }
-                if open.is_solution { { end(open, next, driver) } }
                 { onward(open) }
                 { options(open, driver) }
             </article>
@@ -126,12 +125,9 @@ fn goals(open: &LessonProgress, driver: &Handle) -> Html {
 /// Back and Next, which stay in view. Next waits for the commands that later steps build on.
 fn navigation(open: &LessonProgress, is_here: bool, driver: &Handle) -> Html {
     let (step, steps) = (open.step, open.sheet.steps.len());
-    let go = |to: usize| {
-        let driver = driver.clone();
-        Callback::from(move |_: MouseEvent| Lessons::of(&driver).go_to_step(to))
-    };
+    let go = |to: usize| on(driver, move |it| it.go_to_step(to));
     let (label, onclick) = match is_here && !open.left_to_run().is_empty() {
-        true => (text!("Run all"), driver.on_click(|driver| Lessons::of(driver).run_rest())),
+        true => (text!("Run all"), on(driver, Lessons::run_rest)),
         false => (text!("Next"), go(step + 1)),
     };
     let is_open = open.has_open_question();
@@ -179,9 +175,9 @@ fn onward(open: &LessonProgress) -> Html {
 
 /// Rarely used options: further reading, commands, restart, solution and editor.
 fn options(open: &LessonProgress, driver: &Handle) -> Html {
-    let restart = driver.on_click(|driver| Lessons::of(driver).begin_again(false));
-    let show = driver.on_click(|driver| Lessons::of(driver).show_solution());
-    let edit = driver.on_click(|driver| Lessons::of(driver).write_lesson(true));
+    let restart = on(driver, |it| it.begin_again(false));
+    let show = on(driver, Lessons::show_solution);
+    let edit = on(driver, |it| it.write_lesson(true));
     html! {
         <details class="more" id="lesson-options">
             <summary>{ text!("Lesson options") }</summary>
@@ -206,12 +202,11 @@ fn options(open: &LessonProgress, driver: &Handle) -> Html {
 
 /// A notice that the page shows a cluster other than the lesson's.
 fn elsewhere(open: &LessonProgress, driver: &Handle) -> Html {
-    let (driver, branch) = (driver.clone(), open.branch);
     html! {
         <div class="notice" role="status" id="lesson-elsewhere">
             <p>{ text!("You are viewing a different cluster. The lesson\u{2019}s cluster is unchanged.") }</p>
             if open.origin.is_task() { <p><b>{ text!("Nothing that you do in this cluster earns a point.") }</b></p> }
-            <button type="button" onclick={move |_| driver.perform(Action::SwitchBranch(branch))}>
+            <button type="button" onclick={driver.performs(Action::SwitchBranch(open.branch))}>
                 { text!("Back to the lesson’s cluster") }
             </button>
         </div>
@@ -231,7 +226,7 @@ fn solution(open: &LessonProgress, driver: &Handle) -> Html {
 }
 
 /// Shows how many goals are reached, and offers the next lesson.
-fn end(open: &LessonProgress, next: Option<(&str, &str)>, driver: &Handle) -> Html {
+fn end(open: &LessonProgress, next: Option<&Listed>, driver: &Handle) -> Html {
     let (reached, goals) = (open.reached(), open.goals.len());
     let is_over = reached == goals && !open.is_solution;
     let status = match is_over {
@@ -239,12 +234,10 @@ fn end(open: &LessonProgress, next: Option<(&str, &str)>, driver: &Handle) -> Ht
         true => text!("All goals reached.").to_owned(),
         false => text!("{reached} of {goals} goals reached.", reached, goals),
     };
-    let next = next.map(|(name, title)| {
-        let (driver, name) = (driver.clone(), name.to_owned());
-        let onclick = move |_: MouseEvent| Lessons::of(&driver).choose_lesson(&name);
+    let next = next.map(|next| {
         html! {
             <button type="button" id="next-lesson" class={is_over.then_some("primary")}
-                title={text!("Next: {title}", title)} {onclick}>
+                title={text!("Next: {title}", title = next.title)} onclick={choose(next.name(), driver)}>
                 { text!("Next lesson") }
             </button>
         }
@@ -254,7 +247,7 @@ fn end(open: &LessonProgress, next: Option<(&str, &str)>, driver: &Handle) -> Ht
             <p id="lesson-goals">{ status }</p>
             { for next }
             if open.origin.is_task() {
-                <button type="button" id="task-done" class="primary" onclick={driver.on_click(|it| Lessons::of(it).leave_lesson())}>
+                <button type="button" id="task-done" class="primary" onclick={on(driver, Lessons::leave_lesson)}>
                     { text!("All tasks") }
                 </button>
             }
@@ -303,11 +296,10 @@ impl Lessons {
 
 /// The name of a step's view, as a link that shows it.
 fn link(kind: Kind, driver: &Handle) -> Html {
-    let driver = driver.clone();
-    let onclick = move |_: MouseEvent| {
-        Views::of(&driver).choose(Some(kind));
+    let onclick = driver.on_click(move |driver| {
+        Views::of(driver).choose(Some(kind));
         driver.open(Destination::Timeline);
-    };
+    });
     html! {
         <button type="button" class="link" id="step-view" title={text!("Show the view of this step")} {onclick}>
             { kind.label() }

@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
+use super::on;
+use crate::browser::driver::Handle;
 use crate::lesson::Button;
 use ringscope_page::lessons::{LessonProgress, LineState, TryLine};
 use ringscope_page::text;
@@ -12,8 +12,7 @@ use ringscope_page::text;
 pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: &Handle) -> Html {
     let lines = &open.groups[group];
     let line = |(at, line): (usize, &TryLine)| {
-        let driver = driver.clone();
-        let onclick = move |_: MouseEvent| Lessons::of(&driver).carry_out(group, at..at + 1);
+        let onclick = on(driver, move |it| it.carry_out(group, at..at + 1));
         let (mark, aloud, class) = look(&line.state);
         html! {
             <li key={at} {class}>
@@ -23,17 +22,20 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
                     <code>{ line.text.clone() }</code>
                     <span class="aloud">{ aloud }</span>
                 </button>
-                { output_html(&line.state) }
+                if let LineState::Done(output) | LineState::Failed(output) = &line.state {
+                    if !output.is_empty() { <pre tabindex="0">{ output.clone() }</pre> }
+                }
             </li>
         }
     };
     let is_active = |line: &TryLine| matches!(line.state, LineState::Waits | LineState::Going);
     let is_busy = lines.iter().any(is_active);
-    let (driver, count) = (driver.clone(), lines.len());
-    let onclick = move |_: MouseEvent| match is_busy {
-        true => Lessons::of(&driver).hurry_lesson(),
-        false => Lessons::of(&driver).carry_out(group, 0..count),
-    };
+    let count = lines.len();
+    let onclick =
+        on(
+            driver,
+            move |it| if is_busy { it.hurry_lesson() } else { it.carry_out(group, 0..count) },
+        );
     // One button for both, so that it keeps the focus.
     let (class, label, title) = match is_busy {
         true => (
@@ -51,15 +53,6 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
             </div>
             <ol>{ for lines.iter().enumerate().map(line) }</ol>
         </div>
-    }
-}
-
-fn output_html(state: &LineState) -> Html {
-    match state {
-        LineState::Done(output) | LineState::Failed(output) if !output.is_empty() => {
-            html! { <pre tabindex="0">{ output.clone() }</pre> }
-        }
-        _ => Html::default(),
     }
 }
 
@@ -91,11 +84,11 @@ fn button(open: &LessonProgress, group: usize, button: &Button, driver: &Handle)
     let is_next = !open.is_busy() && open.next_button() == Some((group, button));
     let lines = &open.groups[group][button.lines.clone()];
     let commands: Vec<&str> = lines.iter().map(|line| &*line.text).collect();
-    let (driver, range) = (driver.clone(), button.lines.clone());
-    let onclick = move |_: MouseEvent| match is_busy {
-        true => Lessons::of(&driver).hurry_lesson(),
-        false => Lessons::of(&driver).carry_out(group, range.clone()),
-    };
+    let range = button.lines.clone();
+    let onclick = on(driver, move |it| match is_busy {
+        true => it.hurry_lesson(),
+        false => it.carry_out(group, range.clone()),
+    });
     let hurry = is_busy.then_some("hurry");
     let title = is_busy.then(|| text!("Skip animation"));
     let mark = html! { <span class="state" aria-hidden="true">{ mark }</span> };

@@ -1,13 +1,12 @@
 //! The list of lessons with the reader's progress, and ways to open or write other lessons.
 
-use gloo::file::FileList;
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::on;
 use super::state::{Lessons, LessonsState};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
-use crate::browser::widgets::fields::typed;
+use crate::browser::widgets::fields::{chosen_files, typed};
 use crate::browser::widgets::hooks::use_text;
 use ringscope_page::address::{Destination, Tab, with_lesson};
 use ringscope_page::lessons::{ASSIGN, CHALLENGES, GRADE, HOMEWORK, Listed};
@@ -16,33 +15,26 @@ use ringscope_page::text;
 pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
     let lessons_html = match &lessons.listed {
         None => html! { <p class="hint">{ text!("Loading lessons…") }</p> },
-        Some(Err(problem)) => {
-            let driver = driver.clone();
-            html! {
-                <div class="problem" role="alert">
-                    <p>{ problem.clone() }</p>
-                    <button onclick={move |_| Lessons::of(&driver).list_lessons()}>{ text!("Try again") }</button>
-                </div>
-            }
-        }
+        Some(Err(problem)) => html! {
+            <div class="problem" role="alert">
+                <p>{ problem.clone() }</p>
+                <button onclick={on(driver, Lessons::list_lessons)}>{ text!("Try again") }</button>
+            </div>
+        },
         Some(Ok(listed)) => {
             let mut numbers = 1..;
             let topic = |listed: &[Listed]| {
                 let cards = listed.iter().zip(&mut numbers);
-                let cards = cards.map(|(listed, number)| card(number, listed, lessons, driver));
+                let cards = cards.map(|(listed, number)| card(number, listed, driver));
                 html! { <><h4 lang={listed[0].language().to_owned()}>{ listed[0].topic.clone() }</h4><ol>{ for cards }</ol></> }
             };
             let topics = listed.chunk_by(|one, next| one.topic == next.topic).map(topic);
             html! { <div class="lesson-list">{ for topics }</div> }
         }
     };
-    let play = driver.on_click(|driver| {
-        driver.open(Destination::Tab(CHALLENGES));
-        platform::focus("place-learn");
-    });
     html! {
         <div class="lesson">
-            <button type="button" id="open-challenges" onclick={play}>
+            <button type="button" id="open-challenges" onclick={open_tab(CHALLENGES, driver)}>
                 <b>{ text!("Challenges") }{ " →" }</b>
                 <span>{ text!("You are the network: break a database, then fix it.") }</span>
             </button>
@@ -54,7 +46,7 @@ pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
                 if !platform::is_one_file() { { " · " }<a href="lecturers/" target="_blank">{ text!("For lecturers") }</a> }
             </p>
             { lessons_html }
-            { custom_lesson(driver) }
+            <CustomLesson driver={driver.clone()} />
             <section class="own-lesson">
                 <h4>{ text!("Homework") }</h4>
                 <div class="buttons">
@@ -67,16 +59,25 @@ pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
 }
 
 fn tab_button(tab: Tab, label: &'static str, driver: &Handle) -> Html {
-    let driver = driver.clone();
-    let onclick = move |_| {
-        driver.open(Destination::Tab(tab));
-        platform::focus("place-learn");
-    };
-    html! { <button type="button" id={format!("open-{}", tab.id)} {onclick}>{ label }</button> }
+    html! { <button type="button" id={format!("open-{}", tab.id)} onclick={open_tab(tab, driver)}>{ label }</button> }
 }
 
-fn card(number: usize, listed: &Listed, lessons: &LessonsState, driver: &Handle) -> Html {
-    let saved = lessons.kept(listed.name());
+/// Returns the click handler of a button that leads to another tab of Learn, and then disappears.
+pub fn open_tab(tab: Tab, driver: &Handle) -> Callback<MouseEvent> {
+    driver.on_click(move |driver| {
+        driver.open(Destination::Tab(tab));
+        platform::focus("place-learn");
+    })
+}
+
+/// Returns the click handler of a button that opens a lesson.
+pub fn choose(name: &str, driver: &Handle) -> Callback<MouseEvent> {
+    let name = name.to_owned();
+    on(driver, move |it| it.choose_lesson(&name))
+}
+
+fn card(number: usize, listed: &Listed, driver: &Handle) -> Html {
+    let saved = Lessons::of(driver).kept(listed.name());
     let (reached, goals) = (saved.reached(), saved.goals.len());
     let progress = match (reached, reached == goals) {
         (0, _) if number == 1 => html! { <span class="button primary">{ text!("Start") }</span> },
@@ -88,10 +89,7 @@ fn card(number: usize, listed: &Listed, lessons: &LessonsState, driver: &Handle)
             html! { <span class="progress">{ text!("{reached} of {goals} goals", reached, goals) }</span> }
         }
     };
-    let onclick = {
-        let (driver, name) = (driver.clone(), listed.name().to_owned());
-        move |_| Lessons::of(&driver).choose_lesson(&name)
-    };
+    let onclick = choose(listed.name(), driver);
     html! {
         <li key={listed.path.clone()}>
             <button type="button" id={format!("lesson-{}", listed.name())} {onclick}>
@@ -110,13 +108,13 @@ fn card(number: usize, listed: &Listed, lessons: &LessonsState, driver: &Handle)
 pub fn links(lessons: &LessonsState, driver: &Handle) -> Html {
     let Some(Ok(listed)) = &lessons.listed else { return Html::default() };
     let link = |listed: &Listed| {
-        let (driver, name) = (driver.clone(), listed.name().to_owned());
-        let href = with_lesson(&platform::query(), Some(&name));
+        let open = choose(listed.name(), driver);
+        let href = with_lesson(&platform::query(), Some(listed.name()));
         let onclick = move |event: MouseEvent| {
             // With one of these keys, the browser opens the link in another tab or window.
             if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
                 event.prevent_default();
-                Lessons::of(&driver).choose_lesson(&name);
+                open.emit(event);
             }
         };
         html! { <li><a {href} {onclick} lang={listed.language().to_owned()}>{ listed.title.clone() }</a></li> }
@@ -129,39 +127,24 @@ pub fn links(lessons: &LessonsState, driver: &Handle) -> Html {
     }
 }
 
-/// Opens a lesson from a URL or a file, or the editor for a new one.
-pub fn custom_lesson(driver: &Handle) -> Html {
-    html! { <OwnLesson driver={driver.clone()} /> }
-}
-
 #[derive(Properties, PartialEq)]
-struct OwnProps {
-    driver: Handle,
+pub struct CustomProps {
+    pub driver: Handle,
 }
 
+/// Opens a lesson from a URL or a file, or the editor for a new one.
 #[component]
-fn OwnLesson(props: &OwnProps) -> Html {
+pub fn CustomLesson(CustomProps { driver }: &CustomProps) -> Html {
     let address = use_text("");
-    let submit = {
-        let (driver, address) = (props.driver.clone(), address.clone());
-        Callback::from(move |_: SubmitEvent| {
-            Lessons::of(&driver).choose_lesson(&address);
-        })
-    };
-    let write = props.driver.on_click(|driver| Lessons::of(driver).write_lesson(false));
-    let choose = {
-        let driver = props.driver.clone();
-        Callback::from(move |event: Event| {
-            let input = event.target_unchecked_into::<HtmlInputElement>();
-            let files = input.files().map(FileList::from);
-            if let Some(file) = files.as_ref().and_then(|files| files.first()).cloned() {
-                let driver = driver.clone();
-                wasm_bindgen_futures::spawn_local(async move {
-                    Lessons::of(&driver).open_lesson_file(&file).await;
-                });
-            }
-            input.set_value("");
-        })
+    let (lessons, entered) = (Lessons::of(driver), address.clone());
+    let submit = move |_: SubmitEvent| lessons.choose_lesson(&entered);
+    let write = on(driver, |it| it.write_lesson(false));
+    let lessons = Lessons::of(driver);
+    let choose = move |event: Event| {
+        if let Some(file) = chosen_files(&event).pop() {
+            let lessons = lessons.clone();
+            wasm_bindgen_futures::spawn_local(async move { lessons.open_lesson_file(&file).await });
+        }
     };
     html! {
         <section class="own-lesson">
@@ -190,9 +173,8 @@ fn OwnLesson(props: &OwnProps) -> Html {
 /// A button that leads back to the list.
 pub fn back(lessons: &LessonsState, driver: &Handle) -> Html {
     let label = if lessons.task.is_some() { text!("All tasks") } else { text!("All lessons") };
-    let driver = driver.clone();
     html! {
         <button type="button" class="link back" id="all-lessons"
-            onclick={move |_| Lessons::of(&driver).leave_lesson()}>{ "← " }{ label }</button>
+            onclick={on(driver, Lessons::leave_lesson)}>{ "← " }{ label }</button>
     }
 }

@@ -20,6 +20,7 @@ mod state;
 
 use yew::prelude::*;
 
+pub use list::open_tab;
 pub use prose::markdown;
 pub use state::Lessons;
 
@@ -31,7 +32,6 @@ use ringscope_page::address::Tab;
 use ringscope_page::lessons::progress::Recorder;
 use ringscope_page::lessons::{Origin, StoredProgress};
 use std::rc::Rc;
-use yew::Callback;
 
 part!(pub LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
 part!(pub EDITOR: Draw = |props| html! { <editor::LessonEditor ..props.clone() /> }, in editor);
@@ -48,6 +48,11 @@ pub async fn enter(driver: &Handle) {
     {
         open(driver).await;
     }
+}
+
+/// Returns the click handler of a button.
+fn on(driver: &Handle, act: impl Fn(&Rc<Lessons>) + 'static) -> Callback<MouseEvent> {
+    driver.on_click(move |driver| act(&Lessons::of(driver)))
 }
 
 pub struct OpenTask {

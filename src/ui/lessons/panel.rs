@@ -1,13 +1,11 @@
 //! The Lessons tab: the list of lessons, and the open lesson. A lesson's text is never used as
 //! HTML.
 
-use std::rc::Rc;
-
 use yew::prelude::*;
 
 use super::focus::{self, use_focus_in_panel};
 use super::state::{Lessons, LessonsState};
-use super::{endpoint, lesson, list};
+use super::{endpoint, lesson, list, on};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::widgets::PanelProps;
 use ringscope_page::lessons::{GoalNews, LessonError, Origin};
@@ -18,20 +16,13 @@ pub fn LessonsPanel(props: &PanelProps) -> Html {
     let (view, driver) = (&props.view, &props.driver);
     let lessons = Lessons::of(driver);
     use_focus_in_panel();
-    {
-        let lessons = Rc::clone(&lessons);
-        use_effect_with((), move |()| {
-            wasm_bindgen_futures::spawn_local(lessons.open_from_address())
-        });
-    }
-    {
-        let driver = driver.clone();
-        use_effect_with(props.is_hidden, move |is_hidden| {
-            if !is_hidden {
-                Lessons::of(&driver).list_lessons();
-            }
-        });
-    }
+    let (opening, listing) = (lessons.clone(), lessons.clone());
+    use_effect_with((), move |()| wasm_bindgen_futures::spawn_local(opening.open_from_address()));
+    use_effect_with(props.is_hidden, move |is_hidden| {
+        if !is_hidden {
+            listing.list_lessons();
+        }
+    });
     if props.is_hidden {
         return Html::default();
     }
@@ -70,33 +61,27 @@ struct ContentsProps {
 #[component]
 fn Contents(props: &ContentsProps) -> Html {
     let ContentsProps { driver, revision, is_here } = props;
-    {
-        let driver = driver.clone();
-        use_effect_with((*revision, *is_here), move |_| {
-            Lessons::of(&driver).show_step_view();
-            if let Some(id) = Lessons::of(&driver).lesson_focus() {
-                focus::move_to(&id);
-            }
-            focus::reveal_next_button();
-        });
-    }
+    let lessons = Lessons::of(driver);
+    use_effect_with((*revision, *is_here), move |_| {
+        lessons.show_step_view();
+        if let Some(id) = lessons.lesson_focus() {
+            focus::move_to(&id);
+        }
+        focus::reveal_next_button();
+    });
     Lessons::of(driver).state(|lessons| {
         let body = match (&lessons.trouble, &lessons.open) {
             (Some(error), _) => problem(error, lessons, driver),
             (None, Some(open)) => lesson::lesson(lessons, open, *is_here, driver),
             (None, None) => list::list(lessons, driver),
         };
-        html! { <>{ fetching(lessons) }{ body }</> }
+        html! {
+            <>
+                if let Some(name) = &lessons.fetching { <p class="hint" role="status">{ text!("Loading {name}…", name) }</p> }
+                { body }
+            </>
+        }
     })
-}
-
-fn fetching(lessons: &LessonsState) -> Html {
-    match &lessons.fetching {
-        Some(name) => html! {
-            <p class="hint" role="status">{ text!("Loading {name}…", name) }</p>
-        },
-        None => Html::default(),
-    }
 }
 
 /// Shows why a lesson could not be opened, and what the reader can do.
@@ -119,13 +104,12 @@ fn problem(error: &LessonError, lessons: &LessonsState, driver: &Handle) -> Html
             if !error.mistakes.is_empty() {
                 <ol class="lesson-mistakes">{ for error.mistakes.iter().map(mistake) }</ol>
                 <div class="buttons">
-                    <button type="button" id="correct-lesson"
-                        onclick={driver.on_click(|driver| Lessons::of(driver).write_lesson(true))}>
+                    <button type="button" id="correct-lesson" onclick={on(driver, |it| it.write_lesson(true))}>
                         { text!("Correct in the editor") }
                     </button>
                 </div>
             }
-            { list::custom_lesson(driver) }
+            <list::CustomLesson driver={driver.clone()} />
         </>
     }
 }

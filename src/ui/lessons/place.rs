@@ -75,7 +75,7 @@ impl Lessons {
             (work.keep)(&self.driver);
         }
         store(open.origin.name(), place);
-        lessons.keep();
+        self.keep(&lessons);
         lessons.revision += 1;
         // The browser may show this page again without loading it.
         self.driver.redraw_soon();
@@ -86,11 +86,9 @@ impl Lessons {
         self.save_place();
         if self.state(|lessons| lessons.task.is_some()) {
             // Commands that are still being played may reach a goal.
-            self.state
-                .borrow_mut()
-                .open
-                .iter_mut()
-                .for_each(|open| open.finish_all(&mut self.driver.session_mut()));
+            if let Some(open) = &mut self.state.borrow_mut().open {
+                open.finish_all(&mut self.driver.session_mut());
+            }
             self.update_goals();
         }
         let mut lessons = self.state.borrow_mut();
@@ -157,7 +155,7 @@ impl Lessons {
         place: &SavedPlace,
         replay: Result<share::Replayer, Error>,
     ) -> Result<(), Error> {
-        let kept = self.state(|lessons| lessons.kept(origin.name()));
+        let kept = self.kept(origin.name());
         self.leave_own_cluster();
         let replay = |session: &mut PageSession| replay.as_ref().map_err(Error::clone)?(session);
         let parts = (origin, lesson, kept);

@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::goal::link;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
+use super::on;
+use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
 use crate::browser::side_by_side;
@@ -93,19 +93,13 @@ pub fn live_passages(passages: &[Passage], open: &LessonProgress, driver: &Handl
         }
     };
     let spot = |spot: &RingPlace, words: Html| {
-        let (driver, spot) = (driver.clone(), spot.clone());
-        html! {
-            <button type="button" class="link spot" title={text!("Show on the ring")}
-                onclick={move |_| Lessons::of(&driver).show_spot(&spot)}>{ words }</button>
-        }
+        let spot = spot.clone();
+        let onclick = on(driver, move |it| it.show_spot(&spot));
+        html! { <button type="button" class="link spot" title={text!("Show on the ring")} {onclick}>{ words }</button> }
     };
     let search = |anomaly: Anomaly, words: Html| {
-        let driver = driver.clone();
-        html! {
-            <button type="button" class="link" onclick={move |_| Lessons::of(&driver).search_own_cluster(anomaly)}>
-                { words }
-            </button>
-        }
+        let onclick = on(driver, move |it| it.search_own_cluster(anomaly));
+        html! { <button type="button" class="link" {onclick}>{ words }</button> }
     };
     let protocols = |words: Html| html! { <side_by_side::Link {words} driver={driver.clone()} /> };
     marked_passages(

@@ -1,13 +1,14 @@
 //! A question that asks for a prediction. The reader confirms the answer with a button, because the
 //! arrow keys select each answer that they pass: that alone must not reveal the result.
 
-use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
+use super::on;
 use super::prose::words;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
 use crate::browser::platform;
+use crate::browser::widgets::fields::typed_value;
 use crate::lesson::Expected;
 use ringscope_page::lessons::LessonProgress;
 use ringscope_page::lessons::view::Prediction;
@@ -32,7 +33,7 @@ pub fn question(open: &LessonProgress, number: usize, driver: &Handle) -> Html {
             html! { <div class="node-answers">{ choices }</div> },
         ),
     };
-    let confirm = driver.on_click(|driver| Lessons::of(driver).confirm_answer());
+    let confirm = on(driver, Lessons::confirm_answer);
     html! {
         <fieldset class="question" id={format!("question-{}", number + 1)} disabled={!open.takes_answer()}>
             <legend><span class="kicker">{ instruction }</span>{ words(&question.words) }</legend>
@@ -75,10 +76,7 @@ fn choice(open: &LessonProgress, number: usize, id: String, label: Html, driver:
 
 fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     let (typing, confirming) = (Lessons::of(driver), Lessons::of(driver));
-    let oninput = move |event: InputEvent| {
-        let typed = event.target_unchecked_into::<HtmlInputElement>().value();
-        typing.change_answer(&|open| open.enter(&typed));
-    };
+    let oninput = move |event| typing.change_answer(&|open| open.enter(&typed_value(&event)));
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             confirming.confirm_answer();
@@ -94,22 +92,6 @@ fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     }
 }
 
-/// Moves the focus from the button, which is gone after an answer, to the explanation, and scrolls there.
-#[hook]
-fn use_answer_in_view(is_answered: bool) -> NodeRef {
-    let why = use_node_ref();
-    let was_answered = use_mut_ref(|| is_answered);
-    let element = why.clone();
-    use_effect_with(is_answered, move |is_answered| {
-        if *is_answered && !was_answered.replace(*is_answered) {
-            let Some(element) = element.cast::<web_sys::Element>() else { return };
-            platform::focus_in_place(&element.id());
-            element.scroll_into_view_with_bool(false);
-        }
-    });
-    why
-}
-
 #[derive(Properties, PartialEq)]
 struct WhyProps {
     number: usize,
@@ -117,9 +99,18 @@ struct WhyProps {
     children: Html,
 }
 
+/// Moves the focus from the button, which is gone after an answer, to the explanation, and scrolls there.
 #[component]
 fn Why(props: &WhyProps) -> Html {
-    let why = use_answer_in_view(!props.is_open);
+    let (why, was_answered) = (use_node_ref(), use_mut_ref(|| !props.is_open));
+    let element = why.clone();
+    use_effect_with(props.is_open, move |is_open| {
+        if !is_open && !was_answered.replace(true) {
+            let Some(element) = element.cast::<web_sys::Element>() else { return };
+            platform::focus_in_place(&element.id());
+            element.scroll_into_view_with_bool(false);
+        }
+    });
     html! { <div role="status" id={format!("why-{}", props.number + 1)} tabindex="-1" ref={why}>{ props.children.clone() }</div> }
 }
 

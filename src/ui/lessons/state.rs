@@ -7,7 +7,7 @@ use gloo::events::EventListener;
 
 use super::lesson::Wanted;
 use super::{OpenTask, place};
-use crate::base::{Error, NodeId};
+use crate::base::{Error, NodeId, Result};
 use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::{host, platform, share};
 use crate::lab::Anomaly;
@@ -27,6 +27,7 @@ use ringscope_page::text;
 pub struct Lessons {
     pub(super) driver: Access,
     pub(super) state: RefCell<LessonsState>,
+    storage: RefCell<Box<dyn TextStorage>>,
     /// The language in which the lesson of the address was opened.
     pub(super) opened_in: Cell<Option<&'static str>>,
     pub(super) wanted: Cell<Option<Wanted>>,
@@ -35,32 +36,11 @@ pub struct Lessons {
 
 impl Feature for Lessons {
     fn new(driver: Access) -> Self {
-        let state = LessonsState {
-            challenge: None,
-            task: None,
-            listed: None,
-            open: None,
-            trouble: None,
-            fetching: None,
-            text: None,
-            flaw: None,
-            news: None,
-            wants_to_edit: None,
-            own: None,
-            clusters: Vec::new(),
-            open_text: None,
-            left: Vec::new(),
-            entry: None,
-            lost: None,
-            unsaved_draft: None,
-            revision: 0,
-            focus: None,
-            storage: platform::text_storage(),
-        };
         let listeners = place::listen(&driver);
         Self {
             driver,
-            state: RefCell::new(state),
+            state: RefCell::default(),
+            storage: RefCell::new(platform::text_storage()),
             opened_in: Cell::new(None),
             wanted: Cell::new(None),
             _listeners: listeners,
@@ -93,6 +73,7 @@ impl Feature for Lessons {
 /// A lesson with its source and its text.
 pub(super) type Opened = (Origin, Rc<Lesson>, Rc<str>);
 
+#[derive(Default)]
 pub struct LessonsState {
     /// The lessons that come with the page, once fetched; or the reason why they could not be.
     pub listed: Option<std::result::Result<Rc<[Listed]>, String>>,
@@ -131,42 +112,31 @@ pub struct LessonsState {
     pub revision: u32,
     /// The element that should receive the focus, because the focused one is no longer there.
     pub(super) focus: Option<String>,
-    storage: Box<dyn TextStorage>,
 }
 
 impl LessonsState {
-    /// The saved progress of a lesson.
-    pub fn kept(&self, name: &str) -> StoredProgress {
-        StoredProgress::read(&*self.storage, name)
-    }
-
-    /// The language of the open lesson, if known.
-    pub fn language(&self) -> Option<&str> {
-        let Some(Ok(listed)) = &self.listed else { return None };
+    /// The list of the page's own lessons, and the open lesson's index, if it is among them.
+    pub fn place_in_list(&self) -> Option<(&[Listed], usize)> {
+        let listed = self.listed.as_ref()?.as_ref().ok()?;
         let Origin::Own(name) = &self.open.as_ref()?.origin else { return None };
-        listed.iter().find(|listed| listed.name() == name).map(Listed::language)
-    }
-
-    /// The number of the open lesson in the page's list, from 1, and the lesson after it.
-    pub fn next(&self) -> (Option<usize>, Option<&Listed>) {
-        let (Some(Ok(listed)), Some(open)) = (&self.listed, &self.open) else {
-            return (None, None);
-        };
-        let Origin::Own(name) = &open.origin else { return (None, None) };
-        let at = listed.iter().position(|listed| listed.name() == name);
-        (at.map(|at| at + 1), at.and_then(|at| listed.get(at + 1)))
-    }
-
-    pub(super) fn keep(&mut self) {
-        if let Some(open) = self.open.as_ref().filter(|open| !open.origin.is_task()) {
-            // If storage is full, the progress lasts until the tab closes. There is nothing for the
-            // user to fix.
-            let _ = open.kept.write(&mut *self.storage, open.origin.name());
-        }
+        Some((listed, listed.iter().position(|listed| listed.name() == name)?))
     }
 }
 
 impl Lessons {
+    /// The saved progress of a lesson.
+    pub fn kept(&self, name: &str) -> StoredProgress {
+        StoredProgress::read(&**self.storage.borrow(), name)
+    }
+
+    pub(super) fn keep(&self, lessons: &LessonsState) {
+        if let Some(open) = lessons.open.as_ref().filter(|open| !open.origin.is_task()) {
+            // If storage is full, the progress lasts until the tab closes. There is nothing for the
+            // user to fix.
+            let _ = open.kept.write(&mut **self.storage.borrow_mut(), open.origin.name());
+        }
+    }
+
     /// Reads the state of the lessons.
     pub fn state<T>(&self, look: impl FnOnce(&LessonsState) -> T) -> T {
         look(&self.state.borrow())
@@ -207,9 +177,7 @@ impl Lessons {
     }
 
     pub(super) fn show_error(self: &Rc<Self>, error: LessonError) {
-        self.change(|lessons| {
-            (lessons.trouble, lessons.fetching) = (Some(error), None);
-        });
+        self.change(|lessons| (lessons.trouble, lessons.fetching) = (Some(error), None));
     }
 
     /// Opens a lesson at its first step.
@@ -244,25 +212,17 @@ impl Lessons {
         match result {
             Ok(()) if is_checked => {}
             Ok(()) => self.check_solution(&lesson),
-            Err(error) => self.show_failure(name, error),
+            Err(error) => self.show_error(LessonError::new(&name, error.message)),
         }
     }
 
-    fn show_failure(self: &Rc<Self>, name: String, error: Error) {
-        self.show_error(LessonError { name, what: error.message, mistakes: Vec::new() });
-    }
-
     /// Starts a lesson in a new cluster.
-    fn attend(
-        self: &Rc<Self>,
-        (origin, lesson, text): Opened,
-        is_solution: bool,
-    ) -> crate::base::Result<()> {
+    fn attend(self: &Rc<Self>, (origin, lesson, text): Opened, is_solution: bool) -> Result<()> {
         self.put_aside();
         self.leave_own_cluster();
         let (progress, recorder) = self.state(|lessons| match &lessons.task {
             Some(task) => ((task.progress)(), Some(task.recorder)),
-            None => (lessons.kept(origin.name()), None),
+            None => (self.kept(origin.name()), None),
         });
         let mut open =
             LessonProgress::begin(origin, lesson, progress, &mut self.driver.session_mut())?;
@@ -296,7 +256,7 @@ impl Lessons {
         let name = opened.0.name().to_owned();
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
         if let Err(error) = self.attend(opened, is_solution) {
-            self.show_failure(name, error);
+            self.show_error(LessonError::new(&name, error.message));
         }
     }
 
@@ -358,11 +318,8 @@ impl Lessons {
     /// Checks whether the reader has taken a turn. If so, closes the inspector, which covers the lesson.
     fn notice_turn(self: &Rc<Self>) {
         let mut lessons = self.state.borrow_mut();
-        if lessons
-            .open
-            .as_mut()
-            .is_some_and(|open| open.notice_turn(&mut self.driver.session_mut()))
-        {
+        let Some(open) = &mut lessons.open else { return };
+        if open.notice_turn(&mut self.driver.session_mut()) {
             lessons.revision += 1;
             let this = Rc::clone(self);
             // The click that gave the command may give more.
@@ -399,7 +356,7 @@ impl Lessons {
             lessons.task.iter().for_each(|task| task.on_proof.emit(proof.clone()));
         }
         lessons.revision += 1;
-        lessons.keep();
+        self.keep(&lessons);
         for report in reports.into_iter().filter(|_| is_counted) {
             host::report_goal(&report);
             lessons.news = Some(report);
@@ -420,7 +377,7 @@ impl Lessons {
 }
 
 /// Fetches all that the replay of a saved run needs.
-async fn replayer(place: &SavedPlace) -> crate::base::Result<share::Replayer> {
+async fn replayer(place: &SavedPlace) -> Result<share::Replayer> {
     let run = place.run.clone().map_err(Error::refused)?;
     (share::RUNS.load().await?.prepare)(run).await
 }

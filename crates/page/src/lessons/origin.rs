@@ -76,6 +76,12 @@ impl Origin {
 }
 
 impl LessonError {
+    /// An error that concerns no single line of the lesson.
+    #[doc(hidden)]
+    pub fn new(name: &str, what: impl Into<String>) -> Self {
+        Self { name: name.to_owned(), what: what.into(), mistakes: Vec::new() }
+    }
+
     /// The file could not be loaded. `status`: the server's HTTP status, if there was a response.
     pub fn unreachable(address: &str, status: Option<u16>) -> Self {
         let what = match status {
@@ -92,27 +98,21 @@ impl LessonError {
             )
             .to_owned(),
         };
-        Self { name: address.to_owned(), what, mistakes: Vec::new() }
+        Self::new(address, what)
     }
 
     /// The file was loaded, but is not a valid lesson.
     pub fn mistakes(name: &str, text: &str, mistakes: Vec<Mistake>) -> Self {
         let begin = text.trim_start().get(..9).unwrap_or_default().to_ascii_lowercase();
-        let is_page = begin.starts_with("<!doctype") || begin.starts_with("<html");
-        let (what, mistakes) = match is_page {
-            true => (
-                text!(
-                    "This is a web page, not a lesson. Use the URL of the text file itself, which \
-                     many sites label “Raw”."
-                ),
-                Vec::new(),
-            ),
-            false => (
-                text!("This lesson has errors. Correct these lines, then open it again:"),
-                mistakes,
-            ),
-        };
-        Self { name: name.to_owned(), what: what.to_owned(), mistakes }
+        if begin.starts_with("<!doctype") || begin.starts_with("<html") {
+            let what = text!(
+                "This is a web page, not a lesson. Use the URL of the text file itself, which \
+                 many sites label “Raw”."
+            );
+            return Self::new(name, what);
+        }
+        let what = text!("This lesson has errors. Correct these lines, then open it again:");
+        Self { mistakes, ..Self::new(name, what) }
     }
 }
 
