@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::dialogs::overlay;
 use super::header::{game_header, header};
 use super::keys::use_keys;
-use super::layout::{Layout, use_layout};
+use super::layout::{Layout, use_latest, use_layout};
 use super::notices::notices;
 use super::parts::use_parts;
 use super::places::side;
@@ -46,20 +46,16 @@ pub fn App(props: &AppProps) -> Html {
     use_parts(&driver, &layout, &view);
     let room = use_node_ref();
     use_keys(&driver, &layout);
-    let on_node = {
-        let driver = driver.clone();
-        // In a game, a node has a menu in place of the inspector.
-        use_callback(
-            (view.scene.board.is_some(), layout.tab()),
-            move |node: NodeId, (is_game, tab)| match is_game {
-                _ if tab
-                    .and_then(|tab| driver.open_in(tab))
-                    .is_some_and(|it| it.takes_click(node)) => {}
-                true => driver.perform(Action::Select(Some(Selection::Node(node)))),
-                false => driver.select(Some(Selection::Node(node))),
-            },
-        )
-    };
+    let (handle, is_board) = (driver.clone(), view.scene.board.is_some());
+    let on_node = use_callback((is_board, layout.tab()), move |node: NodeId, (is_board, tab)| {
+        let feature = tab.and_then(|tab| handle.open_in(tab));
+        match is_board {
+            _ if feature.is_some_and(|it| it.takes_click(node)) => {}
+            // In a game, a node has a menu in place of the inspector.
+            true => handle.perform(Action::Select(Some(Selection::Node(node)))),
+            false => handle.select(Some(Selection::Node(node))),
+        }
+    });
     let page = Page { view: Rc::clone(&view), driver, layout, on_node };
     let has_timeline = page.layout.shows(Panel::Trace) && !view.scene.has_secret();
     let is_game = page.layout.is_game();
@@ -94,31 +90,25 @@ pub fn App(props: &AppProps) -> Html {
 /// Starts the driver, and updates the view when something happens.
 #[hook]
 fn use_driver(driver: &Handle, view: &UseStateHandle<Rc<View>>, layout: &Layout) {
-    // The callbacks outlive this rendering, so they read the layout of the latest one.
-    let latest = use_mut_ref(|| layout.clone());
-    latest.replace(layout.clone());
-    {
-        let (driver, view) = (driver.clone(), view.clone());
-        use_effect_with((), move |()| {
-            let (host, canvas) = (Host::begin(&driver), RingCanvas::of(&driver));
-            canvas.connect();
-            let layout = move || latest.borrow().clone();
-            let other = layout.clone();
-            driver.start(Shell {
-                show: Callback::from(move |new_view| {
-                    host.iter().for_each(Host::follow);
-                    view.set(new_view);
-                }),
-                open: Callback::from(move |destination| layout().open(destination)),
-                close_drawer: Callback::from(move |()| other().drawer.set(None)),
-            });
-            let handle = driver.clone();
-            let mut listeners = platform::on_appearance_change(move || handle.resized());
-            listeners.extend([platform::on_submit_clicked(), platform::cancel_submits()]);
-            let size = platform::on_resize(&canvas.element, move || driver.resized());
-            move || drop((listeners, size))
+    let (handle, view, layout) = (driver.clone(), view.clone(), use_latest(layout));
+    use_effect_with((), move |()| {
+        let (host, canvas) = (Host::begin(&handle), RingCanvas::of(&handle));
+        canvas.connect();
+        let other = layout.clone();
+        handle.start(Shell {
+            show: Callback::from(move |new_view| {
+                host.iter().for_each(Host::follow);
+                view.set(new_view);
+            }),
+            open: Callback::from(move |destination| layout().open(destination)),
+            close_drawer: Callback::from(move |()| other().drawer.set(None)),
         });
-    }
+        let resized = move || handle.resized();
+        let mut listeners = platform::on_appearance_change(resized.clone());
+        listeners.extend([platform::on_submit_clicked(), platform::cancel_submits()]);
+        let size = platform::on_resize(&canvas.element, resized);
+        move || drop((listeners, size))
+    });
     // The ring or the timeline may have another scale now, so moving parts are repainted.
     let driver = driver.clone();
     use_effect(move || driver.paint());

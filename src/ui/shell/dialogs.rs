@@ -9,17 +9,14 @@ use super::layout::Overlay;
 use super::parts;
 use crate::browser::ring::MessageLegend;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::checkbox;
+use crate::browser::widgets::fields::{checkbox, edit};
 use crate::browser::{platform, widgets};
 use ringscope_page::address::Panel;
 use ringscope_page::text;
 
 pub fn overlay(page: &Page) -> Html {
     let Some(overlay) = *page.layout.overlay else { return Html::default() };
-    let close = {
-        let overlay = page.layout.overlay.clone();
-        Callback::from(move |()| overlay.set(None))
-    };
+    let close = edit(&page.layout.overlay, |overlay, ()| *overlay = None);
     let label = match overlay {
         Overlay::Help => text!("Legend and shortcuts"),
         Overlay::Lesson => text!("Write a lesson"),
@@ -40,13 +37,11 @@ pub fn overlay(page: &Page) -> Html {
 /// The tabs of the dialog for sharing, import and export.
 fn tabs(page: &Page, open: Overlay) -> Html {
     let tab = |overlay: Overlay, panel: Panel, id: &'static str, label: &'static str| {
-        if !page.layout.shows(panel) {
-            return Html::default();
-        }
-        let state = page.layout.overlay.clone();
         html! {
-            <button type="button" {id} aria-pressed={(overlay == open).to_string()}
-                onclick={move |_| state.set(Some(overlay))}>{ label }</button>
+            if page.layout.shows(panel) {
+                <button type="button" {id} aria-pressed={(overlay == open).to_string()}
+                    onclick={page.layout.opens(overlay)}>{ label }</button>
+            }
         }
     };
     html! {
@@ -76,16 +71,12 @@ fn Dialog(props: &DialogProps) -> Html {
             let _ = dialog.show_modal();
         }
     });
-    let (close, outside) = (props.close.clone(), props.close.clone());
-    let oncancel = move |event: Event| {
-        event.prevent_default();
-        close.emit(());
-    };
-    let root = dialog.clone();
+    let oncancel = props.close.reform(|event: Event| event.prevent_default());
+    let (root, close) = (dialog.clone(), props.close.clone());
     let onclick = move |event: MouseEvent| {
         // A click on the dialog element itself, not on its contents, is a click on the backdrop.
         if event.target() == root.get().map(Into::into) {
-            outside.emit(());
+            close.emit(());
         }
     };
     let button = props.close.reform(|_: MouseEvent| ());

@@ -13,6 +13,7 @@ use crate::browser::platform::parts::Part;
 use crate::browser::widgets::links::logo;
 use crate::browser::{cluster, widgets};
 use crate::protocol::Capability;
+use ringscope_page::address::Panel;
 use ringscope_page::cluster::network_name;
 use ringscope_page::session::{Action, Live};
 use ringscope_page::text;
@@ -91,12 +92,8 @@ fn fetch<T: Copy>(part: &'static Part<T>, driver: &Handle) -> Callback<Event> {
 }
 
 fn share(layout: &Layout) -> Html {
-    let first = match layout.shows(ringscope_page::address::Panel::Share) {
-        true => Overlay::Share,
-        false => Overlay::Import,
-    };
-    let layout = layout.clone();
-    let onclick = move |_: MouseEvent| layout.overlay.set(Some(first));
+    let onclick =
+        layout.opens(if layout.shows(Panel::Share) { Overlay::Share } else { Overlay::Import });
     html! { <button type="button" class="ghost" id="share" {onclick}>{ text!("Share") }</button> }
 }
 

@@ -8,7 +8,7 @@ use wasm_bindgen::JsCast;
 use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
-use super::layout::{Layout, Overlay, is_choice};
+use super::layout::{Layout, Overlay, is_choice, use_latest};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::history::mark_here;
 use crate::browser::platform;
@@ -42,30 +42,21 @@ pub const LIST: [(&str, &str); 14] = [
 /// Listens to the keyboard while the page is open.
 #[hook]
 pub fn use_keys(driver: &Handle, layout: &Layout) {
-    // The listeners outlive this rendering, so they read the layout of the latest one.
-    let latest = use_mut_ref(|| layout.clone());
-    latest.replace(layout.clone());
-    let driver = driver.clone();
+    let (driver, latest) = (driver.clone(), use_latest(layout));
     use_effect_with((), move |()| {
+        let on_key = move |event: &Event| {
+            let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
+            let (is_off, layout) = (platform::is_root_marked(KEYS_OFF), latest());
+            if let Some(cue) = cue_of(event, &layout).filter(|it| !is_off || *it != Cue::Answer) {
+                event.prevent_default();
+                follow(cue, &driver, &layout);
+            } else if !is_off && !is_elsewhere(event) && run_shortcut(&driver, &layout, event) {
+                event.prevent_default();
+            }
+        };
         let options = EventListenerOptions::enable_prevent_default();
-        let keys = EventListener::new_with_options(
-            &platform::document(),
-            "keydown",
-            options,
-            move |event| {
-                let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-                let is_off = platform::is_root_marked(KEYS_OFF);
-                let layout = latest.borrow().clone();
-                if let Some(cue) =
-                    cue_of(event, &layout).filter(|cue| !is_off || *cue != Cue::Answer)
-                {
-                    event.prevent_default();
-                    follow(cue, &driver, &layout);
-                } else if !is_off && !is_elsewhere(event) && run_shortcut(&driver, &layout, event) {
-                    event.prevent_default();
-                }
-            },
-        );
+        let keys =
+            EventListener::new_with_options(&platform::document(), "keydown", options, on_key);
         move || drop(keys)
     });
 }
@@ -153,8 +144,5 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
 fn run_action(driver: &Handle, key: &str) -> bool {
     let all = actions(&driver.view().scene);
     let action = all.into_iter().find(|action| action.key == key);
-    action.is_some_and(|action| {
-        Suggestions::of(driver).follow(&action);
-        true
-    })
+    action.inspect(|action| Suggestions::of(driver).follow(action)).is_some()
 }

@@ -4,10 +4,10 @@
 //! lang>`. Texts are looked up while the page is drawn, so a change of language redraws the whole
 //! page. The run is not affected.
 
-use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use crate::browser::platform;
+use crate::browser::widgets::fields::chosen_value;
 use ringscope_page::text;
 use ringscope_page::text::language::{self, Language};
 
@@ -40,8 +40,7 @@ pub async fn speak(language: &'static Language) {
 pub fn LanguageChoice() -> Html {
     let change = use_context::<Callback<&'static Language>>();
     let onchange = move |event: Event| {
-        let code = event.target_unchecked_into::<HtmlSelectElement>().value();
-        if let (Some(language), Some(change)) = (language::named(&code), &change) {
+        if let (Some(language), Some(change)) = (language::named(&chosen_value(&event)), &change) {
             platform::keep(STORAGE_KEY, language.code);
             change.emit(language);
         }

@@ -84,11 +84,7 @@ impl Layout {
     /// The open tab. None if the page has no tabs. Present mode has one only for a lesson or challenge.
     pub fn tab(&self) -> Option<Tab> {
         let places = self.places();
-        let place = places
-            .iter()
-            .copied()
-            .find(|place| *place == self.open.0)
-            .or(places.first().copied())?;
+        let place = if places.contains(&self.open.0) { self.open.0 } else { *places.first()? };
         match self.tab_of(place)? {
             tab if self.driver.open_in(tab).is_some() => Some(tab),
             _ if *self.presents => None,
@@ -114,7 +110,7 @@ impl Layout {
     fn tab_of(&self, place: Place) -> Option<Tab> {
         let tabs = self.tabs_of(place);
         let last = self.open.1[place_of(place.tabs[0])];
-        tabs.iter().copied().find(|tab| *tab == last).or(tabs.first().copied())
+        if tabs.contains(&last) { Some(last) } else { tabs.first().copied() }
     }
 
     pub fn open_place(&self, place: Place) {
@@ -148,18 +144,14 @@ impl Layout {
             Destination::LessonEditor => self.overlay.set(Some(Overlay::Lesson)),
             Destination::Timeline => self.shows_timeline.set(true),
             Destination::Ring => self.shows_timeline.set(false),
-            Destination::Inspector => self.inspect(),
+            Destination::Inspector if self.shows(Panel::Inspect) => {
+                self.drawer.set(Some(Drawer::Inspector))
+            }
+            Destination::Inspector => {}
             Destination::Share if self.shows(Panel::Share) => {
                 self.overlay.set(Some(Overlay::Share))
             }
             Destination::Share | Destination::Files => self.overlay.set(Some(Overlay::Import)),
-        }
-    }
-
-    /// Opens the inspector.
-    pub fn inspect(&self) {
-        if self.shows(Panel::Inspect) {
-            self.drawer.set(Some(Drawer::Inspector));
         }
     }
 
@@ -186,6 +178,12 @@ impl Layout {
     /// Whether there is a card beside the ring and the timeline.
     pub fn has_side(&self) -> bool {
         self.tab().is_some() || self.shown_drawer().is_some()
+    }
+
+    /// Returns the click handler of a button that opens a dialog.
+    pub fn opens(&self, overlay: Overlay) -> Callback<MouseEvent> {
+        let state = self.overlay.clone();
+        Callback::from(move |_| state.set(Some(overlay)))
     }
 
     /// Whether files can be imported and exported, or the simulation shared.
@@ -250,29 +248,35 @@ pub fn use_layout(driver: &Handle, messages: &[String]) -> Layout {
     layout
 }
 
+/// Returns a function that gives the layout of the latest rendering, for callbacks that outlive this one.
+#[hook]
+pub fn use_latest(layout: &Layout) -> Rc<dyn Fn() -> Layout> {
+    let latest = use_mut_ref(|| layout.clone());
+    latest.replace(layout.clone());
+    Rc::new(move || latest.borrow().clone())
+}
+
 /// Reacts to changes of the address and of the window's width.
 #[hook]
 fn use_address(layout: &Layout, is_wide: &UseStateHandle<bool>) {
-    // The listeners outlive this rendering, so they read the layout of the latest one.
-    let latest = use_mut_ref(|| layout.clone());
-    latest.replace(layout.clone());
-    let is_wide = is_wide.clone();
+    let (layout, is_wide) = (use_latest(layout), is_wide.clone());
     use_effect_with((), move |()| {
-        platform::mark_root("data-embed", latest.borrow().address.embed);
-        if let Some(Ok(destination)) = opens_of_fragment(&platform::fragment()) {
-            let layout = latest.borrow().clone();
-            if !matches!(destination, Destination::Tab(_)) {
-                layout.open(destination);
-            }
+        platform::mark_root("data-embed", layout().address.embed);
+        if let Some(Ok(destination)) = opens_of_fragment(&platform::fragment())
+            && !matches!(destination, Destination::Tab(_))
+        {
+            layout().open(destination);
         }
-        let fragment = EventListener::new(&platform::window(), "hashchange", move |_| {
-            let layout = latest.borrow().clone();
-            match opens_of_fragment(&platform::fragment()) {
-                Some(Ok(destination)) => layout.open(destination),
-                Some(Err(mistake)) => layout.mistakes.set(vec![mistake]),
-                None => {}
-            }
-        });
+        let fragment =
+            EventListener::new(
+                &platform::window(),
+                "hashchange",
+                move |_| match opens_of_fragment(&platform::fragment()) {
+                    Some(Ok(destination)) => layout().open(destination),
+                    Some(Err(mistake)) => layout().mistakes.set(vec![mistake]),
+                    None => {}
+                },
+            );
         let width = platform::on_media_change(HAS_ROOM_FOR_BOTH, move |wide| is_wide.set(wide));
         move || drop((fragment, width))
     });
@@ -308,7 +312,7 @@ fn use_present_keys(layout: &Layout) {
 }
 
 /// Whether a key belongs to a field or, in a frame, to the host page.
-pub fn is_typing(event: &KeyboardEvent) -> bool {
+fn is_typing(event: &KeyboardEvent) -> bool {
     let target = event.target().and_then(|target| target.dyn_into::<HtmlElement>().ok());
     target.is_some_and(|element| match element.tag_name().as_str() {
         "INPUT" if is_choice(&element) => false,

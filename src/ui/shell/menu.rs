@@ -27,14 +27,8 @@ pub fn page_menu(page: &Page) -> Html {
         };
         html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
     };
-    let open = |overlay: Overlay| {
-        let layout = layout.clone();
-        Callback::from(move |_: MouseEvent| layout.overlay.set(Some(overlay)))
-    };
-    let commands = {
-        let layout = layout.clone();
-        Callback::from(move |_: MouseEvent| layout.open_commands())
-    };
+    let opening = layout.clone();
+    let commands = Callback::from(move |_: MouseEvent| opening.open_commands());
     let chip = Callback::from(|_: MouseEvent| popovers::open_by_id("cluster-chip"));
     let has_commands = layout.shows(Panel::Console) && layout.has_side();
     html! {
@@ -43,7 +37,7 @@ pub fn page_menu(page: &Page) -> Html {
                 { challenges::draw(Slot::Menu, &page.panel(false)) }
                 if layout.open_feature().is_some() {
                     { menu("more-present", text!("Present"), present(layout)) }
-                    if layout.shows(Panel::Share) { { menu("share", text!("Share"), open(Overlay::Share)) } }
+                    if layout.shows(Panel::Share) { { menu("share", text!("Share"), layout.opens(Overlay::Share)) } }
                 }
             } else if !page.is_bare() {
                 <div class="is-narrow-only">
@@ -53,7 +47,7 @@ pub fn page_menu(page: &Page) -> Html {
                 </div>
             }
             if has_commands { { menu("open-commands", text!("Command bar (/)"), commands) } }
-            { menu("open-help", text!("Legend and shortcuts (?)"), open(Overlay::Help)) }
+            { menu("open-help", text!("Legend and shortcuts (?)"), layout.opens(Overlay::Help)) }
             { appearance() }
             { ring_options(page) }
             if !page.is_bare() { { about() } }

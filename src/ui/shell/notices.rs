@@ -125,14 +125,12 @@ struct ToastProps {
 fn Toast(props: &ToastProps) -> Html {
     let ToastProps { id, words, button, close } = props;
     let element = use_node_ref();
-    {
-        let (element, close) = (element.clone(), close.clone());
-        use_effect_with((), move |()| {
-            let listeners = ["click", "keydown"].map(|event| on(event, &close));
-            wasm_bindgen_futures::spawn_local(close_later(element, close));
-            move || drop(listeners)
-        });
-    }
+    let (shown, closing) = (element.clone(), close.clone());
+    use_effect_with((), move |()| {
+        let listeners = ["click", "keydown"].map(|event| on(event, &closing));
+        wasm_bindgen_futures::spawn_local(close_later(shown, closing));
+        move || drop(listeners)
+    });
     html! {
         <div class="note toast" id={*id} ref={element}>
             <p>{ words.clone() }</p>

@@ -133,13 +133,11 @@ fn result(page: &Page, open: Tab) -> Html {
 
 /// The inspector or the command bar, over the open tab.
 fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
-    let back = {
-        let (layout, driver) = (page.layout.clone(), page.driver.clone());
-        move |_: MouseEvent| {
-            driver.perform(Action::Select(None));
-            layout.drawer.set(None);
-        }
-    };
+    let state = page.layout.drawer.clone();
+    let back = page.driver.on_click(move |driver| {
+        driver.perform(Action::Select(None));
+        state.set(None);
+    });
     let (id, label) = match drawer {
         Drawer::Inspector => ("inspector", text!("Inspector")),
         Drawer::Commands => ("commands", text!("Command bar")),

@@ -86,10 +86,7 @@ pub fn playback(page: &Page) -> Html {
     let display = TimeDisplay::of(driver);
     display.bar.replace(Rc::clone(&view.history_bar));
     let is_moving = view.playing && view.moves;
-    let play = match is_moving {
-        true => text!("Pause"),
-        false => text!("Play"),
-    };
+    let play = if is_moving { text!("Pause") } else { text!("Play") };
     let play_title = match (is_moving, view.playing && view.history_bar.is_at_end) {
         (true, _) => text!("Pause (Space)"),
         (false, true) => text!("Play the latest request again (Space)"),
@@ -127,12 +124,10 @@ fn icon(path: &'static str) -> Html {
 
 /// The position of the cursor in the history, with a tick for each command and important event.
 fn slider(view: &View, driver: &Handle) -> Html {
-    let oninput = {
-        let driver = driver.clone();
-        move |event: InputEvent| {
-            let input = event.target_unchecked_into::<HtmlInputElement>();
-            TimeDisplay::of(&driver).scrub(input.value_as_number() / BAR_STEPS);
-        }
+    let display = TimeDisplay::of(driver);
+    let oninput = move |event: InputEvent| {
+        let input = event.target_unchecked_into::<HtmlInputElement>();
+        display.scrub(input.value_as_number() / BAR_STEPS);
     };
     let tick = |tick: &Tick| {
         let class = classes!(
@@ -159,13 +154,11 @@ fn slider(view: &View, driver: &Handle) -> Html {
 }
 
 fn speed(id: &'static str, view: &View, driver: &Handle) -> Html {
-    let choose = {
-        let driver = driver.clone();
-        move |event: Event| {
-            let chosen = chosen_value(&event);
-            if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == chosen) {
-                driver.perform(Action::SetSpeed(speed));
-            }
+    let driver = driver.clone();
+    let choose = move |event: Event| {
+        let chosen = chosen_value(&event);
+        if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == chosen) {
+            driver.perform(Action::SetSpeed(speed));
         }
     };
     let option = |speed: Speed| (speed.label().to_owned(), text::of(speed.label()).to_owned());

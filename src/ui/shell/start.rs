@@ -81,16 +81,14 @@ fn LocalizedApp(props: &AppProps) -> Html {
     let language = use_state(text::language);
     let is_door = use_door(&props.driver);
     use_popovers();
-    let change = {
-        let language = language.clone();
-        use_callback((), move |chosen: &'static Language, ()| {
-            let language = language.setter();
-            wasm_bindgen_futures::spawn_local(async move {
-                speak(chosen).await;
-                language.set(text::language());
-            });
-        })
-    };
+    let setter = language.setter();
+    let change = use_callback((), move |chosen: &'static Language, ()| {
+        let setter = setter.clone();
+        wasm_bindgen_futures::spawn_local(async move {
+            speak(chosen).await;
+            setter.set(text::language());
+        });
+    });
     html! {
         <ContextProvider<Callback<&'static Language>> context={change}>
             // A new key replaces all components, which redraws every text.
