@@ -29,12 +29,10 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
         // A browser that refuses the download says so itself.
         let _ = platform::save_file("challenges.csv", table.as_bytes());
     });
-    let open = {
-        let driver = driver.clone();
-        move |event: Event| {
-            if let Some(file) = chosen_files(&event).pop() {
-                wasm_bindgen_futures::spawn_local(Challenges::of(&driver).open_file(file));
-            }
+    let challenges = Challenges::of(driver);
+    let open = move |event: Event| {
+        if let Some(file) = chosen_files(&event).pop() {
+            wasm_bindgen_futures::spawn_local(challenges.clone().open_file(file));
         }
     };
     html! {

@@ -89,11 +89,8 @@ fn writes(pauses: &[[u64; 2]], end_us: u64) -> Option<Html> {
 fn control(control: &Control, chosen: Option<usize>, is_on: bool, driver: &Handle) -> Html {
     if !control.is_ring {
         let buttons = control.values.iter().enumerate().map(|(at, value)| {
-            button(
-                &Choice::new(&control.choice(value), &value.label, is_on && chosen != Some(at)),
-                Some(chosen == Some(at)),
-                driver,
-            )
+            let (id, is_chosen) = (control.choice(value), chosen == Some(at));
+            button(&Choice::new(&id, &value.label, is_on && !is_chosen), Some(is_chosen), driver)
         });
         return html! {
             <div class="puzzle-values" role="group" aria-label={control.label.clone()}>

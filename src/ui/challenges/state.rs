@@ -87,13 +87,8 @@ impl Feature for Challenges {
             spawn_local(Self::of(&handle).follow_address());
         });
         let (listed, open, problem, own, followed, focus, halts) = Default::default();
-        let state = RefCell::new(ChallengeState {
-            listed,
-            open,
-            problem,
-            storage: platform::text_storage(),
-            own,
-        });
+        let storage = platform::text_storage();
+        let state = RefCell::new(ChallengeState { listed, open, problem, storage, own });
         Self { driver, state, followed, focus, halts, _listener: listener }
     }
 
@@ -134,8 +129,7 @@ impl ChallengeState {
             return Record::read(&*self.storage, name);
         };
         let stars = (task.progress)().goals;
-        let [is_broken, is_par, is_fixed] = [0, 1, 2].map(|star| stars.get(star) == Some(&true));
-        Record { is_broken, is_par, is_fixed }
+        Record::of(|star| stars.get(star) == Some(&true))
     }
 
     fn add(&mut self, record: Record) {
@@ -150,10 +144,8 @@ impl ChallengeState {
             for (star, proof) in [goal, par, second.or(fix)].into_iter().enumerate() {
                 proof.into_iter().for_each(|proof| task.on_proof.emit((star, Ok(proof))));
             }
-        } else if self
-            .open
-            .as_ref()
-            .is_some_and(|it| !record.add_to(&mut *self.storage, it.origin.name()))
+        } else if let Some(open) = &self.open
+            && !record.add_to(&mut *self.storage, open.origin.name())
         {
             self.problem =
                 Some(text!("Your stars were not saved: the browser's storage is full.").into());
@@ -338,15 +330,9 @@ impl Challenges {
     async fn fetch(&self, name: &str, moves: Option<String>) {
         let opened = async {
             let origin = Origin::of(name)?;
-            let path = self
-                .state
-                .borrow()
-                .listed
-                .iter()
-                .find(|it| it.name() == name)
-                .map(|it| it.path.clone());
-            let address = match (&origin, path) {
-                (_, Some(path)) => format!("{FOLDER}/{path}"),
+            let listed = self.state.borrow().listed.iter().find(|it| it.name() == name).cloned();
+            let address = match (&origin, listed) {
+                (_, Some(listed)) => format!("{FOLDER}/{}", listed.path),
                 (Origin::Own(_), _) => {
                     return Err(Error::not_found(text!("There is no challenge “{name}”.", name)));
                 }

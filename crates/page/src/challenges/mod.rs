@@ -27,7 +27,7 @@ use self::trial::Trial;
 use crate::session::PageSession;
 use crate::storage::TextStorage;
 use ringscope_engine::base::Result;
-use ringscope_lab::challenge::{File, Game, attack_of, notation};
+use ringscope_lab::challenge::{File, Game};
 
 /// Number of items up to which the nodes show all of them.
 const MOST_ITEMS: usize = 3;
@@ -72,10 +72,7 @@ impl Playing {
     /// If these are no moves of the challenge.
     pub fn watch(&mut self, moves: &str) -> Result<()> {
         match self {
-            Self::Game(play) => {
-                play.watch(attack_of(moves, &play.challenge().program.clients)?);
-                Ok(())
-            }
+            Self::Game(play) => play.attack_of(moves).map(|attack| play.watch(attack)),
             Self::Puzzle(solving) => solving.watch(moves),
         }
     }
@@ -83,9 +80,7 @@ impl Playing {
     /// The player's best solution, for a link.
     pub fn solution(&self) -> Option<String> {
         match self {
-            Self::Game(play) => {
-                Some(notation(play.best.as_ref()?, &play.challenge().program.clients))
-            }
+            Self::Game(play) => Some(play.notation(play.best.as_ref()?)),
             Self::Puzzle(solving) => solving.solution_of(solving.at),
         }
     }
@@ -102,9 +97,7 @@ impl Playing {
     /// The solution in the challenge's file, as in a link.
     pub fn known_solution(&self) -> String {
         match self {
-            Self::Game(play) => {
-                notation(&play.challenge().solution, &play.challenge().program.clients)
-            }
+            Self::Game(play) => play.notation(&play.challenge().solution),
             Self::Puzzle(solving) => solving::linked(solving.at, &solving.attempt.task.solution),
         }
     }
@@ -116,10 +109,7 @@ impl Playing {
     pub fn stars_for(mut self, moves: &str) -> Result<Record> {
         match &mut self {
             Self::Game(play) => {
-                let game = Game::to_end(
-                    &play.arena,
-                    &attack_of(moves, &play.challenge().program.clients)?,
-                );
+                let game = Game::to_end(&play.arena, &play.attack_of(moves)?);
                 play.best = (game.is_won == Some(true)).then(|| game.attack().clone());
             }
             Self::Puzzle(solving) => solving.repeat(moves)?,
@@ -187,11 +177,13 @@ pub struct Record {
 impl Record {
     const NAMES: [&str; 3] = ["broken", "par", "fixed"];
 
+    pub fn of(is_won: impl Fn(usize) -> bool) -> Self {
+        Self { is_broken: is_won(0), is_par: is_won(1), is_fixed: is_won(2) }
+    }
+
     pub fn read(storage: &dyn TextStorage, challenge: &str) -> Self {
         let text = storage.read(&format!("{PREFIX}{challenge}")).unwrap_or_default();
-        let [is_broken, is_par, is_fixed] =
-            Self::NAMES.map(|name| text.split(' ').any(|it| it == name));
-        Self { is_broken, is_par, is_fixed }
+        Self::of(|star| text.split(' ').any(|it| it == Self::NAMES[star]))
     }
 
     /// Adds these stars to the stored ones. Returns false if the storage has no room.
@@ -202,9 +194,7 @@ impl Record {
     }
 
     pub fn union(self, other: Self) -> Self {
-        let [is_broken, is_par, is_fixed] =
-            [0, 1, 2].map(|at| self.stars()[at] || other.stars()[at]);
-        Self { is_broken, is_par, is_fixed }
+        Self::of(|star| self.stars()[star] || other.stars()[star])
     }
 
     pub fn stars(self) -> [bool; 3] {

@@ -12,7 +12,7 @@ use crate::text;
 use ringscope_engine::base::{NodeId, Result, heap_sort};
 use ringscope_engine::storage::ItemKey;
 use ringscope_lab::adversary::Target;
-use ringscope_lab::challenge::{Arena, Challenge, Game, Remedy, Verdict, notation};
+use ringscope_lab::challenge::{Arena, Challenge, Game, Remedy, Verdict, attack_of, notation};
 use ringscope_lab::{Attack, Hop, Move, Point};
 
 /// The origin of the moves on the board.
@@ -195,7 +195,15 @@ impl Play {
     }
 
     fn id_of(&self, made: Move) -> String {
-        notation(&vec![(Point::Turn(self.game.turn), made)], &self.challenge().program.clients)
+        self.notation(&vec![(Point::Turn(self.game.turn), made)])
+    }
+
+    pub(super) fn notation(&self, attack: &Attack) -> String {
+        notation(attack, &self.challenge().program.clients)
+    }
+
+    pub(super) fn attack_of(&self, moves: &str) -> Result<Attack> {
+        attack_of(moves, &self.challenge().program.clients)
     }
 
     /// The buttons below the stage.
