@@ -53,10 +53,10 @@ pub fn lesson(
                 }
                 if open.is_solution {
                     { solution(open, driver) }
-                    { end(open, next, driver) }
                 } else {
                     { step(open, language.as_deref(), driver) }
                 }
+                if open.is_solution { { end(open, next, driver) } }
                 { onward(open) }
                 { options(open, driver) }
             </article>

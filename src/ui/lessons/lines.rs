@@ -31,11 +31,10 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
     let is_active = |line: &TryLine| matches!(line.state, LineState::Waits | LineState::Going);
     let is_busy = lines.iter().any(is_active);
     let count = lines.len();
-    let onclick =
-        on(
-            driver,
-            move |it| if is_busy { it.hurry_lesson() } else { it.carry_out(group, 0..count) },
-        );
+    let onclick = on(driver, move |it| match is_busy {
+        true => it.hurry_lesson(),
+        false => it.carry_out(group, 0..count),
+    });
     // One button for both, so that it keeps the focus.
     let (class, label, title) = match is_busy {
         true => (

@@ -143,6 +143,7 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
 /// Runs an action of present mode. Returns false if the key has none.
 fn run_action(driver: &Handle, key: &str) -> bool {
     let all = actions(&driver.view().scene);
-    let action = all.into_iter().find(|action| action.key == key);
-    action.inspect(|action| Suggestions::of(driver).follow(action)).is_some()
+    let Some(action) = all.iter().find(|action| action.key == key) else { return false };
+    Suggestions::of(driver).follow(action);
+    true
 }

@@ -7,6 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
+use super::keys::KEYS_OFF;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::load::WantedAnomaly;
 use crate::browser::widgets::hooks::use_flag;
@@ -267,16 +268,12 @@ fn use_address(layout: &Layout, is_wide: &UseStateHandle<bool>) {
         {
             layout().open(destination);
         }
-        let fragment =
-            EventListener::new(
-                &platform::window(),
-                "hashchange",
-                move |_| match opens_of_fragment(&platform::fragment()) {
-                    Some(Ok(destination)) => layout().open(destination),
-                    Some(Err(mistake)) => layout().mistakes.set(vec![mistake]),
-                    None => {}
-                },
-            );
+        let follow = move |_: &Event| match opens_of_fragment(&platform::fragment()) {
+            Some(Ok(destination)) => layout().open(destination),
+            Some(Err(mistake)) => layout().mistakes.set(vec![mistake]),
+            None => {}
+        };
+        let fragment = EventListener::new(&platform::window(), "hashchange", follow);
         let width = platform::on_media_change(HAS_ROOM_FOR_BOTH, move |wide| is_wide.set(wide));
         move || drop((fragment, width))
     });
@@ -302,7 +299,7 @@ fn use_present_keys(layout: &Layout) {
                 return;
             }
             match (event.key().as_str(), is_on) {
-                ("p", _) if !platform::is_root_marked("data-keys-off") => presents.set(!is_on),
+                ("p", _) if !platform::is_root_marked(KEYS_OFF) => presents.set(!is_on),
                 ("Escape", true) => presents.set(false),
                 _ => {}
             }

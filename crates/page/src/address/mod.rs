@@ -217,10 +217,7 @@ fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
 /// no panel.
 pub fn panel_of_fragment(fragment: &str) -> Option<Result<Panel, String>> {
     let value = opened_name(fragment)?;
-    Some(
-        Panel::named(&value)
-            .ok_or_else(|| ignored("panel", &value, &choose_among(&Panel::ALL.map(Panel::id)))),
-    )
+    Some(parse_panel("panel", &value))
 }
 
 /// The name of the tab or panel that a fragment opens.
@@ -286,16 +283,13 @@ fn switch(value: &str) -> Result<bool, String> {
 }
 
 fn parse_panels(name: &str, value: &str, mistakes: &mut Vec<String>) -> Vec<Panel> {
-    let mut panels = Vec::new();
-    for panel_name in value.split(',').map(str::trim).filter(|panel_name| !panel_name.is_empty()) {
-        match Panel::named(panel_name) {
-            Some(panel) => panels.push(panel),
-            None => {
-                mistakes.push(ignored(name, panel_name, &choose_among(&Panel::ALL.map(Panel::id))))
-            }
-        }
-    }
-    panels
+    let names = value.split(',').map(str::trim).filter(|it| !it.is_empty());
+    names.filter_map(|it| parse_panel(name, it).map_err(|why| mistakes.push(why)).ok()).collect()
+}
+
+fn parse_panel(name: &str, value: &str) -> Result<Panel, String> {
+    Panel::named(value)
+        .ok_or_else(|| ignored(name, value, &choose_among(&Panel::ALL.map(Panel::id))))
 }
 
 pub(crate) fn choose_among(names: &[&str]) -> String {

@@ -10,33 +10,16 @@ const TABLE: &str = "Load";
 
 /// Returns the engine's commands for a `workload` line.
 pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
-    let Line::Workload {
-        term,
-        which,
-        rate,
-        reads,
-        items,
-        keys,
-        exponent,
-        hot,
-        size,
-        table,
-        clients,
-    } = line
-    else {
+    let Line::Workload { term, which, rate, reads, items, size, table, clients, .. } = line else {
         return Ok(Vec::new());
     };
     let span = match term {
-        Some(Term::Stop) => {
-            return match (rate, reads, items, keys, exponent, hot, size, table, clients) {
-                (None, None, None, None, None, None, None, None, None) => {
-                    Ok(vec![Command::StopWorkload(*which)])
-                }
-                _ => Err(Error::invalid(
-                    "stop takes no settings: write workload stop, or workload stop w1",
-                )),
-            };
+        Some(Term::Stop) if names_anything(line) => {
+            return Err(Error::invalid(
+                "stop takes no settings: write workload stop, or workload stop w1",
+            ));
         }
+        Some(Term::Stop) => return Ok(vec![Command::StopWorkload(*which)]),
         Some(Term::For(span)) => Some(*span),
         None => None,
     };
@@ -50,7 +33,7 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
         rate: rate.unwrap_or(usual.rate),
         reads: reads.unwrap_or(usual.reads),
         items: items.unwrap_or(usual.items),
-        keys: distribution(*keys, *exponent, *hot)?,
+        keys: keys(line)?,
         size: size.unwrap_or(usual.size),
         clients: clients.unwrap_or(usual.clients),
         ..usual
@@ -58,12 +41,19 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
     Ok(is_new.then_some(Command::DefineTable(schema)).into_iter().chain([start]).collect())
 }
 
+/// Whether a line has any option of a new workload.
+fn names_anything(line: &Line) -> bool {
+    let Line::Workload { rate, reads, items, keys, exponent, hot, size, table, clients, .. } = line
+    else {
+        return false;
+    };
+    let options = (rate, reads, items, keys, exponent, hot, size, table, clients);
+    !matches!(options, (None, None, None, None, None, None, None, None, None))
+}
+
 /// Returns the distribution of keys. An option that belongs to one distribution also selects it.
-fn distribution(
-    keys: Option<KeyPattern>,
-    exponent: Option<Exponent>,
-    hot: Option<HotSet>,
-) -> Result<Keys> {
+fn keys(line: &Line) -> Result<Keys> {
+    let Line::Workload { keys, exponent, hot, .. } = *line else { return Ok(Keys::Uniform) };
     match (keys, exponent, hot) {
         (None, None, None) | (Some(KeyPattern::Uniform), None, None) => Ok(Keys::Uniform),
         (Some(KeyPattern::Sequential), None, None) => Ok(Keys::Sequential),
