@@ -12,7 +12,7 @@ use super::state::{Lessons, Opened};
 use crate::base::Error;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::{platform, share};
-use ringscope_page::address::{Destination, lesson_of_query, panel_is_named, with_lesson};
+use ringscope_page::address::{Destination, lesson_of_query, opened_name, with_lesson};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
 use ringscope_page::session::on_demand::not_loaded;
 use ringscope_page::session::{Action, PageSession};
@@ -75,7 +75,7 @@ impl Lessons {
             (work.keep)(&self.driver);
         }
         store(open.origin.name(), place);
-        lessons.keep();
+        self.keep(&lessons);
         lessons.revision += 1;
         // The browser may show this page again without loading it.
         self.driver.redraw_soon();
@@ -86,14 +86,13 @@ impl Lessons {
         self.save_place();
         if self.state(|lessons| lessons.task.is_some()) {
             // Commands that are still being played may reach a goal.
-            self.state
-                .borrow_mut()
-                .open
-                .iter_mut()
-                .for_each(|open| open.finish_all(&mut self.driver.session_mut()));
+            if let Some(open) = &mut self.state.borrow_mut().open {
+                open.finish_all(&mut self.driver.session_mut());
+            }
             self.update_goals();
         }
         let mut lessons = self.state.borrow_mut();
+        lessons.news = None;
         if let (Some(open), Some(text)) = (lessons.open.take(), lessons.open_text.take()) {
             lessons.left.retain(|(left, _)| left.origin.name() != open.origin.name());
             lessons.left.push((open, text));
@@ -125,7 +124,7 @@ impl Lessons {
             (lessons.trouble, lessons.fetching, lessons.entry) = (None, None, wanted.clone());
         });
         let Some(name) = wanted else { return self.return_to_own_cluster() };
-        if !panel_is_named(&platform::fragment()) {
+        if opened_name(&platform::fragment()).is_none() {
             self.driver.open(Destination::Tab(lessons::LESSONS));
         }
         if !self.continue_left(&name) {
@@ -156,7 +155,7 @@ impl Lessons {
         place: &SavedPlace,
         replay: Result<share::Replayer, Error>,
     ) -> Result<(), Error> {
-        let kept = self.state(|lessons| lessons.kept(origin.name()));
+        let kept = self.kept(origin.name());
         self.leave_own_cluster();
         let replay = |session: &mut PageSession| replay.as_ref().map_err(Error::clone)?(session);
         let parts = (origin, lesson, kept);

@@ -1,8 +1,7 @@
 //! The line that starts or stops a workload.
 
-use crate::schema::undeclared;
+use crate::schema::schema_of;
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Command, Exponent, HotSet, KeyPattern, Keys, Workload, World};
 use ringscope_syntax::{Line, Term};
 
@@ -15,27 +14,21 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
         return Ok(Vec::new());
     };
     let span = match term {
-        Some(Term::Stop) => {
-            return match names_anything(line) {
-                true => Err(Error::invalid(
-                    "stop takes no settings: write workload stop, or workload stop w1",
-                )),
-                false => Ok(vec![Command::StopWorkload(*which)]),
-            };
+        Some(Term::Stop) if names_anything(line) => {
+            return Err(Error::invalid(
+                "stop takes no settings: write workload stop, or workload stop w1",
+            ));
         }
+        Some(Term::Stop) => return Ok(vec![Command::StopWorkload(*which)]),
         Some(Term::For(span)) => Some(*span),
         None => None,
     };
     if let Some(id) = which {
         return Err(Error::invalid(format!("{id} can only follow stop, as in workload stop {id}")));
     }
-    let name = TableName::new(table.as_deref().unwrap_or(TABLE))?;
-    let mut commands = Vec::new();
-    if world.table(&name).is_none() {
-        commands.push(Command::DefineTable(undeclared(name.as_str())?));
-    }
-    let usual = Workload::of(name);
-    commands.push(Command::StartWorkload(Workload {
+    let (schema, is_new) = schema_of(world, table.as_deref().unwrap_or(TABLE))?;
+    let usual = Workload::of(schema.name.clone());
+    let start = Command::StartWorkload(Workload {
         span,
         rate: rate.unwrap_or(usual.rate),
         reads: reads.unwrap_or(usual.reads),
@@ -44,8 +37,8 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
         size: size.unwrap_or(usual.size),
         clients: clients.unwrap_or(usual.clients),
         ..usual
-    }));
-    Ok(commands)
+    });
+    Ok(is_new.then_some(Command::DefineTable(schema)).into_iter().chain([start]).collect())
 }
 
 /// Whether a line has any option of a new workload.
@@ -54,12 +47,8 @@ fn names_anything(line: &Line) -> bool {
     else {
         return false;
     };
-    let numbers = [*rate, reads.map(u32::from), *items, *size, clients.map(u32::from)];
-    numbers.iter().any(Option::is_some)
-        || keys.is_some()
-        || exponent.is_some()
-        || hot.is_some()
-        || table.is_some()
+    let options = (rate, reads, items, keys, exponent, hot, size, table, clients);
+    !matches!(options, (None, None, None, None, None, None, None, None, None))
 }
 
 /// Returns the distribution of keys. An option that belongs to one distribution also selects it.
