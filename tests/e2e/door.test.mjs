@@ -75,6 +75,21 @@ test.main("the logo leads to the door, which leaves the reader's work alone, als
   assert.deepEqual(page.complaints, []);
 });
 
+test("the playground's first write is not left paused by a challenge or a lesson", async () => {
+  for (const [way, task] of [["#door-play", "#play-yesterdays-news"], ["#door-learn", "#lesson-05-stale-read"]]) {
+    const page = await newPage(browser, { isNew: true });
+    await open(page);
+    await page.click(way);
+    await page.click(task);
+    await page.locator("#all-challenges, #lesson-step").waitFor();
+    await page.goBack();
+    await page.goBack();
+    await page.click("#door-explore");
+    await page.locator("#status", { hasText: "Write succeeded" }).waitFor();
+    await page.context().close();
+  }
+});
+
 test("a file that is dragged over the door is opened in the playground", async () => {
   const page = await newPage(browser, { isNew: true });
   await open(page);

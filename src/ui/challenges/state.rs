@@ -17,7 +17,6 @@ use crate::browser::views::Views;
 use crate::browser::{platform, share};
 use crate::files::text_of;
 use crate::lab::challenge::{self, Remedy, Texts};
-use crate::travel::BranchId;
 use ringscope_page::address::{Destination, Tab, challenge_of_query, with_challenge};
 use ringscope_page::challenges::{Phase, Playing, Record};
 use ringscope_page::homework::proof_of_fix;
@@ -52,7 +51,7 @@ pub struct ChallengeState {
     pub problem: Option<String>,
     pub storage: Box<dyn TextStorage>,
     /// The branch of the player's own cluster.
-    own: Option<BranchId>,
+    own: Option<share::OwnCluster>,
 }
 
 pub struct Open {
@@ -227,8 +226,7 @@ impl Challenges {
     fn show(&self, state: &mut ChallengeState) {
         let Some(Open { playing, .. }) = &state.open else { return };
         if self.driver.session().board().is_none() {
-            state.own = Some(self.driver.session().history().branch().id);
-            share::RUNS.get().into_iter().for_each(|work| (work.keep)(&self.driver));
+            state.own = Some(share::OwnCluster::leave(&self.driver));
         }
         if let Err(error) = playing.show(&mut self.driver.session_mut()) {
             state.problem = Some(error.message);
@@ -401,11 +399,8 @@ impl Challenges {
         let (mut state, mut session) = (self.state.borrow_mut(), self.driver.session_mut());
         let own = state.own.take().filter(|_| session.board().is_some());
         (state.open, state.problem) = (None, problem.map(|error| error.message));
-        own.iter().for_each(|own| _ = session.change_over_to(*own));
+        own.iter().for_each(|own| own.show(&mut session));
         session.clear_board();
-        if own.is_some() {
-            session.set_playback(false);
-        }
         drop((state, session));
         match own {
             Some(_) => Views::of(&self.driver).choose(None),

@@ -14,8 +14,8 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::{platform, share};
 use ringscope_page::address::{Destination, lesson_of_query, opened_name, with_lesson};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
+use ringscope_page::session::PageSession;
 use ringscope_page::session::on_demand::not_loaded;
-use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
 /// The prefix of the storage keys, before the page's path and the lesson's name.
@@ -170,13 +170,9 @@ impl Lessons {
 
     /// Notes and saves the reader's own cluster, before a lesson replaces it.
     pub(super) fn leave_own_cluster(&self) {
-        let (cluster, branch) = {
-            let session = self.driver.session();
-            (session.cluster(), session.history().branch().id)
-        };
+        let cluster = self.driver.session().cluster();
         if self.state(|lessons| !lessons.clusters.contains(&cluster)) {
-            self.state.borrow_mut().own = Some(branch);
-            share::RUNS.get().into_iter().for_each(|work| (work.keep)(&self.driver));
+            self.state.borrow_mut().own = Some(share::OwnCluster::leave(&self.driver));
         }
     }
 
@@ -185,7 +181,8 @@ impl Lessons {
         let here = self.driver.session().cluster();
         let own = self.state(|lessons| lessons.own.filter(|_| lessons.clusters.contains(&here)));
         if let Some(own) = own {
-            self.driver.perform(Action::SwitchBranch(own));
+            own.show(&mut self.driver.session_mut());
+            self.driver.redraw();
         }
     }
 }

@@ -12,7 +12,6 @@ use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::{host, platform, share};
 use crate::lab::Anomaly;
 use crate::lesson::Lesson;
-use crate::travel::BranchId;
 use ringscope_page::address::{Destination, Tab};
 use ringscope_page::lessons::progress::Point;
 use ringscope_page::lessons::{
@@ -95,7 +94,7 @@ pub struct LessonsState {
     /// A file that was opened as a lesson, and is a challenge.
     pub(super) challenge: Option<(Origin, String)>,
     /// The reader's own cluster, which lessons have replaced: its branch.
-    pub(super) own: Option<BranchId>,
+    pub(super) own: Option<share::OwnCluster>,
     /// The numbers of the clusters of lessons.
     pub(super) clusters: Vec<u64>,
     /// The text of the open lesson.

@@ -9,6 +9,7 @@ mod tab_work;
 use opening::load_for;
 use yew::prelude::*;
 
+pub use dialog::CopyBlock;
 pub use opening::{InitialRun, LinkRemark};
 
 use super::driver::Handle;
@@ -16,6 +17,7 @@ use super::platform::parts::part;
 use super::widgets::Draw;
 use crate::base::Result;
 use crate::browser::platform::parts::Later;
+use crate::travel::BranchId;
 use ringscope_page::session::PageSession;
 use ringscope_page::share::{Run, record_exactly, replay_on};
 
@@ -52,4 +54,26 @@ async fn prepare(text: String) -> Result<Replayer> {
     let run = Run::parse(&text)?;
     let sample = load_for(&run).await?;
     Ok(Box::new(move |session| replay_on(session, run.clone(), sample.clone())))
+}
+
+/// The reader's own cluster, while a lesson or a challenge takes its place.
+#[derive(Clone, Copy)]
+pub struct OwnCluster {
+    branch: BranchId,
+    was_playing: bool,
+}
+
+impl OwnCluster {
+    /// Notes the cluster that is shown, and saves it for a reload.
+    pub fn leave(driver: &Handle) -> Self {
+        RUNS.get().into_iter().for_each(|work| (work.keep)(driver));
+        let session = driver.session();
+        Self { branch: session.history().branch().id, was_playing: session.playing }
+    }
+
+    /// Shows it again, as it was left.
+    pub fn show(self, session: &mut PageSession) {
+        session.change_over_to(self.branch);
+        session.set_playback(self.was_playing);
+    }
 }
