@@ -167,6 +167,7 @@ test("the page and the command line give the same grades, and name a damaged fil
   await ada.getByTitle("Goal 1").click();
   await page.locator("#status b", { hasText: "Read failed" }).waitFor();
   await ada.getByTitle("Star 1").click();
+  assert.equal(await page.textContent("#graded-student"), "Ada");
   await page.click("#all-challenges");
   await ada.waitFor();
   assert.deepEqual(page.complaints, []);

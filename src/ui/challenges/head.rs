@@ -8,6 +8,7 @@ use super::state::{ChallengeState, Open};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
 use crate::browser::widgets::popovers;
+use ringscope_page::lessons::GRADE;
 use ringscope_page::text;
 
 pub fn of_map(state: &ChallengeState) -> Html {
@@ -22,14 +23,19 @@ pub fn of_map(state: &ChallengeState) -> Html {
 }
 
 pub fn of_challenge(open: &Open, driver: &Handle) -> Html {
-    let back = if open.origin.is_task() { text!("All tasks") } else { text!("All challenges") };
+    let is_graded = open.task.as_ref().is_some_and(|task| task.home == GRADE);
+    let back = match open.origin.is_task() {
+        _ if is_graded => GRADE.label(),
+        true => text!("All tasks"),
+        false => text!("All challenges"),
+    };
     html! {
         <>
             <button type="button" class="ghost" id="all-challenges" aria-label={back} onclick={on(driver, |it| it.close())}>
                 { "← " }<span class="is-roomy">{ back }</span>
             </button>
             <h1 id="challenge-title" tabindex="-1">{ open.texts.title.clone() }</h1>
-            { stars(open.stars) }
+            if is_graded { <bdi id="graded-student">{ open.origin.name() }</bdi> } else { { stars(open.stars) } }
             <span class="grow"></span>
             { switch(open, "ghost is-roomy", driver) }
         </>
