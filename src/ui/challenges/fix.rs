@@ -37,7 +37,7 @@ pub fn fix(play: &Play, open: &Open, driver: &Handle) -> Html {
     html! {
         <section id="challenge-fix" tabindex="-1">
             <h4>{ if open.stars.is_fixed { text!("Try another fix") } else { text!("Choose a fix for the third star") } }</h4>
-            if !faults.is_empty() { <p class="hint">{ text!("Requests must succeed even if: {faults}.", faults) }</p> }
+            if !faults.is_empty() { <p class="hint">{ text!("Requests must succeed despite these faults: {faults}.", faults) }</p> }
             { Html::from_iter(fixes) }
             <p class="hint">
                 { text!("The same attack runs against your fix, and the computer tries {runs} more.", runs = grouped(RUNS as usize)) }

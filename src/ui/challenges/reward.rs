@@ -6,6 +6,7 @@ use super::state::{ChallengeState, Open};
 use super::{goal, on};
 use crate::browser::driver::Handle;
 use crate::browser::platform;
+use crate::browser::share::CopyBlock;
 use ringscope_page::address::{with_challenge, with_lesson};
 use ringscope_page::challenges::{Playing, Record};
 use ringscope_page::lessons::Origin;
@@ -63,8 +64,7 @@ pub fn links(open: &Open) -> Html {
             if let Some(link) = link {
                 <details>
                     <summary>{ text!("Link to your solution") }</summary>
-                    <input id="solution-link" aria-label={text!("Link to your solution")} readonly=true
-                        value={platform::page_address() + &link} onclick={|_| platform::select_text("solution-link")} />
+                    <CopyBlock id="solution-link" name={text!("Link")} rows="2" text={platform::page_address() + &link} />
                 </details>
             }
         </>

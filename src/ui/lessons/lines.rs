@@ -97,7 +97,11 @@ fn button(open: &LessonProgress, group: usize, button: &Button, driver: &Handle)
                 <div>
                     { mark }<b>{ text!("Your turn") }</b><span class="aloud">{ aloud }</span>
                     <button type="button" class={classes!("link", hurry)} {onclick}>
-                        { if is_busy { text!("Skip animation") } else { text!("Do it for me") } }
+                        { match state {
+                            _ if is_busy => text!("Skip animation"),
+                            LineState::Done(_) => text!("Do it again"),
+                            _ => text!("Do it for me"),
+                        } }
                     </button>
                 </div>
                 <p>{ button.words.clone() }</p>
