@@ -167,7 +167,7 @@ const SHRUNK: usize = 20;
 #[expect(clippy::disallowed_types, reason = "how fast it goes is a matter of real time")]
 pub fn campaign(options: &Options) -> ExitCode {
     if !options.replication.has(Capability::Quorums) && options.r.or(options.w).is_some() {
-        eprintln!("ringscope: {}", options.replication.refusal("R or W"));
+        notice!("{}", options.replication.refusal("R or W"));
         return ExitCode::FAILURE;
     }
     let begin = std::time::Instant::now();
@@ -249,6 +249,6 @@ fn write_scenario(options: &Options, seed: u64, violation: &Violation) {
         std::fs::create_dir_all(&options.out).and_then(|()| std::fs::write(&path, scenario));
     match written {
         Ok(()) => outln!("  shrunk to {} steps: {}", plan.steps.len(), path.display()),
-        Err(error) => eprintln!("ringscope: cannot write {}: {error}", path.display()),
+        Err(error) => notice!("cannot write {}: {error}", path.display()),
     }
 }

@@ -38,7 +38,7 @@ const MAX_BYTES: u64 = 1 << 30;
 /// Checks each file, and prints the verdicts.
 pub fn run(options: &Options) -> ExitCode {
     if options.svg.is_some() && options.files.len() > 1 {
-        eprintln!("ringscope: --svg draws one history, but {} were given", options.files.len());
+        notice!("--svg draws one history, but {} were given", options.files.len());
         return ExitCode::from(2);
     }
     let codes = options.files.iter().map(|file| check_file(file, options));
@@ -53,7 +53,7 @@ fn check_file(file: &Path, options: &Options) -> u8 {
             if options.json {
                 outln!("{}", json!({ "file": name, "linearizable": null, "error": why }));
             }
-            eprintln!("ringscope: {name}: {why}");
+            notice!("{name}: {why}");
             return 2;
         }
     };
@@ -67,7 +67,7 @@ fn check_file(file: &Path, options: &Options) -> u8 {
     if let Some((path, conflict)) = options.svg.as_ref().zip(report.conflicts.first())
         && let Err(error) = std::fs::write(path, conflict.picture(&calls))
     {
-        eprintln!("ringscope: cannot write {}: {error}", path.display());
+        notice!("cannot write {}: {error}", path.display());
         return 2;
     }
     match report.is_linearizable() {

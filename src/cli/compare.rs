@@ -1,11 +1,11 @@
 //! `ringscope compare`: the same workload on several configurations, and what each costs.
 
 use std::path::Path;
-use std::process::ExitCode;
 
 use clap::Args;
 use serde_json::{Map, Number, Value, json};
 
+use super::output::cannot;
 use super::{parallel, reading};
 use crate::base::{Duration, Error, Result, tenths};
 use crate::lab::compare::{
@@ -38,25 +38,18 @@ pub struct Options {
 const STEPS: u64 = 1 << 20;
 
 /// Runs all configurations, and prints the comparison.
-pub fn run(options: &Options) -> ExitCode {
-    let compared =
-        text(options).and_then(|text| configurations(&text)).and_then(|configurations| {
-            let compared = parallel::map(&configurations, compare);
-            let compared = compared.into_iter().collect::<Result<Vec<Compared>>>()?;
-            Ok((configurations, compared))
-        });
-    match compared {
-        Ok((configurations, compared)) if options.json => {
-            outln!("{:#}", as_json(&configurations, &compared));
-        }
-        Ok((_, compared)) if options.csv => out!("{}", csv(&compared)),
-        Ok((configurations, compared)) => out!("{}", as_text(&configurations, &compared)),
-        Err(error) => {
-            eprintln!("ringscope: {error}");
-            return ExitCode::from(2);
-        }
+pub fn run(options: &Options) -> Result<()> {
+    let configurations = configurations(&text(options)?)?;
+    let compared = parallel::map(&configurations, compare);
+    let compared = compared.into_iter().collect::<Result<Vec<Compared>>>()?;
+    if options.json {
+        outln!("{:#}", as_json(&configurations, &compared));
+    } else if options.csv {
+        out!("{}", csv(&compared));
+    } else {
+        out!("{}", as_text(&configurations, &compared));
     }
-    ExitCode::SUCCESS
+    Ok(())
 }
 
 /// Returns the text of the comparison: that of a file, or one made of the arguments.
@@ -65,8 +58,8 @@ fn text(options: &Options) -> Result<String> {
     if let [file] = &options.what[..]
         && (!file.contains('=') || Path::new(file).exists())
     {
-        let text = reading::read_text(Path::new(file));
-        let text = text.map_err(|error| Error::refused(format!("cannot read {file}: {error}")))?;
+        let file = Path::new(file);
+        let text = reading::read_text(file).map_err(|error| cannot("read", file, error))?;
         return Ok(format!("{lines}\n{text}").trim_start().to_owned());
     }
     let clusters = options.what.iter().map(|settings| format!("cluster {settings}\n"));
@@ -74,7 +67,7 @@ fn text(options: &Options) -> Result<String> {
 }
 
 fn compare(configuration: &Configuration) -> Result<Compared> {
-    let named = |error: Error| Error::refused(format!("{}: {}", configuration.name, error.message));
+    let named = |error: Error| error.about(&configuration.name);
     let mut comparing = Comparing::new(configuration).map_err(named)?;
     while comparing.advance(STEPS).map_err(named)? {}
     Ok(comparing.finish())

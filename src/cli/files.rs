@@ -4,6 +4,7 @@ use std::path::{Path, PathBuf};
 
 use clap::Args;
 
+use super::output::cannot;
 use crate::base::{Error, Result};
 use crate::data::TableName;
 use crate::files::{Export, Format, Program, calls, formulas, newest_items, script};
@@ -49,8 +50,8 @@ impl Leaving {
             let items = newest_items(world, &name);
             let formulas = if format == Format::Csv { formulas(&items) } else { 0 };
             if formulas > 0 && !self.mark_formulas {
-                eprintln!(
-                    "ringscope: {file}: texts that spreadsheets take for formulas: {formulas}. They begin \
+                notice!(
+                    "{file}: texts that spreadsheets take for formulas: {formulas}. They begin \
                      with =, +, - or @; --mark-formulas marks them as text"
                 );
             }
@@ -58,9 +59,7 @@ impl Leaving {
                 for loss in crate::files::losses(schema, &items) {
                     let (attribute, types, count) =
                         (&loss.attribute, loss.types.join(", "), loss.items);
-                    eprintln!(
-                        "ringscope: {file}: {attribute} is {types} in {count} items: as text"
-                    );
+                    notice!("{file}: {attribute} is {types} in {count} items: as text");
                 }
             }
             let export = Export::new(schema, items, format, packs);
@@ -91,6 +90,5 @@ fn format_of(file: &str) -> Result<(Format, bool)> {
 }
 
 pub fn save(file: &Path, bytes: &[u8]) -> Result<()> {
-    std::fs::write(file, bytes)
-        .map_err(|error| Error::refused(format!("cannot write {}: {error}", file.display())))
+    std::fs::write(file, bytes).map_err(|error| cannot("write", file, error))
 }

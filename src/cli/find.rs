@@ -7,7 +7,8 @@ use std::process::ExitCode;
 use clap::Args;
 
 use super::campaign::seeds;
-use crate::base::Duration;
+use super::files::save;
+use crate::base::{Duration, Error};
 use crate::lab::{Advice, Anomaly, Finding, MoveKind, Rules, Runs, Search, Systematic};
 use crate::protocol::{Capability, MESSAGE_LIFETIME};
 use crate::scenario::Session;
@@ -48,20 +49,13 @@ pub struct Find {
 }
 
 /// Exit status 1 means that nothing was found.
-pub fn run(options: &Find) -> ExitCode {
-    let config = match config(&options.cluster) {
-        Ok(config) if !config.modes.has(Capability::Quorums) => {
-            eprintln!(
-                "ringscope: find needs replication=quorum. For leaders, use: campaign --replication leader"
-            );
-            return ExitCode::from(2);
-        }
-        Ok(config) => config,
-        Err(error) => {
-            eprintln!("ringscope: {error}");
-            return ExitCode::from(2);
-        }
-    };
+pub fn run(options: &Find) -> Result<ExitCode, Error> {
+    let config = config(&options.cluster)?;
+    if !config.modes.has(Capability::Quorums) {
+        return Err(Error::invalid(
+            "find needs replication=quorum. For leaders, use: campaign --replication leader",
+        ));
+    }
     let Find { anomaly, seeds, no_faults, .. } = options;
     let has_faults = !no_faults && options.max_moves > 0;
     let search = Search { anomaly: *anomaly, config, seeds: seeds.clone(), has_faults };
@@ -74,7 +68,7 @@ pub fn run(options: &Find) -> ExitCode {
     let mut runs = Runs::new(search.clone(), rules.clone());
     let Some(mut found) = runs.by_ref().flatten().next() else {
         outln!("{}", not_found(&search, &rules, runs.systematic()));
-        return ExitCode::FAILURE;
+        return Ok(ExitCode::FAILURE);
     };
     while found.step() {}
     let finding = found.finding();
@@ -86,15 +80,12 @@ pub fn run(options: &Find) -> ExitCode {
             out!("{}", finding.scenario);
         }
         Some(path) => {
-            if let Err(error) = std::fs::write(path, &finding.scenario) {
-                eprintln!("ringscope: cannot write {}: {error}", path.display());
-                return ExitCode::from(2);
-            }
+            save(path, finding.scenario.as_bytes())?;
             outln!("{}{remedy}", finding.explanation());
             outln!("The run is in {}: drop it on the page, or run it", path.display());
         }
     }
-    ExitCode::SUCCESS
+    Ok(ExitCode::SUCCESS)
 }
 
 fn remedy(anomaly: Anomaly, finding: &Finding) -> String {
@@ -143,7 +134,7 @@ fn moves(count: u8) -> String {
 }
 
 fn delay(text: &str) -> Result<Duration, String> {
-    let delay: Duration = text.parse().map_err(|error: crate::base::Error| error.message)?;
+    let delay: Duration = text.parse().map_err(|error: Error| error.message)?;
     match delay.0 > 0 && delay < MESSAGE_LIFETIME {
         true => Ok(delay),
         false => {

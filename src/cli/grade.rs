@@ -2,6 +2,7 @@
 
 use std::path::{Path, PathBuf};
 
+use super::output::printable;
 use super::reading::read_text;
 use crate::base::{Error, Result};
 use ringscope_page::homework::{Assignment, Gradebook, Submission, WrongAnswer};
@@ -92,9 +93,4 @@ fn print(book: &Gradebook) {
     for WrongAnswer { count, task, question, answer } in wrong {
         outln!("{count:4} × {}\n       {task}: {question}", printable(&answer));
     }
-}
-
-/// A student's text must not control the terminal.
-fn printable(text: &str) -> String {
-    text.replace(char::is_control, " ")
 }

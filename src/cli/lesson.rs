@@ -35,7 +35,7 @@ fn check(file: &Path, trace: bool) -> bool {
     let text = match read_text(file) {
         Ok(text) => text,
         Err(error) => {
-            eprintln!("ringscope: cannot read {name}: {error}");
+            notice!("cannot read {name}: {error}");
             return false;
         }
     };

@@ -7,6 +7,9 @@ use std::process::ExitCode;
 use clap::{Args, Command};
 use clap_complete::{Shell, generate};
 
+use super::output::cannot;
+use crate::base::Result;
+
 /// Write the man pages into a folder: one for the program, and one for each command.
 #[derive(Args)]
 pub struct Options {
@@ -14,14 +17,10 @@ pub struct Options {
     folder: PathBuf,
 }
 
-pub fn write(Options { folder }: &Options, program: Command) -> ExitCode {
-    match fs::create_dir_all(folder).and_then(|()| clap_mangen::generate_to(program, folder)) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("ringscope: cannot write into {}: {error}", folder.display());
-            ExitCode::from(2)
-        }
-    }
+pub fn write(Options { folder }: &Options, program: Command) -> Result<()> {
+    let failed = |error| cannot("write into", folder, error);
+    fs::create_dir_all(folder).map_err(failed)?;
+    clap_mangen::generate_to(program, folder).map_err(failed)
 }
 
 /// Print the completion script for a shell.

@@ -25,11 +25,13 @@ mod staleness;
 
 use std::borrow::Cow;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
+use std::process::{ExitCode, Termination};
 
 use clap::{CommandFactory, Parser, Subcommand};
 
+use crate::base::Result;
 use crate::scenario::{Session, typed_script};
+use output::cannot;
 
 /// An interactive simulator of a Dynamo-style database.
 #[derive(Parser)]
@@ -77,23 +79,23 @@ enum Command {
 /// Runs the command line, and returns its exit code.
 pub fn main() -> ExitCode {
     match arguments().command {
-        Command::Run { file, check, leaving } => run(&file, check, &leaving),
-        Command::Import(options) => import::import(&options),
+        Command::Run { file, check, leaving } => exit(run(&file, check, &leaving), 2),
+        Command::Import(options) => exit(import::run(&options), 2),
         Command::Campaign(options) => campaign::campaign(&options),
-        Command::Find(options) => find::run(&options),
-        Command::Compare(options) => compare::run(&options),
-        Command::Staleness(options) => staleness::run(&options),
+        Command::Find(options) => exit(find::run(&options), 2),
+        Command::Compare(options) => exit(compare::run(&options), 2),
+        Command::Staleness(options) => exit(staleness::run(&options), 2),
         Command::Check(options) => check::run(&options),
         Command::Lesson(options) => lesson::lesson(&options),
-        Command::Assign(options) => exit(assign::run(&options)),
-        Command::Grade(options) => exit(grade::run(&options)),
-        Command::Play(options) => play::play(&options),
-        Command::Serve(options) => serve::serve(&options),
-        Command::Tell(options) => serve::tell(&options),
-        Command::Health(address) => exit(serve::health(&address)),
-        Command::Shake(options) => shake::shake(&options),
+        Command::Assign(options) => exit(assign::run(&options), 1),
+        Command::Grade(options) => exit(grade::run(&options), 1),
+        Command::Play(options) => exit(play::run(&options), 1),
+        Command::Serve(options) => exit(serve::run(&options), 1),
+        Command::Tell(options) => exit(options.send(), 2),
+        Command::Health(address) => exit(serve::health(&address), 1),
+        Command::Shake(options) => exit(shake::run(&options), 2),
         Command::Completions(options) => man::print(&options, Arguments::command()),
-        Command::Man(options) => man::write(&options, Arguments::command()),
+        Command::Man(options) => exit(man::write(&options, Arguments::command()), 2),
     }
 }
 
@@ -106,25 +108,19 @@ fn arguments() -> Arguments {
         if advice.is_empty() || !error.use_stderr() {
             error.exit();
         }
-        advice.iter().for_each(|line| eprintln!("ringscope: {line}"));
+        advice.iter().for_each(|line| notice!("{line}"));
         std::process::exit(2)
     })
 }
 
-fn exit(result: crate::base::Result<()>) -> ExitCode {
-    let result = result.inspect_err(|error| eprintln!("ringscope: {}", error.message));
-    result.map_or(ExitCode::FAILURE, |()| ExitCode::SUCCESS)
+/// Returns the exit code of a command. An error is printed, and its code is `error_code`.
+fn exit(result: Result<impl Termination>, error_code: u8) -> ExitCode {
+    let result = result.inspect_err(|error| notice!("{error}"));
+    result.map_or(ExitCode::from(error_code), Termination::report)
 }
 
-fn run(file: &Path, check: bool, leaving: &files::Leaving) -> ExitCode {
-    let text = match reading::read_text(file) {
-        Ok(text) => text,
-        Err(error) => {
-            eprintln!("ringscope: cannot read {}: {error}", file.display());
-            return ExitCode::from(2);
-        }
-    };
-    let text = with_end(text);
+fn run(file: &Path, check: bool, leaving: &files::Leaving) -> Result<ExitCode> {
+    let text = with_end(reading::read_text(file).map_err(|error| cannot("read", file, error))?);
     let typed = match typed_script(&text) {
         Cow::Owned(typed) => Some(typed),
         Cow::Borrowed(_) => None,
@@ -139,24 +135,21 @@ fn run(file: &Path, check: bool, leaving: &files::Leaving) -> ExitCode {
     match session.print_script(&script) {
         Ok(printout) => {
             printout.pieces().for_each(|piece| out!("{piece}"));
-            if let Err(error) = leaving.write(&session) {
-                eprintln!("ringscope: {error}");
-                return ExitCode::from(2);
-            }
+            leaving.write(&session)?;
             // Expected output may have curly quotes, for example in the key of an item.
             let is_other = || other.is_some_and(|text| printout.is(&text));
             if check && !printout.is(&script) && !is_other() {
-                eprintln!("ringscope: the output differs from what {} expects", file.display());
-                return ExitCode::FAILURE;
+                notice!("the output differs from what {} expects", file.display());
+                return Ok(ExitCode::FAILURE);
             }
-            ExitCode::SUCCESS
+            Ok(ExitCode::SUCCESS)
         }
         Err(error) => {
             match reading::advice(file, &script, "run").filter(|_| session.world().is_none()) {
-                Some(advice) => eprintln!("ringscope: {advice}"),
-                None => eprintln!("ringscope: {}: {error}", file.display()),
+                Some(advice) => notice!("{advice}"),
+                None => notice!("{}: {error}", file.display()),
             }
-            ExitCode::FAILURE
+            Ok(ExitCode::FAILURE)
         }
     }
 }

@@ -1,7 +1,6 @@
 //! `ringscope play`: serves the page alone, as any static host does.
 
 use std::path::PathBuf;
-use std::process::ExitCode;
 
 use axum::Router;
 use axum::response::Html;
@@ -24,17 +23,7 @@ pub struct Play {
 }
 
 /// Serves the page until the process ends.
-pub fn play(options: &Play) -> ExitCode {
-    match run(options) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("ringscope: {error}");
-            ExitCode::FAILURE
-        }
-    }
-}
-
-fn run(options: &Play) -> Result<()> {
+pub fn run(options: &Play) -> Result<()> {
     let page = page::find(options.page.as_deref())?.ok_or_else(|| Error::refused(page::MISSING))?;
     let listening = listen(None, options.port)?;
     say(&format!("The page is at http://{}/", listening.address));

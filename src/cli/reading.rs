@@ -28,11 +28,8 @@ pub fn read_text(file: &Path) -> Result<String> {
 /// Names the command that opens a file, if it is not the one that was given the file.
 pub fn advice(file: &Path, text: &str, given: &str) -> Option<String> {
     let name = file.display().to_string();
-    let mut end = text.len().min(HEAD);
-    while !text.is_char_boundary(end) {
-        end -= 1;
-    }
-    let (what, command) = match Content::of(&name, &text.as_bytes()[..end]) {
+    let head = &text[..text.floor_char_boundary(HEAD)];
+    let (what, command) = match Content::of(&name, head.as_bytes()) {
         Content::Items | Content::Model => ("items of a table", "import"),
         content if content.is_template() => ("a CloudFormation template", "import"),
         Content::Lesson => ("a lesson", "lesson"),

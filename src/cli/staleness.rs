@@ -1,12 +1,10 @@
 //! `ringscope staleness`: how often a read returns the newest write, observed and predicted.
 
-use std::process::ExitCode;
-
 use clap::Args;
 use serde_json::{Value, json};
 
 use super::parallel;
-use crate::base::{Duration, tenths};
+use crate::base::{Duration, Error, tenths};
 use crate::lab::{Prediction, Reads, observe, predict};
 use crate::protocol::{Coordinators, MESSAGE_LIFETIME};
 use crate::sim::{ClusterConfig, NetworkPreset};
@@ -70,25 +68,32 @@ fn delay(text: &str) -> Result<Duration, String> {
 }
 
 /// Observes and predicts, and prints both.
-pub fn run(options: &Options) -> ExitCode {
+pub fn run(options: &Options) -> Result<(), Error> {
     let Options { network, n, r, w, coordinator, seed, .. } = *options;
     let nodes = options.nodes.unwrap_or(5.max(u16::from(n) + 2));
     let config =
         ClusterConfig { nodes, n, r, w, network, coordinator, seed, ..ClusterConfig::default() };
-    if let Err(error) = config.check() {
-        eprintln!("ringscope: {error}");
-        return ExitCode::from(2);
-    }
+    config.check()?;
     let mut delays = options.at.clone();
     delays.sort_unstable();
     delays.dedup();
     let prediction = predict(&config, SAMPLES);
     let seen = observed(&config, &delays, options.writes);
+    let measured = Measured { config, writes: options.writes, delays, seen, prediction };
     match options.json {
-        true => outln!("{}", as_json(&config, options.writes, &delays, &seen, &prediction)),
-        false => out!("{}", as_text(&config, options.writes, &delays, &seen, &prediction)),
+        true => outln!("{}", as_json(&measured)),
+        false => out!("{}", as_text(&measured)),
     }
-    ExitCode::SUCCESS
+    Ok(())
+}
+
+/// The reads that were observed at each delay, and the prediction for the same cluster.
+struct Measured {
+    config: ClusterConfig,
+    writes: u32,
+    delays: Vec<Duration>,
+    seen: Vec<Reads>,
+    prediction: Prediction,
 }
 
 /// Observes on all cores.
@@ -106,13 +111,7 @@ fn observed(config: &ClusterConfig, delays: &[Duration], writes: u32) -> Vec<Rea
     all
 }
 
-fn as_text(
-    config: &ClusterConfig,
-    writes: u32,
-    delays: &[Duration],
-    seen: &[Reads],
-    prediction: &Prediction,
-) -> String {
+fn as_text(Measured { config, writes, delays, seen, prediction }: &Measured) -> String {
     let ClusterConfig { nodes, n, r, w, network, coordinator, .. } = config;
     let mut text = format!(
         "Reads that return the newest write, by the time since it was acknowledged\n\
@@ -133,13 +132,7 @@ fn as_text(
     }
 }
 
-fn as_json(
-    config: &ClusterConfig,
-    writes: u32,
-    delays: &[Duration],
-    seen: &[Reads],
-    prediction: &Prediction,
-) -> Value {
+fn as_json(Measured { config, writes, delays, seen, prediction }: &Measured) -> Value {
     let ClusterConfig { nodes, n, r, w, network, coordinator, seed, .. } = config;
     let reads = delays.iter().zip(seen).map(|(delay, reads)| {
         json!({

@@ -24,7 +24,7 @@ use crate::files::{
     About, Content, Decimal, Description, Encoding, Header, Manifest, Model, ReadOptions, Survey,
     data_files, is_aside, separator, table_name, typed_attributes,
 };
-use source::{Source, in_file};
+use source::Source;
 use table::Table;
 pub use tables::Tables;
 use target::{Change, Printer, Target};
@@ -89,19 +89,18 @@ pub struct Import {
 }
 
 /// Imports the files, and reports the items that were refused.
-pub fn import(options: &Import) -> ExitCode {
-    match options.run() {
-        Ok(0) => ExitCode::SUCCESS,
-        Ok(_) => ExitCode::FAILURE,
-        Err(error) => {
-            say(&error.to_string());
-            ExitCode::from(2)
-        }
-    }
-}
-
-fn say(words: &str) {
-    eprintln!("ringscope: {words}");
+pub fn run(options: &Import) -> Result<ExitCode> {
+    let files: Result<Vec<_>> = options.files.iter().map(|it| Source::all_in(it)).collect();
+    let mut files: Vec<Source> = files?.into_iter().flatten().collect();
+    let out: &mut dyn Target = match &options.to {
+        Some(url) => &mut Upload::new(url)?,
+        None => &mut Printer::new(),
+    };
+    let templates = Templates::take_from([&mut files], &options.parameters)?;
+    let is_alone = files.is_empty() && templates.are_there;
+    let refused = templates.create(options.table.as_deref(), is_alone, out)?
+        + options.import_files(files, &templates, out)?;
+    Ok(if refused == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Returns the region of the environment, as the AWS CLI reads it.
@@ -114,25 +113,11 @@ fn region() -> String {
 fn say_left_out(place: &str, names: impl IntoIterator<Item = impl AsRef<str>>) {
     let names: Vec<String> = names.into_iter().map(|it| it.as_ref().to_owned()).collect();
     if !names.is_empty() {
-        say(&format!("{place}: left out: {}", names.join(", ")));
+        notice!("{place}: left out: {}", names.join(", "));
     }
 }
 
 impl Import {
-    /// Returns the number of refused tables and items.
-    fn run(&self) -> Result<usize> {
-        let files: Result<Vec<_>> = self.files.iter().map(|it| Source::all_in(it)).collect();
-        let mut files: Vec<Source> = files?.into_iter().flatten().collect();
-        let out: &mut dyn Target = match &self.to {
-            Some(url) => &mut Upload::new(url)?,
-            None => &mut Printer::new(),
-        };
-        let templates = Templates::take_from([&mut files], &self.parameters)?;
-        let is_alone = files.is_empty() && templates.are_there;
-        let refused = templates.create(self.table.as_deref(), is_alone, out)?;
-        Ok(refused + self.import_files(files, &templates, out)?)
-    }
-
     /// Imports files other than templates. Returns the number of refused items.
     fn import_files(
         &self,
@@ -161,9 +146,7 @@ impl Import {
                 Content::Other(_) if source.is_empty && !is_one => {}
                 Content::Items if is_aside(&source.name) => {
                     let name = source.name;
-                    say(&format!(
-                        "skipped: {name} is named like a hidden or auxiliary file: rename it"
-                    ));
+                    notice!("skipped: {name} is named like a hidden or auxiliary file: rename it");
                     continue;
                 }
                 Content::Items => {}
@@ -171,7 +154,7 @@ impl Import {
                     let text = source.text(LARGEST_WHOLE)?;
                     if let (true, Err(why)) = (text.contains("KeySchema"), Description::read(&text))
                     {
-                        say(&format!("skipped: the table in {}: {why}", source.name));
+                        notice!("skipped: the table in {}: {why}", source.name);
                     }
                     manifests.push((sources.len(), Manifest::read(&text)));
                 }
@@ -182,7 +165,7 @@ impl Import {
                 }
                 _ if is_one => return Err(wrong_content(&source)),
                 _ => {
-                    say(&format!("skipped: {}", wrong_content(&source)));
+                    notice!("skipped: {}", wrong_content(&source));
                     continue;
                 }
             }
@@ -198,10 +181,10 @@ impl Import {
         let chosen = data_files(&names, &manifests);
         let sources: Vec<&Source> = chosen.files.iter().map(|at| &sources[*at]).collect();
         if chosen.missing > 0 {
-            say(&format!("{} data files of the export are missing", chosen.missing));
+            notice!("{} data files of the export are missing", chosen.missing);
         }
         if chosen.foreign > 0 {
-            say(&format!("skipped {} files that no manifest lists", chosen.foreign));
+            notice!("skipped {} files that no manifest lists", chosen.foreign);
         }
         let Some(first) = sources.first() else {
             let why = "there are no items: name the data files of the table";
@@ -234,7 +217,7 @@ impl Import {
             let is_named = |at: usize| names[at].eq_ignore_ascii_case(&table_name(&file.name));
             match beside.iter().find(|at| beside.len() == 1 || is_named(**at)) {
                 Some(at) => files[*at].push(file),
-                None => say(&format!("skipped: {} is in the folder of no single table", file.name)),
+                None => notice!("skipped: {} is in the folder of no single table", file.name),
             }
         }
         let mut refused = None;
@@ -253,16 +236,13 @@ impl Import {
 
     fn import_model(&self, source: &Source, out: &mut dyn Target) -> Result<usize> {
         let mut model = Model::read(&source.text(LARGEST_WHOLE)?, self.table.as_deref())
-            .map_err(|error| in_file(&source.name, error))?;
+            .map_err(|error| error.about(&source.name))?;
         let refused = out.model(&model)?;
         model.refused.extend(refused);
         let complaints = model.refused.iter().map(|why| format!("{}: {why}", source.name));
         list(&Vec::from_iter(complaints.take(MAX_LISTED)), model.refused.len());
         let (tables, items) = (model.tables.len(), model.items);
-        say(&format!(
-            "{}: data model of NoSQL Workbench, tables: {tables}, items: {items}",
-            source.name
-        ));
+        notice!("{}: data model of NoSQL Workbench, tables: {tables}, items: {items}", source.name);
         Ok(model.refused.len())
     }
 
@@ -282,7 +262,7 @@ impl Import {
             }
         }
         for (source, about) in sources.iter().zip(&abouts).filter(|(_, about)| !about.is_usual()) {
-            say(&format!("{}: {about}", source.name));
+            notice!("{}: {about}", source.name);
         }
         if let [_, _, ..] = tables[..] {
             let wanted = match &self.table {
@@ -351,13 +331,11 @@ impl Import {
             let is_key = |it: &KeyAttribute| typed.iter().any(|key| key.name == it.name);
             options.typed.extend(survey.number_columns().into_iter().filter(|it| !is_key(it)));
             for (column, cell) in survey.almost_numbers() {
-                say(&format!(
-                    "column {column} is read as strings, because {cell:?} is not a number"
-                ));
+                notice!("column {column} is read as strings, because {cell:?} is not a number");
             }
         }
         if survey.ends_with_total() {
-            say("the last row looks like a total, and is read as an item all the same");
+            notice!("the last row looks like a total, and is read as an item all the same");
         }
         if is_new {
             out.create(&Table::from(schema.clone()))?;
@@ -402,16 +380,14 @@ impl Import {
         complaints.extend(by_server);
         complaints.truncate(MAX_LISTED);
         report(&complaints, (refused, items), survey);
-        faults
-            .iter()
-            .for_each(|fault| say(&format!("{fault}. The rest of this file was not read")));
+        faults.iter().for_each(|fault| notice!("{fault}. The rest of this file was not read"));
         let replaced = replaced.unwrap_or_else(|| {
             (items - refused).saturating_sub(keys.map_or(0, |keys| keys.len()) + survey.deleted)
         });
         if replaced > 0 {
             let advice =
                 if sort.is_none() { ": name a sort key with --key and --sort" } else { "" };
-            say(&format!("{replaced} of {items} items replace others with the same key{advice}"));
+            notice!("{replaced} of {items} items replace others with the same key{advice}");
         }
         Ok(refused + faults.len())
     }
@@ -460,7 +436,7 @@ impl Import {
                 let keys =
                     [Some(&partition), sort.as_ref()].map(|key| key.map(ToString::to_string));
                 let keys: Vec<String> = keys.into_iter().flatten().collect();
-                say(&format!("table {table}, proposed key: {}", keys.join(" and ")));
+                notice!("table {table}, proposed key: {}", keys.join(" and "));
                 (partition, sort)
             }
         };
@@ -492,20 +468,20 @@ fn report(complaints: &[String], (refused, items): (usize, usize), survey: &Surv
             true => String::new(),
             false => format!(". Attributes that could be keys: {}", names.join(", ")),
         };
-        return say(&format!("{first}. The other {} items were refused too{advice}", items - 1));
+        return notice!("{first}. The other {} items were refused too{advice}", items - 1);
     }
     list(complaints, refused);
-    say(&match refused {
-        1 => "1 item was refused".to_owned(),
-        refused => format!("{refused} items were refused"),
-    });
+    match refused {
+        1 => notice!("1 item was refused"),
+        _ => notice!("{refused} items were refused"),
+    }
 }
 
 /// Prints the complaints about the first of the refused items.
 fn list(complaints: &[String], refused: usize) {
-    complaints.iter().for_each(|complaint| say(complaint));
+    complaints.iter().for_each(|complaint| notice!("{complaint}"));
     if refused > complaints.len() {
-        say(&format!("{} more items were refused", refused - complaints.len()));
+        notice!("{} more items were refused", refused - complaints.len());
     }
 }
 

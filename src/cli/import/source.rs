@@ -4,6 +4,7 @@ use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use crate::base::{Error, Result};
+use crate::cli::output::cannot;
 use crate::files::{About, Batch, Content, HEAD, ReadOptions, Reader, is_aside, text_of};
 
 /// Bytes of a file that are read at a time.
@@ -25,7 +26,7 @@ impl Source {
         if !path.is_dir() {
             return Ok(vec![Self::open(path)?]);
         }
-        let why = |error| unreadable(&path.display().to_string(), &error);
+        let why = |error| cannot("read", path, error);
         let entries = std::fs::read_dir(path).map_err(why)?.map(|entry| Ok(entry?.path()));
         let mut entries: Vec<PathBuf> = entries.collect::<std::io::Result<_>>().map_err(why)?;
         entries.retain(|entry| !is_aside(&entry.display().to_string()));
@@ -41,7 +42,7 @@ impl Source {
 
     fn open(path: &Path) -> Result<Self> {
         let name = path.display().to_string();
-        let why = |error| unreadable(&name, &error);
+        let why = |error| cannot("read", path, error);
         let is_file = std::fs::metadata(path).map_err(why)?.is_file();
         let piped = if is_file { None } else { Some(std::fs::read(path).map_err(why)?) };
         let (path, content, mut head) = (path.to_owned(), Content::Items, Vec::new());
@@ -58,7 +59,7 @@ impl Source {
         if let Some(bytes) = &self.piped {
             return bytes.chunks(PIECE).try_for_each(|piece| take(piece).map(drop));
         }
-        let why = |error| unreadable(&self.name, &error);
+        let why = |error| cannot("read", &self.path, error);
         let mut file = std::fs::File::open(&self.path).map_err(why)?;
         let mut piece = vec![0; PIECE];
         loop {
@@ -81,7 +82,7 @@ impl Source {
                 false => Ok(true),
             }
         })?;
-        text_of(&bytes).map_err(|error| in_file(&self.name, error))
+        text_of(&bytes).map_err(|error| error.about(&self.name))
     }
 
     /// Reads the rows of the file. Also returns why the rest of it cannot be read, if that is so.
@@ -110,14 +111,6 @@ impl Source {
         })?;
         reader.end();
         read(&mut reader)?;
-        Ok((reader.about().clone(), fault.map(|why| in_file(&self.name, Error::invalid(why)))))
+        Ok((reader.about().clone(), fault.map(|why| Error::invalid(why).about(&self.name))))
     }
-}
-
-fn unreadable(name: &str, error: &std::io::Error) -> Error {
-    Error::refused(format!("cannot read {name}: {error}"))
-}
-
-pub fn in_file(name: &str, error: Error) -> Error {
-    Error { message: format!("{name}: {}", error.message), ..error }
 }

@@ -5,11 +5,11 @@ use std::sync::{Arc, Once, OnceLock};
 
 use clap::Args;
 
-use super::source::{Source, in_file};
+use super::Import;
+use super::source::Source;
 use super::table::{Cluster, Request, Table};
 use super::target::{Change, Target};
 use super::template::{Parameters, Templates};
-use super::{Import, say};
 use crate::base::{Duration, Error, Result};
 use crate::data::TableSchema;
 use crate::protocol::{Modes, Switch};
@@ -102,10 +102,12 @@ impl Contents {
             for request in [table.creation()].iter().chain(&table.settings) {
                 match request.home.and(lacks_replicas) {
                     Some(notice) => notice.call_once(|| {
-                        say("left out: the replicas of global tables, because of --regions apart");
+                        notice!(
+                            "left out: the replicas of global tables, because of --regions apart"
+                        );
                     }),
                     None => {
-                        cluster.send(request).map_err(|it| in_file(&format!("table {name}"), it))?
+                        cluster.send(request).map_err(|it| it.about(format!("table {name}")))?
                     }
                 }
             }
@@ -113,7 +115,7 @@ impl Contents {
                 // These writes use no capacity.
                 cluster.0.apply(Command::SetModes(Modes { throttling: Switch::Off, ..modes }))?;
                 for (place, request) in items {
-                    cluster.send(request).map_err(|error| in_file(place, error))?;
+                    cluster.send(request).map_err(|error| error.about(place))?;
                 }
                 cluster.0.run_for(SPREADING);
                 cluster.0.apply(Command::SetModes(modes))?;

@@ -5,9 +5,9 @@ use std::time::Duration;
 use indicatif::{ProgressBar, ProgressStyle};
 use serde_json::Value;
 
+use super::region;
 use super::table::Table;
 use super::target::{Change, Target};
-use super::{region, say};
 use crate::base::{Error, Region, Result};
 use crate::cli::remote::Remote;
 use crate::data::{Key, TableSchema};
@@ -118,7 +118,7 @@ impl Upload {
         self.bar.inc(batch.len() as u64);
         let (done, all) = (self.bar.position(), self.bar.length().unwrap_or(0));
         if self.bar.is_hidden() && done % PROGRESS_EVERY < batch.len() as u64 {
-            say(&format!("table {table}: {done} of {all} items"));
+            notice!("table {table}: {done} of {all} items");
         }
         Ok(())
     }
@@ -151,7 +151,7 @@ impl Target for Upload {
                 std::thread::sleep(Duration::from_millis(50 << attempt));
             }
         }
-        say(&format!("created table {name}"));
+        notice!("created table {name}");
         Ok(())
     }
 

@@ -213,7 +213,7 @@ impl Clusters {
         let (serve, own) = (self.serve.clone(), name.clone());
         let open = move || {
             Opened::new(&serve, file.as_deref()).inspect_err(|error| {
-                eprintln!("ringscope: the cluster {own} cannot start: {error}");
+                notice!("the cluster {own} cannot start: {error}");
             })
         };
         let cluster = self.threads.start(&self.serve, &name, open)?;

@@ -508,7 +508,7 @@ impl Engine {
         match state.keep_short(world, count) {
             Ok(true) => self.pace.begin_anew(),
             Ok(false) => {}
-            Err(error) => eprintln!("ringscope: {error}. The old state file stays in use"),
+            Err(error) => notice!("{error}. The old state file stays in use"),
         }
     }
 

@@ -25,6 +25,7 @@ use http_body::Frame;
 use tokio::sync::{mpsc, oneshot, watch};
 
 use crate::base::{Error, Result, VirtualTime};
+use crate::cli::output::cannot;
 use crate::sim::{Command, World};
 use crate::travel::feed::{Content, Entry, Message, RECORDING};
 
@@ -148,9 +149,7 @@ impl Followers {
         let bytes = self.recording(world, happened)?;
         let tape = self.tape.as_ref().expect("there is a recording");
         let path = tape.folder.join(format!("{}.ringscope", file_name(name)));
-        let failed = |error: std::io::Error| {
-            Error::refused(format!("cannot write {}: {error}", path.display()))
-        };
+        let failed = |error| cannot("write", &path, error);
         std::fs::create_dir_all(&tape.folder).map_err(failed)?;
         std::fs::write(&path, bytes).map_err(failed)?;
         Ok(path)

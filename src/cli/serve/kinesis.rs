@@ -16,6 +16,7 @@ use super::lifecycle::bare;
 use super::state::StatePath;
 use crate::api::{KinesisDestination, KinesisRecords, WorldAccess, retain_versions};
 use crate::base::{Date, Duration, Error, Result};
+use crate::cli::output::cannot;
 use crate::data::TableName;
 use crate::sim::World;
 use ringscope_engine::stream::{Log, Position};
@@ -56,8 +57,7 @@ impl Kinesis {
     /// If the folder cannot be created, or the positions cannot be read.
     pub fn new(folder: Option<&Path>, state: Option<&Path>) -> Result<Self> {
         let Some(folder) = folder else { return Ok(Self::default()) };
-        let cannot = |error| Error::refused(format!("cannot create {}: {error}", folder.display()));
-        fs::create_dir_all(folder).map_err(cannot)?;
+        fs::create_dir_all(folder).map_err(|error| cannot("create", folder, error))?;
         let place = state.map(|state| StatePath::with_suffix(state, ".kinesis"));
         let mut deliveries = BTreeMap::new();
         if let Some(place) = &place
@@ -106,7 +106,7 @@ impl Kinesis {
                     has_delivered |= !lines.is_empty();
                 }
                 Err(_) if delivery.is_failing => {}
-                Err(why) => eprintln!("ringscope: changes of {table} are not delivered: {why}"),
+                Err(why) => notice!("changes of {table} are not delivered: {why}"),
             }
             delivery.is_failing = appended.is_err();
         }
@@ -124,18 +124,20 @@ impl Kinesis {
 }
 
 /// Appends lines to the file of a data stream. It is opened each time, so that a test may delete it.
-fn append(folder: &Path, arn: &str, lines: &str) -> std::result::Result<(), String> {
+fn append(folder: &Path, arn: &str, lines: &str) -> Result<()> {
     if lines.is_empty() {
         return Ok(());
     }
     let is_allowed = |c: char| c.is_ascii_alphanumeric() || matches!(c, '_' | '.' | '-');
     let name = arn.split_once(":stream/").map(|(_, name)| name);
     let name = name.filter(|name| !name.is_empty() && name.chars().all(is_allowed));
-    let name = name.ok_or_else(|| format!("{arn:?} is not the ARN of a Kinesis data stream"))?;
+    let name = name.ok_or_else(|| {
+        Error::invalid(format!("{arn:?} is not the ARN of a Kinesis data stream"))
+    })?;
     let path = folder.join(format!("{name}.jsonl"));
     let file = OpenOptions::new().create(true).append(true).open(&path);
     let written = file.and_then(|mut file| file.write_all(lines.as_bytes()));
-    written.map_err(|error| format!("cannot write {}: {error}", path.display()))
+    written.map_err(|error| cannot("write", &path, error))
 }
 
 impl Engine {
@@ -150,7 +152,7 @@ impl Engine {
         }
         for commands in commands {
             if let Err(error) = commands.into_iter().try_for_each(|it| self.apply(it).map(drop)) {
-                eprintln!("ringscope: changes cannot be delivered to Kinesis: {error}");
+                notice!("changes cannot be delivered to Kinesis: {error}");
             }
         }
         let deliveries = &mut self.kinesis.deliveries;

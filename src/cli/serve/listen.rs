@@ -34,8 +34,8 @@ pub fn listen(host: Option<IpAddr>, port: u16) -> Result<Listening> {
         None => match bind(Ipv6Addr::LOCALHOST.into(), port) {
             Ok((_, listener)) => Some(listener),
             Err(error) if error.kind() == ErrorKind::AddrInUse => {
-                eprintln!(
-                    "ringscope: another program listens on [::1]:{port}: clients that ask for localhost may \
+                notice!(
+                    "another program listens on [::1]:{port}: clients that ask for localhost may \
                      reach that one. Use 127.0.0.1, or another port"
                 );
                 None

@@ -65,7 +65,6 @@ mod watch;
 use std::io::{sink, stdin};
 use std::net::IpAddr;
 use std::path::{Path, PathBuf};
-use std::process::ExitCode;
 
 use clap::Args;
 
@@ -80,7 +79,7 @@ pub use http::end_signal;
 use lifecycle::Lifecycle;
 use pace::Time;
 use state::StateFile;
-pub use tell::{Address, Tell, health, tell};
+pub use tell::{Address, Tell, health};
 pub use watch::{Arrival, Watched, Watcher};
 
 /// The default port, which is also DynamoDB Local's.
@@ -249,18 +248,8 @@ impl Serve {
     }
 }
 
-/// Serves until the process receives a signal to end, and returns its exit code.
-pub fn serve(options: &Serve) -> ExitCode {
-    match run(options) {
-        Ok(()) => ExitCode::SUCCESS,
-        Err(error) => {
-            eprintln!("ringscope: {error}");
-            ExitCode::FAILURE
-        }
-    }
-}
-
-fn run(options: &Serve) -> Result<()> {
+/// Serves until the process receives a signal to end.
+pub fn run(options: &Serve) -> Result<()> {
     let page = match options.no_page {
         true => http::Page::Off,
         false => page::find_following(options.page.as_deref())?

@@ -7,6 +7,7 @@ use std::path::{Path, PathBuf};
 
 use super::clusters::Scope;
 use crate::base::{Error, Result};
+use crate::cli::output::cannot;
 use ringscope_page::homework::package::FOLLOWS;
 
 /// Name of the page's file beside the program.
@@ -36,9 +37,7 @@ pub fn find_following(chosen: Option<&Path>) -> Result<Option<String>> {
 pub fn find(chosen: Option<&Path>) -> Result<Option<String>> {
     let beside = || std::env::current_exe().ok()?.parent().map(|folder| folder.join(BESIDE));
     let read = |path: &Path| {
-        std::fs::read_to_string(path).map_err(|error| {
-            Error::refused(format!("cannot read the page {}: {error}", path.display()))
-        })
+        std::fs::read_to_string(path).map_err(|error| cannot("read the page", path, error))
     };
     let (path, text) = match (chosen, INCLUDED) {
         (Some(path), _) => (path.to_owned(), read(path)?),

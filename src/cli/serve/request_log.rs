@@ -8,13 +8,14 @@ use axum::http::StatusCode;
 use serde_json::Value;
 
 use super::listen::say;
+use crate::cli::output::printable;
 
 /// Returns the operation of a request, and its table.
 pub fn title(operation: &str, body: &str) -> String {
     let table = serde_json::from_str::<Value>(body).ok();
     let table = table.and_then(|body| Some(body.get("TableName")?.as_str()?.to_owned()));
     match table {
-        Some(table) => format!("{operation} {}", plain(&table)),
+        Some(table) => format!("{operation} {}", printable(&table)),
         None => operation.to_owned(),
     }
 }
@@ -42,15 +43,10 @@ impl Logged {
             let text = |name: &str| error.get(name).and_then(Value::as_str);
             let name = text("__type").and_then(|name| name.rsplit('#').next()).unwrap_or_default();
             let message = text("message").or(text("Message")).unwrap_or_default();
-            line += &format!(": {name}: {}", plain(message));
+            line += &format!(": {name}: {}", printable(message));
         }
         line
     }
-}
-
-/// Replaces control characters, so that a text stays on its line and cannot control the terminal.
-fn plain(text: &str) -> String {
-    text.chars().map(|c| if c.is_control() { ' ' } else { c }).collect()
 }
 
 #[cfg(test)]

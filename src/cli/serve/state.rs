@@ -166,9 +166,7 @@ impl StateFile {
     /// Records a failure, and prints the first one of a series.
     fn fail(&mut self, error: Error) -> Error {
         if self.failed.is_none() {
-            eprintln!(
-                "ringscope: {error}. Reads still work; writes are refused until the file can be written"
-            );
+            notice!("{error}. Reads still work; writes are refused until the file can be written");
         }
         self.failed = Some((date(), error.clone()));
         error
@@ -219,7 +217,7 @@ impl StateFile {
             prepare(&self.place, world).and_then(|file| self.place.put(file, Some(&self.file)));
         self.file = file.map_err(|error| self.fail(error))?;
         if self.failed.take().is_some() {
-            eprintln!("ringscope: {} can be written again", self.place.path().display());
+            notice!("{} can be written again", self.place.path().display());
         }
         world.collect_acknowledged();
         self.log = Log::begun_at(happened);

@@ -59,28 +59,18 @@ impl Address {
 /// # Errors
 /// If no server responds.
 pub fn health(address: &Address) -> Result<()> {
-    match address.remote(Some(Duration::from_secs(5))).get("/")? {
-        (200, text) if text.starts_with("healthy") => outln!("healthy"),
-        _ => {
-            return Err(Error::refused(format!(
-                "the server on port {} is not ringscope",
-                address.port
-            )));
-        }
+    let (status, text) = address.remote(Some(Duration::from_secs(5))).get("/")?;
+    if status != 200 || !text.starts_with("healthy") {
+        let port = address.port;
+        return Err(Error::refused(format!("the server on port {port} is not ringscope")));
     }
+    outln!("healthy");
     Ok(())
 }
 
-/// Sends lines, and prints their output.
-pub fn tell(options: &Tell) -> ExitCode {
-    options.send().unwrap_or_else(|error| {
-        eprintln!("ringscope: {error}");
-        ExitCode::from(2)
-    })
-}
-
 impl Tell {
-    fn send(&self) -> Result<ExitCode> {
+    /// Sends the lines, and prints their output.
+    pub fn send(&self) -> Result<ExitCode> {
         if let Some(region) = self.region.as_ref().filter(|region| !is_region(region)) {
             return Err(Error::invalid(format!(
                 "{region:?} cannot be a region, such as eu-central-1"
@@ -90,7 +80,7 @@ impl Tell {
         let is_fragment =
             |word: &String| parse(word).is_err() && !Path::new(word).is_file() && word != "-";
         if self.lines.iter().any(is_fragment) && parse(&joined).is_ok() {
-            eprintln!("ringscope: put each command in quotes, such as: ringscope tell 'crash B'");
+            notice!("put each command in quotes, such as: ringscope tell 'crash B'");
         }
         let text = match &self.lines[..] {
             [] if std::io::stdin().is_terminal() => String::new(),

@@ -9,7 +9,9 @@ use std::path::PathBuf;
 use super::Options;
 use super::failure::Failure;
 use super::signature::plain;
-use crate::base::{Error, Result};
+use crate::base::Result;
+use crate::cli::files::save;
+use crate::cli::output::cannot;
 use crate::cli::reading::read_text;
 
 const DEFAULT_FILE: &str = "ringscope-accepted.txt";
@@ -33,9 +35,7 @@ impl Accepted {
         let file = options.accepted.clone().unwrap_or(DEFAULT_FILE.into());
         let text = match !file.exists() && (options.accept || options.accepted.is_none()) {
             true => HEAD.to_owned(),
-            false => read_text(&file).map_err(|error| {
-                Error::refused(format!("cannot read {}: {error}", file.display()))
-            })?,
+            false => read_text(&file).map_err(|error| cannot("read", &file, error))?,
         };
         let lines = text.lines().map(plain).filter(|it| !it.is_empty() && !it.starts_with('#'));
         Ok(Self { file, lines: lines.collect(), text, seen: BTreeSet::new() })
@@ -86,9 +86,7 @@ impl Accepted {
             text.extend(failure.test.iter().map(|test| format!("# Test: {test}\n")));
             text += &format!("# Reason:\n{}\n", failure.signature);
         }
-        std::fs::write(&self.file, text).map_err(|error| {
-            Error::refused(format!("cannot write {}: {error}", self.file.display()))
-        })
+        save(&self.file, text.as_bytes())
     }
 }
 

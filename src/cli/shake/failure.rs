@@ -10,7 +10,8 @@ use super::scope::Scope;
 use super::signature::{of_hit, plain};
 use super::trial::{Outcome, Trial};
 use super::words;
-use crate::base::{Error, Result};
+use crate::base::Result;
+use crate::cli::output::cannot;
 use crate::sim::RequestFault;
 
 /// Limit on the characters of an assertion. The output has the rest.
@@ -74,10 +75,9 @@ impl Failure {
         let write = |extension: &str, bytes: &[u8]| {
             let path = stem.with_extension(extension);
             let folder = stem.parent().map_or(Ok(()), std::fs::create_dir_all);
-            let (written, path) =
-                (folder.and_then(|()| std::fs::write(&path, bytes)), path.display());
-            written.map_err(|error| Error::refused(format!("cannot write {path}: {error}")))?;
-            Result::Ok(path.to_string())
+            let written = folder.and_then(|()| std::fs::write(&path, bytes));
+            written.map_err(|error| cannot("write", &path, error))?;
+            Result::Ok(path.display().to_string())
         };
         let Trial { journal, outcome, output, .. } = trial;
         let hits = || journal.hits.iter().filter(|hit| scope.runs(hit.fault.scope()));

@@ -109,14 +109,7 @@ impl Options {
     }
 }
 
-pub fn shake(options: &Options) -> ExitCode {
-    run(options).unwrap_or_else(|error| {
-        eprintln!("ringscope: {error}");
-        ExitCode::from(2)
-    })
-}
-
-fn run(options: &Options) -> Result<ExitCode> {
+pub fn run(options: &Options) -> Result<ExitCode> {
     if options.out.is_file() {
         return Err(Error::invalid(format!(
             "--out takes a folder, but {} is a file",

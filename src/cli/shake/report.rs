@@ -13,7 +13,8 @@ use super::junit::{self, TestCase};
 use super::plan::Candidate;
 use super::scope::Scope;
 use super::trial::{Trial, last_lines};
-use crate::base::{Error, Result};
+use crate::base::Result;
+use crate::cli::output::cannot;
 
 /// Time between two lines of progress, where there is no terminal for a bar.
 const PROGRESS_EVERY: Duration = Duration::from_secs(15);
@@ -171,9 +172,7 @@ impl<'a> Report<'a> {
         let (result, status, summary) = self.verdict(ending);
         if let Some(file) = &self.options.junit {
             junit::write(file, &self.test_cases(status, &summary), self.bar.elapsed().as_secs())
-                .map_err(|error| {
-                    Error::refused(format!("cannot write {}: {error}", file.display()))
-                })?;
+                .map_err(|error| cannot("write", file, error))?;
         }
         if self.options.json {
             let Self { runs, tests, requests, planned, left, missed, failures, .. } = &self;

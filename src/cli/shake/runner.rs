@@ -93,8 +93,8 @@ impl<'a> Runner<'a> {
             false => Replacement::new(scratch.path()).map_err(failed)?,
         };
         if !credentials.replaced.is_empty() {
-            eprintln!(
-                "ringscope: the command gets dummy keys instead of {}, so that it cannot reach AWS. \
+            notice!(
+                "the command gets dummy keys instead of {}, so that it cannot reach AWS. \
                  --keep-credentials keeps them",
                 credentials.replaced.join(", ")
             );

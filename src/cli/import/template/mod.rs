@@ -16,10 +16,10 @@ use std::collections::BTreeSet;
 use clap::Args;
 use serde_json::Value;
 
-use super::source::{Source, in_file};
+use super::say_left_out;
+use super::source::Source;
 use super::table::Table;
 use super::target::Target;
-use super::{say, say_left_out};
 use crate::base::{Error, Result};
 use crate::files::unwrapped;
 use properties::{REPLICA, TABLES};
@@ -63,13 +63,13 @@ impl Templates {
             let text = source.text(budget::MAX_BYTES)?;
             // Not all of JSON is valid YAML, but YAML has the better messages.
             let file = serde_json::from_str(unwrapped(&text)).or_else(|_| yaml::read(&text));
-            let file: Value = file.map_err(|error| in_file(&source.name, error))?;
+            let file: Value = file.map_err(|error| error.about(&source.name))?;
             let mut resolver = Resolver::new(&file, &parameters.given);
             all.add(&source.name, &mut resolver);
             unknown.retain(|name| !resolver.knows(name));
         }
         for name in unknown {
-            say(&format!("--parameter {name} has no effect: no template has this name"));
+            notice!("--parameter {name} has no effect: no template has this name");
         }
         Ok(all)
     }
@@ -93,15 +93,15 @@ impl Templates {
                     if table.schema.name.as_str() == id
                         && resource["Properties"]["TableName"].is_null()
                     {
-                        say(&format!(
+                        notice!(
                             "{place} has no TableName, and is named by this logical ID. \
                              --parameter {id}=NAME chooses another name"
-                        ));
+                        );
                     }
                     self.tables.push(table);
                 }
-                Ok(None) => say(&format!("{place} is left out, because its condition is false")),
-                Err(error) => self.refused.push(in_file(&place, error)),
+                Ok(None) => notice!("{place} is left out, because its condition is false"),
+                Err(error) => self.refused.push(error.about(&place)),
             }
         }
         say_left_out(file, others);
@@ -124,7 +124,7 @@ impl Templates {
         let is_wanted = |table: &&Table| wanted.is_none_or(|it| it == table.schema.name.as_str());
         let tables: Vec<&Table> = self.tables.iter().filter(is_wanted).collect();
         let refused = if wanted.is_some() && !tables.is_empty() { &[] } else { &self.refused[..] };
-        refused.iter().for_each(|error| say(&error.message));
+        refused.iter().for_each(|error| notice!("{error}"));
         if tables.is_empty() && is_needed {
             let names: Vec<&str> = self.names().collect();
             return Err(Error::not_found(match names.is_empty() {
@@ -134,7 +134,7 @@ impl Templates {
         }
         for table in tables {
             match out.existing(table.schema.name.as_str())? {
-                Some(it) => say(&format!("table {} exists already, and stays as it is", it.name)),
+                Some(it) => notice!("table {} exists already, and stays as it is", it.name),
                 None => out.create(table)?,
             }
         }

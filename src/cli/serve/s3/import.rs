@@ -162,9 +162,9 @@ impl Import {
         self.counts.errors += 1;
         let table = &self.task.schema.name;
         match self.counts.errors {
-            0..=PRINTED => eprintln!("ringscope: import into {table}: {place}: {why}"),
+            0..=PRINTED => notice!("import into {table}: {place}: {why}"),
             errors if errors == PRINTED + 1 => {
-                eprintln!("ringscope: import into {table}: more items were refused");
+                notice!("import into {table}: more items were refused");
             }
             _ => {}
         }

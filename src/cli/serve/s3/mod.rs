@@ -24,6 +24,7 @@ use super::engine::{Engine, Response};
 use super::state::StatePath;
 use crate::api::{ApiError, Call, S3Tasks, Task, Trouble, WorldAccess};
 use crate::base::{Date, Duration, Error, Result};
+use crate::cli::output::cannot;
 use crate::data::TableSchema;
 use crate::sim::{Alteration, Command};
 use buckets::Buckets;
@@ -54,8 +55,7 @@ impl S3Jobs {
     /// # Errors
     /// If the folder cannot be created, or the records cannot be read.
     pub fn new(folder: &Path, state: Option<&Path>, least: Duration, now: Date) -> Result<Self> {
-        let cannot = |error| Error::refused(format!("cannot create {}: {error}", folder.display()));
-        std::fs::create_dir_all(folder).map_err(cannot)?;
+        std::fs::create_dir_all(folder).map_err(|error| cannot("create", folder, error))?;
         let place = state.map(|state| StatePath::with_suffix(state, ".transfers"));
         let stored = place.as_ref().map(StatePath::read).transpose()?.flatten();
         let mut records: S3Tasks = match &stored {

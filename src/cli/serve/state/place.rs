@@ -16,6 +16,7 @@ use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
 use crate::base::{Error, Result};
+use crate::cli::output::cannot;
 
 #[derive(Clone)]
 pub struct StatePath(PathBuf);
@@ -41,7 +42,7 @@ impl StatePath {
     pub fn store_json(&self, content: &impl serde::Serialize) {
         let text = serde_json::to_vec(content).expect("names are strings");
         if let Err(error) = self.prepare(&[&text]).and_then(|file| self.put(file, None)) {
-            eprintln!("ringscope: {error}");
+            notice!("{error}");
         }
     }
 
@@ -144,7 +145,7 @@ impl StatePath {
     }
 
     pub fn cannot(&self, what: &str, error: &io::Error) -> Error {
-        Error::refused(format!("cannot {what} {}: {error}", self.0.display()))
+        cannot(what, &self.0, error)
     }
 
     pub fn path(&self) -> &Path {
