@@ -18,15 +18,15 @@ use std::thread::{self, JoinHandle};
 use clap::ValueEnum;
 use percent_encoding::{AsciiSet, NON_ALPHANUMERIC, percent_decode_str, utf8_percent_encode};
 
+use super::followers::Followers;
 use super::kinesis::Kinesis;
+use super::lifecycle::Stages;
 use super::mailbox::{Mailbox, SharedEngine};
-use super::pace::Pace;
 use super::s3::S3Jobs;
 use super::watch::Watch;
-use super::{Engine, Serve, StateFile};
+use super::{Engine, Serve};
 use crate::api::{ApiError, REGION, is_region};
 use crate::base::{Error, Result};
-use crate::sim::World;
 
 /// Limit on the clusters of a server.
 const MAX_CLUSTERS: usize = 256;
@@ -46,25 +46,17 @@ pub enum Sharing {
     Apart,
 }
 
-/// A cluster before its thread runs.
-struct Opened {
-    world: World,
-    state: Option<StateFile>,
-    s3_jobs: Option<S3Jobs>,
-    kinesis: Kinesis,
-}
-
-impl Opened {
-    /// Opens the cluster in a state file, or begins a new one.
-    fn new(serve: &Serve, file: Option<&Path>) -> Result<Self> {
-        let (world, state) = serve.world(file)?;
-        let s3_jobs = serve
-            .exports
-            .as_deref()
-            .map(|folder| S3Jobs::new(folder, file, serve.lifecycle.span(), world.date()));
-        let kinesis = Kinesis::new(serve.kinesis.as_deref(), file)?;
-        Ok(Self { world, state, s3_jobs: s3_jobs.transpose()?, kinesis })
-    }
+/// Opens the cluster in a state file, or begins a new one.
+fn open(serve: &Serve, file: Option<&Path>) -> Result<Engine> {
+    let (world, state) = serve.world(file)?;
+    let (least, now) = (serve.lifecycle.span(), world.date());
+    let s3_jobs = serve.exports.as_deref().map(|folder| S3Jobs::new(folder, file, least, now));
+    let mut engine = Engine::new(world, state, serve.time);
+    engine.kinesis = Kinesis::new(serve.kinesis.as_deref(), file)?;
+    engine.s3_jobs = s3_jobs.transpose()?;
+    engine.stages = Stages::new(serve.lifecycle);
+    engine.tables = serve.tables();
+    Ok(engine)
 }
 
 /// A running cluster.
@@ -85,23 +77,18 @@ impl Threads {
         &self,
         serve: &Serve,
         name: &str,
-        open: impl FnOnce() -> Result<Opened> + Send + 'static,
+        open: impl FnOnce() -> Result<Engine> + Send + 'static,
     ) -> Result<Cluster> {
         let (asks, asked) = channel();
         let shared = SharedEngine::default();
         let mailbox = Arc::new(Mailbox::new(asks, Arc::clone(&shared)));
         let has_followers = Arc::default();
-        let followers = Arc::clone(&has_followers);
-        let (time, lifecycle, tables) = (serve.time, serve.lifecycle, serve.tables());
+        let are_there = Arc::clone(&has_followers);
         let recordings = serve.record.as_deref().map(|folder| folder.join(name));
         let watch = serve.watcher.clone().map(|watcher| Watch::new(watcher, name.to_owned()));
         let run = move || {
-            let Opened { world, state, s3_jobs, kinesis } = open()?;
-            let pace = Pace::new(time, world.date());
-            let mut engine = Engine::new(world, state, pace);
-            (engine.watch, engine.tables) = (watch, tables);
-            let engine = engine.with_lifecycle(lifecycle).with_followers(followers);
-            let engine = engine.with_s3_jobs(s3_jobs).with_kinesis(kinesis);
+            let mut engine = open()?;
+            (engine.watch, engine.followers) = (watch, Followers::new(are_there));
             Engine::run(shared.get_or_init(|| engine.with_recordings(recordings).into()), &asked)
         };
         let thread = thread::Builder::new().name("engine".to_owned()).spawn(run);
@@ -140,8 +127,8 @@ impl Clusters {
     /// If its state file cannot be opened.
     pub fn start(serve: &Serve, threads: &Threads) -> Result<Self> {
         // Opened here, so that a damaged state file stops the server before it answers anything.
-        let opened = Opened::new(serve, serve.state.as_deref())?;
-        let home = threads.start(serve, "", || Ok(opened))?;
+        let engine = open(serve, serve.state.as_deref())?;
+        let home = threads.start(serve, "", || Ok(engine))?;
         Ok(Self { home, others: Mutex::default(), serve: serve.clone(), threads: threads.clone() })
     }
 
@@ -211,12 +198,12 @@ impl Clusters {
         }
         let file = self.serve.state.as_deref().map(|file| beside(file, &name));
         let (serve, own) = (self.serve.clone(), name.clone());
-        let open = move || {
-            Opened::new(&serve, file.as_deref()).inspect_err(|error| {
+        let open_own = move || {
+            open(&serve, file.as_deref()).inspect_err(|error| {
                 notice!("the cluster {own} cannot start: {error}");
             })
         };
-        let cluster = self.threads.start(&self.serve, &name, open)?;
+        let cluster = self.threads.start(&self.serve, &name, open_own)?;
         others.insert(name, cluster.clone());
         Ok(cluster)
     }

@@ -3,9 +3,8 @@
 
 use std::collections::VecDeque;
 use std::path::PathBuf;
-use std::sync::atomic::AtomicBool;
+use std::sync::Mutex;
 use std::sync::mpsc::{Receiver, RecvTimeoutError};
-use std::sync::{Arc, Mutex};
 use std::time::Duration as RealDuration;
 
 use tokio::sync::oneshot::{self, Receiver as Reply, Sender};
@@ -132,7 +131,7 @@ pub struct Engine {
 
 impl Engine {
     /// `state` must contain exactly this world.
-    pub fn new(world: World, state: Option<StateFile>, pace: Pace) -> Self {
+    pub fn new(world: World, state: Option<StateFile>, time: Time) -> Self {
         Self {
             stages: Stages::new(Lifecycle::Instant),
             s3_jobs: None,
@@ -143,20 +142,15 @@ impl Engine {
             happened: 0,
             fresh: *world.config(),
             tables: Tables::default(),
+            pace: Pace::new(time, world.date()),
             world: Some(world),
             session: Session::keeping(Keep::PAGE),
-            pace,
             state,
             followers: Followers::default(),
             scripts: VecDeque::new(),
             waiting: Vec::new(),
             taken: Vec::new(),
         }
-    }
-
-    /// Lets the threads that describe requests know whether there are followers.
-    pub fn with_followers(self, are_there: Arc<AtomicBool>) -> Self {
-        Self { followers: Followers::new(are_there), ..self }
     }
 
     /// Keeps what happens, so that the command `record` can write it into this folder.
@@ -167,21 +161,6 @@ impl Engine {
             self.followers.keep_tape_short(world, count);
         }
         self
-    }
-
-    /// Makes changes of tables take time, if `lifecycle` says so.
-    pub fn with_lifecycle(self, lifecycle: Lifecycle) -> Self {
-        Self { stages: Stages::new(lifecycle), ..self }
-    }
-
-    /// Answers requests about exports and imports.
-    pub fn with_s3_jobs(self, s3_jobs: Option<S3Jobs>) -> Self {
-        Self { s3_jobs, ..self }
-    }
-
-    /// Delivers the changes of tables with Kinesis destinations.
-    pub fn with_kinesis(self, kinesis: Kinesis) -> Self {
-        Self { kinesis, ..self }
     }
 
     /// Answers requests until the last connection is closed, and then saves the state.

@@ -349,19 +349,15 @@ impl Server {
     /// Answers a request with a status and JSON.
     async fn ask(&self, head: &Parts, body: String) -> (StatusCode, String) {
         let target = head.headers.get("x-amz-target").and_then(|target| target.to_str().ok());
-        let operation = target.and_then(Call::targeted);
         let signed = signature::check(&head.headers, head.uri.query().unwrap_or_default());
-        let (operation, refusal) = match (operation, signed) {
-            (Some(operation), Ok(())) => (operation, None),
-            (None, _) => ("", Some(("UnknownOperationException", String::new()))),
-            (_, Err(refusal)) => ("", Some(refusal)),
+        let operation = match (target.and_then(Call::targeted), signed) {
+            (Some(operation), Ok(())) => operation,
+            _ if !body.is_empty() && !Json::is_valid(&body) => {
+                return mistake("SerializationException", "");
+            }
+            (None, _) => return mistake("UnknownOperationException", ""),
+            (_, Err((name, message))) => return mistake(name, &message),
         };
-        if let Some((name, message)) = refusal {
-            return match body.is_empty() || Json::is_valid(&body) {
-                true => mistake(name, &message),
-                false => mistake("SerializationException", ""),
-            };
-        }
         let logged = self.settings.logs.then(|| Logged::begin(operation, &body));
         let (status, response) = self.answered(head, operation, body).await;
         logged.iter().for_each(|logged| logged.end(status, &response));

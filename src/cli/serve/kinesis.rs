@@ -59,15 +59,8 @@ impl Kinesis {
         let Some(folder) = folder else { return Ok(Self::default()) };
         fs::create_dir_all(folder).map_err(|error| cannot("create", folder, error))?;
         let place = state.map(|state| StatePath::with_suffix(state, ".kinesis"));
-        let mut deliveries = BTreeMap::new();
-        if let Some(place) = &place
-            && let Some((bytes, _)) = place.read()?
-        {
-            deliveries = serde_json::from_slice(&bytes).map_err(|error| {
-                let path = place.path().display();
-                Error::damaged(format!("{path} has no positions in Kinesis data streams: {error}"))
-            })?;
-        }
+        let stored = place.as_ref().map(|it| it.load_json("positions in Kinesis data streams"));
+        let deliveries = stored.transpose()?.unwrap_or_default();
         Ok(Self { folder: Some(folder.to_owned()), place, deliveries })
     }
 

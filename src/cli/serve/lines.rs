@@ -300,7 +300,7 @@ mod tests {
     use super::*;
     use crate::api::WorldAccess;
     use crate::base::UNIX_EPOCH_S;
-    use pace::{Pace, Time};
+    use pace::Time;
     use tokio::sync::oneshot::{Receiver, channel};
 
     impl Engine {
@@ -324,9 +324,7 @@ mod tests {
     }
 
     fn engine() -> Engine {
-        let world = pace::begin(ClusterConfig::default()).expect("a cluster");
-        let pace = Pace::new(Time::Fast, world.date());
-        Engine::new(world, None, pace)
+        Engine::new(pace::begin(ClusterConfig::default()).expect("a cluster"), None, Time::Fast)
     }
 
     #[test]
@@ -401,7 +399,7 @@ mod tests {
     fn a_month_passes_at_once_and_items_expire_in_it() {
         let date = pace::date();
         let world = World::begun_at(date, ClusterConfig::default(), TraceMode::Answers);
-        let mut engine = Engine::new(world.expect("a cluster"), None, Pace::new(Time::Fast, date));
+        let mut engine = Engine::new(world.expect("a cluster"), None, Time::Fast);
         let gone = UNIX_EPOCH_S + date.0 / 1_000_000 + 86_400;
         let begin = format!(
             "table Sessions id\nexpire Sessions gone\nput Sessions a '{{\"gone\":{gone}}}'"
@@ -421,7 +419,7 @@ mod tests {
         let date = pace::date();
         let config = ClusterConfig { nodes: 4, ..ClusterConfig::default() };
         let world = World::begun_at(date, config, TraceMode::Answers).expect("a cluster");
-        let mut engine = Engine::new(world, None, Pace::new(Time::Fast, date));
+        let mut engine = Engine::new(world, None, Time::Fast);
         engine.lines("table Visits id\nrun 30d\ncrash B\nreset").expect("it makes sense");
         let world = engine.world();
         assert_eq!((world.tables().count(), world.config().nodes), (0, 4));
@@ -432,7 +430,7 @@ mod tests {
     fn the_date_stays_the_computers_when_many_requests_time_out() {
         let begun = pace::date();
         let world = World::begun_at(begun, ClusterConfig::default(), TraceMode::Answers);
-        let mut engine = Engine::new(world.expect("a cluster"), None, Pace::new(Time::Fast, begun));
+        let mut engine = Engine::new(world.expect("a cluster"), None, Time::Fast);
         engine
             .lines("table Visits id\nsplit A\nsplit B\nsplit C\nsplit D")
             .expect("it makes sense");

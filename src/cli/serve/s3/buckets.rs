@@ -108,10 +108,10 @@ mod tests {
 
     #[test]
     fn objects_are_found_by_the_beginnings_of_their_names_and_stay_in_their_bucket() {
-        let folder = std::env::temp_dir().join(format!("ringscope-{}-buckets", std::process::id()));
-        let _ = fs::remove_dir_all(&folder);
+        let scratch = tempfile::tempdir().expect("it can be made");
+        let folder = scratch.path();
         fs::create_dir_all(folder.join("music")).expect("it can be made");
-        let buckets = Buckets(folder.clone());
+        let buckets = Buckets(folder.to_owned());
         let bucket = buckets.find("music").expect("it is there");
         for key in ["data/1.json", "data2/x.json", "/data.bak", ".DS_Store", "other/data"] {
             bucket.write(key, b"x").expect("it can be written");
@@ -128,6 +128,5 @@ mod tests {
             assert!(buckets.find(key).is_err(), "{key}");
         }
         assert!(!folder.join("out").exists() && buckets.find("films").is_err());
-        fs::remove_dir_all(folder).expect("it is there");
     }
 }

@@ -9,7 +9,7 @@ use tokio::sync::oneshot::Receiver;
 use tokio::sync::oneshot::error::TryRecvError;
 
 use super::super::engine::Response;
-use super::buckets::{Buckets, Object};
+use super::buckets::Object;
 use crate::api::{ApiError, Compression, Counts, ImportTask, SourceFormat, Trouble};
 use crate::base::{Date, Duration};
 use crate::files::{Format, Header, ReadOptions, Reader, typed_attributes};
@@ -53,16 +53,7 @@ pub struct SourceItem {
 }
 
 impl Import {
-    /// Finds the objects.
-    ///
-    /// # Errors
-    /// If there is no such bucket, or it cannot be read.
-    pub fn new(task: ImportTask, buckets: &Buckets) -> Result<Self, (Box<ImportTask>, Trouble)> {
-        let objects = buckets.find(&task.bucket).and_then(|bucket| bucket.objects(&task.prefix));
-        let objects = match objects {
-            Ok(objects) => objects.into(),
-            Err(trouble) => return Err((Box::new(task), trouble)),
-        };
+    pub fn new(task: ImportTask, objects: Vec<Object>) -> Self {
         let typed = typed_attributes(&task.schema);
         let options = match &task.format {
             SourceFormat::DynamoDbJson => ReadOptions {
@@ -81,17 +72,17 @@ impl Import {
                 ..ReadOptions::default()
             },
         };
-        Ok(Self {
+        Self {
             task,
             counts: Counts::default(),
             options,
-            objects,
+            objects: objects.into(),
             open: None,
             items: VecDeque::new(),
             under_way: Vec::new(),
             failures: 0,
             paused_until: Date(0),
-        })
+        }
     }
 
     /// Whether it waits neither for a response nor for throughput.

@@ -23,7 +23,7 @@ use std::path::Path;
 use super::engine::{Engine, Response};
 use super::state::StatePath;
 use crate::api::{ApiError, Call, S3Tasks, Task, Trouble, WorldAccess};
-use crate::base::{Date, Duration, Error, Result};
+use crate::base::{Date, Duration, Result};
 use crate::cli::output::cannot;
 use crate::data::TableSchema;
 use crate::sim::{Alteration, Command};
@@ -57,15 +57,8 @@ impl S3Jobs {
     pub fn new(folder: &Path, state: Option<&Path>, least: Duration, now: Date) -> Result<Self> {
         std::fs::create_dir_all(folder).map_err(|error| cannot("create", folder, error))?;
         let place = state.map(|state| StatePath::with_suffix(state, ".transfers"));
-        let stored = place.as_ref().map(StatePath::read).transpose()?.flatten();
-        let mut records: S3Tasks = match &stored {
-            None => S3Tasks::default(),
-            Some((bytes, _)) => serde_json::from_slice(bytes).map_err(|error| {
-                let path = place.as_ref().map(|place| place.path().display().to_string());
-                let path = path.unwrap_or_default();
-                Error::damaged(format!("{path} has no records of exports and imports: {error}"))
-            })?,
-        };
+        let stored = place.as_ref().map(|it| it.load_json("records of exports and imports"));
+        let mut records: S3Tasks = stored.transpose()?.unwrap_or_default();
         records.interrupt(now);
         Ok(Self {
             buckets: Buckets(folder.to_owned()),
@@ -140,19 +133,20 @@ impl Engine {
                     Err(trouble) => s3_jobs.records.end_bulk(&bulk.task, Some(trouble), now),
                 }
             }
-            Task::Import(task) => match Import::new(*task, &s3_jobs.buckets) {
-                Ok(import) => {
-                    let schema = &import.task.schema;
-                    // An import uses no throughput of its table, which gets it at the end.
-                    if let Err(error) = self.apply(Command::DefineTable(unlimited(schema))) {
-                        let trouble = Trouble::new("InternalServerError", error.message);
-                        return s3_jobs.records.end_import(&import.task, Some(trouble), now);
-                    }
-                    self.stages.hold(schema.name.as_str());
-                    s3_jobs.imports.push(import);
+            Task::Import(task) => {
+                let found = s3_jobs.buckets.find(&task.bucket);
+                let objects = match found.and_then(|bucket| bucket.objects(&task.prefix)) {
+                    Ok(objects) => objects,
+                    Err(trouble) => return s3_jobs.records.end_import(&task, Some(trouble), now),
+                };
+                // An import uses no throughput of its table, which gets it at the end.
+                if let Err(error) = self.apply(Command::DefineTable(unlimited(&task.schema))) {
+                    let trouble = Trouble::new("InternalServerError", error.message);
+                    return s3_jobs.records.end_import(&task, Some(trouble), now);
                 }
-                Err((task, trouble)) => s3_jobs.records.end_import(&task, Some(trouble), now),
-            },
+                self.stages.hold(task.schema.name.as_str());
+                s3_jobs.imports.push(Import::new(*task, objects));
+            }
         }
     }
 

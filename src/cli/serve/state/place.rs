@@ -15,6 +15,8 @@ use std::fs::{self, File, OpenOptions, TryLockError};
 use std::io::{self, ErrorKind, Read, Seek, SeekFrom, Write};
 use std::path::{Path, PathBuf};
 
+use serde::de::DeserializeOwned;
+
 use crate::base::{Error, Result};
 use crate::cli::output::cannot;
 
@@ -36,6 +38,16 @@ impl StatePath {
         let mut name = state.as_os_str().to_owned();
         name.push(suffix);
         Self::of(&PathBuf::from(name))
+    }
+
+    /// Reads the file as JSON, or returns the default if there is none. `what` names its content.
+    ///
+    /// # Errors
+    /// If it cannot be read, or has another content.
+    pub fn load_json<T: DeserializeOwned + Default>(&self, what: &str) -> Result<T> {
+        let Some((bytes, _)) = self.read()? else { return Ok(T::default()) };
+        serde_json::from_slice(&bytes)
+            .map_err(|error| Error::damaged(format!("{} has no {what}: {error}", self.0.display())))
     }
 
     /// Replaces the file by JSON. A failure is printed, and the server goes on.
@@ -190,17 +202,10 @@ fn fill(file: &mut File, parts: &[&[u8]]) -> io::Result<()> {
 mod tests {
     use super::*;
 
-    fn folder(name: &str) -> PathBuf {
-        let folder = std::env::temp_dir().join(format!("ringscope-{}-{name}", std::process::id()));
-        let _ = fs::remove_dir_all(&folder);
-        fs::create_dir_all(&folder).expect("it can be made");
-        folder
-    }
-
     #[test]
     fn only_one_of_two_first_starts_gets_the_file() {
-        let folder = folder("first");
-        let path = folder.join("state");
+        let folder = tempfile::tempdir().expect("it can be made");
+        let path = folder.path().join("state");
         let places = [StatePath::of(&path), StatePath::of(&path)];
         assert!(places.iter().all(|place| place.read().is_ok_and(|file| file.is_none())));
         let write = |place: &StatePath, text: &[u8]| place.put_first(place.prepare(&[text])?);
@@ -209,7 +214,6 @@ mod tests {
         assert!(error.message.contains("another ringscope"), "{error}");
         assert_eq!(fs::read(&path).expect("it is there"), b"one");
         drop(file);
-        fs::remove_dir_all(folder).expect("it is there");
     }
 
     #[test]
@@ -227,8 +231,8 @@ mod tests {
     #[test]
     fn a_link_stays_one_and_the_mode_is_kept() {
         use std::os::unix::fs::{PermissionsExt, symlink};
-        let folder = folder("link");
-        let (real, path) = (folder.join("real"), folder.join("state"));
+        let folder = tempfile::tempdir().expect("it can be made");
+        let (real, path) = (folder.path().join("real"), folder.path().join("state"));
         symlink("real", &path).expect("links are known");
         let write = |parts: &[&[u8]]| {
             let place = StatePath::of(&path);
@@ -240,6 +244,5 @@ mod tests {
         assert!(fs::symlink_metadata(&path).is_ok_and(|about| about.is_symlink()));
         assert_eq!(fs::metadata(&real).expect("it is there").permissions().mode() & 0o777, 0o600);
         assert_eq!(fs::read(&path).expect("it is there"), b"two, too");
-        fs::remove_dir_all(folder).expect("it is there");
     }
 }

@@ -11,8 +11,8 @@ use serde_json::{Value, json};
 use tokio::sync::oneshot;
 
 use super::super::engine::{Ask, Engine};
-use super::super::lifecycle::Lifecycle;
-use super::super::pace::{self, Pace, Time};
+use super::super::lifecycle::{Lifecycle, Stages};
+use super::super::pace::{self, Time};
 use super::S3Jobs;
 use crate::api::{ApiError, Output};
 use crate::files::{Manifest, data_files};
@@ -69,11 +69,11 @@ impl Server {
         let folder = folder.to_owned();
         let thread = std::thread::spawn(move || {
             let world = pace::begin(ClusterConfig::default())?;
-            let pace = Pace::new(Time::Fast, world.date());
             let state = folder.join("state");
             let s3_jobs = S3Jobs::new(&folder, Some(&state), lifecycle.span(), world.date())?;
-            let engine = Engine::new(world, None, pace).with_lifecycle(lifecycle);
-            Engine::run(&engine.with_s3_jobs(Some(s3_jobs)).into(), &asked)
+            let mut engine = Engine::new(world, None, Time::Fast);
+            (engine.stages, engine.s3_jobs) = (Stages::new(lifecycle), Some(s3_jobs));
+            Engine::run(&engine.into(), &asked)
         });
         let responses = responses.into_iter().map(|it| it.blocking_recv().expect("answered"));
         let responses = responses.collect();
