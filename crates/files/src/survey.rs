@@ -2,10 +2,11 @@
 //! which columns have numbers.
 
 use crate::csv::{decimal_of, is_ambiguous};
-use crate::options::{Decimal, Format};
+use crate::export::typed_attributes;
+use crate::options::{Decimal, Format, ReadOptions};
 use crate::propose::{KeySearch, Proposal};
 use crate::reader::{About, Layout, Row};
-use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind};
+use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind, TableSchema};
 
 /// Number of items in the preview.
 const PREVIEWED: usize = 5;
@@ -153,6 +154,19 @@ impl Survey {
     pub fn number_columns(&self) -> Vec<KeyAttribute> {
         let numbers = self.numbers.iter().filter(|column| column.others == 0);
         numbers.map(|column| KeyAttribute::new(column.name.clone(), KeyKind::N)).collect()
+    }
+
+    /// Completes the options with which the surveyed files are read into a table. With `numbers`,
+    /// columns that have only numbers get this type, unless the schema defines another one.
+    #[doc(hidden)]
+    pub fn complete(&self, options: &mut ReadOptions, schema: &TableSchema, numbers: bool) {
+        options.decimal = options.decimal.or(self.decimal());
+        options.typed = typed_attributes(schema);
+        if numbers {
+            let mut columns = self.number_columns();
+            columns.retain(|column| options.typed.iter().all(|key| key.name != column.name));
+            options.typed.extend(columns);
+        }
     }
 
     /// Returns the columns of CSV in which most cells are numbers, each with the first cell that is

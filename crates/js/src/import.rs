@@ -7,11 +7,10 @@ use serde::Serialize;
 use super::Cluster;
 use ringscope_dynamodb::{ApiError, Call};
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::data::{Item, Json, KeyAttribute, Resolution, TableName, TableSchema};
+use ringscope_engine::data::{Item, Json, Resolution, TableName, TableSchema};
 use ringscope_engine::sim::World;
 use ringscope_files::{
     About, Content, HEAD, Header, ReadOptions, Reader, Row, Survey, separator, table_lines,
-    typed_attributes,
 };
 
 /// Rows that are written at one instant.
@@ -138,13 +137,7 @@ impl Cluster {
         }
         let name = table.as_deref().or(about.tables.first().map(|(name, _)| &**name));
         let schema = self.schema(name.unwrap_or("Imported"), (key, sort), &survey)?;
-        reading.decimal = reading.decimal.or(survey.decimal());
-        reading.typed = typed_attributes(&schema);
-        if *numbers {
-            let typed = reading.typed.clone();
-            let is_new = |it: &KeyAttribute| typed.iter().all(|key| key.name != it.name);
-            reading.typed.extend(survey.number_columns().into_iter().filter(is_new));
-        }
+        survey.complete(&mut reading, &schema, *numbers);
         let mut report = ImportReport {
             table: schema.name.to_string(),
             keys: schema.key_attributes().map(ToString::to_string).collect(),

@@ -5,11 +5,11 @@ use std::sync::{Arc, Once, OnceLock};
 
 use clap::Args;
 
-use super::Import;
 use super::source::Source;
 use super::table::{Cluster, Request, Table};
 use super::target::{Change, Target};
 use super::template::{Parameters, Templates};
+use super::{Import, Importer};
 use crate::base::{Duration, Error, Result};
 use crate::data::TableSchema;
 use crate::protocol::{Modes, Switch};
@@ -80,8 +80,9 @@ impl Tables {
             return Ok(contents);
         }
         let mut refused = templates.create(None, groups.is_empty(), &mut contents)?;
+        let mut importer = Importer { options: &Import::default(), out: &mut contents };
         for files in groups {
-            refused += Import::default().import_files(files, &templates, &mut contents)?;
+            refused += importer.import_files(files, &templates)?;
         }
         if refused > 0 {
             return Err(Error::invalid("--tables cannot import all tables and items of its files"));
