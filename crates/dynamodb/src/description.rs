@@ -3,7 +3,7 @@
 use crate::Output;
 use crate::arn::{arn, index_arn};
 use crate::dates::{label, unix_ms};
-use crate::output::object;
+use crate::output::{nonempty_list, object};
 use crate::schema::{
     Subject, definitions, describe_billing, describe_class, describe_encryption,
     describe_limits_of, describe_payment, describe_warmth, key_schema, key_schema_of, projection,
@@ -18,11 +18,7 @@ use ringscope_engine::sim::World;
 pub(crate) fn describe_table(schema: &TableSchema, status: &'static str, world: &World) -> Output {
     let extent = world.extent(&schema.name);
     let bytes = vectors::table_bytes(schema, world).unwrap_or(extent.bytes);
-    let indexes = |local: bool| {
-        let some = schema.indexes.iter().filter(|index| index.is_global() != local);
-        let some: Vec<Output> = some.map(|it| describe_index(schema, it, status, world)).collect();
-        (!some.is_empty()).then_some(Output::List(some))
-    };
+    let [local, global] = index_lists(schema, |it| describe_index(schema, it, status, world));
     let stream = schema.stream(world.date());
     let on = stream.filter(Stream::is_on);
     let (settings, of, is_new) = (&schema.settings, Subject::Table, status == "CREATING");
@@ -39,8 +35,8 @@ pub(crate) fn describe_table(schema: &TableSchema, status: &'static str, world: 
         ("TableArn", Some(Output::text(arn(&schema.name)))),
         ("TableId", Some(Output::text(id(schema, world)))),
         ("BillingModeSummary", describe_billing(settings, is_new)),
-        ("LocalSecondaryIndexes", indexes(true)),
-        ("GlobalSecondaryIndexes", indexes(false)),
+        ("LocalSecondaryIndexes", local),
+        ("GlobalSecondaryIndexes", global),
         ("VectorIndexes", vectors::descriptions(schema, status, world)),
         ("SSEDescription", describe_encryption(settings)),
         ("TableClassSummary", describe_class(settings)),
@@ -51,6 +47,16 @@ pub(crate) fn describe_table(schema: &TableSchema, status: &'static str, world: 
         ("OnDemandThroughput", describe_limits_of(settings, of)),
         ("WarmThroughput", describe_warmth(settings, of, settings.throughput, is_new)),
     ])
+}
+
+/// Returns the lists of a table's local and of its global indexes, if it has any.
+pub(crate) fn index_lists(
+    schema: &TableSchema,
+    describe: impl Fn(&IndexSchema) -> Output,
+) -> [Option<Output>; 2] {
+    [false, true].map(|is_global| {
+        nonempty_list(schema.indexes.iter().filter(|it| it.is_global() == is_global).map(&describe))
+    })
 }
 
 /// Describes a deleted table, without its keys, indexes and creation date.

@@ -168,6 +168,15 @@ impl ApiError {
         Self::validation(format!("One or more parameter values were invalid: {message}"))
     }
 
+    /// Returns a validation error with the opening that those of backups, exports and imports have.
+    pub(crate) fn invalid_request(why: impl fmt::Display) -> Self {
+        Self::validation(format!("Invalid Request: {why}"))
+    }
+
+    pub(crate) fn internal() -> Self {
+        Self::new(ErrorName::InternalServer, "Internal server error")
+    }
+
     pub fn serialization(message: impl Into<String>) -> Self {
         Self::new(ErrorName::Serialization, message)
     }
@@ -203,7 +212,7 @@ impl ApiError {
         }
         match failure {
             Failure::Locked => Self::new(ErrorName::TransactionConflict, Self::ON_GOING),
-            Failure::Internal => Self::new(ErrorName::InternalServer, "Internal server error"),
+            Failure::Internal => Self::internal(),
             Failure::NoResponse => Self::new(ErrorName::NoResponse, "The request got no response"),
             Failure::ConnectionClosed => Self::new(
                 ErrorName::ConnectionClosed,
@@ -268,7 +277,7 @@ impl std::error::Error for ApiError {}
 pub(crate) fn unexpected(answer: &Answer) -> ApiError {
     match answer {
         Answer::Failed(failure) => ApiError::failed(*failure),
-        _ => ApiError::new(ErrorName::InternalServer, "Internal server error"),
+        _ => ApiError::internal(),
     }
 }
 

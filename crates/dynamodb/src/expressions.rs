@@ -1,7 +1,7 @@
 //! Expressions in requests, and the legacy parameters that they replaced.
 
 use super::error::{ApiError, Result};
-use super::input::Input;
+use super::input::{Input, first_duplicate};
 use super::value::{self, MessageStyle};
 use ringscope_engine::base::Error;
 use ringscope_engine::data::{AttributeValue, Json};
@@ -169,8 +169,7 @@ pub(super) fn attributes_to_get(input: Input<'_>) -> Result<Option<Projection>> 
     }
     let names: Vec<&str> = input.texts("AttributesToGet").collect();
     names.iter().try_for_each(|name| value::check_name(name))?;
-    let duplicate = names.iter().enumerate().find(|(at, name)| names[..*at].contains(name));
-    if let Some((_, name)) = duplicate {
+    if let Some(name) = first_duplicate(&names) {
         return Err(ApiError::invalid(format!("Duplicate value in attribute name: {name}")));
     }
     Ok(Some(Projection::of_attributes(names)))

@@ -32,6 +32,11 @@ pub(super) fn read(body: &str) -> Result<Json<'_>> {
     })
 }
 
+/// Returns the first element that equals an earlier one.
+pub(super) fn first_duplicate<T: PartialEq>(all: &[T]) -> Option<&T> {
+    (0..all.len()).find(|at| all[..*at].contains(&all[*at])).map(|at| &all[at])
+}
+
 impl<'a> Input<'a> {
     /// Returns a request that has been checked, or an object inside it.
     pub fn of(json: &'a Json<'a>, words: MessageStyle) -> Self {

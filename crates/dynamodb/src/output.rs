@@ -83,6 +83,12 @@ pub(super) fn object(members: impl IntoIterator<Item = (&'static str, Option<Out
     Output::Object(present.collect())
 }
 
+/// Returns a list, unless it would be empty.
+pub(super) fn nonempty_list(elements: impl IntoIterator<Item = Output>) -> Option<Output> {
+    let elements: Vec<Output> = elements.into_iter().collect();
+    (!elements.is_empty()).then_some(Output::List(elements))
+}
+
 impl Serialize for Output {
     fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
         match self {

@@ -6,6 +6,7 @@ use super::super::error::{ApiError, Result};
 use super::super::output::object;
 use super::super::vectors;
 use crate::dates::unix_ms;
+use crate::description::index_lists;
 use crate::schema::{billing, index_details, key_schema_of, throughput};
 use crate::uuid::id;
 use ringscope_engine::backup::{Backup, BackupId};
@@ -68,11 +69,7 @@ pub(super) fn described(backup: &Backup, other: Option<&'static str>, world: &Wo
         ("ItemCount", Some(Output::Integer(items))),
         ("BillingMode", Some(billing(schema).into())),
     ]);
-    let indexes = |local: bool| {
-        let some = schema.indexes.iter().filter(|index| index.is_global() != local);
-        let some: Vec<Output> = some.map(index_details).collect();
-        (!some.is_empty()).then_some(Output::List(some))
-    };
+    let [local, global] = index_lists(schema, index_details);
     let expiry = schema.expiry.as_ref().map(|expiry| {
         object([
             ("TimeToLiveStatus", Some("ENABLED".into())),
@@ -83,8 +80,8 @@ pub(super) fn described(backup: &Backup, other: Option<&'static str>, world: &Wo
     let features = match backup.expires() {
         Some(_) => object([]),
         None => object([
-            ("LocalSecondaryIndexes", indexes(true)),
-            ("GlobalSecondaryIndexes", indexes(false)),
+            ("LocalSecondaryIndexes", local),
+            ("GlobalSecondaryIndexes", global),
             ("VectorIndexes", vectors::details(&schema.settings)),
             ("TimeToLiveDescription", expiry),
         ]),

@@ -5,8 +5,8 @@ use std::sync::Arc;
 use super::super::capacity::{CapacityDetail, Consumed};
 use super::super::error::{ApiError, Result};
 use super::super::expressions::{check_mixture, mixed};
-use super::super::input::Input;
-use super::super::output::object;
+use super::super::input::{Input, first_duplicate};
+use super::super::output::{nonempty_list, object};
 use super::super::partitions::{self, partition_at};
 use super::super::value::{MessageStyle, read_item};
 use super::super::{Output, Work, table};
@@ -33,14 +33,13 @@ const MAX_OF_PARTITION: usize = 1 << 20;
 /// Lists by table, in the order in which the request names the tables.
 type ByTable<T> = Vec<(String, T)>;
 
-fn by_table(lists: ByTable<Output>) -> Output {
+pub(super) fn by_table(lists: ByTable<Output>) -> Output {
     Output::Object(lists.into_iter().map(|(table, output)| (table.into(), output)).collect())
 }
 
 /// Refuses duplicate keys.
-fn check_distinct(keys: &[Key]) -> Result<()> {
-    let has_duplicates = keys.iter().enumerate().any(|(at, key)| keys[..at].contains(key));
-    match has_duplicates {
+pub(crate) fn check_distinct<T: PartialEq>(keys: &[T]) -> Result<()> {
+    match first_duplicate(keys).is_some() {
         true => Err(ApiError::validation("Provided list of item keys contains duplicates")),
         false => Ok(()),
     }
@@ -90,9 +89,7 @@ pub(in super::super) fn batch_get(input: Input<'_>, world: &World) -> Result<Box
         let reading = ReadOptions::parse(reads)?;
         let keys = reads.elements("Keys").iter().map(|key| read_item(key, reads.words));
         let keys = keys.collect::<Result<Vec<Item>>>()?;
-        if keys.iter().enumerate().any(|(at, key)| keys[..at].contains(key)) {
-            return Err(ApiError::validation("Provided list of item keys contains duplicates"));
-        }
+        check_distinct(&keys)?;
         count += keys.len();
         if count > MAX_READ {
             return Err(ApiError::validation("Too many items requested for the BatchGetItem call"));
@@ -118,13 +115,10 @@ pub(in super::super) fn batch_get(input: Input<'_>, world: &World) -> Result<Box
 
 impl Work for BatchGet {
     fn commands(&self, client: ClientId) -> Vec<Command> {
-        let of_table = |reads: &TableReads| {
-            let table = reads.reading.table.clone();
-            let action = reads.reading.action();
-            let keys = reads.keys.clone();
-            keys.into_iter().map(move |key| request(client, &table, &key, action.clone()))
-        };
-        self.tables.iter().flat_map(of_table).collect()
+        let requests = self.tables.iter().flat_map(|TableReads { reading, keys, .. }| {
+            keys.iter().map(move |key| request(client, &reading.table, key, reading.action()))
+        });
+        requests.collect()
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
@@ -248,7 +242,7 @@ pub(in super::super) fn batch_write(input: Input<'_>, world: &World) -> Result<B
             Element::Delete(key) => Ok((key_of(schema, &key)?, Write::Delete)),
         });
         let writes: Vec<(Key, _)> = writes.collect::<Result<_>>()?;
-        check_distinct(&writes.iter().map(|(key, _)| key.clone()).collect::<Vec<_>>())?;
+        check_distinct(&writes.iter().map(|(key, _)| key).collect::<Vec<_>>())?;
         Ok(TableWrites { schema: schema.clone(), writes })
     });
     let tables = tables.collect::<Result<_>>()?;
@@ -258,16 +252,14 @@ pub(in super::super) fn batch_write(input: Input<'_>, world: &World) -> Result<B
 
 impl Work for BatchWrite {
     fn commands(&self, client: ClientId) -> Vec<Command> {
-        let of_table = |table_writes: &TableWrites| {
-            let (table, writes) = (table_writes.schema.name.clone(), table_writes.writes.clone());
-            // The consumed capacity depends on the stored items.
-            let needs_stored_item = self.detail != CapacityDetail::Nothing;
-            let guard = needs_stored_item.then_some(Guard::ReturnItems);
-            writes.into_iter().map(move |(key, write)| {
-                request(client, &table, &key, Action::Write(write, guard.clone()))
+        // The consumed capacity depends on the stored items.
+        let guard = &(self.detail != CapacityDetail::Nothing).then_some(Guard::ReturnItems);
+        let requests = self.tables.iter().flat_map(|TableWrites { schema, writes }| {
+            writes.iter().map(move |(key, write)| {
+                request(client, &schema.name, key, Action::Write(write.clone(), guard.clone()))
             })
-        };
-        self.tables.iter().flat_map(of_table).collect()
+        });
+        requests.collect()
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
@@ -330,6 +322,6 @@ fn finished(
         return Err(error);
     }
     let parts = parts.into_iter().map(|(name, part)| (name, Some(part)));
-    let capacity = (!capacity.is_empty()).then_some(Output::List(capacity));
+    let capacity = nonempty_list(capacity);
     Ok(object(parts.chain([("ItemCollectionMetrics", sizes), ("ConsumedCapacity", capacity)])))
 }

@@ -9,10 +9,10 @@ mod transact;
 mod write;
 
 pub use accesses::Access;
-pub(super) use batch::{batch_get, batch_write};
+pub(super) use batch::{batch_get, batch_write, check_distinct};
 pub(super) use keys::{check_key_value, check_scalars, key_item, key_of, too_long};
 pub(super) use read::{failed, get};
-pub(super) use transact::{cancelled, transact_get, transact_write};
+pub(super) use transact::{cancelled, check_fit, no_reason, reason, transact_get, transact_write};
 pub(super) use write::{delete, put, update};
 
 use std::sync::Arc;
@@ -29,10 +29,13 @@ use ringscope_engine::storage::ItemKey;
 
 /// Returns the command that sends a request about one item.
 pub(super) fn request(client: ClientId, table: &TableName, key: &Key, action: Action) -> Command {
+    command(client, ItemKey::new(table.clone(), key.clone()), action)
+}
+
+fn command(client: ClientId, key: ItemKey, action: Action) -> Command {
     // An eventually consistent read asks one replica.
     let r = matches!(action, Action::Get).then_some(1);
     let overrides = Overrides { r, ..Overrides::default() };
-    let key = ItemKey::new(table.clone(), key.clone());
     Command::Request(Arc::new(ClientRequest { client, key, action, overrides, context: None }))
 }
 

@@ -6,25 +6,27 @@ use super::super::capacity::{CapacityDetail, Consumed};
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::expressions::{parsed, parsed_with_length, placeholders};
 use super::super::input::Input;
-use super::super::output::object;
+use super::super::output::{nonempty_list, object};
 use super::super::value::{MessageStyle, too_deep};
 use super::super::{Output, Work, table};
+use super::batch::by_table;
 use super::keys::{key_of, key_of_item};
 use super::write::{check_bytes, check_given_bytes, updating};
-use super::{consumed, metrics_of};
+use super::{command, consumed, metrics_of};
 use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Key, TableName, TableSchema, read_units};
 use ringscope_engine::expression::{Condition, Projection, Update};
 use ringscope_engine::protocol::{
-    Action, Answer, Change, ClientRequest, Failure, Overrides, Part, Token, Transacted,
-    Transaction, Verdict, Write,
+    Action, Answer, Change, Failure, Part, Token, Transacted, Transaction, Verdict, Write,
 };
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 
 /// Maximum total size of a transaction's items, in bytes.
 const MAX_BYTES: usize = 4 << 20;
+/// The members of which an element of TransactWriteItems has one.
+const WRITES: [&str; 4] = ["ConditionCheck", "Put", "Delete", "Update"];
 
 /// The table and the key of one part of a transaction.
 struct PartKey {
@@ -62,14 +64,7 @@ fn all_parts<T>(parts: Vec<Result<(PartKey, T)>>, bytes: usize) -> Result<Vec<(P
             "Transaction payload size cannot exceed 4MB. Payload Size: {bytes}"
         )));
     }
-    let first = parts.iter().enumerate().find_map(|(at, part)| Some((at, part.as_ref().err()?)));
-    if let Some((first, error)) = first {
-        let reasons = (0..parts.len()).map(|at| match at == first {
-            true => Reason::new("ValidationError", &error.message),
-            false => Reason::none(),
-        });
-        return Err(cancelled(reasons.map(Output::from).collect()));
-    }
+    check_fit(parts.iter().map(|part| part.as_ref().err()))?;
     let parts: Vec<(PartKey, T)> = parts.into_iter().filter_map(Result::ok).collect();
     let is_duplicate = |at: usize| {
         parts[..at].iter().any(|(part_key, _)| part_key.item_key() == parts[at].0.item_key())
@@ -82,41 +77,41 @@ fn all_parts<T>(parts: Vec<Result<(PartKey, T)>>, bytes: usize) -> Result<Vec<(P
     }
 }
 
-/// The reason why one part cancelled a transaction, as it is sent to clients.
-struct Reason {
-    code: &'static str,
-    message: Option<String>,
-    item: Option<Arc<Item>>,
+/// Cancels a transaction if a part does not fit its table. `errors` has an entry for each part.
+/// Only the first error is reported.
+pub(crate) fn check_fit<'a>(
+    errors: impl ExactSizeIterator<Item = Option<&'a ApiError>>,
+) -> Result<()> {
+    let count = errors.len();
+    let first = errors.enumerate().find_map(|(at, error)| Some((at, error?)));
+    let Some((at, error)) = first else { return Ok(()) };
+    let mut reasons = vec![no_reason(); count];
+    reasons[at] = reason("ValidationError", &error.message, None);
+    Err(cancelled(reasons))
 }
 
-impl Reason {
-    fn none() -> Self {
-        Self { code: "None", message: None, item: None }
-    }
-
-    fn new(code: &'static str, message: &str) -> Self {
-        Self { code, message: Some(message.to_owned()), item: None }
-    }
-
-    fn throttled(failure: Failure, schema: &TableSchema) -> Self {
-        let (error, _) = crate::throttling::error(failure, schema);
-        let code = match error.name {
-            ErrorName::Throttling => "ThrottlingError",
-            _ => "ProvisionedThroughputExceeded",
-        };
-        // In a reason, each of these messages ends with a full stop.
-        Self::new(code, &format!("{}.", error.message.trim_end_matches('.')))
-    }
+/// Returns the reason why one part cancelled a transaction, or why a statement of a batch failed.
+pub(crate) fn reason(code: &'static str, message: &str, item: Option<Arc<Item>>) -> Output {
+    object([
+        ("Code", Some(code.into())),
+        ("Message", Some(Output::text(message))),
+        ("Item", item.map(Output::Item)),
+    ])
 }
 
-impl From<Reason> for Output {
-    fn from(Reason { code, message, item }: Reason) -> Self {
-        object([
-            ("Code", Some(code.into())),
-            ("Message", message.map(Output::text)),
-            ("Item", item.map(Output::Item)),
-        ])
-    }
+/// Returns the entry of a part that did not cancel its transaction.
+pub(crate) fn no_reason() -> Output {
+    object([("Code", Some("None".into()))])
+}
+
+fn throttled(failure: Failure, schema: &TableSchema) -> Output {
+    let (error, _) = crate::throttling::error(failure, schema);
+    let code = match error.name {
+        ErrorName::Throttling => "ThrottlingError",
+        _ => "ProvisionedThroughputExceeded",
+    };
+    // In a reason, each of these messages ends with a full stop.
+    reason(code, &format!("{}.", error.message.trim_end_matches('.')), None)
 }
 
 /// Returns the error of a cancelled transaction, with a reason for each of its parts.
@@ -142,7 +137,7 @@ fn refused<'a>(
     let outcome = match answer {
         Some(Answer::Transacted(outcome)) => &**outcome,
         Some(answer) => return unexpected(answer),
-        None => return ApiError::new(ErrorName::InternalServer, "Internal server error"),
+        None => return ApiError::internal(),
     };
     let verdicts = match outcome {
         Transacted::Cancelled(verdicts) => verdicts,
@@ -175,17 +170,16 @@ fn refused<'a>(
         return error;
     }
     let reasons = verdicts.iter().enumerate().map(|(at, verdict)| match verdict {
-        Verdict::Failed(it) if it.is_throttling() => Reason::throttled(*it, part(at).0),
-        Verdict::Nothing | Verdict::Failed(_) => Reason::none(),
+        Verdict::Failed(it) if it.is_throttling() => throttled(*it, part(at).0),
+        Verdict::Nothing | Verdict::Failed(_) => no_reason(),
         Verdict::ConditionFalse(item) => {
             let item = item.clone().filter(|_| part(at).1);
-            let reason = Reason::new("ConditionalCheckFailed", "The conditional request failed");
-            Reason { item, ..reason }
+            reason("ConditionalCheckFailed", "The conditional request failed", item)
         }
-        Verdict::Rejected(rejection) => Reason::new("ValidationError", rejection.message()),
-        Verdict::Locked => Reason::new("TransactionConflict", ApiError::ON_GOING),
+        Verdict::Rejected(rejection) => reason("ValidationError", rejection.message(), None),
+        Verdict::Locked => reason("TransactionConflict", ApiError::ON_GOING, None),
     });
-    cancelled(reasons.map(Output::from).collect())
+    cancelled(reasons.collect())
 }
 
 /// Returns the consumed capacity by table: twice that of the same operations outside a transaction.
@@ -206,21 +200,13 @@ fn capacity(
     let tables = tables.into_iter().map(|(name, consumed)| {
         detail.describe_as(kind, name, &Consumed { table: 2 * consumed.table, ..consumed })
     });
-    let tables: Vec<Output> = tables.flatten().collect();
-    (!tables.is_empty()).then_some(Output::List(tables))
+    nonempty_list(tables.flatten())
 }
 
 fn request(client: ClientId, parts: Vec<Part>, token: Option<Token>) -> Vec<Command> {
     let key = parts[0].key.clone();
     let action = Action::Transact(Arc::new(Transaction { parts, token }));
-    let overrides = Overrides::default();
-    vec![Command::Request(Arc::new(ClientRequest {
-        client,
-        key,
-        action,
-        overrides,
-        context: None,
-    }))]
+    vec![command(client, key, action)]
 }
 
 // Writes.
@@ -234,8 +220,7 @@ struct TransactWrite {
 
 /// Reads one element: its condition and its write, and whether an error includes the stored item.
 fn write_part(element: Input<'_>, world: &World) -> Result<(PartKey, (Change, bool))> {
-    let names = ["ConditionCheck", "Put", "Delete", "Update"];
-    let mut kinds = names.iter().filter_map(|name| Some((*name, element.inside(name)?)));
+    let mut kinds = WRITES.iter().filter_map(|name| Some((*name, element.inside(name)?)));
     let (Some((name, input)), None) = (kinds.next(), kinds.next()) else {
         return Err(ApiError::request(
             "TransactItems can only contain one of Check, Put, Update or Delete",
@@ -279,8 +264,7 @@ fn write_part(element: Input<'_>, world: &World) -> Result<(PartKey, (Change, bo
 /// Estimates the size of a part, which counts towards the limit of a transaction: its item or key,
 /// and the values of its expressions.
 fn payload(element: Input<'_>) -> usize {
-    let all = ["ConditionCheck", "Put", "Delete", "Update"].into_iter();
-    let inputs = all.filter_map(|name| element.inside(name));
+    let inputs = WRITES.iter().filter_map(|name| element.inside(name));
     let bytes = inputs.map(|input| {
         let sizes = ["Item", "Key"].map(|name| input.item(name).map_or(0, |item| item.size()));
         let values = input.item("ExpressionAttributeValues").unwrap_or_default();
@@ -352,14 +336,8 @@ impl Work for TransactWrite {
                 None => metrics.push((schema.name.clone(), vec![collection])),
             }
         }
-        let metrics = (!metrics.is_empty()).then(|| {
-            let by_table = metrics.into_iter();
-            Output::Object(
-                by_table
-                    .map(|(name, collections)| (name.to_string().into(), Output::List(collections)))
-                    .collect(),
-            )
-        });
+        let lists = metrics.into_iter().map(|(name, all)| (name.to_string(), Output::List(all)));
+        let metrics = (lists.len() > 0).then(|| by_table(lists.collect()));
         Ok(object([("ConsumedCapacity", consumed), ("ItemCollectionMetrics", metrics)]))
     }
 }

@@ -7,10 +7,11 @@
 use super::parse_alone;
 use super::read::{get, one_item};
 use super::statement::Verb;
-use super::write::{OnItem, Options, changed_item, write};
+use super::write::{Options, changed_item, write};
 use crate::error::{ApiError, ErrorName, Result};
 use crate::input::Input;
-use crate::output::object;
+use crate::items::{check_distinct, reason};
+use crate::output::{nonempty_list, object};
 use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, write_units};
@@ -24,41 +25,28 @@ struct Member {
     /// Set once the statement is known to name an item of this table.
     table: Option<Box<str>>,
     outcome: Result<Box<dyn Work>>,
-}
-
-/// A statement of a batch, with what is needed to compare it with the others.
-struct Translated {
-    member: Member,
     /// Whether it writes; `None` if it is invalid.
     writes: Option<bool>,
     key: Option<Item>,
 }
 
-impl Translated {
-    fn failed(error: ApiError, writes: Option<bool>) -> Self {
-        Self { member: Member { table: None, outcome: Err(error) }, writes, key: None }
-    }
-}
-
 pub(in super::super) fn batch(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let capacity = input.text("ReturnConsumedCapacity");
     let members = input.structures("Statements").map(|member| translate(member, capacity, world));
-    let members: Vec<Translated> = members.collect();
+    let members: Vec<Member> = members.collect();
     let any = |writes| members.iter().any(|member| member.writes == Some(writes));
     if any(true) && any(false) {
         return Err(ApiError::validation(
             "Read and write requests together in the same batch is not supported.",
         ));
     }
-    let items = members.iter().filter_map(|it| Some((it.member.table.as_ref()?, it.key.as_ref()?)));
-    let items: Vec<_> = items.collect();
-    if items.iter().enumerate().any(|(at, item)| items[..at].contains(item)) {
-        return Err(ApiError::validation("Provided list of item keys contains duplicates"));
-    }
-    Ok(Box::new(Batch(members.into_iter().map(|translated| translated.member).collect())))
+    let items = members.iter().filter_map(|it| it.table.as_ref().zip(it.key.as_ref()));
+    check_distinct(&items.collect::<Vec<_>>())?;
+    Ok(Box::new(Batch(members)))
 }
 
-fn translate(input: Input<'_>, capacity: Option<&str>, world: &World) -> Translated {
+fn translate(input: Input<'_>, capacity: Option<&str>, world: &World) -> Member {
+    let failed = |error, writes| Member { table: None, outcome: Err(error), writes, key: None };
     let options = Options {
         consistent: input.flag("ConsistentRead").unwrap_or_default(),
         capacity,
@@ -69,16 +57,13 @@ fn translate(input: Input<'_>, capacity: Option<&str>, world: &World) -> Transla
         .and_then(|parameters| parse_alone(input.required("Statement"), &parameters, world));
     let statement = match statement {
         Ok(statement) => statement,
-        Err(error) => return Translated::failed(error, None),
+        Err(error) => return failed(error, None),
     };
     let writes = !matches!(statement.verb, Verb::Select { .. });
     let (key, outcome) = match writes {
         true => match changed_item(&statement, world) {
-            Ok(on_item) => {
-                let OnItem { key, .. } = &on_item;
-                (key.clone(), write(&statement, on_item, options, world))
-            }
-            Err(error) => return Translated::failed(error, None),
+            Ok(on_item) => (on_item.key.clone(), write(&statement, on_item, options, world)),
+            Err(error) => return failed(error, None),
         },
         false => match table(&statement.table, world) {
             Ok(schema) => match one_item(&statement, schema) {
@@ -86,15 +71,14 @@ fn translate(input: Input<'_>, capacity: Option<&str>, world: &World) -> Transla
                     let outcome = get(&statement, &key, options, world);
                     (key, outcome)
                 }
-                Err(error) => return Translated::failed(error, Some(false)),
+                Err(error) => return failed(error, Some(false)),
             },
-            Err(error) => return Translated::failed(error, None),
+            Err(error) => return failed(error, None),
         },
     };
     // A statement that is refused does not count as a second one about its item.
     let key = outcome.is_ok().then_some(key);
-    let member = Member { table: Some(statement.table), outcome };
-    Translated { member, writes: Some(writes), key }
+    Member { table: Some(statement.table), outcome, writes: Some(writes), key }
 }
 
 impl Work for Batch {
@@ -108,7 +92,7 @@ impl Work for Batch {
         let mut capacity: Vec<Output> = Vec::new();
         let mut failed = Vec::new();
         let mut answers = answers.iter();
-        for Member { table, outcome } in &self.0 {
+        for Member { table, outcome, .. } in &self.0 {
             let table = table.as_ref().map(|table| Output::text(&**table));
             let outcome = match outcome {
                 // Each statement is one request to the cluster.
@@ -143,7 +127,7 @@ impl Work for Batch {
         }
         Ok(object([
             ("Responses", Some(Output::List(responses))),
-            ("ConsumedCapacity", (!capacity.is_empty()).then_some(Output::List(capacity))),
+            ("ConsumedCapacity", nonempty_list(capacity)),
         ]))
     }
 }
@@ -172,11 +156,7 @@ fn error_output(error: &ApiError) -> Output {
         ErrorName::Throttling => "ThrottlingError",
         _ => "InternalServerError",
     };
-    object([
-        ("Code", Some(code.into())),
-        ("Message", Some(Output::text(&error.message))),
-        ("Item", error.item.clone().map(Output::Item)),
-    ])
+    reason(code, &error.message, error.item.clone())
 }
 
 /// Adds the capacity that one statement consumed to the list, which has one entry for each table.

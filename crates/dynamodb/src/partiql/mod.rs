@@ -69,9 +69,6 @@ use ringscope_engine::data::{AttributeValue, Item};
 use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Command, World};
 
-/// A statement that writes. Its response lists the item that it returns, if any.
-struct Writing(Box<dyn Work>);
-
 /// ExecuteStatement.
 pub(super) fn execute(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let (text, parameters) = (input.required("Statement"), input.values("Parameters")?);
@@ -85,7 +82,14 @@ pub(super) fn execute(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> 
         on_failure: input.text("ReturnValuesOnConditionCheckFailure"),
     };
     let on_item = write::changed_item(&statement, world)?;
-    Ok(Box::new(Writing(write::write(&statement, on_item, options, world)?)))
+    Ok(converted(write::write(&statement, on_item, options, world)?, |written| {
+        let written = written?;
+        let items = written.get("Item").cloned().into_iter().collect();
+        Ok(object([
+            ("Items", Some(Output::List(items))),
+            ("ConsumedCapacity", written.get("ConsumedCapacity").cloned()),
+        ]))
+    }))
 }
 
 /// Parses a statement outside of a transaction.
@@ -102,18 +106,23 @@ fn parse_alone(text: &str, parameters: &[AttributeValue], world: &World) -> Resu
     Ok(statement)
 }
 
-impl Work for Writing {
+/// The operation that carries out a statement, and the conversion of its response or error.
+struct Converted<F>(Box<dyn Work>, F);
+
+fn converted(
+    work: Box<dyn Work>,
+    convert: impl Fn(Result<Output>) -> Result<Output> + Send + 'static,
+) -> Box<dyn Work> {
+    Box::new(Converted(work, convert))
+}
+
+impl<F: Fn(Result<Output>) -> Result<Output> + Send> Work for Converted<F> {
     fn commands(&self, client: ClientId) -> Vec<Command> {
         self.0.commands(client)
     }
 
     fn finish(&self, answers: &[Answer], world: &World) -> Result<Output> {
-        let written = self.0.finish(answers, world)?;
-        let items = written.get("Item").cloned().into_iter().collect();
-        Ok(object([
-            ("Items", Some(Output::List(items))),
-            ("ConsumedCapacity", written.get("ConsumedCapacity").cloned()),
-        ]))
+        self.1(self.0.finish(answers, world))
     }
 }
 

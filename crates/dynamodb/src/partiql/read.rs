@@ -13,11 +13,11 @@
 use std::ops::Bound;
 use std::sync::Arc;
 
-use super::Next;
 use super::keys::{check_key_types, conjuncts, named_key};
 use super::plan::plan;
 use super::statement::{Column, Statement, Verb};
 use super::write::{Options, text, typed_item};
+use super::{Next, converted};
 use crate::capacity::{CapacityDetail, Consumed};
 use crate::error::{ApiError, Result, unexpected};
 use crate::input::Input;
@@ -356,11 +356,6 @@ fn selected_values(columns: &[Column], item: &Item) -> Item {
 
 // One item, in a batch.
 
-struct Picking {
-    work: Box<dyn Work>,
-    columns: Vec<Column>,
-}
-
 /// Returns the key that a SELECT in a batch names.
 ///
 /// # Errors
@@ -390,28 +385,17 @@ pub(super) fn get(
     body.extend(options.capacity.map(|it| ("ReturnConsumedCapacity".into(), text(it))));
     let work = items::get(Input::of(&Json::Object(body), MessageStyle::Old), world)?;
     let columns = match &statement.verb {
-        Verb::Select { columns, .. } => columns.clone(),
-        _ => Vec::new(),
+        Verb::Select { columns, .. } if !columns.is_empty() => columns.clone(),
+        _ => return Ok(work),
     };
-    Ok(Box::new(Picking { work, columns }))
-}
-
-impl Work for Picking {
-    fn commands(&self, client: ClientId) -> Vec<Command> {
-        self.work.commands(client)
-    }
-
-    fn finish(&self, answers: &[Answer], world: &World) -> Result<Output> {
-        let mut found = self.work.finish(answers, world)?;
-        if let Output::Object(members) = &mut found
-            && !self.columns.is_empty()
-        {
+    Ok(converted(work, move |mut found| {
+        if let Ok(Output::Object(members)) = &mut found {
             for (_, value) in members {
                 if let Output::Item(item) = value {
-                    *item = Arc::new(selected_values(&self.columns, item));
+                    *item = Arc::new(selected_values(&columns, item));
                 }
             }
         }
-        Ok(found)
-    }
+        found
+    }))
 }

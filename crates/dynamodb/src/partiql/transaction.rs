@@ -12,26 +12,19 @@
 //! An invalid statement refuses the request, with its number in the error. A statement that does
 //! not fit its table cancels the transaction, with a reason for each statement.
 
+use super::converted;
 use super::keys::{check_condition, check_key_parts, named_key};
 use super::statement::{Column, Statement, Verb};
-use super::write::{on_item, placeholders, text, typed_item};
-use crate::error::{ApiError, ErrorName, Result};
+use super::write::{DUPLICATE, on_item, placeholders, text, typed_item};
+use crate::error::{ApiError, Result};
 use crate::input::Input;
-use crate::items::{cancelled, transact_get, transact_write};
+use crate::items::{cancelled, check_fit, no_reason, reason, transact_get, transact_write};
 use crate::output::object;
 use crate::value::MessageStyle;
 use crate::{Output, Work, table};
-use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Item, Json, TableSchema};
 use ringscope_engine::expression::{Part, PlaceholderWriter};
-use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::{Command, World};
-
-struct StatementTransaction {
-    work: Box<dyn Work>,
-    /// For each statement: whether it is an INSERT.
-    inserts: Vec<bool>,
-}
+use ringscope_engine::sim::World;
 
 /// A statement and its element of `TransactItems`; `None` if its table does not exist.
 struct Member {
@@ -68,21 +61,15 @@ pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<B
     }
     if members.iter().any(|member| member.element.is_none()) {
         let reason = |member: &Member| match member.element {
-            Some(_) => object([("Code", Some("None".into()))]),
-            None => reason("ResourceNotFound", "Requested resource not found"),
+            Some(_) => no_reason(),
+            None => reason("ResourceNotFound", "Requested resource not found", None),
         };
         return Err(cancelled(members.iter().map(reason).collect()));
     }
-    if let Some(first) = members.iter().position(|member| member.misfit.is_some()) {
-        let reason = |(at, member): (usize, &Member)| match &member.misfit {
-            Some(error) if at == first => reason("ValidationError", &error.message),
-            _ => object([("Code", Some("None".into()))]),
-        };
-        return Err(cancelled(members.iter().enumerate().map(reason).collect()));
-    }
+    check_fit(members.iter().map(|member| member.misfit.as_ref()))?;
     let reads = members.first().is_some_and(Member::reads);
     let is_insert = |member: &Member| matches!(member.statement.verb, Verb::Insert(_));
-    let inserts = members.iter().map(is_insert).collect();
+    let inserts: Vec<bool> = members.iter().map(is_insert).collect();
     let elements = members.into_iter().filter_map(|member| member.element).collect();
     let mut body = vec![("TransactItems".into(), Json::Array(elements))];
     for name in ["ClientRequestToken", "ReturnConsumedCapacity"] {
@@ -90,14 +77,15 @@ pub(in super::super) fn transaction(input: Input<'_>, world: &World) -> Result<B
     }
     let body = Json::Object(body);
     let parse = if reads { transact_get } else { transact_write };
-    Ok(Box::new(StatementTransaction {
-        work: parse(Input::of(&body, MessageStyle::Statements), world)?,
-        inserts,
+    let work = parse(Input::of(&body, MessageStyle::Statements), world)?;
+    Ok(converted(work, move |output| {
+        let output = output.map_err(|error| with_duplicates(error, &inserts))?;
+        let responses = output.get("Responses").cloned().unwrap_or(Output::List(Vec::new()));
+        Ok(object([
+            ("Responses", Some(responses)),
+            ("ConsumedCapacity", output.get("ConsumedCapacity").cloned()),
+        ]))
     }))
-}
-
-fn reason(code: &'static str, message: &str) -> Output {
-    object([("Code", Some(code.into())), ("Message", Some(Output::text(message)))])
 }
 
 /// Refuses a condition with two values of a key attribute, or with a path into one.
@@ -146,9 +134,7 @@ fn element(
     if statement.returning().is_some() {
         return refuse("RETURNING clause is not supported in ExecuteTransaction.");
     }
-    let Some(on_item) = on_item(statement, schema) else {
-        return Err(ApiError::new(ErrorName::InternalServer, "Internal server error"));
-    };
+    let on_item = on_item(statement, schema).ok_or_else(ApiError::internal)?;
     let mut body = on_item.body;
     // A failed EXISTS never returns the item.
     let on_failure = on_failure.filter(|_| statement.verb != Verb::Exists);
@@ -184,33 +170,16 @@ fn get(schema: &TableSchema, key: &Item, columns: &[Column]) -> Json<'static> {
     Json::Object(vec![("Get".into(), Json::Object(body))])
 }
 
-impl Work for StatementTransaction {
-    fn commands(&self, client: ClientId) -> Vec<Command> {
-        self.work.commands(client)
-    }
-
-    fn finish(&self, answers: &[Answer], world: &World) -> Result<Output> {
-        let output = self.work.finish(answers, world).map_err(|error| self.converted(error))?;
-        let responses = output.get("Responses").cloned().unwrap_or(Output::List(Vec::new()));
-        Ok(object([
-            ("Responses", Some(responses)),
-            ("ConsumedCapacity", output.get("ConsumedCapacity").cloned()),
-        ]))
-    }
-}
-
-impl StatementTransaction {
-    /// Converts the reasons of a cancelled transaction. For an INSERT, a failed condition means
-    /// that the item exists already.
-    fn converted(&self, error: ApiError) -> ApiError {
-        let Some(Output::List(reasons)) = error.reasons else { return error };
-        let failed = Output::from("ConditionalCheckFailed");
-        let reasons = reasons.into_iter().zip(&self.inserts).map(|(original, inserts)| {
-            match *inserts && original.get("Code") == Some(&failed) {
-                true => reason("DuplicateItem", "Duplicate primary key exists in table"),
-                false => original,
-            }
-        });
-        cancelled(reasons.collect())
-    }
+/// Converts the reasons of a cancelled transaction. For the statements that `inserts` marks, a
+/// failed condition means that the item exists already.
+fn with_duplicates(error: ApiError, inserts: &[bool]) -> ApiError {
+    let Some(Output::List(reasons)) = error.reasons else { return error };
+    let failed = Output::from("ConditionalCheckFailed");
+    let reasons = reasons.into_iter().zip(inserts).map(|(original, inserts)| {
+        match *inserts && original.get("Code") == Some(&failed) {
+            true => reason("DuplicateItem", DUPLICATE, None),
+            false => original,
+        }
+    });
+    cancelled(reasons.collect())
 }

@@ -9,18 +9,20 @@
 //!                                                                 false if the item does not exist
 //! ```
 
+use super::converted;
 use super::keys::{check_condition, check_key_parts, check_key_type, check_key_types, named_key};
 use super::statement::{Statement, Verb};
 use crate::error::{ApiError, ErrorName, Result};
 use crate::input::Input;
 use crate::output::object;
 use crate::value::MessageStyle;
-use crate::{Output, Work, items, table};
-use ringscope_engine::base::ClientId;
+use crate::{Work, items, table};
 use ringscope_engine::data::{AttributeValue, Item, Json, TableSchema};
 use ringscope_engine::expression::{Condition, Function, Path, PlaceholderWriter, Step};
-use ringscope_engine::protocol::Answer;
-use ringscope_engine::sim::{Command, World};
+use ringscope_engine::sim::World;
+
+/// The message for an INSERT of an item that exists.
+pub(super) const DUPLICATE: &str = "Duplicate primary key exists in table";
 
 /// The body of a request, as a client would send it.
 type Members = Vec<(Box<str>, Json<'static>)>;
@@ -122,12 +124,6 @@ pub(super) fn on_item(statement: &Statement, schema: &TableSchema) -> Option<OnI
     Some(OnItem { name, body, key })
 }
 
-/// A write of one item.
-struct Written {
-    work: Box<dyn Work>,
-    inserts: bool,
-}
-
 /// Returns the operation that carries out a statement. Its response has the `Item` that the
 /// statement returns.
 pub(super) fn write(
@@ -153,7 +149,16 @@ pub(super) fn write(
         _ => items::delete(input, world)?,
     };
     check_condition(statement, table(&statement.table, world)?)?;
-    Ok(Box::new(Written { work, inserts: name == "Put" }))
+    Ok(converted(work, move |written| {
+        let written = written.map_err(|error| match error.name {
+            ErrorName::ConditionalCheckFailed if name == "Put" => {
+                ApiError::new(ErrorName::DuplicateItem, DUPLICATE)
+            }
+            _ => error,
+        })?;
+        let part = |name| written.get(name).cloned();
+        Ok(object([("Item", part("Attributes")), ("ConsumedCapacity", part("ConsumedCapacity"))]))
+    }))
 }
 
 /// Returns the operation for a statement that writes, checked against its table.
@@ -166,9 +171,7 @@ pub(super) fn changed_item(statement: &Statement, world: &World) -> Result<OnIte
         return Err(ApiError::validation("This operation is not supported on an index"));
     }
     statement.check_returning()?;
-    let Some(on_item) = on_item(statement, schema) else {
-        return Err(ApiError::new(ErrorName::InternalServer, "Internal server error"));
-    };
+    let on_item = on_item(statement, schema).ok_or_else(ApiError::internal)?;
     match &statement.verb {
         Verb::Insert(item) => check_inserted_key(item, schema)?,
         _ => {
@@ -192,21 +195,4 @@ fn check_inserted_key(item: &Item, schema: &TableSchema) -> Result<()> {
             attribute.name
         ))),
     })
-}
-
-impl Work for Written {
-    fn commands(&self, client: ClientId) -> Vec<Command> {
-        self.work.commands(client)
-    }
-
-    fn finish(&self, answers: &[Answer], world: &World) -> Result<Output> {
-        let written = self.work.finish(answers, world).map_err(|error| match error.name {
-            ErrorName::ConditionalCheckFailed if self.inserts => {
-                ApiError::new(ErrorName::DuplicateItem, "Duplicate primary key exists in table")
-            }
-            _ => error,
-        })?;
-        let part = |name| written.get(name).cloned();
-        Ok(object([("Item", part("Attributes")), ("ConsumedCapacity", part("ConsumedCapacity"))]))
-    }
 }

@@ -1,7 +1,7 @@
 //! Keys and indexes as requests define them.
 
 use crate::error::{ApiError, Result};
-use crate::input::Input;
+use crate::input::{Input, first_duplicate};
 use ringscope_engine::base::heap_sort;
 use ringscope_engine::data::{IndexKind, IndexName, IndexSchema, KeyAttribute, KeyKind, Projected};
 
@@ -169,8 +169,7 @@ pub(crate) fn projected(input: Input<'_>) -> Result<Projected> {
     let kind = projection.text("ProjectionType").unwrap_or("null");
     let names: Vec<Box<str>> = projection.texts("NonKeyAttributes").map(Box::from).collect();
     let refuse = |what: String| Err(ApiError::invalid(what));
-    let mut again = names.iter().enumerate();
-    if let Some((_, name)) = again.find(|(at, name)| names[..*at].contains(name)) {
+    if let Some(name) = first_duplicate(&names) {
         return refuse(format!("Duplicate element in NonKeyAttributes: {name}"));
     }
     match (kind, names.is_empty()) {

@@ -1,38 +1,32 @@
 //! Requests that create the same tables in another DynamoDB-compatible cluster.
 
 use super::super::Output;
-use super::super::output::object;
+use super::super::output::{nonempty_list, object};
 use super::super::streams::stream_specification;
 use super::super::vectors;
+use super::tags::describe_tags;
+use crate::description::index_lists;
 use crate::schema::{
     Subject, billing, class_of, definitions, describe_limits_of, key_schema, key_schema_of,
-    projection, request_encryption, request_warmth, tags_of,
+    projection, request_encryption, request_warmth,
 };
 use ringscope_engine::data::{IndexSchema, Stream, TableSchema};
 
 /// Returns the input of CreateTable for a table like this one. Its TTL attribute and its
 /// point-in-time recovery are not part of it.
 pub fn create_request(schema: &TableSchema) -> Output {
-    let indexes = |local: bool| {
-        let some = schema.indexes.iter().filter(|index| index.is_global() != local);
-        let some: Vec<Output> = some.map(|index| index_request(schema, index)).collect();
-        (!some.is_empty()).then_some(Output::List(some))
-    };
+    let [local, global] = index_lists(schema, |index| index_request(schema, index));
     let stream = schema.recording.and_then(|recording| recording.stream);
     let view = stream.filter(Stream::is_on).map(|stream| stream.view);
     let settings = &schema.settings;
-    let tag = |(key, value): &(Box<str>, Box<str>)| {
-        object([("Key", Some(Output::text(&**key))), ("Value", Some(Output::text(&**value)))])
-    };
-    let tags: Vec<Output> = tags_of(settings).map(tag).collect();
     object([
         ("TableName", Some(Output::text(schema.name.as_str()))),
         ("AttributeDefinitions", Some(definitions(schema))),
         ("KeySchema", Some(key_schema_of(schema))),
         ("BillingMode", Some(billing(schema).into())),
         ("ProvisionedThroughput", settings.throughput.map(units)),
-        ("LocalSecondaryIndexes", indexes(true)),
-        ("GlobalSecondaryIndexes", indexes(false)),
+        ("LocalSecondaryIndexes", local),
+        ("GlobalSecondaryIndexes", global),
         ("VectorIndexes", vectors::details(settings)),
         ("OnDemandThroughput", describe_limits_of(settings, Subject::Table)),
         ("WarmThroughput", request_warmth(settings, Subject::Table)),
@@ -40,7 +34,7 @@ pub fn create_request(schema: &TableSchema) -> Output {
         ("TableClass", settings.is_infrequent.then(|| class_of(settings).into())),
         ("StreamSpecification", view.map(|view| stream_specification(Some(view)))),
         ("DeletionProtectionEnabled", settings.is_protected.then_some(Output::Bool(true))),
-        ("Tags", (!tags.is_empty()).then_some(Output::List(tags))),
+        ("Tags", nonempty_list(describe_tags(settings))),
     ])
 }
 
@@ -72,14 +66,14 @@ pub fn settings_request(before: &TableSchema, after: &TableSchema) -> Option<Out
     let differs =
         |one: Option<Output>, other: Option<Output>| if one == other { None } else { one };
     let of = Subject::Table;
-    let updates: Vec<Output> = after.indexes.iter().filter(pays).map(update).collect();
+    let updates = nonempty_list(after.indexes.iter().filter(pays).map(update));
     let vector_updates = vectors::update_request(was, is);
     let changes = [
         ("AttributeDefinitions", vector_updates.as_ref().map(|_| definitions(after))),
         ("VectorIndexUpdates", vector_updates),
         ("BillingMode", is_paid_otherwise.then(|| billing(after).into())),
         ("ProvisionedThroughput", is.throughput.filter(|_| is_paid_otherwise).map(units)),
-        ("GlobalSecondaryIndexUpdates", (!updates.is_empty()).then_some(Output::List(updates))),
+        ("GlobalSecondaryIndexUpdates", updates),
         ("OnDemandThroughput", differs(describe_limits_of(is, of), describe_limits_of(was, of))),
         ("WarmThroughput", differs(request_warmth(is, of), request_warmth(was, of))),
         ("SSESpecification", differs(request_encryption(is), request_encryption(was))),

@@ -129,9 +129,12 @@ pub(in super::super) fn untag(input: Input<'_>, world: &World) -> Result<Box<dyn
 
 pub(in super::super) fn list_tags(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let schema = resource(input, "ListTagsOfResource", world)?;
-    let tag = |(key, value): &(Box<str>, Box<str>)| {
-        object([("Key", Some(Output::text(&**key))), ("Value", Some(Output::text(&**value)))])
-    };
-    let tags = tags_of(&schema.settings).map(tag).collect();
+    let tags = describe_tags(&schema.settings).collect();
     Known::work(Vec::new(), object([("Tags", Some(Output::List(tags)))]))
+}
+
+pub(super) fn describe_tags(settings: &TableSettings) -> impl Iterator<Item = Output> {
+    tags_of(settings).map(|(key, value)| {
+        object([("Key", Some(Output::text(&**key))), ("Value", Some(Output::text(&**value)))])
+    })
 }

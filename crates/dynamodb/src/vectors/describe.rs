@@ -5,19 +5,14 @@ use std::cell::Cell;
 use super::writes::billed_bytes;
 use crate::Output;
 use crate::arn::index_arn;
-use crate::output::object;
+use crate::output::{nonempty_list, object};
 use crate::schema::{VectorIndex, has_index, indexes};
 use ringscope_engine::data::{Item, TableSchema, TableSettings};
 use ringscope_engine::sim::World;
 
-fn list(elements: impl Iterator<Item = Output>) -> Option<Output> {
-    let elements: Vec<Output> = elements.collect();
-    (!elements.is_empty()).then_some(Output::List(elements))
-}
-
 /// Returns the definitions of a table's indexes, if it has any.
 pub(crate) fn details(settings: &TableSettings) -> Option<Output> {
-    list(indexes(settings).map(|index| object(index.members())))
+    nonempty_list(indexes(settings).map(|index| object(index.members())))
 }
 
 /// Returns the `VectorIndexUpdates` that turn one table into the other, if they differ.
@@ -25,7 +20,7 @@ pub(crate) fn update_request(before: &TableSettings, after: &TableSettings) -> O
     let created = only_in(after, before).map(|index| ("Create", object(index.members())));
     let deleted = only_in(before, after)
         .map(|index| ("Delete", object([("IndexName", Some(Output::text(index.name.as_str())))])));
-    list(created.chain(deleted).map(|(action, index)| object([(action, Some(index))])))
+    nonempty_list(created.chain(deleted).map(|(action, index)| object([(action, Some(index))])))
 }
 
 fn only_in(one: &TableSettings, other: &TableSettings) -> impl Iterator<Item = VectorIndex> {
@@ -41,7 +36,7 @@ pub(crate) fn descriptions(schema: &TableSchema, status: &str, world: &World) ->
         (index, if is_added || status == "CREATING" { "CREATING" } else { "ACTIVE" })
     });
     let deleted = only_in(before, &schema.settings).map(|index| (index, "DELETING"));
-    list(kept.chain(deleted).map(|(index, index_status)| {
+    nonempty_list(kept.chain(deleted).map(|(index, index_status)| {
         let (items, bytes) = extent(schema, world, |item| Some(index.entry(schema, item)?.bytes()));
         // DynamoDB reports a backfill only for an index that is added to an existing table.
         let is_added = status == "UPDATING" && index_status == "CREATING";
