@@ -13,7 +13,7 @@ mod start;
 pub(super) use query::query;
 pub use query::span_of;
 pub(super) use scan::scan;
-pub(super) use select::check_filter_of;
+pub(super) use select::check_filter;
 pub(super) use source::Source;
 pub(super) use start::{check_of_query, start};
 
@@ -21,6 +21,7 @@ use std::sync::Arc;
 
 use super::capacity::{CapacityDetail, Consumed};
 use super::error::Result;
+use super::input::Input;
 use super::output::object;
 use super::{Output, Work, partitions};
 use crate::error::unexpected;
@@ -46,32 +47,39 @@ struct Paged {
     detail: CapacityDetail,
 }
 
+/// Returns the maximum number of items that a request reads.
+pub(super) fn limit(input: Input<'_>) -> u32 {
+    input.integer("Limit").and_then(|limit| u32::try_from(limit).ok()).unwrap_or(u32::MAX)
+}
+
+/// Returns the command that requests a page, unless no key can have its values.
+pub(super) fn page_command(client: ClientId, page: PageRequest) -> Option<Command> {
+    ClientRequest::of_page(client, page).ok().map(|request| Command::Request(Arc::new(request)))
+}
+
 impl Work for Paged {
     fn commands(&self, client: ClientId) -> Vec<Command> {
-        let request = ClientRequest::of_page(client, self.request.clone());
-        request.map(|request| Command::Request(Arc::new(request))).into_iter().collect()
+        Vec::from_iter(page_command(client, self.request.clone()))
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
-        let page = match answers.first() {
-            Some(Answer::Page(page)) => page,
-            Some(answer) => return Err(unexpected(answer)),
-            None => return Ok(self.response(&Page::default())),
-        };
-        Ok(self.response(page))
+        match answers.first() {
+            Some(Answer::Page(page)) => Ok(self.response(page)),
+            Some(answer) => Err(unexpected(answer)),
+            None => Ok(self.response(&Page::default())),
+        }
     }
 }
 
 impl Paged {
     fn response(&self, page: &Page) -> Output {
-        let scanned: Vec<&Arc<Item>> = page.items.iter().map(|(_, item)| item).collect();
+        let scanned = page.items.iter().map(|(_, item)| item);
         let is_match = |item: &Arc<Item>| match (&self.filter, &self.entry) {
             (None, _) => true,
             (Some(filter), None) => filter.holds(Some(item)),
             (Some(filter), Some(entry)) => filter.holds(Some(&entry.of(item))),
         };
-        let matching: Vec<&Arc<Item>> =
-            scanned.iter().copied().filter(|item| is_match(item)).collect();
+        let matching: Vec<&Arc<Item>> = scanned.filter(|item| is_match(item)).collect();
         let output = |item: &Arc<Item>| match &self.projection {
             Some(projection) => Output::Item(Arc::new(projection.of(item))),
             None => Output::Item(Arc::clone(item)),
@@ -86,7 +94,7 @@ impl Paged {
         object([
             ("Items", items),
             ("Count", Some(Output::Integer(matching.len() as u64))),
-            ("ScannedCount", Some(Output::Integer(scanned.len() as u64))),
+            ("ScannedCount", Some(Output::Integer(page.items.len() as u64))),
             ("LastEvaluatedKey", last.map(|key| Output::Item(Arc::new(key)))),
             ("ConsumedCapacity", capacity),
         ])

@@ -23,7 +23,7 @@ use ringscope_engine::expression::{
     Comparator, Comparison, Condition, KeyCondition, KeyRange, Projection,
 };
 use ringscope_engine::index::partition_of;
-use ringscope_engine::protocol::{Freshness, PageRequest, SortRange, Span};
+use ringscope_engine::protocol::{SortRange, Span};
 use ringscope_engine::sim::World;
 
 const KEY: &str = "KeyConditionExpression";
@@ -82,19 +82,23 @@ pub(in super::super) fn query(input: Input<'_>, world: &World) -> Result<Box<dyn
         }
     };
     let parameter = if input.has("QueryFilter") { "QueryFilter" } else { "Filter Expression" };
-    check_filter(parameter, filter.as_ref(), schema, &source)?;
+    check_filter(parameter, filter.as_ref(), source.keys(schema))?;
     check_scalars(schema, filter.iter().flat_map(Condition::paths))?;
     check_projected(filter.as_ref(), schema, &source)?;
-    let selected = select(input, schema, &source, projection)?;
-    let request = page(input, schema, &source, (range, reverse), begin)?;
+    let projection = select(input, schema, &source, projection)?;
+    let mut request = source.first_page(input, schema, span_of(source.index(), range)?);
+    request.reverse = reverse;
+    if let Some(Start { after, place }) = begin {
+        (request.after, request.local) = (Some(after), source.local(place));
+    }
     Ok(Box::new(Paged {
         entry: None,
         schema: schema.clone(),
         source,
         request,
         filter,
-        projection: selected.projection,
-        only_counts: selected.only_counts,
+        projection,
+        only_counts: input.text("Select") == Some("COUNT"),
         detail: CapacityDetail::of(input),
     }))
 }
@@ -156,28 +160,6 @@ fn check_can_follow(
         Some(Comparison::Is(Comparator::Equal, _) | Comparison::BeginsWith(_)) | None => alone,
         Some(_) => mismatch,
     }))
-}
-
-fn page(
-    input: Input<'_>,
-    schema: &TableSchema,
-    source: &Source,
-    (range, reverse): (KeyRange, bool),
-    begin: Option<Start>,
-) -> Result<PageRequest> {
-    let span = span_of(source.index(), range)?;
-    let (after, place) = begin.map_or((None, None), |it| (Some(it.after), it.place));
-    let limit = input.integer("Limit").unwrap_or(i64::from(u32::MAX));
-    Ok(PageRequest {
-        source: source.name(schema),
-        span,
-        reverse,
-        after,
-        limit: u32::try_from(limit).unwrap_or(u32::MAX),
-        bytes: PageRequest::MOST_BYTES,
-        freshness: Freshness::of(input.flag("ConsistentRead").unwrap_or_default()),
-        local: source.local(place),
-    })
 }
 
 /// Returns the part of a table or of an index that a key condition covers.

@@ -13,7 +13,7 @@ use super::select::{check_select, select};
 use super::source::Source;
 use super::start::{check_of_scan, start};
 use ringscope_engine::expression::{Condition, Projection};
-use ringscope_engine::protocol::{Freshness, PageRequest, Span};
+use ringscope_engine::protocol::{PageRequest, Span};
 use ringscope_engine::sim::World;
 
 /// Returns the number of the segment to scan, and the number of segments.
@@ -64,18 +64,9 @@ pub(in super::super) fn scan(input: Input<'_>, world: &World) -> Result<Box<dyn 
     let begin = start_key.as_ref().map(|key| start(schema, &source, key)).transpose()?;
     let filter = filter.or(legacy_filter);
     check_scalars(schema, filter.iter().flat_map(Condition::paths))?;
-    let selected = select(input, schema, &source, projection.or(legacy_projection))?;
-    let limit = input.integer("Limit").unwrap_or(i64::from(u32::MAX));
-    let request = PageRequest {
-        source: source.name(schema),
-        span: Span::Segment { number, of },
-        reverse: false,
-        after: begin.map(|begin| begin.after),
-        limit: u32::try_from(limit).unwrap_or(u32::MAX),
-        bytes: PageRequest::MOST_BYTES,
-        freshness: Freshness::of(input.flag("ConsistentRead").unwrap_or_default()),
-        local: source.local(None),
-    };
+    let projection = select(input, schema, &source, projection.or(legacy_projection))?;
+    let mut request = source.first_page(input, schema, Span::Segment { number, of });
+    request.after = begin.map(|begin| begin.after);
     // The segment of the starting key depends on the region's own table.
     let request = if of > 1 { world.page_for(input.client, request) } else { request };
     check_segment(&request)?;
@@ -85,8 +76,8 @@ pub(in super::super) fn scan(input: Input<'_>, world: &World) -> Result<Box<dyn 
         source,
         request,
         filter,
-        projection: selected.projection,
-        only_counts: selected.only_counts,
+        projection,
+        only_counts: input.text("Select") == Some("COUNT"),
         detail: CapacityDetail::of(input),
     }))
 }

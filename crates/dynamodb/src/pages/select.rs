@@ -6,12 +6,6 @@ use super::source::Source;
 use ringscope_engine::data::{KeyAttribute, TableSchema};
 use ringscope_engine::expression::{Condition, Path, Projection};
 
-/// The attributes that a page returns, or only the number of its items.
-pub(super) struct Selected {
-    pub projection: Option<Projection>,
-    pub only_counts: bool,
-}
-
 /// Refuses a `Select` that contradicts other parameters.
 pub(super) fn check_select(input: Input<'_>) -> Result<()> {
     let parameter =
@@ -36,15 +30,14 @@ pub(super) fn check_select(input: Input<'_>) -> Result<()> {
     }
 }
 
-/// Returns what a request selects. `requested`: the projection in the request.
+/// Returns the attributes that a page has; `None`: all. `requested`: the projection in the request.
 pub(super) fn select(
     input: Input<'_>,
     schema: &TableSchema,
     source: &Source,
     requested: Option<Projection>,
-) -> Result<Selected> {
+) -> Result<Option<Projection>> {
     let select = input.text("Select");
-    let only_counts = select == Some("COUNT");
     let index_attributes = source.projected(schema);
     if let (Some(index), Some(names)) = (source.global(), &index_attributes) {
         if select == Some("ALL_ATTRIBUTES") {
@@ -64,12 +57,11 @@ pub(super) fn select(
             )));
         }
     }
-    let projection = match (requested, select) {
+    Ok(match (requested, select) {
         (Some(requested), _) => Some(requested),
         (None, Some("ALL_ATTRIBUTES")) => None,
         (None, _) => index_attributes.map(Projection::of_attributes),
-    };
-    Ok(Selected { projection, only_counts })
+    })
 }
 
 /// Refuses a filter on attributes that the index does not project.
@@ -94,17 +86,7 @@ pub(super) fn check_projected(
 }
 
 /// Refuses a filter on key attributes: these belong in the key condition.
-pub(super) fn check_filter(
-    parameter: &str,
-    filter: Option<&Condition>,
-    schema: &TableSchema,
-    source: &Source,
-) -> Result<()> {
-    check_filter_of(parameter, filter, source.keys(schema))
-}
-
-/// As [`check_filter`], given the attributes of the partition key and of the sort key.
-pub(in super::super) fn check_filter_of(
+pub(in super::super) fn check_filter(
     parameter: &str,
     filter: Option<&Condition>,
     (partition, sort): (&[KeyAttribute], &[KeyAttribute]),

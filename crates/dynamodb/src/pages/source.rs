@@ -4,11 +4,12 @@ use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::items::key_item;
 use super::super::vectors;
+use super::limit;
 use ringscope_engine::data::{
     AttributeValue, IndexSchema, Item, KeyAttribute, KeyValue, Projected, TableName, TableSchema,
 };
 use ringscope_engine::index::decode_key;
-use ringscope_engine::protocol::{LocalOrder, Page};
+use ringscope_engine::protocol::{Freshness, LocalOrder, Page, PageRequest, Span};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 
@@ -69,11 +70,21 @@ impl Source {
         self.index().filter(|index| index.is_global())
     }
 
-    /// Returns the name under which the items are stored.
-    pub fn name(&self, schema: &TableSchema) -> TableName {
-        match self.global() {
-            Some(index) => TableName::of_index(&schema.name, &index.name),
-            None => schema.name.clone(),
+    /// Returns the request for the first page of a span, with the `Limit` and the `ConsistentRead`
+    /// of `input`.
+    pub fn first_page(&self, input: Input<'_>, schema: &TableSchema, span: Span) -> PageRequest {
+        PageRequest {
+            source: match self.global() {
+                Some(index) => TableName::of_index(&schema.name, &index.name),
+                None => schema.name.clone(),
+            },
+            span,
+            reverse: false,
+            after: None,
+            limit: limit(input),
+            bytes: PageRequest::MOST_BYTES,
+            freshness: Freshness::of(input.flag("ConsistentRead").unwrap_or_default()),
+            local: self.local(None),
         }
     }
 

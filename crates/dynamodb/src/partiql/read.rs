@@ -22,13 +22,15 @@ use crate::capacity::{CapacityDetail, Consumed};
 use crate::error::{ApiError, Result, unexpected};
 use crate::input::Input;
 use crate::output::object;
-use crate::pages::{Source, check_of_query, start, units_of};
+use crate::pages::{Source, check_of_query, limit, page_command, start, units_of};
 use crate::value::MessageStyle;
 use crate::{Output, Work, items, partitions, table, vectors};
 use ringscope_engine::base::{ClientId, Digest};
-use ringscope_engine::data::{HalfUnits, Item, Json, Key, TableSchema, read_units};
+use ringscope_engine::data::{
+    HalfUnits, Item, Json, Key, MAX_PARTITION_KEY_BYTES, TableSchema, read_units,
+};
 use ringscope_engine::expression::{Comparator, Condition, Path, Projection, Step};
-use ringscope_engine::protocol::{Action, Answer, ClientRequest, Freshness, PageRequest, Span};
+use ringscope_engine::protocol::{Action, Answer, PageRequest, Span};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 
@@ -82,18 +84,8 @@ pub(super) fn select(
     let source = source(statement, columns, consistent, schema)?;
     source.check_filled(schema, world)?;
     let plan = plan(statement, order, schema, &source)?;
-    let limit = input.integer("Limit").and_then(|limit| u32::try_from(limit).ok());
-    let limit = limit.unwrap_or(u32::MAX);
-    let page = |span| PageRequest {
-        source: source.name(schema),
-        span,
-        reverse: plan.reverse,
-        after: None,
-        limit,
-        bytes: PageRequest::MOST_BYTES,
-        freshness: Freshness::of(consistent),
-        local: source.local(None),
-    };
+    let page =
+        |span| PageRequest { reverse: plan.reverse, ..source.first_page(input, schema, span) };
     let parts = plan.parts.get(done..).unwrap_or_default();
     if let Some(Err(error)) = parts.first() {
         return Err(error.clone());
@@ -104,10 +96,11 @@ pub(super) fn select(
     });
     let mut reads: Vec<Read> = reads.collect();
     continue_after(reads.first_mut(), after, schema, &source)?;
-    let too_long = "Size of hashkey has exceeded the maximum size limit of2048 bytes";
     for read in &reads {
         if let Read::Page(request) = read {
-            request.key().map_err(|_| ApiError::invalid(too_long))?;
+            request
+                .key()
+                .map_err(|_| ApiError::invalid(items::too_long(MAX_PARTITION_KEY_BYTES)))?;
         }
     }
     Ok(Box::new(Selecting {
@@ -116,7 +109,7 @@ pub(super) fn select(
         has_refused_read: reads.len() < parts.len(),
         reads,
         done,
-        limit: limit as usize,
+        limit: limit(input) as usize,
         consistent,
         filter: statement.condition.clone(),
         columns: columns.to_vec(),
@@ -238,10 +231,7 @@ impl Work for Selecting {
         let action = if self.consistent { Action::GetConsistent } else { Action::Get };
         let command = |read: &Read| match read {
             Read::Item(key) => Some(items::request(client, &self.schema.name, key, action.clone())),
-            Read::Page(request) => {
-                let request = ClientRequest::of_page(client, request.clone()).ok()?;
-                Some(Command::Request(Arc::new(request)))
-            }
+            Read::Page(request) => page_command(client, request.clone()),
         };
         self.reads.iter().filter_map(command).collect()
     }

@@ -15,11 +15,12 @@ use super::record::{Export, Job, Period, repeated};
 use super::{Repeatable, S3Tasks, Task, Trouble};
 use crate::dates::iso_date;
 use crate::error::unexpected;
+use crate::pages::page_command;
 use crate::uuid::id;
 use ringscope_engine::base::{ClientId, Date, Duration, UNIX_EPOCH_S};
 use ringscope_engine::causality::HybridTime;
 use ringscope_engine::data::{Item, TableName, TableSchema};
-use ringscope_engine::protocol::{Answer, ClientRequest, Freshness, Page, PageRequest};
+use ringscope_engine::protocol::{Answer, Freshness, Page, PageRequest};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 
@@ -218,8 +219,7 @@ impl Work for Reading {
             Period::Incremental(from, _) => Freshness::Since(HybridTime::of_clock(from.0)),
         };
         let page = PageRequest::of_table(self.schema.name.clone(), freshness);
-        let request = ClientRequest::of_page(client, page);
-        request.map(|request| Command::Request(Arc::new(request))).into_iter().collect()
+        Vec::from_iter(page_command(client, page))
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {

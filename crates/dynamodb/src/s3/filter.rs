@@ -5,7 +5,7 @@ use std::sync::Arc;
 use super::super::error::Result;
 use super::super::expressions::{check_mixture, invalid, parsed, placeholders};
 use super::super::input::Input;
-use super::super::pages::check_filter_of;
+use super::super::pages::check_filter;
 use ringscope_engine::data::{Item, TableSchema};
 use ringscope_engine::expression::{Condition, KeyCondition, Projection};
 
@@ -33,7 +33,7 @@ impl Filter {
             let partition = std::slice::from_ref(&schema.partition_key);
             let sort = schema.sort_key.as_slice();
             KeyCondition::of(key).map_err(|error| invalid(KEY, &error))?.on(partition, sort)?;
-            check_filter_of("Filter Expression", filter.as_ref(), (partition, sort))?;
+            check_filter("Filter Expression", filter.as_ref(), (partition, sort))?;
         }
         Ok(Self { key, filter, projection })
     }

@@ -9,12 +9,13 @@ use crate::error::{ApiError, Result, unexpected};
 use crate::expressions::{check_mixture, parsed, placeholders};
 use crate::input::Input;
 use crate::output::object;
+use crate::pages::page_command;
 use crate::schema::{VectorIndex, indexes};
 use crate::{Output, Work, table};
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyValue, TableSchema};
 use ringscope_engine::expression::Projection;
-use ringscope_engine::protocol::{Answer, ClientRequest, PageRequest};
+use ringscope_engine::protocol::{Answer, PageRequest};
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::vector::{Vector, VectorSearch};
 
@@ -93,8 +94,7 @@ fn partition(condition: &SearchCondition, schema: &TableSchema) -> Option<KeyVal
 impl Work for Search {
     fn commands(&self, client: ClientId) -> Vec<Command> {
         let page = PageRequest::of_search(self.schema.name.clone(), self.search.clone());
-        let request = ClientRequest::of_page(client, page).into_iter();
-        request.map(|request| Command::Request(Arc::new(request))).collect()
+        Vec::from_iter(page_command(client, page))
     }
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
