@@ -51,6 +51,24 @@ fn named<'w>(input: Input<'_>, world: &'w World) -> Result<&'w Backup> {
     })
 }
 
+/// As [`named`], but refuses a backup that is being created.
+fn available<'w>(input: Input<'_>, world: &'w World) -> Result<&'w Backup> {
+    let backup = named(input, world)?;
+    if backup.content.is_none() {
+        let what = format!("Backup is being created: {}", arn(backup));
+        return Err(ApiError::new(ErrorName::BackupInUse, what));
+    }
+    Ok(backup)
+}
+
+/// Returns the first instant as of which a table can be restored or exported.
+pub(super) fn earliest_restorable(schema: &TableSchema, world: &World) -> Result<Date> {
+    world.earliest_restorable(schema).ok_or_else(|| {
+        let why = format!("Point in time recovery is not enabled for table '{}'", schema.name);
+        ApiError::new(ErrorName::RecoveryUnavailable, why)
+    })
+}
+
 struct Create {
     table: TableName,
     name: Box<str>,
@@ -94,14 +112,10 @@ pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>>
 }
 
 pub(super) fn delete(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
-    let backup = named(input, world)?;
-    if backup.content.is_none() {
-        let what = format!("Backup is being created: {}", arn(backup));
-        return Err(ApiError::new(ErrorName::BackupInUse, what));
-    }
+    let backup = available(input, world)?;
     if let Some(expires) = backup.expires() {
-        return Err(ApiError::validation(format!(
-            "Invalid Request: User is not allowed to delete the system backup with arn {}. It will \
+        return Err(ApiError::invalid_request(format!(
+            "User is not allowed to delete the system backup with arn {}. It will \
              automatically expire on {}",
             arn(backup),
             iso_date(unix_ms(expires))
@@ -148,8 +162,8 @@ pub(super) fn update_continuous(input: Input<'_>, world: &World) -> Result<Box<d
     let is_on = wanted.and_then(|it| it.flag("PointInTimeRecoveryEnabled")).unwrap_or_default();
     let given = wanted.and_then(|it| it.integer("RecoveryPeriodInDays")).map(|days| days as u8);
     if !is_on && given.is_some() {
-        return Err(ApiError::validation(
-            "Invalid Request: Cannot specify RecoveryPeriodInDays when disabling point-in-time \
+        return Err(ApiError::invalid_request(
+            "Cannot specify RecoveryPeriodInDays when disabling point-in-time \
              recovery.",
         ));
     }
@@ -163,8 +177,7 @@ pub(super) fn update_continuous(input: Input<'_>, world: &World) -> Result<Box<d
     let change = Alteration::PointInTimeRecovery(days);
     let since = world.earliest_restorable(schema).unwrap_or_else(|| world.date());
     let response = continuous(days.map(|days| (days, since)), world);
-    let commands = [Command::Alter(schema.name.clone(), change)].into_iter();
-    Known::work(commands.collect(), response)
+    Known::work(vec![Command::Alter(schema.name.clone(), change)], response)
 }
 
 pub(super) fn describe_continuous(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {

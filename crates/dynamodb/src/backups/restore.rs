@@ -7,7 +7,7 @@ use super::super::items::failed;
 use super::super::output::object;
 use super::super::tables::restored_schema;
 use super::super::{Output, Work};
-use super::{arn, check_quota, named, source};
+use super::{arn, available, check_quota, earliest_restorable, source};
 use crate::dates::{iso_date, unix_us};
 use crate::description::describe_table;
 use ringscope_engine::base::{ClientId, Date};
@@ -27,11 +27,7 @@ struct Restore {
 }
 
 pub(in super::super) fn from_backup(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
-    let backup = named(input, world)?;
-    if backup.content.is_none() {
-        let what = format!("Backup is being created: {}", arn(backup));
-        return Err(ApiError::new(ErrorName::BackupInUse, what));
-    }
+    let backup = available(input, world)?;
     Ok(Box::new(Restore {
         from: Source::Backup(backup.id),
         schema: target(input, &backup.schema, world)?,
@@ -41,15 +37,11 @@ pub(in super::super) fn from_backup(input: Input<'_>, world: &World) -> Result<B
     }))
 }
 
-fn invalid(why: &str) -> ApiError {
-    ApiError::validation(format!("Invalid Request: {why}"))
-}
-
 pub(in super::super) fn to_instant(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let is_latest = input.flag("UseLatestRestorableTime").unwrap_or_default();
     let wanted = input.instant("RestoreDateTime");
     if is_latest && wanted.is_some() {
-        return Err(invalid(
+        return Err(ApiError::invalid_request(
             "Both RestoreDateTime and UseLatestRestorableTime cannot be set for point-in-time restore \
              request. Please specify either RestoreDateTime time or UseLatestRestorableTime",
         ));
@@ -61,7 +53,9 @@ pub(in super::super) fn to_instant(input: Input<'_>, world: &World) -> Result<Bo
             None => return Err(ApiError::validation(format!("Invalid TableArn: {arn}"))),
         },
         (Some(_), Some(_)) => {
-            return Err(invalid("Must provide exactly one of: sourceTableArn, sourceTableName"));
+            return Err(ApiError::invalid_request(
+                "Must provide exactly one of: sourceTableArn, sourceTableName",
+            ));
         }
         (None, None) => {
             return Err(ApiError::validation(
@@ -70,14 +64,11 @@ pub(in super::super) fn to_instant(input: Input<'_>, world: &World) -> Result<Bo
         }
     };
     if !is_latest && wanted.is_none() {
-        return Err(invalid(
+        return Err(ApiError::invalid_request(
             "Either one of RestoreDateTime or UseLatestRestorableTime must be specified, but not both",
         ));
     }
-    let Some(earliest) = world.earliest_restorable(schema) else {
-        let why = format!("Point in time recovery is not enabled for table '{}'", schema.name);
-        return Err(ApiError::new(ErrorName::RecoveryUnavailable, why));
-    };
+    let earliest = earliest_restorable(schema, world)?;
     let at = match wanted {
         None => world.date(),
         Some(unix) => {

@@ -13,6 +13,7 @@ use super::filter::Filter;
 use super::net_changes::{NetChange, net_changes};
 use super::record::{Export, Job, Period, repeated};
 use super::{Repeatable, S3Tasks, Task, Trouble};
+use crate::backups::earliest_restorable;
 use crate::dates::iso_date;
 use crate::error::unexpected;
 use crate::pages::page_command;
@@ -49,7 +50,7 @@ impl S3Tasks {
         let conflict = (ErrorName::ExportConflict, "Export");
         let earlier = repeated(&self.exports, |export| &export.job, (&request, now), conflict)?;
         if let Some(export) = earlier {
-            return Ok((object([("ExportDescription", Some(export.described(now)))]), None));
+            return Ok((export.response(now), None));
         }
         check_options(input)?;
         let filter = Filter::of(input, schema)?;
@@ -67,10 +68,9 @@ impl S3Tasks {
             called: TableArns::default(),
             group: None,
         };
-        let described = export.described(now);
+        let output = export.response(now);
         let task = ExportTask { call, files: ExportFiles::of(&export) };
         self.exports.push(export);
-        let output = object([("ExportDescription", Some(described))]);
         Ok((output, Some(Task::Export(Box::new(task)))))
     }
 
@@ -93,7 +93,7 @@ fn source<'w>(input: Input<'_>, world: &'w World) -> Result<&'w TableSchema> {
     }
     let name = table_of_arn(given);
     if name.as_ref().is_none_or(|name| table_arn(name) != given) {
-        return Err(ApiError::validation("Invalid Request: Table ARN is invalid."));
+        return Err(ApiError::invalid_request("Table ARN is invalid."));
     }
     let found = name.as_ref().and_then(|name: &TableName| world.table(name));
     let found = found.filter(|schema| world.restore_into(&schema.name).is_none());
@@ -101,16 +101,16 @@ fn source<'w>(input: Input<'_>, world: &'w World) -> Result<&'w TableSchema> {
         .ok_or_else(|| ApiError::new(ErrorName::TableNotFound, format!("Table not found: {given}")))
 }
 
-pub(super) fn invalid(why: &str) -> ApiError {
-    ApiError::validation(format!("Invalid Request: {why}"))
-}
-
 fn check_options(input: Input<'_>) -> Result<()> {
     if input.has("S3SseKmsKeyId") && input.text("S3SseAlgorithm") != Some("KMS") {
-        return Err(invalid("KMS Key Id is not supported for this encryption type"));
+        return Err(ApiError::invalid_request(
+            "KMS Key Id is not supported for this encryption type",
+        ));
     }
     if input.text("ExportFormat") == Some("ION") {
-        return Err(invalid("This cluster does not write Amazon Ion: choose DYNAMODB_JSON"));
+        return Err(ApiError::invalid_request(
+            "This cluster does not write Amazon Ion: choose DYNAMODB_JSON",
+        ));
     }
     check_prefix(input, "S3Prefix")
 }
@@ -119,7 +119,7 @@ fn check_options(input: Input<'_>) -> Result<()> {
 pub(super) fn check_prefix(input: Input<'_>, name: &str) -> Result<()> {
     let prefix = input.text(name).unwrap_or_default();
     match prefix.split(['/', '\\']).any(|part| matches!(part, "." | "..")) {
-        true => Err(invalid(&format!(
+        true => Err(ApiError::invalid_request(format!(
             "Buckets are folders here, so {name} cannot have the parts . and .."
         ))),
         false => Ok(()),
@@ -131,38 +131,32 @@ fn period(input: Input<'_>, schema: &TableSchema, world: &World) -> Result<Perio
     let given = input.inside("IncrementalExportSpecification");
     match (input.text("ExportType"), given) {
         (None, Some(_)) => {
-            return Err(invalid(
+            return Err(ApiError::invalid_request(
                 "Export Type expected to be Incremental Export when incremental export specification is \
                  provided",
             ));
         }
         (Some("FULL_EXPORT"), Some(_)) => {
-            return Err(invalid(
+            return Err(ApiError::invalid_request(
                 "When Export Type is Full Export , Incremental Export Specification should not be provided",
             ));
         }
         (Some("INCREMENTAL_EXPORT"), None) => {
-            return Err(invalid(
+            return Err(ApiError::invalid_request(
                 "Incremental Export Specification expected when export type is set as Incremental Export",
             ));
         }
         _ => {}
     }
     let limits = given.map(|given| limits(given, schema, world)).transpose()?;
-    let Some(earliest) = world.earliest_restorable(schema) else {
-        let why = format!("Point in time recovery is not enabled for table '{}'", schema.name);
-        return Err(ApiError::new(ErrorName::RecoveryUnavailable, why));
-    };
+    let earliest = earliest_restorable(schema, world)?;
     let now = world.date();
     // SDKs send whole seconds. So the second in which the window begins belongs to it.
     let is_known = |at: &Date| at.0 / SECOND_US >= earliest.0 / SECOND_US && *at <= now;
     let unknown = || ApiError::new(ErrorName::InvalidExportTime, "Export Time is invalid");
     if let Some((from, to)) = limits {
-        let is_known = is_known(&from);
-        return match is_known {
-            true => Ok(Period::Incremental(from.max(earliest), to)),
-            false => Err(unknown()),
-        };
+        let period = Period::Incremental(from.max(earliest), to);
+        return is_known(&from).then_some(period).ok_or_else(unknown);
     }
     let wanted = input.instant("ExportTime").map(instant);
     let at = wanted.map_or(Some(now), |at| at.filter(is_known)).ok_or_else(unknown)?;
@@ -177,7 +171,9 @@ fn instant(unix_us: u64) -> Option<Date> {
 /// Returns the beginning and the end of an incremental export.
 fn limits(given: Input<'_>, schema: &TableSchema, world: &World) -> Result<(Date, Date)> {
     let Some(from) = given.instant("ExportFromTime") else {
-        return Err(invalid("ExportFromTime must be provided in IncrementalExportSpecification"));
+        return Err(ApiError::invalid_request(
+            "ExportFromTime must be provided in IncrementalExportSpecification",
+        ));
     };
     let refused = |why: String| Err(ApiError::new(ErrorName::InvalidExportTime, why));
     let created = Date(schema.settings.created.0 / SECOND_US * SECOND_US);

@@ -3,7 +3,6 @@
 use super::super::Output;
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
-use super::super::output::object;
 use super::super::tables::new_schema;
 use super::record::{Import, Job, repeated};
 use super::{Counts, Repeatable, S3Tasks, Task, Trouble};
@@ -67,7 +66,7 @@ impl S3Tasks {
         let conflict = (ErrorName::ImportConflict, "Import");
         let earlier = repeated(&self.imports, |import| &import.job, (&request, now), conflict)?;
         if let Some(import) = earlier {
-            return Ok((object([("ImportTableDescription", Some(import.described(now)))]), None));
+            return Ok((import.response(now), None));
         }
         if self.imports.iter().filter(|import| !import.job.is_over(now)).count() >= MAX_AT_ONCE {
             let why = format!("Up to {MAX_AT_ONCE} imports can be in progress at once");
@@ -92,7 +91,7 @@ impl S3Tasks {
             compression,
         };
         let import = Import { job, counts: Counts::default() };
-        let output = object([("ImportTableDescription", Some(import.described(now)))]);
+        let output = import.response(now);
         self.imports.push(import);
         Ok((output, Some(Task::Import(Box::new(task)))))
     }
@@ -133,11 +132,11 @@ fn format(input: Input<'_>) -> Result<SourceFormat> {
                 columns: columns.map(Box::from).collect(),
             })
         }
-        "ION" => Err(ApiError::validation(
-            "Invalid Request: This cluster does not read Amazon Ion: choose DYNAMODB_JSON or CSV",
+        "ION" => Err(ApiError::invalid_request(
+            "This cluster does not read Amazon Ion: choose DYNAMODB_JSON or CSV",
         )),
-        _ if options.is_some() => Err(ApiError::validation(format!(
-            "Invalid Request: Unsupported InputFormatOptions for the given input format: {given}."
+        _ if options.is_some() => Err(ApiError::invalid_request(format!(
+            "Unsupported InputFormatOptions for the given input format: {given}."
         ))),
         _ => Ok(SourceFormat::DynamoDbJson),
     }

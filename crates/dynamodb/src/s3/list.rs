@@ -5,8 +5,8 @@ use super::super::arn::{arn as table_arn, table_of_arn};
 use super::super::error::{ApiError, Result};
 use super::super::input::Input;
 use super::super::output::object;
+use super::S3Tasks;
 use super::record::Job;
-use super::{S3Tasks, Task};
 use crate::uuid::id;
 use ringscope_engine::base::{Date, Digest, heap_sort};
 use ringscope_engine::sim::World;
@@ -19,11 +19,7 @@ const TOKEN_DIGITS: usize = 112;
 impl S3Tasks {
     /// Lists exports in reverse order of their ARNs. Those of a table are left out once that is
     /// deleted, even if another one has its name.
-    pub(super) fn list_exports(
-        &self,
-        input: Input<'_>,
-        world: &World,
-    ) -> Result<(Output, Option<Task>)> {
+    pub(super) fn list_exports(&self, input: Input<'_>, world: &World) -> Result<Output> {
         let now = world.date();
         let table = input.text("TableArn").map(|arn| {
             let name = table_of_arn(arn).filter(|name| table_arn(name) == arn);
@@ -37,16 +33,11 @@ impl S3Tasks {
         let limit = input.integer("MaxResults");
         let (page, next) = page(&all, |it| &it.job, ("export", input.text("NextToken")), limit)?;
         let page = page.iter().map(|export| export.summary(now)).collect();
-        let output = object([("ExportSummaries", Some(Output::List(page))), ("NextToken", next)]);
-        Ok((output, None))
+        Ok(object([("ExportSummaries", Some(Output::List(page))), ("NextToken", next)]))
     }
 
     /// Lists imports, the newest first.
-    pub(super) fn list_imports(
-        &self,
-        input: Input<'_>,
-        now: Date,
-    ) -> Result<(Output, Option<Task>)> {
+    pub(super) fn list_imports(&self, input: Input<'_>, now: Date) -> Result<Output> {
         let table = input.text("TableArn");
         let is_wanted = |job: &Job| table.is_none_or(|table| table_arn(&job.table) == table);
         let imports = self.imports.iter().rev();
@@ -54,8 +45,7 @@ impl S3Tasks {
         let limit = input.integer("PageSize");
         let (page, next) = page(&all, |it| &it.job, ("import", input.text("NextToken")), limit)?;
         let page = page.iter().map(|import| import.summary(now)).collect();
-        let output = object([("ImportSummaryList", Some(Output::List(page))), ("NextToken", next)]);
-        Ok((output, None))
+        Ok(object([("ImportSummaryList", Some(Output::List(page))), ("NextToken", next)]))
     }
 }
 
@@ -73,13 +63,11 @@ pub(super) fn page<'a, 'j, T>(
     };
     let begin = match after {
         None => 0,
-        Some(after) => match all.iter().position(|one| token(one) == after) {
-            Some(at) => at + 1,
-            None => {
-                let why = format!("Invalid Request: Provided nextToken is invalid: {after}");
-                return Err(ApiError::validation(why));
-            }
-        },
+        Some(after) => {
+            let invalid = || format!("Provided nextToken is invalid: {after}");
+            let at = all.iter().position(|one| token(one) == after);
+            at.ok_or_else(|| ApiError::invalid_request(invalid()))? + 1
+        }
     };
     let page = &all[begin..all.len().min(begin + limit)];
     let next = page.last().filter(|_| begin + limit < all.len());

@@ -44,11 +44,9 @@ use super::arn::TableArns;
 use super::check::check;
 use super::error::{ApiError, ErrorName, Result};
 use super::input::{self, Input};
-use super::output::object;
 use super::shape::Structure;
 use super::value::MessageStyle;
 use super::{Output, inputs};
-use crate::scalars::present;
 use bulk::BulkOperation;
 use record::{Export, Import};
 use ringscope_engine::base::{Date, Duration};
@@ -135,38 +133,37 @@ impl S3Tasks {
         self.exports.retain(|export| export.job.began() + KEPT > now);
         self.imports.retain(|import| import.job.began() + KEPT > now);
         self.bulk.retain(|bulk| bulk.job.began() + KEPT > now);
-        match operation {
-            "StartBulkPutItems" => self.begin_bulk(input, body, world),
-            "DescribeBulkOperation" => Ok((self.describe_bulk(input, now)?, None)),
-            "CancelBulkOperation" => Ok((self.cancel_bulk(input, now)?, None)),
-            "ListBulkOperations" => Ok((self.list_bulk(input, now)?, None)),
-            "ExportTableToPointInTime" => self.begin_export(input, body, world),
-            "ImportTable" => self.begin_import(input, body, world),
+        let output = match operation {
+            "StartBulkPutItems" => return self.begin_bulk(input, body, world),
+            "ExportTableToPointInTime" => return self.begin_export(input, body, world),
+            "ImportTable" => return self.begin_import(input, body, world),
+            "DescribeBulkOperation" => self.describe_bulk(input, now),
+            "CancelBulkOperation" => self.cancel_bulk(input, now),
+            "ListBulkOperations" => self.list_bulk(input, now),
             "DescribeExport" => self.describe_export(input, now),
             "DescribeImport" => self.describe_import(input, now),
             "ListExports" => self.list_exports(input, world),
             _ => self.list_imports(input, now),
-        }
+        };
+        Ok((output?, None))
     }
 
-    fn describe_export(&self, input: Input<'_>, now: Date) -> Result<(Output, Option<Task>)> {
+    fn describe_export(&self, input: Input<'_>, now: Date) -> Result<Output> {
         let arn = input.required("ExportArn");
         if !arn.contains("/export/") {
             return Err(ApiError::validation("Invalid Export ARN"));
         }
         let export = self.exports.iter().find(|export| export.arn() == arn);
-        let export = export.ok_or_else(|| export_not_found(arn))?;
-        Ok((object([("ExportDescription", Some(export.described(now)))]), None))
+        Ok(export.ok_or_else(|| export_not_found(arn))?.response(now))
     }
 
-    fn describe_import(&self, input: Input<'_>, now: Date) -> Result<(Output, Option<Task>)> {
+    fn describe_import(&self, input: Input<'_>, now: Date) -> Result<Output> {
         let arn = input.required("ImportArn");
         if !arn.contains("/import/") {
             return Err(ApiError::validation("Invalid Import ARN"));
         }
         let import = self.imports.iter().find(|import| import.arn() == arn);
-        let import = import.ok_or_else(|| import_not_found(arn))?;
-        Ok((object([("ImportTableDescription", Some(import.described(now)))]), None))
+        Ok(import.ok_or_else(|| import_not_found(arn))?.response(now))
     }
 
     /// Marks unfinished exports and imports as failed, because the server that ran them has ended.
@@ -209,12 +206,4 @@ impl Repeatable {
         let token = input.text("ClientToken").map(Box::from);
         Self { token, text: request.to_string().into() }
     }
-}
-
-/// Returns the member of a request that is stored as text.
-fn member(request: &str, name: &str) -> Option<Output> {
-    let Ok(Json::Object(members)) = Json::read_within(request, input::MAX_REQUEST_DEPTH) else {
-        return None;
-    };
-    present(&members, name).map(Output::of)
 }

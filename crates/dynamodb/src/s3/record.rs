@@ -4,10 +4,12 @@ use super::super::Output;
 use super::super::arn::{ACCOUNT, REGION, arn as table_arn};
 use super::super::error::{ApiError, ErrorName, Result};
 use super::super::output::object;
-use super::{Repeatable, member};
+use super::Repeatable;
 use crate::dates::unix_ms;
+use crate::input::read;
+use crate::scalars::present;
 use ringscope_engine::base::{Date, Duration};
-use ringscope_engine::data::TableName;
+use ringscope_engine::data::{Json, TableName};
 use serde::{Deserialize, Serialize};
 
 /// For how long a client token stands for its first request (API Reference,
@@ -100,17 +102,10 @@ impl Job {
         }
     }
 
-    /// Whether this is the job of the same request. `Err`: another request had the same token.
-    pub fn is_of(&self, request: &Repeatable, now: Date) -> std::result::Result<bool, ()> {
-        let until = self.ended.map(|ended| ended + TOKEN_VALID);
-        match request.token.is_some()
-            && request.token == self.token
-            && until.is_none_or(|it| now < it)
-        {
-            false => Ok(false),
-            true if request.text == self.request => Ok(true),
-            true => Err(()),
-        }
+    /// Whether the token of a request stands for this job.
+    fn has_token(&self, request: &Repeatable, now: Date) -> bool {
+        let is_valid = self.ended.is_none_or(|ended| now < ended + TOKEN_VALID);
+        request.token.is_some() && request.token == self.token && is_valid
     }
 
     pub fn status(&self, now: Date) -> &'static str {
@@ -123,7 +118,8 @@ impl Job {
 
     /// Returns a parameter of the request.
     pub fn requested(&self, name: &str) -> Option<Output> {
-        member(&self.request, name)
+        let Ok(Json::Object(members)) = read(&self.request) else { return None };
+        present(&members, name).map(Output::of)
     }
 
     pub fn token(&self) -> Option<Output> {
@@ -190,7 +186,7 @@ impl Export {
         }
     }
 
-    pub fn described(&self, now: Date) -> Output {
+    pub fn response(&self, now: Date) -> Output {
         let job = &self.job;
         let is_complete = job.status(now) == "COMPLETED";
         let done = |output: Output| is_complete.then_some(output);
@@ -230,7 +226,7 @@ impl Export {
             ("BilledSizeBytes", done(Output::Integer(self.bytes))),
             ("ItemCount", done(Output::Integer(self.items))),
         ];
-        object(begun.into_iter().chain(job.outcome(now)))
+        object([("ExportDescription", Some(object(begun.into_iter().chain(job.outcome(now)))))])
     }
 
     /// Describes the export in a list.
@@ -288,7 +284,7 @@ impl Import {
         ]
     }
 
-    pub fn described(&self, now: Date) -> Output {
+    pub fn response(&self, now: Date) -> Output {
         let (job, counts) = (&self.job, self.counts);
         let packed = job.requested("InputCompressionType").unwrap_or("NONE".into());
         let more = [
@@ -302,7 +298,8 @@ impl Import {
             ("ProcessedItemCount", Some(Output::Integer(counts.imported + counts.errors))),
             ("ImportedItemCount", Some(Output::Integer(counts.imported))),
         ];
-        object(self.facts(now).into_iter().chain(more).chain(job.outcome(now)))
+        let described = object(self.facts(now).into_iter().chain(more).chain(job.outcome(now)));
+        object([("ImportTableDescription", Some(described))])
     }
 
     /// Describes the import in a list.
@@ -319,15 +316,11 @@ pub(super) fn repeated<'j, T>(
     (request, now): (&Repeatable, Date),
     (name, what): (ErrorName, &str),
 ) -> Result<Option<&'j T>> {
-    for one in all.iter().rev() {
-        match job(one).is_of(request, now) {
-            Ok(false) => {}
-            Ok(true) => return Ok(Some(one)),
-            Err(()) => {
-                let why = "Duplicate request detected with conflicting parameters";
-                return Err(ApiError::new(name, format!("{what} conflict: {why}")));
-            }
+    match all.iter().rfind(|one| job(one).has_token(request, now)) {
+        Some(one) if job(one).request != request.text => {
+            let why = "Duplicate request detected with conflicting parameters";
+            Err(ApiError::new(name, format!("{what} conflict: {why}")))
         }
+        found => Ok(found),
     }
-    Ok(None)
 }

@@ -153,8 +153,8 @@ pub(crate) fn update_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn 
         )));
     };
     if active.precision.as_deref().unwrap_or("MILLISECOND") == wanted {
-        return Err(ApiError::validation(format!(
-            "Invalid Request: Precision is already set to the desired value of {wanted} for tableId: \
+        return Err(ApiError::invalid_request(format!(
+            "Precision is already set to the desired value of {wanted} for tableId: \
              {}, kdsArn: {arn}",
             id(schema, world)
         )));

@@ -41,7 +41,7 @@ pub(in super::super) fn restored_schema(
 /// Returns the provisioned throughput of the new table; `None`: its capacity is on demand.
 fn new_throughput(input: Input<'_>, before: Option<(u64, u64)>) -> Result<Option<(u64, u64)>> {
     let requested = units_in(input.inside("ProvisionedThroughputOverride"), "")?;
-    let refuse = |why: &str| Err(ApiError::validation(format!("Invalid Request: {why}")));
+    let refuse = |why: &str| Err(ApiError::invalid_request(why));
     match (input.text("BillingModeOverride"), requested) {
         (Some("PROVISIONED"), None) => refuse(
             "Must override ProvisionedThroughput if BillingMode is overridden to PROVISIONED",

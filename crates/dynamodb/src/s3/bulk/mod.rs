@@ -20,7 +20,7 @@ use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Call, Output, table, vectors};
-use super::export::{check_prefix, invalid};
+use super::export::check_prefix;
 use super::list::page;
 use super::record::{Job, repeated};
 use super::{Compression, Repeatable, S3Tasks, Task, Trouble};
@@ -200,7 +200,7 @@ impl S3Tasks {
         if input.text("PerformanceTier") == Some("ACCELERATED")
             && vectors::indexes(&schema.settings).next().is_some()
         {
-            return Err(invalid(
+            return Err(ApiError::invalid_request(
                 "Value provided for parameter PerformanceTier is not supported for tables with \
                  vector indexes.",
             ));
@@ -255,7 +255,9 @@ impl S3Tasks {
         let operation = self.named_bulk(input)?;
         if operation.job.is_over(now) {
             let status = operation.status(now);
-            return Err(invalid(&format!("Operation already in terminal state: {status}")));
+            return Err(ApiError::invalid_request(format!(
+                "Operation already in terminal state: {status}"
+            )));
         }
         operation.is_cancelled = true;
         // Its work may be done already, while its minimum duration has not passed.
@@ -312,7 +314,7 @@ pub(in super::super) fn bulk_not_found(arn: &str) -> ApiError {
 
 fn check_configurations(source: Input<'_>, output: Input<'_>) -> Result<()> {
     let is_kms = output.text("S3SseAlgorithm") == Some("KMS");
-    Err(invalid(match () {
+    Err(ApiError::invalid_request(match () {
         () if output.elements("OutputType").is_empty() => {
             "OutputS3Configuration.OutputType cannot be empty"
         }
