@@ -1,6 +1,5 @@
 //! Writes a table as a file, in pieces.
 
-use std::cmp::Ordering;
 use std::sync::Arc;
 
 use crate::csv::{is_formula, text_of, write_field};
@@ -37,14 +36,14 @@ pub fn newest_items(world: &World, table: &TableName) -> Vec<Arc<Item>> {
         world.hints().map(|(_, _, key, held)| (key, held)).collect();
     ringscope_engine::base::heap_sort(&mut hinted, |a, b| a.0.cmp(b.0));
     // All sources are in the order of the ring, so they are merged like sorted lists.
-    let mut sources: Vec<Source<'_>> =
-        in_use.iter().map(|store| Source::of(store.iter())).collect();
-    sources.push(Source::of(hinted.into_iter()));
+    let stored = in_use.iter().map(|store| Box::new(store.iter()) as Source<'_>);
+    let sources = stored.chain([Box::new(hinted.into_iter()) as Source<'_>]);
+    let mut sources: Vec<_> = sources.map(Iterator::peekable).collect();
     let mut found = Vec::new();
-    while let Some(key) = sources.iter().filter_map(Source::key).min() {
+    while let Some(key) = sources.iter_mut().filter_map(|source| Some(source.peek()?.0)).min() {
         let mut newest: Option<&Held> = None;
         for source in &mut sources {
-            while let Some(held) = source.take(key) {
+            while let Some((_, held)) = source.next_if(|(next, _)| (*next).cmp(key).is_eq()) {
                 if newest.is_none_or(|newest| held.stamp() > newest.stamp()) {
                     newest = Some(held);
                 }
@@ -57,28 +56,7 @@ pub fn newest_items(world: &World, table: &TableName) -> Vec<Arc<Item>> {
 }
 
 /// The versions on one node, or all hints, in the order of the ring.
-struct Source<'w> {
-    rest: Box<dyn Iterator<Item = (&'w ItemKey, &'w Held)> + 'w>,
-    next: Option<(&'w ItemKey, &'w Held)>,
-}
-
-impl<'w> Source<'w> {
-    fn of(mut rest: impl Iterator<Item = (&'w ItemKey, &'w Held)> + 'w) -> Self {
-        let next = rest.next();
-        Self { rest: Box::new(rest), next }
-    }
-
-    fn key(&self) -> Option<&'w ItemKey> {
-        self.next.map(|(key, _)| key)
-    }
-
-    /// Returns the version of this item, if that comes next.
-    fn take(&mut self, key: &ItemKey) -> Option<&'w Held> {
-        let (_, held) = self.next.filter(|(next, _)| (*next).cmp(key) == Ordering::Equal)?;
-        self.next = self.rest.next();
-        Some(held)
-    }
-}
+type Source<'w> = Box<dyn Iterator<Item = (&'w ItemKey, &'w Held)> + 'w>;
 
 /// Returns the attributes whose types the schema defines: the keys of the table and of its indexes.
 pub fn typed_attributes(schema: &TableSchema) -> Vec<KeyAttribute> {
@@ -275,10 +253,16 @@ put T 4 '{"flag":true}' w=1
         session
     }
 
-    fn exported(session: &Session, format: Format, packs: bool) -> Vec<u8> {
+    /// Returns the first table of a session, and its items.
+    fn table_of(session: &Session) -> (&TableSchema, Vec<Arc<Item>>) {
         let world = session.world().expect("a cluster");
         let schema = world.tables().next().expect("a table");
-        Export::new(schema, newest_items(world, &schema.name), format, packs).whole()
+        (schema, newest_items(world, &schema.name))
+    }
+
+    fn exported(session: &Session, format: Format, packs: bool) -> Vec<u8> {
+        let (schema, items) = table_of(session);
+        Export::new(schema, items, format, packs).whole()
     }
 
     fn items_in(file: &[u8], schema: &TableSchema) -> Vec<String> {
@@ -339,9 +323,7 @@ put T 4 '{"flag":true}' w=1
     #[test]
     fn texts_like_formulas_can_be_marked() {
         let session = world_of("cluster\nput T a '{\"x\":\"=1+1\",\"n\":-5,\"y\":\"-5\"}'\n---\n");
-        let world = session.world().expect("a cluster");
-        let schema = world.tables().next().expect("a table");
-        let items = newest_items(world, &schema.name);
+        let (schema, items) = table_of(&session);
         assert_eq!(formulas(&items), 1);
         let export = Export::new(schema, items, Format::Csv, false).marking_formulas();
         assert_eq!(String::from_utf8(export.whole()).expect("text"), "id,n,x,y\na,-5,'=1+1,-5\n");
@@ -350,9 +332,7 @@ put T 4 '{"flag":true}' w=1
     #[test]
     fn attributes_that_csv_does_not_keep_are_listed() {
         let session = world_of(LINES);
-        let world = session.world().expect("a cluster");
-        let schema = world.tables().next().expect("a table");
-        let items = newest_items(world, &schema.name);
+        let (schema, items) = table_of(&session);
         let lost = |schema: &TableSchema| {
             let mut found = losses(schema, &items);
             found.sort_by(|a, b| a.attribute.cmp(&b.attribute));
@@ -381,9 +361,7 @@ put T 4 '{"flag":true}' w=1
     #[test]
     fn an_export_in_slices_gives_the_same_bytes() {
         let session = world_of(LINES);
-        let world = session.world().expect("a cluster");
-        let schema = world.tables().next().expect("a table");
-        let items = newest_items(world, &schema.name);
+        let (schema, items) = table_of(&session);
         let mut export = Export::new(schema, items, Format::Json, true);
         let mut file = Vec::new();
         while !export.is_over() {

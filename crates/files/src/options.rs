@@ -81,21 +81,14 @@ impl FromStr for Decimal {
 /// # Errors
 /// If DynamoDB's import does not take it.
 pub fn separator(text: &str) -> Result<char> {
-    let named = match text {
-        "comma" => ',',
-        "semicolon" => ';',
-        "tab" | "\\t" => '\t',
-        "pipe" => '|',
-        "colon" => ':',
-        "space" => ' ',
-        _ => text.chars().next().filter(|_| text.chars().count() == 1).unwrap_or_default(),
+    let is_meant = |it: &char| {
+        text == separator_name(*it) || text.chars().eq([*it]) || (text, *it) == ("\\t", '\t')
     };
-    match SEPARATORS.contains(&named) {
-        true => Ok(named),
-        false => Err(Error::invalid(format!(
+    SEPARATORS.into_iter().find(is_meant).ok_or_else(|| {
+        Error::invalid(format!(
             "unknown separator {text:?}: choose comma, semicolon, tab, pipe, colon or space"
-        ))),
-    }
+        ))
+    })
 }
 
 /// Returns the name of a separator.

@@ -70,32 +70,28 @@ fn condition(
     second: Option<&KeyAttribute>,
     sort: &SortRange,
 ) -> Option<String> {
+    let key = named.name(&first.name);
+    let text = format!("{key} = {}", named.value(&AttributeValue::from(partition.clone())));
+    if *sort == SortRange::ALL {
+        return Some(text);
+    }
+    let name = named.name(&second?.name);
     let mut value = |value: &KeyValue| named.value(&AttributeValue::from(value.clone()));
-    let partition = value(partition);
     let range = match (&sort.from, &sort.to) {
-        (Bound::Unbounded, Bound::Unbounded) => None,
         (Bound::Included(from), Bound::Included(to)) if from == to => {
-            Some(("= ", value(from), None))
+            format!("{name} = {}", value(from))
         }
         (Bound::Included(from), Bound::Included(to)) => {
-            let from = value(from);
-            Some(("BETWEEN ", from, Some(value(to))))
+            format!("{name} BETWEEN {} AND {}", value(from), value(to))
         }
         (Bound::Included(from), _) if *sort == SortRange::beginning_with(from.clone()) => {
-            Some(("begins_with", value(from), None))
+            format!("begins_with({name}, {})", value(from))
         }
-        (Bound::Included(from), Bound::Unbounded) => Some((">= ", value(from), None)),
-        (Bound::Excluded(from), Bound::Unbounded) => Some(("> ", value(from), None)),
-        (Bound::Unbounded, Bound::Included(to)) => Some(("<= ", value(to), None)),
-        (Bound::Unbounded, Bound::Excluded(to)) => Some(("< ", value(to), None)),
+        (Bound::Included(from), Bound::Unbounded) => format!("{name} >= {}", value(from)),
+        (Bound::Excluded(from), Bound::Unbounded) => format!("{name} > {}", value(from)),
+        (Bound::Unbounded, Bound::Included(to)) => format!("{name} <= {}", value(to)),
+        (Bound::Unbounded, Bound::Excluded(to)) => format!("{name} < {}", value(to)),
         _ => return None,
     };
-    let text = format!("{} = {partition}", named.name(&first.name));
-    let Some((is, one, other)) = range else { return Some(text) };
-    let name = named.name(&second?.name);
-    Some(match (is, other) {
-        ("begins_with", _) => format!("{text} AND begins_with({name}, {one})"),
-        (_, Some(other)) => format!("{text} AND {name} {is}{one} AND {other}"),
-        (_, None) => format!("{text} AND {name} {is}{one}"),
-    })
+    Some(format!("{text} AND {range}"))
 }
