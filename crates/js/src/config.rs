@@ -5,21 +5,23 @@ use ringscope_engine::data::Json;
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_scenario::{cluster_config, parse, quoted};
 
+/// Returns the members of an object of options. `null` has none.
+pub(crate) fn members<'a, 'j>(given: Option<&'a Json<'j>>) -> Option<&'a [(Box<str>, Json<'j>)]> {
+    match given? {
+        Json::Null => Some(&[]),
+        Json::Object(members) => Some(members),
+        _ => None,
+    }
+}
+
 /// Returns the cluster that an object describes, with the names of the `cluster` command, and
 /// whether it keeps a record.
 ///
 /// # Errors
 /// If a member does not exist or has another type. The message names it.
 pub fn config(given: Option<&Json<'_>>) -> Result<(ClusterConfig, bool)> {
-    let members = match given {
-        Some(Json::Null) => &[],
-        Some(Json::Object(members)) => &members[..],
-        _ => {
-            return Err(Error::invalid(
-                "the configuration must be an object, such as { nodes: 5, network: \"lan\" }",
-            ));
-        }
-    };
+    let expected = "the configuration must be an object, such as { nodes: 5, network: \"lan\" }";
+    let members = members(given).ok_or_else(|| Error::invalid(expected))?;
     let (mut line, mut record) = ("cluster".to_owned(), true);
     for (name, value) in members {
         let value = match value {

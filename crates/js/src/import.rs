@@ -5,6 +5,7 @@ use std::collections::BTreeSet;
 use serde::Serialize;
 
 use super::Cluster;
+use crate::config::members;
 use ringscope_dynamodb::{ApiError, Call};
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{Item, Json, Resolution, TableName, TableSchema};
@@ -62,15 +63,8 @@ impl ImportOptions {
     /// # Errors
     /// If a member does not exist or has another type. The message names it.
     pub fn read(given: Option<&Json<'_>>) -> Result<Self> {
-        let members = match given {
-            Some(Json::Null) => &[],
-            Some(Json::Object(members)) => &members[..],
-            _ => {
-                return Err(Error::invalid(
-                    "the options must be an object, such as { table: \"T\" }",
-                ));
-            }
-        };
+        let expected = "the options must be an object, such as { table: \"T\" }";
+        let members = members(given).ok_or_else(|| Error::invalid(expected))?;
         let mut options = Self::default();
         let reading = &mut options.reading;
         for (name, value) in members {

@@ -163,8 +163,7 @@ pub(super) fn update_continuous(input: Input<'_>, world: &World) -> Result<Box<d
     let given = wanted.and_then(|it| it.integer("RecoveryPeriodInDays")).map(|days| days as u8);
     if !is_on && given.is_some() {
         return Err(ApiError::invalid_request(
-            "Cannot specify RecoveryPeriodInDays when disabling point-in-time \
-             recovery.",
+            "Cannot specify RecoveryPeriodInDays when disabling point-in-time recovery.",
         ));
     }
     let days = is_on.then(|| given.unwrap_or(window::MOST_DAYS));

@@ -52,7 +52,7 @@ pub(super) fn limit(input: Input<'_>) -> u32 {
     input.integer("Limit").and_then(|limit| u32::try_from(limit).ok()).unwrap_or(u32::MAX)
 }
 
-/// Returns the command that requests a page, unless no key can have its values.
+/// Returns the command that requests a page, unless that is invalid in every table.
 pub(super) fn page_command(client: ClientId, page: PageRequest) -> Option<Command> {
     ClientRequest::of_page(client, page).ok().map(|request| Command::Request(Arc::new(request)))
 }

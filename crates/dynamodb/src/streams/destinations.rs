@@ -154,8 +154,8 @@ pub(crate) fn update_kinesis(input: Input<'_>, world: &World) -> Result<Box<dyn 
     };
     if active.precision.as_deref().unwrap_or("MILLISECOND") == wanted {
         return Err(ApiError::invalid_request(format!(
-            "Precision is already set to the desired value of {wanted} for tableId: \
-             {}, kdsArn: {arn}",
+            "Precision is already set to the desired value of {wanted} for tableId: {}, \
+             kdsArn: {arn}",
             id(schema, world)
         )));
     }
