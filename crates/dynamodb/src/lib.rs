@@ -70,6 +70,8 @@ mod uuid;
 mod value;
 mod vectors;
 
+use std::sync::Arc;
+
 use arn::TableArns;
 #[doc(hidden)]
 pub use arn::check_region;
@@ -85,7 +87,7 @@ pub use output::Output;
 pub use pages::span_of;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{Json, Resolution, TableName, TableSchema};
-use ringscope_engine::protocol::Answer;
+use ringscope_engine::protocol::{Answer, ClientRequest, PageRequest};
 use ringscope_engine::sim::{Command, World};
 pub use s3::{
     BulkProgress, BulkRecord, BulkTask, Compression, Counts, DataFile, ExportFiles, ExportTask,
@@ -352,6 +354,11 @@ impl Work for Known {
     fn finish(&self, _: &[Answer], _: &World) -> Result<Output> {
         Ok(self.response.clone())
     }
+}
+
+/// Returns the command that requests a page, unless that is invalid in every table.
+fn page_command(client: ClientId, page: PageRequest) -> Option<Command> {
+    ClientRequest::of_page(client, page).ok().map(|request| Command::Request(Arc::new(request)))
 }
 
 /// Returns the table whose items a request reads or writes. A table that is being restored counts

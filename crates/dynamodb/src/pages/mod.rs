@@ -23,12 +23,12 @@ use super::capacity::{CapacityDetail, Consumed};
 use super::error::Result;
 use super::input::Input;
 use super::output::object;
-use super::{Output, Work, partitions};
+use super::{Output, Work, page_command, partitions};
 use crate::error::unexpected;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::data::{HalfUnits, Item, TableSchema, read_units};
 use ringscope_engine::expression::{Condition, Projection};
-use ringscope_engine::protocol::{Answer, ClientRequest, Page, PageRequest, Span};
+use ringscope_engine::protocol::{Answer, Page, PageRequest, Span};
 use ringscope_engine::ring::Token;
 use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
@@ -50,11 +50,6 @@ struct Paged {
 /// Returns the maximum number of items that a request reads.
 pub(super) fn limit(input: Input<'_>) -> u32 {
     input.integer("Limit").and_then(|limit| u32::try_from(limit).ok()).unwrap_or(u32::MAX)
-}
-
-/// Returns the command that requests a page, unless that is invalid in every table.
-pub(super) fn page_command(client: ClientId, page: PageRequest) -> Option<Command> {
-    ClientRequest::of_page(client, page).ok().map(|request| Command::Request(Arc::new(request)))
 }
 
 impl Work for Paged {

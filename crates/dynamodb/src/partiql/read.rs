@@ -22,9 +22,9 @@ use crate::capacity::{CapacityDetail, Consumed};
 use crate::error::{ApiError, Result, unexpected};
 use crate::input::Input;
 use crate::output::object;
-use crate::pages::{Source, check_of_query, limit, page_command, start, units_of};
+use crate::pages::{Source, check_of_query, limit, start, units_of};
 use crate::value::MessageStyle;
-use crate::{Output, Work, items, partitions, table, vectors};
+use crate::{Output, Work, items, page_command, partitions, table, vectors};
 use ringscope_engine::base::{ClientId, Digest};
 use ringscope_engine::data::{
     HalfUnits, Item, Json, Key, MAX_PARTITION_KEY_BYTES, TableSchema, read_units,
