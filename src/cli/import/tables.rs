@@ -5,11 +5,11 @@ use std::sync::{Arc, Once, OnceLock};
 
 use clap::Args;
 
-use super::source::{Source, in_file};
+use super::source::Source;
 use super::table::{Cluster, Request, Table};
 use super::target::{Change, Target};
 use super::template::{Parameters, Templates};
-use super::{Import, say};
+use super::{Import, Importer};
 use crate::base::{Duration, Error, Result};
 use crate::data::TableSchema;
 use crate::protocol::{Modes, Switch};
@@ -80,8 +80,9 @@ impl Tables {
             return Ok(contents);
         }
         let mut refused = templates.create(None, groups.is_empty(), &mut contents)?;
+        let mut importer = Importer { options: &Import::default(), out: &mut contents };
         for files in groups {
-            refused += Import::default().import_files(files, &templates, &mut contents)?;
+            refused += importer.import_files(files, &templates)?;
         }
         if refused > 0 {
             return Err(Error::invalid("--tables cannot import all tables and items of its files"));
@@ -102,10 +103,12 @@ impl Contents {
             for request in [table.creation()].iter().chain(&table.settings) {
                 match request.home.and(lacks_replicas) {
                     Some(notice) => notice.call_once(|| {
-                        say("left out: the replicas of global tables, because of --regions apart");
+                        notice!(
+                            "left out: the replicas of global tables, because of --regions apart"
+                        );
                     }),
                     None => {
-                        cluster.send(request).map_err(|it| in_file(&format!("table {name}"), it))?
+                        cluster.send(request).map_err(|it| it.about(format!("table {name}")))?
                     }
                 }
             }
@@ -113,7 +116,7 @@ impl Contents {
                 // These writes use no capacity.
                 cluster.0.apply(Command::SetModes(Modes { throttling: Switch::Off, ..modes }))?;
                 for (place, request) in items {
-                    cluster.send(request).map_err(|error| in_file(place, error))?;
+                    cluster.send(request).map_err(|error| error.about(place))?;
                 }
                 cluster.0.run_for(SPREADING);
                 cluster.0.apply(Command::SetModes(modes))?;
