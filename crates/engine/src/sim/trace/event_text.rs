@@ -2,7 +2,6 @@
 
 use std::fmt;
 
-use super::index_note_text;
 use super::response_text::AnswerText;
 use crate::base::{Duration, NodeId, RequestId};
 use crate::causality::Stamp;
@@ -67,55 +66,45 @@ impl fmt::Display for EventKind {
                 incarnation.0,
                 counted(*versions, "version")
             ),
-            fault => write_fault(f, fault),
-        }
-    }
-}
-
-fn write_fault(f: &mut fmt::Formatter<'_>, event: &EventKind) -> fmt::Result {
-    match event {
-        EventKind::Lost { request, kind, from, to, why, .. } => {
-            write!(f, "{}{from} → {to}: {kind} {why}", of(*request))
-        }
-        EventKind::Duplicated { request, kind, from, to, .. } => {
-            write!(f, "{}{from} → {to}: {kind} is duplicated", of(*request))
-        }
-        EventKind::Delayed { request, kind, from, to, arrives_at, .. } => {
-            write!(f, "{}{from} → {to}: {kind} is delayed until {arrives_at}", of(*request))
-        }
-        EventKind::Held { request, kind, from, to, .. } => {
-            write!(f, "{}{from} → {to}: {kind} waits, {to} is paused", of(*request))
-        }
-        EventKind::Resumed { node, waited } => {
-            write!(f, "{node} resumes with {}", counted(*waited, "waiting input"))
-        }
-        EventKind::ClockSet { node, clock: Clock { skew, drift_ppm, .. } } => {
-            let span = Duration(skew.0.unsigned_abs()).readable();
-            match skew {
-                Skew(0) => write!(f, "{node}'s clock is now correct")?,
-                Skew(1..) => write!(f, "{node}'s clock is now {span} ahead")?,
-                _ => write!(f, "{node}'s clock is now {span} behind")?,
+            Self::Lost { request, kind, from, to, why, .. } => {
+                write!(f, "{}{from} → {to}: {kind} {why}", of(*request))
             }
-            match drift_ppm {
-                0 => Ok(()),
-                1.. => write!(f, ", and gains {drift_ppm} µs per second"),
-                _ => write!(f, ", and loses {} µs per second", drift_ppm.unsigned_abs()),
+            Self::Duplicated { request, kind, from, to, .. } => {
+                write!(f, "{}{from} → {to}: {kind} is duplicated", of(*request))
             }
+            Self::Delayed { request, kind, from, to, arrives_at, .. } => {
+                write!(f, "{}{from} → {to}: {kind} is delayed until {arrives_at}", of(*request))
+            }
+            Self::Held { request, kind, from, to, .. } => {
+                write!(f, "{}{from} → {to}: {kind} waits, {to} is paused", of(*request))
+            }
+            Self::Resumed { node, waited } => {
+                write!(f, "{node} resumes with {}", counted(*waited, "waiting input"))
+            }
+            Self::ClockSet { node, clock: Clock { skew, drift_ppm, .. } } => {
+                let span = Duration(skew.0.unsigned_abs()).readable();
+                match skew {
+                    Skew(0) => write!(f, "{node}'s clock is now correct")?,
+                    Skew(1..) => write!(f, "{node}'s clock is now {span} ahead")?,
+                    _ => write!(f, "{node}'s clock is now {span} behind")?,
+                }
+                match drift_ppm {
+                    0 => Ok(()),
+                    1.. => write!(f, ", and gains {drift_ppm} µs per second"),
+                    _ => write!(f, ", and loses {} µs per second", drift_ppm.unsigned_abs()),
+                }
+            }
+            Self::Wiped { node, versions } => {
+                write!(f, "{node} lost its disk and {} on it", counted(*versions, "version"))
+            }
+            Self::TornRecordCut { node } => {
+                write!(f, "{node} removed a half-written record from the end of its log")
+            }
+            Self::WorkloadEnded { workload, asked } => {
+                write!(f, "{workload} ends after {}", counted(*asked, "request"))
+            }
+            Self::Skipped { command, why } => write!(f, "{command} is skipped: {why}"),
         }
-        EventKind::Wiped { node, versions } => {
-            write!(f, "{node} lost its disk and {} on it", counted(*versions, "version"))
-        }
-        EventKind::TornRecordCut { node } => {
-            write!(f, "{node} removed a half-written record from the end of its log")
-        }
-        EventKind::WorkloadEnded { workload, asked: 1 } => {
-            write!(f, "{workload} ends after 1 request")
-        }
-        EventKind::WorkloadEnded { workload, asked } => {
-            write!(f, "{workload} ends after {asked} requests")
-        }
-        EventKind::Skipped { command, why } => write!(f, "{command} is skipped: {why}"),
-        _ => unreachable!("all other events were written before"),
     }
 }
 
@@ -155,12 +144,6 @@ fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Res
                 None => write!(f, ", has no version"),
             }
         }
-        more => write_decision(f, node, more),
-    }
-}
-
-fn write_decision(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
         Note::Reached { request, have, needed, stale } => {
             let votes = counted(*needed, "vote");
             write!(f, "{request} {node} reaches its quorum: {have} of {votes}")?;
@@ -207,12 +190,8 @@ fn write_decision(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt:
         Note::Confirmed { request, replica, have, needed } => {
             write!(f, "{request} {node} has repaired {replica}: {have} of {needed}")
         }
-        more => write_round(f, node, more),
-    }
-}
 
-fn write_round(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
+        // Consensus rounds.
         Note::Prepares { request, ballot, needed, is_exclusive } => {
             let promises = counted(*needed, "promise");
             write!(f, "{request} {node} prepares ballot {ballot}, needs {promises}")?;
@@ -264,17 +243,6 @@ fn write_round(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Re
                 "{request} {node} starts a consensus round: {replica} knows of an earlier one"
             )
         }
-        more => write_refusal(f, node, more),
-    }
-}
-
-fn describe_version(found: Option<Stamp>) -> String {
-    found.map_or("no replica has a version".into(), |found| format!("the version is {found}"))
-}
-
-/// Writes why a consensus round changed nothing.
-fn write_refusal(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
         Note::ConditionFalse { request, found } => {
             write!(
                 f,
@@ -288,12 +256,8 @@ fn write_refusal(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::
         Note::CannotChange { request, found } => {
             write!(f, "{request} {node} cannot apply the update: {}", describe_version(*found))
         }
-        background => write_background(f, node, background),
-    }
-}
 
-fn write_background(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
+        // Background work.
         Note::KeepsHint { request, owner, stamp } => {
             write!(f, "{}{node} stores a hint for {owner}: version {stamp}", of(*request))
         }
@@ -332,20 +296,15 @@ fn write_background(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fm
             write!(f, "{node} removes the tombstone {stamp} of {key}: its grace period is over")
         }
         Note::Partition { partition, news } => {
-            note.request().iter().try_for_each(|request| write!(f, "{request} "))?;
-            write!(f, "{node} {}", news.describe(*partition))
+            write!(f, "{}{node} {}", of(note.request()), news.describe(*partition))
         }
         Note::DriftExceeded { max_drift } => write!(
             f,
             "{node} drifts by more than the {max_drift} µs per second that leases allow for: strongly \
              consistent reads may be stale"
         ),
-        of_topology => write_topology(f, node, of_topology),
-    }
-}
 
-fn write_topology(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
+        // Changes of the topology.
         Note::InBothLists { request, leaves, joins } => write!(
             f,
             "{request} {node} needs a quorum of the old and of the new replicas: {joins} \
@@ -382,20 +341,42 @@ fn write_topology(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt:
             write!(f, "{node} drops {items} that {owner} owns now")
         }
         Note::Leaves => write!(f, "{node} has no data left and leaves the cluster"),
-        of_balance => write_balance(f, node, of_balance),
-    }
-}
 
-fn write_balance(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Result {
-    match note {
+        // The load balancer.
         Note::Balanced { step, more: 0 } => write!(f, "{node} balances the load: {step}"),
         Note::Balanced { step, more } => {
             write!(f, "{node} balances the load: {step}; {more} more to do")
         }
         Note::NotBalanced(finding) => write!(f, "{node} checks the load: {finding}"),
         Note::HotKey(hot) => write!(f, "{node} checks the load: {hot}"),
-        of_index => index_note_text::write(f, node, of_index),
+
+        // Indexes and expired items.
+        Note::Queues { entry, stamp, gone, to } => {
+            let (to, change) = (list(to), if *gone { "delete" } else { "put" });
+            write!(f, "{node} sends {to} an index update: {change} {entry}, version {stamp}")
+        }
+        Note::Fills { index } => write!(f, "{node} starts to backfill index {index}"),
+        Note::Filled { index, items } => {
+            let items = counted(*items, "item");
+            write!(f, "{node} has backfilled index {index}: {items}")
+        }
+        Note::Discarded { table, items } => {
+            write!(f, "{node} deletes {table} and {} in it", counted(*items, "version"))
+        }
+        Note::FoundMissing { owner, entries } => {
+            write!(f, "{node} finds index entries missing on {owner}: {entries}")
+        }
+        Note::Sweeps { key, expired, stamp } => {
+            write!(f, "{node} deletes expired item {key}: {stamp} replaces {expired}")
+        }
+        Note::Disowned { entry, stamp } => {
+            write!(f, "{node} drops index entry {entry}: version {stamp} no longer exists")
+        }
     }
+}
+
+fn describe_version(found: Option<Stamp>) -> String {
+    found.map_or("no replica has a version".into(), |found| format!("the version is {found}"))
 }
 
 /// Formats the request that an event is part of, as a prefix.
@@ -417,14 +398,14 @@ fn because(cause: Cause) -> &'static str {
 }
 
 /// `1 vote`, `2 votes`.
-pub(in crate::sim) fn counted(number: impl Into<u32>, thing: &str) -> String {
+pub(in crate::sim) fn counted(number: impl Into<u64>, thing: &str) -> String {
     match number.into() {
         1 => format!("1 {thing}"),
         number => format!("{number} {thing}s"),
     }
 }
 
-pub(in crate::sim) fn list(nodes: &[NodeId]) -> String {
+fn list(nodes: &[NodeId]) -> String {
     let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
     names.join(", ")
 }

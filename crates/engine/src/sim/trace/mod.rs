@@ -3,7 +3,6 @@
 mod event;
 pub(super) mod event_text;
 mod hash;
-mod index_note_text;
 mod response_text;
 
 pub use event::{Event, EventKind};
