@@ -161,6 +161,15 @@ pub(in crate::sim) enum Waiting {
     },
 }
 
+impl Waiting {
+    pub fn happening(&self) -> Option<&ScheduledStep> {
+        match self {
+            Self::Happening(happening) => Some(happening),
+            Self::Alarm { .. } | Self::Timer { .. } => None,
+        }
+    }
+}
+
 /// All faults in force. A new cluster has none.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Faults {
@@ -276,10 +285,7 @@ impl Faults {
         &self,
         node: NodeId,
     ) -> impl Iterator<Item = &ScheduledStep> {
-        self.paused.get(&node).into_iter().flatten().filter_map(|waiting| match waiting {
-            Waiting::Happening(happening) => Some(happening),
-            Waiting::Alarm { .. } | Waiting::Timer { .. } => None,
-        })
+        self.paused.get(&node).into_iter().flatten().filter_map(Waiting::happening)
     }
 
     /// Removes and returns a happening that waits for a paused node.
@@ -287,18 +293,10 @@ impl Faults {
         &mut self,
         is_it: impl Fn(&ScheduledStep) -> bool,
     ) -> Option<ScheduledStep> {
-        let is_it = |waiting: &Waiting| match waiting {
-            Waiting::Happening(happening) => is_it(happening),
-            Waiting::Alarm { .. } | Waiting::Timer { .. } => false,
-        };
-        let taken = self.paused.iter_mut().find_map(|(_, waiting)| {
-            let at = waiting.iter().position(is_it)?;
-            Some(waiting.remove(at))
-        });
-        match taken? {
-            Waiting::Happening(happening) => Some(happening),
-            Waiting::Alarm { .. } | Waiting::Timer { .. } => None,
-        }
+        self.paused.iter_mut().find_map(|(_, waiting)| {
+            let at = waiting.iter().position(|it| it.happening().is_some_and(&is_it))?;
+            waiting.remove(at).happening().cloned()
+        })
     }
 
     /// Draws the effect of faults on a message that is sent now.

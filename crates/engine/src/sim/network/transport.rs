@@ -66,17 +66,8 @@ impl Transport<'_> {
             arrives_at,
         });
         if let Some(why) = passage.loss {
-            let (message, until) = (id, arrives_at);
-            self.trace.record(self.now, || EventKind::Lost {
-                message,
-                request,
-                kind,
-                from,
-                to,
-                until,
-                why,
-            });
-            return;
+            let arrival = ScheduledStep::Arrival { id, from, to, sent_at, message };
+            return self.record_loss(&arrival, arrives_at, why);
         }
         if passage.is_duplicated {
             self.send_copy(id, [from, to], sent_at, message.clone(), passage.extra);
@@ -131,21 +122,12 @@ impl Transport<'_> {
         kind: MessageKind,
     ) {
         let (from, to, sent_at) = (sender, Address::Node(by), self.now);
+        let refusal = ScheduledStep::Refusal { id, sender, by, sent_at, request, kind };
         let mut latency = self.network.latency(self.zone_of(to), self.zone_of(from), kind);
         if !self.faults.is_quiet() {
             let passage = self.faults.passage(to, from, kind);
             if passage.loss.is_some() {
-                let (message, until, why) = (id, sent_at, Loss::NoWord);
-                self.trace.record(self.now, || EventKind::Lost {
-                    message,
-                    request,
-                    kind,
-                    from,
-                    to,
-                    until,
-                    why,
-                });
-                return;
+                return self.record_loss(&refusal, sent_at, Loss::NoWord);
             }
             latency = latency + passage.extra;
         }
@@ -158,7 +140,6 @@ impl Transport<'_> {
             to,
             heard_at,
         });
-        let refusal = ScheduledStep::Refusal { id, sender, by, sent_at, request, kind };
         self.agenda.schedule(heard_at, refusal);
     }
 
@@ -166,29 +147,23 @@ impl Transport<'_> {
     pub fn lose_messages_about(&mut self, table: &TableName) {
         let is_about = |happening: &ScheduledStep| match happening {
             ScheduledStep::Arrival { message, .. } => message.is_about(table),
-            ScheduledStep::Scheduled(command) => match &**command {
-                Command::Request(request) | Command::RequestVia(_, request) => {
-                    request.key.table().belongs_to(table)
-                }
-                _ => false,
-            },
+            ScheduledStep::Scheduled(command) => {
+                command.request().is_some_and(|request| request.key.table().belongs_to(table))
+            }
             _ => false,
         };
         while let Some((at, happening)) = self.agenda.take_out(is_about) {
-            if let Some(flight) = happening.flight(at) {
-                self.lose_with_table(flight);
-            }
+            self.record_loss(&happening, at, Loss::TableDropped);
         }
         while let Some(happening) = self.faults.take_waiting(is_about) {
-            if let Some(flight) = happening.flight(self.now) {
-                self.lose_with_table(flight);
-            }
+            self.record_loss(&happening, self.now, Loss::TableDropped);
         }
     }
 
-    fn lose_with_table(&mut self, flight: Flight) {
-        let Flight { message, request, kind, from, to, arrives_at: until, .. } = flight;
-        let why = Loss::TableDropped;
+    /// Records the loss of a happening's message, if it has one. `until`: when it would have arrived.
+    pub fn record_loss(&mut self, happening: &ScheduledStep, until: VirtualTime, why: Loss) {
+        let Some(flight) = happening.flight(until) else { return };
+        let (Flight { message, request, kind, .. }, [from, to]) = (flight, ends(&flight));
         self.trace.record(self.now, || EventKind::Lost {
             message,
             request,
@@ -219,19 +194,9 @@ impl Transport<'_> {
     }
 
     fn drop_message(&mut self, id: MessageId) {
-        let (flight, _) = self.take_message(id);
-        let Flight { message, request, kind, arrives_at: until, .. } = flight;
-        let [from, to] = ends(&flight);
+        let (flight, happening) = self.take_message(id);
         let why = if flight.refusal { Loss::NoWord } else { Loss::ByHand };
-        self.trace.record(self.now, || EventKind::Lost {
-            message,
-            request,
-            kind,
-            from,
-            to,
-            until,
-            why,
-        });
+        self.record_loss(&happening, flight.arrives_at, why);
     }
 
     fn delay(&mut self, id: MessageId, by: Duration) {

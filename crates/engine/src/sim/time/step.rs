@@ -74,13 +74,7 @@ impl ScheduledStep {
     pub fn message(&self) -> Option<MessageId> {
         match self {
             ScheduledStep::Arrival { id, .. } | ScheduledStep::Refusal { id, .. } => Some(*id),
-            ScheduledStep::Synced { .. }
-            | ScheduledStep::Scheduled(_)
-            | ScheduledStep::WorkloadDue(_)
-            | ScheduledStep::Continue(_)
-            | ScheduledStep::GatewayResponse { .. }
-            | ScheduledStep::ScanLedger { .. }
-            | ScheduledStep::Replicate(_) => None,
+            _ => None,
         }
     }
 
@@ -132,13 +126,7 @@ impl ScheduledStep {
                 refusal: true,
                 hint: None,
             }),
-            ScheduledStep::Synced { .. }
-            | ScheduledStep::Scheduled(_)
-            | ScheduledStep::WorkloadDue(_)
-            | ScheduledStep::Continue(_)
-            | ScheduledStep::GatewayResponse { .. }
-            | ScheduledStep::ScanLedger { .. }
-            | ScheduledStep::Replicate(_) => None,
+            _ => None,
         }
     }
 }

@@ -3,7 +3,7 @@
 use super::super::services::{GlobalTables, Transactions};
 use super::super::{Command, EventKind, Gateway, Loss, Skew};
 use super::World;
-use crate::base::{Duration, Error, MessageId, NodeId, Result};
+use crate::base::{Duration, Error, MessageId, NodeId, Result, VirtualTime};
 use crate::protocol::{Address, MESSAGE_LIFETIME};
 use crate::sim::Flight;
 use crate::sim::network::{Waiting, has_connection};
@@ -158,10 +158,9 @@ impl World {
     pub(super) fn crash(&mut self, node: NodeId) {
         let machine = &self.machines[node.index()];
         let pending = machine.pending();
-        let waiting = self.faults.paused.get(&node).map_or(&[][..], Vec::as_slice);
         // A sync that ended while the process was paused has made its records durable.
-        let ended = waiting.iter().filter_map(|waiting| match waiting {
-            Waiting::Happening(ScheduledStep::Synced { incarnation, lsn, .. })
+        let ended = self.faults.waiting_in_front_of(node).filter_map(|step| match step {
+            ScheduledStep::Synced { incarnation, lsn, .. }
                 if *incarnation == machine.log.incarnation() =>
             {
                 Some(machine.covered_by(*lsn))
@@ -231,12 +230,8 @@ impl World {
         if waiting.len() < 64 || !waiting.len().is_power_of_two() {
             return;
         }
-        let expired = waiting.extract_if(.., |waiting| match waiting {
-            Waiting::Happening(ScheduledStep::Arrival { sent_at, .. }) => {
-                now.since(*sent_at) > MESSAGE_LIFETIME
-            }
-            _ => false,
-        });
+        let expired =
+            waiting.extract_if(.., |it| it.happening().is_some_and(|it| has_expired(it, now)));
         for waiting in expired.collect::<Vec<_>>() {
             if let Waiting::Happening(happening) = waiting {
                 self.take_in(happening);
@@ -244,15 +239,7 @@ impl World {
         }
     }
 
-    pub(super) fn hold_timer(&mut self, node: NodeId) {
-        self.wait(node, Waiting::Timer { at: self.now });
-    }
-
-    pub(super) fn hold_alarm(&mut self, node: NodeId) {
-        self.wait(node, Waiting::Alarm { at: self.now });
-    }
-
-    fn wait(&mut self, node: NodeId, waiting: Waiting) {
+    pub(super) fn wait(&mut self, node: NodeId, waiting: Waiting) {
         self.faults.paused.get_mut(&node).expect("the node is paused").push(waiting);
     }
 
@@ -271,25 +258,17 @@ impl World {
 
     /// Performs a happening that has waited, unless it is a message that waited too long.
     fn take_in(&mut self, happening: ScheduledStep) {
-        match happening {
-            ScheduledStep::Arrival { id, from, to, sent_at, message }
-                if self.now.since(sent_at) > MESSAGE_LIFETIME =>
-            {
-                let (request, kind) = (message.request, message.body.kind());
-                let (until, why) = (self.now, Loss::Expired);
-                self.record(|| EventKind::Lost {
-                    message: id,
-                    request,
-                    kind,
-                    from,
-                    to,
-                    until,
-                    why,
-                });
-            }
-            happening => self.happen(happening),
+        let now = self.now;
+        match has_expired(&happening, now) {
+            true => self.transport().record_loss(&happening, now, Loss::Expired),
+            false => self.happen(happening),
         }
     }
+}
+
+/// Whether a happening is the arrival of a message that has outlived [`MESSAGE_LIFETIME`].
+fn has_expired(happening: &ScheduledStep, now: VirtualTime) -> bool {
+    matches!(happening, ScheduledStep::Arrival { sent_at, .. } if now.since(*sent_at) > MESSAGE_LIFETIME)
 }
 
 fn check_delay(flight: &Flight, by: Duration) -> Result<()> {

@@ -9,6 +9,7 @@ use crate::protocol::{
     Address, Answer, Body, Effect, Effects, Failure, Message, MessageKind, NodeInput, Reading,
 };
 use crate::sim::machines::Retired;
+use crate::sim::network::Waiting;
 use crate::sim::time::ScheduledStep;
 use crate::transaction::Job;
 
@@ -126,7 +127,9 @@ impl World {
     /// Handles a node's timer.
     pub(super) fn tick(&mut self, who: Address) {
         match who {
-            Address::Node(node) if self.faults.is_paused(node) => self.hold_timer(node),
+            Address::Node(node) if self.faults.is_paused(node) => {
+                self.wait(node, Waiting::Timer { at: self.now })
+            }
             Address::Node(node) => self.step_node(node, NodeInput::Timer),
             Address::Client(client) => panic!("{client} has no timer"),
         }
@@ -134,13 +137,12 @@ impl World {
 
     pub(super) fn wake(&mut self, who: Address) {
         match who {
-            Address::Node(node) if self.faults.is_paused(node) => self.hold_alarm(node),
+            Address::Node(node) if self.faults.is_paused(node) => {
+                self.wait(node, Waiting::Alarm { at: self.now })
+            }
             Address::Node(node) => self.step_node(node, NodeInput::Alarm),
             Address::Client(client) => {
-                while let Some(request) = {
-                    let now = self.now;
-                    self.clients.get(client).take_due(now)
-                } {
+                while let Some(request) = self.clients.get(client).take_due(self.now) {
                     // A transaction has five stages, each of which can take as long as a request.
                     let is_advancing = |job: &Job| job.request == request && job.is_advancing();
                     if self.transactions.iter().any(is_advancing)
