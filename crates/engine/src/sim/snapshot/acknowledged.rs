@@ -98,7 +98,7 @@ impl World {
             data.streams.come_to_rest(data.now);
             data.now = data.now.max(now);
             data.amend(writes);
-            Some(World::begin_anew(fresh::parts(data)?, digest))
+            fresh::world(data, digest)
         });
         amended.ok_or_else(|| damaged("the writes in its log do not match its tables"))
     }

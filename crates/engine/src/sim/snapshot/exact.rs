@@ -11,13 +11,12 @@ use serde::{Deserialize, Serialize};
 use super::data::{Data, rows_of};
 use super::pool::empty_stamp;
 use crate::backup::{Archive, Job};
-use crate::base::{EventSeq, Incarnation, MessageId, NodeId, RequestId, SortedMap, VirtualTime};
-use crate::data::TableName;
+use crate::base::{Digest, EventSeq, Incarnation, MessageId, NodeId, RequestId, VirtualTime};
 use crate::global::Replication;
 use crate::partition::Directory;
 use crate::protocol::{Address, Body, ClientRequest, NodeSettings, Tables};
-use crate::ring::{ChangeId, OperatorRequest, PreferenceLists};
-use crate::sim::clients::{Client, SavedClient};
+use crate::ring::{ChangeId, OperatorRequest};
+use crate::sim::clients::{Client, Clients, SavedClient};
 use crate::sim::gateway::Gateway;
 use crate::sim::machines::{Machine, Retired};
 use crate::sim::network::{Faults, Traffic, Waiting};
@@ -25,9 +24,9 @@ use crate::sim::protocols::{SavedMemory, resume_message};
 use crate::sim::time::{Agenda, Alarms, Calendar, ScheduledStep};
 use crate::sim::trace::TraceHash;
 use crate::sim::wire::bytes::ascended;
-use crate::sim::{ClusterConfig, Network, NetworkPreset};
+use crate::sim::{ClusterConfig, Network, NetworkPreset, Origin, Trace, TraceMode, World};
 use crate::storage::{CommitLog, DiskState, ItemKey, Lsn, Record, Store, Version};
-use crate::stream::{Log, Undecided};
+use crate::stream::Undecided;
 use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
@@ -111,33 +110,6 @@ pub(in crate::sim) enum ExactRecord {
     Other(Record),
 }
 
-/// The parts of a world that come from a snapshot.
-pub(in crate::sim) struct Parts {
-    pub config: ClusterConfig,
-    pub network: Network,
-    pub faults: Faults,
-    pub gateway: Gateway,
-    pub directory: Directory,
-    pub now: VirtualTime,
-    pub calendar: Calendar,
-    pub lists: Arc<PreferenceLists>,
-    pub tables: Arc<Tables>,
-    pub next_request: RequestId,
-    pub next_message: MessageId,
-    pub next_event: EventSeq,
-    pub trace_hash: TraceHash,
-    pub machines: Vec<Machine>,
-    pub operator_requests: Vec<(ChangeId, OperatorRequest)>,
-    pub home: NetworkPreset,
-    pub clients: Vec<Client>,
-    pub agenda: Agenda,
-    pub traffic: Traffic,
-    pub archive: Archive,
-    pub streams: SortedMap<TableName, Log>,
-    pub replication: Option<Box<Replication>>,
-    pub transactions: Vec<transaction::Job>,
-}
-
 impl Exact {
     /// Returns `None` if the bytes are not valid.
     pub(super) fn read(bytes: &[u8], data: &Data) -> Option<Self> {
@@ -167,7 +139,7 @@ impl Exact {
     }
 
     /// Returns `None` if this does not fit the data.
-    pub(super) fn into_parts(mut self, data: &Data, bytes: usize) -> Option<Parts> {
+    pub(super) fn into_world(mut self, data: &Data, bytes: usize, digest: Digest) -> Option<World> {
         self.config = data.config;
         let undated = Time { now: VirtualTime(data.now.0), calendar: Calendar::default() };
         let Time { now, calendar } = *self.time.get_or_insert(undated);
@@ -206,30 +178,26 @@ impl Exact {
         let lists = known.max_by_key(|lists| lists.epoch())?;
         let mut streams = data.streams.logs.clone();
         streams.iter_mut().zip(self.undecided).for_each(|((_, log), items)| log.undecided = items);
-        Some(Parts {
+        Some(World {
             streams,
-            config: self.config,
             network: self.network,
             faults: self.faults,
             gateway: self.gateway,
             directory: self.directory,
             now,
             calendar,
-            lists,
-            tables,
             next_request: self.next_request,
             next_message: self.next_message,
-            next_event: self.next_event,
-            trace_hash: self.trace_hash,
-            machines,
+            trace: Trace::continued(TraceMode::Full, self.next_event, self.trace_hash),
             operator_requests: self.operator_requests,
             home: self.home,
-            clients: self.clients.into_iter().map(Client::resume).collect(),
+            clients: Clients(self.clients.into_iter().map(Client::resume).collect()),
             agenda: Agenda::resume(self.queue, alarms, timers),
             traffic: self.traffic,
             archive: archive(self.jobs, data)?,
             transactions: self.transactions,
             replication: self.replication,
+            ..World::of_machines(Origin::Snapshot(digest), self.config, lists, tables, machines)
         })
     }
 }

@@ -10,10 +10,9 @@
 use std::sync::Arc;
 
 use super::data::{Data, members};
-use super::exact::Parts;
 use super::pool::empty_stamp;
 use crate::backup::Archive;
-use crate::base::{NodeId, RequestId, VirtualTime};
+use crate::base::{Digest, NodeId, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{Resolution, TableName, TableSchema, VersionRetention};
 use crate::index::{entries, index_definition};
@@ -21,18 +20,15 @@ use crate::protocol::Tables;
 use crate::ring::{
     Basis, Change, MOST_TOKENS, Placement, PreferenceLists, Ring, Token, Topology, Vnode, targets,
 };
-use crate::sim::gateway::Gateway;
 use crate::sim::machines::{Machine, Retired};
-use crate::sim::network::{Faults, Traffic};
 use crate::sim::protocols::{first_directory, new_node};
-use crate::sim::time::{Agenda, Calendar};
-use crate::sim::{ClusterConfig, Network};
+use crate::sim::{ClusterConfig, Network, Origin, World};
 use crate::storage::{CommitLog, DiskState, Held, ItemKey, Record, Store, Version};
 use crate::transaction::ledger;
 
-/// Returns the parts of that cluster, whose nodes have not begun their work yet. `None` if the
-/// items do not fit their tables.
-pub(super) fn parts(mut data: Data) -> Option<Parts> {
+/// Returns that cluster, for the snapshot with this digest. `None` if the items do not fit their
+/// tables.
+pub(super) fn world(mut data: Data, digest: Digest) -> Option<World> {
     data.streams.come_to_rest(data.now);
     let lists = Arc::new(lists(&data)?);
     let tables = Arc::new(tables(&data));
@@ -42,37 +38,21 @@ pub(super) fn parts(mut data: Data) -> Option<Parts> {
     let facts = facts(&data, &lists, &tables);
     stores.iter_mut().for_each(|store| facts.iter().for_each(|fact| store.replay(fact)));
     for Kept { key, held, past } in &held {
-        put(&mut stores, directory.owners(&lists, key), key, held);
+        let owners = directory.owners(&lists, key);
+        put(&mut stores, owners, key, held.versions());
         // The oldest version first, since each goes to the end of the change log.
         for version in past.iter().rev() {
             let record = Record::Past { key: key.clone(), version: version.clone() };
-            directory
-                .owners(&lists, key)
-                .iter()
-                .for_each(|owner| stores[owner.index()].replay(&record));
+            owners.iter().for_each(|owner| stores[owner.index()].replay(&record));
         }
         let Some(table) = tables.get(key.table()) else { continue };
         for entry in held.versions().iter().flat_map(|version| entries(table, key, version)) {
-            put(
-                &mut stores,
-                directory.owners(&lists, &entry.key),
-                &entry.key,
-                &entry.version.into(),
-            );
+            put(&mut stores, directory.owners(&lists, &entry.key), &entry.key, &[entry.version]);
         }
     }
-    let Data {
-        config,
-        in_force: (network, vnodes),
-        now,
-        nodes,
-        begun,
-        backups,
-        streams,
-        global,
-        ..
-    } = data;
-    let config = ClusterConfig { vnodes, ..config };
+
+    let Data { in_force: (network, vnodes), now, nodes, begun, backups, streams, .. } = data;
+    let config = ClusterConfig { vnodes, ..data.config };
     let settings = config.node_settings(&tables);
     let seats = (0..).map(NodeId).zip(&nodes);
     let machines = seats.zip(stores).map(|((id, seat), at_rest)| {
@@ -89,31 +69,18 @@ pub(super) fn parts(mut data: Data) -> Option<Parts> {
     let backups = backups.into_iter().filter(|backup| backup.content.is_some()).collect();
     // Virtual time begins anew at the date.
     let now = VirtualTime(now.0);
-    Some(Parts {
+    let mut world = World {
         network: Network::new(config.seed, network),
-        faults: Faults::new(config.seed),
-        gateway: Gateway::new(config.seed),
         directory,
         now,
-        calendar: Calendar::default(),
-        lists,
-        tables,
         next_request: next_request(&held)?,
-        next_message: Default::default(),
-        next_event: Default::default(),
-        trace_hash: Default::default(),
-        machines,
-        operator_requests: Vec::new(),
-        home: config.network,
-        clients: Vec::new(),
-        agenda: Agenda::default(),
-        traffic: Traffic::default(),
         archive: Archive::from_parts(begun, backups, Vec::new()).with_streams(streams.closed),
         streams: streams.logs,
-        transactions: Vec::new(),
-        replication: global.begin_anew(now),
-        config,
-    })
+        replication: data.global.begin_anew(now),
+        ..World::of_machines(Origin::Snapshot(digest), config, lists, tables, machines)
+    };
+    world.begin_anew();
+    Some(world)
 }
 
 /// Returns a request number above all that name a transaction. `None` if no real run could reach
@@ -234,9 +201,9 @@ fn held(data: &Data, tables: &Tables) -> Option<Vec<Kept>> {
     Some(all)
 }
 
-fn put(stores: &mut [Store], owners: &[NodeId], key: &ItemKey, held: &Held) {
+fn put(stores: &mut [Store], owners: &[NodeId], key: &ItemKey, versions: &[Version]) {
     for owner in owners {
-        for version in held.versions() {
+        for version in versions {
             stores[owner.index()].apply(key, version.clone(), |_, _| {});
         }
     }

@@ -94,7 +94,7 @@ use crate::storage::{Held, ItemKey, Version};
 pub use acknowledged::{Acknowledged, read_acknowledged, write_acknowledged};
 pub use envelope::{SNAPSHOT_VERSION, seal, unseal, unseal_up_to};
 pub use exact::EXACT_TAG;
-pub(super) use exact::{Exact, ExactMachine, ExactRecord, Parts};
+pub(super) use exact::{Exact, ExactMachine, ExactRecord};
 pub(super) use pool::empty_stamp;
 
 /// A summary of a snapshot, to tell it from others.
@@ -286,7 +286,7 @@ impl<'a> Contents<'a> {
         let restores = data.tables.iter().filter(|(is_ready, _)| !is_ready);
         let restores = restores.map(|(_, table)| format!("the restore into {}", table.name));
         let unfinished = backups.chain(restores).collect();
-        let world = World::begin_anew(fresh::parts(data)?, digest);
+        let world = fresh::world(data, digest)?;
         Some(Opened { world, engine, is_exact: false, digest, unfinished })
     }
 }
@@ -295,18 +295,10 @@ impl<'a> Contents<'a> {
 fn open(contents: Contents<'_>, bytes: usize) -> Option<Opened> {
     let (tag, exact) = contents.exact;
     let exact = (tag == EXACT_TAG).then(|| Exact::read(exact, &contents.data)).flatten();
-    let parts = exact.and_then(|exact| exact.into_parts(&contents.data, bytes));
-    let Some(parts) = parts else {
-        return contents.at_rest();
-    };
+    let world = exact.and_then(|exact| exact.into_world(&contents.data, bytes, contents.digest));
+    let Some(world) = world else { return contents.at_rest() };
     let Contents { engine, digest, .. } = contents;
-    Some(Opened {
-        world: World::resume(parts, digest),
-        engine,
-        is_exact: true,
-        digest,
-        unfinished: Vec::new(),
-    })
+    Some(Opened { world, engine, is_exact: true, digest, unfinished: Vec::new() })
 }
 
 fn contradiction() -> Error {

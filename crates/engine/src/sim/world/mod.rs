@@ -39,7 +39,7 @@ use crate::base::{
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
 use crate::partition::Directory;
-use crate::protocol::Effects;
+use crate::protocol::{Effects, Tables};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists, Topology};
 use crate::stream::Log;
 use crate::transaction::{Job, ledger};
@@ -97,7 +97,7 @@ pub struct World {
     /// Acknowledged writes since they were last taken; `None` if they are not collected.
     pub(super) acknowledged: Option<Vec<Acknowledged>>,
     /// Always empty between steps: a buffer that is used again.
-    effects: Effects,
+    pub(super) effects: Effects,
 }
 
 impl World {
@@ -142,37 +142,13 @@ impl World {
             let (id, settings) = (NodeId(number), config.node_settings(&tables));
             Machine::started(id, new_node(id, store, &settings), settings)
         };
-        let machines = Machines((0..).zip(stores).map(machine).collect());
+        let machines = (0..).zip(stores).map(machine).collect();
+        let origin = if now == VirtualTime::ZERO { Origin::Fresh } else { Origin::Unrecorded };
         let mut world = Self {
-            initial: config,
-            config,
-            origin: if now == VirtualTime::ZERO { Origin::Fresh } else { Origin::Unrecorded },
             now,
-            calendar: Calendar::default(),
-            lists,
-            tables: Catalog::new(tables),
-            machines,
             directory,
-            operator_requests: Vec::new(),
-            home: config.network,
-            clients: Clients::default(),
-            network: Network::new(config.seed, config.network),
-            faults: Faults::new(config.seed),
-            gateway: Gateway::new(config.seed),
-            agenda: Agenda::default(),
-            traffic: Traffic::default(),
-            archive: Archive::default(),
-            streams: SortedMap::default(),
-            transactions: Vec::new(),
-            replication: None,
-            next_request: RequestId::default(),
-            next_message: MessageId::default(),
             trace: Trace::new(mode),
-            run: Arc::default(),
-            happenings: 0,
-            is_built_in: true,
-            acknowledged: None,
-            effects: Effects::default(),
+            ..Self::of_machines(origin, config, lists, tables, machines)
         };
         world.record(|| EventKind::Started(config));
         (0..config.nodes).for_each(|number| world.begin_node(NodeId(number)));
@@ -189,34 +165,39 @@ impl World {
         self.happenings = 0;
     }
 
-    /// Builds a world from the parts of a snapshot.
-    pub(super) fn resume(saved: super::snapshot::Parts, digest: Digest) -> Self {
-        let mode = TraceMode::Full;
+    /// Returns a cluster in which nothing has happened yet. Its nodes have not begun their work.
+    pub(super) fn of_machines(
+        origin: Origin,
+        config: ClusterConfig,
+        lists: Arc<PreferenceLists>,
+        tables: Arc<Tables>,
+        machines: Vec<Machine>,
+    ) -> Self {
         Self {
-            initial: saved.config,
-            config: saved.config,
-            origin: Origin::Snapshot(digest),
-            now: saved.now,
-            calendar: saved.calendar,
-            lists: saved.lists,
-            tables: Catalog::new(saved.tables),
-            machines: Machines(saved.machines),
-            directory: saved.directory,
-            operator_requests: saved.operator_requests,
-            home: saved.home,
-            clients: Clients(saved.clients),
-            network: saved.network,
-            faults: saved.faults,
-            gateway: saved.gateway,
-            agenda: saved.agenda,
-            traffic: saved.traffic,
-            archive: saved.archive,
-            streams: saved.streams,
-            transactions: saved.transactions,
-            replication: saved.replication,
-            next_request: saved.next_request,
-            next_message: saved.next_message,
-            trace: Trace::continued(mode, saved.next_event, saved.trace_hash),
+            initial: config,
+            config,
+            origin,
+            now: VirtualTime::ZERO,
+            calendar: Calendar::default(),
+            lists,
+            tables: Catalog::new(tables),
+            machines: Machines(machines),
+            directory: Directory::default(),
+            operator_requests: Vec::new(),
+            home: config.network,
+            clients: Clients::default(),
+            network: Network::new(config.seed, config.network),
+            faults: Faults::new(config.seed),
+            gateway: Gateway::new(config.seed),
+            agenda: Agenda::default(),
+            traffic: Traffic::default(),
+            archive: Archive::default(),
+            streams: SortedMap::default(),
+            transactions: Vec::new(),
+            replication: None,
+            next_request: RequestId::default(),
+            next_message: MessageId::default(),
+            trace: Trace::new(TraceMode::Full),
             run: Arc::default(),
             happenings: 0,
             is_built_in: true,
@@ -225,17 +206,14 @@ impl World {
         }
     }
 
-    /// Builds a world from the parts of a snapshot of which only the data is known: every node
-    /// starts its work afresh.
-    pub(super) fn begin_anew(saved: super::snapshot::Parts, digest: Digest) -> Self {
-        let mut world = Self::resume(saved, digest);
-        (0..world.config.nodes).for_each(|number| world.begin_node(NodeId(number)));
+    /// Lets the nodes and services start afresh, in a world of which only the data was restored.
+    pub(super) fn begin_anew(&mut self) {
+        (0..self.config.nodes).for_each(|number| self.begin_node(NodeId(number)));
         // Finish or abort the transactions that were in progress.
-        if world.tables.contains_key(&ledger::name()) {
-            Transactions::of(&mut world).crash();
+        if self.tables.contains_key(&ledger::name()) {
+            Transactions::of(self).crash();
         }
-        GlobalTables::of(&mut world).replicate();
-        world
+        GlobalTables::of(self).replicate();
     }
 
     /// Returns when the next step is due, background work included; `None` if nothing will happen
@@ -261,7 +239,8 @@ impl World {
     /// Performs the next step, which is due at this time.
     fn step_at(&mut self, next: VirtualTime) {
         self.happenings += 1;
-        self.move_to(next);
+        assert!(next >= self.now, "time runs backwards from {} to {next}", self.now);
+        self.now = next;
         match self.agenda.take_due(next) {
             Some(Due::Step) => {
                 let step = self.agenda.take_step();
@@ -330,11 +309,6 @@ impl World {
     fn transport(&mut self) -> Transport<'_> {
         let Self { now, network, traffic, next_message, faults, agenda, trace, .. } = self;
         Transport { now: *now, network, traffic, next_message, faults, agenda, trace }
-    }
-
-    fn move_to(&mut self, instant: VirtualTime) {
-        assert!(instant >= self.now, "time runs backwards from {} to {instant}", self.now);
-        self.now = instant;
     }
 
     pub(super) fn record(&mut self, kind: impl FnOnce() -> EventKind) {
