@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::Routing;
 use super::time::Agenda;
@@ -27,10 +27,11 @@ pub(super) struct Outstanding {
 }
 
 /// One client of the cluster.
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, Serialize, Deserialize)]
 pub(super) struct Client {
     pub id: ClientId,
     outstanding: Pending<Outstanding>,
+    #[serde(serialize_with = "write_deadlines", deserialize_with = "read_deadlines")]
     deadlines: Deadlines,
     /// Where the round robin stands.
     turn: u16,
@@ -39,30 +40,12 @@ pub(super) struct Client {
     pub clock: HybridClock,
 }
 
-/// A client as a snapshot stores it.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub(super) struct SavedClient {
-    id: ClientId,
-    outstanding: Pending<Outstanding>,
-    due: Vec<(VirtualTime, RequestId)>,
-    turn: u16,
-    clock: HybridClock,
+fn write_deadlines<S: Serializer>(deadlines: &Deadlines, s: S) -> Result<S::Ok, S::Error> {
+    deadlines.to_vec().serialize(s)
 }
 
-impl SavedClient {
-    pub fn id(&self) -> ClientId {
-        self.id
-    }
-
-    /// Whether this state is valid. A loaded snapshot may contain anything.
-    pub fn is_sound(&self) -> bool {
-        self.outstanding.is_sound()
-    }
-
-    /// Returns the requests that have no response yet.
-    pub fn client_request(&self) -> impl Iterator<Item = &ClientRequest> {
-        self.outstanding.values().map(|outstanding| &*outstanding.client_request)
-    }
+fn read_deadlines<'de, D: Deserializer<'de>>(d: D) -> Result<Deadlines, D::Error> {
+    Vec::deserialize(d).map(|due| Deadlines::from_vec(&due))
 }
 
 impl Client {
@@ -211,19 +194,9 @@ impl Client {
         self.outstanding.values().filter(|it| counts(&it.client_request)).map(|it| it.began).min()
     }
 
-    pub fn save(&self) -> SavedClient {
-        SavedClient {
-            id: self.id,
-            outstanding: self.outstanding.clone(),
-            due: self.deadlines.to_vec(),
-            turn: self.turn,
-            clock: self.clock,
-        }
-    }
-
-    pub fn resume(saved: SavedClient) -> Self {
-        let SavedClient { id, outstanding, due, turn, clock } = saved;
-        Self { id, outstanding, deadlines: Deadlines::from_vec(&due), turn, clock }
+    /// Whether this state is valid. A loaded snapshot may contain anything.
+    pub fn is_sound(&self) -> bool {
+        self.outstanding.is_sound()
     }
 }
 

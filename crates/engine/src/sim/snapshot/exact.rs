@@ -16,7 +16,7 @@ use crate::global::Replication;
 use crate::partition::Directory;
 use crate::protocol::{Address, Body, ClientRequest, NodeSettings, Tables};
 use crate::ring::{ChangeId, OperatorRequest};
-use crate::sim::clients::{Client, Clients, SavedClient};
+use crate::sim::clients::{Client, Clients};
 use crate::sim::gateway::Gateway;
 use crate::sim::machines::{Machine, Retired};
 use crate::sim::network::{Faults, Traffic, Waiting};
@@ -60,7 +60,7 @@ pub(in crate::sim) struct Exact {
     pub machines: Vec<ExactMachine>,
     pub operator_requests: Vec<(ChangeId, OperatorRequest)>,
     pub home: NetworkPreset,
-    pub clients: Vec<SavedClient>,
+    pub clients: Vec<Client>,
     pub queue: Vec<(VirtualTime, ScheduledStep)>,
     pub alarms: Vec<(VirtualTime, Address)>,
     pub timers: Vec<(VirtualTime, Address)>,
@@ -191,7 +191,7 @@ impl Exact {
             trace: Trace::continued(TraceMode::Full, self.next_event, self.trace_hash),
             operator_requests: self.operator_requests,
             home: self.home,
-            clients: Clients(self.clients.into_iter().map(Client::resume).collect()),
+            clients: Clients(self.clients),
             agenda: Agenda::resume(self.queue, alarms, timers),
             traffic: self.traffic,
             archive: archive(self.jobs, data)?,

@@ -9,7 +9,6 @@ use super::streams::readable_streams;
 use crate::base::{Digest, Incarnation, NodeId, hash_bytes, heap_sort};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::TableName;
-use crate::sim::clients::Client;
 use crate::sim::machines::Machine;
 use crate::sim::protocols::SavedMemory;
 use crate::sim::wire::bytes::steps;
@@ -123,7 +122,7 @@ impl World {
             machines,
             operator_requests: self.operator_requests.clone(),
             home: self.home,
-            clients: self.clients.iter().map(Client::save).collect(),
+            clients: self.clients.0.clone(),
             queue: self
                 .agenda
                 .queue()

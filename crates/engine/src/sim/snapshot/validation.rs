@@ -9,7 +9,7 @@ use super::{Exact, ExactMachine, ExactRecord};
 use crate::base::{NodeId, VirtualTime, WorkloadId};
 use crate::protocol::{Address, Body, ClientRequest, Message};
 use crate::ring::PreferenceLists;
-use crate::sim::clients::SavedClient;
+use crate::sim::clients::Client;
 use crate::sim::network::{Faults, Waiting};
 use crate::sim::time::ScheduledStep;
 use crate::sim::{Command, Limits};
@@ -25,13 +25,9 @@ impl Exact {
     pub(in crate::sim) fn is_sound(&self) -> bool {
         self.counters_are_sound()
             && self.machines.len() == usize::from(self.config.nodes)
-            && self.clients.iter().map(SavedClient::id).is_sorted_by(|one, next| one < next)
-            && self.clients.iter().all(SavedClient::is_sound)
-            && self
-                .clients
-                .iter()
-                .flat_map(SavedClient::client_request)
-                .all(|r| self.is_possible(r))
+            && self.clients.is_sorted_by(|one, next| one.id < next.id)
+            && self.clients.iter().all(Client::is_sound)
+            && self.clients.iter().flat_map(Client::waiting).all(|(_, it)| self.is_possible(it))
             && self.machines.iter().all(|machine| self.machine_is_sound(machine))
             && self.queue.iter().all(|(at, happening)| self.can_happen(*at, happening))
             && self.faults_are_sound()
@@ -69,7 +65,7 @@ impl Exact {
         match address {
             Address::Node(node) => node.0 < self.config.nodes,
             Address::Client(client) => {
-                self.clients.binary_search_by_key(&client, SavedClient::id).is_ok()
+                self.clients.binary_search_by_key(&client, |it| it.id).is_ok()
             }
         }
     }
