@@ -18,6 +18,7 @@ use crate::data::{Resolution, TableName};
 use crate::protocol::Answer;
 use crate::sim::World;
 use crate::sim::machines::Machine;
+use crate::sim::wire::Stored;
 use crate::sim::wire::bytes::{Reader, Writer};
 use crate::storage::{Held, ItemKey, Version};
 use crate::transaction::ledger;
@@ -28,12 +29,11 @@ pub type Acknowledged = (ItemKey, Version);
 /// Encodes writes.
 pub fn write_acknowledged(writes: &[Acknowledged]) -> Vec<u8> {
     let mut w = Writer::default();
-    w.count(writes.len());
-    for (key, version) in writes {
-        w.text(key.table().as_str());
-        write_key(key.key(), &mut w);
-        write_version(version, &mut w);
-    }
+    w.list(writes, |(key, version), w| {
+        key.table().write(w);
+        write_key(key.key(), w);
+        write_version(version, w);
+    });
     w.bytes
 }
 
@@ -41,7 +41,7 @@ pub fn write_acknowledged(writes: &[Acknowledged]) -> Vec<u8> {
 pub fn read_acknowledged(bytes: &[u8]) -> Option<Vec<Acknowledged>> {
     let mut r = Reader::new(bytes);
     let writes = r.list(|r| {
-        let table = TableName::try_from(r.text()?.to_owned()).ok()?;
+        let table = TableName::read(r)?;
         let key = read_key(r, false)?;
         Some((ItemKey::new(table, key), read_version(r)?))
     })?;

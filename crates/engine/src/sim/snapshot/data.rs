@@ -12,7 +12,7 @@ use super::values::{read_key, read_version, write_key, write_version};
 use crate::backup::{Archive, Backup, BackupId, Content, Row};
 use crate::base::{Date, Incarnation, NodeId};
 use crate::causality::HybridTime;
-use crate::data::{Key, TableName, TableSchema};
+use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
 use crate::ring::{Weight, Zone};
 use crate::sim::wire::Stored;
@@ -112,21 +112,19 @@ fn write_items(versions: &[(&ItemKey, &Version)], w: &mut Writer) {
             names.insert(place, key.table());
         }
     }
-    w.count(names.len());
-    names.iter().for_each(|name| w.text(name.as_str()));
+    w.list(names.iter().copied(), TableName::write);
     let items = || versions.chunk_by(|(one, _), (next, _)| one == next);
     w.count(items().count());
     for item in items() {
         let key = item[0].0;
         w.count(names.binary_search(&key.table()).expect("every name is among them"));
         write_key(key.key(), w);
-        w.count(item.len());
-        item.iter().for_each(|(_, version)| write_version(version, w));
+        w.list(item, |(_, version), w| write_version(version, w));
     }
 }
 
 fn read_items(r: &mut Reader<'_>) -> Option<Vec<(ItemKey, Version)>> {
-    let names = r.list(|r| TableName::try_from(r.text()?.to_owned()).ok())?;
+    let names = r.list(TableName::read)?;
     let mut versions = Vec::new();
     for _ in 0..r.count()? {
         let name = names.get(r.number::<usize>()?)?;
@@ -160,12 +158,9 @@ fn share_items(of_one: &mut [(ItemKey, Version)]) {
 impl Data {
     /// Reads part 1. `None` if the bytes are damaged, or describe an impossible cluster.
     pub fn read(r: &mut Reader<'_>, format: Format) -> Option<Self> {
-        let (config, in_force) = read_settings(r.text()?).ok()?;
+        let (config, in_force) = read_settings(r.text()?)?;
         let now = Date(r.number()?);
-        let mut nodes = Vec::new();
-        for _ in 0..config.nodes {
-            nodes.push(read_seat(r)?);
-        }
+        let nodes: Vec<Seat> = (0..config.nodes).map(|_| read_seat(r)).collect::<Option<_>>()?;
         let floor = HybridTime::new(r.number()?, r.number()?);
         let tables = r.list(|r| Some((r.flag()?, format.table(r)?)))?;
         let versions = read_items(r)?;
@@ -237,12 +232,7 @@ pub(super) fn rows_of(
 
 /// Converts a row to a version of an item.
 pub(super) fn version_of(table: &TableName, (key, item): &Row) -> (ItemKey, Version) {
-    let item = Some(item.clone());
-    let key: Key = key.clone();
-    (
-        ItemKey::new(table.clone(), key),
-        Version { stamp: empty_stamp(), item, context: None, mark: None },
-    )
+    (ItemKey::new(table.clone(), key.clone()), Version::new(empty_stamp(), Some(item.clone())))
 }
 
 /// Returns the nodes that are members.

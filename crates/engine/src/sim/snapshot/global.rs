@@ -31,8 +31,7 @@ pub(super) fn write(replication: &Replication, w: &mut Writer) {
     for table in replication.tables() {
         w.text(table.name.as_str());
         w.text(&table.consistency.to_string());
-        w.flag(table.witness.is_some());
-        table.witness.iter().for_each(|witness| w.text(witness.name()));
+        w.maybe(table.witness, |witness, w| w.text(witness.name()));
         w.count(table.replicas.len());
         for replica in &table.replicas {
             w.text(replica.region.name());

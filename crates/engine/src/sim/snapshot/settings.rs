@@ -4,7 +4,6 @@
 
 use std::str::FromStr;
 
-use crate::base::{Error, Result};
 use crate::sim::wire::modes;
 use crate::sim::{ClusterConfig, NetworkPreset, World};
 
@@ -37,10 +36,10 @@ pub(super) fn settings(world: &World) -> String {
 }
 
 /// Returns the configuration, the present network, and the present number of vnodes.
-pub(super) fn read_settings(text: &str) -> Result<(ClusterConfig, (NetworkPreset, u16))> {
-    fn set<T: FromStr>(place: &mut T, text: &str) -> Result<()> {
-        *place = text.parse().map_err(|_| Error::invalid("it is none of the values"))?;
-        Ok(())
+/// `None` if a setting is unknown or impossible.
+pub(super) fn read_settings(text: &str) -> Option<(ClusterConfig, (NetworkPreset, u16))> {
+    fn set<T: FromStr>(place: &mut T, text: &str) -> Option<()> {
+        text.parse().map(|value| *place = value).ok()
     }
     let mut config = ClusterConfig::default();
     let (mut network_now, mut vnodes_now) = (None, None);
@@ -60,18 +59,15 @@ pub(super) fn read_settings(text: &str) -> Result<(ClusterConfig, (NetworkPreset
             "timeout" => set(&mut config.timeout, value)?,
             "network_now" => set(network_now.insert(config.network), value)?,
             "vnodes_now" => set(vnodes_now.insert(config.vnodes), value)?,
-            mode => match config.modes.set(mode, value) {
-                Ok(true) => {}
-                Ok(false) => return Err(Error::invalid("there is no such setting")),
-                Err(_) => return Err(Error::invalid("it is none of the values")),
-            },
+            mode => config.modes.set(mode, value).ok()?.then_some(())?,
         }
     }
-    config.check()?;
+    config.check().ok()?;
     let vnodes_now = vnodes_now.unwrap_or(config.vnodes);
     ClusterConfig { vnodes: vnodes_now, nodes: 1, n: 1, r: 1, w: 1, ..ClusterConfig::default() }
-        .check()?;
-    Ok((config, (network_now.unwrap_or(config.network), vnodes_now)))
+        .check()
+        .ok()?;
+    Some((config, (network_now.unwrap_or(config.network), vnodes_now)))
 }
 
 #[cfg(test)]
@@ -115,6 +111,6 @@ mod tests {
     fn a_missing_setting_has_its_default_and_an_unknown_one_is_refused() {
         let (read, _) = read_settings("nodes=7").expect("an earlier version wrote it");
         assert_eq!(read, ClusterConfig { nodes: 7, ..ClusterConfig::default() });
-        assert!(read_settings("nodes=7 later=on").is_err());
+        assert!(read_settings("nodes=7 later=on").is_none());
     }
 }

@@ -4,7 +4,7 @@ use serde::Serialize;
 
 use super::data::{Numbers, version_of};
 use super::exact::{Exact, ExactMachine, ExactRecord, Time};
-use super::pool::Pool;
+use super::pool::{Pool, empty_stamp};
 use super::streams::readable_streams;
 use crate::base::{Digest, Incarnation, NodeId, hash_bytes, heap_sort};
 use crate::causality::{Dot, HybridTime, Stamp};
@@ -256,8 +256,7 @@ fn hash(table: &TableName) -> u64 {
 
 /// Puts a number into a stamp, for records that have no stamp of their own.
 fn number(number: u64) -> Stamp {
-    let dot = Dot { node: NodeId(0), incarnation: Incarnation(0), counter: 0 };
-    Stamp { time: HybridTime::of_clock(number), dot }
+    Stamp { time: HybridTime::of_clock(number), ..empty_stamp() }
 }
 
 /// Returns every distinct record once, sorted by name.

@@ -62,8 +62,7 @@ pub(super) fn write(world: &World, versions: &[(&ItemKey, &Version)], w: &mut Wr
     w.count(world.streams.len());
     for (table, log) in world.streams.iter() {
         w.text(table.as_str());
-        w.flag(log.opened().is_some());
-        log.opened().into_iter().for_each(|opened| write_position(opened, w));
+        w.maybe(log.opened(), write_position);
         write_changes(&mut log.changes(), w);
         write_changes(&mut log.rest(&|key| newest(versions, key).copied()).iter(), w);
     }

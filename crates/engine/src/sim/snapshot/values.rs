@@ -45,11 +45,10 @@ mod part {
 }
 
 pub(super) fn write_item(item: &Item, w: &mut Writer) {
-    w.count(item.len());
-    for (name, value) in item.iter() {
+    w.list(item.iter(), |(name, value), w| {
         w.text(name);
         write_value(value, w);
-    }
+    });
 }
 
 fn write_value(value: &AttributeValue, w: &mut Writer) {
@@ -78,23 +77,19 @@ fn write_value(value: &AttributeValue, w: &mut Writer) {
         }
         AttributeValue::L(list) => {
             tag(w, 6);
-            w.count(list.len());
-            list.iter().for_each(|value| write_value(value, w));
+            w.list(list.iter(), write_value);
         }
         AttributeValue::SS(set) => {
             tag(w, 7);
-            w.count(set.len());
-            set.iter().for_each(|text| w.text(text));
+            w.list(set.iter(), |text, w| w.text(text));
         }
         AttributeValue::NS(set) => {
             tag(w, 8);
-            w.count(set.len());
-            set.iter().for_each(|number| w.text(&number.to_string()));
+            w.list(set.iter(), |number, w| w.text(&number.to_string()));
         }
         AttributeValue::BS(set) => {
             tag(w, 9);
-            w.count(set.len());
-            set.iter().for_each(|bytes| w.blob(bytes));
+            w.list(set.iter(), |bytes, w| w.blob(bytes));
         }
     }
 }
@@ -132,8 +127,7 @@ fn read_value(r: &mut Reader<'_>, levels: usize) -> Option<AttributeValue> {
 
 pub(super) fn write_key(key: &Key, w: &mut Writer) {
     write_key_value(key.partition(), w);
-    w.flag(key.sort().is_some());
-    key.sort().into_iter().for_each(|sort| write_key_value(sort, w));
+    w.maybe(key.sort(), write_key_value);
 }
 
 fn write_key_value(value: &KeyValue, w: &mut Writer) {
@@ -174,11 +168,9 @@ fn read_stamp(r: &mut Reader<'_>) -> Option<Stamp> {
 
 pub(super) fn write_version(version: &Version, w: &mut Writer) {
     write_ancestor(&version.into(), version.lineage(), w, |w| {
-        w.count(version.ancestors().len());
-        version.ancestors().iter().for_each(|ancestor| write_ancestor(ancestor, None, w, |_| {}));
+        w.list(version.ancestors(), |ancestor, w| write_ancestor(ancestor, None, w, |_| {}));
     });
-    w.flag(version.context.is_some());
-    version.context.iter().for_each(|context| w.text(&context.to_string()));
+    w.maybe(version.context.as_ref(), |context, w| w.text(&context.to_string()));
 }
 
 pub(super) fn read_version(r: &mut Reader<'_>) -> Option<Version> {
@@ -224,20 +216,13 @@ fn write_ancestor(
         write_carried(w);
     }
     if !withdrawn.is_empty() {
-        write_stamps(withdrawn, w);
+        w.list(withdrawn.iter().copied(), write_stamp);
     }
     if let Some(LineageParts { writes, forgotten, beginning }) = lineage.map(Lineage::parts) {
-        write_stamps(writes, w);
-        for stamp in [forgotten, beginning] {
-            w.flag(stamp.is_some());
-            stamp.iter().for_each(|stamp| write_stamp(*stamp, w));
-        }
+        w.list(writes.iter().copied(), write_stamp);
+        w.maybe(*forgotten, write_stamp);
+        w.maybe(*beginning, write_stamp);
     }
-}
-
-fn write_stamps(stamps: &[Stamp], w: &mut Writer) {
-    w.count(stamps.len());
-    stamps.iter().for_each(|stamp| write_stamp(*stamp, w));
 }
 
 fn read_ancestor(

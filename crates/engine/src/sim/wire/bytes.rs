@@ -43,14 +43,27 @@ impl Writer {
         self.blob(text.as_bytes());
     }
 
+    pub fn list<T>(
+        &mut self,
+        list: impl IntoIterator<Item = T, IntoIter: ExactSizeIterator>,
+        mut element: impl FnMut(T, &mut Self),
+    ) {
+        let list = list.into_iter();
+        self.count(list.len());
+        list.for_each(|it| element(it, self));
+    }
+
+    /// Writes a value that may be absent.
+    pub fn maybe<T>(&mut self, value: Option<T>, write: impl FnOnce(T, &mut Self)) {
+        self.flag(value.is_some());
+        if let Some(value) = value {
+            write(value, self);
+        }
+    }
+
     /// Writes ascending numbers, each as its distance from the one before; the first as itself + 1.
     pub fn ascending(&mut self, numbers: &[u32]) {
-        self.count(numbers.len());
-        let mut next = 0;
-        for number in numbers {
-            self.number(number + 1 - next);
-            next = number + 1;
-        }
+        self.list(steps(numbers.to_vec()), |step, w| w.number(step));
     }
 }
 
@@ -146,12 +159,7 @@ impl<'a> Reader<'a> {
 
     /// Reads a list.
     pub fn list<T>(&mut self, mut element: impl FnMut(&mut Self) -> Option<T>) -> Option<Vec<T>> {
-        let count = self.count()?;
-        let mut list = Vec::new();
-        for _ in 0..count {
-            list.push(element(self)?);
-        }
-        Some(list)
+        (0..self.count()?).map(|_| element(self)).collect()
     }
 
     /// Reads a value that may be absent.

@@ -123,8 +123,7 @@ impl<T: Stored> Stored for Box<T> {
 
 impl<T: Stored> Stored for Option<T> {
     fn write(&self, w: &mut Writer) {
-        w.flag(self.is_some());
-        self.iter().for_each(|value| value.write(w));
+        w.maybe(self.as_ref(), T::write);
     }
 
     fn read(r: &mut Reader<'_>) -> Option<Self> {
@@ -134,8 +133,7 @@ impl<T: Stored> Stored for Option<T> {
 
 impl<T: Stored> Stored for Vec<T> {
     fn write(&self, w: &mut Writer) {
-        w.count(self.len());
-        self.iter().for_each(|element| element.write(w));
+        w.list(self, T::write);
     }
 
     fn read(r: &mut Reader<'_>) -> Option<Self> {
