@@ -105,7 +105,7 @@ fn fill(
         // Older than the first write of any node: the first process has incarnation 1.
         let dot = Dot { node: NodeId(0), incarnation: Incarnation(0), counter };
         let stamp = Stamp { time: HybridTime::new(0, 0), dot };
-        let version = Version { stamp, item: Some(Arc::clone(item)), context: None, mark: None };
+        let version = Version::new(stamp, Some(Arc::clone(item)));
         put(&key, &version);
         for entry in entries(schema, &key, &version) {
             put(&entry.key, &entry.version);
@@ -191,7 +191,7 @@ const AIRPORTS: [[&str; 6]; 40] = [
 mod tests {
     use super::*;
     use crate::base::{ClientId, VirtualTime};
-    use crate::protocol::{Action, Answer, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Answer, Write};
     use crate::sim::{ClusterConfig, Command, EventKind, NetworkPreset, World};
 
     fn world(network: NetworkPreset) -> World {
@@ -222,14 +222,7 @@ mod tests {
         let mut world = world(NetworkPreset::Ideal);
         let written = Arc::new(item(&AIRPORTS[9]));
         for action in [Action::Write(Write::Put(Arc::clone(&written)), None), Action::Get] {
-            let wanted = ClientRequest {
-                client: ClientId(0),
-                key: denver(),
-                action,
-                overrides: Overrides { r: None, ..Overrides::default() },
-                context: None,
-            };
-            world.apply(Command::Request(Arc::new(wanted))).unwrap();
+            world.apply(Command::plain_request(ClientId(0), denver(), action)).unwrap();
             world.run_until(VirtualTime(world.now().0 + 100_000));
         }
         let mut answers = world.trace().events().iter().filter_map(|event| match &event.kind {

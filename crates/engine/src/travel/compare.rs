@@ -1,5 +1,6 @@
 //! Comparison of two branches.
 
+use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::history::repeat;
@@ -144,24 +145,14 @@ fn differences(
     left: &[(&ItemKey, Vec<Arc<Item>>)],
     right: &[(&ItemKey, Vec<Arc<Item>>)],
 ) -> Vec<Difference> {
-    let mut found = Vec::new();
-    let (mut left, mut right) = (left.iter().peekable(), right.iter().peekable());
-    loop {
-        let order = match (left.peek(), right.peek()) {
-            (None, None) => return found,
-            (Some(_), None) => std::cmp::Ordering::Less,
-            (None, Some(_)) => std::cmp::Ordering::Greater,
-            (Some((a, _)), Some((b, _))) => a.cmp(b),
-        };
-        let a = if order.is_le() { left.next() } else { None };
-        let b = if order.is_ge() { right.next() } else { None };
-        let Some((key, _)) = a.or(b) else { return found };
-        let content = |side: Option<&(&ItemKey, Vec<Arc<Item>>)>| {
-            side.map(|(_, content)| content.clone()).unwrap_or_default()
-        };
-        let contents = [content(a), content(b)];
-        if contents[0] != contents[1] {
-            found.push(Difference { key: (*key).clone(), contents });
-        }
+    let mut both: BTreeMap<&ItemKey, [&[Arc<Item>]; 2]> = BTreeMap::new();
+    for (side, items) in [left, right].into_iter().enumerate() {
+        items.iter().for_each(|(key, content)| both.entry(key).or_default()[side] = content);
     }
+    both.retain(|_, [left, right]| left != right);
+    let difference = |(key, contents): (&ItemKey, [&[Arc<Item>]; 2])| Difference {
+        key: key.clone(),
+        contents: contents.map(<[_]>::to_vec),
+    };
+    both.into_iter().map(difference).collect()
 }

@@ -204,7 +204,7 @@ impl History {
 
 impl Entry {
     fn is_request(&self) -> bool {
-        matches!(self.content, Content::Command(Command::Request(_) | Command::RequestVia(..)))
+        matches!(&self.content, Content::Command(command) if command.request().is_some())
     }
 }
 
@@ -229,7 +229,7 @@ mod tests {
 
     use crate::base::{ClientId, Duration, NodeId};
     use crate::data::{Item, Key};
-    use crate::protocol::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Write};
     use crate::sim::{ClusterConfig, TraceMode, World};
     use crate::travel::{Keep, Target};
 
@@ -276,9 +276,7 @@ mod tests {
         let key = Key::from_text(&format!("k{}", value % 5)).expect("a key");
         let key = ItemKey::new("T".parse().expect("a name"), key);
         let item = Item::parse(&format!("{{\"v\":{value}}}")).expect("an item");
-        let (client, overrides) = (ClientId(0), Overrides::default());
-        let action = Action::Write(Write::Put(Arc::new(item)), None);
-        Command::Request(Arc::new(ClientRequest { client, key, action, overrides, context: None }))
+        Command::plain_request(ClientId(0), key, Action::Write(Write::Put(Arc::new(item)), None))
     }
 
     #[test]

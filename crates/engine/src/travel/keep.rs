@@ -116,7 +116,7 @@ mod tests {
     use super::*;
     use crate::base::{ClientId, Duration, VirtualTime};
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
-    use crate::protocol::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Write};
     use crate::sim::{ClusterConfig, Command, Workload, World};
     use crate::storage::ItemKey;
     use crate::travel::Target;
@@ -134,9 +134,7 @@ mod tests {
             let key = ItemKey::new(table.clone(), Key::from_text(&id).unwrap());
             let item = Arc::new(Item::from_iter([("id", (&*id).into())]));
             let action = Action::Write(Write::Put(item), None);
-            let (client, overrides) = (ClientId(0), Overrides::default());
-            let wanted = ClientRequest { client, key, action, overrides, context: None };
-            history.apply(Command::Request(Arc::new(wanted))).unwrap();
+            history.apply(Command::plain_request(ClientId(0), key, action)).unwrap();
             history.run_while(|world| !world.is_idle());
         }
         history.kept().checkpoint_bytes

@@ -17,11 +17,13 @@ use self::live_encoding::{request, scheduled};
 use super::network::faults::{LinkFault, Split, bare_span};
 use super::time::Skew;
 use super::{NetworkPreset, Routing, Rule, Workload};
-use crate::base::{Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId, quoted};
+use crate::base::{
+    ClientId, Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId, quoted,
+};
 use crate::data::{IndexName, Resolution, TableName, TableSchema};
 use crate::global::{RegionFault, Regions};
 use crate::partition::Handover;
-use crate::protocol::{ClientRequest, Coordinators, Modes};
+use crate::protocol::{Action, ClientRequest, Coordinators, Modes, Overrides};
 use crate::ring::OperatorRequest;
 use crate::storage::ItemKey;
 
@@ -180,6 +182,13 @@ commands! {
 }
 
 impl Command {
+    /// Returns the command that sends a request with the cluster's N, R and W, and without a context.
+    #[doc(hidden)]
+    pub fn plain_request(client: ClientId, key: ItemKey, action: Action) -> Self {
+        let overrides = Overrides::default();
+        Self::Request(Arc::new(ClientRequest { client, key, action, overrides, context: None }))
+    }
+
     /// Returns the client's request that the command sends.
     pub fn request(&self) -> Option<&Arc<ClientRequest>> {
         match self {
@@ -201,7 +210,9 @@ impl fmt::Display for Command {
                     resolution => write!(f, " resolve={resolution}"),
                 }
             }
-            Command::DropTable(name) => f.write_str(&dropped(name)),
+            Command::DropTable(name) => {
+                write!(f, "call DeleteTable '{{\"TableName\":\"{name}\"}}'")
+            }
             Command::Request(request) => request.fmt(f),
             Command::RequestVia(node, request) => write!(f, "{request} via={node}"),
             Command::Crash(node) => write!(f, "crash {node}"),
@@ -246,7 +257,10 @@ impl fmt::Display for Command {
                 write!(f, "suspend until={}", bare_span(until.since(VirtualTime::ZERO)))
             }
             Command::CrashCoordinators => f.write_str("abandon"),
-            Command::SetDate { date, stands } => f.write_str(&set_date(*date, *stands)),
+            Command::SetDate { date, stands } => {
+                let date = bare_span(date.since(Date::ZERO));
+                write!(f, "date {date}{}", if *stands { " stands=true" } else { "" })
+            }
             Command::SetLink { between, fault, oneway } => {
                 f.write_str("link")?;
                 if let Some((a, b)) = between {
@@ -285,15 +299,6 @@ fn clock(node: NodeId, skew: Option<Skew>, drift_ppm: Option<i32>) -> String {
     let skew = skew.map(|skew| format!(" skew={}", signed(&skew.to_string().replace('µ', "u"))));
     let drift = drift_ppm.map(|ppm| format!(" drift={}", signed(&ppm.to_string())));
     format!("clock {node}{}{}", skew.unwrap_or_default(), drift.unwrap_or_default())
-}
-
-fn set_date(date: Date, stands: bool) -> String {
-    let date = bare_span(date.since(Date::ZERO));
-    format!("date {date}{}", if stands { " stands=true" } else { "" })
-}
-
-fn dropped(table: &TableName) -> String {
-    format!("call DeleteTable '{{\"TableName\":\"{table}\"}}'")
 }
 
 /// Quotes a negative number: an argument without quotes cannot begin with a sign.

@@ -172,7 +172,7 @@ mod tests {
     use super::*;
     use crate::base::{ClientId, NodeId};
     use crate::data::{Key, KeyAttribute, KeyKind, Resolution, TableName, TableSchema};
-    use crate::protocol::{Action, Overrides};
+    use crate::protocol::Action;
     use crate::storage::ItemKey;
 
     fn commands() -> [Command; 3] {
@@ -180,12 +180,9 @@ mod tests {
         let key = KeyAttribute::new("id", KeyKind::S);
         let schema = TableSchema::new(table.clone(), key, None, Resolution::default());
         let key = ItemKey::new(table, Key::from_text("k").expect("a key"));
-        let (client, overrides) = (ClientId(0), Overrides::default());
-        let client_request =
-            ClientRequest { client, key, action: Action::Get, overrides, context: None };
         [
             Command::DefineTable(schema),
-            Command::Request(Arc::new(client_request)),
+            Command::plain_request(ClientId(0), key, Action::Get),
             Command::Crash(NodeId(1)),
         ]
     }

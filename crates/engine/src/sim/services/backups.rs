@@ -12,7 +12,6 @@ use crate::data::{IndexSchema, Item, Key, TableName, TableSchema, VersionRetenti
 use crate::protocol::{
     Action, Answer, ClientRequest, Failure, Freshness, Overrides, Page, PageRequest, Span, Write,
 };
-use crate::sim::time::ScheduledStep;
 use crate::sim::{ArchiveProgress, Archiving, EventKind, Source};
 use crate::storage::{ItemKey, Version};
 
@@ -32,18 +31,9 @@ impl Backups<'_> {
         let time = self.port.calendar.time(begun);
         self.port.archive_mut().expire(date);
         match archiving {
-            Archiving::BackUpDropped(table) => {
-                self.back_up_dropped(&table);
-                None
-            }
-            Archiving::KeepStream(table) => {
-                self.keep_stream(&table);
-                None
-            }
-            Archiving::DeleteBackup(id) => {
-                self.port.archive_mut().remove(id);
-                None
-            }
+            Archiving::BackUpDropped(table) => self.back_up_dropped(&table),
+            Archiving::KeepStream(table) => self.keep_stream(&table),
+            Archiving::DeleteBackup(id) => self.port.archive_mut().remove(id),
             Archiving::CreateBackup { client, table, name } => {
                 let request = self.port.take_request_id();
                 let schema = self.port.tables.get(&table).expect("it was checked").clone();
@@ -54,7 +44,7 @@ impl Backups<'_> {
                 self.port.archive_mut().begin_job(job);
                 self.keep_past(&table);
                 self.begin_reading(request);
-                Some(request)
+                return Some(request);
             }
             Archiving::Restore { client, from, name, schema } => {
                 let request = self.port.take_request_id();
@@ -83,14 +73,15 @@ impl Backups<'_> {
                         self.go_on(request);
                     }
                 }
-                Some(request)
+                return Some(request);
             }
         }
+        None
     }
 
     /// Begins in the next microsecond: a write that enters in this one can have the job's own time.
     fn begin_reading(&mut self, request: RequestId) {
-        self.port.schedule(self.port.now + Duration(1), ScheduledStep::Continue(request));
+        self.port.continue_after(Duration(1), request);
     }
 
     /// Lets nodes record the changes of a table while a backup of it is made, and no longer.
@@ -112,7 +103,7 @@ impl Backups<'_> {
             return match self.port.now.since(begun).0
                 < TIMEOUTS_FOR_WRITES * self.port.config.timeout.0
             {
-                true => self.port.schedule(self.port.now + LOOK, ScheduledStep::Continue(request)),
+                true => self.port.continue_after(LOOK, request),
                 false => self.give_up(request, Failure::NoAnswer),
             };
         }
@@ -154,11 +145,7 @@ impl Backups<'_> {
         };
         let waits = writes.any(|began| began <= job.begun)
             || requests.any(is_recovery)
-            || port
-                .agenda
-                .queue()
-                .iter()
-                .any(|(_, step)| matches!(step, ScheduledStep::ScanLedger { .. }))
+            || port.agenda.awaits_ledger_scan()
             || port
                 .transactions
                 .iter()
@@ -178,13 +165,15 @@ impl Backups<'_> {
         let Some(job) = self.port.archive_mut().job_mut(request) else { return };
         match job.take_response(by, heard(answer), now) {
             NextStep::GoOn => self.go_on(request),
-            NextStep::Wait => {
-                self.port.schedule(self.port.now + AGAIN, ScheduledStep::Continue(request))
-            }
+            NextStep::Wait => self.port.continue_after(AGAIN, request),
             NextStep::Read(rows) => self.read(request, rows),
             NextStep::Written(items) => self.written(request, items),
             NextStep::GiveUp => self.give_up(request, failure),
         }
+    }
+
+    fn report(&mut self, request: RequestId, news: ArchiveProgress) {
+        self.port.record(|| EventKind::Archived { request, news });
     }
 
     fn answer_job(&mut self, request: RequestId, answer: Answer) {
@@ -208,8 +197,7 @@ impl Backups<'_> {
                 self.port.archive_mut().fill(id, content);
                 self.answer_job(request, answer);
                 let name = name.unwrap_or_default();
-                let news = ArchiveProgress::BackedUp { backup: id, name, items, bytes };
-                self.port.record(|| EventKind::Archived { request, news });
+                self.report(request, ArchiveProgress::BackedUp { backup: id, name, items, bytes });
                 self.port.archive_mut().end_job(request);
                 self.keep_past(&table);
             }
@@ -227,10 +215,7 @@ impl Backups<'_> {
         let Some(schema) = job.target().cloned() else { return };
         let (table, items) = (schema.name.clone(), rows.len() as u32);
         self.answer_job(request, page(&table, rows));
-        self.port.record(|| EventKind::Archived {
-            request,
-            news: ArchiveProgress::Filling { table, items },
-        });
+        self.report(request, ArchiveProgress::Filling { table, items });
         self.port.set_table(schema);
     }
 
@@ -253,10 +238,9 @@ impl Backups<'_> {
         match job.indexes_checked(are_there, now) {
             Some(items) => {
                 self.port.archive_mut().end_job(request);
-                let news = ArchiveProgress::Restored { table: schema.name, items };
-                self.port.record(|| EventKind::Archived { request, news });
+                self.report(request, ArchiveProgress::Restored { table: schema.name, items });
             }
-            None => self.port.schedule(self.port.now + LOOK, ScheduledStep::Continue(request)),
+            None => self.port.continue_after(LOOK, request),
         }
     }
 
@@ -282,8 +266,7 @@ impl Backups<'_> {
             Task::Backup(id) => self.port.archive_mut().remove(*id),
             Task::Restore(schema) if job.reads().is_none() => {
                 let table = schema.name.clone();
-                let news = ArchiveProgress::Failed { table: table.clone(), failure };
-                self.port.record(|| EventKind::Archived { request, news });
+                self.report(request, ArchiveProgress::Failed { table: table.clone(), failure });
                 self.port.drop_table(&table);
             }
             Task::Restore(_) => {}

@@ -83,10 +83,7 @@ impl Transactions<'_> {
     fn go_on_later(&mut self, at: usize) {
         let timeout = self.port.config.timeout;
         let pause = self.port.transactions_mut()[at].pause(timeout);
-        self.port.schedule(
-            self.port.now + pause,
-            ScheduledStep::Continue(self.port.transactions[at].request),
-        );
+        self.port.continue_after(pause, self.port.transactions[at].request);
     }
 
     /// Continues a transaction after its pause.

@@ -106,7 +106,7 @@ mod tests {
     use super::*;
     use crate::base::ClientId;
     use crate::data::{Item, Key, TableName};
-    use crate::protocol::{Action, Answer, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Answer, Write};
     use crate::sim::{ClusterConfig, Command, EventKind, World};
     use crate::storage::ItemKey;
 
@@ -158,9 +158,9 @@ mod tests {
         let mut world = World::new(ClusterConfig::default()).expect("it works");
         world.apply(Command::SetDate { date: VirtualTime(1 << 40), stands: true }).expect("a date");
         let mut ask = |action| {
-            let (client, overrides) = (ClientId(0), Overrides::default());
-            let wanted = ClientRequest { client, key: key(), action, overrides, context: None };
-            world.apply(Command::Request(Arc::new(wanted))).expect("it is possible");
+            world
+                .apply(Command::plain_request(ClientId(0), key(), action))
+                .expect("it is possible");
             world.run_until_idle();
             world.trace().events().iter().rev().find_map(|event| match &event.kind {
                 EventKind::Answered { answer: Answer::Read { item, .. }, .. } => item.clone(),

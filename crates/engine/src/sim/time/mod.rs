@@ -118,7 +118,7 @@ impl Agenda {
         if self.workloads.is_empty() {
             return Vec::new();
         }
-        let all = self.queue.iter().filter_map(|(_, happening)| match happening {
+        let all = self.steps().filter_map(|happening| match happening {
             ScheduledStep::WorkloadDue(running) => Some(&**running),
             _ => None,
         });
@@ -168,6 +168,11 @@ impl Agenda {
     /// Whether anything but background work is in progress, or a workload is running.
     pub fn has_motion(&self) -> bool {
         self.foreground > 0 || !self.workloads.is_empty()
+    }
+
+    /// Whether new transaction coordinators still have to scan a part of the ledger.
+    pub fn awaits_ledger_scan(&self) -> bool {
+        self.steps().any(|step| matches!(step, ScheduledStep::ScanLedger { .. }))
     }
 
     /// Whether a workload without an end is in progress.

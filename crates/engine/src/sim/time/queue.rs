@@ -67,8 +67,7 @@ impl<T> EventQueue<T> {
     /// The order of the slots must not decide: a snapshot does not keep it.
     pub fn take_out(&mut self, is_it: impl Fn(&T) -> bool) -> Option<(VirtualTime, T)> {
         let keys = self.heap.iter().map(|Reverse(key)| *key);
-        let matches = |slot: u32| self.slots[slot as usize].as_ref().is_some_and(&is_it);
-        let Due(at, _, slot) = keys.filter(|Due(_, _, slot)| matches(*slot)).min()?;
+        let Due(at, _, slot) = keys.filter(|key| is_it(self.get(key).1)).min()?;
         self.heap.retain(|Reverse(Due(_, _, other))| *other != slot);
         self.free.push(slot);
         let happening = self.slots[slot as usize].take().expect("a slot in the heap is full");
@@ -97,27 +96,23 @@ impl<T> EventQueue<T> {
 
     /// Returns the earliest happening, and when it is due.
     pub fn peek(&self) -> Option<(VirtualTime, &T)> {
-        let Reverse(Due(at, _, slot)) = self.heap.peek()?;
-        self.slots[*slot as usize].as_ref().map(|happening| (*at, happening))
+        self.heap.peek().map(|Reverse(key)| self.get(key))
     }
 
     /// Returns everything pending, in no particular order.
     pub fn iter(&self) -> impl Iterator<Item = (VirtualTime, &T)> {
-        self.heap.iter().filter_map(|Reverse(Due(at, _, slot))| {
-            self.slots[*slot as usize].as_ref().map(|happening| (*at, happening))
-        })
+        self.heap.iter().map(|Reverse(key)| self.get(key))
     }
 
     /// Returns everything pending, in the order in which it will happen.
     pub fn to_sorted(&self) -> Vec<(VirtualTime, &T)> {
         let keys = self.heap.clone().into_sorted_vec();
         // The keys are wrapped in `Reverse`, so the latest one comes first here.
-        keys.into_iter()
-            .rev()
-            .map(|Reverse(Due(at, _, slot))| {
-                (at, self.slots[slot as usize].as_ref().expect("a slot in the heap is full"))
-            })
-            .collect()
+        keys.iter().rev().map(|Reverse(key)| self.get(key)).collect()
+    }
+
+    fn get(&self, Due(at, _, slot): &Due) -> (VirtualTime, &T) {
+        (*at, self.slots[*slot as usize].as_ref().expect("a slot in the heap is full"))
     }
 }
 

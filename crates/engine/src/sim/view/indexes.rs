@@ -66,18 +66,11 @@ impl World {
     /// Returns the entries of an index that differ from what its table requires.
     pub fn index_errors(&self, table: &TableSchema, index: &IndexSchema) -> Vec<IndexError> {
         // Entries of a local index are not stored.
-        match index.is_global() {
-            true => {
-                let name = TableName::of_index(&table.name, &index.name);
-                errors(
-                    table,
-                    index,
-                    &self.machines.newest(&table.name),
-                    &self.machines.newest(&name),
-                )
-            }
-            false => Vec::new(),
+        if !index.is_global() {
+            return Vec::new();
         }
+        let entries = self.machines.newest(&TableName::of_index(&table.name, &index.name));
+        errors(table, index, &self.machines.newest(&table.name), &entries)
     }
 
     /// Returns the state of all global secondary indexes.
@@ -114,8 +107,7 @@ impl World {
             if self.config.modes.has(Capability::Partitions) {
                 return partitions.iter().any(|partition| partition.leader == *node);
             }
-            let known = self.store(*node).and_then(|store| store.indexes().get(&name));
-            known.is_none_or(|(_, filled)| !filled)
+            !self.has_filled(*node, &name)
         };
         self.preference_lists().members().iter().copied().filter(is_filling)
     }
@@ -193,10 +185,11 @@ impl World {
         }
         let is_global =
             self.table(table).and_then(|it| it.index(index)).is_some_and(|it| it.is_global());
-        let is_filled = |node: &NodeId| {
-            let known = self.store(*node).and_then(|store| store.indexes().get(&name));
-            known.is_some_and(|(_, filled)| *filled) || !self.is_up(*node)
-        };
-        is_global && !self.lists.members().iter().all(is_filled)
+        let is_filling = |node: &NodeId| self.is_up(*node) && !self.has_filled(*node, &name);
+        is_global && self.lists.members().iter().any(is_filling)
+    }
+
+    fn has_filled(&self, node: NodeId, index: &TableName) -> bool {
+        self.store(node).and_then(|store| store.indexes().get(index)).is_some_and(|it| it.1)
     }
 }

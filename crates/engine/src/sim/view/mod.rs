@@ -196,7 +196,7 @@ impl World {
 
     /// Returns the content of a message in flight.
     pub fn message(&self, id: MessageId) -> Option<&Message> {
-        self.agenda.queue().iter().find_map(|(_, happening)| match happening {
+        self.agenda.steps().find_map(|happening| match happening {
             ScheduledStep::Arrival { id: under_way, message, .. } if *under_way == id => {
                 Some(message)
             }
@@ -308,7 +308,6 @@ impl World {
         self.tables.get(name)
     }
 
-    /// Returns all tables but the ledger of transactions.
     /// Returns the tables of users: not the ledger, and of a global table only the home's.
     pub fn tables(&self) -> impl Iterator<Item = &TableSchema> {
         let is_own = |name: &TableName| {

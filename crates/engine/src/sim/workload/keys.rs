@@ -30,7 +30,7 @@ pub enum KeyPattern {
 }
 
 /// The exponent of a Zipf distribution, in thousandths. YCSB uses 0.99.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
 pub struct Exponent(pub u16);
 
 /// `requests` percent of the requests go to `items` percent of the items, at least one.
@@ -186,12 +186,6 @@ impl Exponent {
 impl HotSet {
     /// The proverbial 80/20 rule.
     pub const USUAL: Self = Self { requests: 80, items: 20 };
-}
-
-impl PartialOrd for Exponent {
-    fn partial_cmp(&self, other: &Self) -> Option<std::cmp::Ordering> {
-        self.0.partial_cmp(&other.0)
-    }
 }
 
 impl fmt::Display for Exponent {

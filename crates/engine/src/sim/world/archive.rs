@@ -26,7 +26,9 @@ impl World {
                 }
                 self.check_usable(table)?;
                 match schema.resolution {
-                    Resolution::Siblings => Err(no_past_of_siblings(table)),
+                    Resolution::Siblings => Err(Error::refused(format!(
+                        "table {table} keeps siblings: backups are not available"
+                    ))),
                     Resolution::LastWriterWins => Ok(()),
                 }
             }
@@ -161,8 +163,4 @@ fn check_name(name: &str) -> Result<()> {
             "the name of a backup must have 3 to 255 letters, digits, dots, dashes and underscores",
         )),
     }
-}
-
-pub(super) fn no_past_of_siblings(table: &TableName) -> Error {
-    Error::refused(format!("table {table} keeps siblings: backups are not available"))
 }

@@ -42,11 +42,11 @@ impl World {
                 self.check_stamps_with(modes)?;
                 self.check_streams_with(modes)
             }
-            Command::DropTable(name) if self.tables.contains_key(name) => {
+            Command::DropTable(name) => {
+                self.tables.known(name)?;
                 check_open_to_all(name)?;
                 self.check_usable(name)
             }
-            Command::DropTable(name) => Err(Error::not_found(format!("there is no table {name}"))),
             Command::Crash(node) => match self.is_up(*node) {
                 true => Ok(()),
                 false => Err(Error::refused(format!("{node} is down already"))),
@@ -76,26 +76,27 @@ impl World {
     /// Refuses to read a table as of a time that its change logs do not reach.
     fn check_past(&self, client_request: &ClientRequest) -> Result<()> {
         let Action::Page(page) = &client_request.action else { return Ok(()) };
-        let schema = self.tables.get(&page.source);
-        match (page.freshness, schema) {
-            (Freshness::Eventual | Freshness::Consistent, _) => Ok(()),
-            (Freshness::AsOf(at), Some(schema)) => self.check_instant(schema, Date(at.clock_us())),
-            (Freshness::Since(_) | Freshness::Between(..), Some(schema))
-                if schema.versions_since().is_some() || self.streams.contains_key(&schema.name) =>
-            {
-                Ok(())
+        let schema = || self.tables.known(&page.source);
+        match page.freshness {
+            Freshness::Eventual | Freshness::Consistent => Ok(()),
+            Freshness::AsOf(at) => self.check_instant(schema()?, Date(at.clock_us())),
+            Freshness::Since(_) | Freshness::Between(..) => {
+                match schema()?.versions_since().is_some()
+                    || self.streams.contains_key(&page.source)
+                {
+                    true => Ok(()),
+                    false => {
+                        Err(Error::refused(format!("table {} keeps no old versions", page.source)))
+                    }
+                }
             }
-            (Freshness::Since(_) | Freshness::Between(..), Some(schema)) => {
-                Err(Error::refused(format!("table {} keeps no old versions", schema.name)))
-            }
-            (_, None) => Err(Error::not_found(format!("there is no table {}", page.source))),
         }
     }
 
     /// Requires a context of writes to tables that keep siblings, and refuses one everywhere else.
     fn check_context(&self, client_request: &ClientRequest) -> Result<()> {
-        let resolution =
-            self.tables.get(client_request.key.table()).map(|schema| schema.resolution);
+        let table = client_request.key.table();
+        let resolution = self.tables.get(table).map(|schema| schema.resolution);
         let keeps_siblings = resolution == Some(Resolution::Siblings);
         if let Action::Transact(transaction) = &client_request.action {
             return self.check_parts(transaction);
@@ -104,17 +105,14 @@ impl World {
         match (&client_request.context, keeps_siblings) {
             (_, true) if is_page || client_request.action.depends_on_found() => {
                 Err(Error::invalid(format!(
-                    "table {} keeps siblings: updates, conditions, queries and scans are not available",
-                    client_request.key.table()
+                    "table {table} keeps siblings: updates, conditions, queries and scans are not available"
                 )))
             }
             (Some(_), false) => Err(Error::invalid(format!(
-                "table {} resolves conflicts by last writer wins: leave the context out",
-                client_request.key.table()
+                "table {table} resolves conflicts by last writer wins: leave the context out"
             ))),
             (None, true) if client_request.action.is_write() => Err(Error::invalid(format!(
-                "table {} keeps siblings: a write needs a context",
-                client_request.key.table()
+                "table {table} keeps siblings: a write needs a context"
             ))),
             _ => Ok(()),
         }
@@ -144,14 +142,10 @@ impl World {
             if transaction.is_write() {
                 check_open_to_all(table)?;
             }
-            match self.tables.get(table).map(|schema| schema.resolution) {
-                Some(Resolution::Siblings) => {
-                    return Err(Error::invalid(format!(
-                        "table {table} keeps siblings: transactions are not available"
-                    )));
-                }
-                Some(_) => {}
-                None => return Err(Error::not_found(format!("there is no table {table}"))),
+            if self.tables.known(table)?.resolution == Resolution::Siblings {
+                return Err(Error::invalid(format!(
+                    "table {table} keeps siblings: transactions are not available"
+                )));
             }
         }
         Ok(())

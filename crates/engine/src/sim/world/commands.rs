@@ -10,6 +10,7 @@ use crate::data::{TableName, TableSchema};
 use crate::protocol::{
     Action, Address, Answer, Body, Capability, ClientRequest, Message, NodeInput, NodeSettings,
 };
+use crate::sim::clients::Outstanding;
 use crate::sim::time::ScheduledStep;
 
 impl World {
@@ -51,9 +52,7 @@ impl World {
             Command::Request(_) | Command::RequestVia(..) => {
                 unreachable!("requests were handled above")
             }
-            Command::DefineTable(schema) => {
-                self.set_table(schema);
-            }
+            Command::DefineTable(schema) => self.set_table(schema),
             Command::Alter(table, change) => {
                 let changed = self.altered(&table, &change).expect("it was checked");
                 self.tables.note_backfill(&table, &change, self.extent(&table).items > 0);
@@ -258,14 +257,14 @@ impl World {
         else {
             return;
         };
-        let took = self.now.since(outstanding.began);
-        let is_write = outstanding.client_request.action.is_write();
+        let Outstanding { client_request, began, .. } = outstanding;
+        let (took, is_write) = (self.now.since(began), client_request.action.is_write());
         // Another engine replicates the writes of clients again, when it replays them.
         if is_write && self.acknowledged.is_some() && client != ClientId::REPLICATION {
-            self.acknowledge(&outstanding.client_request.key, &answer);
+            self.acknowledge(&client_request.key, &answer);
         }
         if !self.streams.is_empty() {
-            Streams::of(self).on_response(request, &outstanding.client_request, &answer);
+            Streams::of(self).on_response(request, &client_request, &answer);
         }
         let is_needed = client.is_service() || self.replication.is_some();
         let internal_answer = is_needed.then(|| answer.clone());
@@ -273,19 +272,12 @@ impl World {
             && !self.config.modes.has(Capability::Partitions)
         {
             true => answer,
-            false => {
-                self.pass_back(request, &outstanding.client_request, &answer).unwrap_or(answer)
-            }
+            false => self.pass_back(request, &client_request, &answer).unwrap_or(answer),
         };
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
         self.trace.record_answer(self.now, answered);
         if let Some(answer) = internal_answer {
-            services::on_response(
-                self,
-                (request, outstanding.began),
-                &outstanding.client_request,
-                answer,
-            );
+            services::on_response(self, (request, began), &client_request, answer);
         }
     }
 }

@@ -182,10 +182,8 @@ impl World {
         self.record(|| EventKind::Crashed { node, lost_records, survived, torn });
         // A topology may have reached the disk unnoticed. The node will follow it after its restart,
         // and a snapshot finds it there.
-        let on_disk = &self.machines[node.index()].store().cluster_state().lists;
-        if let Some(lists) = on_disk.clone().filter(|lists| lists.epoch() > self.lists.epoch()) {
-            self.lists = lists;
-            self.take_back_unwanted();
+        if let Some(lists) = self.machines[node.index()].store().cluster_state().lists.clone() {
+            self.follow_topology(lists);
         }
         // The messages that waited for the paused process are refused now.
         for waiting in self.faults.paused.remove(&node).unwrap_or_default() {

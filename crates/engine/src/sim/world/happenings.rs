@@ -177,26 +177,29 @@ impl World {
 
     /// Passes an input to a node, if it is up, and performs the effects that it returns.
     pub(in crate::sim) fn step_node(&mut self, node: NodeId, input: NodeInput) {
-        let mut effects = std::mem::take(&mut self.effects);
-        effects.notes_wanted = self.trace.is_on();
-        effects.stores_wanted = !self.streams.is_empty();
-        let now = self.reading(node);
+        let (now, mut effects) = (self.reading(node), self.take_effects());
         self.machines[node.index()].node.step(now, input, &mut self.directory, &mut effects);
         self.perform_all(node, effects);
     }
 
     /// Lets a node that was just started begin its background work.
     pub(super) fn begin_node(&mut self, node: NodeId) {
-        let mut effects = std::mem::take(&mut self.effects);
-        effects.notes_wanted = self.trace.is_on();
-        effects.stores_wanted = !self.streams.is_empty();
-        let now = self.reading(node);
+        let (now, mut effects) = (self.reading(node), self.take_effects());
         let machine = &mut self.machines[node.index()];
         let whole = machine.log.is_whole();
         if machine.is_up {
             machine.node.recover(now, (whole, self.config.seed), &mut self.directory, &mut effects);
         }
         self.perform_all(node, effects);
+    }
+
+    /// Returns the buffer for the effects of a node, which [`World::perform_all`] gives back.
+    #[inline]
+    fn take_effects(&mut self) -> Effects {
+        let mut effects = std::mem::take(&mut self.effects);
+        effects.notes_wanted = self.trace.is_on();
+        effects.stores_wanted = !self.streams.is_empty();
+        effects
     }
 
     fn perform_all(&mut self, node: NodeId, mut effects: Effects) {
@@ -225,12 +228,7 @@ impl World {
             }
             Effect::Rebuilt => self.machines[node.index()].log.set_whole(),
             Effect::Note(note) => self.record(|| EventKind::Noted { node, note }),
-            Effect::Follow(lists) => {
-                if lists.epoch() > self.lists.epoch() {
-                    self.lists = lists;
-                    self.take_back_unwanted();
-                }
-            }
+            Effect::Follow(lists) => self.follow_topology(lists),
             Effect::Store(stored) => Streams::of(self).on_version(node, &stored),
             Effect::Leave => self.machines[node.index()].retired = Some(Retired::Left),
         }

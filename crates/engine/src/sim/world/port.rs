@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use super::World;
 use crate::backup::Archive;
-use crate::base::{RequestId, VirtualTime};
+use crate::base::{Duration, RequestId, VirtualTime};
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
 use crate::protocol::{Answer, ClientRequest};
@@ -49,6 +49,11 @@ impl<'w> Port<'w> {
 
     pub fn schedule(&mut self, at: VirtualTime, step: ScheduledStep) {
         self.0.agenda.schedule(at, step);
+    }
+
+    /// Lets a backup, a restore or a transaction continue after a pause.
+    pub fn continue_after(&mut self, pause: Duration, request: RequestId) {
+        self.schedule(self.now + pause, ScheduledStep::Continue(request));
     }
 
     pub fn record(&mut self, event: impl FnOnce() -> EventKind) {

@@ -71,7 +71,7 @@ mod tests {
 
     use super::*;
     use crate::data::{Item, Key, KeyAttribute, KeyKind, Resolution, TableSchema};
-    use crate::protocol::{Action, ClientRequest, Overrides, Write};
+    use crate::protocol::{Action, Write};
     use crate::sim::{ClusterConfig, Command};
     use crate::storage::ItemKey;
 
@@ -84,14 +84,9 @@ mod tests {
     fn put(world: &mut World, table: &TableName, id: u32) {
         let key = Key::from_text(&format!("k{id}")).expect("short");
         let item = schema(table.as_str()).with_key(Item::new(), &key).expect("it fits");
-        let client_request = ClientRequest {
-            client: ClientId((id % 3) as u16),
-            key: ItemKey::new(table.clone(), key),
-            action: Action::Write(Write::Put(Arc::new(item)), None),
-            overrides: Overrides::default(),
-            context: None,
-        };
-        world.apply(Command::Request(Arc::new(client_request))).expect("it is possible");
+        let (client, key) = (ClientId((id % 3) as u16), ItemKey::new(table.clone(), key));
+        let action = Action::Write(Write::Put(Arc::new(item)), None);
+        world.apply(Command::plain_request(client, key, action)).expect("it is possible");
     }
 
     /// Whenever a table is dropped, nothing of it is left or comes back, and other tables stay.

@@ -4,11 +4,15 @@
 //! node that is up, and again to each node that restarts or resumes. So no request is lost with the
 //! node that received it.
 
+use std::sync::Arc;
+
 use super::super::{Command, Limits};
 use super::World;
 use crate::base::{Error, NodeId, Result};
 use crate::protocol::NodeInput;
-use crate::ring::{Change, ChangeId, Forecast, OperatorRequest, Topology, TopologyChange};
+use crate::ring::{
+    Change, ChangeId, Forecast, OperatorRequest, PreferenceLists, Topology, TopologyChange,
+};
 use crate::sim::machines::{Machine, Retired};
 
 impl World {
@@ -22,15 +26,13 @@ impl World {
                 "a cluster can have at most {most} nodes, including those that have left"
             )));
         }
-        if let OperatorRequest::Change(Change::Replace { node, .. }) = request
-            && self.is_up(*node)
-        {
-            return Err(Error::refused(format!(
-                "{node} is up: only a node that is down can be replaced. Crash it first, or remove \
-                 it"
-            )));
-        }
         if let OperatorRequest::Change(Change::Replace { node, .. }) = request {
+            if self.is_up(*node) {
+                return Err(Error::refused(format!(
+                    "{node} is up: only a node that is down can be replaced. Crash it first, or \
+                     remove it"
+                )));
+            }
             self.check_majority_without(*node)?;
         }
         if self.machines.iter().all(|machine| !machine.is_up) {
@@ -162,13 +164,17 @@ impl World {
         }
     }
 
-    /// Retires the machine of a node that was refused as a member.
-    pub(super) fn take_back_unwanted(&mut self) {
+    /// Takes over a topology that a node follows, if it is the latest one. Retires the machine of a
+    /// node that it refuses as a member.
+    pub(super) fn follow_topology(&mut self, lists: Arc<PreferenceLists>) {
+        if lists.epoch() <= self.lists.epoch() {
+            return;
+        }
+        self.lists = lists;
         if let TopologyChange::Refused { request: OperatorRequest::Change(change), .. } =
             &self.lists.topology().turn
             && let Change::Add { node, .. } | Change::Replace { by: node, .. } = *change
         {
-            self.machines[node.index()].retired = Some(Retired::Left);
             self.retire(node);
         }
     }

@@ -57,11 +57,7 @@ impl World {
 
     /// Names the work of a cluster that is not idle, although no client waits.
     fn internal_work(&self) -> &'static str {
-        match self
-            .agenda
-            .steps()
-            .any(|step| matches!(step, super::ScheduledStep::ScanLedger { .. }))
-        {
+        match self.agenda.awaits_ledger_scan() {
             true => "the recovery of transactions",
             false => "messages between nodes, or their timeouts",
         }
