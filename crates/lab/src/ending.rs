@@ -1,13 +1,14 @@
-//! The end of a run of any kind: healing, the check of its snapshot, and its result.
+//! The common parts of all kinds of runs: their events, healing, the check of a snapshot, and the result.
 
+use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};
 
-use super::{Coverage, Invariant, Violation};
-use ringscope_engine::base::{Duration, NodeId};
+use super::{Coverage, Invariant, Plan, Violation};
+use ringscope_engine::base::{Duration, EventSeq, NodeId};
 use ringscope_engine::protocol::Modes;
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::ring::{Change, OperatorRequest};
-use ringscope_engine::sim::{Command, Skew, TraceMode, World};
+use ringscope_engine::sim::{Command, Event, Skew, TraceMode, World};
 
 /// The end of a run.
 pub(super) struct End {
@@ -31,16 +32,26 @@ pub(super) enum Purpose {
 }
 
 impl Purpose {
-    pub fn mode(self) -> TraceMode {
-        match self {
-            Purpose::Check => TraceMode::Watched,
-            Purpose::Repeat { .. } | Purpose::Show => TraceMode::Full,
-        }
+    /// Returns the world in which a plan begins.
+    pub fn world(self, plan: &Plan) -> World {
+        let mode = if self == Self::Check { TraceMode::Watched } else { TraceMode::Full };
+        World::with_trace(plan.config, mode).expect("a plan's configuration works")
     }
 
-    pub fn checks_snapshot(self) -> bool {
-        self == Purpose::Repeat { checks_snapshot: true }
+    /// Returns the events from `next` on, and moves `next` past them. The memory of `buffer` is used
+    /// again.
+    pub fn events(self, world: &mut World, next: &mut EventSeq, buffer: Vec<Event>) -> Vec<Event> {
+        let from = std::mem::replace(next, world.trace().end());
+        match self {
+            Self::Show => world.trace().since(from).to_vec(),
+            _ => world.take_events(buffer),
+        }
     }
+}
+
+/// Adds a word to the digest of responses. It serves only to compare two runs of a plan.
+pub(super) fn add_to_digest(digest: &mut u64, word: u64) {
+    *digest = (*digest ^ word).wrapping_mul(0x100_0000_01b3).rotate_left(23);
 }
 
 /// Carries out a run, and turns a panic into a violation.
@@ -80,8 +91,12 @@ pub(super) fn healing(world: &World) -> Vec<Command> {
     commands
 }
 
-/// Compares a world with one restored from its snapshot, after both have continued for a while.
-pub(super) fn check_snapshot(world: &World) -> Result<(), Violation> {
+/// Compares a world with one restored from its snapshot, after both have continued for a while,
+/// if the run has that purpose.
+pub(super) fn check_snapshot(world: &World, purpose: Purpose) -> Result<(), Violation> {
+    if purpose != (Purpose::Repeat { checks_snapshot: true }) {
+        return Ok(());
+    }
     let (mut original, bytes) = (world.clone(), world.snapshot());
     let fails = |what: String| violation(world, Invariant::SnapshotContinues, what);
     let mut restored =
@@ -111,8 +126,5 @@ pub(super) fn lost_by(command: &Command) -> Option<NodeId> {
 /// Whether every partition keeps a majority if this node loses its disk, too.
 pub(super) fn partitions_survive(world: &World, node: NodeId) -> bool {
     let others = world.directory().lost().map(|(_, lost)| lost).filter(|lost| *lost != node);
-    let mut others: Vec<NodeId> = others.collect();
-    others.sort();
-    others.dedup();
-    others.len() < usize::from(world.config().n - 1) / 2
+    others.collect::<BTreeSet<_>>().len() < usize::from(world.config().n - 1) / 2
 }

@@ -3,17 +3,19 @@
 use std::ops::Bound;
 use std::sync::{Arc, LazyLock};
 
-use super::{Begin, PlannedRequest, TablePart};
+use super::{Begin, Expected, PlannedRequest, TablePart};
 use ringscope_engine::backup::window;
-use ringscope_engine::base::{ClientId, Duration, UNIX_EPOCH_S, VirtualTime};
+use ringscope_engine::base::{ClientId, Date, Duration, UNIX_EPOCH_S, VirtualTime};
+use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{
     AttributeValue, Expiry, IndexKind, IndexName, IndexSchema, Item, Key, KeyAttribute, KeyKind,
     Projected, Resolution, TableName, TableSchema,
 };
+use ringscope_engine::expiry::is_expired;
 use ringscope_engine::expression::{Condition, Placeholders, Update};
 use ringscope_engine::protocol::{
-    Action, Capability, Freshness, Guard, LocalOrder, MESSAGE_LIFETIME, PageRequest,
-    ReplicationMode, SortRange, Span, Write,
+    Action, Capability, ClientRequest, Condition as OnVersion, Freshness, Guard, LocalOrder,
+    MESSAGE_LIFETIME, Overrides, PageRequest, ReplicationMode, SortRange, Span, Write,
 };
 use ringscope_engine::sim::{Alteration, ClusterConfig, Command, NetworkPreset};
 use ringscope_engine::storage::ItemKey;
@@ -168,7 +170,7 @@ impl Plan {
     }
 
     /// The content that the request with this number puts.
-    pub(super) fn item(&self, key: u8, request: u64) -> Arc<Item> {
+    fn item(&self, key: u8, request: u64) -> Arc<Item> {
         let mut attributes = self.key_attributes(key);
         attributes.push(("v".into(), AttributeValue::string(request.to_string())));
         if self.is_indexed || self.has_collections {
@@ -201,6 +203,11 @@ impl Plan {
     /// The TTL attribute of plans in which items expire.
     pub fn expiry() -> Expiry {
         Expiry { attribute: "t".into(), hides: false }
+    }
+
+    /// Whether there is an item, and it has expired at this time.
+    pub(super) fn has_expired(item: Option<&Arc<Item>>, at_us: u64) -> bool {
+        item.is_some_and(|item| is_expired(&Self::expiry(), item, Date(at_us)))
     }
 
     /// The command that sets the TTL attribute.
@@ -245,8 +252,45 @@ impl Plan {
         Command::Alter(TABLE.clone(), change)
     }
 
+    /// Returns a planned request as the one with this `number`, without a context. `last_returned` is
+    /// the version that its client got last, and `past` chooses the time of a read of the past.
+    pub(super) fn request(
+        &self,
+        (client, key, planned): (ClientId, u8, PlannedRequest),
+        number: u64,
+        last_returned: Option<Stamp>,
+        past: impl FnOnce(u16) -> Freshness,
+    ) -> ClientRequest {
+        let put = || Write::Put(self.item(key, number));
+        let guard = |expected| match (expected, last_returned) {
+            (Expected::LastReturned, Some(stamp)) => Guard::Version(OnVersion::VersionIs(stamp)),
+            _ => Guard::Version(OnVersion::Absent),
+        };
+        let page = |part, freshness| {
+            let page = self.page(key, part, freshness);
+            ClientRequest::of_page(client, page).expect("a plan's pages make sense")
+        };
+        let action = match planned {
+            PlannedRequest::Get => Action::Get,
+            PlannedRequest::GetConsistent => Action::GetConsistent,
+            PlannedRequest::Put(_) => Action::Write(put(), None),
+            PlannedRequest::Delete(_) => Action::Write(Write::Delete, None),
+            PlannedRequest::PutIf(it) => Action::Write(put(), Some(guard(it))),
+            PlannedRequest::DeleteIf(it) => Action::Write(Write::Delete, Some(guard(it))),
+            PlannedRequest::Count { again } => self.count(key, again),
+            PlannedRequest::Page { part, consistent } => {
+                return page(part, Freshness::of(consistent));
+            }
+            PlannedRequest::Past { share } => {
+                return page(TablePart::All { limit: u32::MAX }, past(share));
+            }
+        };
+        let (key, overrides) = (self.key(key), Overrides::default());
+        ClientRequest { client, key, action, overrides, context: None }
+    }
+
     /// Adds one to a counter in an item. `again`: only if the item has a counter.
-    pub(super) fn count(&self, key: u8, again: bool) -> Action {
+    fn count(&self, key: u8, again: bool) -> Action {
         let values = || vec![(":0".into(), 0.into()), (":1".into(), 1.into())];
         let placeholders = || Placeholders::new(None, Some(values())).expect("two values");
         let text = "SET n = if_not_exists(n, :0) + :1";
@@ -259,7 +303,7 @@ impl Plan {
     }
 
     /// The request for a page: of an item's collection, or of the whole table.
-    pub(super) fn page(&self, key: u8, part: TablePart, freshness: Freshness) -> PageRequest {
+    fn page(&self, key: u8, part: TablePart, freshness: Freshness) -> PageRequest {
         let key = self.key(key);
         let collection = |sort| {
             let partition = key.key().partition().clone();
@@ -298,21 +342,23 @@ impl Plan {
         page
     }
 
+    /// Returns the commands of the plan; for one that schedules another, that other one.
+    pub(super) fn commands(&self) -> impl Iterator<Item = &Command> {
+        self.steps.iter().filter_map(|(_, step)| match step {
+            Step::Fault(Command::Schedule { command, .. }) => Some(&**command),
+            Step::Fault(command) => Some(command),
+            Step::Ask { .. } => None,
+        })
+    }
+
     /// The highest latency that a link fault adds. A message sent before healing may arrive this
     /// much later.
     pub(super) fn longest_delay(&self) -> Duration {
-        fn added_by(command: &Command) -> Duration {
-            match command {
-                Command::SetLink { fault, .. } => fault.latency,
-                Command::Schedule { command, .. } => added_by(command),
-                _ => Duration::default(),
-            }
-        }
-        let delay = |(_, step): &(VirtualTime, Step)| match step {
-            Step::Fault(command) => Some(added_by(command)),
-            Step::Ask { .. } => None,
+        let delay = |command: &Command| match command {
+            Command::SetLink { fault, .. } => Some(fault.latency),
+            _ => None,
         };
-        self.steps.iter().filter_map(delay).max().unwrap_or_default()
+        self.commands().filter_map(delay).max().unwrap_or_default()
     }
 
     /// The longest time that agreement may take after healing. It can be generous, because the run

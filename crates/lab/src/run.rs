@@ -6,18 +6,14 @@ use std::sync::Arc;
 
 use super::bank::BankRun;
 use super::check::{Checker, why_not_at_rest};
-use super::ending::{End, Purpose, catch_panic, check_snapshot, healing, violation};
-use super::{
-    Coverage, Expected, Invariant, Plan, PlannedRequest, SentContext, Step, TablePart, Violation,
-};
-use ringscope_engine::base::{ClientId, Duration, VirtualTime};
+use super::ending::{End, Purpose, catch_panic, check_snapshot, healing, lost_by, violation};
+use super::{Coverage, Invariant, Plan, PlannedRequest, SentContext, Step, Violation};
+use ringscope_engine::base::{ClientId, Duration, EventSeq, VirtualTime};
 use ringscope_engine::causality::{Context, HybridTime, Stamp};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::protocol::{
-    Action, Answer, Capability, ClientRequest, Condition, Freshness, Guard, Interval,
-    MESSAGE_LIFETIME, Modes, Overrides, PageRequest, Write,
+    Answer, Capability, Freshness, Interval, MESSAGE_LIFETIME, Modes,
 };
-use ringscope_engine::ring::{Change, OperatorRequest};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 
 /// The interval of background work while a run waits for something that takes many seconds.
@@ -39,15 +35,10 @@ pub struct Outcome {
 /// A panic of the engine is reported as a violation, if the build can catch panics (one that aborts
 /// cannot).
 pub fn run(plan: &Plan) -> Outcome {
-    let mut outcome = run_once(plan);
-    if plan.is_repeated && outcome.verdict.is_ok() {
-        outcome.verdict = repeat(plan, outcome.answers);
+    let End { mut verdict, coverage, answers, world } = run_to_end(plan, Purpose::Check);
+    if plan.is_repeated && verdict.is_ok() {
+        verdict = repeat(plan, answers);
     }
-    outcome
-}
-
-fn run_once(plan: &Plan) -> Outcome {
-    let End { verdict, coverage, answers, world } = run_to_end(plan, Purpose::Check);
     Outcome { verdict, coverage, answers, took: world.now() }
 }
 
@@ -90,7 +81,7 @@ fn run_to_end(plan: &Plan, purpose: Purpose) -> End {
     let mut run = Run::new(plan, purpose);
     let verdict = catch_panic(&mut run, Run::carry_out, |run| &run.world);
     let Run { checker, world, .. } = run;
-    End { verdict, coverage: checker.coverage, answers: checker.answers(), world }
+    End { verdict, coverage: checker.coverage, answers: checker.answers, world }
 }
 
 pub(super) struct Run<'a> {
@@ -104,6 +95,7 @@ pub(super) struct Run<'a> {
     last_returned: BTreeMap<(ClientId, u8), Stamp>,
     /// The client and the item of each request, by request number.
     requests: Vec<(ClientId, u8)>,
+    next_event: EventSeq,
     events: Vec<Event>,
     /// The times of scheduled commands.
     scheduled: BTreeSet<VirtualTime>,
@@ -111,16 +103,15 @@ pub(super) struct Run<'a> {
 
 impl<'a> Run<'a> {
     fn new(plan: &'a Plan, purpose: Purpose) -> Self {
-        let world =
-            World::with_trace(plan.config, purpose.mode()).expect("a plan's configuration works");
         Self {
             plan,
             purpose,
-            world,
+            world: purpose.world(plan),
             checker: Checker::new(plan),
             contexts: BTreeMap::new(),
             last_returned: BTreeMap::new(),
             requests: Vec::new(),
+            next_event: EventSeq::default(),
             events: Vec::new(),
             scheduled: BTreeSet::new(),
         }
@@ -148,9 +139,7 @@ impl<'a> Run<'a> {
             }
         }
         self.advance_to(heal_at.max(self.world.now()))?;
-        if self.purpose.checks_snapshot() {
-            check_snapshot(&self.world)?;
-        }
+        check_snapshot(&self.world, self.purpose)?;
         for command in healing(&self.world) {
             self.give(command);
         }
@@ -184,23 +173,9 @@ impl<'a> Run<'a> {
     }
 
     fn check_events(&mut self) -> Result<(), Violation> {
-        let mut events = std::mem::take(&mut self.events);
-        match self.purpose {
-            Purpose::Show => {
-                let from = ringscope_engine::base::EventSeq(
-                    events.last().map_or(0, |last| last.seq.0 + 1),
-                );
-                let new = self.world.trace().since(from);
-                if !new.is_empty() {
-                    events = new.to_vec();
-                    events.iter().try_for_each(|event| self.check_event(event))?;
-                }
-            }
-            _ => {
-                events = self.world.take_events(events);
-                events.iter().try_for_each(|event| self.check_event(event))?;
-            }
-        }
+        let buffer = std::mem::take(&mut self.events);
+        let events = self.purpose.events(&mut self.world, &mut self.next_event, buffer);
+        events.iter().try_for_each(|event| self.check_event(event))?;
         self.events = events;
         match self.checker.has_survivors {
             true => self.checker.find_survivors(&self.world),
@@ -209,20 +184,20 @@ impl<'a> Run<'a> {
     }
 
     fn check_event(&mut self, event: &Event) -> Result<(), Violation> {
-        if let EventKind::Answered { request, answer: Answer::Siblings { context, .. }, .. } =
-            &event.kind
-        {
-            let [last, older] = self.contexts.entry(self.requests[request.0 as usize]).or_default();
-            *older = std::mem::replace(last, Arc::clone(context));
-        }
         if let EventKind::Answered { request, answer, .. } = &event.kind {
-            let returned = match answer {
-                Answer::Written { stamp } | Answer::Changed { stamp, .. } => Some(*stamp),
-                Answer::Read { stamp, .. } | Answer::ConditionFailed { stamp, .. } => *stamp,
-                _ => None,
-            };
-            if let Some(stamp) = returned {
-                self.last_returned.insert(self.requests[request.0 as usize], stamp);
+            let about = || self.requests[request.0 as usize];
+            match answer {
+                Answer::Siblings { context, .. } => {
+                    let [last, older] = self.contexts.entry(about()).or_default();
+                    *older = std::mem::replace(last, Arc::clone(context));
+                }
+                Answer::Written { stamp }
+                | Answer::Changed { stamp, .. }
+                | Answer::Read { stamp: Some(stamp), .. }
+                | Answer::ConditionFailed { stamp: Some(stamp), .. } => {
+                    self.last_returned.insert(about(), *stamp);
+                }
+                _ => {}
             }
         }
         self.checker.take(event)
@@ -237,71 +212,38 @@ impl<'a> Run<'a> {
     }
 
     fn begin_fault(&mut self, command: &Command) {
-        if let Command::Wipe(node)
-        | Command::ChangeTopology(OperatorRequest::Change(Change::Replace { node, .. })) =
-            command
-            && self.checker.losses_with(*node) > usize::from(self.plan.losses)
-        {
-            return;
+        let most = usize::from(self.plan.losses);
+        if lost_by(command).is_none_or(|node| self.checker.losses_with(node) <= most) {
+            self.give(command.clone());
         }
-        self.give(command.clone());
     }
 
     pub(super) fn ask(&mut self, client: ClientId, key: u8, planned: PlannedRequest) {
         let keeps_siblings = self.plan.resolution == Resolution::Siblings;
-        let item = || self.plan.item(key, self.requests.len() as u64);
-        let guard = |expected| match (expected, self.last_returned.get(&(client, key))) {
-            (Expected::LastReturned, Some(stamp)) => Guard::Version(Condition::VersionIs(*stamp)),
-            _ => Guard::Version(Condition::Absent),
-        };
-        let put = || Action::Write(Write::Put(item()), None);
-        let delete = || Action::Write(Write::Delete, None);
-        let (action, sent_context) = match planned {
-            PlannedRequest::Get => (Action::Get, None),
-            PlannedRequest::Put(sent_context) => (put(), Some(sent_context)),
-            PlannedRequest::Delete(sent_context) => (delete(), Some(sent_context)),
-            PlannedRequest::GetConsistent => (Action::GetConsistent, None),
-            // Tables with siblings refuse conditions.
-            PlannedRequest::PutIf(_) if keeps_siblings => (put(), Some(SentContext::LastRead)),
+        let planned = match planned {
+            // Tables with siblings refuse conditions, updates and pages.
+            PlannedRequest::PutIf(_) | PlannedRequest::Count { .. } if keeps_siblings => {
+                PlannedRequest::Put(SentContext::LastRead)
+            }
             PlannedRequest::DeleteIf(_) if keeps_siblings => {
-                (delete(), Some(SentContext::LastRead))
+                PlannedRequest::Delete(SentContext::LastRead)
             }
-            PlannedRequest::PutIf(expected) => {
-                (Action::Write(Write::Put(item()), Some(guard(expected))), None)
-            }
-            PlannedRequest::DeleteIf(expected) => {
-                (Action::Write(Write::Delete, Some(guard(expected))), None)
-            }
-            PlannedRequest::Count { .. } if keeps_siblings => (put(), Some(SentContext::LastRead)),
-            PlannedRequest::Count { again } => (self.plan.count(key, again), None),
-            PlannedRequest::Page { .. } if keeps_siblings => (Action::Get, None),
+            PlannedRequest::Page { .. } if keeps_siblings => PlannedRequest::Get,
             // Shrinking may have removed the step that switches point-in-time recovery on.
-            PlannedRequest::Past { .. } if !self.keeps_past() => (Action::Get, None),
-            PlannedRequest::Page { part, consistent } => {
-                let page = self.plan.page(key, part, Freshness::of(consistent));
-                return self.ask_page(client, key, page);
-            }
-            PlannedRequest::Past { share } => {
-                let all = TablePart::All { limit: u32::MAX };
-                let at = HybridTime::end_of(self.instant(share).0);
-                let page = self.plan.page(key, all, Freshness::AsOf(at));
-                return self.ask_page(client, key, page);
-            }
+            PlannedRequest::Past { .. } if !self.keeps_past() => PlannedRequest::Get,
+            planned => planned,
         };
-        let contexts = self.contexts.get(&(client, key));
-        let context = sent_context.filter(|_| keeps_siblings).map(|sent| match (sent, contexts) {
-            (SentContext::LastRead, Some([last, _])) => Arc::clone(last),
-            (SentContext::Older, Some([_, older])) => Arc::clone(older),
-            _ => Arc::default(),
-        });
-        let (key_name, overrides) = (self.plan.key(key), Overrides::default());
-        let request = ClientRequest { client, key: key_name, action, overrides, context };
-        self.requests.push((client, key));
-        assert!(self.give(Command::Request(Arc::new(request))), "every request is possible");
-    }
-
-    fn ask_page(&mut self, client: ClientId, key: u8, page: PageRequest) {
-        let request = ClientRequest::of_page(client, page).expect("a plan's pages make sense");
+        let (number, last) = (self.requests.len() as u64, self.last_returned.get(&(client, key)));
+        let past = |share| Freshness::AsOf(HybridTime::end_of(self.instant(share).0));
+        let mut request = self.plan.request((client, key, planned), number, last.copied(), past);
+        if keeps_siblings && let PlannedRequest::Put(sent) | PlannedRequest::Delete(sent) = planned
+        {
+            request.context = Some(match (sent, self.contexts.get(&(client, key))) {
+                (SentContext::LastRead, Some([last, _])) => Arc::clone(last),
+                (SentContext::Older, Some([_, older])) => Arc::clone(older),
+                _ => Arc::default(),
+            });
+        }
         self.requests.push((client, key));
         assert!(self.give(Command::Request(Arc::new(request))), "every request is possible");
     }

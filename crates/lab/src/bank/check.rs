@@ -3,9 +3,9 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
-use super::{ACCOUNTS, BankRun, INITIAL_BALANCE, Payment, PerAccount};
+use super::{ACCOUNTS, BankRun, INITIAL_BALANCE, Payment, PerAccount, key_in};
 use crate::{Invariant, Plan, Violation};
-use ringscope_engine::data::{Item, Key};
+use ringscope_engine::data::Item;
 use ringscope_engine::storage::ItemKey;
 
 impl BankRun<'_> {
@@ -44,9 +44,7 @@ impl BankRun<'_> {
             .collect();
         let (mut balances, mut counts) = ([INITIAL_BALANCE; ACCOUNTS], [0; ACCOUNTS]);
         for (number, Payment { from, to, amount, responses }) in self.payments.iter().enumerate() {
-            let key = Key::from_text(&format!("receipt {number}")).expect("it is short");
-            let key = ItemKey::new(self.plan.key(0).table().clone(), key);
-            let was_done = items.contains_key(&key);
+            let was_done = items.contains_key(&key_in(self.plan, &format!("receipt {number}")));
             if was_done != responses.is_done && (responses.is_done || responses.unknown == 0) {
                 let what = format!(
                     "transfer {number}: the responses say {responses:?}, but its receipt exists: \

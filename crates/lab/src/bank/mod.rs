@@ -25,15 +25,16 @@ use std::sync::Arc;
 use self::pairs::Pairs;
 use super::check::why_not_at_rest;
 use super::ending::{
-    End, Purpose, catch_panic, check_snapshot, healing, lost_by, partitions_survive, violation,
+    End, Purpose, add_to_digest, catch_panic, check_snapshot, healing, lost_by, partitions_survive,
+    violation,
 };
 use super::{Coverage, Invariant, Plan, PlannedRequest, Situation, Step, Violation};
 use ringscope_engine::base::{ClientId, Duration, EventSeq, NodeId, RequestId, VirtualTime};
 use ringscope_engine::data::{AttributeValue, Item, Key};
 use ringscope_engine::expression::{Condition, Placeholders, Update};
 use ringscope_engine::protocol::{
-    Action, Answer, Capability, Change, ClientRequest, Condition as Expected, Guard, Overrides,
-    Part, Token, Transacted, Transaction, Verdict, Write,
+    Action, Answer, Capability, Change, Condition as Expected, Guard, Part, Token, Transacted,
+    Transaction, Verdict, Write,
 };
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
@@ -46,6 +47,19 @@ const REPEATED_EVERY: usize = 5;
 
 /// A value for each account.
 type PerAccount = [i64; ACCOUNTS];
+
+/// Returns the key of an item that is no account.
+fn key_in(plan: &Plan, id: &str) -> ItemKey {
+    ItemKey::new(plan.key(0).table().clone(), Key::from_text(id).expect("it is short"))
+}
+
+/// Returns the item with this key and these other attributes.
+fn item_with(
+    key: &ItemKey,
+    attributes: impl IntoIterator<Item = (&'static str, AttributeValue)>,
+) -> Arc<Item> {
+    Arc::new([("id", key.key().partition().clone().into())].into_iter().chain(attributes).collect())
+}
 
 /// The responses to a payment.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -93,12 +107,10 @@ pub(super) struct BankRun<'a> {
 
 impl<'a> BankRun<'a> {
     pub fn new(plan: &'a Plan, purpose: Purpose) -> Self {
-        let world =
-            World::with_trace(plan.config, purpose.mode()).expect("a plan's configuration works");
         Self {
             plan,
             purpose,
-            world,
+            world: purpose.world(plan),
             next_event: EventSeq::default(),
             events: Vec::new(),
             pending: BTreeMap::new(),
@@ -139,9 +151,7 @@ impl<'a> BankRun<'a> {
             }
         }
         self.advance_to(self.plan.heal_at.max(self.world.now()))?;
-        if self.purpose.checks_snapshot() {
-            check_snapshot(&self.world)?;
-        }
+        check_snapshot(&self.world, self.purpose)?;
         for command in healing(&self.world) {
             self.give(command);
         }
@@ -159,9 +169,8 @@ impl<'a> BankRun<'a> {
         let mut missing: Vec<u8> = (0..Plan::KEYS).collect();
         while !missing.is_empty() {
             for &number in &missing {
-                let balance = [("has", INITIAL_BALANCE), ("count", 0)]
-                    .map(|(name, value)| (name, value.into()));
-                let write = Write::Put(self.account(number, balance.into()));
+                let balance = [("has", INITIAL_BALANCE.into()), ("count", 0.into())];
+                let write = Write::Put(item_with(&self.plan.key(number), balance));
                 let action = Action::Write(write, Some(Guard::Version(Expected::Absent)));
                 self.request(ClientId(0), self.plan.key(number), action);
             }
@@ -171,17 +180,8 @@ impl<'a> BankRun<'a> {
         }
     }
 
-    fn account(&self, number: u8, attributes: Vec<(&str, AttributeValue)>) -> Arc<Item> {
-        let key = self.plan.key(number).key().partition().clone().into();
-        let attributes = [("id", key)].into_iter().chain(attributes);
-        let attributes = attributes.map(|(name, value)| (name.into(), value)).collect();
-        Arc::new(Item::from_attributes(attributes).expect("each name once"))
-    }
-
     fn request(&mut self, client: ClientId, key: ItemKey, action: Action) -> RequestId {
-        let overrides = Overrides::default();
-        let request = ClientRequest { client, key, action, overrides, context: None };
-        self.give(Command::Request(Arc::new(request))).expect("every request is possible")
+        self.give(Command::plain_request(client, key, action)).expect("every request is possible")
     }
 
     fn transact(&mut self, client: ClientId, parts: Vec<Part>, token: Option<Token>) -> RequestId {
@@ -224,21 +224,12 @@ impl<'a> BankRun<'a> {
     /// Sends a payment, for the first time or again.
     fn send(&mut self, client: ClientId, number: usize) {
         let Payment { from, to, amount, .. } = self.payments[number];
-        let receipt = Key::from_text(&format!("receipt {number}")).expect("it is short");
-        let receipt = ItemKey::new(self.plan.key(0).table().clone(), receipt);
-        let id: AttributeValue = receipt.key().partition().clone().into();
+        let receipt = key_in(self.plan, &format!("receipt {number}"));
         let [from_key, to_key] = [from, to].map(|account| Plan::name(account as u8).into());
-        let content = [("id", id), ("from", from_key), ("to", to_key), ("amount", amount.into())];
-        let content = content.map(|(name, value)| (name.into(), value)).into();
-        let content = Item::from_attributes(content).expect("each name once");
-        let parts = vec![
-            self.change(from, -amount),
-            self.change(to, amount),
-            Part {
-                key: receipt,
-                change: Change { condition: None, write: Write::Put(content.into()) },
-            },
-        ];
+        let content = [("from", from_key), ("to", to_key), ("amount", amount.into())];
+        let write = Write::Put(item_with(&receipt, content));
+        let receipt = Part { key: receipt, change: Change { condition: None, write } };
+        let parts = vec![self.change(from, -amount), self.change(to, amount), receipt];
         let token = Token::new(&format!("transfer {number}"), number.to_string().as_bytes());
         let request = self.transact(client, parts, Some(token));
         self.payments[number].responses.unknown += 1;
@@ -256,9 +247,9 @@ impl<'a> BankRun<'a> {
         let least = vec![(":least".into(), (-amount).into())];
         let condition = Condition::parse("has >= :least", &mut placeholders(least));
         let condition = (amount < 0).then(|| condition.expect("a condition"));
-        let number = account as u8;
-        let write = Write::Update { update, key: self.account(number, Vec::new()) };
-        Part { key: self.plan.key(number), change: Change { condition, write } }
+        let key = self.plan.key(account as u8);
+        let write = Write::Update { update, key: item_with(&key, []) };
+        Part { key, change: Change { condition, write } }
     }
 
     /// Starts a fault. A node may lose its disk only if all writes tolerate one more loss.
@@ -292,16 +283,11 @@ impl<'a> BankRun<'a> {
 
     fn advance_to(&mut self, at: VirtualTime) -> Result<(), Violation> {
         self.world.run_until(at);
-        let events = std::mem::take(&mut self.events);
-        let events = match self.purpose {
-            Purpose::Show => self.world.trace().since(self.next_event).to_vec(),
-            _ => self.world.take_events(events),
-        };
-        self.next_event = self.world.trace().end();
+        let buffer = std::mem::take(&mut self.events);
+        let events = self.purpose.events(&mut self.world, &mut self.next_event, buffer);
         for event in &events {
             if let EventKind::Answered { request, answer, .. } = &event.kind {
-                let word = event.at.0 ^ request.0 << 40;
-                self.answers = (self.answers ^ word).wrapping_mul(0x100_0000_01b3).rotate_left(23);
+                add_to_digest(&mut self.answers, event.at.0 ^ request.0 << 40);
                 self.pairs.end(*request, answer, event.at);
                 if let Some(pending) = self.pending.remove(request) {
                     self.take_answer(&pending, answer)?;

@@ -7,10 +7,11 @@
 use std::collections::BTreeMap;
 use std::sync::Arc;
 
+use super::{item_with, key_in};
+use crate::Plan;
 use crate::serial::{self, Access, Effect, Value};
-use crate::{Plan, Step};
 use ringscope_engine::base::{RandomStream, RequestId, VirtualTime};
-use ringscope_engine::data::{AttributeValue, Item, Key};
+use ringscope_engine::data::Item;
 use ringscope_engine::expression::{Placeholders, Update};
 use ringscope_engine::protocol::{
     Action, Answer, Change, Condition, Guard, Part, Transacted, Transaction, Write,
@@ -44,14 +45,9 @@ pub(super) struct Pairs<'a> {
 
 impl<'a> Pairs<'a> {
     pub fn new(plan: &'a Plan) -> Self {
-        let sets_clock = |(_, step): &(VirtualTime, Step)| match step {
-            Step::Fault(Command::Schedule { command, .. }) => is_about_clock(command),
-            Step::Fault(command) => is_about_clock(command),
-            Step::Ask { .. } => false,
-        };
+        let sets_clock = plan.commands().any(|it| matches!(it, Command::SetClock { .. }));
         let promises = crate::check::Promises::of(&plan.config);
-        let has_plain_writes =
-            promises.exclusive && promises.orders_plain_writes(plan.steps.iter().any(sets_clock));
+        let has_plain_writes = promises.exclusive && promises.orders_plain_writes(sets_clock);
         Self {
             plan,
             has_plain_writes,
@@ -162,31 +158,19 @@ impl<'a> Pairs<'a> {
     }
 
     fn keys(&self, pair: u64) -> [ItemKey; 2] {
-        ["x", "y"].map(|name| {
-            let key = Key::from_text(&format!("{name}{pair}")).expect("it is short");
-            ItemKey::new(self.plan.key(0).table().clone(), key)
-        })
+        ["x", "y"].map(|name| key_in(self.plan, &format!("{name}{pair}")))
     }
 }
 
-fn is_about_clock(command: &Command) -> bool {
-    matches!(command, Command::SetClock { .. })
-}
-
-fn item(key: &ItemKey, value: Value) -> Arc<Item> {
-    let id: AttributeValue = key.key().partition().clone().into();
-    Arc::new([("id", id)].into_iter().chain(value.map(|value| ("n", value.into()))).collect())
-}
-
 fn put(key: &ItemKey, value: i64) -> Write {
-    Write::Put(item(key, Some(value)))
+    Write::Put(item_with(key, [("n", value.into())]))
 }
 
 fn update(key: &ItemKey, value: i64) -> Write {
     let values = Some(vec![(":n".into(), value.into())]);
     let mut values = Placeholders::new(None, values).expect("they are values");
     let update = Update::parse("SET n = :n", &mut values).expect("an update");
-    Write::Update { update, key: item(key, None) }
+    Write::Update { update, key: item_with(key, []) }
 }
 
 fn value_of(item: &Option<Arc<Item>>) -> Value {
@@ -197,7 +181,7 @@ fn value_of(item: &Option<Arc<Item>>) -> Value {
 mod tests {
     use super::*;
     use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, with_mutation};
-    use ringscope_engine::protocol::{ClientRequest, MessageKind, Overrides};
+    use ringscope_engine::protocol::MessageKind;
     use ringscope_engine::sim::{ClusterConfig, EventKind};
 
     /// C misses a transaction's lock of x, and coordinates a put of x. Then y is written, and only
@@ -207,10 +191,9 @@ mod tests {
         let (mut world, mut pairs) = (World::new(plan.config).unwrap(), Pairs::new(&plan));
         let keys = pairs.keys(0);
         let mut send = |world: &mut World, item: usize, action, effects| {
-            let (client, key, overrides) = (ClientId(0), keys[item].clone(), Overrides::default());
-            let request = ClientRequest { client, key, action, overrides, context: None };
+            let request = Command::plain_request(ClientId(0), keys[item].clone(), action);
             let access = Access { began: world.now().0, effects, ..Access::default() };
-            let request = world.apply(Command::Request(Arc::new(request))).unwrap().unwrap();
+            let request = world.apply(request).unwrap().unwrap();
             pairs.begin(request, Asked { pair: 0, item, access });
         };
         world.apply(Command::DefineTable(plan.schema())).unwrap();

@@ -3,9 +3,7 @@
 use super::known::Known;
 use super::{Checker, Verdict};
 use crate::{Invariant, Plan, Situation};
-use ringscope_engine::base::{Date, VirtualTime};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::expiry::is_expired;
 use ringscope_engine::storage::{Held, ItemKey};
 
 impl Checker {
@@ -15,12 +13,7 @@ impl Checker {
         let Some(number) = self.items.iter().position(|item| item.key == *key) else {
             return Ok(());
         };
-        let has_expired = |known: &Known| {
-            known
-                .item
-                .as_ref()
-                .is_some_and(|item| is_expired(&Plan::expiry(), item, Date(self.now.0)))
-        };
+        let has_expired = |known: &Known| Plan::has_expired(known.item.as_ref(), self.now.0);
         // An update keeps the TTL of the put that it goes on from.
         let mut of_item = self.requests.iter().filter(|known| usize::from(known.key) == number);
         let is_right = self
@@ -79,13 +72,10 @@ impl Checker {
             self.check_swept(key, found, later)?;
         }
         let live = held.and_then(|held| held.newest().item.as_ref());
-        let a_while_ago = VirtualTime(self.now.0.saturating_sub(SLACK_US));
-        match live.filter(|item| is_expired(&Plan::expiry(), item, Date(a_while_ago.0))) {
-            Some(_) if self.expires => self.fail(Invariant::ExpiredIsGone, || {
-                format!("{} has expired, but still exists at the end", item.key)
-            }),
-            _ => Ok(()),
-        }
+        let is_left = self.expires && Plan::has_expired(live, self.now.0.saturating_sub(SLACK_US));
+        self.demand(!is_left, Invariant::ExpiredIsGone, || {
+            format!("{} has expired, but still exists at the end", item.key)
+        })
     }
 }
 

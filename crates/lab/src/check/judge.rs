@@ -4,6 +4,7 @@ use std::sync::Arc;
 
 use super::known::{Known, KnownItem};
 use super::{Checker, Verdict};
+use crate::ending::add_to_digest;
 use crate::{Invariant, Situation};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::{Context, Dot, Stamp};
@@ -84,9 +85,8 @@ impl Checker {
         }
     }
 
-    /// An FNV hash, one word at a time. It serves only to compare two runs of a plan.
     fn digest(&mut self, word: u64) {
-        self.answers = (self.answers ^ word).wrapping_mul(0x0000_0100_0000_01b3).rotate_left(23);
+        add_to_digest(&mut self.answers, word);
     }
 
     pub(super) fn digest_stamp(&mut self, Stamp { time, dot }: Stamp) {

@@ -29,6 +29,7 @@ use ringscope_engine::protocol::{Capability, QuorumMode, ReadRepair, Timestamps}
 use ringscope_engine::ring::Placement;
 use ringscope_engine::sim::{ClusterConfig, Event, EventKind};
 
+pub(super) use pages::is_in;
 pub(super) use past::Rows;
 pub(super) use rest::{index_lag, why_not_at_rest};
 
@@ -109,8 +110,8 @@ pub(super) struct Checker {
     too_many_lost_for_rounds: bool,
     /// Whether a crash left records on a disk that the node did not yet know to be durable.
     pub has_survivors: bool,
-    /// A digest of all responses.
-    answers: u64,
+    /// A digest of all responses so far, and of their times.
+    pub answers: u64,
 }
 
 impl Checker {
@@ -159,11 +160,6 @@ impl Checker {
         self.losses.len() + usize::from(!self.losses.contains(&node))
     }
 
-    /// A digest of all responses so far, and of their times.
-    pub fn answers(&self) -> u64 {
-        self.answers
-    }
-
     /// Whether reads must return acknowledged writes.
     fn is_strict(&self) -> bool {
         self.promises.strict && !self.too_many_lost
@@ -171,6 +167,10 @@ impl Checker {
 
     fn fail(&self, invariant: Invariant, what: impl FnOnce() -> String) -> Verdict {
         Err(Violation { invariant, at: self.now, what: what() })
+    }
+
+    fn demand(&self, holds: bool, invariant: Invariant, what: impl FnOnce() -> String) -> Verdict {
+        if holds { Ok(()) } else { self.fail(invariant, what) }
     }
 
     /// Records which version a write made. It must be its only one, and its dot must be new.

@@ -39,13 +39,11 @@ impl Checker {
     fn notice_command(&mut self, command: &Command) {
         self.commanded += 1;
         self.coverage.add_if(self.commanded > self.given, Situation::Scheduled);
-        if let Command::ChangeTopology(OperatorRequest::Change(Change::Replace { node, .. })) =
-            command
-        {
-            self.lose(*node);
-        }
         let coverage = &mut self.coverage;
         match command {
+            Command::ChangeTopology(OperatorRequest::Change(Change::Replace { node, .. })) => {
+                self.lose(*node);
+            }
             Command::Crash(_) => coverage.add(Situation::Crash),
             Command::Restart(_) => coverage.add(Situation::Restart),
             Command::Wipe(_) => coverage.add(Situation::Wipe),

@@ -114,7 +114,7 @@ fn is_covered(request: &PageRequest, page: &Page, key: &ItemKey) -> bool {
 }
 
 /// Whether an item is in the requested range.
-fn is_in(request: &PageRequest, key: &ItemKey) -> bool {
+pub(crate) fn is_in(request: &PageRequest, key: &ItemKey) -> bool {
     let is_behind = |after: &ItemKey| match request.reverse {
         false => key > after,
         true => key < after,

@@ -13,10 +13,9 @@ use std::sync::Arc;
 use super::known::Known;
 use super::{Checker, Verdict};
 use crate::{Invariant, Plan, Situation};
-use ringscope_engine::base::{Date, RequestId};
+use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::Item;
-use ringscope_engine::expiry::is_expired;
 use ringscope_engine::protocol::Page;
 use ringscope_engine::storage::ItemKey;
 
@@ -147,7 +146,7 @@ impl Checker {
     /// Whether a swept version may have expired by then.
     fn had_expired(&self, number: u8, version: Stamp, at: HybridTime) -> bool {
         let item = self.writer(number, version.dot).and_then(|known| known.item.as_ref());
-        item.is_none_or(|it| is_expired(&Plan::expiry(), it, Date(at.clock_us())))
+        item.is_none() || Plan::has_expired(item, at.clock_us())
     }
 
     /// Checks that a table restored from a backup has exactly the items of its source.

@@ -3,9 +3,8 @@
 use std::collections::{BTreeMap, BTreeSet};
 use std::sync::Arc;
 
-use ringscope_engine::base::{ClientId, Date, EventSeq, RequestId, VirtualTime};
+use ringscope_engine::base::{ClientId, EventSeq, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::expiry::is_expired;
 use ringscope_engine::partition::{News, PartitionId};
 use ringscope_engine::protocol::{
     Action, Answer, Cause, ClientRequest, Failure, Guard, Note, Page, Write,
@@ -14,6 +13,7 @@ use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 
 use crate::coverage::{Coverage, Situation};
+use crate::ending::add_to_digest;
 use crate::plan::Plan;
 use crate::violation::{Invariant, Violation};
 
@@ -171,9 +171,7 @@ impl History {
     }
 
     fn judge(&mut self, id: RequestId, answer: &Answer) -> Verdict {
-        self.answers = (self.answers ^ self.now.0.0 ^ id.0 << 40)
-            .wrapping_mul(0x100_0000_01b3)
-            .rotate_left(23);
+        add_to_digest(&mut self.answers, self.now.0.0 ^ id.0 << 40);
         self.has_last_failed = matches!(answer, Answer::Failed(_));
         let is_unknown = matches!(answer, Answer::Failed(it) if it.leaves_write_unknown());
         self.requests[id.0 as usize].may_commit = Some(is_unknown);
@@ -252,7 +250,7 @@ fn holds(action: &Action, found: Option<&Version>) -> bool {
 }
 
 pub(super) fn has_expired(version: &Version, at: VirtualTime) -> bool {
-    version.item.as_ref().is_some_and(|item| is_expired(&Plan::expiry(), item, Date(at.0)))
+    Plan::has_expired(version.item.as_ref(), at.0)
 }
 
 fn covered_by(note: &Note) -> Option<Situation> {

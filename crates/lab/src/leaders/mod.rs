@@ -19,9 +19,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::{ClientId, Duration, EventSeq, VirtualTime};
 use ringscope_engine::causality::HybridTime;
-use ringscope_engine::protocol::{
-    Action, ClientRequest, Condition, Freshness, Guard, Overrides, Write,
-};
+use ringscope_engine::protocol::Freshness;
 use ringscope_engine::sim::{Command, World};
 
 use self::history::History;
@@ -30,7 +28,7 @@ use crate::ending::{
     End, Purpose, catch_panic, check_snapshot, healing, lost_by, partitions_survive, violation,
 };
 use crate::plan::{Plan, Step};
-use crate::request::{Expected, PlannedRequest, SentContext, TablePart};
+use crate::request::{PlannedRequest, SentContext};
 use crate::violation::{Invariant, Violation};
 
 /// Attempts of a request after healing. Timeouts are so short that some fail without any fault.
@@ -46,8 +44,7 @@ pub(super) struct LeaderRun<'a> {
 
 impl<'a> LeaderRun<'a> {
     pub fn new(plan: &'a Plan, purpose: Purpose) -> Self {
-        let world =
-            World::with_trace(plan.config, purpose.mode()).expect("a plan's configuration works");
+        let world = purpose.world(plan);
         Self { plan, purpose, world, next_event: EventSeq(0), history: History::new(plan) }
     }
 
@@ -72,9 +69,7 @@ impl<'a> LeaderRun<'a> {
             }
         }
         self.advance_to(self.plan.heal_at)?;
-        if self.purpose.checks_snapshot() {
-            check_snapshot(&self.world)?;
-        }
+        check_snapshot(&self.world, self.purpose)?;
         healing(&self.world).into_iter().for_each(|command| self.give(command));
         // Items expire within seconds, and tombstones are collected within a minute.
         let rest = Duration::from_ms(if self.plan.waits_for_collection { 60_000 } else { 7_000 });
@@ -101,54 +96,23 @@ impl<'a> LeaderRun<'a> {
 
     fn advance_to(&mut self, at: VirtualTime) -> Result<(), Violation> {
         self.world.run_until(at);
-        self.world
-            .trace()
-            .since(self.next_event)
-            .iter()
-            .try_for_each(|it| self.history.take(it))?;
-        self.next_event = self.world.trace().end();
-        if self.purpose != Purpose::Show {
-            self.world.take_events(Vec::new());
-        }
-        Ok(())
+        let events = self.purpose.events(&mut self.world, &mut self.next_event, Vec::new());
+        events.iter().try_for_each(|event| self.history.take(event))
     }
 
-    fn ask(&mut self, client: ClientId, number: u8, planned: PlannedRequest) {
-        let (plan, key) = (self.plan, self.plan.key(number));
-        let put = || Write::Put(plan.item(number, self.history.request_count()));
-        let guard = |expected| {
-            Some(Guard::Version(match (expected, self.history.last_returned(client, &key)) {
-                (Expected::LastReturned, Some(stamp)) => Condition::VersionIs(stamp),
-                _ => Condition::Absent,
-            }))
-        };
-        let page = |part, freshness| Action::Page(Arc::new(plan.page(number, part, freshness)));
-        let action = match planned {
-            PlannedRequest::Get => Action::Get,
-            PlannedRequest::GetConsistent => Action::GetConsistent,
-            PlannedRequest::Put(_) => Action::Write(put(), None),
-            PlannedRequest::Delete(_) => Action::Write(Write::Delete, None),
-            PlannedRequest::PutIf(expected) => Action::Write(put(), guard(expected)),
-            PlannedRequest::DeleteIf(expected) => Action::Write(Write::Delete, guard(expected)),
-            PlannedRequest::Count { again } => plan.count(number, again),
-            PlannedRequest::Page { part, consistent } => page(part, Freshness::of(consistent)),
-            // Every other one reads the changes since then.
-            PlannedRequest::Past { share } => {
-                let settled = self.world.settled().0;
-                let at = HybridTime::end_of(settled * u64::from(share) / 1_000);
-                let stream = Freshness::Between(at, HybridTime::end_of(settled));
-                page(
-                    TablePart::All { limit: u32::MAX },
-                    if share % 2 == 0 { Freshness::AsOf(at) } else { stream },
-                )
+    fn ask(&mut self, client: ClientId, key: u8, planned: PlannedRequest) {
+        // Every other read of the past reads the changes since then.
+        let past = |share: u16| {
+            let settled = self.world.settled().0;
+            let at = HybridTime::end_of(settled * u64::from(share) / 1_000);
+            match share % 2 {
+                0 => Freshness::AsOf(at),
+                _ => Freshness::Between(at, HybridTime::end_of(settled)),
             }
         };
-        let key = match &action {
-            Action::Page(page) => page.key().expect("a plan's pages make sense"),
-            _ => key,
-        };
-        let request =
-            ClientRequest { client, key, action, overrides: Overrides::default(), context: None };
+        let number = self.history.request_count();
+        let last = self.history.last_returned(client, &self.plan.key(key));
+        let request = self.plan.request((client, key, planned), number, last, past);
         self.world.apply(Command::Request(Arc::new(request))).expect("every request is possible");
     }
 

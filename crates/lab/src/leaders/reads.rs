@@ -6,10 +6,11 @@ use std::sync::Arc;
 use ringscope_engine::base::{RequestId, VirtualTime};
 use ringscope_engine::causality::{HybridTime, Stamp};
 use ringscope_engine::data::{AttributeValue, Item, Number};
-use ringscope_engine::protocol::{Action, Freshness, Page, PageRequest, Span};
+use ringscope_engine::protocol::{Action, Freshness, Page, PageRequest};
 use ringscope_engine::storage::{ItemKey, Version};
 
 use super::history::{Committed, History, Verdict, has_expired};
+use crate::check::is_in;
 use crate::coverage::Situation;
 use crate::violation::Invariant;
 
@@ -133,19 +134,10 @@ fn versions(page: &Page, key: &ItemKey) -> impl Iterator<Item = Version> {
 
 /// Returns the place of an item in the order of a query or scan; `None` if that does not cover it.
 fn rank(request: &PageRequest, key: &ItemKey, item: &Item) -> Option<(Option<Number>, ItemKey)> {
-    let is_inside = match &request.span {
-        Span::Collection { partition, sort } => {
-            key.key().partition() == partition
-                && key.key().sort().is_none_or(|it| sort.contains(it))
-        }
-        Span::Segment { .. } | Span::Nearest(_) => true,
-    };
-    let is_new =
-        request.after.as_ref().is_none_or(|it| if request.reverse { key < it } else { key > it });
     let value = match request.order().map(|order| item.get(&order.attribute.name)) {
         None => None,
         Some(Some(AttributeValue::N(number))) => Some(*number),
         Some(_) => return None,
     };
-    (is_inside && is_new).then(|| (value, key.clone()))
+    is_in(request, key).then(|| (value, key.clone()))
 }

@@ -6,7 +6,7 @@ use super::{Reads, items, table, without_repair};
 use ringscope_engine::base::{ClientId, Duration, RandomStream, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
-use ringscope_engine::protocol::{Action, Answer, ClientRequest, Overrides, Write};
+use ringscope_engine::protocol::{Action, Answer, Write};
 use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, TraceMode, World};
 use ringscope_engine::storage::ItemKey;
 
@@ -101,14 +101,8 @@ impl Observer {
     }
 
     fn send(&mut self, item: &ItemKey, action: Action) -> RequestId {
-        let wanted = ClientRequest {
-            client: ClientId(self.stream.below(CLIENTS) as u16),
-            key: item.clone(),
-            action,
-            overrides: Overrides::default(),
-            context: None,
-        };
-        let begun = self.world.apply(Command::Request(Arc::new(wanted)));
+        let client = ClientId(self.stream.below(CLIENTS) as u16);
+        let begun = self.world.apply(Command::plain_request(client, item.clone(), action));
         begun.expect("the request is valid").expect("a request has a number")
     }
 
