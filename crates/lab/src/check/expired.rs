@@ -19,11 +19,9 @@ impl Checker {
         let is_right = self
             .writer(number as u8, expired.dot)
             .is_some_and(|known| has_expired(known) || known.is_update && of_item.any(has_expired));
-        if !is_right {
-            return self.fail(Invariant::OnlyExpiredGoes, || {
-                format!("version {expired} of {key} was deleted as expired, but has not expired")
-            });
-        }
+        self.demand(is_right, Invariant::OnlyExpiredGoes, || {
+            format!("version {expired} of {key} was deleted as expired, but has not expired")
+        })?;
         let order = self.order;
         let item = &mut self.items[number];
         if item.swept.insert(stamp, expired).is_none() {

@@ -2,7 +2,7 @@
 
 use std::sync::Arc;
 
-use super::known::{Known, KnownItem};
+use super::known::{Before, Known, KnownItem};
 use super::{Checker, Verdict};
 use crate::ending::add_to_digest;
 use crate::{Invariant, Situation};
@@ -12,19 +12,17 @@ use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{Action, Answer, ClientRequest, Failure};
 
 impl Checker {
-    pub(super) fn ask(&mut self, request: RequestId, client_request: &ClientRequest) -> Verdict {
-        if let Action::Page(_) = client_request.action {
-            return self.ask_page(request, client_request);
-        }
-        let key = self.items.iter().position(|item| item.key == client_request.key);
-        let key = key.expect("only a plan's items are asked for");
-        let known = Known::new(key as u8, client_request, self.order, self.items[key].before());
-        let is_plain =
-            client_request.action.is_write() && !client_request.action.depends_on_found();
-        self.items[key].has_plain_writes |= is_plain;
+    pub(super) fn ask(&mut self, request: RequestId, client_request: &ClientRequest) {
         assert_eq!(request.0 as usize, self.requests.len(), "requests are numbered from 0");
+        if let Action::Page(_) = client_request.action {
+            let pages = self.items.iter().map(KnownItem::before).collect();
+            let known = Known::new(0, client_request, self.order, Before::default());
+            return self.requests.push(Known { pages, ..known });
+        }
+        let key = self.number_of(&client_request.key);
+        let known = Known::new(key as u8, client_request, self.order, self.items[key].before());
+        self.items[key].has_plain_writes |= known.is_plain_write();
         self.requests.push(known);
-        Ok(())
     }
 
     pub(super) fn judge(&mut self, request: RequestId, answer: &Answer) -> Verdict {
@@ -103,10 +101,9 @@ impl Checker {
             && self.is_strict()
             && known.context.is_none()
             && self.meets_plain_writes(request)
-            && returned.is_some_and(|returned| stamp <= returned)
+            && let Some(returned) = returned.filter(|returned| stamp <= *returned)
         {
             return self.fail(Invariant::RealTimeOrder, || {
-                let returned = returned.expect("it was compared");
                 format!(
                     "{request} was written as {stamp}, but {returned} had been returned before it began"
                 )
@@ -247,12 +244,10 @@ impl Checker {
         };
         let unreported = &self.items[usize::from(key)].unreported_tombstones;
         let is_unreported = item.is_none() && unreported.contains_key(&stamp.dot);
-        match is_unreported || self.writer(key, stamp.dot).is_some_and(is_right) {
-            true => Ok(()),
-            false => self.fail(Invariant::NothingInvented, || {
-                format!("{request} read {stamp}, but no request wrote that content")
-            }),
-        }
+        let is_written = is_unreported || self.writer(key, stamp.dot).is_some_and(is_right);
+        self.demand(is_written, Invariant::NothingInvented, || {
+            format!("{request} read {stamp}, but no request wrote that content")
+        })
     }
 
     /// Checks a read where siblings are kept.
@@ -280,13 +275,10 @@ impl Checker {
             let Some(stamp) = known.stamp else { continue };
             let is_seen = context.contains(stamp.dot)
                 && (returned(stamp.dot) || known.is_delete() || known.is_replaced);
-            if !is_seen && !self.is_collected(key, stamp.dot) {
-                return self.fail(Invariant::AcknowledgedIsSeen, || {
-                    format!(
-                        "{request} did not return {stamp}, which was acknowledged before it began"
-                    )
-                });
-            }
+            let is_covered = is_seen || self.is_collected(key, stamp.dot);
+            self.demand(is_covered, Invariant::AcknowledgedIsSeen, || {
+                format!("{request} did not return {stamp}, which was acknowledged before it began")
+            })?;
         }
         let replaced = items.iter().find(|(stamp, _)| before.replaced.contains(stamp.dot));
         match replaced {

@@ -28,6 +28,7 @@ use ringscope_engine::data::Resolution;
 use ringscope_engine::protocol::{Capability, QuorumMode, ReadRepair, Timestamps};
 use ringscope_engine::ring::Placement;
 use ringscope_engine::sim::{ClusterConfig, Event, EventKind};
+use ringscope_engine::storage::ItemKey;
 
 pub(super) use pages::is_in;
 pub(super) use past::Rows;
@@ -36,7 +37,7 @@ pub(super) use rest::{index_lag, why_not_at_rest};
 type Verdict = Result<(), Violation>;
 
 /// The promises of a configuration, while few enough disks are lost.
-#[derive(Clone, Copy, Debug)]
+#[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Promises {
     /// Reads see every acknowledged write, because R + W > N.
     strict: bool,
@@ -85,6 +86,7 @@ impl Promises {
 }
 
 /// The checker, with its knowledge of a run.
+#[derive(Default)]
 pub(super) struct Checker {
     promises: Promises,
     keeps_siblings: bool,
@@ -122,22 +124,9 @@ impl Checker {
         Self {
             promises: Promises::of(config),
             keeps_siblings: *resolution == Resolution::Siblings,
-            expires: false,
-            now: VirtualTime::ZERO,
-            order: 0,
-            requests: Vec::new(),
             items: KnownItem::all(plan),
             coverage,
-            given: 0,
-            commanded: 0,
-            losses: Vec::new(),
-            any_disk_lost: false,
-            any_index_dropped: false,
-            any_clock_set: false,
-            too_many_lost: false,
-            too_many_lost_for_rounds: false,
-            has_survivors: false,
-            answers: 0,
+            ..Self::default()
         }
     }
 
@@ -150,9 +139,10 @@ impl Checker {
         self.order += 1;
         match &event.kind {
             EventKind::Asked { request, client_request } => self.ask(*request, client_request),
-            EventKind::Answered { request, answer, .. } => self.judge(*request, answer),
-            kind => self.notice(kind),
+            EventKind::Answered { request, answer, .. } => self.judge(*request, answer)?,
+            kind => self.notice(kind)?,
         }
+        Ok(())
     }
 
     /// Number of nodes without their data if `node` lost its disk now.
@@ -221,6 +211,10 @@ impl Checker {
     /// Whether plain writes and reads follow real time.
     fn keeps_real_time(&self) -> bool {
         self.promises.monotonic && self.promises.orders_plain_writes(self.any_clock_set)
+    }
+
+    fn number_of(&self, key: &ItemKey) -> usize {
+        self.items.iter().position(|item| item.key == *key).expect("only a plan's items are there")
     }
 
     fn known(&self, request: RequestId) -> &Known {

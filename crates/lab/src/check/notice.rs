@@ -1,9 +1,9 @@
 //! Handles events other than requests and responses: notes of nodes, commands and faults.
 
+use super::rounds::content_of;
 use super::{Checker, Verdict};
 use crate::{Plan, Situation};
 use ringscope_engine::base::{NodeId, RequestId};
-use ringscope_engine::data::AttributeValue;
 use ringscope_engine::protocol::{Cause, Note, Vote};
 use ringscope_engine::ring::{Change, OperatorRequest, TopologyChange};
 use ringscope_engine::sim::{Alteration, Command, EventKind, Loss, World};
@@ -105,8 +105,8 @@ impl Checker {
             }
             Note::Collected { key, stamp } => {
                 self.coverage.add(Situation::Collected);
-                let item = self.items.iter_mut().find(|item| item.key == *key);
-                let collected = &mut item.expect("only a plan's items are there").collected;
+                let number = self.number_of(key);
+                let collected = &mut self.items[number].collected;
                 if !collected.contains(stamp) {
                     collected.push(*stamp);
                 }
@@ -207,10 +207,7 @@ impl Checker {
         if self.writer(key, version.dot()).is_some() {
             return Ok(());
         }
-        let number = version.item.as_ref().and_then(|item| match item.get("v") {
-            Some(AttributeValue::S(number)) => number.parse().ok(),
-            _ => None,
-        });
+        let number = content_of(version.item.as_ref()).and_then(|(put, _)| put);
         if let Some(number) = number.filter(|number| *number < self.requests.len() as u64) {
             self.learn(RequestId(number), version.stamp)?;
             self.requests[number as usize].is_durable = true;

@@ -9,39 +9,24 @@ use crate::{Invariant, Situation};
 use ringscope_engine::base::RequestId;
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{Item, KeyValue};
-use ringscope_engine::protocol::{Action, ClientRequest, LocalOrder, Page, PageRequest, Span};
+use ringscope_engine::protocol::{Action, LocalOrder, Page, PageRequest, Span};
 use ringscope_engine::storage::ItemKey;
 
 impl Checker {
-    pub(super) fn ask_page(
-        &mut self,
-        request: RequestId,
-        client_request: &ClientRequest,
-    ) -> Verdict {
-        assert_eq!(request.0 as usize, self.requests.len(), "requests are numbered from 0");
-        let mut known = Known::new(0, client_request, self.order, Before::default());
-        known.pages = self.items.iter().map(|item| item.before()).collect();
-        self.requests.push(known);
-        Ok(())
-    }
-
     /// Checks that a page has each item once, in order, with content that was written, and only
     /// items in its range. A strongly consistent page must also have everything that was
     /// acknowledged before.
     pub(super) fn judge_page(&mut self, request: RequestId, page: &Page) -> Verdict {
         let Action::Page(requested) = self.known(request).action.clone() else { return Ok(()) };
-        if !is_in_order(&requested, page)
-            || !page.items.iter().all(|(key, _)| is_in(&requested, key))
-        {
-            return self.fail(Invariant::PageInOrder, || format!("{request} returned {page}"));
-        }
+        let is_inside = page.items.iter().all(|(key, _)| is_in(&requested, key));
+        self.demand(is_in_order(&requested, page) && is_inside, Invariant::PageInOrder, || {
+            format!("{request} returned {page}")
+        })?;
         self.coverage
             .add_if(page.items.len() > 1 && !requested.is_scan(), Situation::CollectionRead);
         page.stamps.iter().for_each(|stamp| self.digest_stamp(*stamp));
         for ((key, item), stamp) in page.items.iter().zip(&page.stamps) {
-            let number = self.items.iter().position(|known| known.key == *key);
-            let number = number.expect("only a plan's items are there") as u8;
-            self.check_written(request, number, *stamp, Some(item))?;
+            self.check_written(request, self.number_of(key) as u8, *stamp, Some(item))?;
         }
         if let Some(at) = requested.as_of() {
             let last = page.last.as_ref();
@@ -68,8 +53,7 @@ impl Checker {
         let content = content_of(index.map(|index| &page.items[index].1));
         let Before { acknowledged, highest_returned: returned, .. } =
             self.known(request).pages[usize::from(number)];
-        let item = &self.items[usize::from(number)];
-        let meets = self.promises.exclusive || !item.is_mixed();
+        let meets = self.promises.exclusive || !self.items[usize::from(number)].is_mixed();
         if self.is_strict() && meets {
             let floors = [
                 (acknowledged, Invariant::AcknowledgedIsRead),

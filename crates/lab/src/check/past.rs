@@ -90,27 +90,14 @@ impl Checker {
             let found = rows.find(|(key, _)| key.key() == item.key.key()).map(|(_, item)| *item);
             let is_right = match found {
                 None => floor.is_none_or(|floor| self.was_deleted(number, floor, at)),
-                Some(found) => self.may_have_been(number, floor, at, found),
+                Some(_) => self.writers_between(number, floor, at).any(|known| known.writes(found)),
             };
-            if !is_right {
+            self.demand(is_right, Invariant::RestoreIsExact, || {
                 let (key, at) = (&item.key, at.clock_us());
-                return self.fail(Invariant::RestoreIsExact, || {
-                    format!("{key} was restored to {at}µs as {found:?}, but was {floor:?} then")
-                });
-            }
+                format!("{key} was restored to {at}µs as {found:?}, but was {floor:?} then")
+            })?;
         }
         Ok(())
-    }
-
-    /// Whether a request wrote this item with a stamp up to `at`, and not below `floor`.
-    fn may_have_been(
-        &self,
-        number: u8,
-        floor: Option<Stamp>,
-        at: HybridTime,
-        found: &Arc<Item>,
-    ) -> bool {
-        self.writers_between(number, floor, at).any(|known| known.writes(Some(found)))
     }
 
     /// Returns the requests that wrote a version from `floor` up to `at`. Rounds may have proposed
@@ -156,11 +143,8 @@ impl Checker {
             rows.into_iter().map(entry).collect()
         };
         let (source, restored) = (by_name(source), by_name(restored));
-        match source == restored {
-            true => Ok(()),
-            false => self.fail(Invariant::RestoreIsExact, || {
-                format!("the new table has {:?}, not {:?}", restored.keys(), source.keys())
-            }),
-        }
+        self.demand(source == restored, Invariant::RestoreIsExact, || {
+            format!("the new table has {:?}, not {:?}", restored.keys(), source.keys())
+        })
     }
 }

@@ -113,15 +113,10 @@ pub(crate) fn index_lag(world: &World) -> Option<String> {
 }
 
 impl Checker {
-    /// Whether an index may differ from its table for a while at rest. After the loss of a disk, or
-    /// if an index was dropped and added again, background work has to find the differences.
-    pub fn may_lag(&self) -> bool {
-        self.any_disk_lost || self.any_index_dropped
-    }
-
-    /// Returns the difference between an index and its table, if it is still allowed.
+    /// Returns the difference between an index and its table, if it is still allowed. After the loss
+    /// of a disk, or if an index was dropped and added again, background work has to find it.
     pub fn lag(&self, world: &World) -> Option<String> {
-        self.may_lag().then(|| index_lag(world)).flatten()
+        (self.any_disk_lost || self.any_index_dropped).then(|| index_lag(world)).flatten()
     }
 
     /// Checks a world at rest.
@@ -132,11 +127,9 @@ impl Checker {
         let forwarded = world.traffic().of(MessageKind::Forward).messages > 0;
         self.coverage.add_if(forwarded, Situation::Forwarded);
         for node in (0..world.config().nodes).map(NodeId) {
-            if !world.store_adds_up(node) {
-                return self.fail(Invariant::StateAtRest, || {
-                    format!("the data of {node} differ from a replay of its commit log")
-                });
-            }
+            self.demand(world.store_adds_up(node), Invariant::StateAtRest, || {
+                format!("the data of {node} differ from a replay of its commit log")
+            })?;
         }
         self.expires = world.tables().any(|table| table.expiry.is_some());
         if let Some(why) = index_lag(world) {
@@ -160,17 +153,12 @@ impl Checker {
                 known.stamp == Some(version.stamp) || self.is_ballot(key, version.stamp)
             };
             let is_right = |known: &Known| is_its(known) && known.writes(version.item.as_ref());
-            let is_known = self.writer(key, version.dot()).is_some_and(is_right);
-            if !is_known
-                && !self.items[usize::from(key)].unreported_tombstones.contains_key(&version.dot())
-            {
-                return self.fail(Invariant::NothingInvented, || {
-                    format!(
-                        "at the end {} has {}, but no request wrote that content",
-                        item.key, version.stamp
-                    )
-                });
-            }
+            let is_known = self.writer(key, version.dot()).is_some_and(is_right)
+                || item.unreported_tombstones.contains_key(&version.dot());
+            self.demand(is_known, Invariant::NothingInvented, || {
+                let (key, stamp) = (&item.key, version.stamp);
+                format!("at the end {key} has {stamp}, but no request wrote that content")
+            })?;
         }
         let context = held.map(Held::context).unwrap_or_default();
         for write in item.writes.values() {

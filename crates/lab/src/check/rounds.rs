@@ -34,9 +34,7 @@ impl Checker {
             }
             Note::Undecided { request, key } => {
                 self.coverage.add(Situation::PageSettled);
-                let item = self.items.iter().position(|item| item.key == *key);
-                let item = item.expect("only a plan's items are there");
-                self.requests[request.0 as usize].key = item as u8;
+                self.requests[request.0 as usize].key = self.number_of(key) as u8;
             }
             Note::Prepares { request, .. } => {
                 let known = &mut self.requests[request.0 as usize];
@@ -164,12 +162,9 @@ impl Checker {
                     }
                     Condition::VersionIs(stamp) => found == Some(stamp),
                 };
-                match holds {
-                    false => Ok(()),
-                    true => self.fail(Invariant::OneConditionWins, || {
-                        format!("{request} was refused, although its condition held")
-                    }),
-                }
+                self.demand(!holds, Invariant::OneConditionWins, || {
+                    format!("{request} was refused, although its condition held")
+                })
             }
             _ => Ok(()),
         }
