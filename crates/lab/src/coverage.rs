@@ -2,19 +2,20 @@
 
 use std::fmt;
 
-macro_rules! situations {
-    ($($(#[$doc:meta])* $name:ident = $label:literal),+ $(,)?) => {
-        /// A fault or a mechanism that a run can have.
+/// Defines an enumeration whose variants are displayed as their labels.
+macro_rules! labelled {
+    ($(#[$about:meta])* $kind:ident: $($(#[$doc:meta])* $name:ident = $label:literal),+ $(,)?) => {
+        $(#[$about])*
         #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-        pub enum Situation {
+        pub enum $kind {
             $($(#[$doc])* $name,)+
         }
 
-        impl Situation {
-            pub const ALL: &'static [Situation] = &[$(Situation::$name),+];
+        impl $kind {
+            pub const ALL: &'static [Self] = &[$(Self::$name),+];
         }
 
-        impl fmt::Display for Situation {
+        impl fmt::Display for $kind {
             fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
                 f.pad(match self {
                     $(Self::$name => $label,)+
@@ -24,7 +25,11 @@ macro_rules! situations {
     };
 }
 
-situations! {
+pub(crate) use labelled;
+
+labelled! {
+    /// A fault or a mechanism that a run can have.
+    Situation:
     Crash = "crash",
     Restart = "restart",
     Wipe = "lost disk",

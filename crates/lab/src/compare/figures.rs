@@ -4,39 +4,31 @@ use super::{Compared, Results};
 use ringscope_engine::base::{Duration, hundredths};
 use ringscope_engine::travel::{Histogram, Outcomes};
 
+/// The figures of the reads or of the writes, named after that operation.
+macro_rules! latencies {
+    ($operation:literal, $outcomes:expr) => {{
+        let Outcomes { latency, failed } = $outcomes;
+        [
+            (concat!($operation, "s"), latency.total().to_string()),
+            (concat!($operation, "_p10_us"), span(latency.permille(100))),
+            (concat!($operation, "_p50_us"), span(latency.permille(500))),
+            (concat!($operation, "_p90_us"), span(latency.permille(900))),
+            (concat!($operation, "_p99_us"), span(latency.permille(990))),
+            (concat!($operation, "_p999_us"), span(latency.permille(999))),
+            (concat!($operation, "_max_us"), span(most(latency))),
+            (concat!($operation, "s_failed"), failed.to_string()),
+        ]
+    }};
+}
+
 /// Returns all figures of a configuration with their names, which end in the unit. A value is a
 /// decimal number, or empty if there is none.
 pub fn figures(compared: &Compared) -> Vec<(&'static str, String)> {
     let Compared { results, freshness, .. } = compared;
     let Results { reads, writes, outage, differing, still_differing, .. } = results;
     let [messages, bytes] = results.traffic_per_request().map(hundredths);
-    let mut all = Vec::new();
-    all.extend(latencies(
-        reads,
-        [
-            "reads",
-            "read_p10_us",
-            "read_p50_us",
-            "read_p90_us",
-            "read_p99_us",
-            "read_p999_us",
-            "read_max_us",
-            "reads_failed",
-        ],
-    ));
-    all.extend(latencies(
-        writes,
-        [
-            "writes",
-            "write_p10_us",
-            "write_p50_us",
-            "write_p90_us",
-            "write_p99_us",
-            "write_p999_us",
-            "write_max_us",
-            "writes_failed",
-        ],
-    ));
+    let mut all = Vec::from(latencies!("read", reads));
+    all.extend(latencies!("write", writes));
     all.extend([
         ("reads_stale", results.stale.to_string()),
         ("reads_stale_percent", hundredths(results.stale_share() * 100.0)),
@@ -52,22 +44,6 @@ pub fn figures(compared: &Compared) -> Vec<(&'static str, String)> {
         ("fresh_999_permille_us", freshness.predicted.visibility(0.999).0.to_string()),
     ]);
     all
-}
-
-fn latencies(
-    Outcomes { latency, failed }: &Outcomes,
-    [count, p10, p50, p90, p99, p999, max, failures]: [&'static str; 8],
-) -> [(&'static str, String); 8] {
-    [
-        (count, latency.total().to_string()),
-        (p10, span(latency.permille(100))),
-        (p50, span(latency.permille(500))),
-        (p90, span(latency.permille(900))),
-        (p99, span(latency.permille(990))),
-        (p999, span(latency.permille(999))),
-        (max, span(most(latency))),
-        (failures, failed.to_string()),
-    ]
 }
 
 fn most(histogram: &Histogram) -> Option<Duration> {
