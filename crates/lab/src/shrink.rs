@@ -18,10 +18,10 @@ pub fn shrink(plan: &Plan, violation: &Violation) -> Plan {
         return plan.clone();
     }
     loop {
-        let before = (shrinker.best.clone(), shrinker.best.steps.len());
+        let before = shrinker.best.clone();
         shrinker.leave_out_steps();
         shrinker.simplify();
-        if shrinker.best == before.0 || shrinker.trials >= TRIALS {
+        if shrinker.best == before || shrinker.trials >= TRIALS {
             return shrinker.best;
         }
     }
@@ -41,7 +41,7 @@ impl Shrinker<'_> {
     }
 
     /// Keeps a plan if it still fails.
-    fn try_plan(&mut self, plan: Plan) -> bool {
+    fn try_plan(&mut self, plan: Plan) {
         let is_better = plan != self.best
             && plan.config.check().is_ok()
             && self.trials < TRIALS
@@ -49,7 +49,6 @@ impl Shrinker<'_> {
         if is_better {
             self.best = plan;
         }
-        is_better
     }
 
     fn leave_out_steps(&mut self) {

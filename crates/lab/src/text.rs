@@ -23,7 +23,7 @@ pub fn to_scenario(plan: &Plan, violation: Option<&Violation>) -> String {
         return text;
     };
     text += &session_log(&world);
-    for key in requested_keys(plan) {
+    for key in (0..Plan::KEYS).filter(|key| is_requested(plan, *key)) {
         let _ = writeln!(text, "replicas T {}", plan.key(key).key());
     }
     text + if plan.config.modes.has(Capability::Partitions) {
@@ -33,15 +33,8 @@ pub fn to_scenario(plan: &Plan, violation: Option<&Violation>) -> String {
     }
 }
 
-fn requested_keys(plan: &Plan) -> Vec<u8> {
-    let key = |step: &Step| match step {
-        Step::Ask { key, .. } => Some(*key),
-        Step::Fault(_) => None,
-    };
-    let mut keys: Vec<u8> = plan.steps.iter().filter_map(|(_, step)| key(step)).collect();
-    keys.sort_unstable();
-    keys.dedup();
-    keys
+fn is_requested(plan: &Plan, item: u8) -> bool {
+    plan.steps.iter().any(|(_, step)| matches!(step, Step::Ask { key, .. } if *key == item))
 }
 
 impl std::fmt::Display for Step {

@@ -1,6 +1,6 @@
 //! The configuration of a run.
 
-use super::{one_in_hundred, pick};
+use super::{is_drawn, one_in_hundred, pick};
 use crate::Bounds;
 use ringscope_engine::base::{Duration, RandomStream};
 use ringscope_engine::protocol::{Coordinators, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
@@ -23,14 +23,20 @@ pub(super) fn draw(seed: u64, bounds: &Bounds) -> ClusterConfig {
     ClusterConfig {
         nodes,
         vnodes: 1 + stream.below(8) as u16,
-        placement: placement(seed),
+        placement: match is_drawn(seed, "placement", 25) {
+            true => Placement::EqualRanges,
+            false => Placement::RandomTokens,
+        },
         n,
         r: bounds.r.unwrap_or(r).min(n),
         w: bounds.w.unwrap_or(w).min(n),
         seed,
         network,
         routing: if is_as_served(seed, "routing") { Routing::Healthy } else { routing },
-        coordinator: coordinator(seed),
+        coordinator: match is_drawn(seed, "coordinator", 10) {
+            true => Coordinators::Any,
+            false => Coordinators::Replica,
+        },
         timeout: timeout(&mut stream, network),
         modes: modes(&mut stream, is_as_served(seed, "timestamps")),
         data: SampleData::None,
@@ -39,23 +45,7 @@ pub(super) fn draw(seed: u64, bounds: &Bounds) -> ClusterConfig {
 
 /// Whether a setting has the value that the endpoint uses: in a quarter of the runs.
 fn is_as_served(seed: u64, setting: &str) -> bool {
-    one_in_hundred(&mut RandomStream::new(seed, setting), 25)
-}
-
-/// Mostly random tokens, else equal ranges.
-fn placement(seed: u64) -> Placement {
-    match one_in_hundred(&mut RandomStream::new(seed, "placement"), 25) {
-        true => Placement::EqualRanges,
-        false => Placement::RandomTokens,
-    }
-}
-
-/// Mostly the replicas, else any node.
-fn coordinator(seed: u64) -> Coordinators {
-    match one_in_hundred(&mut RandomStream::new(seed, "coordinator"), 10) {
-        true => Coordinators::Any,
-        false => Coordinators::Replica,
-    }
+    is_drawn(seed, setting, 25)
 }
 
 /// Draws R and W, mostly so that they overlap.

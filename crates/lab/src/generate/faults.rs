@@ -1,6 +1,6 @@
 //! Draws the faults of a run, with their start and end.
 
-use super::{Layout, Steps, one_in_hundred, pick};
+use super::{Layout, Steps, one_in_hundred, pick, sometimes_scheduled};
 use crate::Step;
 use ringscope_engine::base::{Duration, NodeId, RandomStream, VirtualTime};
 use ringscope_engine::sim::{ClusterConfig, Command, LinkFault, Skew, Split};
@@ -33,12 +33,10 @@ pub(super) fn draw(seed: u64, config: &ClusterConfig, layout: Layout, least: u32
 /// number of lost disks is limited, and whether one more is allowed is known only when its time
 /// comes.
 fn timed(stream: &mut RandomStream, at: VirtualTime, command: Command) -> (VirtualTime, Step) {
-    let is_loss = matches!(command, Command::Wipe(_));
-    if is_loss || !one_in_hundred(stream, 15) {
-        return (at, Step::Fault(command));
+    match command {
+        Command::Wipe(_) => (at, Step::Fault(command)),
+        _ => sometimes_scheduled(stream, 15, at, command),
     }
-    let given_at = VirtualTime(stream.below(at.0 + 1));
-    (given_at, Step::Fault(Command::Schedule { at, command: Box::new(command) }))
 }
 
 /// Draws the commands that begin a fault, each with the one that ends it.

@@ -13,20 +13,10 @@ use crate::plan::{Plan, Step};
 const LONGEST_PAUSE: u64 = 60;
 
 pub(super) fn fitting(mut plan: Plan) -> Plan {
-    let ClusterConfig { nodes, n, seed, network, routing, timeout, .. } =
-        bank::with_time(plan.config);
-    let mut stream = RandomStream::new(seed, "leaders");
-    let modes = modes(&mut stream, network.typical_us());
-    plan.config = ClusterConfig {
-        nodes,
-        n,
-        seed,
-        network,
-        routing,
-        timeout,
-        modes,
-        ..ClusterConfig::default()
-    };
+    let config = bank::with_time(plan.config).with_replication(ReplicationMode::Leader);
+    let mut stream = RandomStream::new(config.seed, "leaders");
+    let modes = modes(&mut stream, config.network.typical_us());
+    plan.config = ClusterConfig { modes, ..config };
     let longest_pause = Duration(LONGEST_PAUSE * modes.heartbeat.span().0);
     plan.steps.iter_mut().for_each(|step| adapt(step, modes.max_drift() as i32));
     plan.steps.sort_by_cached_key(|(at, _)| *at);
@@ -40,7 +30,7 @@ pub(super) fn fitting(mut plan: Plan) -> Plan {
         let order = match stream.below(2) {
             0 => Command::Divide(plan.key(stream.below(Plan::KEYS.into()) as u8)),
             _ => Command::HandOver(Handover {
-                from: NodeId(stream.below(nodes.into()) as u16),
+                from: NodeId(stream.below(config.nodes.into()) as u16),
                 to: None,
             }),
         };

@@ -15,7 +15,7 @@ use crate::PlannedRequest;
 use ringscope_engine::base::{Duration, RandomStream, VirtualTime};
 use ringscope_engine::data::Resolution;
 use ringscope_engine::protocol::{Capability, Interval, QuorumMode};
-use ringscope_engine::sim::ClusterConfig;
+use ringscope_engine::sim::{ClusterConfig, Command};
 
 /// The share of runs that are repeated, in percent. A repeated run takes four times as long.
 const REPEATED_PER_HUNDRED: u64 = 3;
@@ -42,10 +42,10 @@ impl Plan {
                 true => Resolution::Siblings,
                 false => Resolution::LastWriterWins,
             };
+        let last_wins = resolution == Resolution::LastWriterWins;
         let layout = lay_out(&mut stream, &mut config, bounds.ops);
         let losses = losses(&mut stream, &config);
-        let has_collections = resolution == Resolution::LastWriterWins
-            && is_drawn(seed, "collections", bounds.collections);
+        let has_collections = last_wins && is_drawn(seed, "collections", bounds.collections);
         let mut steps = workload::draw(seed, bounds.ops, layout, resolution, has_collections);
         steps.extend(faults::draw(seed, &config, layout, bounds.faults));
         let changes = topology::draw(seed, &config, layout, bounds.changes.into());
@@ -53,13 +53,11 @@ impl Plan {
             config.modes.balancer = topology::balancer(seed);
         }
         steps.extend(changes);
-        let is_indexed =
-            resolution == Resolution::LastWriterWins && is_drawn(seed, "indexes", bounds.indexes);
+        let is_indexed = last_wins && is_drawn(seed, "indexes", bounds.indexes);
         if is_indexed {
             steps.extend(index_changes(seed, layout));
         }
-        let keeps_past = resolution == Resolution::LastWriterWins
-            && (has_log || is_drawn(seed, "backups", bounds.backups));
+        let keeps_past = last_wins && (has_log || is_drawn(seed, "backups", bounds.backups));
         if keeps_past {
             look_back(seed, &mut steps);
         }
@@ -72,7 +70,7 @@ impl Plan {
         let heal_at = VirtualTime::ZERO + layout.span + Duration(stream.below(config.timeout.0));
         // A round may write an expired version again. Then the content at an earlier time is
         // unknown, so a plan that reads earlier times has either rounds or expiry.
-        let expires = resolution == Resolution::LastWriterWins
+        let expires = last_wins
             && (has_log || !(keeps_past && has_rounds(&steps)))
             && is_drawn(seed, "expiry", bounds.expiry);
         if expires {
@@ -101,10 +99,7 @@ impl Plan {
 }
 
 fn has_rounds(steps: &Steps) -> bool {
-    steps.iter().any(|(_, step)| match step {
-        Step::Ask { planned, .. } => planned.is_by_round(),
-        Step::Fault(_) => false,
-    })
+    steps.iter().any(|(_, step)| matches!(step, Step::Ask { planned, .. } if planned.is_by_round()))
 }
 
 /// Chooses the length of the run, and the intervals of background work to match: short enough that
@@ -153,6 +148,20 @@ fn one_in_hundred(stream: &mut RandomStream, share: u64) -> bool {
 
 fn pick<T: Copy>(stream: &mut RandomStream, all: &[T]) -> T {
     all[stream.below(all.len() as u64) as usize]
+}
+
+/// Returns the step for a command at a time. This percentage of commands is scheduled in advance.
+fn sometimes_scheduled(
+    stream: &mut RandomStream,
+    share: u64,
+    at: VirtualTime,
+    command: Command,
+) -> (VirtualTime, Step) {
+    if !one_in_hundred(stream, share) {
+        return (at, Step::Fault(command));
+    }
+    let given_at = VirtualTime(stream.below(at.0 + 1));
+    (given_at, Step::Fault(Command::Schedule { at, command: Box::new(command) }))
 }
 
 /// The steps of a plan, with their times.

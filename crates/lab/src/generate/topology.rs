@@ -1,6 +1,6 @@
 //! Draws changes of the topology, which happen during other faults.
 
-use super::{Layout, Steps, one_in_hundred, pick};
+use super::{Layout, Steps, one_in_hundred, pick, sometimes_scheduled};
 use crate::Step;
 use ringscope_engine::base::{Duration, NodeId, RandomStream, VirtualTime};
 use ringscope_engine::protocol::load::Policy;
@@ -24,15 +24,7 @@ pub(super) fn draw(seed: u64, config: &ClusterConfig, layout: Layout, share: u64
             let at = at + Duration(stream.below(4 * config.timeout.0));
             steps.push((at, Step::Fault(Command::ChangeTopology(OperatorRequest::Cancel))));
         }
-        let command = Command::ChangeTopology(request);
-        match one_in_hundred(&mut stream, 10) {
-            true => {
-                let given_at = VirtualTime(stream.below(at.0 + 1));
-                let command = Box::new(command);
-                steps.push((given_at, Step::Fault(Command::Schedule { at, command })));
-            }
-            false => steps.push((at, Step::Fault(command))),
-        }
+        steps.push(sometimes_scheduled(&mut stream, 10, at, Command::ChangeTopology(request)));
     }
     steps
 }
