@@ -97,18 +97,10 @@ impl Reason {
                 found(it),
                 name(maker)
             ),
-            Reason::Stale { operation: it, after } if is_read(after) => format!(
-                "{} {} the old value after {} had returned the new one.",
-                name(it),
-                found(it),
-                name(after)
-            ),
-            Reason::Stale { operation: it, after } => format!(
-                "{} {} the old value after {} had replaced it.",
-                name(it),
-                found(it),
-                name(after)
-            ),
+            Reason::Stale { operation: it, after } => {
+                let did = if is_read(after) { "returned the new one" } else { "replaced it" };
+                format!("{} {} the old value after {} had {did}.", name(it), found(it), name(after))
+            }
             Reason::ReplacedTwice { one, other } => format!(
                 "{} and {} replaced the same value, but only one of them can.",
                 name(one),

@@ -88,6 +88,11 @@ impl Remark {
     /// Writes the finding as a sentence.
     pub fn sentence(&self, compared: &[Compared]) -> String {
         let name = |at: usize| &compared[at].name;
+        // The configuration that has it, and one that does not.
+        let with = |which: usize, without: Option<usize>| match without {
+            Some(without) => format!("with {}, none with {}", name(which), name(without)),
+            None => format!("with {}", name(which)),
+        };
         match *self {
             Remark::Faster { operation, fast, slow, times, others } => {
                 let (these, those) = match operation {
@@ -105,23 +110,12 @@ impl Remark {
                 format!("{these} are {times} times as fast with {fast} as with {slow}{others}.")
             }
             Remark::EquallyFast => "All configurations answer equally fast.".to_owned(),
-            Remark::Stale { which, share, fresh } => {
-                let none = fresh.map(|fresh| format!(", none with {}", name(fresh)));
-                let which = name(which);
-                match one_in(share) {
-                    Some(count) => {
-                        format!(
-                            "1 read in {count} is stale with {which}{}.",
-                            none.unwrap_or_default()
-                        )
-                    }
-                    None => format!(
-                        "{}% of the reads are stale with {which}{}.",
-                        percent(share),
-                        none.unwrap_or_default()
-                    ),
+            Remark::Stale { which, share, fresh } => match one_in(share) {
+                Some(count) => format!("1 read in {count} is stale {}.", with(which, fresh)),
+                None => {
+                    format!("{}% of the reads are stale {}.", percent(share), with(which, fresh))
                 }
-            }
+            },
             Remark::NeverStale => "No read is stale.".to_owned(),
             Remark::StaleAtOnce { which, share } => format!(
                 "No read is stale here. With {}, {}% of the reads right after a write would be stale.",
@@ -129,13 +123,7 @@ impl Remark {
                 percent(share)
             ),
             Remark::Failed { which, share, without } => {
-                let none = without.map(|without| format!(", none with {}", name(without)));
-                format!(
-                    "{}% of the requests fail with {}{}.",
-                    percent(share),
-                    name(which),
-                    none.unwrap_or_default()
-                )
+                format!("{}% of the requests fail {}.", percent(share), with(which, without))
             }
         }
     }

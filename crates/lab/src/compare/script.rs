@@ -163,17 +163,14 @@ fn names(found: &[(ClusterConfig, Vec<String>)]) -> Vec<String> {
         let mut values = settings.iter().flatten().filter(|(it, _)| it == name);
         values.next().is_some_and(|first| values.any(|other| other != first))
     };
-    let own_lines = |own: &[String]| match found.iter().all(|(_, other)| other == own) {
-        true => String::new(),
-        false if own.is_empty() => String::new(),
-        false => own.join(", "),
+    let own_lines = |own: &[String]| {
+        (!own.is_empty() && found.iter().any(|(_, other)| other != own)).then(|| own.join(", "))
     };
     let mut names: Vec<String> = Vec::new();
     for ((_, own), settings) in found.iter().zip(&settings) {
         let words = settings.iter().filter(|(name, _)| differs(name));
         let words = words.map(|(name, value)| format!("{name}={value}"));
-        let words = words.chain(Some(own_lines(own)).filter(|own| !own.is_empty()));
-        let name = words.collect::<Vec<_>>().join(" ");
+        let name = words.chain(own_lines(own)).collect::<Vec<_>>().join(" ");
         names.push(if name.is_empty() { "unchanged".to_owned() } else { name });
     }
     // Two that are the same get numbers.

@@ -47,7 +47,7 @@ pub fn read(text: &str) -> Result<Vec<Call>> {
     let text = text.trim_start_matches('\u{feff}');
     let events = match maps::Notation::of(text) {
         Some(notation) => maps::events(text, notation)?,
-        None => events(text)?,
+        None => (1..).zip(text.lines()).filter_map(|(line, text)| event(line, text)).collect(),
     };
     if events.is_empty() {
         let what = "there is no operation in this file. A history has lines such as: 3 :invoke \
@@ -120,11 +120,7 @@ impl EventKind {
 /// A time in billionths of whatever unit the file has.
 type Time = i128;
 
-/// Returns the events in a log. Lines about anything else are skipped.
-fn events(text: &str) -> Result<Vec<Event>> {
-    Ok((1..).zip(text.lines()).filter_map(|(line, text)| event(line, text)).collect())
-}
-
+/// Returns the event in a line of a log; `None` if the line is about anything else.
 fn event(line: usize, text: &str) -> Option<Event> {
     let types = [":invoke", ":ok", ":fail", ":info"];
     let is_apart = |at: usize, word: &str| {

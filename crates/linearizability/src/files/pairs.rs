@@ -138,13 +138,10 @@ fn action(invoke: &Event, result: &Event, [given, got]: [Datum; 2]) -> Result<Op
         "acquire" | "lock" => swap(None, Some(LOCKED.to_owned())),
         "release" | "unlock" => swap(Some(LOCKED.to_owned()), None),
         "cas" | "compare-and-set" => {
-            let Datum::List(pair) = given else {
-                return Err(mistake("the value of a cas must be [old new]".to_owned()));
+            let (from, to) = match given {
+                Datum::List(pair) if pair.len() == 2 => (pair[0].text(), pair[1].text()),
+                _ => return Err(mistake("the value of a cas must be [old new]".to_owned())),
             };
-            let [from, to] = pair.as_slice() else {
-                return Err(mistake("the value of a cas must be [old new]".to_owned()));
-            };
-            let (from, to) = (from.text(), to.text());
             // In place of the values, a log has the cause of another failure.
             if !had_effect && result.compares && matches!(got, Datum::List(_)) {
                 return Ok(Some(Action::Mismatch { from, to }));
