@@ -1,10 +1,10 @@
 //! Tests that deliberate mistakes in backups and point-in-time recovery violate an invariant.
 //! Without the mistake the same runs must pass.
 
-use super::{BOUNDS, catch, last_writer_wins};
+use super::{BOUNDS, catch, last_writer_wins, unrepaired};
 use crate::*;
 use ringscope_engine::base::Mutation;
-use ringscope_engine::protocol::{Interval, ReadRepair, Switch};
+use ringscope_engine::protocol::Interval;
 
 /// Every run reads earlier times and restores the table.
 const WITH_BACKUPS: Bounds = Bounds { backups: 100, ops: 200, ..BOUNDS };
@@ -12,13 +12,6 @@ const WITH_BACKUPS: Bounds = Bounds { backups: 100, ops: 200, ..BOUNDS };
 const ALONE: Bounds = Bounds { n: Some(1), r: Some(1), w: Some(1), faults: 30, ..WITH_BACKUPS };
 
 const EXPECTED: [Invariant; 1] = [Invariant::RestoreIsExact];
-
-/// Versions arrive late or not at all.
-fn unrepaired(plan: &mut Plan) {
-    last_writer_wins(plan);
-    let modes = &mut plan.config.modes;
-    (modes.handoff, modes.repair) = (Switch::Off, ReadRepair::Off);
-}
 
 #[test]
 fn a_change_log_lost_in_a_crash_is_caught() {

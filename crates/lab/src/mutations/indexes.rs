@@ -1,10 +1,9 @@
 //! Tests that deliberate mistakes in index maintenance and in sweeping expired items violate an
 //! invariant. Without the mistake the same runs must pass.
 
-use super::{BOUNDS, catch, last_writer_wins};
+use super::{BOUNDS, catch, last_writer_wins, unrepaired};
 use crate::*;
 use ringscope_engine::base::Mutation;
-use ringscope_engine::protocol::{ReadRepair, Switch};
 use ringscope_engine::sim::Command;
 
 /// Every run has two indexes.
@@ -36,7 +35,7 @@ fn a_dropped_update_of_an_intermediate_version_is_caught() {
 fn an_older_entry_that_overwrites_a_newer_one_is_caught() {
     catch(Mutation::OlderEntryWins, &EXPECTED, &INDEXED, |plan| {
         on_good_disks(plan);
-        (plan.config.modes.handoff, plan.config.modes.repair) = (Switch::Off, ReadRepair::Off);
+        unrepaired(plan);
     });
 }
 

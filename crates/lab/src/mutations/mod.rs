@@ -58,6 +58,36 @@ pub(super) fn catch(
     panic!("{mutation:?} was not caught by any of {expected:?}");
 }
 
+/// Returns the requests of a plan, each with the number of its step.
+fn requests(plan: &mut Plan) -> impl Iterator<Item = (usize, &mut PlannedRequest)> {
+    plan.steps.iter_mut().enumerate().filter_map(|(number, (_, step))| match step {
+        Step::Ask { planned, .. } => Some((number, planned)),
+        Step::Fault(_) => None,
+    })
+}
+
+/// Lets all links lose this percentage of their messages.
+fn losing(loss: u8) -> Step {
+    let fault = LinkFault { loss, ..LinkFault::default() };
+    Step::Fault(Command::SetLink { between: None, fault, oneway: false })
+}
+
+/// All requests are about one item, and this percentage of messages is lost.
+fn contended(plan: &mut Plan, loss: u8) {
+    for (_, step) in &mut plan.steps {
+        if let Step::Ask { key, .. } = step {
+            *key = 0;
+        }
+    }
+    plan.steps.insert(0, (VirtualTime::ZERO, losing(loss)));
+}
+
+/// Versions that a replica misses arrive late or not at all.
+fn unrepaired(plan: &mut Plan) {
+    last_writer_wins(plan);
+    (plan.config.modes.handoff, plan.config.modes.repair) = (Switch::Off, ReadRepair::Off);
+}
+
 pub(super) fn strict(plan: &mut Plan) {
     plan.config.modes.quorum = QuorumMode::Strict;
     plan.losses = plan.losses.min(u16::from(plan.config.w) - 1);
@@ -86,14 +116,7 @@ fn linearizable(plan: &mut Plan) {
     last_writer_wins(plan);
     let ClusterConfig { modes, .. } = &mut plan.config;
     (modes.repair, modes.timestamps) = (ReadRepair::Blocking, Timestamps::Quorum);
-    for (_, step) in &mut plan.steps {
-        if let Step::Ask { key, .. } = step {
-            *key = 0;
-        }
-    }
-    let fault = LinkFault { loss: 30, ..LinkFault::default() };
-    let link = Command::SetLink { between: None, fault, oneway: false };
-    plan.steps.insert(0, (VirtualTime::ZERO, Step::Fault(link)));
+    contended(plan, 30);
 }
 
 /// All nodes have slow disks. They crash together, and restart, at every tenth step.
@@ -148,11 +171,7 @@ fn a_vote_for_a_hint_that_is_not_durable_is_caught() {
 #[test]
 fn trees_without_tombstones_are_caught() {
     let expected = [Invariant::Convergence];
-    catch(Mutation::TombstonesNotInTrees, &expected, &BOUNDS, |plan| {
-        plan.config.modes.repair = ReadRepair::Off;
-        plan.config.modes.handoff = Switch::Off;
-        last_writer_wins(plan);
-    });
+    catch(Mutation::TombstonesNotInTrees, &expected, &BOUNDS, unrepaired);
 }
 
 #[test]
@@ -223,31 +242,19 @@ fn registers(plan: &mut Plan) {
     plan.resolution = Resolution::LastWriterWins;
     let most = plan.config.w.max(plan.config.n / 2 + 1);
     plan.losses = plan.losses.min(u16::from(most) - 1);
-    for (number, (_, step)) in plan.steps.iter_mut().enumerate() {
-        if let Step::Ask { key, planned, .. } = step {
-            *key = 0;
-            let expected = if number % 4 == 0 { Expected::Absent } else { Expected::LastReturned };
-            *planned = match planned {
-                PlannedRequest::Get | PlannedRequest::GetConsistent => {
-                    PlannedRequest::GetConsistent
-                }
-                PlannedRequest::Put(_) | PlannedRequest::PutIf(_) => {
-                    PlannedRequest::PutIf(expected)
-                }
-                PlannedRequest::Delete(_) | PlannedRequest::DeleteIf(_) => {
-                    PlannedRequest::DeleteIf(expected)
-                }
-                PlannedRequest::Count { again } => PlannedRequest::Count { again: *again },
-                PlannedRequest::Page { part, .. } => {
-                    PlannedRequest::Page { part: *part, consistent: true }
-                }
-                PlannedRequest::Past { share } => PlannedRequest::Past { share: *share },
-            };
-        }
+    for (number, planned) in requests(plan) {
+        let expected = if number % 4 == 0 { Expected::Absent } else { Expected::LastReturned };
+        *planned = match *planned {
+            PlannedRequest::Get => PlannedRequest::GetConsistent,
+            PlannedRequest::Put(_) | PlannedRequest::PutIf(_) => PlannedRequest::PutIf(expected),
+            PlannedRequest::Delete(_) | PlannedRequest::DeleteIf(_) => {
+                PlannedRequest::DeleteIf(expected)
+            }
+            PlannedRequest::Page { part, .. } => PlannedRequest::Page { part, consistent: true },
+            other => other,
+        };
     }
-    let fault = LinkFault { loss: 15, ..LinkFault::default() };
-    let link = Command::SetLink { between: None, fault, oneway: false };
-    plan.steps.insert(0, (VirtualTime::ZERO, Step::Fault(link)));
+    contended(plan, 15);
 }
 
 /// Conditional and plain writes of one item, with stamps that are close to each other.
@@ -255,12 +262,9 @@ fn mixed(plan: &mut Plan) {
     registers(plan);
     strict(plan);
     plan.config.modes.timestamps = Timestamps::Quorum;
-    for (number, (_, step)) in plan.steps.iter_mut().enumerate() {
-        match step {
-            Step::Ask { planned: planned @ PlannedRequest::PutIf(_), .. } if number % 3 == 0 => {
-                *planned = PlannedRequest::Put(SentContext::Nothing);
-            }
-            _ => {}
+    for (number, planned) in requests(plan) {
+        if matches!(planned, PlannedRequest::PutIf(_)) && number % 3 == 0 {
+            *planned = PlannedRequest::Put(SentContext::Nothing);
         }
     }
 }
@@ -313,15 +317,11 @@ fn first_rounds(plan: &mut Plan) {
     plan.config.modes.anti_entropy = Interval(Some(Duration(100 * plan.config.timeout.0)));
     plan.config.modes.handoff = Switch::Off;
     let (leg, timeout) = (plan.config.network.typical_us(), plan.config.timeout.0);
-    let link = |loss| {
-        let fault = LinkFault { loss, ..LinkFault::default() };
-        Step::Fault(Command::SetLink { between: None, fault, oneway: false })
-    };
     let ask = |key, planned| Step::Ask { client: ClientId(0), key, planned };
-    plan.steps = vec![(VirtualTime::ZERO, link(100))];
+    plan.steps = vec![(VirtualTime::ZERO, losing(100))];
     let put = |key| (VirtualTime::ZERO, ask(key, PlannedRequest::Put(SentContext::Nothing)));
     plan.steps.extend((0..Plan::KEYS).map(put));
-    plan.steps.push((VirtualTime(2 * timeout), link(20)));
+    plan.steps.push((VirtualTime(2 * timeout), losing(20)));
     let count = PlannedRequest::Count { again: false };
     for key in 0..Plan::KEYS {
         let (at, gap) = ((3 + 3 * u64::from(key)) * timeout, leg * u64::from(key) / 3);
@@ -341,8 +341,8 @@ fn a_repair_of_a_page_that_passes_a_promise_is_caught() {
     catch(Mutation::RepairPassesRounds, &[Invariant::RegisterLinearizable], &BOUNDS, |plan| {
         first_rounds(plan);
         let part = TablePart::WHOLE_COLLECTION;
-        for (_, step) in &mut plan.steps {
-            if let Step::Ask { planned: planned @ PlannedRequest::GetConsistent, .. } = step {
+        for (_, planned) in requests(plan) {
+            if *planned == PlannedRequest::GetConsistent {
                 *planned = PlannedRequest::Page { part, consistent: true };
             }
         }
@@ -352,15 +352,9 @@ fn a_repair_of_a_page_that_passes_a_promise_is_caught() {
 /// Most writes are updates of a counter.
 fn counters(plan: &mut Plan) {
     registers(plan);
-    for (number, (_, step)) in plan.steps.iter_mut().enumerate() {
-        match step {
-            Step::Ask {
-                planned: planned @ (PlannedRequest::PutIf(_) | PlannedRequest::DeleteIf(_)),
-                ..
-            } if number % 8 > 0 => {
-                *planned = PlannedRequest::Count { again: false };
-            }
-            _ => {}
+    for (_, planned) in requests(plan).filter(|(number, _)| number % 8 > 0) {
+        if matches!(planned, PlannedRequest::PutIf(_) | PlannedRequest::DeleteIf(_)) {
+            *planned = PlannedRequest::Count { again: false };
         }
     }
 }
@@ -373,20 +367,13 @@ fn an_update_that_is_applied_again_is_caught() {
 
 /// Turns every other read into a strongly consistent page.
 fn paged(plan: &mut Plan) {
-    for (number, (_, step)) in plan.steps.iter_mut().enumerate() {
-        match step {
-            Step::Ask {
-                planned: planned @ (PlannedRequest::Get | PlannedRequest::GetConsistent),
-                ..
-            } if number % 2 == 0 => {
-                let limit = 1 + number as u32 % 3;
-                let part = match number % 4 {
-                    0 => TablePart::All { limit },
-                    _ => TablePart::WHOLE_COLLECTION,
-                };
-                *planned = PlannedRequest::Page { part, consistent: true };
-            }
-            _ => {}
+    for (number, planned) in requests(plan).filter(|(number, _)| number % 2 == 0) {
+        if matches!(planned, PlannedRequest::Get | PlannedRequest::GetConsistent) {
+            let part = match number % 4 {
+                0 => TablePart::All { limit: 1 + number as u32 % 3 },
+                _ => TablePart::WHOLE_COLLECTION,
+            };
+            *planned = PlannedRequest::Page { part, consistent: true };
         }
     }
 }
@@ -409,25 +396,30 @@ fn a_page_that_does_not_wait_for_its_repairs_is_caught() {
     });
 }
 
+/// Shrinks the first plan that fails, and checks that its scenario repeats the run.
+fn shrunk_failure(bounds: &Bounds) -> Plan {
+    let mut plans = (0..SEEDS).map(|seed| Plan::of_seed(seed, bounds));
+    let found = plans.find_map(|plan| Some((run(&plan).verdict.err()?, plan)));
+    let (violation, plan) = found.expect("the mistake is caught");
+    let short = shrink(&plan, &violation);
+    let again = run(&short).verdict.expect_err("it still fails");
+    assert_eq!(again.invariant, violation.invariant);
+
+    let scenario = to_scenario(&short, Some(&again));
+    assert!(scenario.contains(&violation.invariant.to_string()), "{scenario}");
+    let mut session = ringscope_scenario::Session::default();
+    session.run_script(&format!("{scenario}---\n")).expect("the scenario runs");
+    let (replayed, original) = (session.world().expect("it begins one"), run::traced(&short));
+    let original = original.expect("nothing panics");
+    assert_eq!(replayed.trace().digest(), original.trace().digest(), "{scenario}");
+    short
+}
+
 /// Plans can be shrunk because a request depends only on its step, not on the rest of the plan.
 #[test]
 fn a_violation_is_shrunk_to_a_short_scenario() {
-    let bounds = Bounds { ops: 60, ..BOUNDS };
-    let mistake = Mutation::OneVoteLess;
-    with_mutation(mistake, || {
-        let mut plans = (0..SEEDS).map(|seed| Plan::of_seed(seed, &bounds));
-        let found = plans.find_map(|plan| Some((run(&plan).verdict.err()?, plan)));
-        let (violation, plan) = found.expect("one vote less is caught");
-        let short = shrink(&plan, &violation);
-        assert!(short.steps.len() < 15, "{} steps of {}", short.steps.len(), plan.steps.len());
-        let again = run(&short).verdict.expect_err("it still fails");
-        assert_eq!(again.invariant, violation.invariant);
-        let scenario = to_scenario(&short, Some(&again));
-        assert!(scenario.contains(&violation.invariant.to_string()), "{scenario}");
-        let mut session = ringscope_scenario::Session::default();
-        session.run_script(&format!("{scenario}---\n")).expect("the scenario runs");
-        let (replayed, original) = (session.world().expect("it begins one"), run::traced(&short));
-        let original = original.expect("nothing panics");
-        assert_eq!(replayed.trace().digest(), original.trace().digest(), "{scenario}");
+    with_mutation(Mutation::OneVoteLess, || {
+        let short = shrunk_failure(&Bounds { ops: 60, ..BOUNDS });
+        assert!(short.steps.len() < 15, "{} steps", short.steps.len());
     });
 }

@@ -1,7 +1,7 @@
 //! Tests that deliberate mistakes in ownership changes violate an invariant. Without the mistake
 //! the same runs must pass.
 
-use super::{BOUNDS, catch, last_writer_wins};
+use super::{BOUNDS, catch, unrepaired};
 use crate::*;
 use ringscope_engine::base::{ClientId, Duration, Mutation, NodeId, VirtualTime, with_mutation};
 use ringscope_engine::protocol::{Interval, Modes, ReadRepair, Switch};
@@ -16,8 +16,7 @@ const CHANGING: Bounds = Bounds { changes: 100, ops: 300, ..BOUNDS };
 /// Versions spread by little else than quorums, so that a replica that misses one lacks it for a
 /// while.
 fn bare(plan: &mut Plan) {
-    last_writer_wins(plan);
-    (plan.config.modes.handoff, plan.config.modes.repair) = (Switch::Off, ReadRepair::Off);
+    unrepaired(plan);
     plan.steps.retain(|(_, step)| !matches!(step, Step::Fault(Command::Wipe(_))));
 }
 

@@ -1,10 +1,9 @@
 //! Tests that deliberate mistakes in transactions violate an invariant.
 
-use super::{BOUNDS, catch, strict};
+use super::{BOUNDS, catch, losing, shrunk_failure, strict};
 use crate::*;
 use ringscope_engine::base::{Mutation, VirtualTime, with_mutation};
 use ringscope_engine::protocol::Timestamps;
-use ringscope_engine::sim::{Command, LinkFault};
 
 const WITH_TRANSACTIONS: Bounds = Bounds { transfers: 100, ..BOUNDS };
 
@@ -24,9 +23,7 @@ fn reading_items_only_once_is_caught() {
 fn beside_plain_writes(plan: &mut Plan) {
     strict(plan);
     plan.config.modes.timestamps = Timestamps::Arrival;
-    let fault = LinkFault { loss: 10, ..LinkFault::default() };
-    let link = Command::SetLink { between: None, fault, oneway: false };
-    plan.steps.insert(0, (VirtualTime::ZERO, Step::Fault(link)));
+    plan.steps.insert(0, (VirtualTime::ZERO, losing(10)));
 }
 
 #[test]
@@ -39,15 +36,5 @@ fn a_refused_write_that_is_stored_is_caught() {
 /// run.
 #[test]
 fn a_violation_is_shrunk_to_a_scenario_that_repeats_it() {
-    with_mutation(Mutation::ReadOnce, || {
-        let mut plans = (0..400).map(|seed| Plan::of_seed(seed, &WITH_TRANSACTIONS));
-        let found = plans.find_map(|plan| Some((run(&plan).verdict.err()?, plan)));
-        let (violation, plan) = found.expect("it is caught");
-        let short = shrink(&plan, &violation);
-        let scenario = to_scenario(&short, Some(&violation));
-        let mut session = ringscope_scenario::Session::default();
-        session.run_script(&format!("{scenario}---\n")).expect("the scenario runs");
-        let replayed = session.world().expect("it begins one").trace().digest();
-        assert_eq!(replayed, run::traced(&short).expect("nothing panics").trace().digest());
-    });
+    with_mutation(Mutation::ReadOnce, || shrunk_failure(&WITH_TRANSACTIONS));
 }
