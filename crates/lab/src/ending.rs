@@ -1,4 +1,4 @@
-//! The common parts of all kinds of runs: their events, healing, the check of a snapshot, and the result.
+//! The common parts of all kinds of runs: events, healing, the check of a snapshot, and the result.
 
 use std::collections::BTreeSet;
 use std::panic::{AssertUnwindSafe, catch_unwind};

@@ -8,15 +8,16 @@ use ringscope_engine::base::VirtualTime;
 labelled! {
     /// A property that must hold in a run.
     ///
-    /// *Newer* and *older* always refer to stamps: a write from a clock that runs ahead wins against
-    /// later ones, and that is what last-writer-wins promises.
+    /// *Newer* and *older* always refer to stamps: a write from a clock that runs ahead wins
+    /// against later ones, and that is what last-writer-wins promises.
     ///
-    /// The *strict promise* holds for a strict quorum with R + W > N, as long as at most W − 1 nodes at
-    /// a time have lost their disk and are not rebuilt (Gifford 1979 for the overlap of quorums).
+    /// The *strict promise* holds for a strict quorum with R + W > N, as long as at most W − 1
+    /// nodes at a time have lost their disk and are not rebuilt (Gifford 1979 for the overlap of
+    /// quorums).
     ///
     /// A *collected* tombstone leaves no stamp behind. If a tombstone with the required stamp or a
-    /// higher one was collected, a read may also return nothing, or a version whose request began after
-    /// the delete was answered (after it began, if it never was).
+    /// higher one was collected, a read may also return nothing, or a version whose request began
+    /// after the delete was answered (after it began, if it never was).
     Invariant:
     /// Every version that a read returns was written by a request of the run, with that content.
     /// Holds always.

@@ -295,6 +295,8 @@ fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Res
         Note::GraceEnded { key, stamp } => {
             write!(f, "{node} removes the tombstone {stamp} of {key}: its grace period is over")
         }
+
+        // Partitions with leaders.
         Note::Partition { partition, news } => {
             write!(f, "{}{node} {}", of(note.request()), news.describe(*partition))
         }

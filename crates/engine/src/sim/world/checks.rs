@@ -80,15 +80,10 @@ impl World {
         match page.freshness {
             Freshness::Eventual | Freshness::Consistent => Ok(()),
             Freshness::AsOf(at) => self.check_instant(schema()?, Date(at.clock_us())),
+            _ if schema()?.versions_since().is_some() => Ok(()),
+            _ if self.streams.contains_key(&page.source) => Ok(()),
             Freshness::Since(_) | Freshness::Between(..) => {
-                match schema()?.versions_since().is_some()
-                    || self.streams.contains_key(&page.source)
-                {
-                    true => Ok(()),
-                    false => {
-                        Err(Error::refused(format!("table {} keeps no old versions", page.source)))
-                    }
-                }
+                Err(Error::refused(format!("table {} keeps no old versions", page.source)))
             }
         }
     }
@@ -105,7 +100,8 @@ impl World {
         match (&client_request.context, keeps_siblings) {
             (_, true) if is_page || client_request.action.depends_on_found() => {
                 Err(Error::invalid(format!(
-                    "table {table} keeps siblings: updates, conditions, queries and scans are not available"
+                    "table {table} keeps siblings: updates, conditions, queries and scans are not \
+                     available"
                 )))
             }
             (Some(_), false) => Err(Error::invalid(format!(

@@ -266,7 +266,8 @@ impl World {
 
 /// Whether a happening is the arrival of a message that has outlived [`MESSAGE_LIFETIME`].
 fn has_expired(happening: &ScheduledStep, now: VirtualTime) -> bool {
-    matches!(happening, ScheduledStep::Arrival { sent_at, .. } if now.since(*sent_at) > MESSAGE_LIFETIME)
+    let ScheduledStep::Arrival { sent_at, .. } = happening else { return false };
+    now.since(*sent_at) > MESSAGE_LIFETIME
 }
 
 fn check_delay(flight: &Flight, by: Duration) -> Result<()> {
