@@ -9,6 +9,7 @@ use crate::protocol::{
     Address, Answer, Body, Effect, Effects, Failure, Message, MessageKind, NodeInput, Reading,
 };
 use crate::sim::machines::Retired;
+use crate::sim::network::Waiting;
 use crate::sim::time::ScheduledStep;
 use crate::transaction::Job;
 
@@ -126,7 +127,9 @@ impl World {
     /// Handles a node's timer.
     pub(super) fn tick(&mut self, who: Address) {
         match who {
-            Address::Node(node) if self.faults.is_paused(node) => self.hold_timer(node),
+            Address::Node(node) if self.faults.is_paused(node) => {
+                self.wait(node, Waiting::Timer { at: self.now })
+            }
             Address::Node(node) => self.step_node(node, NodeInput::Timer),
             Address::Client(client) => panic!("{client} has no timer"),
         }
@@ -134,13 +137,12 @@ impl World {
 
     pub(super) fn wake(&mut self, who: Address) {
         match who {
-            Address::Node(node) if self.faults.is_paused(node) => self.hold_alarm(node),
+            Address::Node(node) if self.faults.is_paused(node) => {
+                self.wait(node, Waiting::Alarm { at: self.now })
+            }
             Address::Node(node) => self.step_node(node, NodeInput::Alarm),
             Address::Client(client) => {
-                while let Some(request) = {
-                    let now = self.now;
-                    self.clients.get(client).take_due(now)
-                } {
+                while let Some(request) = self.clients.get(client).take_due(self.now) {
                     // A transaction has five stages, each of which can take as long as a request.
                     let is_advancing = |job: &Job| job.request == request && job.is_advancing();
                     if self.transactions.iter().any(is_advancing)
@@ -175,26 +177,29 @@ impl World {
 
     /// Passes an input to a node, if it is up, and performs the effects that it returns.
     pub(in crate::sim) fn step_node(&mut self, node: NodeId, input: NodeInput) {
-        let mut effects = std::mem::take(&mut self.effects);
-        effects.notes_wanted = self.trace.is_on();
-        effects.stores_wanted = !self.streams.is_empty();
-        let now = self.reading(node);
+        let (now, mut effects) = (self.reading(node), self.take_effects());
         self.machines[node.index()].node.step(now, input, &mut self.directory, &mut effects);
         self.perform_all(node, effects);
     }
 
     /// Lets a node that was just started begin its background work.
     pub(super) fn begin_node(&mut self, node: NodeId) {
-        let mut effects = std::mem::take(&mut self.effects);
-        effects.notes_wanted = self.trace.is_on();
-        effects.stores_wanted = !self.streams.is_empty();
-        let now = self.reading(node);
+        let (now, mut effects) = (self.reading(node), self.take_effects());
         let machine = &mut self.machines[node.index()];
         let whole = machine.log.is_whole();
         if machine.is_up {
             machine.node.recover(now, (whole, self.config.seed), &mut self.directory, &mut effects);
         }
         self.perform_all(node, effects);
+    }
+
+    /// Returns the buffer for the effects of a node, which [`World::perform_all`] gives back.
+    #[inline]
+    fn take_effects(&mut self) -> Effects {
+        let mut effects = std::mem::take(&mut self.effects);
+        effects.notes_wanted = self.trace.is_on();
+        effects.stores_wanted = !self.streams.is_empty();
+        effects
     }
 
     fn perform_all(&mut self, node: NodeId, mut effects: Effects) {
@@ -223,12 +228,7 @@ impl World {
             }
             Effect::Rebuilt => self.machines[node.index()].log.set_whole(),
             Effect::Note(note) => self.record(|| EventKind::Noted { node, note }),
-            Effect::Follow(lists) => {
-                if lists.epoch() > self.lists.epoch() {
-                    self.lists = lists;
-                    self.take_back_unwanted();
-                }
-            }
+            Effect::Follow(lists) => self.follow_topology(lists),
             Effect::Store(stored) => Streams::of(self).on_version(node, &stored),
             Effect::Leave => self.machines[node.index()].retired = Some(Retired::Left),
         }
