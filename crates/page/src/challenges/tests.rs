@@ -8,7 +8,7 @@ use crate::session::selection::Selection;
 use crate::session::{Action, PageSession, Query};
 use crate::views::tests::misdrawn_views;
 use ringscope_engine::sim::{ClusterConfig, World};
-use ringscope_lab::challenge::Remedy;
+use ringscope_lab::challenge::{Remedy, notation};
 
 fn text(path: &str) -> String {
     let folder = concat!(env!("CARGO_MANIFEST_DIR"), "/../../lessons/challenges");

@@ -21,7 +21,6 @@ use replicas::{hints, locate, replicas};
 use ring::{placements, plan, ring};
 use ringscope_engine::base::Result;
 use ringscope_engine::protocol::{Capability, Page};
-use ringscope_engine::sim::World;
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, LineKind, help, search_of};
 use std::fmt::Write as _;
