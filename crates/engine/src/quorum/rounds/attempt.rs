@@ -109,7 +109,7 @@ impl Attempt {
     ) -> bool {
         let mut pending = self.pending.iter().flat_map(|own| own.owners.iter().flatten());
         // An attempt that waits may have asked one owner more, while the token range changed hands.
-        let most = self.tally.quorum().asked() + 1;
+        let most = self.tally.quorum().asked().saturating_add(1);
         self.tally.is_sound()
             && self.proposal.votes_for_found() <= most
             && pending.all(|owner| known(Address::Node(*owner)))

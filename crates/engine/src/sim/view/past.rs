@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use crate::base::{Date, heap_sort};
 use crate::data::{Expiry, Item, Key, TableSchema};
-use crate::expiry::{is_expired, just_above};
+use crate::expiry::{expires_at, just_above};
 use crate::sim::World;
 use crate::storage::{ItemKey, Version, drop_withdrawn};
 
@@ -128,15 +128,20 @@ fn turns(mut versions: Vec<&Version>, expiry: Option<&Expiry>, now: Date) -> Vec
 
 /// Returns when an item expired, between the time of its write and now: at a whole second.
 fn expired(expiry: &Expiry, item: &Item, written: Date, now: Date) -> Date {
-    let second = |s: u64| Date(s * SECOND_US);
-    let (mut before, mut after) = (written.0 / SECOND_US, now.0 / SECOND_US + 1);
-    // The TTL attribute has up to 38 digits: a binary search takes less code than reading it.
-    while after - before > 1 {
-        let middle = before.midpoint(after);
-        match is_expired(expiry, item, second(middle)) {
-            true => after = middle,
-            false => before = middle,
-        }
+    let earliest = Date((written.0 / SECOND_US + 1) * SECOND_US);
+    expires_at(expiry, item).unwrap_or(earliest).max(earliest).min(now).max(written)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::base::UNIX_EPOCH_S;
+
+    #[test]
+    fn an_expiry_keeps_its_date_after_more_than_five_years() {
+        let expiry = Expiry { attribute: "gone".into(), hides: false };
+        let item = Item::parse(&format!(r#"{{"gone":{}}}"#, UNIX_EPOCH_S + 10)).expect("an item");
+        let later = Date(20 * 365 * 86_400 * SECOND_US);
+        assert_eq!(expired(&expiry, &item, Date(0), later), Date(10 * SECOND_US));
     }
-    second(after).min(now).max(written)
 }
