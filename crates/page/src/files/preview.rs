@@ -103,15 +103,9 @@ impl Preview {
 
     /// Completes the settings with which the files are imported into a table.
     pub fn options(&self, given: &ReadOptions, schema: &TableSchema, numbers: bool) -> ReadOptions {
-        let mut typed = ringscope_files::typed_attributes(schema);
-        let columns = if numbers { self.survey.number_columns() } else { Vec::new() };
-        for column in columns {
-            if typed.iter().all(|key| key.name != column.name) {
-                typed.push(column);
-            }
-        }
-        let decimal = given.decimal.or(self.survey.decimal());
-        ReadOptions { typed, decimal, ..given.clone() }
+        let mut options = given.clone();
+        self.survey.complete(&mut options, schema, numbers);
+        options
     }
 }
 
