@@ -14,6 +14,8 @@ mod commands;
 mod files_0_2_0;
 #[path = "compatibility/0.3.0/files.rs"]
 mod files_0_3_0;
+#[path = "compatibility/0.4.0/files.rs"]
+mod files_0_4_0;
 #[path = "compatibility/59907c1c/files.rs"]
 mod files_59907c1c;
 #[path = "compatibility/77c48607/files.rs"]

@@ -14,6 +14,7 @@ import pytest
 from conftest import ringscope
 
 ROOT = Path(__file__).parents[2]
+ACCEPTED = ROOT / "tests/compatibility/0.4.0/ringscope-accepted.txt"
 PYTEST = [sys.executable, "-m", "pytest", "-q"]
 
 # A client without an SDK, which starts within milliseconds.
@@ -57,6 +58,10 @@ def commands(report):
     return [[fault["command"] for fault in failure["faults"]] for failure in report["failures"]]
 
 
+def accepted_signatures():
+    return [line for line in ACCEPTED.read_text().splitlines() if line and not line.startswith("#")]
+
+
 def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
     status, report = shake("--", *PYTEST)
     assert (status, report["result"], report["untried"]) == (1, "failed", 0)
@@ -72,14 +77,7 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
         ("test_shop.py::test_a_top_up_raises_the_balance", "test_shop.py:39: AssertionError: assert Decimal('40') == 20"),
         ("test_shop.py::test_a_new_customer_is_greeted", "test_shop.py:48: KeyError: 'Item'"),
     }
-    # Projects store these.
-    assert sorted(failure["signature"] for failure in report["failures"]) == [
-        "lost-response UpdateItem in shop.top_up with ADD balance ?",
-        "short-page Query in shop.list_articles",
-        "stale-index Query by index by-customer in shop.place_order",
-        "stale-read GetItem in shop.register",
-        "unprocessed BatchWriteItem in shop.add_articles",
-    ]
+    assert {failure["signature"] for failure in report["failures"]} == set(accepted_signatures())
     keys = {"AWS_ACCESS_KEY_ID": "any", "AWS_SECRET_ACCESS_KEY": "any", "AWS_DEFAULT_REGION": "us-east-1"}
     env = os.environ | keys | {"AWS_ENDPOINT_URL_DYNAMODB": server.endpoint}
     for failure, [command] in zip(report["failures"], commands(report)):
@@ -90,6 +88,11 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
         assert (
             "1 failed, 3 passed" in subprocess.run(PYTEST, env=env, capture_output=True, text=True, check=False).stdout
         )
+
+
+def test_the_accepted_reports_of_an_earlier_version_are_read():
+    status, report = shake("--accepted", str(ACCEPTED), *script('tell("table Notes id"); put("a")'))
+    assert (status, sorted(report["obsolete"])) == (0, sorted(accepted_signatures()))
 
 
 def test_nothing_is_found_in_the_mended_shop():
