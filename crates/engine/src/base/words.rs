@@ -1,46 +1,76 @@
 //! Words of the scenario language: the names of enumerations, and quoted arguments.
 
-/// Defines an enumeration whose values are displayed as words, and parsed from them.
-macro_rules! words {
-    ($(#[$doc:meta])* $name:ident, $what:literal: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+) => {
+/// Defines an enumeration whose values have names, with the array `ALL` of its values.
+#[doc(hidden)]
+#[macro_export]
+macro_rules! named {
+    ($(#[$doc:meta])* $name:ident: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+) => {
+        $crate::base::named! {
+            @all: [Self; [$($word),+].len()] = [$(Self::$variant),+];
+            $(#[$doc])* $name: $($(#[$word_doc])* $variant = $word),+
+        }
+    };
+    (
+        @all: $list:ty = $all:expr;
+        $(#[$doc:meta])* $name:ident: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+
+    ) => {
         $(#[$doc])*
-        #[derive(
-            Clone, Copy, Debug, Default, PartialEq, Eq, serde::Serialize, serde::Deserialize,
-        )]
+        #[derive(Clone, Copy, Debug, PartialEq, Eq, serde::Serialize, serde::Deserialize)]
         pub enum $name {
             $($(#[$word_doc])* $variant,)+
         }
 
         impl $name {
-            pub const ALL: &'static [Self] = &[$(Self::$variant),+];
-        }
+            pub const ALL: $list = $all;
 
-        impl std::fmt::Display for $name {
-            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
-                f.pad(match self {
+            pub fn name(self) -> &'static str {
+                match self {
                     $(Self::$variant => $word,)+
-                })
-            }
-        }
-
-        impl std::str::FromStr for $name {
-            type Err = $crate::base::Error;
-
-            fn from_str(text: &str) -> $crate::base::Result<Self> {
-                match text {
-                    $($word => Ok(Self::$variant),)+
-                    _ => Err($crate::base::Error::invalid(format!(
-                        concat!("unknown ", $what, " {:?}: choose {}"),
-                        text,
-                        [$($word),+].join(", ")
-                    ))),
                 }
+            }
+
+            /// Returns the value with exactly this name.
+            pub fn named(name: &str) -> Option<Self> {
+                Self::ALL.iter().copied().find(|value| value.name() == name)
             }
         }
     };
 }
 
-pub(crate) use words;
+/// Displays a value as its name. With the words for an error message, also parses it.
+macro_rules! written_by_name {
+    ($name:ident $(, $what:literal, $choices:expr)?) => {
+        impl std::fmt::Display for $name {
+            fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+                f.pad(self.name())
+            }
+        }
+
+        $(impl std::str::FromStr for $name {
+            type Err = $crate::base::Error;
+
+            fn from_str(text: &str) -> $crate::base::Result<Self> {
+                let unknown = || format!("unknown {} {text:?}: choose {}", $what, $choices);
+                Self::named(text).ok_or_else(|| $crate::base::Error::invalid(unknown()))
+            }
+        })?
+    };
+}
+
+/// Defines an enumeration with a default, whose values are displayed as words and parsed from them.
+/// `ALL` is a slice, so that its type stays when a value is added.
+macro_rules! words {
+    ($(#[$doc:meta])* $name:ident, $what:literal: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+) => {
+        $crate::base::named! {
+            @all: &'static [Self] = &[$(Self::$variant),+];
+            $(#[$doc])* #[derive(Default)] $name: $($(#[$word_doc])* $variant = $word),+
+        }
+        $crate::base::written_by_name!($name, $what, [$($word),+].join(", "));
+    };
+}
+
+pub use named;
+pub(crate) use {words, written_by_name};
 
 /// Writes an argument so that it is read back unchanged: bare if possible, else in single quotes.
 pub fn quoted(text: &str) -> String {

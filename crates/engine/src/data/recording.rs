@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::TableSchema;
-use crate::base::{Date, Duration, Mutation, mutated};
+use crate::base::{Date, Duration, Mutation, mutated, named};
 
 /// What a table keeps of its past: old versions, for point-in-time recovery and while a backup is
 /// made, and its stream.
@@ -40,15 +40,15 @@ pub struct OpenShard {
     pub now: Date,
 }
 
-/// The content of a change record, beyond the item's key.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum StreamView {
-    KeysOnly,
+named! {
+    /// The content of a change record, beyond the item's key.
+    StreamView:
+    KeysOnly = "KEYS_ONLY",
     /// The item after the change.
-    NewImage,
+    NewImage = "NEW_IMAGE",
     /// The item before the change.
-    OldImage,
-    NewAndOldImages,
+    OldImage = "OLD_IMAGE",
+    NewAndOldImages = "NEW_AND_OLD_IMAGES"
 }
 
 impl VersionRetention {
@@ -85,22 +85,9 @@ impl Stream {
 }
 
 impl StreamView {
-    pub const ALL: [Self; 4] =
-        [Self::KeysOnly, Self::NewImage, Self::OldImage, Self::NewAndOldImages];
-
-    /// DynamoDB's name of this view.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::KeysOnly => "KEYS_ONLY",
-            Self::NewImage => "NEW_IMAGE",
-            Self::OldImage => "OLD_IMAGE",
-            Self::NewAndOldImages => "NEW_AND_OLD_IMAGES",
-        }
-    }
-
     /// The view with this name in DynamoDB.
     pub fn from_name(word: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|view| view.name() == word)
+        Self::named(word)
     }
 
     pub fn shows_new(self) -> bool {

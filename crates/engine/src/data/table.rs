@@ -1,14 +1,13 @@
 //! Table schemas: keys, indexes and settings.
 
 use std::fmt;
-use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
 use super::{
     AttributeValue, IndexName, IndexSchema, Item, Key, KeyValue, TableName, VersionRetention,
 };
-use crate::base::{Date, Error, Result};
+use crate::base::{Date, Error, Result, named, written_by_name};
 
 /// The types that a key attribute can have.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -138,39 +137,19 @@ impl TableSettings {
     }
 }
 
-/// The handling of concurrent writes to the same item.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Resolution {
+named! {
+    /// The handling of concurrent writes to the same item.
+    #[derive(Default)]
+    Resolution:
     /// Keeps the version with the highest timestamp, as in DynamoDB.
     #[default]
-    LastWriterWins,
+    LastWriterWins = "lww",
     /// Keeps concurrent versions as siblings, until a write whose context covers them replaces them
     /// (Dynamo paper, section 4.4).
-    Siblings,
+    Siblings = "siblings"
 }
 
-impl fmt::Display for Resolution {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Resolution::LastWriterWins => "lww",
-            Resolution::Siblings => "siblings",
-        })
-    }
-}
-
-impl FromStr for Resolution {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        match text {
-            "lww" => Ok(Resolution::LastWriterWins),
-            "siblings" => Ok(Resolution::Siblings),
-            _ => Err(Error::invalid(format!(
-                "unknown conflict resolution {text:?}: choose lww (last writer wins) or siblings"
-            ))),
-        }
-    }
-}
+written_by_name!(Resolution, "conflict resolution", "lww (last writer wins) or siblings");
 
 impl TableSchema {
     /// A table without indexes and without TTL.

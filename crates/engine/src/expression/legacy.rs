@@ -10,56 +10,33 @@ use super::path::Path;
 use super::program::{Comparator, Function, Step};
 use super::update::{Action, Change, Update};
 use super::value::order;
-use crate::base::{Error, Result};
+use crate::base::{Error, Result, named};
 use crate::data::AttributeValue;
 
-/// A `ComparisonOperator`.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum LegacyOperator {
-    Eq,
-    Ne,
-    In,
-    Le,
-    Lt,
-    Ge,
-    Gt,
-    Between,
-    NotNull,
-    Null,
-    Contains,
-    NotContains,
-    BeginsWith,
-}
-
-const OPERATORS: [(&str, LegacyOperator); 13] = [
-    ("EQ", LegacyOperator::Eq),
-    ("NE", LegacyOperator::Ne),
-    ("IN", LegacyOperator::In),
-    ("LE", LegacyOperator::Le),
-    ("LT", LegacyOperator::Lt),
-    ("GE", LegacyOperator::Ge),
-    ("GT", LegacyOperator::Gt),
-    ("BETWEEN", LegacyOperator::Between),
-    ("NOT_NULL", LegacyOperator::NotNull),
-    ("NULL", LegacyOperator::Null),
-    ("CONTAINS", LegacyOperator::Contains),
-    ("NOT_CONTAINS", LegacyOperator::NotContains),
-    ("BEGINS_WITH", LegacyOperator::BeginsWith),
-];
-
-impl LegacyOperator {
-    pub fn name(self) -> &'static str {
-        OPERATORS[self as usize].0
-    }
+named! {
+    /// A `ComparisonOperator`.
+    LegacyOperator:
+    Eq = "EQ",
+    Ne = "NE",
+    In = "IN",
+    Le = "LE",
+    Lt = "LT",
+    Ge = "GE",
+    Gt = "GT",
+    Between = "BETWEEN",
+    NotNull = "NOT_NULL",
+    Null = "NULL",
+    Contains = "CONTAINS",
+    NotContains = "NOT_CONTAINS",
+    BeginsWith = "BEGINS_WITH"
 }
 
 impl FromStr for LegacyOperator {
     type Err = Error;
 
     fn from_str(text: &str) -> Result<Self> {
-        let found = OPERATORS.iter().find(|(name, _)| *name == text);
         let unknown = || Error::invalid(format!("no ComparisonOperator is called {text:?}"));
-        found.map(|(_, operator)| *operator).ok_or_else(unknown)
+        Self::named(text).ok_or_else(unknown)
     }
 }
 

@@ -11,7 +11,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::path::Path;
-use crate::base::{Error, Result};
+use crate::base::{Error, Result, named};
 use crate::data::AttributeValue;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -48,48 +48,19 @@ impl Comparator {
     }
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Function {
-    AttributeExists,
-    AttributeNotExists,
-    AttributeType,
-    BeginsWith,
-    Contains,
-    Size,
-    IfNotExists,
-    ListAppend,
+named! {
+    Function:
+    AttributeExists = "attribute_exists",
+    AttributeNotExists = "attribute_not_exists",
+    AttributeType = "attribute_type",
+    BeginsWith = "begins_with",
+    Contains = "contains",
+    Size = "size",
+    IfNotExists = "if_not_exists",
+    ListAppend = "list_append"
 }
 
 impl Function {
-    const ALL: [Self; 8] = [
-        Self::AttributeExists,
-        Self::AttributeNotExists,
-        Self::AttributeType,
-        Self::BeginsWith,
-        Self::Contains,
-        Self::Size,
-        Self::IfNotExists,
-        Self::ListAppend,
-    ];
-
-    /// The function with this name, which must be in lower case.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|function| function.name() == name)
-    }
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::AttributeExists => "attribute_exists",
-            Self::AttributeNotExists => "attribute_not_exists",
-            Self::AttributeType => "attribute_type",
-            Self::BeginsWith => "begins_with",
-            Self::Contains => "contains",
-            Self::Size => "size",
-            Self::IfNotExists => "if_not_exists",
-            Self::ListAppend => "list_append",
-        }
-    }
-
     pub fn operands(self) -> usize {
         match self {
             Self::AttributeExists | Self::AttributeNotExists | Self::Size => 1,

@@ -1,46 +1,25 @@
 //! The regions of a global table, and the rules for changing them.
 
 use std::fmt;
-use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Date, Error, Region, Result};
+use crate::base::{Date, Error, Region, Result, named, written_by_name};
 use crate::data::TableName;
 use crate::storage::ItemKey;
 
-/// The consistency between the regions of a table.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Consistency {
+named! {
+    /// The consistency between the regions of a table.
+    #[derive(Default)]
+    Consistency:
     /// Each region accepts writes on its own, and the last writer wins.
     #[default]
-    Eventual,
+    Eventual = "eventual",
     /// A majority of three regions decides each write.
-    Strong,
+    Strong = "strong"
 }
 
-impl fmt::Display for Consistency {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Self::Eventual => "eventual",
-            Self::Strong => "strong",
-        })
-    }
-}
-
-impl FromStr for Consistency {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        match text {
-            "eventual" => Ok(Self::Eventual),
-            "strong" => Ok(Self::Strong),
-            _ => Err(Error::invalid(format!(
-                "unknown consistency {text:?}: choose eventual or strong"
-            ))),
-        }
-    }
-}
+written_by_name!(Consistency, "consistency", "eventual or strong");
 
 /// The regions that a table should have. With one alone, it is an ordinary table.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]

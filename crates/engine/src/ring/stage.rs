@@ -9,7 +9,7 @@ use serde::{Deserialize, Serialize};
 
 use super::plan::Change;
 use super::{Vnode, Weight};
-use crate::base::NodeId;
+use crate::base::{NodeId, named, written_by_name};
 
 /// The number of a topology, counted from 1.
 #[derive(
@@ -37,33 +37,21 @@ impl fmt::Display for Epoch {
 )]
 pub struct ChangeId(pub u32);
 
-/// The stage of a change. The module doc of `epoch` says what each one guarantees.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum ChangeStage {
+named! {
+    /// The stage of a change. The module doc of `epoch` says what each one guarantees.
+    #[derive(PartialOrd, Ord)]
+    ChangeStage:
     /// All nodes learn which change is to come.
-    Prepare,
+    Prepare = "prepare",
     /// Old and new owners take writes.
-    Write,
+    Write = "write",
     /// Pending owners fetch the data that they lack.
-    Stream,
+    Stream = "stream",
     /// Reads go to the new owners.
-    Read,
+    Read = "read"
 }
 
-impl ChangeStage {
-    pub const ALL: [Self; 4] = [Self::Prepare, Self::Write, Self::Stream, Self::Read];
-}
-
-impl fmt::Display for ChangeStage {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Self::Prepare => "prepare",
-            Self::Write => "write",
-            Self::Stream => "stream",
-            Self::Read => "read",
-        })
-    }
-}
+written_by_name!(ChangeStage);
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum OperatorRequest {

@@ -1,13 +1,12 @@
 //! The configuration of a cluster, and its validation.
 
 use std::fmt;
-use std::str::FromStr;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
 use super::{NetworkPreset, SampleData};
-use crate::base::{Duration, Error, NodeId, Result, VirtualTime};
+use crate::base::{Duration, Error, NodeId, Result, VirtualTime, named, written_by_name};
 use crate::protocol::{
     Capability, Coordinators, Modes, NodeSettings, Overrides, ReplicationMode, Tables, Timestamps,
 };
@@ -38,44 +37,22 @@ impl Limits {
     pub const REPLICAS: u8 = 16;
 }
 
-/// The node to which a client sends a request.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Routing {
+named! {
+    /// The node to which a client sends a request.
+    #[derive(Default)]
+    Routing:
     /// Each node in turn, as through a load balancer. A node forwards requests about items that it
     /// does not own.
     #[default]
-    RoundRobin,
+    RoundRobin = "round-robin",
     /// The first node of the item's preference list, as with a client library that knows the ring.
-    TokenAware,
+    TokenAware = "token-aware",
     /// Each node in turn, as through a load balancer with health checks. It sends nothing to a node
     /// that does not answer, and nothing that would be forwarded to one.
-    Healthy,
+    Healthy = "healthy"
 }
 
-impl fmt::Display for Routing {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Routing::RoundRobin => "round-robin",
-            Routing::TokenAware => "token-aware",
-            Routing::Healthy => "healthy",
-        })
-    }
-}
-
-impl FromStr for Routing {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        match text {
-            "round-robin" => Ok(Routing::RoundRobin),
-            "token-aware" => Ok(Routing::TokenAware),
-            "healthy" => Ok(Routing::Healthy),
-            _ => Err(Error::invalid(format!(
-                "unknown routing {text:?}: choose round-robin, token-aware or healthy"
-            ))),
-        }
-    }
-}
+written_by_name!(Routing, "routing", "round-robin, token-aware or healthy");
 
 /// Everything that a cluster starts from. With the commands that follow, it determines the run.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]

@@ -2,13 +2,9 @@
 //! replica and every index has it, and no message was sent for it. The line `cluster data=airports`
 //! selects it.
 
-use std::fmt;
-use std::str::FromStr;
 use std::sync::Arc;
 
-use serde::{Deserialize, Serialize};
-
-use crate::base::{Error, Incarnation, NodeId, Result};
+use crate::base::{Incarnation, NodeId, named, written_by_name};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::{
     AttributeValue, IndexKind, IndexSchema, Item, KeyAttribute, KeyKind, Projected, Resolution,
@@ -22,18 +18,19 @@ use crate::sim::ClusterConfig;
 use crate::sim::protocols::first_directory;
 use crate::storage::{ItemKey, Record, Store, Version};
 
-/// The data that a cluster has from the start.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum SampleData {
+named! {
+    /// The data that a cluster has from the start.
+    #[derive(Default)]
+    SampleData:
     #[default]
-    None,
+    None = "none",
     /// Forty airports, with an index by state and one by city.
-    Airports,
+    Airports = "airports"
 }
 
-impl SampleData {
-    pub const ALL: [SampleData; 2] = [SampleData::None, SampleData::Airports];
+written_by_name!(SampleData, "sample data", "airports or none");
 
+impl SampleData {
     /// Returns the tables of the data, each with its items.
     pub fn tables(self) -> Vec<(TableSchema, Vec<Arc<Item>>)> {
         match self {
@@ -42,26 +39,6 @@ impl SampleData {
                 vec![(airports(), AIRPORTS.iter().map(|row| Arc::new(item(row))).collect())]
             }
         }
-    }
-}
-
-impl fmt::Display for SampleData {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            SampleData::None => "none",
-            SampleData::Airports => "airports",
-        })
-    }
-}
-
-impl FromStr for SampleData {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        let found = Self::ALL.into_iter().find(|data| data.to_string() == text);
-        found.ok_or_else(|| {
-            Error::invalid(format!("unknown sample data {text:?}: choose airports or none"))
-        })
     }
 }
 

@@ -4,32 +4,19 @@ use std::cmp::Ordering;
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
+use crate::base::{Error, Result, named};
 
-use crate::base::{Error, Result};
-
-/// How a search compares vectors.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Distance {
+named! {
+    /// How a search compares vectors. The names are those of DynamoDB's API.
+    Distance:
     /// From 0 for the same direction to 2 for the opposite one.
-    Cosine,
+    Cosine = "COSINE",
     /// The only one whose greatest score is the best.
-    DotProduct,
-    Euclidean,
+    DotProduct = "DOT_PRODUCT",
+    Euclidean = "EUCLIDEAN"
 }
 
 impl Distance {
-    const ALL: [Self; 3] = [Self::Cosine, Self::DotProduct, Self::Euclidean];
-
-    /// Returns the name in DynamoDB's API.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Cosine => "COSINE",
-            Self::DotProduct => "DOT_PRODUCT",
-            Self::Euclidean => "EUCLIDEAN",
-        }
-    }
-
     /// Returns the score of two vectors, given as pairs of their components. It is finite, as JSON
     /// requires.
     ///

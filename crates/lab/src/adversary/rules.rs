@@ -4,19 +4,20 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use ringscope_engine::base::Duration;
+use ringscope_engine::base::{Duration, named};
 use ringscope_engine::sim::ClusterConfig;
 
-/// A kind of move, from the mildest to the most severe. The end of a fault has the fault's kind.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Serialize, Deserialize)]
-pub enum MoveKind {
-    Delay,
-    Drop,
-    Crash,
-    Partition,
-    Pause,
-    Clock,
-    Wipe,
+named! {
+    /// A kind of move, from the mildest to the most severe. The end of a fault has the fault's kind.
+    #[derive(PartialOrd, Ord)]
+    MoveKind:
+    Delay = "delay",
+    Drop = "drop",
+    Crash = "crash",
+    Partition = "partition",
+    Pause = "pause",
+    Clock = "clock",
+    Wipe = "wipe"
 }
 
 /// The moves that the adversary may make in one run.
@@ -29,30 +30,6 @@ pub struct Rules {
     pub wipes: u8,
     /// The length of every delay. Without one, it follows from the network and the timeout.
     pub delay: Option<Duration>,
-}
-
-impl MoveKind {
-    pub const ALL: [Self; 7] = [
-        Self::Delay,
-        Self::Drop,
-        Self::Crash,
-        Self::Partition,
-        Self::Pause,
-        Self::Clock,
-        Self::Wipe,
-    ];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Delay => "delay",
-            Self::Drop => "drop",
-            Self::Crash => "crash",
-            Self::Partition => "partition",
-            Self::Pause => "pause",
-            Self::Clock => "clock",
-            Self::Wipe => "wipe",
-        }
-    }
 }
 
 impl FromStr for MoveKind {

@@ -3,47 +3,27 @@
 use std::fmt;
 use std::str::FromStr;
 
-use serde::{Deserialize, Serialize};
+use ringscope_engine::base::{Duration, named};
 
-use ringscope_engine::base::Duration;
-
-/// Something that surprises users of a replicated database.
-#[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
-pub enum Anomaly {
+named! {
+    /// Something that surprises users of a replicated database. The command line and addresses use
+    /// its name.
+    Anomaly:
     /// A read misses a write that was acknowledged before the read began.
-    StaleRead,
+    StaleRead = "stale-read",
     /// A client reads an older version than it has read before.
-    OlderRead,
+    OlderRead = "older-read",
     /// The last write was acknowledged, but the item has other content in the end.
-    LostWrite,
+    LostWrite = "lost-write",
     /// Two clients read the same version, and both replace it with success.
-    LostUpdate,
+    LostUpdate = "lost-update",
     /// Replicas still differ a minute after all faults are healed.
-    Divergence,
+    Divergence = "divergence"
 }
 
 impl Anomaly {
-    pub const ALL: [Self; 5] =
-        [Self::StaleRead, Self::OlderRead, Self::LostWrite, Self::LostUpdate, Self::Divergence];
-
     /// The time after the last fault is healed, in which replicas should come to agree.
     pub(super) const REST: Duration = Duration::from_ms(60_000);
-
-    /// The name on the command line and in addresses.
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::StaleRead => "stale-read",
-            Self::OlderRead => "older-read",
-            Self::LostWrite => "lost-write",
-            Self::LostUpdate => "lost-update",
-            Self::Divergence => "divergence",
-        }
-    }
-
-    /// Returns the anomaly of this name.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|anomaly| anomaly.name() == name)
-    }
 
     /// Says what prevents it.
     pub fn remedy(self) -> &'static str {

@@ -1,8 +1,6 @@
 //! The kinds of messages.
 
-use std::fmt;
-
-use serde::{Deserialize, Serialize};
+use crate::base::{named, written_by_name};
 
 /// The part that a message has in the protocol.
 #[derive(Clone, Copy, PartialEq, Eq)]
@@ -24,33 +22,23 @@ enum Role {
 /// Defines the kinds of messages, each with its name in the trace and its role.
 macro_rules! message_kinds {
     ($($kind:ident $name:literal $role:ident,)+) => {
-        /// The kind of a message, in the trace and on the page.
-        #[derive(
-            Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-        )]
-        pub enum MessageKind {
-            $($kind,)+
+        named! {
+            /// The kind of a message, in the trace and on the page.
+            #[derive(PartialOrd, Ord, Hash)]
+            MessageKind: $($kind = $name),+
         }
 
         impl MessageKind {
-            const ALL: &'static [Self] = &[$(Self::$kind,)+];
-
             fn role(self) -> Role {
                 match self {
                     $(Self::$kind => Role::$role,)+
                 }
             }
         }
-
-        impl fmt::Display for MessageKind {
-            fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-                f.pad(match self {
-                    $(Self::$kind => $name,)+
-                })
-            }
-        }
     };
 }
+
+written_by_name!(MessageKind);
 
 // Snapshots contain a kind as its number in this table, so new ones go to the end.
 message_kinds! {

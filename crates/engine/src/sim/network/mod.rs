@@ -7,25 +7,23 @@ pub(super) use faults::{FaultEffect, Waiting};
 pub use faults::{Faults, LinkFault, Loss, Split};
 pub(super) use transport::{Detour, Transport};
 
-use std::fmt;
-use std::str::FromStr;
-
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Distribution, Duration, Error, NodeId, RandomStream, Result};
+use crate::base::{Distribution, Duration, NodeId, RandomStream, named, written_by_name};
 use crate::protocol::{Coordinators, MessageKind};
 use crate::ring::Zone;
 
-/// A named set of latencies.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub enum NetworkPreset {
+named! {
+    /// A named set of latencies.
+    #[derive(Default)]
+    NetworkPreset:
     /// Every message takes exactly 1 ms.
-    Ideal,
+    Ideal = "ideal",
     /// One data centre: 0.2 ms and an exponential tail of 0.1 ms on average.
     #[default]
-    Lan,
+    Lan = "lan",
     /// Three data centres, 75 ms apart one way; inside each as `lan`.
-    Wan,
+    Wan = "wan",
     /// LinkedIn's stores on solid-state disks, as fitted by Bailis et al. (VLDB 2012, table 3).
     ///
     /// This preset and the next two are the paper's WARS model: each leg of write, acknowledgement,
@@ -34,12 +32,14 @@ pub enum NetworkPreset {
     /// coordinate ([`Coordinators::Any`]). There all N replicas are remote; here a coordinator that
     /// is a replica itself needs no message for its own vote. And there the legs include the disk;
     /// here the sync of the log is added to them.
-    LnkdSsd,
+    LnkdSsd = "lnkd-ssd",
     /// The same on spinning disks: writes take longer, and vary more.
-    LnkdDisk,
+    LnkdDisk = "lnkd-disk",
     /// Yammer's Riak cluster: a long tail in both directions.
-    Ymmr,
+    Ymmr = "ymmr"
 }
+
+written_by_name!(NetworkPreset, "network", "ideal, lan, wan, lnkd-ssd, lnkd-disk or ymmr");
 
 /// The legs of the WARS model: writes, and all others between nodes.
 const LNKD_SSD: Distribution = fit(0.9122, 0.235, 10.0, 1.66);
@@ -55,15 +55,6 @@ const fn fit(share: f64, least_ms: f64, alpha: f64, rate_per_ms: f64) -> Distrib
 }
 
 impl NetworkPreset {
-    pub const ALL: [NetworkPreset; 6] = [
-        NetworkPreset::Ideal,
-        NetworkPreset::Lan,
-        NetworkPreset::Wan,
-        NetworkPreset::LnkdSsd,
-        NetworkPreset::LnkdDisk,
-        NetworkPreset::Ymmr,
-    ];
-
     /// Number of zones over which the nodes are spread.
     pub fn zone_count(self) -> u8 {
         match self {
@@ -130,31 +121,6 @@ impl NetworkPreset {
 /// way. A connection discards duplicates.
 pub(super) fn has_connection(kind: MessageKind) -> bool {
     matches!(kind, MessageKind::Request | MessageKind::Forward | MessageKind::Reply)
-}
-
-impl fmt::Display for NetworkPreset {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            NetworkPreset::Ideal => "ideal",
-            NetworkPreset::Lan => "lan",
-            NetworkPreset::Wan => "wan",
-            NetworkPreset::LnkdSsd => "lnkd-ssd",
-            NetworkPreset::LnkdDisk => "lnkd-disk",
-            NetworkPreset::Ymmr => "ymmr",
-        })
-    }
-}
-
-impl FromStr for NetworkPreset {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        NetworkPreset::ALL.into_iter().find(|preset| preset.to_string() == text).ok_or_else(|| {
-            Error::invalid(format!(
-                "unknown network {text:?}: choose ideal, lan, wan, lnkd-ssd, lnkd-disk or ymmr"
-            ))
-        })
-    }
 }
 
 /// The latencies of the network, and the sync time of the disks.

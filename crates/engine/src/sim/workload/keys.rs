@@ -5,7 +5,7 @@ use std::str::FromStr;
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Error, RandomStream, Result};
+use crate::base::{Error, RandomStream, Result, named, written_by_name};
 
 /// The distribution of requests over items, which are numbered from 1.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -20,14 +20,16 @@ pub enum Keys {
     Sequential,
 }
 
-/// The kind of a distribution, without its parameters.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum KeyPattern {
-    Uniform,
-    Zipf,
-    HotSet,
-    Sequential,
+named! {
+    /// The kind of a distribution, without its parameters.
+    KeyPattern:
+    Uniform = "uniform",
+    Zipf = "zipf",
+    HotSet = "hot-set",
+    Sequential = "sequential"
 }
+
+written_by_name!(KeyPattern, "key pattern", "uniform, zipf, hot-set or sequential");
 
 /// The exponent of a Zipf distribution, in thousandths. YCSB uses 0.99.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
@@ -146,34 +148,6 @@ impl Keys {
             Keys::HotSet(_) => KeyPattern::HotSet,
             Keys::Sequential => KeyPattern::Sequential,
         }
-    }
-}
-
-impl KeyPattern {
-    pub const ALL: [Self; 4] = [Self::Uniform, Self::Zipf, Self::HotSet, Self::Sequential];
-}
-
-impl fmt::Display for KeyPattern {
-    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        f.pad(match self {
-            Self::Uniform => "uniform",
-            Self::Zipf => "zipf",
-            Self::HotSet => "hot-set",
-            Self::Sequential => "sequential",
-        })
-    }
-}
-
-impl FromStr for KeyPattern {
-    type Err = Error;
-
-    fn from_str(text: &str) -> Result<Self> {
-        let named = |pattern: &Self| pattern.to_string() == text;
-        Self::ALL.into_iter().find(named).ok_or_else(|| {
-            Error::invalid(format!(
-                "unknown key pattern {text:?}: choose uniform, zipf, hot-set or sequential"
-            ))
-        })
     }
 }
 
