@@ -4,16 +4,28 @@
 //! tests can switch one on, for one thread: those of this crate, and of crates that enable the
 //! feature `mutations` for their tests.
 
-/// A bug that the engine could have.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Mutation {
-    /// Writes change items that a transaction has locked.
-    LocksIgnored,
-    /// A transactional read of several items reads them once, and does not check that nothing
-    /// changed.
-    ReadOnce,
-    /// An update does not carry the version that it was made from, so streams and restores can miss a change.
-    AncestorsForgotten,
+/// Defines the mutations, and an array for each group that has a name.
+macro_rules! mutations {
+    (
+        $($(#[$about:meta])* $group:ident: $($(#[$doc:meta])* $name:ident),+;)+
+        _: $($(#[$other_doc:meta])* $other:ident),+
+    ) => {
+        /// A bug that the engine could have.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum Mutation {
+            $($($(#[$doc])* $name,)+)+
+            $($(#[$other_doc])* $other,)+
+        }
+
+        impl Mutation {
+            $($(#[$about])*
+            pub const $group: [Self; [$(stringify!($name)),+].len()] = [$(Self::$name),+];)+
+        }
+    };
+}
+
+mutations! {
+    ALL:
     /// A replica acknowledges a write when its log record is appended, not when it is durable.
     AckBeforeDurable,
     /// A coordinator accepts one vote less than the quorum.
@@ -110,7 +122,11 @@ pub enum Mutation {
     /// A transaction commits without confirming that no plain write has replaced a lock.
     LocksNotConfirmed,
     /// A consistent read counts the repair of an owner that has made a promise in the meantime.
-    RepairPassesRounds,
+    RepairPassesRounds;
+
+    /// Those of the leader protocol.
+    #[doc(hidden)]
+    OF_LEADERS:
     /// A new leader serves before the old lease has ended.
     OldLeaseIgnored,
     /// A leader serves strongly consistent reads after its lease has ended.
@@ -142,7 +158,17 @@ pub enum Mutation {
     /// The copy of a partition lacks the replaced versions.
     PastNotCopied,
     /// Only the leader remembers the updates that an index lacks.
-    OutboxOnLeaderOnly,
+    OutboxOnLeaderOnly;
+
+    // Those in no group.
+    _:
+    /// Writes change items that a transaction has locked.
+    LocksIgnored,
+    /// A transactional read of several items reads them once, and does not check that nothing
+    /// changed.
+    ReadOnce,
+    /// An update does not carry the version that it was made from, so streams and restores can miss a change.
+    AncestorsForgotten,
     /// A stream takes an acknowledged write without waiting for earlier writes of its item.
     StreamDoesNotWait,
     /// A stream lacks a failed write from which an update was made.
@@ -184,78 +210,7 @@ pub enum Mutation {
     /// The log of an index has updates that are older than its entries.
     LateIndexUpdateLogged,
     /// A leader keeps the leases that it had before their length was changed.
-    LeaseOutlivesSetting,
-}
-
-impl Mutation {
-    /// Those of the leader protocol.
-    #[doc(hidden)]
-    pub const OF_LEADERS: [Mutation; 16] = [
-        Self::OldLeaseIgnored,
-        Self::LeaseNeverEnds,
-        Self::LeaseForgotten,
-        Self::NoMargin,
-        Self::OldTermCommitted,
-        Self::VoteNotDurable,
-        Self::StaleLogElected,
-        Self::MinorityCommits,
-        Self::EntryAckedBeforeDurable,
-        Self::LogsNotCompared,
-        Self::UncommittedIgnored,
-        Self::WritePassesSplit,
-        Self::SilentWriteSentAgain,
-        Self::StreamPassesLog,
-        Self::PastNotCopied,
-        Self::OutboxOnLeaderOnly,
-    ];
-
-    pub const ALL: [Mutation; 45] = [
-        Self::AckBeforeDurable,
-        Self::OneVoteLess,
-        Self::HintCountsInStrict,
-        Self::HintDroppedAfterOneTry,
-        Self::TombstonesNotInTrees,
-        Self::CollectedEarly,
-        Self::ContextIgnored,
-        Self::SiblingsReplaced,
-        Self::DotsReused,
-        Self::VotesBeforeRebuild,
-        Self::RepairNotAwaited,
-        Self::StampsNotSurpassed,
-        Self::RebuiltFromOne,
-        Self::RepairCountsStale,
-        Self::HintAckedBeforeDurable,
-        Self::IncarnationKept,
-        Self::AcceptBelowPromise,
-        Self::PromisesIgnored,
-        Self::PendingOwnerForgotten,
-        Self::PendingCountsAsOld,
-        Self::StaleEpochAccepted,
-        Self::ReadsMovedEarly,
-        Self::StreamedFromAnyone,
-        Self::OldOwnerDropped,
-        Self::PromisesNotRebuilt,
-        Self::PlainWritesTaken,
-        Self::MinorityDecides,
-        Self::FoundNotProposed,
-        Self::UpdateAppliedAgain,
-        Self::PageOfFewer,
-        Self::PageNotRepaired,
-        Self::UpdatesLost,
-        Self::IntermediateForgotten,
-        Self::OlderEntryWins,
-        Self::SweptWithNewStamp,
-        Self::ChangesLost,
-        Self::CutByArrival,
-        Self::PastOfOne,
-        Self::LateForgotten,
-        Self::PastNotStreamed,
-        Self::PastOfLostDisk,
-        Self::PlainWriteAppliedAgain,
-        Self::RefusedWriteKept,
-        Self::LocksNotConfirmed,
-        Self::RepairPassesRounds,
-    ];
+    LeaseOutlivesSetting
 }
 
 /// Whether the engine has this bug.
