@@ -7,49 +7,6 @@ use super::Output;
 use ringscope_engine::data::{IndexName, Item, KeyFault};
 use ringscope_engine::protocol::{Answer, Failure};
 
-/// The type of an error.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum ErrorName {
-    Serialization,
-    UnknownOperation,
-    Validation,
-    ResourceNotFound,
-    ResourceInUse,
-    ConditionalCheckFailed,
-    DuplicateItem,
-    LimitExceeded,
-    ProvisionedThroughputExceeded,
-    InternalServer,
-    ServiceUnavailable,
-    TableNotFound,
-    TableInUse,
-    TableAlreadyExists,
-    BackupNotFound,
-    BackupInUse,
-    ContinuousBackupsUnavailable,
-    RecoveryUnavailable,
-    InvalidRestoreTime,
-    InvalidExportTime,
-    TransactionCanceled,
-    TransactionConflict,
-    TransactionInProgress,
-    IdempotentParameterMismatch,
-    ExpiredIterator,
-    TrimmedDataAccess,
-    GlobalTableNotFound,
-    ImportNotFound,
-    ImportConflict,
-    ExportNotFound,
-    ExportConflict,
-    PolicyNotFound,
-    AccessDenied,
-    Throttling,
-    /// No error of DynamoDB: a server sends nothing.
-    NoResponse,
-    /// No error of DynamoDB: a server closes the connection.
-    ConnectionClosed,
-}
-
 /// How an error type is sent: namespace, name and HTTP status.
 struct Written(&'static str, &'static str, u16);
 
@@ -57,60 +14,67 @@ const DYNAMODB: &str = "com.amazonaws.dynamodb.v20120810";
 const STREAMS: &str = "com.amazonaws.dynamodb.streams.v20120810";
 const CORAL: &str = "com.amazon.coral.service";
 
-impl ErrorName {
-    fn written(self) -> Written {
-        match self {
-            Self::Serialization => Written(CORAL, "SerializationException", 400),
-            Self::UnknownOperation => Written(CORAL, "UnknownOperationException", 400),
-            Self::AccessDenied => Written(CORAL, "AccessDeniedException", 400),
-            Self::Validation => Written("com.amazon.coral.validate", "ValidationException", 400),
-            Self::ResourceNotFound => Written(DYNAMODB, "ResourceNotFoundException", 400),
-            Self::ResourceInUse => Written(DYNAMODB, "ResourceInUseException", 400),
-            Self::ConditionalCheckFailed => {
-                Written(DYNAMODB, "ConditionalCheckFailedException", 400)
-            }
-            Self::DuplicateItem => Written(DYNAMODB, "DuplicateItemException", 400),
-            Self::LimitExceeded => Written(DYNAMODB, "LimitExceededException", 400),
-            Self::ProvisionedThroughputExceeded => {
-                Written(DYNAMODB, "ProvisionedThroughputExceededException", 400)
-            }
-            Self::GlobalTableNotFound => Written(DYNAMODB, "GlobalTableNotFoundException", 400),
-            Self::ImportNotFound => Written(DYNAMODB, "ImportNotFoundException", 400),
-            Self::ImportConflict => Written(DYNAMODB, "ImportConflictException", 400),
-            Self::ExportNotFound => Written(DYNAMODB, "ExportNotFoundException", 400),
-            Self::ExportConflict => Written(DYNAMODB, "ExportConflictException", 400),
-            Self::PolicyNotFound => Written(DYNAMODB, "PolicyNotFoundException", 400),
-            Self::TableNotFound => Written(DYNAMODB, "TableNotFoundException", 400),
-            Self::TableInUse => Written(DYNAMODB, "TableInUseException", 400),
-            Self::TableAlreadyExists => Written(DYNAMODB, "TableAlreadyExistsException", 400),
-            Self::BackupNotFound => Written(DYNAMODB, "BackupNotFoundException", 400),
-            Self::BackupInUse => Written(DYNAMODB, "BackupInUseException", 400),
-            Self::ContinuousBackupsUnavailable => {
-                Written(DYNAMODB, "ContinuousBackupsUnavailableException", 400)
-            }
-            Self::RecoveryUnavailable => {
-                Written(DYNAMODB, "PointInTimeRecoveryUnavailableException", 400)
-            }
-            Self::TransactionCanceled => Written(DYNAMODB, "TransactionCanceledException", 400),
-            Self::TransactionConflict => Written(DYNAMODB, "TransactionConflictException", 400),
-            Self::TransactionInProgress => Written(DYNAMODB, "TransactionInProgressException", 400),
-            Self::IdempotentParameterMismatch => {
-                Written(DYNAMODB, "IdempotentParameterMismatchException", 400)
-            }
-            Self::InvalidRestoreTime => Written(DYNAMODB, "InvalidRestoreTimeException", 400),
-            Self::InvalidExportTime => Written(DYNAMODB, "InvalidExportTimeException", 400),
-            Self::ExpiredIterator => Written(STREAMS, "ExpiredIteratorException", 400),
-            Self::TrimmedDataAccess => Written(DYNAMODB, "TrimmedDataAccessException", 400),
-            Self::Throttling => {
-                Written("com.amazon.coral.availability", "ThrottlingException", 400)
-            }
-            Self::NoResponse => Written("ringscope", "TimeoutError", 504),
-            Self::ConnectionClosed => Written("ringscope", "ConnectionClosedError", 502),
-            Self::InternalServer => Written(DYNAMODB, "InternalServerError", 500),
-            Self::ServiceUnavailable => Written(CORAL, "ServiceUnavailableException", 503),
+/// Defines the types of errors, each with the way in which it is sent.
+macro_rules! error_names {
+    ($($(#[$doc:meta])* $variant:ident = ($namespace:expr, $name:literal, $status:literal),)+) => {
+        /// The type of an error.
+        #[derive(Clone, Copy, Debug, PartialEq, Eq)]
+        pub enum ErrorName {
+            $($(#[$doc])* $variant,)+
         }
-    }
 
+        impl ErrorName {
+            fn written(self) -> Written {
+                match self {
+                    $(Self::$variant => Written($namespace, $name, $status),)+
+                }
+            }
+        }
+    };
+}
+
+error_names! {
+    Serialization = (CORAL, "SerializationException", 400),
+    UnknownOperation = (CORAL, "UnknownOperationException", 400),
+    Validation = ("com.amazon.coral.validate", "ValidationException", 400),
+    ResourceNotFound = (DYNAMODB, "ResourceNotFoundException", 400),
+    ResourceInUse = (DYNAMODB, "ResourceInUseException", 400),
+    ConditionalCheckFailed = (DYNAMODB, "ConditionalCheckFailedException", 400),
+    DuplicateItem = (DYNAMODB, "DuplicateItemException", 400),
+    LimitExceeded = (DYNAMODB, "LimitExceededException", 400),
+    ProvisionedThroughputExceeded = (DYNAMODB, "ProvisionedThroughputExceededException", 400),
+    InternalServer = (DYNAMODB, "InternalServerError", 500),
+    ServiceUnavailable = (CORAL, "ServiceUnavailableException", 503),
+    TableNotFound = (DYNAMODB, "TableNotFoundException", 400),
+    TableInUse = (DYNAMODB, "TableInUseException", 400),
+    TableAlreadyExists = (DYNAMODB, "TableAlreadyExistsException", 400),
+    BackupNotFound = (DYNAMODB, "BackupNotFoundException", 400),
+    BackupInUse = (DYNAMODB, "BackupInUseException", 400),
+    ContinuousBackupsUnavailable = (DYNAMODB, "ContinuousBackupsUnavailableException", 400),
+    RecoveryUnavailable = (DYNAMODB, "PointInTimeRecoveryUnavailableException", 400),
+    InvalidRestoreTime = (DYNAMODB, "InvalidRestoreTimeException", 400),
+    InvalidExportTime = (DYNAMODB, "InvalidExportTimeException", 400),
+    TransactionCanceled = (DYNAMODB, "TransactionCanceledException", 400),
+    TransactionConflict = (DYNAMODB, "TransactionConflictException", 400),
+    TransactionInProgress = (DYNAMODB, "TransactionInProgressException", 400),
+    IdempotentParameterMismatch = (DYNAMODB, "IdempotentParameterMismatchException", 400),
+    ExpiredIterator = (STREAMS, "ExpiredIteratorException", 400),
+    TrimmedDataAccess = (DYNAMODB, "TrimmedDataAccessException", 400),
+    GlobalTableNotFound = (DYNAMODB, "GlobalTableNotFoundException", 400),
+    ImportNotFound = (DYNAMODB, "ImportNotFoundException", 400),
+    ImportConflict = (DYNAMODB, "ImportConflictException", 400),
+    ExportNotFound = (DYNAMODB, "ExportNotFoundException", 400),
+    ExportConflict = (DYNAMODB, "ExportConflictException", 400),
+    PolicyNotFound = (DYNAMODB, "PolicyNotFoundException", 400),
+    AccessDenied = (CORAL, "AccessDeniedException", 400),
+    Throttling = ("com.amazon.coral.availability", "ThrottlingException", 400),
+    /// No error of DynamoDB: a server sends nothing.
+    NoResponse = ("ringscope", "TimeoutError", 504),
+    /// No error of DynamoDB: a server closes the connection.
+    ConnectionClosed = ("ringscope", "ConnectionClosedError", 502),
+}
+
+impl ErrorName {
     /// Returns the name under which an error of this type has its reasons.
     #[doc(hidden)]
     pub fn reasons_member(self) -> &'static str {
