@@ -11,6 +11,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use clap::Args;
 use indicatif::{ProgressBar, ProgressStyle};
 
+use crate::base::joined;
 use crate::lab::{Bounds, Plan, Tally, Violation, run, shrink, to_scenario};
 use crate::sim::NetworkPreset;
 
@@ -234,8 +235,7 @@ fn print_coverage(tally: &Tally) {
     }
     let rare = tally.rare();
     if !rare.is_empty() {
-        let names: Vec<String> = rare.iter().map(ToString::to_string).collect();
-        outln!("in less than 1 % of the runs: {}", names.join(", "));
+        outln!("in less than 1 % of the runs: {}", joined(&rare, ", "));
     }
 }
 

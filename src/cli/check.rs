@@ -8,6 +8,7 @@ use std::time::{Duration, Instant};
 
 use serde_json::{Value, json};
 
+use crate::base::counted;
 use crate::files::text_of;
 use crate::linearizability::history::{Action, Call, KeyConflict, Report, check};
 use crate::linearizability::{Budget, files};
@@ -97,7 +98,7 @@ fn as_text(name: &str, calls: &[Call], report: &Report, timeout: u64) -> String 
         Some(false) => "not linearizable",
         None => "undecided",
     };
-    let keys = if report.keys == 1 { "1 key" } else { &format!("{} keys", report.keys) };
+    let keys = counted(report.keys, "key");
     let mut text = format!("{name}: {verdict} ({} operations, {keys})\n", calls.len());
     for found in &report.conflicts {
         text += "\n";

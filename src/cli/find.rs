@@ -8,7 +8,7 @@ use clap::Args;
 
 use super::campaign::seeds;
 use super::files::save;
-use crate::base::{Duration, Error};
+use crate::base::{Duration, Error, counted};
 use crate::lab::{Advice, Anomaly, Finding, MoveKind, Rules, Runs, Search, Systematic};
 use crate::protocol::{Capability, MESSAGE_LIFETIME};
 use crate::scenario::Session;
@@ -113,10 +113,14 @@ fn not_found(search: &Search, rules: &Rules, systematic: Systematic) -> String {
             kind => kind.name().to_owned(),
         };
         let kinds: Vec<String> = rules.kinds.iter().map(limit).collect();
-        lines.push(format!("Each had up to {}: {}.", moves(rules.moves), kinds.join(", ")));
+        lines.push(format!(
+            "Each had up to {}: {}.",
+            counted(rules.moves, "move"),
+            kinds.join(", ")
+        ));
     }
     if let Systematic { runs, moves: count @ 1.. } = systematic {
-        let moves = moves(count);
+        let moves = counted(count, "move");
         lines.push(format!("Another {runs} runs tried up to {moves} systematically."));
     }
     lines.push(String::from(match anomaly.is_ruled_out(config, rules) {
@@ -127,10 +131,6 @@ fn not_found(search: &Search, rules: &Rules, systematic: Systematic) -> String {
     }));
     lines.extend(anomaly.allowing(config).map(|other| format!("It can happen with {other}")));
     lines.join("\n")
-}
-
-fn moves(count: u8) -> String {
-    format!("{count} {}", if count == 1 { "move" } else { "moves" })
 }
 
 fn delay(text: &str) -> Result<Duration, String> {

@@ -37,7 +37,6 @@ mod log;
 mod report;
 mod schema;
 mod session;
-mod text;
 
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,

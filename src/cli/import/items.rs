@@ -6,7 +6,7 @@ use super::source::Source;
 use super::table::Table;
 use super::target::Change;
 use super::{Importer, say_left_out};
-use crate::base::{Error, Result};
+use crate::base::{Error, Result, joined};
 use crate::data::{Resolution, TableName, TableSchema};
 use crate::files::{Description, ReadOptions, Survey};
 
@@ -109,11 +109,10 @@ impl Importer<'_> {
         {
             return Ok(existing);
         }
-        let keys: Vec<String> = existing.key_attributes().map(ToString::to_string).collect();
         Err(Error::refused(format!(
             "table {} exists with the key {}: leave --key out, or name another table",
             existing.name,
-            keys.join(" and ")
+            joined(existing.key_attributes(), " and ")
         )))
     }
 

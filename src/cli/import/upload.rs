@@ -8,7 +8,7 @@ use serde_json::Value;
 use super::region;
 use super::table::Table;
 use super::target::{Change, Target};
-use crate::base::{Error, Region, Result};
+use crate::base::{Error, Region, Result, counted};
 use crate::cli::remote::Remote;
 use crate::data::{Key, TableSchema};
 use crate::files::Description;
@@ -179,11 +179,7 @@ impl Target for Upload {
         self.flush(schema.name.as_str())?;
         let written = self.bar.position() - self.refused.len() as u64;
         self.bar.finish_and_clear();
-        outln!(
-            "{}: {written} {} written",
-            schema.name,
-            if written == 1 { "item" } else { "items" }
-        );
+        outln!("{}: {} written", schema.name, counted(written, "item"));
         Ok(std::mem::take(&mut self.refused))
     }
 }

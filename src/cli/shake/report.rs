@@ -13,7 +13,7 @@ use super::junit::{self, TestCase};
 use super::plan::Candidate;
 use super::scope::Scope;
 use super::trial::{Trial, last_lines};
-use crate::base::Result;
+use crate::base::{Result, counted};
 use crate::cli::output::cannot;
 
 /// Time between two lines of progress, where there is no terminal for a bar.
@@ -285,8 +285,4 @@ impl<'a> Report<'a> {
         }
         (result, status, summary)
     }
-}
-
-fn counted(count: usize, noun: &str) -> String {
-    format!("{count} {noun}{}", if count == 1 { "" } else { "s" })
 }

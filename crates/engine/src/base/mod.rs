@@ -38,5 +38,5 @@ pub use sorted_map::SortedMap;
 pub(crate) use time::earliest;
 pub use time::{Duration, UNIX_EPOCH_S, VirtualTime, format_us};
 #[doc(hidden)]
-pub use words::{named, quoted};
+pub use words::{counted, joined, named, quoted};
 pub(crate) use words::{words, written_by_name};

@@ -1,4 +1,6 @@
-//! Words of the scenario language: the names of enumerations, and quoted arguments.
+//! Words in commands and messages: the names of enumerations, plurals, lists and quoted arguments.
+
+use std::fmt::Display;
 
 /// Defines an enumeration whose values have names, with the array `ALL` of its values.
 #[doc(hidden)]
@@ -71,6 +73,17 @@ macro_rules! words {
 
 pub use named;
 pub(crate) use {words, written_by_name};
+
+/// Formats a number with a noun whose plural is regular: `1 vote`, `2 votes`.
+pub fn counted(count: impl Display, noun: &str) -> String {
+    let count = count.to_string();
+    format!("{count} {noun}{}", if count == "1" { "" } else { "s" })
+}
+
+/// Formats values with a separator between them.
+pub fn joined(values: impl IntoIterator<Item: Display>, separator: &str) -> String {
+    values.into_iter().map(|value| value.to_string()).collect::<Vec<_>>().join(separator)
+}
 
 /// Writes an argument so that it is read back unchanged: bare if possible, else in single quotes.
 pub fn quoted(text: &str) -> String {

@@ -3,7 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Log, PartitionId};
-use crate::base::{Duration, NodeId, RequestId, VirtualTime, words};
+use crate::base::{Duration, NodeId, RequestId, VirtualTime, joined, words};
 
 /// A decision of a replica about its partition.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -105,8 +105,7 @@ impl News {
             }
             Self::Copied { items } => format!("has received a copy of {partition}, items: {items}"),
             Self::Moved { nodes } => {
-                let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
-                format!("commits the replicas of {partition}: {}", names.join(", "))
+                format!("commits the replicas of {partition}: {}", joined(nodes, ", "))
             }
             Self::Split { child, cause } => format!("splits {child} off {partition}, by {cause}"),
             Self::CannotSplit { cause } => {

@@ -7,6 +7,7 @@ use crate::description::Description;
 use crate::encoding::Encoding;
 use crate::json::Shape;
 use crate::options::{Format, separator_name};
+use ringscope_engine::base::counted;
 
 /// The recognised format of a file, and the rows and columns that were skipped.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -84,10 +85,8 @@ impl About {
 
     /// Lists the rows and columns that were skipped; empty if there are none.
     pub fn skipped(&self) -> String {
-        let rows = |count: u64, what: &str| match count {
-            0 => None,
-            1 => Some(format!("1 row {what}")),
-            count => Some(format!("{count} rows {what}")),
+        let rows = |count: u64, what: &str| {
+            (count > 0).then(|| format!("{} {what}", counted(count, "row")))
         };
         let index = self.has_index.then(|| "the first column, which counts the rows".to_owned());
         let all = [rows(self.above, "above the header"), rows(self.empty, "without values"), index];

@@ -21,7 +21,7 @@ use std::fmt;
 use std::sync::Arc;
 
 use item::ItemHistory;
-use ringscope_engine::base::{ClientId, Error, EventSeq, RequestId, Result};
+use ringscope_engine::base::{ClientId, Error, EventSeq, RequestId, Result, counted};
 use ringscope_engine::storage::ItemKey;
 use ringscope_engine::travel::History;
 use ringscope_linearizability::{
@@ -30,7 +30,6 @@ use ringscope_linearizability::{
 
 use crate::keys::item_key;
 use crate::schema::schema_of;
-use crate::text::counted;
 use ringscope_engine::protocol::{Answer, ClientRequest};
 use ringscope_engine::sim::{Command, EventKind};
 pub use sessions::{SessionFault, SessionStep, session_faults};
@@ -173,13 +172,13 @@ impl fmt::Display for RunCheck {
             Some(false) => "not linearizable",
             None => "undecided, the search took too long",
         };
-        let requests = counted(self.requests, "request", "requests");
-        writeln!(f, "{verdict}: {requests} about {}", counted(self.items, "item", "items"))?;
+        let requests = counted(self.requests, "request");
+        writeln!(f, "{verdict}: {requests} about {}", counted(self.items, "item"))?;
         for conflict in self.conflicts.iter().take(MAX_EXPLAINED) {
             conflict.fmt(f)?;
         }
         if self.conflicts.len() > MAX_EXPLAINED {
-            let more = counted(self.conflicts.len() - MAX_EXPLAINED, "other item", "other items");
+            let more = counted(self.conflicts.len() - MAX_EXPLAINED, "other item");
             writeln!(f, "The requests about {more} cannot be put in order either.")?;
         }
         if self.is_linearizable_without_weak_reads {
@@ -188,7 +187,7 @@ impl fmt::Display for RunCheck {
         self.sessions.iter().take(MAX_EXPLAINED).try_for_each(|fault| writeln!(f, "{fault}"))?;
         match self.sessions.len().saturating_sub(MAX_EXPLAINED) {
             0 => Ok(()),
-            more => writeln!(f, "{} did the same.", counted(more, "other read", "other reads")),
+            more => writeln!(f, "{} did the same.", counted(more, "other read")),
         }
     }
 }

@@ -2,9 +2,8 @@
 
 use std::fmt::Write as _;
 
-use crate::text::counted;
 use ringscope_engine::backup::{Backup, Task};
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{NodeId, counted};
 use ringscope_engine::sim::World;
 
 /// Lists all backups, all tables with point-in-time recovery, and the restores in progress, one per
@@ -15,8 +14,8 @@ pub(super) fn backups(world: &World) -> String {
         let _ = write!(text, "{id} {name} of {} at {created}: ", schema.name);
         let _ = match content {
             Some(content) => {
-                let items = counted(content.rows.len(), "item", "items");
-                writeln!(text, "{items}, {}", counted(content.bytes, "byte", "bytes"))
+                let items = counted(content.rows.len(), "item");
+                writeln!(text, "{items}, {}", counted(content.bytes, "byte"))
             }
             None => writeln!(text, "in progress"),
         };
@@ -31,7 +30,7 @@ pub(super) fn backups(world: &World) -> String {
         if let Task::Restore(schema) = &job.task {
             let _ = write!(text, "{} is being restored", schema.name);
             if let Some((written, all)) = job.progress() {
-                let _ = write!(text, ", {written} of {} written", counted(all, "item", "items"));
+                let _ = write!(text, ", {written} of {} written", counted(all, "item"));
             }
             text.push('\n');
         }
@@ -44,8 +43,8 @@ pub(super) fn remembered(world: &World, node: NodeId) -> String {
     match world.remembered(node) {
         (0, _) => String::new(),
         (versions, bytes) => {
-            let versions = counted(versions, "old version", "old versions");
-            format!(", {versions}, {}", counted(bytes, "byte", "bytes"))
+            let versions = counted(versions, "old version");
+            format!(", {versions}, {}", counted(bytes, "byte"))
         }
     }
 }

@@ -2,7 +2,7 @@
 
 use std::fmt::Write as _;
 
-use crate::text::counted;
+use ringscope_engine::base::{counted, joined};
 use ringscope_engine::sim::{IndexStatus, World};
 
 /// Number of updates that are listed.
@@ -13,17 +13,17 @@ pub(super) fn indexes(world: &World) -> String {
     let mut text = String::new();
     for status in world.index_statuses() {
         let IndexStatus { table, index, entries, behind, queued, filling } = status;
-        let _ = write!(text, "{table}/{index}: {}", counted(entries, "entry", "entries"));
+        let noun = if entries == 1 { "entry" } else { "entries" };
+        let _ = write!(text, "{table}/{index}: {entries} {noun}");
         match behind {
             0 => text += ", up to date",
             behind => drop(write!(text, ", {behind} behind")),
         }
         if queued > 0 {
-            let _ = write!(text, "; {} not acknowledged", counted(queued, "update", "updates"));
+            let _ = write!(text, "; {} not acknowledged", counted(queued, "update"));
         }
         if !filling.is_empty() {
-            let names: Vec<String> = filling.iter().map(ToString::to_string).collect();
-            let _ = write!(text, "; backfill in progress on {}", names.join(", "));
+            let _ = write!(text, "; backfill in progress on {}", joined(filling.iter(), ", "));
         }
         text.push('\n');
     }

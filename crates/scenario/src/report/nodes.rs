@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use super::backups::remembered;
-use crate::text::counted;
-use ringscope_engine::base::{Duration, NodeId, SortedMap, heap_sort};
+use ringscope_engine::base::{Duration, NodeId, SortedMap, counted, heap_sort, joined};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::{ActiveChange, Epoch};
 use ringscope_engine::sim::{Command, Count, Flight, NodeRole, NodeStatus, World};
@@ -20,9 +19,9 @@ pub fn nodes(world: &World) -> String {
             "{} {state}, incarnation {}, {}, {}, {}{}{}",
             status.node,
             status.incarnation.0,
-            counted(status.items, "item", "items"),
-            counted(status.bytes, "byte", "bytes"),
-            counted(status.tombstones, "tombstone", "tombstones"),
+            counted(status.items, "item"),
+            counted(status.bytes, "byte"),
+            counted(status.tombstones, "tombstone"),
             remembered(world, status.node),
             node_faults(&status)
         );
@@ -34,11 +33,11 @@ pub fn nodes(world: &World) -> String {
 pub fn views(world: &World) -> String {
     let mut text = String::new();
     for status in world.node_statuses() {
-        let names: Vec<String> = status.suspects.iter().map(|node| node.to_string()).collect();
-        let _ = match (status.up, names.is_empty()) {
+        let suspects = joined(&status.suspects, ", ");
+        let _ = match (status.up, suspects.is_empty()) {
             (false, _) => writeln!(text, "{} is down", status.node),
             (true, true) => writeln!(text, "{} suspects no node", status.node),
-            (true, false) => writeln!(text, "{} suspects {}", status.node, names.join(", ")),
+            (true, false) => writeln!(text, "{} suspects {suspects}", status.node),
         };
     }
     text
@@ -50,8 +49,8 @@ pub fn traffic(world: &World) -> String {
     for kind in MessageKind::all() {
         let Count { messages, bytes } = world.traffic().of(kind);
         if messages > 0 {
-            let messages = counted(messages, "message", "messages");
-            let _ = writeln!(text, "{kind}: {messages}, {}", counted(bytes, "byte", "bytes"));
+            let messages = counted(messages, "message");
+            let _ = writeln!(text, "{kind}: {messages}, {}", counted(bytes, "byte"));
         }
     }
     text
@@ -84,15 +83,14 @@ pub fn topology(world: &World) -> String {
     let lists = world.preference_lists();
     let topology = lists.topology();
     let mut text = String::new();
-    let members: Vec<String> = lists.members().iter().map(NodeId::to_string).collect();
-    let _ = writeln!(text, "{}: {}", topology.epoch, members.join(", "));
+    let _ = writeln!(text, "{}: {}", topology.epoch, joined(lists.members(), ", "));
     if let Some(ActiveChange { change, stage, .. }) = &topology.underway {
         let ranges = 0..lists.ring().vnodes().len();
         let swaps = ranges.filter(|range| lists.planned_swap(*range).is_some()).count();
         let _ = writeln!(
             text,
             "{change}: stage {stage}, {} in transfer",
-            counted(swaps, "token range", "token ranges")
+            counted(swaps, "token range")
         );
     }
     for (_, change) in &topology.queue {
@@ -133,7 +131,7 @@ fn node_faults(status: &NodeStatus) -> String {
         text += "; lost its disk";
     }
     if status.requests > 0 {
-        let requests = counted(status.requests, "request", "requests");
+        let requests = counted(status.requests, "request");
         let _ = write!(text, "; {requests} in progress");
     }
     text

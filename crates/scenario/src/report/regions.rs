@@ -3,8 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::keys::item_key;
-use crate::text::counted;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, Result, counted};
 use ringscope_engine::data::TableName;
 use ringscope_engine::global::{GlobalTable, Replication};
 use ringscope_engine::sim::World;
@@ -33,7 +32,7 @@ pub(super) fn regions(world: &World, table: Option<&str>, key: Option<&str>) -> 
 
 fn of_table(replication: &Replication, global: &GlobalTable) -> String {
     let name = &global.name;
-    let pending = counted(replication.pending(name), "item", "items");
+    let pending = counted(replication.pending(name), "item");
     let mut text =
         format!("{name}: {} consistency, {pending} not replicated\n", global.consistency);
     for region in global.voters() {

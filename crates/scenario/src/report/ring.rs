@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use crate::interpret::change_of;
-use ringscope_engine::base::{Error, NodeId, Result, heap_sort, hundredths, tenths};
+use ringscope_engine::base::{Error, NodeId, Result, counted, heap_sort, hundredths, tenths};
 use ringscope_engine::ring::{
     Basis, Bound, Change, Forecast, OperatorRequest, PreferenceLists, figure8,
 };
@@ -53,14 +53,11 @@ pub fn plan(world: &World, line: &str) -> Result<String> {
         ));
     };
     let forecast = world.forecast(change)?;
-    let steps = match forecast.lists.len() - 1 {
-        1 => "1 step".to_owned(),
-        steps => format!("{steps} steps"),
-    };
+    let steps = counted(forecast.lists.len() - 1, "step");
     let mut text = format!("{}: {steps}\n", forecast.change);
     let _ =
         writeln!(text, "moves {} of all replicas; {}", percent(forecast.moved), must(&forecast));
-    let _ = writeln!(text, "{}", counted(world, &forecast));
+    let _ = writeln!(text, "{}", moved_items(world, &forecast));
     let [before, after] = forecast.ends();
     for node in (0..after.ring().node_count()).map(|number| NodeId(number as u16)) {
         let [before, after] = [before, after].map(|lists| lists.shares().all_of(node));
@@ -95,7 +92,7 @@ fn must(forecast: &Forecast) -> String {
 }
 
 /// Writes how many replicas of the stored items would move.
-fn counted(world: &World, forecast: &Forecast) -> String {
+fn moved_items(world: &World, forecast: &Forecast) -> String {
     let live = world.stored().filter(|(_, _, held)| held.live().next().is_some());
     let mut items: Vec<&ItemKey> = live.map(|(_, key, _)| key).collect();
     heap_sort(&mut items, Ord::cmp);

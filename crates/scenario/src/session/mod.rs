@@ -15,9 +15,8 @@ use std::error::Error as StdError;
 
 use crate::interpret::{NO_INPUT, cluster_config, commands};
 use crate::report::{report, results};
-use crate::text::counted;
 use ringscope_engine::base::{
-    ClientId, Error, EventSeq, RequestId, Result, SortedMap, VirtualTime,
+    ClientId, Error, EventSeq, RequestId, Result, SortedMap, VirtualTime, counted,
 };
 use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{Event, EventKind, World};
@@ -241,7 +240,7 @@ impl Session {
         };
         if scheduling == Scheduling::Ask {
             for (name, Kept { at, items, .. }) in self.snapshots.iter() {
-                let items = counted(items, "item", "items");
+                let items = counted(items, "item");
                 output += &format!("{name}: at {at}, {items}\n");
             }
         }

@@ -4,8 +4,7 @@
 use std::fmt::Write as _;
 use std::sync::Arc;
 
-use crate::text::counted;
-use ringscope_engine::base::{Duration, Error, EventSeq, Result, VirtualTime};
+use ringscope_engine::base::{Duration, Error, EventSeq, Result, VirtualTime, counted};
 use ringscope_engine::data::Item;
 use ringscope_engine::travel::{Comparison, Difference, History, Side, Target};
 use ringscope_syntax::Line;
@@ -106,8 +105,8 @@ fn branches(history: &History) -> String {
             "{star} {}: {}; {}, {}, ends at {}",
             branch.name,
             branch.beginning,
-            counted(branch.lines().count(), "command", "commands"),
-            counted(branch.end.events.0, "event", "events"),
+            counted(branch.lines().count(), "command"),
+            counted(branch.end.events.0, "event"),
             branch.end.at
         );
     }

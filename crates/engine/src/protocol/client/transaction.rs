@@ -8,7 +8,7 @@ use serde::{Deserialize, Serialize};
 use super::write::Change;
 #[cfg(doc)]
 use super::write::Write;
-use crate::base::{Digest, Error, Result};
+use crate::base::{Digest, Error, Result, counted};
 use crate::causality::Stamp;
 use crate::data::Item;
 use crate::expression::Rejection;
@@ -139,8 +139,7 @@ impl fmt::Display for Transacted {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {
             Transacted::Written { stamp, items } => {
-                let plural = if items.len() == 1 { "" } else { "s" };
-                write!(f, "committed as {stamp}: {} item{plural}", items.len())
+                write!(f, "committed as {stamp}: {}", counted(items.len(), "item"))
             }
             Transacted::Read(items) => {
                 f.write_str("read in one transaction:")?;

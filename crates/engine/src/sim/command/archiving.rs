@@ -5,11 +5,10 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use crate::backup::{Archive, Backup, BackupId, Job, restored, window};
-use crate::base::{ClientId, Date, NodeId, RequestId};
+use crate::base::{ClientId, Date, NodeId, RequestId, counted};
 use crate::data::{TableName, TableSchema};
 use crate::protocol::Failure;
 use crate::sim::network::faults::bare_span;
-use crate::sim::trace::event_text::counted;
 use crate::sim::{Command, World};
 use crate::storage::{ItemKey, Version};
 

@@ -21,7 +21,7 @@ use std::fmt;
 use serde::{Deserialize, Serialize};
 
 use super::has_connection;
-use crate::base::{Duration, NodeId, RandomStream, SortedMap, VirtualTime};
+use crate::base::{Duration, NodeId, RandomStream, SortedMap, VirtualTime, joined};
 use crate::causality::HybridTime;
 use crate::protocol::{Address, MESSAGE_LIFETIME, MessageKind};
 use crate::sim::time::{Clock, ScheduledStep};
@@ -54,18 +54,14 @@ impl Split {
 impl fmt::Display for Split {
     /// The command that creates it.
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-        write!(f, "split {}", names(&self.nodes))?;
+        write!(f, "split {}", joined(&self.nodes, " "))?;
         match self.from.as_slice() {
             [] => {}
             [one] => write!(f, " from={one}")?,
-            several => write!(f, " from='{}'", names(several))?,
+            several => write!(f, " from='{}'", joined(several, " "))?,
         }
         f.write_str(if self.oneway { " oneway=true" } else { "" })
     }
-}
-
-fn names(nodes: &[NodeId]) -> String {
-    nodes.iter().map(NodeId::to_string).collect::<Vec<_>>().join(" ")
 }
 
 /// The fault of the link from one node to another.

@@ -3,7 +3,7 @@
 use std::fmt;
 
 use super::response_text::AnswerText;
-use crate::base::{Duration, NodeId, RequestId};
+use crate::base::{Duration, NodeId, RequestId, counted, joined};
 use crate::causality::Stamp;
 use crate::protocol::{Cause, Note, Vote};
 use crate::sim::time::{Clock, Skew};
@@ -399,15 +399,6 @@ fn because(cause: Cause) -> &'static str {
     }
 }
 
-/// `1 vote`, `2 votes`.
-pub(in crate::sim) fn counted(number: impl Into<u64>, thing: &str) -> String {
-    match number.into() {
-        1 => format!("1 {thing}"),
-        number => format!("{number} {thing}s"),
-    }
-}
-
 fn list(nodes: &[NodeId]) -> String {
-    let names: Vec<String> = nodes.iter().map(NodeId::to_string).collect();
-    names.join(", ")
+    joined(nodes, ", ")
 }

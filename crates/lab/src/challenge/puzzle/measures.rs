@@ -1,7 +1,7 @@
 //! The terms of a puzzle's goals: figures of a cluster and of its run.
 
 use crate::challenge::condition::{parts, stored_value};
-use ringscope_engine::base::{NodeId, VirtualTime};
+use ringscope_engine::base::{NodeId, VirtualTime, joined};
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Answer, Note};
 use ringscope_engine::sim::{Event, EventKind, World};
@@ -15,7 +15,7 @@ pub fn value(history: &History, whole: &History, term: &str) -> Option<String> {
     if let Some(item) = term.strip_prefix("replicas of ") {
         let (table, key) = item.split_once('/')?;
         let nodes = world.owners(&item_key(world, table, key).ok()?);
-        return Some(nodes.iter().map(ToString::to_string).collect::<Vec<_>>().join(", "));
+        return Some(joined(nodes, ", "));
     }
     match (term.split_once('/'), parts(term)) {
         (Some((table, _)), _) => {
