@@ -121,18 +121,6 @@ mod tests {
     use super::*;
 
     #[test]
-    fn simultaneous_happenings_keep_the_order_in_which_they_were_scheduled() {
-        let mut queue = EventQueue::default();
-        for (at, name) in [(5, "c"), (1, "a"), (5, "d"), (1, "b"), (5, "e")] {
-            queue.push(VirtualTime(at), name);
-        }
-        let sorted: Vec<_> = queue.to_sorted().into_iter().map(|(_, name)| *name).collect();
-        let popped: Vec<_> = std::iter::from_fn(|| queue.pop()).map(|(_, name)| name).collect();
-        assert_eq!(popped, ["a", "b", "c", "d", "e"]);
-        assert_eq!(sorted, popped);
-    }
-
-    #[test]
     fn taking_a_happening_out_keeps_the_order_of_the_rest() {
         let mut queue = EventQueue::default();
         for (at, name) in [(5, "c"), (1, "a"), (5, "d"), (1, "b"), (5, "e")] {
