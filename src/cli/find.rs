@@ -8,7 +8,7 @@ use clap::Args;
 
 use super::campaign::seeds;
 use super::files::save;
-use crate::base::{Duration, Error, counted};
+use crate::base::{Duration, Error, counted, joined};
 use crate::lab::{Advice, Anomaly, Finding, MoveKind, Rules, Runs, Search, Systematic};
 use crate::protocol::{Capability, MESSAGE_LIFETIME};
 use crate::scenario::Session;
@@ -112,11 +112,10 @@ fn not_found(search: &Search, rules: &Rules, systematic: Systematic) -> String {
             MoveKind::Wipe => format!("wipe (at most {})", rules.most(*kind)),
             kind => kind.name().to_owned(),
         };
-        let kinds: Vec<String> = rules.kinds.iter().map(limit).collect();
+        let moves = counted(rules.moves, "move");
         lines.push(format!(
-            "Each had up to {}: {}.",
-            counted(rules.moves, "move"),
-            kinds.join(", ")
+            "Each had up to {moves}: {}.",
+            joined(rules.kinds.iter().map(limit), ", ")
         ));
     }
     if let Systematic { runs, moves: count @ 1.. } = systematic {

@@ -167,7 +167,8 @@ mutations! {
     /// A transactional read of several items reads them once, and does not check that nothing
     /// changed.
     ReadOnce,
-    /// An update does not carry the version that it was made from, so streams and restores can miss a change.
+    /// An update does not carry the version that it was made from, so streams and restores can
+    /// miss a change.
     AncestorsForgotten,
     /// A stream takes an acknowledged write without waiting for earlier writes of its item.
     StreamDoesNotWait,

@@ -62,7 +62,10 @@ macro_rules! written_by_name {
 /// Defines an enumeration with a default, whose values are displayed as words and parsed from them.
 /// `ALL` is a slice, so that its type stays when a value is added.
 macro_rules! words {
-    ($(#[$doc:meta])* $name:ident, $what:literal: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+) => {
+    (
+        $(#[$doc:meta])* $name:ident, $what:literal:
+        $($(#[$word_doc:meta])* $variant:ident = $word:literal),+
+    ) => {
         $crate::base::named! {
             @all: &'static [Self] = &[$(Self::$variant),+];
             $(#[$doc])* #[derive(Default)] $name: $($(#[$word_doc])* $variant = $word),+

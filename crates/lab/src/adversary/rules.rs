@@ -8,7 +8,8 @@ use ringscope_engine::base::{Duration, named};
 use ringscope_engine::sim::ClusterConfig;
 
 named! {
-    /// A kind of move, from the mildest to the most severe. The end of a fault has the fault's kind.
+    /// A kind of move, from the mildest to the most severe. The end of a fault has the fault's
+    /// kind.
     #[derive(PartialOrd, Ord)]
     MoveKind:
     Delay = "delay",

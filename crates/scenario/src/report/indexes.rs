@@ -23,7 +23,7 @@ pub(super) fn indexes(world: &World) -> String {
             let _ = write!(text, "; {} not acknowledged", counted(queued, "update"));
         }
         if !filling.is_empty() {
-            let _ = write!(text, "; backfill in progress on {}", joined(filling.iter(), ", "));
+            let _ = write!(text, "; backfill in progress on {}", joined(filling, ", "));
         }
         text.push('\n');
     }

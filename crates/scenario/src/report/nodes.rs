@@ -3,7 +3,7 @@
 use std::fmt::Write as _;
 
 use super::backups::remembered;
-use ringscope_engine::base::{Duration, NodeId, SortedMap, counted, heap_sort, joined};
+use ringscope_engine::base::{Duration, SortedMap, counted, heap_sort, joined};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::{ActiveChange, Epoch};
 use ringscope_engine::sim::{Command, Count, Flight, NodeRole, NodeStatus, World};

@@ -38,8 +38,6 @@ macro_rules! message_kinds {
     };
 }
 
-written_by_name!(MessageKind);
-
 // Snapshots contain a kind as its number in this table, so new ones go to the end.
 message_kinds! {
     // From the client to a coordinator, and to the replicas.
@@ -109,11 +107,13 @@ message_kinds! {
     TakeOver       "take over"       Question,
 }
 
+written_by_name!(MessageKind);
+
 impl MessageKind {
     pub const COUNT: usize = Self::ALL.len();
 
     pub fn all() -> impl Iterator<Item = Self> {
-        Self::ALL.iter().copied()
+        Self::ALL.into_iter()
     }
 
     /// Whether the message requests a replica's vote.

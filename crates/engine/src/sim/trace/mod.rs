@@ -1,7 +1,7 @@
 //! The trace: all events of a run, and their digest.
 
 mod event;
-pub(super) mod event_text;
+mod event_text;
 mod hash;
 mod response_text;
 
