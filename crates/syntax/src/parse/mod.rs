@@ -29,6 +29,10 @@ pub fn parse(text: &str) -> Result<(Line, ClientId)> {
     if text.contains('\n') {
         return Err(Error::invalid("these are several commands: enter them one by one"));
     }
+    read(&pasted::with_hashes(&typed(text), ""))
+}
+
+fn read(text: &str) -> Result<(Line, ClientId)> {
     let mut reader = Reader { read: None };
     goldenscript::generate(&mut reader, &format!("{}\n---\n", pasted::plain(text)))
         .map_err(|error| unreadable(text, &error.to_string()))?;

@@ -14,7 +14,7 @@ use std::borrow::Cow;
 
 use goldenscript::{Argument, Command};
 
-/// Follows each backslash that was added to a script, so that it can be removed from its output.
+/// Stands beside each backslash and quote that was added to a script, to remove it from the output.
 /// Unicode keeps this code point free for the internal use of programs.
 const MARK: char = '\u{FDD0}';
 
@@ -39,12 +39,19 @@ pub fn typed(script: &str) -> Cow<'_, str> {
 
 fn typed_line(line: &str) -> String {
     let has_straight = line.contains(['\'', '"']);
-    let (mut quote, mut is_escaped) = (None, false);
+    let mut is_bare = outside_of_quotes();
     let read = |c: char| {
         let c = straight(c).filter(|_| !has_straight).unwrap_or(c);
-        if quote.is_none() && is_space(c) {
-            return ' ';
-        }
+        if is_bare(c) && is_space(c) { ' ' } else { c }
+    };
+    line.chars().map(read).collect()
+}
+
+/// Returns a function that takes a line's characters in order, and says whether each is outside of
+/// quotes.
+fn outside_of_quotes() -> impl FnMut(char) -> bool {
+    let (mut quote, mut is_escaped) = (None, false);
+    move |c| {
         match c {
             _ if std::mem::take(&mut is_escaped) => {}
             '\\' => is_escaped = true,
@@ -52,9 +59,30 @@ fn typed_line(line: &str) -> String {
             c if quote == Some(c) => quote = None,
             _ => {}
         }
-        c
-    };
-    line.chars().map(read).collect()
+        quote.is_none()
+    }
+}
+
+/// Puts values such as `USER#1` between quotes, because the parser would take their end for a
+/// comment. `mark` is inside each added quote. The line stays as it is if it would be no command
+/// then, such as `crash B#why`.
+pub(super) fn with_hashes<'a>(line: &'a str, mark: &str) -> Cow<'a, str> {
+    if !line.contains('#') {
+        return Cow::Borrowed(line);
+    }
+    let (mut is_bare, mut is_comment) = (outside_of_quotes(), false);
+    let words = line.split_inclusive(|c: char| is_bare(c) && c.is_whitespace()).map(|word| {
+        is_comment |= word.starts_with('#') || word.starts_with("//");
+        let value = word.split_once('=').map_or(word, |(_, value)| value).trim_end();
+        match !is_comment && value.contains('#') && !word.contains(['\'', '"', '\\']) {
+            true => word.replacen(value, &format!("'{mark}{value}{mark}'"), 1),
+            false => word.to_owned(),
+        }
+    });
+    let changed: String = words.collect();
+    let is_command =
+        || super::read(changed.replace(MARK, "").trim().trim_start_matches('!')).is_ok();
+    if changed != line && is_command() { Cow::Owned(changed) } else { Cow::Borrowed(line) }
 }
 
 /// Whether this is a space, but not one of the keyboard.
@@ -71,19 +99,28 @@ fn straight(c: char) -> Option<char> {
     }
 }
 
-/// Escapes the escapes that only JSON has, in a whole script. [`without_marks`] restores its text
-/// in the output.
+/// Escapes the escapes that only JSON has, and quotes values with `#`, in a whole script.
+/// [`without_marks`] restores its text in the output.
 pub fn marked(script: &str) -> Cow<'_, str> {
+    let mark = &MARK.to_string();
     match script.contains(MARK) {
         true => Cow::Borrowed(script),
-        false => escaped(script, MARK.encode_utf8(&mut [0; 4])),
+        false if !script.contains('#') => escaped(script, mark),
+        false => {
+            let lines: String =
+                script.split_inclusive('\n').map(|it| with_hashes(it, mark)).collect();
+            Cow::Owned(escaped(&lines, mark).into_owned())
+        }
     }
 }
 
 /// Restores the text of a script that [`marked`] has changed.
 pub fn without_marks(output: String) -> String {
     match output.contains(MARK) {
-        true => output.replace(&format!("\\{MARK}"), ""),
+        true => {
+            let added = [format!("\\{MARK}"), format!("'{MARK}"), format!("{MARK}'")];
+            added.iter().fold(output, |output, added| output.replace(added, ""))
+        }
         false => output,
     }
 }
@@ -159,6 +196,22 @@ mod tests {
         }
         for refused in [r"\d", r"\u00e", r"\u"] {
             assert!(parse(&format!("put T k '{refused}'")).is_err(), "{refused}");
+        }
+    }
+
+    #[test]
+    fn a_hash_inside_a_value_begins_no_comment() {
+        for (typed, meant) in [
+            (
+                "put T USER#1/A#2 '{\"a\":\"b c#d\"}' # e#f",
+                "put T 'USER#1/A#2' '{\"a\":\"b c#d\"}'",
+            ),
+            ("fail PutItem T as=error key=C#1", "fail PutItem T as=error key='C#1'"),
+            ("crash B#why", "crash B"),
+            ("get T a r=1#why", "get T a r=1"),
+        ] {
+            assert_eq!(parse(typed).expect(typed), parse(meant).expect(meant));
+            assert_eq!(without_marks(marked(typed).into_owned()), typed);
         }
     }
 
