@@ -773,11 +773,9 @@ export interface Comparison {
 }
 
 /** The condition on an attribute in the legacy parameter `Expected`. */
-export interface ExpectedAttributeValue {
+export interface ExpectedAttributeValue extends Partial<Comparison> {
   Value?: AttributeValueInput;
   Exists?: boolean;
-  ComparisonOperator?: ComparisonOperator;
-  AttributeValueList?: readonly AttributeValueInput[];
 }
 
 interface Conditional {
@@ -791,20 +789,17 @@ interface Conditional {
   ConditionalOperator?: "AND" | "OR";
 }
 
-export interface PutItemInput extends Conditional {
-  TableName: string;
+export interface PutItemInput extends TableInput, Conditional {
   Item: ItemInput;
   ReturnValues?: "NONE" | "ALL_OLD";
 }
 
-export interface DeleteItemInput extends Conditional {
-  TableName: string;
+export interface DeleteItemInput extends TableInput, Conditional {
   Key: ItemInput;
   ReturnValues?: "NONE" | "ALL_OLD";
 }
 
-export interface UpdateItemInput extends Conditional {
-  TableName: string;
+export interface UpdateItemInput extends TableInput, Conditional {
   Key: ItemInput;
   UpdateExpression?: string;
   ReturnValues?: "NONE" | "ALL_OLD" | "ALL_NEW" | "UPDATED_OLD" | "UPDATED_NEW";
@@ -831,8 +826,7 @@ interface Reading {
   AttributesToGet?: readonly string[];
 }
 
-export interface GetItemInput extends Reading {
-  TableName: string;
+export interface GetItemInput extends TableInput, Reading {
   Key: ItemInput;
   ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
@@ -843,8 +837,7 @@ export interface GetItemOutput {
   ConsumedCapacity?: ConsumedCapacity;
 }
 
-interface Paging extends Reading {
-  TableName: string;
+interface Paging extends TableInput, Reading {
   IndexName?: string;
   /** The maximum number of items to evaluate, before the filter. */
   Limit?: number;
@@ -881,8 +874,7 @@ export interface PageOutput {
   ConsumedCapacity?: ConsumedCapacity;
 }
 
-export interface SearchVectorsInput {
-  TableName: string;
+export interface SearchVectorsInput extends TableInput {
   IndexName: string;
   /** One number for each dimension of the index. */
   SearchVector: readonly { readonly N: string }[];
@@ -927,8 +919,7 @@ export interface BatchGetItemOutput {
   ConsumedCapacity?: ConsumedCapacity[];
 }
 
-interface TransactPart {
-  TableName: string;
+interface TransactPart extends TableInput {
   ConditionExpression?: string;
   ExpressionAttributeNames?: Names;
   ExpressionAttributeValues?: ItemInput;
@@ -957,14 +948,7 @@ export interface TransactWriteItemsOutput {
 
 /** Reads all items as of the same time. */
 export interface TransactGetItemsInput {
-  TransactItems: readonly {
-    Get: {
-      TableName: string;
-      Key: ItemInput;
-      ProjectionExpression?: string;
-      ExpressionAttributeNames?: { readonly [placeholder: string]: string };
-    };
-  }[];
+  TransactItems: readonly { Get: Pick<GetItemInput, "TableName" | "Key" | "ProjectionExpression" | "ExpressionAttributeNames"> }[];
   ReturnConsumedCapacity?: ReturnConsumedCapacity;
 }
 
@@ -1210,10 +1194,7 @@ export interface TableDescription {
   DeletionProtectionEnabled: boolean;
 }
 
-export interface LocalSecondaryIndexDescription {
-  IndexName: string;
-  KeySchema: KeySchemaElement[];
-  Projection: { ProjectionType: "ALL" | "KEYS_ONLY" | "INCLUDE"; NonKeyAttributes?: string[] };
+export interface LocalSecondaryIndexDescription extends BackedUpIndex {
   IndexSizeBytes: number;
   ItemCount: number;
   IndexArn: string;
