@@ -8,7 +8,7 @@ use std::process::{Child, Command, ExitStatus};
 use std::thread;
 use std::time::{Duration, Instant};
 
-use crate::project::display;
+use crate::project::{display, succeeded};
 
 /// Waits until a process ends. Returns `None` if it is still running after the limit.
 pub fn wait(child: &mut Child, limit: Duration) -> io::Result<Option<ExitStatus>> {
@@ -31,8 +31,7 @@ pub fn run(command: &mut Command, limit: Duration) -> Result<()> {
     for _ in 0..2 {
         let mut child = command.spawn().with_context(|| display(command))?;
         match wait(&mut child, limit)? {
-            Some(status) if status.success() => return Ok(()),
-            Some(status) => bail!("`{}` failed ({status})", display(command)),
+            Some(status) => return succeeded(command, status),
             None => println!("Killed: no result after {} s", limit.as_secs()),
         }
         let group = format!("-{}", child.id());

@@ -7,17 +7,8 @@ use crate::compress::gzip;
 use crate::page::Build;
 use crate::project::{Project, output};
 use crate::{hosts, page, setup, table};
-use anyhow::{Context, Result};
-use std::fs;
+use anyhow::Result;
 use std::path::{Path, PathBuf};
-
-/// Bytes of one file, or of several.
-#[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-struct Size {
-    raw: usize,
-    gzip: usize,
-    brotli: usize,
-}
 
 /// Builds the files and prints their sizes. With `single_file`, only the page in one file is
 /// needed, and the JavaScript API is not built.
@@ -46,24 +37,20 @@ const BROTLI: &str = "for (const file of process.argv.slice(1)) \
                       console.log(zlib.brotliCompressSync(fs.readFileSync(file)).length)";
 
 fn sizes(project: &Project, folder: &Path, files: &[PathBuf]) -> Result<String> {
-    let row = |name: &str, size: Size| {
-        let bytes = [size.raw, size.gzip, size.brotli].map(with_thousands);
-        std::iter::once(name.to_owned()).chain(bytes).collect::<Vec<_>>()
+    let row = |name: &str, size: [usize; 3]| {
+        std::iter::once(name.to_owned()).chain(size.map(with_thousands)).collect::<Vec<_>>()
     };
-    let header = ["file", "raw", "gzip", "brotli"].map(str::to_owned).to_vec();
-    let mut rows = vec![header];
-    let mut total = Size::default();
+    let mut rows = vec![["file", "raw", "gzip", "brotli"].map(str::to_owned).to_vec()];
+    let mut total = [0; 3];
     let brotli =
         output(project.command("node").current_dir(folder).args(["-e", BROTLI]).args(files))?;
     for (file, brotli) in files.iter().zip(brotli.lines()) {
-        let bytes = fs::read(folder.join(file)).with_context(|| format!("reading {file:?}"))?;
-        let size = Size { raw: bytes.len(), gzip: gzip(&bytes)?.len(), brotli: brotli.parse()? };
+        let bytes = hosts::read(&folder.join(file))?;
+        let size = [bytes.len(), gzip(&bytes)?.len(), brotli.parse()?];
         // Files that repeat the contents of others: a browser never loads both.
         let is_packed_too = files.contains(&PathBuf::from(format!("{}.gz", file.display())));
         if file != Path::new(hosts::SINGLE_FILE) && !is_packed_too {
-            total.raw += size.raw;
-            total.gzip += size.gzip;
-            total.brotli += size.brotli;
+            total.iter_mut().zip(size).for_each(|(sum, bytes)| *sum += bytes);
         }
         rows.push(row(&file.to_string_lossy(), size));
     }

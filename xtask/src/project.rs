@@ -4,14 +4,14 @@
 //! clone on the same machine need not install them again. Commands get that folder at the front of
 //! their `PATH`; nothing is written to a shell profile.
 
-use anyhow::{Context, Result, bail};
+use anyhow::{Context, Result, ensure};
 use serde_json::Value;
 use std::env;
 use std::ffi::{OsStr, OsString};
 use std::fs;
 use std::io;
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
@@ -125,9 +125,11 @@ pub fn copy(from: &Path, to: &Path) -> Result<()> {
 /// Runs a command. Its output goes to this program's output.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| cannot_start(command))?;
-    if !status.success() {
-        bail!("`{}` failed ({status})", display(command));
-    }
+    succeeded(command, status)
+}
+
+pub fn succeeded(command: &Command, status: ExitStatus) -> Result<()> {
+    ensure!(status.success(), "`{}` failed ({status})", display(command));
     Ok(())
 }
 
@@ -142,19 +144,14 @@ pub fn prepare_without(harmless: &str, command: &mut Command) -> Result<()> {
     let output = command.stdout(io::stderr()).output().with_context(|| cannot_start(command))?;
     let errors = String::from_utf8_lossy(&output.stderr);
     errors.lines().filter(|line| !line.contains(harmless)).for_each(|line| eprintln!("{line}"));
-    if !output.status.success() {
-        bail!("`{}` failed ({})", display(command), output.status);
-    }
-    Ok(())
+    succeeded(command, output.status)
 }
 
 /// Runs a command and returns its standard output. Its error output goes to this program's.
 pub fn output(command: &mut Command) -> Result<String> {
     let output = command.stderr(Stdio::inherit()).output();
     let output = output.with_context(|| cannot_start(command))?;
-    if !output.status.success() {
-        bail!("`{}` failed ({})", display(command), output.status);
-    }
+    succeeded(command, output.status)?;
     String::from_utf8(output.stdout)
         .with_context(|| format!("`{}` printed something that is not UTF-8", display(command)))
 }

@@ -8,7 +8,7 @@
 //! ```
 
 use crate::page::Build;
-use crate::project::{Project, copy};
+use crate::project::{Project, copy, empty};
 use crate::{page, setup};
 use anyhow::{Context, Result};
 use std::fs;
@@ -39,9 +39,7 @@ fn put(dist: &Path, site: &Path, kept: &Path) -> Result<bool> {
         // First under another name, so that an interrupted copy does not remain as a published
         // version.
         let unfinished = site.join("unfinished");
-        if unfinished.exists() {
-            fs::remove_dir_all(&unfinished).with_context(|| format!("removing {unfinished:?}"))?;
-        }
+        empty(&unfinished)?;
         copy(dist, &unfinished)?;
         fs::rename(&unfinished, kept).with_context(|| format!("making {kept:?}"))?;
     }

@@ -9,28 +9,11 @@ pub struct Element<'a> {
 }
 
 impl<'a> Element<'a> {
-    /// Returns the value of an attribute: empty if it has none, `None` if there is no such
-    /// attribute.
+    /// Returns the value of an attribute, which must be in double quotes.
     pub fn get(&self, wanted: &str) -> Option<&'a str> {
-        let mut rest = self.attributes.trim_start();
-        while !rest.is_empty() {
-            let end = rest.find(|it: char| it == '=' || it.is_whitespace()).unwrap_or(rest.len());
-            let name = &rest[..end];
-            let mut value = "";
-            rest = &rest[end..];
-            if let Some(after) = rest.strip_prefix('=') {
-                let quote = after.chars().next().filter(|it| matches!(it, '"' | '\''));
-                let after = &after[quote.map_or(0, char::len_utf8)..];
-                let ends = |it: char| quote.map_or(it.is_whitespace(), |quote| it == quote);
-                value = &after[..after.find(ends).unwrap_or(after.len())];
-                rest = after[value.len()..].trim_start_matches(['"', '\'']);
-            }
-            if name == wanted {
-                return Some(value);
-            }
-            rest = rest.trim_start();
-        }
-        None
+        let pieces: Vec<_> = self.attributes.split('"').collect();
+        let name = |piece: &'a str| piece.split_whitespace().next_back()?.strip_suffix('=');
+        pieces.chunks_exact(2).find(|pair| name(pair[0]) == Some(wanted)).map(|pair| pair[1])
     }
 }
 
@@ -69,21 +52,18 @@ mod tests {
     use super::*;
 
     #[test]
-    fn attributes_are_found_with_quotes_and_without() {
-        let attributes = r#" rel=stylesheet href="./a b.css" defer data-x='1"2' type=module"#;
-        let link = Element { attributes };
-        let values = ["rel", "href", "defer", "data-x", "type", "b.css"].map(|name| link.get(name));
-        let found = [Some("stylesheet"), Some("./a b.css"), Some(""), Some("1\"2"), Some("module")];
-        assert_eq!(values[..5], found);
-        assert_eq!(values[5], None, "a word in a value is no attribute");
+    fn attributes_are_found_by_their_whole_name() {
+        let link = Element { attributes: r#" data-rel="x" defer rel="icon" href="./a b=.css""# };
+        assert_eq!([link.get("rel"), link.get("href")], [Some("icon"), Some("./a b=.css")]);
+        assert_eq!(link.get("b"), None, "a word in a value is no attribute");
     }
 
     #[test]
     fn elements_are_exchanged_and_all_else_stays() {
-        let html = "<p>a</p><script id=x>one</script> b <script src=x></script><link rel=icon>c";
+        let html = r#"<p>a</p><script id="x">one</script> b <script></script><link rel="icon">c"#;
         let scripts = exchange(html, "script", |script| Ok(script.get("id").map(str::to_owned)));
         let links = exchange(&scripts.unwrap(), "link", |_| Ok(Some(String::new())));
-        assert_eq!(links.unwrap(), "<p>a</p>x b <script src=x></script>c");
+        assert_eq!(links.unwrap(), "<p>a</p>x b <script></script>c");
         assert!(exchange("<script>", "script", |_| Ok(None)).is_err());
     }
 }

@@ -6,7 +6,7 @@
 //! | a script | a file: a strict content security policy runs no inline ones |
 //! | the script `entrance-data` | what `www/entrance` needs to know about the build, as JSON |
 //! | `<include src="…">` | the contents of that file |
-//! | a link for Trunk (`data-trunk`) | nothing |
+//! | the link for Trunk (`rel="rust"`) | nothing |
 //!
 //! esbuild minifies them. Each name contains a hash of the file, so that browsers may cache it
 //! forever.
@@ -64,7 +64,7 @@ pub fn write_page(
     let asset = |source: &str, text: &str| write_asset(folder, source, &engine.put_into(text));
     let html = without_comments(&read_text(&project.at("index.html"))?);
     let html = markup::exchange(&html, "link", |link| match link.get("rel") {
-        _ if link.get("data-trunk").is_some() => Ok(Some(String::new())),
+        Some("rust") => Ok(Some(String::new())),
         Some("stylesheet") => {
             let source = link.get("href").unwrap_or_default();
             let name = asset(source, &bundle(source)?)?;

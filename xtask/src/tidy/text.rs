@@ -6,10 +6,9 @@
 
 use super::gettext::{self, Catalogue, Translation};
 use super::source::{File, Token, starts_with, visit};
-use crate::hosts::read_text;
+use crate::hosts::{self, read_text};
 use crate::project::Project;
 use anyhow::{Context, Result};
-use std::fs;
 use std::path::{Path, PathBuf};
 
 const FOLDER: &str = "www/text";
@@ -47,21 +46,16 @@ pub fn write(project: &Project, files: &[File]) -> Result<()> {
         let Catalogue { header, entries } = read(&path)?;
         let entries = renewed(&used, &entries);
         let open = entries.iter().filter(|entry| entry.words.is_empty()).count();
-        let file = gettext::write(&Catalogue { header, entries });
-        fs::write(&path, file).with_context(|| format!("writing {path:?}"))?;
+        hosts::write(&path, &gettext::write(&Catalogue { header, entries }))?;
         println!("{}: {} texts, {open} to translate (msgstr \"\")", path.display(), used.len());
     }
     Ok(())
 }
 
 fn catalogues(project: &Project) -> Result<Vec<PathBuf>> {
-    let mut paths = Vec::new();
-    for entry in fs::read_dir(project.at(FOLDER)).with_context(|| format!("reading {FOLDER}"))? {
-        paths.push(entry?.path());
-    }
-    paths.retain(|path| path.extension().is_some_and(|ending| ending == "po"));
-    paths.sort();
-    Ok(paths)
+    let folder = project.at(FOLDER);
+    let paths = hosts::files(&folder)?.into_iter().map(|file| folder.join(file));
+    Ok(paths.filter(|path| path.extension().is_some_and(|ending| ending == "po")).collect())
 }
 
 fn read(path: &Path) -> Result<Catalogue> {
