@@ -118,7 +118,7 @@ fn OwnSettings(props: &SettingsProps) -> Html {
     html! {
         <details id="own-fix">
             <summary>{ text!("Your own settings") }</summary>
-            <div>{ for fields }</div>
+            <div class="triple">{ for fields }</div>
             if let Err(error) = config.check() {
                 <p class="problem" role="alert">{ error.message }</p>
             } else {

@@ -62,7 +62,7 @@ fn game(play: &Play, open: &Open, driver: &Handle) -> Html {
             if open.phase == Phase::Playing {
                 <section>
                     <h4>{ text!("Break it") }</h4>
-                    <ul class="challenge-goals">{ for goals }</ul>
+                    <ul class="challenge-goals unmarked">{ for goals }</ul>
                     <p class="hint">{ words::score(play) }</p>
                     { tips(&play.challenge().tips, 0, open, driver) }
                 </section>
@@ -93,5 +93,5 @@ fn steps(game: &Game) -> Html {
             </li>
         }
     });
-    html! { <ol class="challenge-steps">{ for rows }</ol> }
+    html! { <ol class="challenge-steps unmarked">{ for rows }</ol> }
 }

@@ -43,7 +43,7 @@ fn task(solving: &Solving, progress: &Progress, open: &Open, driver: &Handle) ->
     html! {
         <>
             { markdown(&task.words) }
-            if !task.goals.is_empty() { <ul class="challenge-goals">{ for goals }</ul> }
+            if !task.goals.is_empty() { <ul class="challenge-goals unmarked">{ for goals }</ul> }
             if shared.is_empty() {
                 { tips(&task.tips, solving.at, open, driver) }
             } else {

@@ -46,7 +46,7 @@ pub fn reward(open: &Open, is_final: bool, state: &ChallengeState, driver: &Hand
         <div id="challenge-reward" tabindex="-1">
             { stars(open.stars) }
             <h4>{ title }</h4>
-            <ul class="challenge-goals">{ for reasons.map(|(words, is_won)| goal(words, is_won, false)) }</ul>
+            <ul class="challenge-goals unmarked">{ for reasons.map(|(words, is_won)| goal(words, is_won, false)) }</ul>
             <button type="button" id="next-challenge" class={if is_final { "primary" } else { "link" }} {onclick}>{ label }</button>
         </div>
     }

@@ -75,7 +75,7 @@ pub fn Choices(props: &ChoicesProps) -> Html {
         <div class="elastic-choices">
             <div class="buttons">{ for props.choices.iter().map(button) }{ props.children.clone() }</div>
             if let Some(Ok((line, description))) = &*chosen {
-                <div class="elastic-plan" role="status">
+                <div class="elastic-plan stack" role="status">
                     <p>{ description }</p>
                     <div class="buttons">
                         <button type="button" id="do-change" class="primary"
@@ -150,7 +150,7 @@ fn progress(view: &View) -> Html {
     match (&view.scene.elastic, &view.outcome) {
         (Some(elastic), _) => under_way(elastic),
         (None, Some(outcome)) => {
-            html! { <div class="elastic-now"><p class="elastic-outcome">{ outcome }</p></div> }
+            html! { <div class="elastic-now stack"><p class="elastic-outcome">{ outcome }</p></div> }
         }
         (None, None) => Html::default(),
     }
@@ -172,7 +172,7 @@ fn under_way(elastic: &OwnershipChanges) -> Html {
         }
     });
     html! {
-        <div class="elastic-now">
+        <div class="elastic-now stack">
             if let Some(head) = head { <p><b>{ head }</b></p> }
             if let Some(moving) = &elastic.moving { { stages(moving) } }
             <p>{ elastic.words() }{ " " }

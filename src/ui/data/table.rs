@@ -87,7 +87,7 @@ fn new_table(form: &Shared<NewTable>, props: &PanelProps) -> Html {
             form.keys[at].1 = KEY_KINDS.into_iter().find(|it| it.descriptor() == kind);
         });
         html! {
-            <div class="key-row">
+            <div class="key-row field-and-control">
                 <label>{ label }
                     { input(id, [label, hint], &state.keys[at].0, None, form.set(move |form, name| form.keys[at].0 = name)) }
                 </label>

@@ -66,7 +66,7 @@ pub fn DropZone(props: &DropZoneProps) -> Html {
         <div class="drop-zone" id="drop-zone" aria-hidden="true">
             <div>
                 <p>{ text!("Drop a file here") }</p>
-                <ul class="unmarked">
+                <ul class="stack unmarked">
                     { file_type(text!("{endings}: snapshot, added to History → Snapshots"), ".ringscope") }
                     { file_type(text!("{endings}: table items, imported after you choose a table"),
                         ".json · .jsonl · .csv · .tsv · .gz · .zst") }

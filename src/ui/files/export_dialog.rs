@@ -67,7 +67,7 @@ pub fn SaveTable(props: &PanelProps) -> Html {
             if view.tables.is_empty() {
                 <p class="hint">{ text!("No tables yet. Create one under Data → New table.") }</p>
             } else {
-                <form class="save-table" onsubmit={save(false).reform(drop)}>
+                <form class="save-table pair" onsubmit={save(false).reform(drop)}>
                     { list("save-table-name", text!("Table"), &table_name, tables, chosen(&table)) }
                     { list("save-format", text!("Format"), &format, formats, chosen(&format)) }
                     <button id="save-table" type="submit" class="primary">{ text!("Export") }</button>

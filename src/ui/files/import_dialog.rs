@@ -79,7 +79,7 @@ pub(super) fn working(
     cancel: Callback<MouseEvent>,
 ) -> Html {
     html! {
-        <div class="importing" {id}>
+        <div class="importing stack" {id}>
             <label>{ words }<progress value={done.to_string()} max={all.max(1).to_string()} /></label>
             <div class="buttons"><button id={format!("cancel-{id}")} onclick={cancel}>{ text!("Cancel") }</button></div>
         </div>
@@ -130,7 +130,7 @@ fn progress(importing: &Importing, driver: &Handle) -> Html {
     let percent = importing.read * 100 / importing.bytes.max(1);
     let waits = !driver.ask(Cursor).is_loading && !importing.is_over;
     html! {
-        <div class="importing" id="importing">
+        <div class="importing stack" id="importing">
             if importing.is_over {
                 <p role="status" id="import-result">{ words }{ after }</p>
                 <div class="buttons">

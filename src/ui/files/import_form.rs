@@ -68,7 +68,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
     });
     html! {
         <form class="import-form" id="import-form" onsubmit={import}>
-            <fieldset>
+            <fieldset class="pair">
                 <legend>{ text!("Import {name}", name) }</legend>
                 { looked_at(preview, *numbers) }
                 { cells(preview) }

@@ -58,7 +58,7 @@ pub fn CommandBar(props: &PanelProps) -> Html {
         })
     };
     html! {
-        <form class="command-bar" onsubmit={submit}>
+        <form class="command-bar field-and-control" onsubmit={submit}>
             <label>{ text!("Command") }
                 <input id="command" value={(*line).clone()} oninput={typed(&line)}
                     placeholder="crash B · run 5ms · help"
@@ -73,7 +73,7 @@ pub fn CommandBar(props: &PanelProps) -> Html {
 pub fn transcript(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
     html! {
-        <ol class="transcript" reversed=true aria-label={text!("Command history")}>
+        <ol class="transcript unmarked" reversed=true aria-label={text!("Command history")}>
             { for view.transcript.iter().map(|entry| entry_html(entry, view, driver)) }
         </ol>
     }

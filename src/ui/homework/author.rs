@@ -51,7 +51,7 @@ pub fn Author(props: &PanelProps) -> Html {
             <label>{ text!("Title") }
                 <input id="assignment-title" value={draft.title.clone()} placeholder={text!("Homework")} maxlength="200" {oninput} />
             </label>
-            <ol id="assigned">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
+            <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
             { additions(&options, &homework) }
             { problem(&homework) }
             { checkbox("any-answer", draft.any_answer, text!("Give the point for any prediction, right or wrong"), set_any_answer) }
@@ -151,7 +151,7 @@ fn outputs(homework: &Rc<Homework>) -> Html {
     });
     html! {
         <>
-            <div class="lesson-list"><ol>
+            <div class="lesson-list"><ol class="unmarked">
                 { output("json", text!("Save as a file"), text!("Students drop it onto this page. Keep a copy for grading.")) }
                 { output("html", text!("Save as a web page"), text!("One file with the simulator in it. It opens without a network.")) }
                 { output("zip", text!("Save as a SCORM package"), text!("For Moodle, Canvas, Blackboard or ILIAS. It reports the score.")) }

@@ -140,7 +140,7 @@ fn wrong_answers(book: &Gradebook) -> Html {
     html! {
         if !all.is_empty() {
             <h4>{ text!("Most frequent wrong answers") }</h4>
-            <ul id="wrong-answers">
+            <ul id="wrong-answers" class="unmarked">
                 { for all.iter().map(|it| html! { <li>{ markdown(&it.question) }<b>{ format!("{} × {}", it.count, it.answer) }</b></li> }) }
             </ul>
         }

@@ -60,7 +60,7 @@ fn name_form(name: &UseStateHandle<String>, homework: &Rc<Homework>) -> Html {
     };
     html! {
         <>
-            <form class="own-address" {onsubmit}>
+            <form class="own-address field-and-control" {onsubmit}>
                 <label>{ text!("Your name or student ID") }
                     <input id="student" value={(**name).clone()} oninput={typed(name)} maxlength="100" pattern=".*\\S.*" required=true />
                 </label>
@@ -105,7 +105,7 @@ fn list(student: &Student, homework: &Rc<Homework>) -> Html {
                 <b id="homework-score">{ text!("{score} of {most} points", score, most) }</b>
             </div>
             <p class="hint">{ rules }</p>
-            <div class="lesson-list"><ol>{ for student.tasks.iter().enumerate().map(task) }</ol></div>
+            <div class="lesson-list"><ol class="unmarked">{ for student.tasks.iter().enumerate().map(task) }</ol></div>
         </>
     }
 }

@@ -212,7 +212,7 @@ fn Items(props: &ItemsProps) -> Html {
     let keys = props.driver.ask(ItemsOf { node: props.node, search: text.trim() });
     let title = if text.trim().is_empty() { text!("Items") } else { text!("Items found") };
     html! {
-        <section class="held">
+        <section class="held stack">
             <div class="row">
                 <h4>{ title }</h4>
                 <input id="item-search" type="search" aria-label={text!("Search keys on this node")}

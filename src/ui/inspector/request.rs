@@ -144,7 +144,7 @@ fn life(about: &RequestFacts) -> Html {
     html! {
         <details class="more">
             <summary>{ text!("Events ({count})", count = about.life.len()) }</summary>
-            <ol class="life">
+            <ol class="plain life">
                 { for about.life.iter().map(|moment| html! {
                     <li class={classes!(moment.is_to_come.then_some("is-to-come"))}>
                         <span class="number">{ "+" }{ number(moment.at.since(began)) }</span>

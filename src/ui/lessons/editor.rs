@@ -57,7 +57,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
     html! {
         <div class="lesson-editor" id="lesson-editor">
             { unsaved(&text, &draft, &props.driver) }
-            <div class="lesson-draft">
+            <div class="lesson-draft column">
                 if own_draft.is_some() {
                     <p class="notice">
                         { text!("This text has replaced your own draft.") }{ " " }
@@ -70,7 +70,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
                     {on_change} />
                 { buttons(&text, &draft, &props.driver) }
             </div>
-            <div class="lesson-result">
+            <div class="lesson-result column">
                 if draft.challenge.is_some() {
                     <Claims text={(*text).clone()} />
                 } else {
@@ -234,7 +234,7 @@ fn events(text: &str, check: Option<&Check>) -> Html {
                 { text!("Everything that happens in your solution. Place the cursor in a goal block, then click an \
                    event to add it.") }
             </p>
-            <ul id="goal-events">{ for events.iter().map(event) }</ul>
+            <ul id="goal-events" class="unmarked">{ for events.iter().map(event) }</ul>
         </div>
     }
 }

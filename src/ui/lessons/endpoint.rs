@@ -22,7 +22,7 @@ pub fn endpoint(props: &PanelProps) -> Html {
                 <p>{ text!("Point any AWS SDK or the AWS CLI to this server. Each request appears on the ring:") }</p>
                 <pre><code>{ format!("AWS_ENDPOINT_URL={address}") }</code></pre>
             } else {
-                <ol class="transcript" reversed=true>{ for listed }</ol>
+                <ol class="transcript unmarked" reversed=true>{ for listed }</ol>
             }
         </section>
     }

@@ -45,12 +45,12 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
         false => ("run-all", text!("Run all"), None),
     };
     html! {
-        <div class="tries" id={format!("try-{}", group + 1)} tabindex="-1">
+        <div class="tries stack" id={format!("try-{}", group + 1)} tabindex="-1">
             <div class="tries-head">
                 <p class="kicker">{ kicker }</p>
                 if is_busy || count > 1 { <button type="button" {class} {title} {onclick}>{ label }</button> }
             </div>
-            <ol>{ for lines.iter().enumerate().map(line) }</ol>
+            <ol class="unmarked">{ for lines.iter().enumerate().map(line) }</ol>
         </div>
     }
 }
@@ -70,8 +70,8 @@ pub fn look(state: &LineState) -> (&'static str, &'static str, &'static str) {
 /// show no output.
 pub fn buttons(open: &LessonProgress, group: usize, driver: &Handle) -> Html {
     html! {
-        <div class="tries in-words" id={format!("try-{}", group + 1)} tabindex="-1">
-            <ol>{ for open.buttons(group).iter().map(|it| button(open, group, it, driver)) }</ol>
+        <div class="tries in-words stack" id={format!("try-{}", group + 1)} tabindex="-1">
+            <ol class="unmarked">{ for open.buttons(group).iter().map(|it| button(open, group, it, driver)) }</ol>
         </div>
     }
 }

@@ -26,7 +26,7 @@ pub fn list(lessons: &LessonsState, driver: &Handle) -> Html {
             let topic = |listed: &[Listed]| {
                 let cards = listed.iter().zip(&mut numbers);
                 let cards = cards.map(|(listed, number)| card(number, listed, driver));
-                html! { <><h4 lang={listed[0].language().to_owned()}>{ listed[0].topic.clone() }</h4><ol>{ for cards }</ol></> }
+                html! { <><h4 lang={listed[0].language().to_owned()}>{ listed[0].topic.clone() }</h4><ol class="unmarked">{ for cards }</ol></> }
             };
             let topics = listed.chunk_by(|one, next| one.topic == next.topic).map(topic);
             html! { <div class="lesson-list">{ for topics }</div> }
@@ -154,7 +154,7 @@ pub fn CustomLesson(CustomProps { driver }: &CustomProps) -> Html {
                    enter its URL.") }
             </p>
             <button type="button" id="write-lesson" onclick={write}>{ text!("Write a lesson") }</button>
-            <form class="own-address" onsubmit={submit}>
+            <form class="own-address field-and-control" onsubmit={submit}>
                 <label>{ text!("URL") }
                     <input id="lesson-address" value={(*address).clone()} oninput={typed(&address)}
                         placeholder="https://example.org/quorum.md" spellcheck="false" autocomplete="off"

@@ -102,7 +102,7 @@ fn problem(error: &LessonError, lessons: &LessonsState, driver: &Handle) -> Html
             </div>
             if let Ok(Origin::Own(_)) = Origin::of(&error.name) { { list::links(lessons, driver) } }
             if !error.mistakes.is_empty() {
-                <ol class="lesson-mistakes">{ for error.mistakes.iter().map(mistake) }</ol>
+                <ol class="lesson-mistakes unmarked">{ for error.mistakes.iter().map(mistake) }</ol>
                 <div class="buttons">
                     <button type="button" id="correct-lesson" onclick={on(driver, |it| it.write_lesson(true))}>
                         { text!("Correct in the editor") }

@@ -50,7 +50,7 @@ pub fn CodeField(props: &CodeFieldProps) -> Html {
     };
     let CodeFieldProps { id, label, language, code, indents, .. } = props;
     html! {
-        <div class="code-field">
+        <div class="code-field column">
             <label for={*id}>{ *label }</label>
             <code-editor data-language={*language} data-indents={indents.then_some("")} {oninput} {onkeydown}>
                 <textarea id={*id} class="code" rows="13" spellcheck="false" autocapitalize="off" autocomplete="off"

@@ -102,12 +102,12 @@ fn in_force(view: &View, driver: &Handle) -> Html {
         return Html::default();
     }
     html! {
-        <section class="in-force" aria-label={text!("Active and scheduled faults")}>
+        <section class="in-force stack" aria-label={text!("Active and scheduled faults")}>
             if !faults.is_empty() { <h3>{ text!("Active faults") }</h3> }
-            <ul class="unmarked" id="in-force">{ for faults.iter().map(line) }</ul>
+            <ul class="stack unmarked" id="in-force">{ for faults.iter().map(line) }</ul>
             if !scheduled.is_empty() {
                 <h3>{ text!("Scheduled commands") }</h3>
-                <ul class="unmarked" id="scheduled">
+                <ul class="stack unmarked" id="scheduled">
                     { for scheduled.iter().map(|(at, command)| html! {
                         <li><span>{ with_nodes(text!("At {at}: {command}"), &[
                             ("at", html! { number(at) }),

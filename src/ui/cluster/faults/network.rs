@@ -27,7 +27,7 @@ pub(super) fn SplitForm(props: &FormProps) -> Html {
     };
     html! {
         <form class="fault-form">
-            <fieldset>
+            <fieldset class="triple">
                 <legend>{ text!("Network partition") }</legend>
                 <p class="hint wide">
                     { text!("Lost messages produce no error. The sender only sees a timeout.") }
@@ -109,7 +109,7 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
     let any = std::iter::once((String::new(), text!("all").to_owned())).chain(nodes.clone());
     html! {
         <form class="fault-form">
-            <fieldset>
+            <fieldset class="triple">
                 <legend>{ text!("Link faults") }</legend>
                 { list("link-a", text!("Node"), &ends[0], any, chosen(&ends[0])) }
                 if is_single { { list("link-b", text!("Peer"), &ends[1], nodes, chosen(&ends[1])) } }
@@ -142,7 +142,7 @@ pub(super) fn RegionForm(props: &RegionProps) -> Html {
     let region = known.find(|region| region.name() == name.as_str()).unwrap_or(props.regions[0]);
     html! {
         <form class="fault-form">
-            <fieldset>
+            <fieldset class="triple">
                 <legend>{ text!("Region faults") }</legend>
                 { list("region", text!("Region"), region.name(), unlabelled(&props.regions), chosen(&name)) }
                 { field("region-lag", text!("Added delay"), &lag) }

@@ -66,7 +66,7 @@ pub(super) fn NodeForm(props: &FormProps) -> Html {
     });
     html! {
         <form class="fault-form">
-            <fieldset>
+            <fieldset class="triple">
                 <legend>{ text!("Node faults") }</legend>
                 <p class="hint wide">
                     { text!("Crash: loses unflushed data. Pause: only delays. Wipe: erases the disk.") }

@@ -53,7 +53,7 @@ pub(super) fn RequestForm(props: &RequestProps) -> Html {
     let tables = [ANY].into_iter().chain(sources.clone().filter(|it| !it.contains('/')));
     html! {
         <form class="fault-form">
-            <fieldset>
+            <fieldset class="triple">
                 <legend>{ text!("Request faults") }</legend>
                 { select("fail-as", text!("Fault"), &kind, faults.collect()) }
                 { select("fail-operation", text!("Operation"), &operation_name, operations.collect()) }

@@ -43,7 +43,7 @@ pub fn BackUp(props: &BackUpProps) -> Html {
         reveal("#backups > li");
     });
     html! {
-        <form class="restore-form" onsubmit={submit}>
+        <form class="restore-form field-and-control" onsubmit={submit}>
             <h3>{ text!("Backups") }</h3>
             <label>{ text!("Name") }
                 <input id="backup-name" value={(*name).clone()} placeholder={proposed}

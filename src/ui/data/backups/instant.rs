@@ -76,7 +76,7 @@ pub fn Instant(props: &InstantProps) -> Html {
     let changes = past.changes();
     let slide = Chosen { changes: &changes, earliest: past.earliest, latest, at, choose };
     html! {
-        <section class="instant" aria-label={text!("Point-in-time recovery")}>
+        <section class="column" aria-label={text!("Point-in-time recovery")}>
             <h3>{ text!("Point-in-time recovery") }</h3>
             { slider(&slide) }
             <p id="pitr-words" aria-live="polite">{ summary(&preview, at) }</p>
@@ -101,7 +101,7 @@ fn enable_form(
     error: &UseStateHandle<Option<String>>,
 ) -> Html {
     html! {
-        <section class="instant" aria-label={text!("Point-in-time recovery")}>
+        <section class="column" aria-label={text!("Point-in-time recovery")}>
             <h3>{ text!("Point-in-time recovery") }</h3>
             <p class="hint">
                 { text!("Once enabled, the table keeps overwritten and deleted items for 35 days. \

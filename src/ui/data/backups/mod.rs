@@ -145,7 +145,7 @@ fn Restore(props: &RestoreProps) -> Html {
         field.set(String::new());
     });
     html! {
-        <form class="restore-form" onsubmit={submit}>
+        <form class="restore-form field-and-control" onsubmit={submit}>
             <label>{ text!("New table name") }
                 <input id={format!("{}-name", props.id)} value={(*name).clone()}
                     placeholder={props.proposed.clone()} oninput={typed(&name)}

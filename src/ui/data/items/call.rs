@@ -83,7 +83,7 @@ impl Call {
             }
             None => html! { <p class="hint">{ text!("Waiting for the response…") }</p> },
         };
-        html! { <section class="response" aria-label={text!("Response")}>{ content }</section> }
+        html! { <section class="response column" aria-label={text!("Response")}>{ content }</section> }
     }
 }
 

@@ -46,7 +46,7 @@ pub fn form(
     };
     html! {
         <>
-            <div class="field-rows" id="item-fields" tabindex="-1">
+            <div class="field-rows column" id="item-fields" tabindex="-1">
                 <div class="field-row">{ for schema.key_attributes().enumerate().map(key) }</div>
                 if let Some(json) = draft.json() {
                     <textarea id="item" aria-label={text!("Item (JSON)")} rows="3" spellcheck="false" autocapitalize="off"

@@ -34,7 +34,7 @@ pub fn ScheduleForm(props: &ScheduleProps) -> Html {
                        Update to continue.", why) }
                 </p>
             }
-            <form onsubmit={start}>
+            <form class="pair" onsubmit={start}>
                 <label>{ text!("Interval (cluster time)") }
                     <input id="schedule-every" value={(*every).clone()} oninput={typed(&every)}
                         aria-describedby="schedule-problem" />

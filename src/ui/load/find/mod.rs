@@ -206,11 +206,11 @@ pub fn FindPanel(props: &PanelProps) -> Html {
     let (searching, anomaly) = (finder.clone(), *choice);
     let submit = move |_| searching.start(anomaly, None);
     html! {
-        <div class="find">
+        <div class="find column">
             <form onsubmit={submit}>
                 <fieldset>
                     <legend>{ text!("Show me a run in which …") }</legend>
-                    <div class="find-choices">
+                    <div class="find-choices stack">
                         { for Anomaly::ALL.map(|anomaly| option(anomaly, &choice)) }
                     </div>
                 </fieldset>
@@ -224,7 +224,7 @@ pub fn FindPanel(props: &PanelProps) -> Html {
                     }
                 </div>
             </form>
-            <section class={classes!("find-result", progress.is_none().then_some("is-waiting"))} aria-live="polite" aria-label={text!("Result")}>
+            <section class={classes!("find-result", "column", progress.is_none().then_some("is-waiting"))} aria-live="polite" aria-label={text!("Result")}>
                 if let Some(progress) = progress {
                     if is_busy { { search_state(progress, &finder) } } else { { result(progress, &finder) } }
                 } else {

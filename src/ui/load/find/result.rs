@@ -105,7 +105,7 @@ fn requests(finding: &Finding, finder: &Finder) -> Html {
             </li>
         }
     };
-    html! { <ol class="find-requests">{ for all.iter().map(row) }</ol> }
+    html! { <ol class="find-requests unmarked">{ for all.iter().map(row) }</ol> }
 }
 
 /// Shows how many runs were searched without success, and with which settings.

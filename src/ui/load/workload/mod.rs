@@ -65,8 +65,8 @@ fn running_workloads(workloads: &[Running], driver: &Handle) -> Html {
         return Html::default();
     }
     html! {
-        <section class="in-force going-on" aria-label={text!("Running workloads")}>
-            <ul class="unmarked" id="workloads">{ for workloads.iter().map(row) }</ul>
+        <section class="in-force going-on stack" aria-label={text!("Running workloads")}>
+            <ul class="stack unmarked" id="workloads">{ for workloads.iter().map(row) }</ul>
         </section>
     }
 }
