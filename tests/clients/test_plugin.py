@@ -52,6 +52,12 @@ def test_each_test_begins_with_the_state_of_the_set_up(workers):
     assert "7 passed" in run("-n", workers)
 
 
+def test_a_rule_that_a_test_leaves_unused_is_named():
+    test = "def test_it(ringscope): ringscope.tell('fail PutItem Mistyped as=error', 'fail any any as=error percent=1')"
+    output = run(test_it=test)
+    assert "when the test ended: fail PutItem Mistyped as=error" in output and "1 passed, 1 warning" in output
+
+
 def test_it_does_nothing_until_it_is_used(monkeypatch):
     monkeypatch.setenv("RINGSCOPE_PROGRAM", "missing")
     test = "import os\ndef test_it(): assert 'AWS_ENDPOINT_URL_DYNAMODB' not in os.environ"

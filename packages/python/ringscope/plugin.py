@@ -54,11 +54,21 @@ def _ringscope_undo(request: pytest.FixtureRequest) -> Iterator[None]:
     """As a plugin's autouse fixture, this runs after all fixtures of wider scopes, and before the test's own."""
     server = request.config.stash.get(_SERVER, None)
     if server and ("ringscope" in request.fixturenames or request.config.getini("ringscope")):
+        before = _waiting_rules(server)
         server.tell("snapshot before-test")
         yield
+        unused = _waiting_rules(server) - before
         server.tell("restore before-test")
+        for rule in sorted(unused):
+            request.node.warn(pytest.PytestWarning(f"This rule still waited for a request when the test ended: {rule}"))
     else:
         yield
+
+
+def _waiting_rules(server: Server) -> set[str]:
+    """Returns the rules that would act on one more request. `shake` leaves such rules of its own."""
+    rules = [] if _hooks else server.tell("network").splitlines()
+    return {it for it in rules if it.startswith("fail ") and " times=" not in it and " percent=" not in it}
 
 
 def _start(config: pytest.Config) -> None:
