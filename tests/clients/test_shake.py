@@ -78,8 +78,7 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
         ("test_shop.py::test_a_new_customer_is_greeted", "test_shop.py:48: KeyError: 'Item'"),
     }
     assert {failure["signature"] for failure in report["failures"]} == set(accepted_signatures())
-    keys = {"AWS_ACCESS_KEY_ID": "any", "AWS_SECRET_ACCESS_KEY": "any", "AWS_DEFAULT_REGION": "us-east-1"}
-    env = os.environ | keys | {"AWS_ENDPOINT_URL_DYNAMODB": server.endpoint}
+    env = os.environ | {"AWS_ENDPOINT_URL_DYNAMODB": server.endpoint}
     for failure, [command] in zip(report["failures"], commands(report)):
         assert failure["confirmed"]
         assert command.encode() in Path(failure["recording"]).read_bytes()
@@ -93,6 +92,20 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
 def test_the_accepted_reports_of_an_earlier_version_are_read():
     status, report = shake("--accepted", str(ACCEPTED), *script('tell("table Notes id"); put("a")'))
     assert (status, sorted(report["obsolete"])) == (0, sorted(accepted_signatures()))
+
+
+def test_the_files_of_an_earlier_search_are_deleted():
+    out = Path("ringscope-shake")
+    out.mkdir()
+    for name in ["1.ringscope", "1.log", "2.ringscope", "2.log", "3.log", "notes.txt"]:
+        (out / name).touch()
+    shake(*script('tell("table Notes id"); put("a")'))
+    assert sorted(file.name for file in out.iterdir()) == ["3.log", "notes.txt"]
+
+
+def test_a_missing_table_is_named_as_the_cause():
+    scan = 'import boto3; boto3.client("dynamodb").scan(TableName="Notes")'
+    assert "A table is missing" in shake("--", sys.executable, "-c", scan)[1]["summary"]
 
 
 def test_nothing_is_found_in_the_mended_shop():

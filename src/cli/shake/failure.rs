@@ -113,7 +113,10 @@ impl Failure {
             text += &row("Fix:", cause.advice);
             text += &row("Repeat:", &cause.command);
             if cause.resets > 0 {
-                text += &row("", "after the reset or restore with which the failing test begins");
+                text += &row(
+                    "",
+                    "Send this before the test's first request, and after any reset or restore.",
+                );
             }
         }
         text.extend(self.test.iter().map(|test| row("Test:", test)));
@@ -123,6 +126,7 @@ impl Failure {
         if self.hangs {
             text += &row("", "The command did not end, and was stopped.");
         }
+        text += &row("Signature:", &self.signature);
         text.extend(self.recording.iter().map(|path| row("Recording:", path)));
         text + &row("Output:", &self.output)
     }

@@ -116,6 +116,13 @@ pub fn run(options: &Options) -> Result<ExitCode> {
             options.out.display()
         )));
     }
+    // The files of an earlier search would show bugs that are fixed.
+    for stem in (1_u32..).map(|number| options.out.join(number.to_string())) {
+        let mut files = ["ringscope", "log"].into_iter().map(|it| stem.with_extension(it));
+        if !files.all(|file| std::fs::remove_file(file).is_ok()) {
+            break;
+        }
+    }
     let mut report = report::Report::new(options, accepted::Accepted::read(options)?);
     match search::search(options, &mut runner::Runner::new(options)?, &mut report) {
         runner::Stop::Ended(ending) => report.finish(&ending),

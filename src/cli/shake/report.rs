@@ -21,6 +21,8 @@ const PROGRESS_EVERY: Duration = Duration::from_secs(15);
 const NO_REQUESTS: &str = "It read and wrote no items here. Let it take the address from \
     AWS_ENDPOINT_URL_DYNAMODB or AWS_ENDPOINT_URL, or name its port: --port 8000. If it expects \
     tables, create them by --tables or --setup.";
+const NO_TABLES: &str = "A table is missing: create it by --tables or --setup. shake starts its own \
+    server, which does not get the options of a fixture.";
 
 /// Why the search has ended. `output` is that of a run that has failed without faults.
 pub enum Ending {
@@ -228,8 +230,12 @@ impl<'a> Report<'a> {
         let unconfirmed = self.failures.len() - confirmed;
         let is_all_accepted = self.planned == 0 && !self.kinds.is_empty();
         let (result, status, what) = match ending {
-            Ending::FailsByItself { is_idle, .. } => {
-                let advice = if *is_idle { NO_REQUESTS } else { "Make it pass first." };
+            Ending::FailsByItself { is_idle, output } => {
+                let advice = match is_idle {
+                    true if output.contains("ResourceNotFoundException") => NO_TABLES,
+                    true => NO_REQUESTS,
+                    false => "Make it pass first.",
+                };
                 return (
                     "fails-by-itself",
                     2,
@@ -265,7 +271,9 @@ impl<'a> Report<'a> {
             (_, true) => {
                 format!(" {file} now accepts {}.", counted(accepted + confirmed, "report"))
             }
-            (_, false) => " To accept what is not a bug, add --accept.".to_owned(),
+            (_, false) => format!(
+                " To accept a report, copy its signature into {file}; --accept does that for all."
+            ),
         };
         if *left > 0 {
             let (tried, kinds) = (self.kinds.len() - self.untried_kinds(), self.kinds.len());

@@ -92,7 +92,7 @@ pub fn advice(hit: &Hit) -> &'static str {
         RequestFault::Timeout => "Give the SDK a request timeout, after which it retries.",
         RequestFault::Conflict => "Retry after a conflict: the SDKs do not.",
         RequestFault::ErrorAfterWrite | RequestFault::LostResponse => {
-            "Make the write safe to repeat: check a request id in its condition, or use TransactWriteItems."
+            "Make the write safe to repeat: use TransactWriteItems, or store a request id that its condition checks."
         }
         RequestFault::Unprocessed => {
             "Send UnprocessedItems or UnprocessedKeys again until none are left."
