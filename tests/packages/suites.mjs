@@ -11,7 +11,6 @@ import { delimiter, join, resolve } from "node:path";
 import { createInterface } from "node:readline";
 import test, { after } from "node:test";
 import { promisify } from "node:util";
-import { gunzipSync } from "node:zlib";
 import { VERSION } from "./manual.mjs";
 
 const IS_WINDOWS = process.platform === "win32";
@@ -102,8 +101,9 @@ test("from a registry, npm takes the package of this platform by itself", async 
   await once(registry.listen(0, "127.0.0.1"), "listening");
   t.after(() => registry.close());
   const url = `http://127.0.0.1:${registry.address().port}`;
-  const tar = gunzipSync(readFileSync(npmPackage("registry/ringscope"))).toString("latin1");
-  const manifest = JSON.parse(tar.match(/\0package\/package\.json\0[^{]*([^\0]*)/)[1]);
+  // From standard input, because GNU tar takes the C: of a path on Windows for a host.
+  const input = readFileSync(npmPackage("registry/ringscope"));
+  const manifest = JSON.parse(spawnSync("tar", ["-xzOf", "-", "package/package.json"], { input }).stdout);
 
   const project = { cwd: join(cwd, "from-registry"), env: { ...env, npm_config_cache: join(cwd, "cache") } };
   mkdirSync(project.cwd);

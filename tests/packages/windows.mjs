@@ -19,8 +19,9 @@ const write = (name, text) => writeFileSync(join(cwd, name), text);
 const copy = (from, name) => cpSync(new URL(from, import.meta.url), join(cwd, name), { recursive: true });
 const kill = () => spawnSync(WINE, ["taskkill", "/F", "/IM", "ringscope.exe"], { env, stdio: "ignore" });
 after(() => {
-  spawnSync(WINE, ["wineboot", "--kill"], { env, stdio: "ignore" });
-  rmSync(cwd, { recursive: true, maxRetries: 10 });
+  // Wine's server writes its registry as it ends.
+  for (const option of ["--kill", "--wait"]) spawnSync("wineserver", [option], { env, stdio: "ignore" });
+  rmSync(cwd, { recursive: true });
 });
 
 cpSync(process.env.RINGSCOPE, join(cwd, "ringscope.exe"));
