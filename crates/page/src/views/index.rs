@@ -227,7 +227,9 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             .unwrap_or_else(|| Offer::to_wait(Duration::from_ms(1_000))),
         false => example(world),
     });
+    let is_frozen = world.gateway().stale().iter().any(|copy| copy.stands_for(&index.name));
     let title = match (is_filling, is_behind) {
+        _ if is_frozen => text!("Index {name}: a rule makes reads stale", name),
         (true, _) => text!("Index {name}: backfilling", name),
         (false, true) => text!("Index {name} is out of date", name),
         _ if index.read.is_some_and(|it| it.0.source != index.name) => {

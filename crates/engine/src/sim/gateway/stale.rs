@@ -31,6 +31,12 @@ impl StaleCopy {
         Self { table, cause, is_for_one_read, sources: Vec::new(), items: Arc::default() }
     }
 
+    /// Whether it answers the reads of this table or index.
+    #[doc(hidden)]
+    pub fn stands_for(&self, source: &TableName) -> bool {
+        self.sources.contains(source)
+    }
+
     /// Adds a table with these items, or one of its global indexes. The entries of an index are
     /// computed, because its latest updates may still be on their way.
     pub(in crate::sim) fn add(

@@ -94,6 +94,13 @@ fn the_example_of_an_index_lags_until_its_replica_resumes() {
 }
 
 #[test]
+fn an_index_whose_reads_a_rule_makes_stale_is_not_called_up_to_date() {
+    let mut session = staged("cluster data=airports");
+    session.act_and_wait("stale Airports").expect("there is such a table");
+    assert_shows(&watch(&mut session, Kind::Index).pop().unwrap(), "a rule makes reads stale");
+}
+
+#[test]
 fn history_shows_at_its_cursor_what_a_restore_from_there_gives() {
     let mut session = staged("cluster");
     take(&mut session, Kind::History, "Show a bad deploy");
