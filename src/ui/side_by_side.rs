@@ -13,6 +13,7 @@ use ringscope_page::text::counts;
 use ringscope_page::views::side_by_side::{Side, SideBySide, legend};
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::driver::Handle;
 use crate::browser::platform;
@@ -136,15 +137,9 @@ fn choice(
     html! { <select {onchange} aria-label={[text!("Left side"), text!("Right side")][side]}>{ options(&chosen, names) }</select> }
 }
 
-#[derive(Properties, PartialEq)]
-struct RunsProps {
-    draft: Draft,
-    pair: [usize; 2],
-    driver: Handle,
-}
-
+#[autoprops]
 #[component]
-fn Runs(RunsProps { draft, pair, driver }: &RunsProps) -> Html {
+fn Runs(draft: &Draft, pair: &[usize; 2], driver: &Handle) -> Html {
     let filmed = use_state(|| Ok(None));
     let set = filmed.setter();
     use_effect_with((draft.clone(), *pair), move |(draft, pair)| {
@@ -285,14 +280,9 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct CopyLinkProps {
-    pub id: &'static str,
-    pub fragment: String,
-}
-
+#[autoprops]
 #[component]
-pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
+pub fn CopyLink(id: &'static str, fragment: &String) -> Html {
     let copied = use_state(|| None::<bool>);
     let (fragment, setter) = (fragment.clone(), copied.setter());
     let onclick = move |_: MouseEvent| {
@@ -313,7 +303,7 @@ pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
     };
     html! {
         <>
-            <button type="button" id={*id} {onclick}>{ text!("Copy link") }</button>
+            <button type="button" {id} {onclick}>{ text!("Copy link") }</button>
             <span class="hint" role="status">{ message }</span>
         </>
     }

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::choices::buttons;
 use super::diagram::Diagram;
@@ -79,13 +80,9 @@ fn comparison(play: &Play) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct BeforeProps {
-    still: Rc<Still>,
-}
-
+#[autoprops]
 #[component]
-fn Before(BeforeProps { still }: &BeforeProps) -> Html {
+fn Before(still: &Rc<Still>) -> Html {
     let room = use_node_ref();
     let (view_box, drawing) = still.drawn(use_size(&room));
     html! {
@@ -97,15 +94,10 @@ fn Before(BeforeProps { still }: &BeforeProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct BesideProps {
-    kind: Kind,
-    panel: PanelProps,
-}
-
 /// The view that a puzzle's task names.
+#[autoprops]
 #[component]
-fn Beside(BesideProps { kind, panel }: &BesideProps) -> Html {
+fn Beside(kind: &Kind, panel: &PanelProps) -> Html {
     let (kind, driver) = (kind.in_protocol(&panel.view.scene), panel.driver.clone());
     use_effect_with(kind, move |kind| {
         views::part_of(*kind).into_iter().for_each(|part| widgets::fetch(part, &driver));

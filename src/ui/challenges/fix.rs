@@ -1,6 +1,7 @@
 //! The second half of a game: the fixes, and the adversary's verdict.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::choices::button;
 use super::on;
@@ -43,7 +44,7 @@ pub fn fix(play: &Play, open: &Open, driver: &Handle) -> Html {
                 { text!("The same attack runs against your fix, and the computer tries {runs} more.", runs = grouped(RUNS as usize)) }
                 if let Some(most) = challenge.within { { " " }{ text!("Without an attack, requests must take at most {span}.", span = span(most)) } }
             </p>
-            <OwnSettings config={*play.arena.config()} driver={driver.clone()} />
+            <OwnSettings initial={*play.arena.config()} driver={driver.clone()} />
             if let (Some(trial @ Trial { remedy: Remedy::Settings(_), .. }), true) = (&play.trial, is_open) { { verdict(play, trial, driver) } }
         </section>
     }
@@ -76,21 +77,16 @@ pub fn verdict(play: &Play, trial: &Trial, driver: &Handle) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct SettingsProps {
-    pub config: ClusterConfig,
-    pub driver: Handle,
-}
-
+#[autoprops]
 #[component]
-fn OwnSettings(props: &SettingsProps) -> Html {
-    let config = use_state(|| props.config);
+fn OwnSettings(initial: &ClusterConfig, driver: &Handle) -> Html {
+    let config = use_state(|| *initial);
     let ClusterConfig { nodes, n, r, w, modes, .. } = *config;
     let up_to = |most: u16| (1..=most).map(|it| it.to_string()).collect::<Vec<_>>();
     let words = |all: &str| all.split(' ').map(str::to_owned).collect();
     let rows = [
         // A single replica would fix most challenges.
-        ("N", "n", n.to_string(), up_to(nodes).split_off(usize::from(props.config.n) - 1)),
+        ("N", "n", n.to_string(), up_to(nodes).split_off(usize::from(initial.n) - 1)),
         ("R", "r", r.to_string(), up_to(n.into())),
         ("W", "w", w.to_string(), up_to(n.into())),
         (text!("Quorum"), "quorum", modes.quorum.to_string(), words("strict sloppy")),
@@ -114,7 +110,7 @@ fn OwnSettings(props: &SettingsProps) -> Html {
             </label>
         }
     });
-    let onclick = on(&props.driver, move |it| it.defend(Remedy::Settings(settings.clone())));
+    let onclick = on(driver, move |it| it.defend(Remedy::Settings(settings.clone())));
     html! {
         <details id="own-fix">
             <summary>{ text!("Your own settings") }</summary>

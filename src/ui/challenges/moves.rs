@@ -3,6 +3,7 @@
 use wasm_bindgen::JsCast;
 use web_sys::HtmlElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::choices::buttons;
 use crate::base::tenths;
@@ -21,16 +22,14 @@ use ringscope_page::text;
 /// The space between a message and its frame, which makes a target of 24 px.
 const REACH: f64 = 3.0;
 
-#[derive(Properties, PartialEq)]
-pub struct MovesProps {
-    pub panel: PanelProps,
-    /// The element that the ring fills.
-    pub room: NodeRef,
-}
-
+#[autoprops]
 #[component]
-pub fn Moves(MovesProps { panel: PanelProps { view, driver, .. }, room }: &MovesProps) -> Html {
-    let (size, scene) = (use_size(room), &view.scene);
+pub fn Moves(
+    panel: &PanelProps,
+    /// The element that the ring fills.
+    room: &NodeRef,
+) -> Html {
+    let (size, scene, driver) = (use_size(room), &panel.view.scene, &panel.driver);
     use_effect_with(scene.selected.clone(), |selected| {
         let is_open = selected.is_some() && focus(".challenge-moves [data-choice]");
         // The menu takes the focus with it when it closes.

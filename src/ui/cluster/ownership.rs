@@ -5,6 +5,7 @@ use std::cmp::Ordering;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
 use crate::browser::driver::Handle;
@@ -28,24 +29,22 @@ pub struct Choice {
     pub line: Result<Line>,
 }
 
-#[derive(Properties, PartialEq)]
-pub struct ChoicesProps {
-    pub driver: Handle,
-    pub choices: Vec<Choice>,
-    /// Further buttons in the same row.
-    #[prop_or_default]
-    pub children: Html,
-}
-
 /// Buttons for ownership changes. The first click shows what the change would move; a second button
 /// applies it.
+#[autoprops]
 #[component]
-pub fn Choices(props: &ChoicesProps) -> Html {
+pub fn Choices(
+    driver: &Handle,
+    choices: &Vec<Choice>,
+    /// Further buttons in the same row.
+    #[prop_or_default]
+    children: &Html,
+) -> Html {
     // The chosen command with its forecast, or why it cannot run.
     let chosen = use_state_eq(|| None::<Result<(Line, String)>>);
     let choose = |line: &Result<Line>| {
         let (line, chosen) = (line.clone(), chosen.setter());
-        props.driver.on_click(move |driver| {
+        driver.on_click(move |driver| {
             chosen.set(Some(line.clone().and_then(|line| {
                 let plan = driver.ask(PlanOf(&line))?;
                 Ok((line, plan.map_or_else(without_forecast, |plan| plan.words())))
@@ -55,7 +54,7 @@ pub fn Choices(props: &ChoicesProps) -> Html {
     };
     let close = |line: Option<Line>| {
         let chosen = chosen.setter();
-        props.driver.on_click(move |driver| {
+        driver.on_click(move |driver| {
             if let Some(line) = &line {
                 driver.begin(line);
                 reveal(".elastic-now");
@@ -73,7 +72,7 @@ pub fn Choices(props: &ChoicesProps) -> Html {
     let refused = chosen.as_ref().and_then(|it| Some(&it.as_ref().err()?.message));
     html! {
         <div class="elastic-choices">
-            <div class="buttons">{ for props.choices.iter().map(button) }{ props.children.clone() }</div>
+            <div class="buttons">{ for choices.iter().map(button) }{ children.clone() }</div>
             if let Some(Ok((line, description))) = &*chosen {
                 <div class="elastic-plan" role="status">
                     <p>{ description }</p>
@@ -93,18 +92,15 @@ fn without_forecast() -> String {
     text!("Partitions move one replica at a time, while reads and writes continue.").into()
 }
 
-#[derive(Properties, PartialEq)]
-pub struct ElasticProps {
-    pub view: Rc<View>,
-    pub driver: Handle,
-    /// Buttons beside the one that adds a node.
-    pub children: Html,
-}
-
 /// Adding a node, and other changes of the ring.
+#[autoprops]
 #[component]
-pub fn ElasticSection(props: &ElasticProps) -> Html {
-    let ElasticProps { view, driver, children } = props;
+pub fn ElasticSection(
+    view: &Rc<View>,
+    driver: &Handle,
+    /// Buttons beside the one that adds a node.
+    children: &Html,
+) -> Html {
     let vnodes = use_text(&view.scene.lists.topology().basis.vnodes.to_string());
     let mut first = vec![Choice {
         id: "add-node",

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::Playback;
 use super::ring::{Ring, use_own_driver};
@@ -24,13 +25,9 @@ use web_sys::HtmlInputElement;
 const LOWEST_RING: f64 = 220.0;
 const LOWEST_VIEW: f64 = 300.0;
 
-#[derive(Properties, PartialEq)]
-pub struct FrameProps {
-    pub driver: Handle,
-}
-
+#[autoprops]
 #[component]
-pub fn Frame(FrameProps { driver }: &FrameProps) -> Html {
+pub fn Frame(driver: &Handle) -> Html {
     let (view, room) = (use_own_driver(driver), use_node_ref());
     let [_, height] = use_size(&room);
     let playback = Playback::of(driver);

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::driver::{Feature, Handle, Shell};
 use crate::browser::platform;
@@ -10,16 +11,14 @@ use crate::browser::ring::{RingCanvas, RingPicture};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::shell::view::View;
 
-#[derive(Properties, PartialEq)]
-pub struct RingProps {
-    pub scene: Rc<Scene>,
-    pub driver: Handle,
-    /// What the picture shows, for screen readers.
-    pub label: String,
-}
-
+#[autoprops]
 #[component]
-pub fn Ring(RingProps { scene, driver, label }: &RingProps) -> Html {
+pub fn Ring(
+    scene: &Rc<Scene>,
+    driver: &Handle,
+    /// What the picture shows, for screen readers.
+    label: &String,
+) -> Html {
     let room = use_node_ref();
     use_effect_with(driver.clone(), |driver| {
         let (canvas, driver) = (RingCanvas::of(driver), driver.clone());

@@ -6,6 +6,7 @@ use gloo::file::File;
 use wasm_bindgen::JsCast;
 use web_sys::{DataTransfer, DragEvent, FileSystemEntry};
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::folder::Dropped;
 use crate::browser::driver::{Feature, Handle};
@@ -22,17 +23,13 @@ part!(
     in files
 );
 
-#[derive(Properties, PartialEq)]
-pub struct DropZoneProps {
-    pub driver: Handle,
-}
-
 /// Covers the whole page while files are dragged over it.
+#[autoprops]
 #[component]
-pub fn DropZone(props: &DropZoneProps) -> Html {
+pub fn DropZone(driver: &Handle) -> Html {
     let is_over = use_flag(false);
     {
-        let (driver, is_over) = (props.driver.clone(), is_over.clone());
+        let (driver, is_over) = (driver.clone(), is_over.clone());
         use_effect_with((), move |()| {
             let listen = move |name: &'static str| {
                 let (driver, is_over) = (driver.clone(), is_over.clone());

@@ -2,6 +2,7 @@
 //! way.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::facts;
 use crate::base::{MessageId, Result};
@@ -57,20 +58,15 @@ pub(super) fn details(about: &MessageFacts, driver: &Handle) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct ActionsProps {
-    message: MessageId,
-    driver: Handle,
-}
-
 /// Buttons that drop, duplicate or delay the message.
+#[autoprops]
 #[component]
-fn Actions(props: &ActionsProps) -> Html {
+fn Actions(message: &MessageId, driver: &Handle) -> Html {
     let span = use_text("50ms");
     let error = use_message();
-    let message = props.message;
+    let message = *message;
     let button = |line: Result<Line>, label: &'static str, class: &'static str| {
-        html! { <button type="button" {class} onclick={attempt(&props.driver, line, &error)}>{ label }</button> }
+        html! { <button type="button" {class} onclick={attempt(driver, line, &error)}>{ label }</button> }
     };
     let delay = span.trim().parse().map(|by| Line::Delay { message, by });
     html! {

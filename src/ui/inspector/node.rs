@@ -4,6 +4,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::{facts, head};
 use crate::base::{Duration, NodeId, tenths};
@@ -50,20 +51,14 @@ pub(super) fn details(node: NodeId, facts: &NodeFacts, view: &Rc<View>, driver: 
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct ActionsProps {
-    status: NodeStatus,
-    driver: Handle,
-}
-
 /// Buttons that cause or end faults of the node.
+#[autoprops]
 #[component]
-fn Actions(props: &ActionsProps) -> Html {
+fn Actions(status: &NodeStatus, driver: &Handle) -> Html {
     let error = use_message();
-    let status = &props.status;
     let node = status.node;
     let button = |line: Line, label: &'static str, class: &'static str| {
-        html! { <button type="button" {class} onclick={attempt(&props.driver, Ok(line), &error)}>{ label }</button> }
+        html! { <button type="button" {class} onclick={attempt(driver, Ok(line), &error)}>{ label }</button> }
     };
     let slow = |ms: u64| Line::Slow { node, by: Duration::from_ms(ms) };
     html! {

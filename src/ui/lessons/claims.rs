@@ -4,6 +4,7 @@ use std::cell::OnceCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::base::Result;
 use crate::browser::platform;
@@ -15,16 +16,12 @@ use ringscope_page::text;
 /// The check begins when nothing has been typed for this long, in milliseconds.
 const PAUSE_MS: i32 = 800;
 
-#[derive(Properties, PartialEq)]
-pub struct ClaimsProps {
-    pub text: String,
-}
-
+#[autoprops]
 #[component]
-pub fn Claims(props: &ClaimsProps) -> Html {
+pub fn Claims(text: &String) -> Html {
     let reviewed = use_state(Reviewed::default);
     let setter = reviewed.setter();
-    use_effect_with(props.text.clone(), move |text| {
+    use_effect_with(text.clone(), move |text| {
         setter.set(Reviewed::default());
         let on_report = Callback::from(move |bytes: Result<Vec<u8>>| {
             setter.set(match bytes {

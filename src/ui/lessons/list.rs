@@ -1,6 +1,7 @@
 //! The list of lessons with the reader's progress, and ways to open or write other lessons.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::on;
 use super::state::{Lessons, LessonsState};
@@ -127,14 +128,10 @@ pub fn links(lessons: &LessonsState, driver: &Handle) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct CustomProps {
-    pub driver: Handle,
-}
-
 /// Opens a lesson from a URL or a file, or the editor for a new one.
+#[autoprops]
 #[component]
-pub fn CustomLesson(CustomProps { driver }: &CustomProps) -> Html {
+pub fn CustomLesson(driver: &Handle) -> Html {
     let address = use_text("");
     let (lessons, entered) = (Lessons::of(driver), address.clone());
     let submit = move |_: SubmitEvent| lessons.choose_lesson(&entered);

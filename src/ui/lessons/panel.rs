@@ -2,6 +2,7 @@
 //! HTML.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::focus::{self, use_focus_in_panel};
 use super::state::{Lessons, LessonsState};
@@ -50,19 +51,16 @@ fn announcement(report: &GoalNews) -> String {
 }
 
 /// The inner component is drawn only when one of these changes, the panel whenever anything moves.
-#[derive(Properties, PartialEq)]
-struct ContentsProps {
-    driver: Handle,
+#[autoprops]
+#[component]
+fn Contents(
+    driver: &Handle,
     revision: u32,
     /// Whether the page shows the lesson's cluster.
     is_here: bool,
-}
-
-#[component]
-fn Contents(props: &ContentsProps) -> Html {
-    let ContentsProps { driver, revision, is_here } = props;
+) -> Html {
     let lessons = Lessons::of(driver);
-    use_effect_with((*revision, *is_here), move |_| {
+    use_effect_with((revision, is_here), move |_| {
         lessons.show_step_view();
         if let Some(id) = lessons.lesson_focus() {
             focus::move_to(&id);
@@ -72,7 +70,7 @@ fn Contents(props: &ContentsProps) -> Html {
     Lessons::of(driver).state(|lessons| {
         let body = match (&lessons.trouble, &lessons.open) {
             (Some(error), _) => problem(error, lessons, driver),
-            (None, Some(open)) => lesson::lesson(lessons, open, *is_here, driver),
+            (None, Some(open)) => lesson::lesson(lessons, open, is_here, driver),
             (None, None) => list::list(lessons, driver),
         };
         html! {

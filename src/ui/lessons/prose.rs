@@ -1,6 +1,7 @@
 //! Shows parsed Markdown as HTML elements.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::goal::link;
 use super::on;
@@ -147,18 +148,14 @@ part!(TYPESET: fn(&str, bool) -> Option<Element> = typeset, in formulas);
 
 const MATHML: &str = "http://www.w3.org/1998/Math/MathML";
 
-#[derive(Clone, Properties, PartialEq)]
-struct FormulaProps {
-    pub latex: String,
-    pub is_block: bool,
-}
-
 /// A formula in a lesson. Until the converter has loaded, and if that refuses it, its source is shown.
+#[autoprops]
 #[component]
-fn Formula(props: &FormulaProps) -> Html {
+fn Formula(latex: &String, is_block: bool) -> Html {
     let math = use_state(|| None::<Element>);
     let setter = math.setter();
-    use_effect_with(props.clone(), move |props| {
+    use_effect_with((latex.clone(), is_block), move |formula| {
+        let (latex, is_block) = formula.clone();
         let FormulaProps { latex, is_block } = props.clone();
         wasm_bindgen_futures::spawn_local(async move {
             setter.set(TYPESET.load().await.ok().and_then(|typeset| typeset(&latex, is_block)));
@@ -166,7 +163,7 @@ fn Formula(props: &FormulaProps) -> Html {
     });
     match &*math {
         Some(math) => Html::VRef(math.clone().into()),
-        None => html! { <code>{ props.latex.clone() }</code> },
+        None => html! { <code>{ latex.clone() }</code> },
     }
 }
 

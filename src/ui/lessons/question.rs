@@ -2,6 +2,7 @@
 //! arrow keys select each answer that they pass: that alone must not reveal the result.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::on;
 use super::prose::words;
@@ -92,26 +93,20 @@ fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct WhyProps {
-    number: usize,
-    is_open: bool,
-    children: Html,
-}
-
 /// Moves the focus from the button, which is gone after an answer, to the explanation, and scrolls there.
+#[autoprops]
 #[component]
-fn Why(props: &WhyProps) -> Html {
-    let (why, was_answered) = (use_node_ref(), use_mut_ref(|| !props.is_open));
+fn Why(number: usize, is_open: bool, children: &Html) -> Html {
+    let (why, was_answered) = (use_node_ref(), use_mut_ref(|| !is_open));
     let element = why.clone();
-    use_effect_with(props.is_open, move |is_open| {
+    use_effect_with(is_open, move |is_open| {
         if !is_open && !was_answered.replace(true) {
             let Some(element) = element.cast::<web_sys::Element>() else { return };
             platform::focus_in_place(&element.id());
             element.scroll_into_view_with_bool(false);
         }
     });
-    html! { <div role="status" id={format!("why-{}", props.number + 1)} tabindex="-1" ref={why}>{ props.children.clone() }</div> }
+    html! { <div role="status" id={format!("why-{}", number + 1)} tabindex="-1" ref={why}>{ children.clone() }</div> }
 }
 
 /// The explanation after an answer, or after a lecturer has revealed it.

@@ -1,6 +1,7 @@
 //! The parts of the ring that have many elements. Each is redrawn only when it has changed.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::driver::Handle;
 use crate::browser::widgets::drawing::element;
@@ -16,14 +17,10 @@ pub(super) enum Content {
     Node(NodeBox, bool),
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct LayerProps {
-    pub content: Content,
-}
-
+#[autoprops]
 #[component]
-pub(super) fn Layer(props: &LayerProps) -> Html {
-    element(match &props.content {
+pub(super) fn Layer(content: &Content) -> Html {
+    element(match content {
         Content::Ground(ground) => ground.element(),
         Content::Dots(dots, driver) => match dots.items {
             Items::Many(_) => dots.element(&driver.ask(Density)),

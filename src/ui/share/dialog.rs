@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::base::Error;
 use crate::browser::driver::Handle;
@@ -159,33 +160,29 @@ fn moment(view: &View) -> Option<(String, u64, u64)> {
         .then(|| (history_bar.name.clone(), view.now.0, history_bar.event.0))
 }
 
-#[derive(Properties, PartialEq)]
-pub struct CopyProps {
-    pub id: &'static str,
-    pub name: &'static str,
-    #[prop_or_default]
-    pub hint: &'static str,
-    pub rows: &'static str,
-    pub text: String,
+/// A text with a button that copies it. Without access to the clipboard, the button selects the text.
+#[autoprops]
+#[component]
+pub fn CopyBlock(
+    id: &'static str,
+    name: &'static str,
+    #[prop_or_default] hint: &'static str,
+    rows: &'static str,
+    text: &String,
     /// Returns the text to copy, if that can be newer than the one that is shown.
     #[prop_or_default]
-    pub latest: Option<Callback<(), String>>,
-}
-
-/// A text with a button that copies it. Without access to the clipboard, the button selects the text.
-#[component]
-pub fn CopyBlock(props: &CopyProps) -> Html {
-    let CopyProps { id, name, hint, rows, .. } = *props;
+    latest: &Option<Callback<(), String>>,
+) -> Html {
     // The text of the last attempt, and whether it is in the clipboard.
     let result = use_state(|| None::<(String, bool)>);
-    let (shown, latest, setter) = (props.text.clone(), props.latest.clone(), result.setter());
+    let (shown, latest, setter) = (text.clone(), latest.clone(), result.setter());
     let onclick = move |_| {
         let text = latest.as_ref().map_or_else(|| shown.clone(), |it| it.emit(()));
         let setter = setter.clone();
         setter.set(None);
         platform::copy(&text.clone(), move |is_copied| setter.set(Some((text, is_copied))));
     };
-    let is_copied = result.as_ref().filter(|it| it.0 == props.text).map(|it| it.1);
+    let is_copied = result.as_ref().filter(|it| it.0 == *text).map(|it| it.1);
     use_effect_with(is_copied, move |is_copied| {
         if *is_copied == Some(false) {
             platform::select_text(id);
@@ -207,7 +204,7 @@ pub fn CopyBlock(props: &CopyProps) -> Html {
                        you can copy it.") }
                 </p>
             }
-            <textarea {id} readonly=true {rows} value={props.text.clone()} spellcheck="false" aria-label={name}
+            <textarea {id} readonly=true {rows} value={text.clone()} spellcheck="false" aria-label={name}
                 aria-describedby={hint_id} />
         </section>
     }

@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::dialog::CopyBlock;
 use crate::browser::driver::{Access, Feature};
@@ -63,16 +64,12 @@ pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct PreviewProps {
-    address: String,
-}
-
+#[autoprops]
 #[component]
-fn Preview(props: &PreviewProps) -> Html {
+fn Preview(address: &String) -> Html {
     let frame = use_node_ref();
     // A new `src` would add an entry to the browser's history for each typed letter.
-    use_effect_with((frame.clone(), props.address.clone()), |(frame, address)| {
+    use_effect_with((frame.clone(), address.clone()), |(frame, address)| {
         let window =
             frame.get().and_then(|it| js_sys::Reflect::get(&it, &"contentWindow".into()).ok());
         let _ = window.map(|it| web_sys::Window::from(it).location().replace(address));

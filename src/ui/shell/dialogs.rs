@@ -2,6 +2,7 @@
 
 use web_sys::HtmlDialogElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::app::Page;
 use super::keys::{KEYS_OFF, LIST};
@@ -54,16 +55,10 @@ fn tabs(page: &Page, open: Overlay) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct DialogProps {
-    label: &'static str,
-    close: Callback<()>,
-    children: Html,
-}
-
 /// A native modal dialog. The browser keeps the focus inside, and restores it afterwards.
+#[autoprops]
 #[component]
-fn Dialog(props: &DialogProps) -> Html {
+fn Dialog(label: &'static str, close: &Callback<()>, children: &Html) -> Html {
     let dialog = use_node_ref();
     use_effect_with(dialog.clone(), |dialog| {
         if let Some(dialog) = dialog.cast::<HtmlDialogElement>() {
@@ -71,21 +66,21 @@ fn Dialog(props: &DialogProps) -> Html {
             let _ = dialog.show_modal();
         }
     });
-    let oncancel = props.close.reform(|event: Event| event.prevent_default());
-    let (root, close) = (dialog.clone(), props.close.clone());
+    let oncancel = close.reform(|event: Event| event.prevent_default());
+    let (root, close) = (dialog.clone(), close.clone());
     let onclick = move |event: MouseEvent| {
         // A click on the dialog element itself, not on its contents, is a click on the backdrop.
         if event.target() == root.get().map(Into::into) {
             close.emit(());
         }
     };
-    let button = props.close.reform(|_: MouseEvent| ());
+    let button = close.reform(|_: MouseEvent| ());
     html! {
-        <dialog ref={dialog} class="dialog" id="dialog" aria-label={props.label} {oncancel} {onclick}>
+        <dialog ref={dialog} class="dialog" id="dialog" aria-label={label} {oncancel} {onclick}>
             <div class="dialog-frame">
                 <button type="button" class="icon close" id="close-dialog" aria-label={text!("Close")}
                     onclick={button}>{ "✕" }</button>
-                { props.children.clone() }
+                { children.clone() }
             </div>
         </dialog>
     }

@@ -7,6 +7,7 @@ use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::app::Page;
 use crate::browser::driver::{Access, Feature};
@@ -112,18 +113,10 @@ fn toast(id: &'static str, words: String, button: Option<Button>, close: Callbac
     html! { <Toast {key} {id} {words} {button} {close} /> }
 }
 
-#[derive(Properties, PartialEq)]
-struct ToastProps {
-    id: &'static str,
-    words: String,
-    button: Option<Button>,
-    close: Callback<()>,
-}
-
 /// A notice that closes with the user's next action, or after some seconds.
+#[autoprops]
 #[component]
-fn Toast(props: &ToastProps) -> Html {
-    let ToastProps { id, words, button, close } = props;
+fn Toast(id: &'static str, words: &String, button: &Option<Button>, close: &Callback<()>) -> Html {
     let element = use_node_ref();
     let (shown, closing) = (element.clone(), close.clone());
     use_effect_with((), move |()| {
@@ -132,7 +125,7 @@ fn Toast(props: &ToastProps) -> Html {
         move || drop(listeners)
     });
     html! {
-        <div class="note toast" id={*id} ref={element}>
+        <div class="note toast" {id} ref={element}>
             <p>{ words.clone() }</p>
             if let Some((id, label, onclick)) = button.clone() { <button {id} {onclick}>{ label }</button> }
             <button class="icon" aria-label={text!("Dismiss")} onclick={close.reform(|_| ())}>{ "✕" }</button>

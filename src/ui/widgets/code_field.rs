@@ -1,41 +1,40 @@
 //! A text field for code. It becomes an editor as soon as `www/editor/editor.js` has loaded.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::fields::typed_value;
 use crate::browser::platform;
 
 const INDENT: &str = "  ";
 
-#[derive(Properties, PartialEq)]
-pub struct CodeFieldProps {
-    pub id: &'static str,
-    pub label: &'static str,
+#[autoprops]
+#[component]
+pub fn CodeField(
+    id: &'static str,
+    label: &'static str,
     /// Language for syntax highlighting.
-    pub language: &'static str,
-    pub code: String,
-    pub on_change: Callback<String>,
+    language: &'static str,
+    code: &String,
+    on_change: &Callback<String>,
     /// Called when Ctrl+Enter is pressed.
     #[prop_or_default]
-    pub on_run: Callback<()>,
+    on_run: &Callback<()>,
     /// The editor's code loads when the field is first shown.
     #[prop_or_default]
-    pub is_hidden: bool,
+    is_hidden: bool,
     /// Whether the Tab key indents instead of moving the focus.
     #[prop_or_default]
-    pub indents: bool,
-}
-
-#[component]
-pub fn CodeField(props: &CodeFieldProps) -> Html {
-    use_effect_with(props.is_hidden, |is_hidden| {
+    indents: bool,
+) -> Html {
+    use_effect_with(is_hidden, |is_hidden| {
         if !is_hidden {
             platform::load_editor();
         }
     });
-    let oninput = props.on_change.reform(|event| typed_value(&event));
+    let oninput = on_change.reform(|event| typed_value(&event));
     let onkeydown = {
-        let (run, indents) = (props.on_run.clone(), props.indents);
+        let run = on_run.clone();
         move |event: KeyboardEvent| {
             let is_unmodified = !(event.shift_key() || event.alt_key() || event.meta_key());
             match event.key().as_str() {
@@ -48,12 +47,11 @@ pub fn CodeField(props: &CodeFieldProps) -> Html {
             event.prevent_default();
         }
     };
-    let CodeFieldProps { id, label, language, code, indents, .. } = props;
     html! {
         <div class="code-field">
-            <label for={*id}>{ *label }</label>
-            <code-editor data-language={*language} data-indents={indents.then_some("")} {oninput} {onkeydown}>
-                <textarea id={*id} class="code" rows="13" spellcheck="false" autocapitalize="off" autocomplete="off"
+            <label for={id}>{ label }</label>
+            <code-editor data-language={language} data-indents={indents.then_some("")} {oninput} {onkeydown}>
+                <textarea {id} class="code" rows="13" spellcheck="false" autocapitalize="off" autocomplete="off"
                     value={code.clone()} />
             </code-editor>
         </div>

@@ -2,6 +2,7 @@
 
 use yew::prelude::*;
 use yew::virtual_dom::VTag;
+use yew_autoprops::autoprops;
 
 use super::hooks::use_size;
 use crate::base::{Result, tenths};
@@ -81,18 +82,16 @@ pub fn save_button(name: &'static str, driver: &Handle, content: Callback<(), Sa
     tool(format!("save-{name}"), text!("Save as SVG"), SAVE, None, on_save(name, driver, content))
 }
 
-#[derive(Properties, PartialEq)]
-pub struct ChartProps {
-    /// Part of the name of its file.
-    pub name: &'static str,
-    /// Draws the chart in a width.
-    pub draw: Callback<f64, Picture>,
-    pub driver: Handle,
-}
-
 /// A picture as wide as its panel, below its title. An empty one takes no room.
+#[autoprops]
 #[component]
-pub fn Chart(ChartProps { name, draw, driver }: &ChartProps) -> Html {
+pub fn Chart(
+    /// Part of the name of its file.
+    name: &'static str,
+    /// Draws the chart in a width.
+    draw: &Callback<f64, Picture>,
+    driver: &Handle,
+) -> Html {
     let room = use_node_ref();
     let width = f64::from(use_size(&room)[0].max(200));
     let (picture, draw) = (draw.emit(width), draw.clone());

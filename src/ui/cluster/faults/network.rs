@@ -1,6 +1,7 @@
 //! Forms that partition the network, cause faults on links, and isolate a region or let it lag.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::node::FormProps;
 use super::{Seats, field, send, value};
@@ -125,32 +126,30 @@ pub(super) fn LinkForm(props: &FormProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct RegionProps {
-    /// The regions to choose from; never empty.
-    pub regions: Vec<Region>,
-    /// Called with the command of a button, or with the error in a field.
-    pub act: Callback<Result<Line>>,
-}
-
+#[autoprops]
 #[component]
-pub(super) fn RegionForm(props: &RegionProps) -> Html {
+pub(super) fn RegionForm(
+    /// The regions to choose from; never empty.
+    regions: &Vec<Region>,
+    /// Called with the command of a button, or with the error in a field.
+    act: &Callback<Result<Line>>,
+) -> Html {
     let name = use_text("");
     let lag = use_text("2s");
     // The chosen region may have been removed since.
-    let mut known = props.regions.iter().copied();
-    let region = known.find(|region| region.name() == name.as_str()).unwrap_or(props.regions[0]);
+    let mut known = regions.iter().copied();
+    let region = known.find(|region| region.name() == name.as_str()).unwrap_or(regions[0]);
     html! {
         <form class="fault-form">
             <fieldset>
                 <legend>{ text!("Region faults") }</legend>
-                { list("region", text!("Region"), region.name(), unlabelled(&props.regions), chosen(&name)) }
+                { list("region", text!("Region"), region.name(), unlabelled(regions), chosen(&name)) }
                 { field("region-lag", text!("Added delay"), &lag) }
                 <div class="buttons wide">
-                    <button id="isolate" type="button" onclick={send(&props.act, Ok(Line::Isolate(region)))}>
+                    <button id="isolate" type="button" onclick={send(act, Ok(Line::Isolate(region)))}>
                         { text!("Isolate region") }
                     </button>
-                    <button id="lag" type="button" onclick={send(&props.act, value(&lag).map(|by| Line::Lag { region, by }))}>
+                    <button id="lag" type="button" onclick={send(act, value(&lag).map(|by| Line::Lag { region, by }))}>
                         { text!("Delay region") }
                     </button>
                 </div>

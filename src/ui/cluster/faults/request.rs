@@ -1,6 +1,7 @@
 //! The form that fails requests, or makes the reads of a table stale.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::{field, send};
 use crate::base::{Error, Result};
@@ -13,22 +14,20 @@ use ringscope_page::text::protocol::fault_name;
 
 const ANY: &str = "any";
 
-#[derive(Properties, PartialEq)]
-pub(super) struct RequestProps {
-    /// The tables, each followed by its global indexes as `TABLE/INDEX`.
-    pub sources: Vec<String>,
-    /// Called with the command of a button, or with the error in a field.
-    pub act: Callback<Result<Line>>,
-}
-
+#[autoprops]
 #[component]
-pub(super) fn RequestForm(props: &RequestProps) -> Html {
+pub(super) fn RequestForm(
+    /// The tables, each followed by its global indexes as `TABLE/INDEX`.
+    sources: &Vec<String>,
+    /// Called with the command of a button, or with the error in a field.
+    act: &Callback<Result<Line>>,
+) -> Html {
     let (kind, operation_name) = (use_text("throttle"), use_text(ANY));
     let (table, times, source) = (use_text(ANY), use_text("1"), use_text(""));
     let fault: RequestFault = kind.parse().unwrap_or_default();
     let operation = operation_name.parse().ok().filter(|it| fault.fits(*it)).unwrap_or_default();
     // The chosen table may have been deleted since.
-    let known = |name: &str| props.sources.iter().find(|it| *it == name);
+    let known = |name: &str| sources.iter().find(|it| *it == name);
     let count = times.trim().parse().ok().filter(|count| *count > 0);
     let count = count.ok_or_else(|| Error::invalid(text!("Enter a number of requests, such as 2")));
     let fail = count.map(|count| Line::Fail {
@@ -41,7 +40,7 @@ pub(super) fn RequestForm(props: &RequestProps) -> Html {
         times: (count > 1).then_some(count),
         percent: None,
     });
-    let first = known(&source).or(props.sources.first());
+    let first = known(&source).or(sources.first());
     let stale = first.map(|name| match name.split_once('/') {
         Some((table, index)) => Line::Stale { table: table.into(), index: Some(index.into()) },
         None => Line::Stale { table: name.clone(), index: None },
@@ -49,7 +48,7 @@ pub(super) fn RequestForm(props: &RequestProps) -> Html {
     let faults = RequestFault::ALL.iter().map(|it| (it.to_string(), fault_name(*it).to_owned()));
     let operations = Operation::ALL.iter().filter(|it| fault.fits(**it));
     let operations = operations.map(|it| choice(&it.to_string()));
-    let sources = props.sources.iter().map(String::as_str);
+    let sources = sources.iter().map(String::as_str);
     let tables = [ANY].into_iter().chain(sources.clone().filter(|it| !it.contains('/')));
     html! {
         <form class="fault-form">
@@ -60,12 +59,12 @@ pub(super) fn RequestForm(props: &RequestProps) -> Html {
                 { select("fail-table", text!("Table"), &table, tables.map(choice).collect()) }
                 { field("fail-times", text!("Requests"), &times) }
                 <div class="buttons wide">
-                    <button id="fail" type="button" onclick={send(&props.act, fail)}>{ text!("Fail next requests") }</button>
+                    <button id="fail" type="button" onclick={send(act, fail)}>{ text!("Fail next requests") }</button>
                 </div>
                 if let Some(stale) = stale {
                     { select("stale-source", text!("Table or index"), &source, sources.map(choice).collect()) }
                     <div class="buttons wide">
-                        <button id="stale" type="button" onclick={send(&props.act, Ok(stale))}>{ text!("Make reads stale") }</button>
+                        <button id="stale" type="button" onclick={send(act, Ok(stale))}>{ text!("Make reads stale") }</button>
                     </div>
                 }
             </fieldset>

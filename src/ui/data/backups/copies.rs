@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::{Restore, problem};
 use crate::backup::Backup;
@@ -17,28 +18,23 @@ use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped};
 
-#[derive(Properties, PartialEq)]
-pub struct BackUpProps {
-    pub driver: Handle,
-    pub schema: TableSchema,
-}
-
 /// Backs up the current items of a table.
+#[autoprops]
 #[component]
-pub fn BackUp(props: &BackUpProps) -> Html {
+pub fn BackUp(driver: &Handle, schema: &TableSchema) -> Html {
     let name = use_text("");
     let error = use_message();
-    let count = props.driver.ask(BackupCount);
-    let proposed = format!("{}-{}", props.schema.name, count + 1);
+    let count = driver.ask(BackupCount);
+    let proposed = format!("{}-{}", schema.name, count + 1);
     let chosen = if name.trim().is_empty() { &proposed } else { name.trim() };
     let line = Line::Backup {
-        table: props.schema.name.to_string(),
+        table: schema.name.to_string(),
         which: None,
         name: Some(chosen.to_owned()),
         wait: None,
     };
     let field = name.setter();
-    let submit = attempt_then(&props.driver, Ok(line), &error, move |_| {
+    let submit = attempt_then(driver, Ok(line), &error, move |_| {
         field.set(String::new());
         reveal("#backups > li");
     });
@@ -50,24 +46,17 @@ pub fn BackUp(props: &BackUpProps) -> Html {
                     oninput={typed(&name)} autocomplete="off" spellcheck="false"
                     aria-describedby="backup-problem" />
             </label>
-            <button id="back-up" type="submit">{ text!("Back up {table}", table = props.schema.name) }</button>
+            <button id="back-up" type="submit">{ text!("Back up {table}", table = schema.name) }</button>
             { problem("backup-problem", error.as_ref()) }
         </form>
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct CopiesProps {
-    pub view: Rc<View>,
-    pub driver: Handle,
-    pub restored: Callback<String>,
-}
-
 /// Lists all backups, newest first, including those of deleted tables.
+#[autoprops]
 #[component]
-pub fn Copies(props: &CopiesProps) -> Html {
+pub fn Copies(view: &Rc<View>, driver: &Handle, restored: &Callback<String>) -> Html {
     let error = use_message();
-    let CopiesProps { view, driver, restored } = props;
     let backups = driver.ask(Backups);
     if backups.is_empty() {
         return html! {

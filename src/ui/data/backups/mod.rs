@@ -14,6 +14,7 @@ mod slider;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::backup::{Job, Task};
 use crate::base::Duration;
@@ -111,47 +112,45 @@ fn restore_outcome(name: &str, view: &View) -> Html {
     html! { <li>{ message }</li> }
 }
 
-#[derive(Properties, PartialEq)]
-struct RestoreProps {
+/// Restores a table or a backup to a new table.
+#[autoprops]
+#[component]
+fn Restore(
     /// Distinguishes the fields of several forms.
-    id: AttrValue,
-    driver: Handle,
+    id: &AttrValue,
+    driver: &Handle,
     /// The table or the backup that is restored.
-    source: AttrValue,
+    source: &AttrValue,
     /// The time as of which a table is restored.
     #[prop_or_default]
-    at: Option<Duration>,
+    at: &Option<Duration>,
     /// A name for the new table.
-    proposed: AttrValue,
+    proposed: &AttrValue,
     /// Called with the name of the new table when a restore begins.
-    restored: Callback<String>,
-}
-
-/// Restores a table or a backup to a new table.
-#[component]
-fn Restore(props: &RestoreProps) -> Html {
+    restored: &Callback<String>,
+) -> Html {
     let name = use_text("");
     let error = use_message();
-    let chosen = if name.trim().is_empty() { props.proposed.as_str() } else { name.trim() };
+    let chosen = if name.trim().is_empty() { proposed.as_str() } else { name.trim() };
     let line = Line::Restore {
-        name: props.source.to_string(),
+        name: source.to_string(),
         table: Some(chosen.to_owned()),
-        at: props.at,
+        at: *at,
         wait: None,
     };
-    let (new_table, restored, field) = (chosen.to_owned(), props.restored.clone(), name.setter());
-    let submit = attempt_then(&props.driver, Ok(line), &error, move |_| {
+    let (new_table, restored, field) = (chosen.to_owned(), restored.clone(), name.setter());
+    let submit = attempt_then(driver, Ok(line), &error, move |_| {
         restored.emit(new_table.clone());
         field.set(String::new());
     });
     html! {
         <form class="restore-form" onsubmit={submit}>
             <label>{ text!("New table name") }
-                <input id={format!("{}-name", props.id)} value={(*name).clone()}
-                    placeholder={props.proposed.clone()} oninput={typed(&name)}
+                <input id={format!("{id}-name")} value={(*name).clone()}
+                    placeholder={proposed.clone()} oninput={typed(&name)}
                     autocomplete="off" spellcheck="false" />
             </label>
-            <button id={format!("{}-restore", props.id)} type="submit" class="primary">{ text!("Restore") }</button>
+            <button id={format!("{id}-restore")} type="submit" class="primary">{ text!("Restore") }</button>
             <p class="problem" role="alert" hidden={error.is_none()}>
                 { (*error).clone().unwrap_or_default() }
             </p>

@@ -10,6 +10,7 @@ mod program;
 mod run;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
@@ -109,16 +110,12 @@ fn state(state: &CodeRun, stands: bool) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct OutputProps {
-    output: Vec<OutputLine>,
-}
-
 /// Shows the output of the code, oldest first, and scrolls to the newest line.
+#[autoprops]
 #[component]
-fn Output(props: &OutputProps) -> Html {
+fn Output(output: &Vec<OutputLine>) -> Html {
     let list = use_node_ref();
-    use_effect_with((list.clone(), props.output.len()), |(list, _)| {
+    use_effect_with((list.clone(), output.len()), |(list, _)| {
         if let Some(list) = list.cast::<web_sys::Element>() {
             list.set_scroll_top(list.scroll_height());
         }
@@ -138,8 +135,8 @@ fn Output(props: &OutputProps) -> Html {
     };
     html! {
         <ol id="code-output" class="code-output unmarked" role="log" aria-label={text!("Output")} tabindex="0" ref={list}
-            hidden={props.output.is_empty()}>
-            { for props.output.iter().map(one) }
+            hidden={output.is_empty()}>
+            { for output.iter().map(one) }
         </ol>
     }
 }

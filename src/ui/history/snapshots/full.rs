@@ -2,6 +2,7 @@
 //! reader deletes others, exports it or discards it.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::Report;
 use crate::browser::driver::{Feature, Handle};
@@ -13,17 +14,9 @@ use ringscope_page::history::snapshots::{
 };
 use ringscope_page::text;
 
-#[derive(Properties, PartialEq)]
-pub struct FullProps {
-    pub homeless: UnsavedSnapshot,
-    pub listed: Listed,
-    pub driver: Handle,
-    pub report: Report,
-}
-
+#[autoprops]
 #[component]
-pub fn Full(props: &FullProps) -> Html {
-    let FullProps { homeless, listed, driver, report } = props;
+pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, driver: &Handle, report: &Report) -> Html {
     let lacks = homeless.lacks;
     let chosen = use_state(|| choose_to_delete(&listed.entries, lacks).unwrap_or_default());
     let is_chosen = |entry: &&SnapshotEntry| chosen.contains(&entry.id);

@@ -4,6 +4,7 @@ use std::f64::consts::PI;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::Report;
 use crate::base::tenths;
@@ -16,18 +17,15 @@ use ringscope_page::history::snapshots::{PictureNode, PictureState, SnapshotEntr
 use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped};
 
-#[derive(Properties, PartialEq)]
-pub struct RowProps {
-    pub entry: SnapshotEntry,
-    /// How long ago it was taken, in words.
-    pub ago: String,
-    pub driver: Handle,
-    pub report: Report,
-}
-
+#[autoprops]
 #[component]
-pub fn SnapshotRow(props: &RowProps) -> Html {
-    let RowProps { entry, ago, driver, report } = props;
+pub fn SnapshotRow(
+    entry: &SnapshotEntry,
+    /// How long ago it was taken, in words.
+    ago: &String,
+    driver: &Handle,
+    report: &Report,
+) -> Html {
     let doing = |act: fn(&Handle, &SnapshotEntry) -> crate::base::Result<String>| {
         let (entry, driver, report) = (entry.clone(), driver.clone(), report.clone());
         move |_: MouseEvent| report.emit(act(&driver, &entry).map_err(|error| error.message))

@@ -1,6 +1,7 @@
 //! The form for snapshots at regular intervals of virtual time.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
 use crate::browser::driver::Handle;
@@ -10,25 +11,20 @@ use crate::scenario::Line;
 use ringscope_page::history::snapshots::Scheduled;
 use ringscope_page::text;
 
-#[derive(Properties, PartialEq)]
-pub struct ScheduleProps {
-    pub schedule: Option<Scheduled>,
-    pub driver: Handle,
-}
-
+#[autoprops]
 #[component]
-pub fn ScheduleForm(props: &ScheduleProps) -> Html {
+pub fn ScheduleForm(schedule: &Option<Scheduled>, driver: &Handle) -> Html {
     let (every, keep, error) = (use_text("10s"), use_text("5"), use_message());
-    let start = attempt(&props.driver, schedule(&every, &keep), &error);
+    let start = attempt(driver, command(&every, &keep), &error);
     let off = Line::Snapshots { switch: Some("off".to_owned()), every: None, keep: None };
-    let stop = attempt(&props.driver, Ok(off), &error);
-    let words = props.schedule.as_ref().map(words);
+    let stop = attempt(driver, Ok(off), &error);
+    let words = schedule.as_ref().map(words);
     html! {
-        <details class="schedule" id="schedule" open={props.schedule.is_some()}>
+        <details class="schedule" id="schedule" open={schedule.is_some()}>
             <summary>{ text!("Scheduled snapshots") }
                 if let Some(words) = words { <span class="hint" role="status">{ words }</span> }
             </summary>
-            if let Some(why) = props.schedule.as_ref().and_then(|it| it.paused.as_ref()) {
+            if let Some(why) = schedule.as_ref().and_then(|it| it.paused.as_ref()) {
                 <p class="notice" role="alert" id="schedule-paused">
                     { text!("Scheduled snapshots are paused: {why}. Delete a snapshot, then click \
                        Update to continue.", why) }
@@ -44,9 +40,9 @@ pub fn ScheduleForm(props: &ScheduleProps) -> Html {
                         oninput={typed(&keep)} aria-describedby="schedule-problem" />
                 </label>
                 <button id="schedule-start" type="submit">
-                    { if props.schedule.is_some() { text!("Update") } else { text!("Start") } }
+                    { if schedule.is_some() { text!("Update") } else { text!("Start") } }
                 </button>
-                if props.schedule.is_some() {
+                if schedule.is_some() {
                     <button id="schedule-stop" type="button" onclick={stop}>
                         { text!("Stop") }
                     </button>
@@ -57,7 +53,7 @@ pub fn ScheduleForm(props: &ScheduleProps) -> Html {
     }
 }
 
-fn schedule(every: &str, keep: &str) -> Result<Line> {
+fn command(every: &str, keep: &str) -> Result<Line> {
     let keep = keep
         .trim()
         .parse()

@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::running::Finished;
 use crate::base::{Duration, Error, tenths};
@@ -24,17 +25,14 @@ use ringscope_page::text::counts::grouped;
 use ringscope_page::text::number;
 use ringscope_page::{later, text};
 
-#[derive(Properties, PartialEq)]
-pub struct ResultsProps {
-    pub finished: Rc<Finished>,
-    pub driver: Handle,
-    /// Whether the form still describes this comparison.
-    pub is_current: bool,
-}
-
+#[autoprops]
 #[component]
-pub fn Results(props: &ResultsProps) -> Html {
-    let ResultsProps { finished, driver, is_current } = props;
+pub fn Results(
+    finished: &Rc<Finished>,
+    driver: &Handle,
+    /// Whether the form still describes this comparison.
+    is_current: bool,
+) -> Html {
     let compared = &finished.compared;
     use_effect_with(Rc::clone(finished), |_| scroll_to_results());
     let sentences: Vec<String> =
