@@ -71,8 +71,7 @@ fn focus(selector: &str) -> bool {
 }
 
 fn select(subject: Option<Selection>, driver: &Handle) -> Callback<()> {
-    let driver = driver.clone();
-    Callback::from(move |()| driver.perform(Action::Select(subject.clone())))
+    driver.on(move |driver, ()| driver.perform(Action::Select(subject.clone())))
 }
 
 /// A button around a message, which itself is painted on a canvas.

@@ -66,11 +66,10 @@ pub fn setting(
     choices: Vec<(String, String)>,
     driver: &Handle,
 ) -> Html {
-    let driver = driver.clone();
-    let onchange = move |event: Event| match lines::set(name, &chosen_value(&event)) {
+    let onchange = driver.on(move |driver, event| match lines::set(name, &chosen_value(&event)) {
         Ok(line) => driver.begin(&line),
         Err(error) => driver.refuse_field(&error),
-    };
+    });
     html! {
         <label title={(!title.is_empty()).then_some(title)}>{ label }
             <select id={format!("{id}-{name}")} {onchange}>{ options(&now.to_string(), choices) }</select>

@@ -83,15 +83,10 @@ pub fn offer(
     driver: &Handle,
     done: Callback<()>,
 ) -> Html {
-    let shared = (offer.clone(), driver.clone(), done);
-    let take = Callback::from(move |_| {
-        let (offer, driver, done) = shared.clone();
-        wasm_bindgen_futures::spawn_local(async move {
-            match take_offer(driver.clone(), offer).await {
-                Ok(()) => done.emit(()),
-                Err(error) => driver.refuse_field(&error),
-            }
-        });
+    let shared = (offer.clone(), done);
+    let take = driver.on_click(move |driver| {
+        let (offer, done) = shared.clone();
+        driver.spawn(async move |it| take_offer(it.clone(), offer).await.map(|()| done.emit(())));
     });
     button(id, class, &offer.title, take)
 }

@@ -79,8 +79,8 @@ fn request(props: &PanelProps, story: &Story) -> Html {
         }
         _ => None,
     };
-    let (driver, request) = (props.driver.clone(), story.request);
-    let inspect = move |_: MouseEvent| driver.select(Some(Selection::Request(request)));
+    let request = Selection::Request(story.request);
+    let inspect = props.driver.on_click(move |driver| driver.select(Some(request.clone())));
     strip(
         &status,
         json,

@@ -49,8 +49,7 @@ pub fn TableBar(props: &PanelProps) -> Html {
     let current = props.driver.ask(CurrentTable).map(|it| it.name.to_string()).unwrap_or_default();
     let tables: Vec<_> =
         props.view.tables.iter().map(|it| it.name.as_str()).map(|it| (it, it)).collect();
-    let driver = props.driver.clone();
-    let choose = Callback::from(move |name: String| {
+    let choose = props.driver.on(|driver, name: String| {
         if let Ok(name) = TableName::new(&name) {
             driver.perform(Action::ChooseTable(name));
             // The current table is not a part of the view that components compare.

@@ -18,6 +18,7 @@ use yew::{Callback, MouseEvent};
 pub use clients::Clients;
 pub use feature::{Access, Feature};
 
+use crate::base::Result;
 use crate::scenario::Line;
 use ringscope_page::address::{Destination, Tab};
 use ringscope_page::session::selection::Selection;
@@ -78,10 +79,23 @@ impl Handle {
         }))
     }
 
+    /// Returns an event handler that gets the driver with the event.
+    pub fn on<E: 'static>(&self, act: impl Fn(&Self, E) + 'static) -> Callback<E> {
+        let driver = self.clone();
+        Callback::from(move |event| act(&driver, event))
+    }
+
     /// Returns the click handler of a button.
     pub fn on_click(&self, act: impl Fn(&Self) + 'static) -> Callback<MouseEvent> {
+        self.on(move |driver, _| act(driver))
+    }
+
+    /// Starts work that has to wait. The result strip of the open place shows its error.
+    pub fn spawn(&self, work: impl AsyncFnOnce(&Self) -> Result<()> + 'static) {
         let driver = self.clone();
-        Callback::from(move |_| act(&driver))
+        wasm_bindgen_futures::spawn_local(async move {
+            work(&driver).await.unwrap_or_else(|error| driver.refuse_field(&error));
+        });
     }
 
     /// Returns a click handler that runs a command by [`Driver::begin`].

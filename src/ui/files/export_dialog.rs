@@ -27,16 +27,16 @@ pub fn SaveTable(props: &PanelProps) -> Html {
     let first = view.tables.first().map(|schema| schema.name.to_string()).unwrap_or_default();
     let table_name = if is_there { (*table).clone() } else { first };
     let save = |agreed: bool| {
-        let (driver, losses, error) = (driver.clone(), losses.clone(), error.clone());
+        let (losses, error) = (losses.clone(), error.clone());
         let (table, format) = (table_name.clone(), (*format).clone());
         let marks = *marks;
-        Callback::from(move |()| {
+        driver.on(move |driver, ()| {
             let is_csv = format.starts_with("csv");
             let asks = is_csv && !agreed;
-            let lost = if asks { Files::of(&driver).csv_losses(&table) } else { (Vec::new(), 0) };
+            let lost = if asks { Files::of(driver).csv_losses(&table) } else { (Vec::new(), 0) };
             if lost.0.is_empty() && lost.1 == 0 {
                 let kind = if is_csv { Format::Csv } else { Format::Json };
-                let saved = Files::of(&driver).save_table(
+                let saved = Files::of(driver).save_table(
                     &table,
                     kind,
                     format.ends_with("gz"),

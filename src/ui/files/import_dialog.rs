@@ -25,15 +25,12 @@ pub(super) const MAX_LISTED: usize = 50;
 /// Imports a file that is chosen or dropped.
 pub fn import(props: &PanelProps) -> Html {
     let (view, driver) = (&props.view, &props.driver);
-    let choose = {
-        let driver = driver.clone();
-        Callback::from(move |event: Event| {
-            let files: Vec<Dropped> = chosen_files(&event).into_iter().map(Dropped::File).collect();
-            if !files.is_empty() {
-                Files::of(&driver).open_files(files, false);
-            }
-        })
-    };
+    let choose = driver.on(|driver, event| {
+        let files: Vec<Dropped> = chosen_files(&event).into_iter().map(Dropped::File).collect();
+        if !files.is_empty() {
+            Files::of(driver).open_files(files, false);
+        }
+    });
     let (result, chosen, importing, is_reading) = Files::of(driver).state(|files| {
         let importing = files.importing.as_ref().map(|importing| progress(importing, driver));
         let importing = Scripts::of(driver).running().map(|it| script(&it, driver)).or(importing);

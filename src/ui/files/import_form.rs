@@ -137,18 +137,10 @@ fn correction(correction: Correction, of: &Rc<Chosen>, driver: &Handle) -> Html 
     if choices.is_empty() {
         return Html::default();
     }
-    let driver = driver.clone();
-    let change = move |event: Event| {
-        let value = chosen_value(&event);
-        Files::of(&driver).correct(|options| correction.apply(&value, options));
-    };
-    list(
-        correction.id(),
-        correction.label(),
-        &correction.chosen(&of.options),
-        choices,
-        change.into(),
-    )
+    let change = driver.on(move |driver, event| {
+        Files::of(driver).correct(|options| correction.apply(&chosen_value(&event), options));
+    });
+    list(correction.id(), correction.label(), &correction.chosen(&of.options), choices, change)
 }
 
 /// The choice of one of several tables whose items the files have.
@@ -159,13 +151,11 @@ fn source_table(of: &Rc<Chosen>, driver: &Handle) -> Html {
     let choices = of.tables.iter().map(|(name, items)| {
         (name.to_string(), text!("{name} (items: {items})", name, items = grouped(*items as usize)))
     });
-    let driver = driver.clone();
-    let change = move |event: Event| {
-        let value = chosen_value(&event);
-        Files::of(&driver).correct(|options| options.table = Some(value.as_str().into()));
-    };
+    let change = driver.on(|driver, event| {
+        Files::of(driver).correct(|options| options.table = Some(chosen_value(&event).into()));
+    });
     let table = of.options.table.as_deref().unwrap_or_default();
-    list("import-source", text!("Table in the file"), table, choices, change.into())
+    list("import-source", text!("Table in the file"), table, choices, change)
 }
 
 /// The name of the table: an existing one, or a new one.

@@ -23,13 +23,11 @@ pub fn BranchesPanel(props: &PanelProps) -> Html {
         return Html::default();
     }
     let (view, driver) = (&props.view, &props.driver);
-    let rename = {
-        let (driver, name) = (driver.clone(), name.clone());
-        move |_: SubmitEvent| {
-            driver.begin(&Line::Branch { name: None, rename: Some(name.trim().to_owned()) });
-            name.set(String::new());
-        }
-    };
+    let field = name.clone();
+    let rename = driver.on(move |driver, _| {
+        driver.begin(&Line::Branch { name: None, rename: Some(field.trim().to_owned()) });
+        field.set(String::new());
+    });
     html! {
         <>
             <p class="hint">

@@ -23,16 +23,14 @@ pub fn EventsPanel(props: &PanelProps) -> Html {
     let (name, shown_script) = (use_text(""), use_message());
     let bar = driver.ask(Listed);
     let undoes = bar.undoes.map(|line| text!("Undo: {line}", line));
-    let mark = {
-        let (driver, name) = (driver.clone(), name.clone());
-        move |_: SubmitEvent| {
-            match name.trim() {
-                "" => mark_here(&driver),
-                name => driver.begin(&Line::Mark(name.to_owned())),
-            }
-            name.set(String::new());
+    let field = name.clone();
+    let mark = driver.on(move |driver, _| {
+        match field.trim() {
+            "" => mark_here(driver),
+            name => driver.begin(&Line::Mark(name.to_owned())),
         }
-    };
+        field.set(String::new());
+    });
     html! {
         <>
             <form class="row" onsubmit={mark}>

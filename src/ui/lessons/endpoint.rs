@@ -35,8 +35,8 @@ fn request(entry: &Entry, props: &PanelProps) -> Html {
         Outcome::Done(words) => ("done", words.lines().last().unwrap_or_default().to_owned()),
         _ => ("pending", text!("Waiting for the response…").to_owned()),
     };
-    let (driver, request) = (props.driver.clone(), entry.request);
-    let look = move |_: MouseEvent| driver.select(request.map(Selection::Request));
+    let request = entry.request;
+    let look = props.driver.on_click(move |driver| driver.select(request.map(Selection::Request)));
     html! {
         <li key={entry.number} {class}>
             <button type="button" class="quiet" onclick={look} title={text!("Show request details")}>

@@ -30,14 +30,7 @@ fn save(driver: &Handle) -> Result<()> {
 part!(SAVE_RING: fn(&Handle) -> Result<()> = save, in share);
 
 pub(crate) fn save_button(driver: &Handle) -> Html {
-    let onclick = driver.on_click(|driver| {
-        let driver = driver.clone();
-        wasm_bindgen_futures::spawn_local(async move {
-            if let Err(error) = SAVE_RING.load().await.and_then(|save| save(&driver)) {
-                driver.refuse_field(&error);
-            }
-        });
-    });
+    let onclick = driver.on_click(|driver| driver.spawn(async |it| SAVE_RING.load().await?(it)));
     tool("save-ring".to_owned(), text!("Save as SVG"), SAVE, None, onclick)
 }
 

@@ -212,10 +212,9 @@ pub fn CopyBlock(
 
 /// Buttons that save the ring as an image.
 fn images(driver: &Handle) -> Html {
-    let handle = driver.clone();
-    let report = Callback::from(move |problem: Option<String>| {
+    let report = driver.on(|driver, problem: Option<String>| {
         if let Some(problem) = problem {
-            handle.refuse_field(&Error::refused(problem));
+            driver.refuse_field(&Error::refused(problem));
         }
     });
     let on_save = |save: fn(&Handle, Callback<Option<String>>)| {

@@ -87,8 +87,7 @@ pub fn more<T: Copy>(part: &'static Part<T>, contents: Option<Html>, driver: &Ha
 
 /// Returns a handler that fetches the code of a popover when it opens.
 fn fetch<T: Copy>(part: &'static Part<T>, driver: &Handle) -> Callback<Event> {
-    let driver = driver.clone();
-    Callback::from(move |_| widgets::fetch(part, &driver))
+    driver.on(move |driver, _| widgets::fetch(part, driver))
 }
 
 fn share(layout: &Layout) -> Html {

@@ -83,8 +83,7 @@ fn appearance() -> Html {
 }
 
 fn ring_options(page: &Page) -> Html {
-    let driver = page.driver.clone();
-    let traffic = Callback::from(move |is_on| driver.perform(Action::ShowGossip(is_on)));
+    let traffic = page.driver.on(|driver, is_on| driver.perform(Action::ShowGossip(is_on)));
     let patterns = Callback::from(|is_on| platform::mark_root("data-patterns", is_on));
     html! {
         <>

@@ -154,13 +154,12 @@ fn slider(view: &View, driver: &Handle) -> Html {
 }
 
 fn speed(id: &'static str, view: &View, driver: &Handle) -> Html {
-    let driver = driver.clone();
-    let choose = move |event: Event| {
+    let choose = driver.on(|driver, event| {
         let chosen = chosen_value(&event);
         if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == chosen) {
             driver.perform(Action::SetSpeed(speed));
         }
-    };
+    });
     let option = |speed: Speed| (speed.label().to_owned(), text::of(speed.label()).to_owned());
     html! {
         <select {id} class="ghost" aria-label={text!("Speed")} title={view.pace.words()} onchange={choose}>

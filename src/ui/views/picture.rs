@@ -140,16 +140,15 @@ fn spot(
     driver: &Handle,
     on_node: Option<Callback<NodeId>>,
 ) -> Html {
-    let driver = driver.clone();
     let onclick = subject.clone().map(|subject| {
-        Callback::from(move |_| match subject.clone() {
+        driver.on_click(move |driver| match subject.clone() {
             Subject::Node(node) => match &on_node {
                 Some(on_node) => on_node.emit(node),
                 None => driver.select(Some(Selection::Node(node))),
             },
             Subject::Item(key) => {
                 // The view stays, although another one may fit the item.
-                let views = Views::of(&driver);
+                let views = Views::of(driver);
                 views.chosen.set(Some(views.shown(&driver.view())));
                 driver.perform(Action::Focus(key));
             }

@@ -69,12 +69,8 @@ pub fn on_save(
     content: Callback<(), Saved>,
 ) -> Callback<MouseEvent> {
     driver.on_click(move |driver| {
-        let (driver, content) = (driver.clone(), content.emit(()));
-        wasm_bindgen_futures::spawn_local(async move {
-            if let Err(error) = SAVE_DRAWING.load().await.and_then(|save| save(name, content)) {
-                driver.refuse_field(&error);
-            }
-        });
+        let content = content.emit(());
+        driver.spawn(async move |_| SAVE_DRAWING.load().await?(name, content));
     })
 }
 

@@ -26,15 +26,13 @@ use ringscope_page::text::number;
 #[component]
 pub fn FaultsPanel(props: &PanelProps) -> Html {
     let after = use_text("");
-    let act = {
-        let (driver, after) = (props.driver.clone(), after.clone());
-        Callback::from(move |line: Result<Line>| {
-            match line.and_then(|line| scheduled(line, &after)) {
-                Ok(line) => driver.begin(&line),
-                Err(error) => driver.refuse_field(&error),
-            }
-        })
-    };
+    let span = after.clone();
+    let act = props.driver.on(move |driver, line: Result<Line>| {
+        match line.and_then(|line| scheduled(line, &span)) {
+            Ok(line) => driver.begin(&line),
+            Err(error) => driver.refuse_field(&error),
+        }
+    });
     let view = &props.view;
     let nodes = view.scene.seats();
     let regions: Vec<_> = view.scene.trouble.regions.iter().map(|(region, _)| *region).collect();

@@ -203,12 +203,11 @@ fn room(listed: &Listed) -> Html {
 
 /// A button that imports a snapshot from a file.
 fn import(driver: &Handle, report: Report) -> Html {
-    let driver = driver.clone();
-    let import = move |event: Event| {
+    let import = driver.on(move |driver, event| {
         let Some(file) = chosen_files(&event).pop() else { return };
         let (driver, report) = (driver.clone(), report.clone());
         wasm_bindgen_futures::spawn_local(async move { report.emit(read(&driver, file).await) });
-    };
+    });
     html! {
         <label class="button">
             { text!("Import snapshot") }

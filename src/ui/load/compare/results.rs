@@ -6,7 +6,7 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::running::Finished;
-use crate::base::{Duration, Error, tenths};
+use crate::base::{Duration, tenths};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::files::script::Scripts;
 use crate::browser::platform;
@@ -191,25 +191,22 @@ fn figures(finished: &Rc<Finished>, driver: &Handle) -> Html {
 fn open(at: usize, finished: &Rc<Finished>, driver: &Handle) -> Html {
     let stale = finished.compared[at].results.first_stale;
     let label = if stale.is_some() { text!("First stale read") } else { text!("Start") };
-    let (finished, driver) = (Rc::clone(finished), driver.clone());
-    let onclick = move |_: MouseEvent| {
+    let finished = Rc::clone(finished);
+    let onclick = driver.on_click(move |driver| {
         let configuration = &finished.configurations[at];
         let mut scenario = configuration.scenario();
         if let Some((_, time)) = stale {
             scenario += &format!("run until={}us\n", time.0);
         }
-        let (name, driver) = (configuration.name.clone(), driver.clone());
-        wasm_bindgen_futures::spawn_local(async move {
-            match Scripts::of(&driver).run_script(&name, &scenario).await {
-                Ok(_) => {
-                    driver.perform(Action::SetPlaying(stale.is_none()));
-                    if let Some((request, _)) = stale {
-                        driver.select(Some(Selection::Request(request)));
-                    }
-                }
-                Err(error) => driver.refuse_field(&Error::refused(error.message)),
+        let name = configuration.name.clone();
+        driver.spawn(async move |driver| {
+            Scripts::of(driver).run_script(&name, &scenario).await?;
+            driver.perform(Action::SetPlaying(stale.is_none()));
+            if let Some((request, _)) = stale {
+                driver.select(Some(Selection::Request(request)));
             }
+            Ok(())
         });
-    };
+    });
     html! { <button type="button" class="small" id={format!("compare-open-{}", at + 1)} {onclick}>{ label }</button> }
 }

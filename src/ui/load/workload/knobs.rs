@@ -125,23 +125,21 @@ pub(super) fn Knobs(props: &KnobsProps) -> Html {
     });
     let line = line(&values);
     let rate = values[RATE].trim().parse().unwrap_or(1);
-    let submit = {
-        let (driver, new_speed) = (props.driver.clone(), new_speed.clone());
-        move |_: SubmitEvent| {
-            match &line {
-                Ok(line) => {
-                    let running = driver.view().workloads.len();
-                    driver.begin(line);
-                    if driver.view().workloads.len() > running {
-                        // The form closes, and would take the focus with it.
-                        platform::focus("new-workload");
-                    }
-                    new_speed.set(hurry(&driver, rate));
+    let hurried = new_speed.setter();
+    let submit = props.driver.on(move |driver, _: SubmitEvent| {
+        match &line {
+            Ok(line) => {
+                let running = driver.view().workloads.len();
+                driver.begin(line);
+                if driver.view().workloads.len() > running {
+                    // The form closes, and would take the focus with it.
+                    platform::focus("new-workload");
                 }
-                Err(error) => driver.refuse_field(error),
+                hurried.set(hurry(driver, rate));
             }
+            Err(error) => driver.refuse_field(error),
         }
-    };
+    });
     let preset = |(name, title, preset): (&'static str, &'static str, Values)| {
         let [name, title] = [name, title].map(text::of);
         let pressed = values.iter().zip(preset).all(|(value, preset)| value == preset);

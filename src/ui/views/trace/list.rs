@@ -28,7 +28,7 @@ pub struct EventListProps {
 /// its time.
 #[component]
 pub fn EventList(props: &EventListProps) -> Html {
-    let driver = props.driver.clone();
+    let driver = &props.driver;
     let open = use_flag(false);
     let ontoggle = edit(&open, |open, event: Event| {
         *open = event.target_unchecked_into::<web_sys::Element>().has_attribute("open");
@@ -41,24 +41,19 @@ pub fn EventList(props: &EventListProps) -> Html {
             scroller.map(|scroller| EventListener::new(&scroller, "scrollend", on_scroll_end));
         move || drop(listener)
     });
-    let rows = if *open { Screen::of(&driver).list() } else { Vec::new() };
+    let rows = if *open { Screen::of(driver).list() } else { Vec::new() };
     let row = |(at, (seq, words)): (usize, (EventSeq, String))| {
         let tabindex = if at == 0 { "0" } else { "-1" };
         let onclick = driver.on_click(move |driver| select(driver, seq));
-        let onfocus = on(&driver, move |screen| screen.hover(Some(seq)));
-        let onkeydown = {
-            let driver = driver.clone();
-            move |event: KeyboardEvent| {
-                if let ("g" | "G", Some(at)) =
-                    (event.key().as_str(), Screen::of(&driver).event(seq))
-                {
-                    event.prevent_default();
-                    event.stop_propagation();
-                    Screen::of(&driver).follow(true);
-                    travel_to(&driver, at.at);
-                }
+        let onfocus = on(driver, move |screen| screen.hover(Some(seq)));
+        let onkeydown = driver.on(move |driver, event: KeyboardEvent| {
+            if let ("g" | "G", Some(at)) = (event.key().as_str(), Screen::of(driver).event(seq)) {
+                event.prevent_default();
+                event.stop_propagation();
+                Screen::of(driver).follow(true);
+                travel_to(driver, at.at);
             }
-        };
+        });
         html! { <button key={seq.0} {tabindex} {onclick} {onfocus} {onkeydown}>{ words }</button> }
     };
     html! {

@@ -209,46 +209,40 @@ fn canvas(
     summary: &str,
 ) -> Html {
     let at = |event: &MouseEvent| Point::new(event.offset_x().into(), event.offset_y().into());
-    let point = {
-        let (driver, tip) = (driver.clone(), tip.clone());
-        move |event: PointerEvent| {
-            let at = at(&event);
-            let hit = Screen::of(&driver).pick(at);
-            let before = tip.as_ref().map(|tip| tip.seq);
-            if hit.map(|hit| hit.seq) != before {
-                Screen::of(&driver).hover(hit.map(|hit| hit.seq));
-                Screen::of(&driver).repaint();
-            }
-            tip.set(hit.and_then(|hit| {
-                Some(Tip { seq: hit.seq, at, words: Screen::of(&driver).describe(hit.seq)? })
-            }));
-            let cursor = if hit.is_some() || at.x < axis { "pointer" } else { "auto" };
-            if let Some(canvas) = event.target_dyn_into::<Element>() {
-                // If this fails, the browser's default cursor stays.
-                let _ = canvas.set_attribute("data-cursor", cursor);
-            }
+    let (show_tip, tip) = (tip.setter(), tip.clone());
+    let point = driver.on(move |driver, event: PointerEvent| {
+        let at = at(&event);
+        let hit = Screen::of(driver).pick(at);
+        let before = tip.as_ref().map(|tip| tip.seq);
+        if hit.map(|hit| hit.seq) != before {
+            Screen::of(driver).hover(hit.map(|hit| hit.seq));
+            Screen::of(driver).repaint();
         }
-    };
-    let show_tip = tip.setter();
+        tip.set(hit.and_then(|hit| {
+            Some(Tip { seq: hit.seq, at, words: Screen::of(driver).describe(hit.seq)? })
+        }));
+        let cursor = if hit.is_some() || at.x < axis { "pointer" } else { "auto" };
+        if let Some(canvas) = event.target_dyn_into::<Element>() {
+            // If this fails, the browser's default cursor stays.
+            let _ = canvas.set_attribute("data-cursor", cursor);
+        }
+    });
     let leave = on(driver, move |screen| {
         screen.hover(None);
         show_tip.set(None);
     });
-    let choose = {
-        let driver = driver.clone();
-        move |event: MouseEvent| {
-            let at = at(&event);
-            match Screen::of(&driver).pick(at) {
-                Some(hit) => select(&driver, hit.seq),
-                None if at.x < axis => {
-                    if let Some(instant) = Screen::of(&driver).time_at(at.y) {
-                        travel_to(&driver, instant);
-                    }
+    let choose = driver.on(move |driver, event: MouseEvent| {
+        let at = at(&event);
+        match Screen::of(driver).pick(at) {
+            Some(hit) => select(driver, hit.seq),
+            None if at.x < axis => {
+                if let Some(instant) = Screen::of(driver).time_at(at.y) {
+                    travel_to(driver, instant);
                 }
-                None => driver.select(None),
             }
+            None => driver.select(None),
         }
-    };
+    });
     html! {
         <canvas ref={elements.canvas.clone()} role="img" onpointermove={point} onpointerleave={leave}
             onclick={choose} aria-label={text!("Trace: {summary} events shown, listed below as text.", summary)} />
@@ -265,24 +259,20 @@ fn grip(driver: &Handle, elements: &Elements) -> Html {
             let _ = grip.set_pointer_capture(event.pointer_id());
         }
     };
-    let onpointermove = {
-        let (driver, canvas) = (driver.clone(), elements.canvas.clone());
-        move |event: PointerEvent| {
-            let is_held =
-                grip_of(&event).is_some_and(|grip| grip.has_pointer_capture(event.pointer_id()));
-            // Measured relative to the canvas, because the handle moves and may be a frame behind.
-            let y = canvas.cast::<Element>().map(|it| {
-                (f64::from(event.client_y()) - it.get_bounding_client_rect().top())
-                    / platform::scale_of(&it)
-            });
-            if let Some(instant) =
-                y.and_then(|y| Screen::of(&driver).held_at(y)).filter(|_| is_held)
-            {
-                Screen::of(&driver).follow(false);
-                driver.perform(Action::ScrubExactly(instant));
-            }
+    let canvas = elements.canvas.clone();
+    let onpointermove = driver.on(move |driver, event: PointerEvent| {
+        let is_held =
+            grip_of(&event).is_some_and(|grip| grip.has_pointer_capture(event.pointer_id()));
+        // Measured relative to the canvas, because the handle moves and may be a frame behind.
+        let y = canvas.cast::<Element>().map(|it| {
+            (f64::from(event.client_y()) - it.get_bounding_client_rect().top())
+                / platform::scale_of(&it)
+        });
+        if let Some(instant) = y.and_then(|y| Screen::of(driver).held_at(y)).filter(|_| is_held) {
+            Screen::of(driver).follow(false);
+            driver.perform(Action::ScrubExactly(instant));
         }
-    };
+    });
     html! {
         <div class="trace-grip" ref={elements.grip.clone()} title={text!("Drag to change the current time")}
             aria-hidden="true" {onpointerdown} {onpointermove}></div>
