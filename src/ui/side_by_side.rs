@@ -4,6 +4,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use gloo::timers::callback::Interval;
 use ringscope_engine::base::{Result, VirtualTime};
 use ringscope_lab::compare::Trial;
 use ringscope_page::address::fragment_of_comparison;
@@ -28,7 +29,7 @@ const SLICE_MS: f64 = 12.0;
 /// Number of simulation steps after which the clock is read.
 const STEPS: u64 = 512;
 /// The time on screen of a frame, in milliseconds.
-const FRAME_MS: i32 = 100;
+const FRAME_MS: u32 = 100;
 
 #[derive(Properties, PartialEq)]
 pub struct OpenerProps {
@@ -211,7 +212,7 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
     let (plays, at) = (*is_playing && *frame < last, VirtualTime(*frame * interval));
     let next = frame.setter();
     use_effect_with((plays, *frame), move |&(plays, frame)| {
-        let ticker = plays.then(|| platform::every(FRAME_MS, move || next.set(frame + 1)));
+        let ticker = plays.then(|| Interval::new(FRAME_MS, move || next.set(frame + 1)));
         move || drop(ticker)
     });
     let toggle = {

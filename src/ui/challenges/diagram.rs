@@ -1,7 +1,6 @@
 //! The diagram of a puzzle, in the place of the ring.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
 
 use super::choices::button;
@@ -118,6 +117,5 @@ fn keep_focus((root, moves): &(NodeRef, usize)) {
     let root = root.cast::<Element>().filter(|_| platform::is_nothing_focused() && *moves > 0);
     let button =
         root.map(|it| it.query_selector(".is-suspect > * button").ok().flatten().unwrap_or(it));
-    // Without the focus, the pointer still works.
-    let _ = button.map(|it| it.unchecked_into::<HtmlElement>().focus());
+    platform::focus_on(button);
 }

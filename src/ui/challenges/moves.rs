@@ -1,7 +1,5 @@
 //! The moves in the picture: a frame around each message that has some, and the menu of a message or node.
 
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
@@ -66,8 +64,7 @@ fn has_moves(board: &Board, subject: &Selection) -> bool {
 
 /// Returns false if no element matches.
 fn focus(selector: &str) -> bool {
-    let found = platform::document().query_selector(selector).ok().flatten();
-    found.is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
+    platform::focus_on(platform::document().query_selector(selector).ok().flatten())
 }
 
 fn select(subject: Option<Selection>, driver: &Handle) -> Callback<()> {

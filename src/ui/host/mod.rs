@@ -32,7 +32,7 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use js_sys::{JSON, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
-use web_sys::{KeyboardEvent, MessageEvent, Window};
+use web_sys::{IntersectionObserver, KeyboardEvent, MessageEvent, Window};
 
 use crate::base::Error;
 use crate::browser::driver::{Clients, Feature, Handle};
@@ -43,7 +43,6 @@ use ringscope_page::host as message;
 use ringscope_page::lessons::GoalNews;
 use ringscope_page::session::Response;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen::prelude::wasm_bindgen;
 
 /// Delay between a change and the state message, in milliseconds. Changes in between share one
 /// message.
@@ -204,17 +203,6 @@ fn post(message: &str) {
     if let (Some(parent), Ok(message)) = (platform::parent(), JSON::parse(message)) {
         let _ = parent.post_message(&message, "*");
     }
-}
-
-#[wasm_bindgen]
-extern "C" {
-    type IntersectionObserver;
-
-    #[wasm_bindgen(constructor, catch)]
-    fn new(callback: &JsValue) -> Result<IntersectionObserver, JsValue>;
-
-    #[wasm_bindgen(method)]
-    fn observe(this: &IntersectionObserver, element: &web_sys::Element);
 }
 
 /// Calls back with whether the page is visible: shortly after the start, and whenever the frame is

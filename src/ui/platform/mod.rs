@@ -14,8 +14,8 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Event, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver, Response,
-    SubmitEvent, SubmitEventInit,
+    Event, FocusOptions, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver,
+    Response, SubmitEvent, SubmitEventInit,
 };
 use yew::NodeRef;
 
@@ -27,7 +27,7 @@ use web_sys::Storage;
 pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
 pub use editor::{load_editor, replace_text, select_line, type_text};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
-pub use timers::{after, breathe, every, pause, slice, when_idle};
+pub use timers::{after, breathe, pause, slice, when_idle};
 pub use workers::PageWorker;
 
 pub fn window() -> web_sys::Window {
@@ -285,28 +285,20 @@ pub fn essay() -> &'static str {
 
 /// Moves the focus to the element with this id.
 pub fn focus(id: &str) {
-    if let Some(element) = element::<HtmlElement>(id) {
-        // If this fails, the focus stays where it was.
-        let _ = element.focus();
-    }
+    focus_on(element(id));
+}
+
+/// Moves the focus to an element of HTML or SVG. Returns false if there is none, or if that fails.
+pub fn focus_on(element: Option<web_sys::Element>) -> bool {
+    element.is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
 }
 
 /// As [`focus`], but does not scroll.
 pub fn focus_in_place(id: &str) {
-    if let Some(element) = document().get_element_by_id(id) {
-        let options = js_sys::Object::new();
-        // Setting a property of a new object cannot fail.
-        let _ = js_sys::Reflect::set(&options, &"preventScroll".into(), &true.into());
-        element.unchecked_ref::<Focusable>().focus_with(&options);
-    }
-}
-
-#[wasm_bindgen]
-extern "C" {
-    type Focusable;
-
-    #[wasm_bindgen(method, js_name = focus)]
-    fn focus_with(this: &Focusable, options: &js_sys::Object);
+    let options = FocusOptions::new();
+    options.set_prevent_scroll(true);
+    // If this fails, the focus stays where it was.
+    let _ = element::<HtmlElement>(id).map(|it| it.focus_with_options(&options));
 }
 
 /// Calls back when the size of an element changes, until the result is dropped.

@@ -1,4 +1,4 @@
-//! Slices of work, and timers: after a delay, repeatedly, or when the browser is idle.
+//! Slices of work, and timers: after a delay, or when the browser is idle.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
@@ -43,25 +43,5 @@ pub fn when_idle(callback: impl FnOnce() + 'static) {
     // Safari does not support `requestIdleCallback`.
     if window().request_idle_callback_with_options(callback, &options).is_err() {
         let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(callback, 200);
-    }
-}
-
-/// Calls back every `ms` milliseconds, until the result is dropped.
-pub fn every(ms: i32, callback: impl Fn() + 'static) -> Option<Ticker> {
-    let closure = Closure::<dyn Fn()>::new(callback);
-    let ticks = closure.as_ref().unchecked_ref();
-    let id = window().set_interval_with_callback_and_timeout_and_arguments_0(ticks, ms).ok()?;
-    Some(Ticker { id, _closure: closure })
-}
-
-/// An interval timer, which stops when it is dropped.
-pub struct Ticker {
-    id: i32,
-    _closure: Closure<dyn Fn()>,
-}
-
-impl Drop for Ticker {
-    fn drop(&mut self) {
-        window().clear_interval_with_handle(self.id);
     }
 }

@@ -1,12 +1,12 @@
 //! The keyboard on the ring, which is one tab stop.
 
-use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::RingCanvas;
 use super::touch::{Toucher, number_in};
 use crate::base::{MessageId, NodeId};
 use crate::browser::driver::Feature;
+use crate::browser::platform;
 use ringscope_page::later;
 use ringscope_page::ring::items::ItemNear;
 
@@ -75,11 +75,7 @@ impl Keys {
 
 fn focus(square: &NodeRef, node: usize) {
     let Some(root) = square.cast::<web_sys::Element>() else { return };
-    let result = root.query_selector(&format!("[data-node='{node}']"));
-    if let Ok(Some(Ok(element))) = result.map(|e| e.map(|e| e.dyn_into::<web_sys::SvgElement>())) {
-        // If this fails, the element is gone, and there is nothing to focus.
-        let _ = element.focus();
-    }
+    platform::focus_on(root.query_selector(&format!("[data-node='{node}']")).ok().flatten());
 }
 
 fn blur(event: &KeyboardEvent) {

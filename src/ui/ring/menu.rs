@@ -6,6 +6,7 @@ use yew::prelude::*;
 use super::RingCanvas;
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
 use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
 use crate::browser::widgets::fields::typed;
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
@@ -103,10 +104,7 @@ fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) -
     let error = error.clone();
     use_effect_with((first.clone(), message), move |(first, _)| {
         error.set(None);
-        if let Some(button) = first.cast::<web_sys::HtmlElement>() {
-            // If focusing is not allowed, the menu is shown all the same.
-            let _ = button.focus();
-        }
+        platform::focus_on(first.cast());
     });
     first
 }

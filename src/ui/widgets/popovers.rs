@@ -2,7 +2,7 @@
 
 use gloo::events::EventListener;
 use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement, KeyboardEvent, Node};
+use web_sys::{Element, KeyboardEvent, Node};
 use yew::prelude::*;
 
 use crate::browser::platform;
@@ -64,11 +64,7 @@ fn close(popover: &Element) {
 fn escape(popover: &Element) {
     let has_focus = popover.contains(platform::document().active_element().as_deref());
     close(popover);
-    let button = popover.query_selector("summary").ok().flatten();
-    if let Some(button) = button.and_then(|it| it.dyn_into::<HtmlElement>().ok())
-        && has_focus
-    {
-        // If this fails, the focus stays where it was.
-        let _ = button.focus();
+    if has_focus {
+        platform::focus_on(popover.query_selector("summary").ok().flatten());
     }
 }

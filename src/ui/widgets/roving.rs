@@ -1,8 +1,9 @@
 //! One tab stop for several buttons: the arrow keys, Home and End move the focus among them.
 
-use wasm_bindgen::JsCast;
-use web_sys::{Element, HtmlElement};
+use web_sys::Element;
 use yew::prelude::*;
+
+use crate::browser::platform;
 
 /// Handles the `keydown` events of an element whose children are the buttons.
 pub fn rove(event: KeyboardEvent) {
@@ -16,11 +17,7 @@ pub fn rove(event: KeyboardEvent) {
         _ => return,
     };
     event.prevent_default();
-    let next = next.filter(is_button).and_then(|next| next.dyn_into::<HtmlElement>().ok());
-    if let Some(next) = next {
-        // If this fails, the focus stays where it was.
-        let _ = next.focus();
-    }
+    platform::focus_on(next.filter(is_button));
 }
 
 /// Returns the nearest button in one direction.

@@ -8,6 +8,7 @@ mod schedule;
 mod store;
 
 use gloo::file::File;
+use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
 use crate::browser::driver::{Feature, Handle};
@@ -27,7 +28,7 @@ pub use store::Snapshots;
 const LARGEST_FILE: u64 = 64 << 20;
 
 /// How often the ages of snapshots are updated, in milliseconds.
-const TICK_MS: i32 = 20_000;
+const TICK_MS: u32 = 20_000;
 
 /// Called with the message about an action that succeeded, or with its error.
 type Report = Callback<Result<String, String>>;
@@ -110,7 +111,7 @@ fn notice(listed: &Listed) -> Html {
 fn use_ticks(ticks: bool) {
     let update = use_force_update();
     use_effect_with(ticks, move |ticks| {
-        let ticker = ticks.then(|| platform::every(TICK_MS, move || update.force_update()));
+        let ticker = ticks.then(|| Interval::new(TICK_MS, move || update.force_update()));
         move || drop(ticker)
     });
 }
