@@ -93,7 +93,7 @@ impl View {
             inspected: Inspect.view(session),
             metrics: view.metrics,
             now: view.now,
-            balancing: view.balancing,
+            balancing: session.world().balancing(),
             workloads: view.workloads,
             outcome: view.outcome,
         }

@@ -301,7 +301,7 @@ pub(crate) fn ignored(name: &str, value: &str, advice: &str) -> String {
 }
 
 /// Returns the names and decoded values of a query or fragment.
-pub(crate) fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
+fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
     let parameters =
         text.trim_start_matches(['?', '#']).split('&').filter(|parameter| !parameter.is_empty());
     parameters.map(|parameter| {
@@ -310,7 +310,7 @@ pub(crate) fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
     })
 }
 
-fn value_of(text: &str, wanted: &str) -> Option<String> {
+pub(crate) fn value_of(text: &str, wanted: &str) -> Option<String> {
     pairs(text).find(|(name, _)| *name == wanted).map(|(_, value)| value)
 }
 

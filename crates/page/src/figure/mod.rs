@@ -18,7 +18,7 @@ mod tests;
 pub use controls::{Control, Setting};
 pub use player::Player;
 
-use crate::address::{Address, pairs};
+use crate::address::{Address, value_of};
 use crate::session::opening;
 use crate::session::pace::Speed;
 use crate::text;
@@ -62,9 +62,7 @@ impl Figure {
     /// # Errors
     /// If a value is wrong.
     pub fn parse(query: &str) -> Result<Self> {
-        let value = |wanted| {
-            pairs(query).find(|(name, _)| *name == wanted).map(|it| it.1).unwrap_or_default()
-        };
+        let value = |name| value_of(query, name).unwrap_or_default();
         let address = Address::of_query(
             query.split('&').find(|it| it.starts_with("speed=")).unwrap_or_default(),
         );

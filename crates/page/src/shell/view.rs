@@ -12,7 +12,6 @@ use crate::session::transcript::Entry;
 use crate::session::{Live, PageSession};
 use ringscope_engine::base::{RequestId, VirtualTime};
 use ringscope_engine::data::TableSchema;
-use ringscope_engine::protocol::load::Balancing;
 use ringscope_engine::protocol::{Answer, MessageKind, Phi};
 use ringscope_engine::sim::{ClusterConfig, Count, NetworkPreset, Running};
 use ringscope_engine::travel::{Comparison, Metrics};
@@ -88,8 +87,6 @@ pub struct View {
     /// Latencies, failures and stale reads of the run so far.
     pub metrics: Arc<Metrics>,
     pub now: VirtualTime,
-    /// The latest decision of the load balancer, if it is on.
-    pub balancing: Option<Balancing>,
     /// The running workloads.
     pub workloads: Vec<Running>,
     /// The result of the last topology change.
@@ -147,7 +144,6 @@ impl View {
             events: world.trace().end().0,
             metrics: Arc::clone(session.history().metrics()),
             now: world.now(),
-            balancing: world.balancing(),
             workloads: world.workloads().into_iter().cloned().collect(),
             outcome: session.outcome().cloned(),
         }

@@ -29,7 +29,7 @@ pub mod trace;
 pub mod transaction;
 pub mod versions;
 
-use crate::address::{ignored, pairs};
+use crate::address::{ignored, value_of};
 use crate::drawing::picture::Picture;
 use crate::ring::scene::Scene;
 use crate::session::{PageSession, Query};
@@ -159,9 +159,9 @@ impl Kind {
 
     /// The view that `?view=` chooses, or a message if there is none of that name.
     pub fn of_query(query: &str) -> Option<Result<Self, String>> {
-        let (name, value) = pairs(query).find(|(name, _)| *name == "view")?;
+        let value = value_of(query, "view")?;
         let names = Self::ALL.map(Self::name).join(", ");
-        let mistake = || ignored(name, &value, &text!("choose among {names}", names));
+        let mistake = || ignored("view", &value, &text!("choose among {names}", names));
         Some(Self::named(&value).ok_or_else(mistake))
     }
 
