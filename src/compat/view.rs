@@ -13,7 +13,7 @@ use crate::travel::{Comparison, Metrics};
 use ringscope_page::cluster::node_state::HintLine;
 use ringscope_page::history::bar::HistoryBar;
 use ringscope_page::history::snapshots::SnapshotsState;
-use ringscope_page::inspector::{Inspect, Inspected};
+use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::pace::Pace;
 use ringscope_page::session::transcript::Entry;
@@ -90,7 +90,7 @@ impl View {
             phis: view.phis,
             shelf: Rc::default(),
             events: view.events,
-            inspected: Inspect.view(session),
+            inspected: inspect(session),
             metrics: view.metrics,
             now: view.now,
             balancing: session.world().balancing(),

@@ -5,7 +5,7 @@ use std::fmt::Display;
 use serde_json::Value;
 
 use crate::session::transcript::Outcome;
-use crate::session::{PageSession, Query, Response};
+use crate::session::{PageSession, Response};
 use ringscope_engine::base::{Error, NodeId, Result};
 use ringscope_scenario::{self as scenario, Line};
 
@@ -66,17 +66,6 @@ pub fn state(session: &PageSession) -> String {
             ("answer", &answered.map_or(Value::Null, |story| quoted(&story.words()))),
         ],
     )
-}
-
-/// The message of [`state`].
-pub struct State;
-
-impl Query for State {
-    type View = String;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        state(session)
-    }
 }
 
 /// A goal of a lesson was reached, or is no longer reached. Goals are numbered from 1.

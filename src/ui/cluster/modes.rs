@@ -7,7 +7,7 @@ use crate::browser::driver::Handle;
 use crate::browser::widgets::fields::unlabelled;
 use crate::protocol::load::Policy;
 use crate::protocol::{Capability, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
-use ringscope_page::load::balancer::Latest;
+use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::{later, text};
 
 const QUORUM: Setting = (
@@ -129,7 +129,7 @@ pub fn modes(modes: &Modes, driver: &Handle) -> Html {
                 <p class="hint">{ modes_words(modes) }</p>
             </fieldset>
             if modes.balancer != Policy::Off {
-                <p id="balancer-news" class="pinned hint">{ text!("Balancer") }{ " · " }{ driver.ask(Latest).words }</p>
+                <p id="balancer-news" class="pinned hint">{ text!("Balancer") }{ " · " }{ driver.ask(latest_verdict).words }</p>
             }
         </>
     }

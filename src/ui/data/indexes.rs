@@ -8,14 +8,14 @@ use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
 use crate::data::{IndexSchema, KeyAttribute, Projected, TableName, TableSchema};
 use ringscope_page::data::lag::{IndexLag, RegionLag};
-use ringscope_page::data::table::{CurrentTable, add_index, delete_index};
+use ringscope_page::data::table::{add_index, current_table, delete_index};
 use ringscope_page::text;
 
 #[component]
 pub fn IndexesPanel(props: &PanelProps) -> Html {
     let driver = &props.driver;
     let chosen = Shared(use_mut_ref(<[String; 2]>::default), use_force_update());
-    let schema = driver.ask(CurrentTable).filter(|_| !props.is_hidden);
+    let schema = driver.ask(current_table).filter(|_| !props.is_hidden);
     let attributes = use_attributes(props, schema.as_ref());
     let Some(schema) = schema else { return no_tables(props) };
     // In a command, `+` joins the attributes of a key.

@@ -12,7 +12,7 @@ use crate::browser::widgets::fields::problem;
 use crate::data::{KeyAttribute, KeyKind, TableName};
 use crate::scenario::Line;
 use ringscope_page::address::Destination;
-use ringscope_page::data::table::{CurrentTable, KEY_KINDS, create_table, guess_key_kind, songs};
+use ringscope_page::data::table::{KEY_KINDS, create_table, current_table, guess_key_kind, songs};
 use ringscope_page::session::Action;
 use ringscope_page::{data, text};
 
@@ -46,7 +46,7 @@ impl NewTable {
 #[component]
 pub fn TableBar(props: &PanelProps) -> Html {
     let form = Shared(use_mut_ref(NewTable::default), use_force_update());
-    let current = props.driver.ask(CurrentTable).map(|it| it.name.to_string()).unwrap_or_default();
+    let current = props.driver.ask(current_table).map(|it| it.name.to_string()).unwrap_or_default();
     let tables: Vec<_> =
         props.view.tables.iter().map(|it| it.name.as_str()).map(|it| (it, it)).collect();
     let choose = props.driver.on(|driver, name: String| {

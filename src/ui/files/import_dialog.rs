@@ -15,7 +15,7 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_files, problem};
 use ringscope_page::files::preview::ACCEPTED;
 use ringscope_page::item_loader::Refusal;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 
@@ -125,7 +125,7 @@ fn progress(importing: &Importing, driver: &Handle) -> Html {
     let cancel = driver.on_click(|driver| Files::of(driver).cancel_import());
     let back = driver.on_click(|driver| Files::of(driver).go_before_import());
     let percent = importing.read * 100 / importing.bytes.max(1);
-    let waits = !driver.ask(Cursor).is_loading && !importing.is_over;
+    let waits = !driver.ask(cursor).is_loading && !importing.is_over;
     html! {
         <div class="importing" id="importing">
             if importing.is_over {

@@ -12,7 +12,7 @@ use crate::browser::widgets::fields::{edit, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::scenario::Line;
 use crate::travel::MarkKind;
-use ringscope_page::history::bar::{Listed, Tick, TickKind};
+use ringscope_page::history::bar::{HistoryBar, Tick, TickKind};
 use ringscope_page::session::{Action, lines};
 use ringscope_page::text::counts::span;
 use ringscope_page::{share, text};
@@ -21,7 +21,7 @@ use ringscope_page::{share, text};
 pub fn EventsPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
     let (name, shown_script) = (use_text(""), use_message());
-    let bar = driver.ask(Listed);
+    let bar = driver.ask(HistoryBar::of);
     let undoes = bar.undoes.map(|line| text!("Undo: {line}", line));
     let field = name.clone();
     let mark = driver.on(move |driver, _| {
@@ -50,9 +50,9 @@ pub fn EventsPanel(props: &PanelProps) -> Html {
 /// Shows the commands so far as a script that replays them.
 fn script(shown: &UseStateHandle<Option<String>>, driver: &Handle) -> Html {
     let (asked, show) = (driver.clone(), shown.setter());
-    let toggle = edit(shown, move |log, _| *log = log.is_none().then(|| asked.ask(share::Script)));
+    let toggle = edit(shown, move |log, _| *log = log.is_none().then(|| asked.ask(share::script)));
     let copy = driver.on_click(move |driver| {
-        let (log, show) = (driver.ask(share::Script), show.clone());
+        let (log, show) = (driver.ask(share::script), show.clone());
         platform::copy(&log.clone(), move |is_copied| {
             if !is_copied {
                 show.set(Some(log));

@@ -17,7 +17,7 @@ use crate::base::Duration;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::result_strip::strip;
 use crate::scenario::Line;
-use ringscope_page::session::{Cursor, lines};
+use ringscope_page::session::{cursor, lines};
 use ringscope_page::shell::view::View;
 use ringscope_page::story::{Status, Tone};
 use ringscope_page::text::counts::span;
@@ -47,7 +47,7 @@ part!(pub TRANSCRIPT: Draw = command_bar::transcript, in history);
 /// Sets a bookmark at the cursor, named by its time.
 pub fn mark_here(driver: &Handle) {
     // There may be a bookmark at this time already: the command history says so.
-    let _ = driver.run(&Line::Mark(text!("at {now}", now = driver.ask(Cursor).now)));
+    let _ = driver.run(&Line::Mark(text!("at {now}", now = driver.ask(cursor).now)));
 }
 
 fn result(props: &PanelProps) -> Html {

@@ -106,7 +106,7 @@ impl Host {
 
     fn send_state(&self) {
         self.is_due.set(false);
-        let state = self.driver.ask(message::State);
+        let state = self.driver.ask(message::state);
         if *self.state.borrow() != state {
             post(&state);
             self.state.replace(state);

@@ -13,7 +13,7 @@ use crate::browser::widgets::hooks::reveal;
 use crate::browser::widgets::links::{node_link, request_link};
 use crate::browser::widgets::{Draw, PanelProps};
 use item::ItemDetails;
-use ringscope_page::inspector::{Inspect, Inspected};
+use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 
@@ -33,7 +33,7 @@ fn InspectPanel(props: &PanelProps) -> Html {
     let scene = &props.view.scene;
     let (view, driver) = (props.view.clone(), props.driver.clone());
     let selected = scene.selected.clone();
-    match (&driver.ask(Inspect), &selected) {
+    match (&driver.ask(inspect), &selected) {
         (Some(Inspected::Node(facts)), Some(Selection::Node(node)))
             if node.index() < scene.nodes.len() =>
         {

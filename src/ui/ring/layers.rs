@@ -7,7 +7,7 @@ use crate::browser::driver::Handle;
 use crate::browser::widgets::drawing::element;
 use ringscope_page::ring::boxes::NodeBox;
 use ringscope_page::ring::draw::{self, Dots, Ground};
-use ringscope_page::ring::items::{Density, Items};
+use ringscope_page::ring::items::{Items, density};
 
 #[derive(PartialEq)]
 pub(super) enum Content {
@@ -23,7 +23,7 @@ pub(super) fn Layer(content: &Content) -> Html {
     element(match content {
         Content::Ground(ground) => ground.element(),
         Content::Dots(dots, driver) => match dots.items {
-            Items::Many(_) => dots.element(&driver.ask(Density)),
+            Items::Many(_) => dots.element(&driver.ask(density)),
             Items::Dots(_) => dots.element(&[]),
         },
         Content::Node(node, is_current) => {

@@ -13,7 +13,7 @@ use crate::scenario::Line;
 use crate::sim::Flight;
 use ringscope_page::drawing::geometry::{CENTRE, Point};
 use ringscope_page::ring::messages::FlightOf;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 use ringscope_page::text::protocol::message_name;
@@ -185,7 +185,7 @@ fn summary(driver: &Handle, message: MessageId, flight: Option<&Flight>) -> Html
     let Some(flight) = flight else {
         return html! { <p>{ text!("Message {message} was delivered or lost.", message) }</p> };
     };
-    let left = flight.arrives_at.since(VirtualTime(driver.ask(Cursor).shown_us as u64));
+    let left = flight.arrives_at.since(VirtualTime(driver.ask(cursor).shown_us as u64));
     let took: Duration = flight.arrives_at.since(flight.sent_at);
     let when = match flight.request {
         Some(request) => text!(

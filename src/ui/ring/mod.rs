@@ -46,7 +46,7 @@ use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::ring::touch::{Highlight, Touch};
 use ringscope_page::session::selection::Selection;
-use ringscope_page::session::{Action, Cursor, IsGame};
+use ringscope_page::session::{Action, cursor, is_game};
 use ringscope_page::text;
 use ringscope_page::text::counts;
 use touch::Toucher;
@@ -162,13 +162,13 @@ fn use_menu(driver: &Handle) -> (UseStateHandle<Option<Opened>>, Callback<Option
     let on_message = {
         let (opened, driver) = (opened.clone(), driver.clone());
         use_callback(*opened, move |message: Option<MessageId>, before| {
-            if driver.ask(IsGame) {
+            if driver.ask(is_game) {
                 opened.set(None);
                 return driver.perform(Action::Select(message.map(Selection::Message)));
             }
             let place = message.and_then(|message| RingCanvas::of(&driver).message_place(message));
             let was_playing =
-                before.map_or_else(|| driver.ask(Cursor).is_playing, |it| it.was_playing);
+                before.map_or_else(|| driver.ask(cursor).is_playing, |it| it.was_playing);
             let next = message.zip(place);
             opened.set(next.map(|(message, place)| Opened { message, place, was_playing }));
             if let Some((message, _)) = next {

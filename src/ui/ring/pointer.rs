@@ -18,7 +18,7 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform::closest;
 use crate::browser::ring::RingCanvas;
 use ringscope_page::drawing::geometry::Point;
-use ringscope_page::session::IsGame;
+use ringscope_page::session::is_game;
 
 /// Largest movement of the pointer, in CSS pixels, that still counts as a click.
 const STEADY_PX: f64 = 8.0;
@@ -93,7 +93,7 @@ fn message_listeners(
     let (canvas, handle, on_message) = (RingCanvas::of(driver), driver.clone(), on_message.clone());
     let clicked = listen(square, "click", move |event| {
         let Some(pointer) = event.dyn_ref::<MouseEvent>() else { return };
-        let has_own_menu = handle.ask(IsGame) && is_on(event, ".node");
+        let has_own_menu = handle.ask(is_game) && is_on(event, ".node");
         // The browser sends a click after a drag as well.
         if dragged.take() || has_own_menu || is_on(event, ".message-menu") {
             return;
@@ -119,7 +119,7 @@ fn drag_listeners(
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let place = canvas.point_under(pointer);
         was_dragged.set(false);
-        let draws = (is_armed || pointer.pointer_type() != "touch") && !handle.ask(IsGame);
+        let draws = (is_armed || pointer.pointer_type() != "touch") && !handle.ask(is_game);
         let is_free = is_armed || canvas.message_at(place).is_none();
         if draws && is_free && pointer.button() == 0 && !is_on(event, NO_GROUND) {
             press.set(Some((place, false)));

@@ -12,9 +12,9 @@ use crate::browser::ring::picture;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_value, edit, list};
 use ringscope_page::address::{Destination, Panel};
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::share::{
-    LinkText, Look, Script, Wishes, element, frame, link, task_frame, task_link,
+    Look, Wishes, element, frame, link, link_text, script, task_frame, task_link,
 };
 use ringscope_page::shell::places::{label_of, panels_in_order};
 use ringscope_page::shell::view::View;
@@ -33,9 +33,9 @@ struct ShareTexts {
 
 impl ShareTexts {
     fn of(driver: &Handle) -> Rc<Self> {
-        let run = driver.ask(LinkText);
-        let at = clock_text(driver.ask(Cursor).shown_us);
-        Rc::new(Self { run: run.map_err(|error| error.message), scenario: driver.ask(Script), at })
+        let run = driver.ask(link_text);
+        let at = clock_text(driver.ask(cursor).shown_us);
+        Rc::new(Self { run: run.map_err(|error| error.message), scenario: driver.ask(script), at })
     }
 }
 

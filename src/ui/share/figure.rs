@@ -13,7 +13,7 @@ use crate::browser::views::Views;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{edit, options};
 use ringscope_page::figure::Control;
-use ringscope_page::figure::markup::{Markup, OfScreen};
+use ringscope_page::figure::markup::{Markup, markup_of_screen};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
@@ -28,7 +28,7 @@ impl Feature for Edited {
 
 #[component]
 pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
-    let first = use_memo((), |()| driver.ask(OfScreen));
+    let first = use_memo((), |()| driver.ask(markup_of_screen));
     let (edited, fresh) = (Edited::of(driver), (*first).clone().unwrap_or_default());
     // The last line only says how far the time has passed.
     let commands = fresh.scenario.trim_end_matches(|it| it != '\n').to_owned();

@@ -7,8 +7,8 @@
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use ringscope_page::address::{lesson_of_query, with_lesson};
-use ringscope_page::session::IsGame;
-use ringscope_page::share::TabWork;
+use ringscope_page::session::is_game;
+use ringscope_page::share::tab_work;
 use ringscope_page::text;
 
 /// The prefix of the storage keys, before the address. `www/entrance/entrance.js` looks for it too.
@@ -26,11 +26,11 @@ pub fn keep_at_close(driver: &Handle) {
 /// Saves the current branch.
 pub fn keep(driver: &Handle) {
     // The work was saved before a game took its place.
-    let Some((storage, key)) = storage_entry().filter(|_| !driver.ask(IsGame)) else {
+    let Some((storage, key)) = storage_entry().filter(|_| !driver.ask(is_game)) else {
         return;
     };
     let _ = storage.remove_item(&key);
-    let Some(text) = driver.ask(TabWork) else { return };
+    let Some(text) = driver.ask(tab_work) else { return };
     let failure = |why: &str| format!("{ERROR_PREFIX}{why}");
     let text = text.unwrap_or_else(|error| failure(&error.message));
     if storage.set_item(&key, &text).is_err() {

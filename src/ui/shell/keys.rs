@@ -16,7 +16,7 @@ use crate::browser::ring::suggestions::Suggestions;
 use crate::scenario::Line;
 use ringscope_page::later;
 use ringscope_page::ring::suggestions::actions;
-use ringscope_page::session::{Action, Cue, Cursor, IsGame, lines};
+use ringscope_page::session::{Action, Cue, cursor, is_game, lines};
 
 /// The attribute of the root element that turns shortcuts off.
 pub const KEYS_OFF: &str = "data-keys-off";
@@ -108,7 +108,7 @@ fn follow(cue: Cue, driver: &Handle, layout: &Layout) {
 /// Runs a shortcut. Returns false if the key has none.
 fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool {
     let change_speed = |steps: isize| {
-        let pace = driver.ask(Cursor).pace;
+        let pace = driver.ask(cursor).pace;
         let speeds = pace.choices();
         let at = speeds.iter().position(|one| *one == pace.speed).unwrap_or(0) as isize + steps;
         if let Some(next) = usize::try_from(at).ok().and_then(|at| speeds.get(at)) {
@@ -118,12 +118,12 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
     // Errors are shown in the command history.
     match event.key().as_str() {
         "," | "[" | "]" | "m" if layout.is_game() => return false,
-        " " | "k" | "." | "u" if layout.is_game() && !driver.ask(IsGame) => return false,
+        " " | "k" | "." | "u" if layout.is_game() && !driver.ask(is_game) => return false,
         " " | "k" => driver.perform(Action::PlayOrPause),
         "," => driver.perform(Action::StepBack),
         "." => driver.perform(Action::Step),
-        "u" if driver.ask(IsGame) => driver.perform(Action::Choose("undo".to_owned())),
-        "Escape" if driver.ask(IsGame) && layout.overlay.is_none() => {
+        "u" if driver.ask(is_game) => driver.perform(Action::Choose("undo".to_owned())),
+        "Escape" if driver.ask(is_game) && layout.overlay.is_none() => {
             driver.perform(Action::Select(None));
             return false;
         }

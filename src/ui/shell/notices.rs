@@ -16,7 +16,7 @@ use crate::browser::share::LinkRemark;
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_window_event};
 use crate::travel::BranchId;
-use ringscope_page::history::fork::NewestFork;
+use ringscope_page::history::fork::newest_fork;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
@@ -68,14 +68,14 @@ struct KnownFork(Cell<Option<BranchId>>);
 impl Feature for KnownFork {
     fn new(driver: Access) -> Self {
         // A branch that the script of the address has started is no change by the user.
-        Self(Cell::new(driver.ask(NewestFork).map(|fork| fork.branch)))
+        Self(Cell::new(driver.ask(newest_fork).map(|fork| fork.branch)))
     }
 }
 
 /// The notice that a change in the past has started a branch, with the way back.
 fn fork(page: &Page) -> Option<Html> {
     let known = KnownFork::of(&page.driver);
-    let fork = page.driver.ask(NewestFork).filter(|fork| Some(fork.branch) > known.0.get())?;
+    let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.0.get())?;
     let ((parent, from), branch, driver) = (fork.from, fork.branch, page.driver.clone());
     let close = Callback::from(move |()| {
         known.0.set(Some(branch));

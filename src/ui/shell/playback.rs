@@ -16,7 +16,7 @@ use crate::scenario::Line;
 use crate::travel::MarkKind;
 use ringscope_page::history::bar::{HistoryBar, Tick, TickKind, instant_of, share_of};
 use ringscope_page::session::pace::Speed;
-use ringscope_page::session::{Action, Cursor, PageSession, lines};
+use ringscope_page::session::{Action, PageSession, cursor, lines};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts::{clock_text, time_text};
@@ -68,7 +68,7 @@ impl Feature for TimeDisplay {
 impl TimeDisplay {
     /// Goes to a position of the slider, from 0 to 1.
     fn scrub(&self, share: f64) {
-        let (now, bar) = (self.driver.ask(Cursor).now.0, self.bar.borrow().clone());
+        let (now, bar) = (self.driver.ask(cursor).now.0, self.bar.borrow().clone());
         let instant = instant_of(&bar.knots, share).round() as u64;
         // On a short run, one step of the slider may be less than a microsecond. Move by one
         // microsecond, so that the arrow keys still work.

@@ -6,36 +6,18 @@ use ringscope_engine::data::TableSchema;
 use ringscope_engine::sim::TableHistory;
 
 /// The backups, with those of deleted tables.
-pub struct Backups;
-
-impl Query for Backups {
-    type View = Vec<Backup>;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        session.world().backups().cloned().collect()
-    }
+pub fn all_backups(session: &PageSession) -> Vec<Backup> {
+    session.world().backups().cloned().collect()
 }
 
 /// The number of backups in the archive.
-pub struct BackupCount;
-
-impl Query for BackupCount {
-    type View = usize;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        session.world().archive().backups().len()
-    }
+pub fn backup_count(session: &PageSession) -> usize {
+    session.world().archive().backups().len()
 }
 
 /// The backups and restores in progress.
-pub struct Jobs;
-
-impl Query for Jobs {
-    type View = Vec<Job>;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        session.world().archive().jobs().to_vec()
-    }
+pub fn running_jobs(session: &PageSession) -> Vec<Job> {
+    session.world().archive().jobs().to_vec()
 }
 
 /// The earlier states of a table; none without point-in-time recovery.

@@ -15,14 +15,8 @@ const SURVEYED: usize = 12_000;
 const MAX_ATTRIBUTES: usize = 200;
 pub const KEY_KINDS: [KeyKind; 3] = [KeyKind::S, KeyKind::N, KeyKind::B];
 
-pub struct CurrentTable;
-
-impl Query for CurrentTable {
-    type View = Option<TableSchema>;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        session.current_table().cloned()
-    }
+pub fn current_table(session: &PageSession) -> Option<TableSchema> {
+    session.current_table().cloned()
 }
 
 /// Returns the items of a table, once for each copy.

@@ -1,7 +1,7 @@
 //! A figure of the run in the session, and the HTML that embeds it.
 
 use crate::address::encoded;
-use crate::session::{PageSession, Query};
+use crate::session::PageSession;
 use crate::share::{escaped, line};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -25,35 +25,28 @@ pub struct Markup {
 }
 
 /// A figure that plays the last command before the cursor.
-pub struct OfScreen;
-
-impl Query for OfScreen {
-    type View = Result<Markup>;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        let world = session.world();
-        if !matches!(world.origin(), Origin::Fresh) || world.run().len() > MOST_COMMANDS {
-            return Err(Error::refused(text!(
-                "A figure needs a short run in a new cluster. Reset the page, and repeat your steps."
-            )));
-        }
-        let written =
-            |it: &Command| line(it) + if it.request().is_some() { " wait=false" } else { "" };
-        let log = log_by(&log_head(world), world.run(), written);
-        let log = session.focused_item().map_or(log.clone(), |key| with_any_key(&log, key, world));
-        let (setup, last) = log.trim_end().rsplit_once('\n').unwrap_or((log.trim_end(), ""));
-        let end = match world.is_idle() || world.has_workload() {
-            true => format!("run until={}us", world.now().0),
-            false => "run".to_owned(),
-        };
-        Ok(Markup {
-            view: "ring".to_owned(),
-            controls: vec!["play"],
-            play: "loop".to_owned(),
-            item: session.focused_item().map(ToString::to_string).unwrap_or_default(),
-            scenario: format!("{setup}\n#\n{last}\n{end}"),
-        })
+pub fn markup_of_screen(session: &PageSession) -> Result<Markup> {
+    let world = session.world();
+    if !matches!(world.origin(), Origin::Fresh) || world.run().len() > MOST_COMMANDS {
+        return Err(Error::refused(text!(
+            "A figure needs a short run in a new cluster. Reset the page, and repeat your steps."
+        )));
     }
+    let written = |it: &Command| line(it) + if it.request().is_some() { " wait=false" } else { "" };
+    let log = log_by(&log_head(world), world.run(), written);
+    let log = session.focused_item().map_or(log.clone(), |key| with_any_key(&log, key, world));
+    let (setup, last) = log.trim_end().rsplit_once('\n').unwrap_or((log.trim_end(), ""));
+    let end = match world.is_idle() || world.has_workload() {
+        true => format!("run until={}us", world.now().0),
+        false => "run".to_owned(),
+    };
+    Ok(Markup {
+        view: "ring".to_owned(),
+        controls: vec!["play"],
+        play: "loop".to_owned(),
+        item: session.focused_item().map(ToString::to_string).unwrap_or_default(),
+        scenario: format!("{setup}\n#\n{last}\n{end}"),
+    })
 }
 
 /// Writes `{key}` in the commands about an item, so that they follow the field for a key.

@@ -1,13 +1,13 @@
 //! Tests of figures, also of those in the essay.
 
-use super::markup::{Markup, OfScreen};
+use super::markup::{Markup, markup_of_screen};
 use super::*;
 use crate::address::encoded;
 use crate::drawing::picture::Shape;
 use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::{labels, misdrawn};
-use crate::session::{PageSession, Query, opening};
+use crate::session::{PageSession, opening};
 use crate::views::picture_of;
 use crate::views::tests::misdrawn_views;
 use ringscope_engine::base::NodeId;
@@ -127,7 +127,7 @@ fn a_figure_of_the_screen_ends_in_the_same_state() {
         session.act_and_wait(line).unwrap();
     }
     let (player, shown) =
-        &mut Player::new(Figure::parse(&OfScreen.view(&session).unwrap().query()).unwrap())
+        &mut Player::new(Figure::parse(&markup_of_screen(&session).unwrap().query()).unwrap())
             .unwrap();
     player.finish(shown);
     assert_eq!(
@@ -138,7 +138,7 @@ fn a_figure_of_the_screen_ends_in_the_same_state() {
 
 #[test]
 fn a_figure_of_the_screen_follows_another_key() {
-    let query = OfScreen.view(&opening::session()).unwrap().query();
+    let query = markup_of_screen(&opening::session()).unwrap().query();
     let (player, session) = &mut Player::new(Figure::parse(&query).unwrap()).unwrap();
     player.set_key("NEW", session);
     assert_eq!(status(session), "Writing Airports/NEW");

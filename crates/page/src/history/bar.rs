@@ -6,7 +6,7 @@
 //! and time is linear within a part.
 
 use super::commands::readable;
-use crate::session::{PageSession, Query};
+use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{EventSeq, VirtualTime};
 use ringscope_engine::sim::{Command, Origin};
@@ -73,17 +73,6 @@ pub struct HistoryBar {
     pub events: EventSeq,
     /// The command that "undo" would undo.
     pub undoes: Option<String>,
-}
-
-/// The bar with the texts of its commands, which the shared view lacks.
-pub struct Listed;
-
-impl Query for Listed {
-    type View = HistoryBar;
-
-    fn view(self, session: &PageSession) -> HistoryBar {
-        HistoryBar::of(session)
-    }
 }
 
 impl HistoryBar {

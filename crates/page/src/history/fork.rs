@@ -1,10 +1,7 @@
 //! The branch that a change in the past has started.
 
-use crate::session::{PageSession, Query};
+use crate::session::PageSession;
 use ringscope_engine::travel::{Beginning, BranchId};
-
-/// The current branch, if it is the newest one and was started from another.
-pub struct NewestFork;
 
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Fork {
@@ -14,16 +11,13 @@ pub struct Fork {
     pub from: (BranchId, String),
 }
 
-impl Query for NewestFork {
-    type View = Option<Fork>;
-
-    fn view(self, session: &PageSession) -> Option<Fork> {
-        let history = session.history();
-        let branch = history.branches().last().filter(|it| it.id == history.branch().id)?;
-        let Beginning::Fork { from, .. } = &branch.beginning else { return None };
-        let parent = history.branches().iter().find(|it| it.name == *from)?;
-        Some(Fork { branch: branch.id, name: branch.name.clone(), from: (parent.id, from.clone()) })
-    }
+/// The current branch, if it is the newest one and was started from another.
+pub fn newest_fork(session: &PageSession) -> Option<Fork> {
+    let history = session.history();
+    let branch = history.branches().last().filter(|it| it.id == history.branch().id)?;
+    let Beginning::Fork { from, .. } = &branch.beginning else { return None };
+    let parent = history.branches().iter().find(|it| it.name == *from)?;
+    Some(Fork { branch: branch.id, name: branch.name.clone(), from: (parent.id, from.clone()) })
 }
 
 #[cfg(test)]
@@ -37,13 +31,13 @@ mod tests {
         for line in ["run", "crash B", "undo"] {
             session.act(line).unwrap();
         }
-        assert_eq!(NewestFork.view(&session), None);
+        assert_eq!(newest_fork(&session), None);
         session.act("crash C").unwrap();
-        let fork = NewestFork.view(&session).expect("the past was changed");
+        let fork = newest_fork(&session).expect("the past was changed");
         assert_eq!((&*fork.name, &*fork.from.1), ("b2", "main"));
         session.perform(Action::SwitchBranch(fork.from.0));
-        assert_eq!(NewestFork.view(&session), None);
+        assert_eq!(newest_fork(&session), None);
         session.perform(Action::Reset);
-        assert_eq!(NewestFork.view(&session), None);
+        assert_eq!(newest_fork(&session), None);
     }
 }

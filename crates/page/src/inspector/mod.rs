@@ -53,14 +53,8 @@ pub struct NodeFacts {
 }
 
 /// The facts about the selection; none if nothing is selected.
-pub struct Inspect;
-
-impl Query for Inspect {
-    type View = Option<Inspected>;
-
-    fn view(self, session: &PageSession) -> Self::View {
-        Inspected::of(session, session.selected())
-    }
+pub fn inspect(session: &PageSession) -> Option<Inspected> {
+    Inspected::of(session, session.selected())
 }
 
 impl Inspected {

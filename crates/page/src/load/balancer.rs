@@ -1,7 +1,7 @@
 //! The balancer's verdict in words, with the figure and the limit that it rests on.
 
 use crate::drawing::picture::Ink;
-use crate::session::{Journal, PageSession, Query};
+use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, VirtualTime, hundredths};
@@ -43,64 +43,55 @@ pub struct Verdict {
 }
 
 /// The verdict of the balancer's latest check.
-pub struct Latest;
-
-impl Query for Latest {
-    type View = Verdict;
-
-    fn view(self, session: &PageSession) -> Verdict {
-        let (world, balancing) = (session.world(), session.world().balancing());
-        let policy = world.config().modes.balancer;
-        let plain = |words: &str| Verdict { words: words.into(), ink: Ink::Plain, busiest: None };
-        let before = session.journal::<Moves>().steps.first().map(|it| times(it.1.load_before));
-        let finding = balancing.as_ref().and_then(|it| it.finding);
-        let (reason, node, load) = match finding.map(|it| (it.reason, it.hottest)) {
-            _ if policy == Policy::Off => {
-                return plain(text!("Off: token ranges stay where they are."));
-            }
-            Some((Reason::Quiet, _)) => return plain(text!("Too little load to balance.")),
-            Some((Reason::Away, _)) => return plain(text!("Paused while a node is down.")),
-            Some((reason, Some((node, load)))) if is_current(session, reason, load) => {
-                (reason, node, load)
-            }
-            Some((Reason::Acts, _)) => {
-                return plain(text!("A token range has moved. Measuring again."));
-            }
-            _ => return plain(text!("Needs some seconds to measure the load.")),
-        };
-        let mut hot = balancing.iter().flat_map(|it| &it.hot).filter(|it| it.overloads_any_owner);
-        let hot = hot.find(|it| it.owners.contains(&node));
-        let is_hot = reason == Reason::HotKey || hot.is_some();
-        let [times, limit, goal] = [load, BEGIN, REST].map(times);
-        let (ink, why) = match (reason, before) {
-            (Reason::Acts, _) => {
-                (Ink::Accent, text!("Moving token ranges until it is {goal} ×.", goal))
-            }
-            _ if is_hot => (
-                Ink::Bad,
-                text!("No move helps: the load would follow the key. Spread it over more keys.")
-                    .into(),
-            ),
-            (Reason::Even, _) if load > BEGIN => {
-                (Ink::Plain, text!("So close to the limit of {limit}, that may be chance.", limit))
-            }
-            (Reason::Even, Some(old)) => (Ink::Good, text!("Balanced, down from {old}.", old)),
-            (Reason::Even, _) => (Ink::Good, text!("Up to {limit}, no move is needed.", limit)),
-            (Reason::Waits, _) => {
-                (Ink::Warn, text!("Ranges move if it stays over {limit}.", limit))
-            }
-            _ => (Ink::Warn, text!("At present, no move gets closer to {goal}.", goal)),
-        };
-        let words = match policy {
-            Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),
-            _ if ink == Ink::Bad => {
-                let node = hot.map_or_else(|| node.to_string(), |it| counts::all(&it.owners));
-                text!("A hot key overloads {node}. {why}", node, why)
-            }
-            _ => text!("On average, the highest load is {times} × the mean. {why}", times, why),
-        };
-        Verdict { words, ink, busiest: (policy == Policy::Throughput).then_some(load) }
-    }
+pub fn latest_verdict(session: &PageSession) -> Verdict {
+    let (world, balancing) = (session.world(), session.world().balancing());
+    let policy = world.config().modes.balancer;
+    let plain = |words: &str| Verdict { words: words.into(), ink: Ink::Plain, busiest: None };
+    let before = session.journal::<Moves>().steps.first().map(|it| times(it.1.load_before));
+    let finding = balancing.as_ref().and_then(|it| it.finding);
+    let (reason, node, load) = match finding.map(|it| (it.reason, it.hottest)) {
+        _ if policy == Policy::Off => {
+            return plain(text!("Off: token ranges stay where they are."));
+        }
+        Some((Reason::Quiet, _)) => return plain(text!("Too little load to balance.")),
+        Some((Reason::Away, _)) => return plain(text!("Paused while a node is down.")),
+        Some((reason, Some((node, load)))) if is_current(session, reason, load) => {
+            (reason, node, load)
+        }
+        Some((Reason::Acts, _)) => {
+            return plain(text!("A token range has moved. Measuring again."));
+        }
+        _ => return plain(text!("Needs some seconds to measure the load.")),
+    };
+    let mut hot = balancing.iter().flat_map(|it| &it.hot).filter(|it| it.overloads_any_owner);
+    let hot = hot.find(|it| it.owners.contains(&node));
+    let is_hot = reason == Reason::HotKey || hot.is_some();
+    let [times, limit, goal] = [load, BEGIN, REST].map(times);
+    let (ink, why) = match (reason, before) {
+        (Reason::Acts, _) => {
+            (Ink::Accent, text!("Moving token ranges until it is {goal} ×.", goal))
+        }
+        _ if is_hot => (
+            Ink::Bad,
+            text!("No move helps: the load would follow the key. Spread it over more keys.").into(),
+        ),
+        (Reason::Even, _) if load > BEGIN => {
+            (Ink::Plain, text!("So close to the limit of {limit}, that may be chance.", limit))
+        }
+        (Reason::Even, Some(old)) => (Ink::Good, text!("Balanced, down from {old}.", old)),
+        (Reason::Even, _) => (Ink::Good, text!("Up to {limit}, no move is needed.", limit)),
+        (Reason::Waits, _) => (Ink::Warn, text!("Ranges move if it stays over {limit}.", limit)),
+        _ => (Ink::Warn, text!("At present, no move gets closer to {goal}.", goal)),
+    };
+    let words = match policy {
+        Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),
+        _ if ink == Ink::Bad => {
+            let node = hot.map_or_else(|| node.to_string(), |it| counts::all(&it.owners));
+            text!("A hot key overloads {node}. {why}", node, why)
+        }
+        _ => text!("On average, the highest load is {times} × the mean. {why}", times, why),
+    };
+    Verdict { words, ink, busiest: (policy == Policy::Throughput).then_some(load) }
 }
 
 /// Checks are seconds apart. A finding is out of date once its move is over, or if a new workload's

@@ -45,7 +45,7 @@ pub struct Dot {
 pub enum Items {
     /// In the order of the ring.
     Dots(Rc<[Dot]>),
-    /// Too many for dots: see [`Density`]. The number changes when that of the items has changed by
+    /// Too many for dots: see [`density`]. The number changes when that of the items has changed by
     /// some percent, so that the density need not be counted after each event.
     Many(usize),
 }
@@ -122,18 +122,12 @@ pub fn hot(session: &PageSession) -> Vec<(ItemKey, u8)> {
 }
 
 /// The copies of items in each of [`SECTORS`] equal sectors, clockwise from the top.
-pub struct Density;
-
-impl Query for Density {
-    type View = Vec<u32>;
-
-    fn view(self, session: &PageSession) -> Vec<u32> {
-        let mut sectors = vec![0; SECTORS];
-        for (_, key, _) in stored_items(session.world()) {
-            sectors[((key.position.turn() * SECTORS as f64) as usize).min(SECTORS - 1)] += 1;
-        }
-        sectors
+pub fn density(session: &PageSession) -> Vec<u32> {
+    let mut sectors = vec![0; SECTORS];
+    for (_, key, _) in stored_items(session.world()) {
+        sectors[((key.position.turn() * SECTORS as f64) as usize).min(SECTORS - 1)] += 1;
     }
+    sectors
 }
 
 /// A stored item near a position.

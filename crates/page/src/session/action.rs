@@ -110,19 +110,19 @@ impl PageSession {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::session::cursor;
     use crate::session::tests::play_out;
-    use crate::session::{Cursor, Query};
 
     #[test]
     fn play_replays_the_request_in_focus_once_nothing_moves() {
         let mut session = opening::session();
         session.perform(Action::PlayOrPause);
-        assert!(!Cursor.view(&session).is_playing);
+        assert!(!cursor(&session).is_playing);
         session.perform(Action::PlayOrPause);
         play_out(&mut session);
-        let end = Cursor.view(&session).now;
+        let end = cursor(&session).now;
         session.perform(Action::PlayOrPause);
-        assert!(session.is_animating() && Cursor.view(&session).now < end);
+        assert!(session.is_animating() && cursor(&session).now < end);
     }
 
     #[test]

@@ -3,9 +3,9 @@
 
 use std::rc::Rc;
 
+use super::PageSession;
 use super::playback::HOP_MS;
 use super::selection::Selection;
-use super::{PageSession, Query};
 use crate::story::Status;
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, Result, VirtualTime};
@@ -99,14 +99,8 @@ impl Board {
 }
 
 /// Whether the session shows a game.
-pub struct IsGame;
-
-impl Query for IsGame {
-    type View = bool;
-
-    fn view(self, session: &PageSession) -> bool {
-        session.board().is_some()
-    }
+pub fn is_game(session: &PageSession) -> bool {
+    session.board().is_some()
 }
 
 impl PageSession {

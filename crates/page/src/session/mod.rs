@@ -51,7 +51,7 @@ mod waiting;
 use std::rc::Rc;
 
 pub use action::{Action, Cue};
-pub use board::{Board, Choice, IsGame, Shows};
+pub use board::{Board, Choice, Shows, is_game};
 pub use calls::Response;
 pub use commands::{Done, FollowUp};
 pub use demo::Act;
@@ -61,7 +61,7 @@ pub(crate) use following::tests::Cluster as FollowedCluster;
 pub use loading::{LoadAction, LoadSpan};
 pub use playback::HOP_MS;
 pub(crate) use query::Journal;
-pub use query::{Cursor, Position, Query};
+pub use query::{Position, Query, cursor};
 pub use replaying::Until;
 
 use crate::item::Failover;

@@ -17,8 +17,14 @@ pub trait Query {
     fn view(self, session: &PageSession) -> Self::View;
 }
 
-/// The position of the cursor in this frame. The view of the components may be some frames older.
-pub struct Cursor;
+/// A query without parameters is a function.
+impl<T, F: FnOnce(&PageSession) -> T> Query for F {
+    type View = T;
+
+    fn view(self, session: &PageSession) -> T {
+        self(session)
+    }
+}
 
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Position {
@@ -38,21 +44,18 @@ pub struct Position {
     pub next_command: u64,
 }
 
-impl Query for Cursor {
-    type View = Position;
-
-    fn view(self, session: &PageSession) -> Position {
-        Position {
-            cluster: session.cluster(),
-            config: *session.world().config(),
-            branch: session.history.branch().id,
-            now: session.world().now(),
-            shown_us: session.cursor_us,
-            is_playing: session.playing,
-            pace: session.pace,
-            is_loading: session.loads(),
-            next_command: session.transcript.next_number(),
-        }
+/// The position of the cursor in this frame. The view of the components may be some frames older.
+pub fn cursor(session: &PageSession) -> Position {
+    Position {
+        cluster: session.cluster(),
+        config: *session.world().config(),
+        branch: session.history.branch().id,
+        now: session.world().now(),
+        shown_us: session.cursor_us,
+        is_playing: session.playing,
+        pace: session.pace,
+        is_loading: session.loads(),
+        next_command: session.transcript.next_number(),
     }
 }
 

@@ -6,8 +6,8 @@ use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, width_of};
 use crate::load::activity::{self, per_second};
-use crate::load::balancer::{Latest, Moves, Verdict, times};
-use crate::session::{PageSession, Query};
+use crate::load::balancer::{Moves, Verdict, latest_verdict, times};
+use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
@@ -107,7 +107,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let shown = sheet.fitting_rows(20.0, 34.0).clamp(FEWEST_NODES, MOST_NODES);
     rates.rows.truncate(shown);
     heap_sort(&mut rates.rows, |a, b| a.0.cmp(&b.0));
-    let (verdict, moves) = (Latest.view(session), session.journal::<Moves>());
+    let (verdict, moves) = (latest_verdict(session), session.journal::<Moves>());
     heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves);
     hottest(&mut sheet, activity, balancing.as_ref());
     if !is_challenge || world.config().modes.balancer != Policy::Off {
@@ -136,19 +136,13 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 }
 
 /// The button that leads on from the balancer's verdict.
-pub struct NextStep;
-
-impl Query for NextStep {
-    type View = Option<Offer>;
-
-    fn view(self, session: &PageSession) -> Option<Offer> {
-        let world = session.world();
-        match (world.workloads().last(), Latest.view(session).ink) {
-            (None, _) | (_, Ink::Good) => overload(session),
-            (Some(running), Ink::Bad) => Some(spread(&running.workload)),
-            _ if world.config().modes.balancer == Policy::Off => Some(switch(world)),
-            _ => Some(Offer::to_wait(Duration::from_ms(30_000))),
-        }
+pub fn next_step(session: &PageSession) -> Option<Offer> {
+    let world = session.world();
+    match (world.workloads().last(), latest_verdict(session).ink) {
+        (None, _) | (_, Ink::Good) => overload(session),
+        (Some(running), Ink::Bad) => Some(spread(&running.workload)),
+        _ if world.config().modes.balancer == Policy::Off => Some(switch(world)),
+        _ => Some(Offer::to_wait(Duration::from_ms(30_000))),
     }
 }
 

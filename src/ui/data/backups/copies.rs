@@ -12,7 +12,7 @@ use crate::browser::widgets::fields::{attempt, attempt_then, typed};
 use crate::browser::widgets::hooks::{reveal, use_message, use_text};
 use crate::data::TableSchema;
 use crate::scenario::Line;
-use ringscope_page::data::backups::{BackupCount, Backups};
+use ringscope_page::data::backups::{all_backups, backup_count};
 use ringscope_page::data::recovery::free_name;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
@@ -24,7 +24,7 @@ use ringscope_page::text::counts::{self, grouped};
 pub fn BackUp(driver: &Handle, schema: &TableSchema) -> Html {
     let name = use_text("");
     let error = use_message();
-    let count = driver.ask(BackupCount);
+    let count = driver.ask(backup_count);
     let proposed = format!("{}-{}", schema.name, count + 1);
     let chosen = if name.trim().is_empty() { &proposed } else { name.trim() };
     let line = Line::Backup {
@@ -57,7 +57,7 @@ pub fn BackUp(driver: &Handle, schema: &TableSchema) -> Html {
 #[component]
 pub fn Copies(view: &Rc<View>, driver: &Handle, restored: &Callback<String>) -> Html {
     let error = use_message();
-    let backups = driver.ask(Backups);
+    let backups = driver.ask(all_backups);
     if backups.is_empty() {
         return html! {
             <p class="hint" id="no-backups">

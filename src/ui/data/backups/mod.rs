@@ -24,8 +24,8 @@ use crate::browser::widgets::fields::{attempt_then, edit, problem, typed};
 use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::data::{Resolution, TableSchema};
 use crate::scenario::Line;
-use ringscope_page::data::backups::Jobs;
-use ringscope_page::data::table::CurrentTable;
+use ringscope_page::data::backups::running_jobs;
+use ringscope_page::data::table::current_table;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
@@ -40,9 +40,9 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
         shown.replace(Some(Rc::clone(&props.view)));
     }
     let Some(view) = &*shown.borrow() else { return Html::default() };
-    let schema = driver.ask(CurrentTable);
+    let schema = driver.ask(current_table);
     let restored = edit(&restored_name, |last, name| *last = Some(name));
-    let jobs = driver.ask(Jobs);
+    let jobs = driver.ask(running_jobs);
     html! {
         <section id="recovery">
             if let Some(schema) = &schema { { past(schema, view, driver, &restored) } }

@@ -8,7 +8,7 @@ use yew::Callback;
 use crate::browser::driver::{Clients, Feature, Handle};
 use crate::browser::platform::PageWorker;
 use ringscope_page::data::code::SYNTAX_CHECKER;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::session::transcript::Outcome;
 
 /// A worker that runs code. Dropping this ends the worker.
@@ -92,7 +92,7 @@ fn handle_message(
             Ok(_) => answer(200, ""),
             Err(error) => answer(400, &error.message),
         }),
-        "time" => answer(200, &(driver.ask(Cursor).shown_us.floor() / 1_000.0).to_string()),
+        "time" => answer(200, &(driver.ask(cursor).shown_us.floor() / 1_000.0).to_string()),
         "say" if text(2) == "log" => on_message.emit(WorkerMessage::Said(text(3))),
         "say" => on_message.emit(WorkerMessage::Warned(text(3))),
         "fail" => {

@@ -9,7 +9,7 @@ use super::program::{Program, WorkerMessage};
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use ringscope_page::data::code::{self, SDK};
-use ringscope_page::session::{Action, Cursor};
+use ringscope_page::session::{Action, cursor};
 use ringscope_page::text;
 use ringscope_page::text::counts::time_text;
 
@@ -192,7 +192,7 @@ impl Runs {
     }
 
     fn print(&self, text: String, is_bad: bool, line: u32) {
-        let at = time_text(self.driver.ask(Cursor).shown_us);
+        let at = time_text(self.driver.ask(cursor).shown_us);
         self.run.borrow_mut().output.push(OutputLine { at, text, is_bad, line });
     }
 

@@ -12,7 +12,7 @@ use crate::browser::widgets::hooks::reveal;
 use crate::browser::{live, platform};
 use ringscope_page::data::tables::{Reply, Request, VERBS, Verb, pretty};
 use ringscope_page::session::on_demand::Code;
-use ringscope_page::session::{Cursor, Live};
+use ringscope_page::session::{Live, cursor};
 use ringscope_page::text;
 
 /// At most this much of a response is shown as JSON, in characters.
@@ -43,7 +43,7 @@ impl Call {
             return call;
         }
         context.driver.with_code(vec![Code::Api], move || {
-            sent.number.get_or_init(|| owner.driver.ask(Cursor).next_command);
+            sent.number.get_or_init(|| owner.driver.ask(cursor).next_command);
             if let Err(error) = owner.driver.run_now(&line, ClientId(0)) {
                 sent.refuse(error);
                 owner.driver.redraw();

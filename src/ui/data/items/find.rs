@@ -14,7 +14,7 @@ use crate::scenario::Line;
 use crate::storage::ItemKey;
 use ringscope_page::data::find::{Find, Plan};
 use ringscope_page::data::items::shown;
-use ringscope_page::data::table::{CurrentTable, add_index};
+use ringscope_page::data::table::{add_index, current_table};
 use ringscope_page::data::tables::{Clause, Reply, TESTS};
 use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped};
@@ -99,7 +99,7 @@ fn condition(context: &Context, at: usize, clause: &Clause) -> Html {
 
 pub fn plan(context: &Context) -> Option<Plan> {
     // The context's schema lacks an index that was just added.
-    let schema = context.driver.ask(CurrentTable).filter(|it| it.name == context.schema.name)?;
+    let schema = context.driver.ask(current_table).filter(|it| it.name == context.schema.name)?;
     let plan = context.driver.ask(Find(&schema, &context.read().clauses));
     plan.inspect_err(|error| context.driver.refuse_field(error)).ok()
 }

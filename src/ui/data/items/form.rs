@@ -9,9 +9,11 @@ use crate::base::Result;
 use crate::browser::platform;
 use crate::data::{KeyAttribute, Resolution};
 use crate::scenario::Line;
-use ringscope_page::data::items::{Attribute, Date, EXPIRIES, TTL_ATTRIBUTE, WasRefused, text_of};
+use ringscope_page::data::items::{
+    Attribute, EXPIRIES, TTL_ATTRIBUTE, cluster_date, text_of, was_refused,
+};
 use ringscope_page::data::table::{WriteCost, retype};
-use ringscope_page::session::{Action, Cursor};
+use ringscope_page::session::{Action, cursor};
 use ringscope_page::text;
 
 pub fn form(
@@ -123,7 +125,7 @@ fn send(context: &Context, verb: Verb, request: &Options) -> Result<()> {
     let (Context { schema, driver, .. }, mut state) = (context, context.state());
     let (key, mut item) = (state.tab.draft.item_key(schema)?, None);
     if verb == Verb::Put {
-        state.tab.draft.renew_expiry(schema, driver.ask(Date));
+        state.tab.draft.renew_expiry(schema, driver.ask(cluster_date));
         item = Some(state.tab.draft.item(schema)?);
     }
     let line = request.line(verb, schema, &key.key().to_string(), item.as_ref().map(text_of));
@@ -131,11 +133,11 @@ fn send(context: &Context, verb: Verb, request: &Options) -> Result<()> {
         state.found = None;
         let cost = driver.ask(WriteCost(schema, &key, item));
         let cost = if verb == Verb::Put { cost } else { text!("Deleted · {cost}", cost) };
-        state.cost = Some((driver.ask(Cursor).next_command, cost));
+        state.cost = Some((driver.ask(cursor).next_command, cost));
     }
     drop(state);
     driver.begin_as(&line, request.client());
-    if !driver.ask(WasRefused) {
+    if !driver.ask(was_refused) {
         context.state().tab.draft.note_sent(verb == Verb::Put);
     }
     Ok(())
@@ -167,7 +169,7 @@ fn ttl(context: &Context, chosen: &str) -> Html {
         };
     };
     let choose = context.on(|context, expiry| {
-        let date = context.driver.ask(Date);
+        let date = context.driver.ask(cluster_date);
         context.state().tab.draft.choose_expiry(expiry, &context.schema, date);
     });
     let title = text!(

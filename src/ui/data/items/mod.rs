@@ -20,7 +20,7 @@ use crate::browser::widgets::hooks::reveal;
 use crate::data::{TableName, TableSchema};
 use crate::storage::ItemKey;
 use ringscope_page::data::items::{ItemsTab, Refresh};
-use ringscope_page::data::table::CurrentTable;
+use ringscope_page::data::table::current_table;
 use ringscope_page::data::tables::Clause;
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::View;
@@ -125,7 +125,7 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, is_hidden } = props.clone();
     let (states, update) = (use_mut_ref(States::new), use_force_update());
     let request = request::use_options();
-    let schema = driver.ask(CurrentTable).map(Rc::new);
+    let schema = driver.ask(current_table).map(Rc::new);
     let (room, rows) = list::use_room(schema.is_some());
     let attributes = use_attributes(props, schema.as_deref());
     let Some(schema) = schema else { return no_tables(props) };

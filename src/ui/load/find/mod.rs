@@ -22,7 +22,7 @@ use crate::travel::BranchId;
 use result::result;
 use ringscope_page::load::background::Task;
 use ringscope_page::load::find::{self, Report};
-use ringscope_page::session::{Action, Cursor, Position};
+use ringscope_page::session::{Action, Position, cursor};
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 
@@ -91,12 +91,12 @@ impl Finder {
 
     /// The reader's own cluster, if the page shows a run that was found.
     fn own(&self) -> Option<Own> {
-        self.shared.own.borrow().filter(|own| self.driver.ask(Cursor).cluster == own.found)
+        self.shared.own.borrow().filter(|own| self.driver.ask(cursor).cluster == own.found)
     }
 
     /// The settings of the reader's own cluster.
     fn config(&self) -> ClusterConfig {
-        self.own().map_or_else(|| self.driver.ask(Cursor).config, |own| own.config)
+        self.own().map_or_else(|| self.driver.ask(cursor).config, |own| own.config)
     }
 
     /// Whether the page shows a run that was found.
@@ -164,11 +164,11 @@ impl Finder {
 
     fn show_run(&self, finding: &Finding, anomaly: Anomaly) -> Result<()> {
         let own = self.own().unwrap_or_else(|| {
-            let Position { branch, config, .. } = self.driver.ask(Cursor);
+            let Position { branch, config, .. } = self.driver.ask(cursor);
             Own { branch, config, found: 0 }
         });
         let shown = FoundRun::of(&self.driver).show(finding, words::name(anomaly));
-        let found = self.driver.ask(Cursor).cluster;
+        let found = self.driver.ask(cursor).cluster;
         *self.shared.own.borrow_mut() = Some(Own { found, ..own });
         shown
     }

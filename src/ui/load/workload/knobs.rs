@@ -11,7 +11,7 @@ use crate::browser::widgets::fields::{chosen_value, edit, options, typed_value, 
 use crate::browser::widgets::hooks::use_flag;
 use crate::scenario::{Line, Term};
 use crate::sim::KeyPattern;
-use ringscope_page::session::{Action, Cursor};
+use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};
 
 /// The values of all fields, in the order of [`FIELDS`].
@@ -247,7 +247,7 @@ fn field(at: usize, values: &UseStateHandle<Vec<String>>) -> Html {
 /// Raises the playback speed until requests at this rate can be seen. Returns the new speed's name if it
 /// changed.
 fn hurry(driver: &Handle, rate: u32) -> Option<&'static str> {
-    let pace = driver.ask(Cursor).pace;
+    let pace = driver.ask(cursor).pace;
     let speed = pace.at_least(rate, VISIBLE_PER_SECOND);
     (speed != pace.speed).then(|| {
         driver.perform(Action::SetSpeed(speed));

@@ -15,11 +15,11 @@ use crate::scenario::Term;
 use crate::sim::{Running, Workload};
 use knobs::Knobs;
 use live::Live;
-use ringscope_page::load::balancer::Latest;
+use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::session::lines;
 use ringscope_page::text;
 use ringscope_page::text::counts::{grouped, span};
-use ringscope_page::views::{Kind, load::NextStep};
+use ringscope_page::views::{Kind, load::next_step};
 
 #[component]
 pub fn WorkloadPanel(props: &PanelProps) -> Html {
@@ -30,8 +30,8 @@ pub fn WorkloadPanel(props: &PanelProps) -> Html {
         <>
             if !is_hidden && view.scene.has(Capability::Tokens) {
                 <div id="verdict">
-                    { driver.ask(NextStep).map(|it| offer(&it, Kind::Load, driver, &is_busy, &problem)) }
-                    <p><b>{ text!("Balancer") }</b>{ " · " }{ (*problem).clone().unwrap_or_else(|| driver.ask(Latest).words) }</p>
+                    { driver.ask(next_step).map(|it| offer(&it, Kind::Load, driver, &is_busy, &problem)) }
+                    <p><b>{ text!("Balancer") }</b>{ " · " }{ (*problem).clone().unwrap_or_else(|| driver.ask(latest_verdict).words) }</p>
                 </div>
             }
             <Knobs speed={props.view.pace.speed.label()} driver={driver.clone()} {newest} has_results={live::has_started(view)} />

@@ -28,7 +28,7 @@ use std::rc::Rc;
 
 use crate::session::transcript::Outcome;
 use crate::session::{PageSession, Query};
-use ringscope_engine::base;
+use ringscope_engine::base::Date;
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::storage::ItemKey;
 
@@ -82,25 +82,13 @@ impl Query for Refresh<'_> {
 }
 
 /// What the cluster's clock shows.
-pub struct Date;
-
-impl Query for Date {
-    type View = base::Date;
-
-    fn view(self, session: &PageSession) -> base::Date {
-        session.world().date()
-    }
+pub fn cluster_date(session: &PageSession) -> Date {
+    session.world().date()
 }
 
 /// Whether the newest command was refused before it sent a request.
-pub struct WasRefused;
-
-impl Query for WasRefused {
-    type View = bool;
-
-    fn view(self, session: &PageSession) -> bool {
-        let mut entries = session.transcript.entries();
-        let newest = entries.find(|entry| !matches!(entry.outcome, Outcome::Happened(..)));
-        newest.is_some_and(|it| it.request.is_none() && matches!(it.outcome, Outcome::Failed(_)))
-    }
+pub fn was_refused(session: &PageSession) -> bool {
+    let mut entries = session.transcript.entries();
+    let newest = entries.find(|entry| !matches!(entry.outcome, Outcome::Happened(..)));
+    newest.is_some_and(|it| it.request.is_none() && matches!(it.outcome, Outcome::Failed(_)))
 }

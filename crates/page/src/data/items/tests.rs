@@ -129,10 +129,10 @@ fn a_chosen_ttl_counts_from_the_put_and_ends_as_expired() {
     let mut tab = Tab::after(&["set collection=off", "delete Airports DCA", "expire Airports ttl"]);
     tab.focus("Airports", "DEN");
     let schema = tab.schema();
-    tab.tab.draft.choose_expiry("30".to_owned(), &schema, Date.view(&tab.session));
+    tab.tab.draft.choose_expiry("30".to_owned(), &schema, cluster_date(&tab.session));
     assert!(tab.item().contains(r#""ttl": 1767225630"#), "{}", tab.item());
     tab.run(&["run 10s"]);
-    tab.tab.draft.renew_expiry(&schema, Date.view(&tab.session));
+    tab.tab.draft.renew_expiry(&schema, cluster_date(&tab.session));
     tab.run(&[&format!("put Airports DEN '{}'", tab.item())]);
     assert_eq!(tab.row("DEN").note, Some(Note::Expires(30)));
     tab.run(&["run 35s"]);
@@ -144,7 +144,7 @@ fn a_chosen_ttl_counts_from_the_put_and_ends_as_expired() {
 #[test]
 fn a_ttl_that_is_typed_replaces_the_chosen_one() {
     let mut tab = Tab::after(&["expire Airports ttl"]);
-    let (schema, date) = (tab.schema(), Date.view(&tab.session));
+    let (schema, date) = (tab.schema(), cluster_date(&tab.session));
     let draft = &mut tab.tab.draft;
     draft.choose_expiry("30".to_owned(), &schema, date);
     draft.type_json(r#"{"ttl": 7}"#.to_owned(), &schema);

@@ -64,7 +64,7 @@ pub(crate) fn whole(
     all.children.extend(Ground::of(scene, layout).map(|it| it.element()));
     all.children.push(below_nodes(scene, layout, &Highlight::default()));
     let dots = Dots::of(scene, layout, &scene.moved());
-    all.children.extend(dots.map(|it| it.element(&super::items::Density.view(session))));
+    all.children.extend(dots.map(|it| it.element(&super::items::density(session))));
     all.children.extend(layout.nodes.iter().map(node));
     all.children.extend([texts(scene, layout), messages(sprites)]);
     keep_looks(&mut all, has_patterns);

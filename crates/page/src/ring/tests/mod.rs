@@ -7,7 +7,7 @@ use super::boxes::{self, Form};
 use super::cargo::{Cargo, cargo};
 use super::counts::Load;
 use super::headline::Headline;
-use super::items::{Density, Items, State};
+use super::items::{Items, State, density};
 use super::messages::flights;
 use super::rows::{self, Kind};
 use super::scene::Scene;
@@ -16,7 +16,7 @@ use super::suggestions::{Suggestion, suggestions};
 use crate::files::recording::Recording;
 use crate::item::stored_items;
 use crate::session::pace::Speed;
-use crate::session::{Action, FollowedCluster, PageSession, Query, opening};
+use crate::session::{Action, FollowedCluster, PageSession, opening};
 use crate::story::Tone;
 use crate::views::log;
 use ringscope_engine::base::ClientId;
@@ -195,7 +195,7 @@ fn many_items_are_drawn_as_density() {
     session.act("run 2s").unwrap();
     assert!(matches!(Scene::of(&session).items, Items::Many(_)));
     assert_eq!(
-        Density.view(&session).iter().sum::<u32>() as usize,
+        density(&session).iter().sum::<u32>() as usize,
         stored_items(session.world()).count()
     );
 }

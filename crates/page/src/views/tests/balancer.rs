@@ -1,9 +1,9 @@
 //! The balancer in the view Load, at the pace of the page.
 
 use super::*;
-use crate::load::balancer::{Latest, times};
+use crate::load::balancer::{latest_verdict, times};
 use crate::session::Action;
-use crate::views::load::NextStep;
+use crate::views::load::next_step;
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::protocol::load::OfMean;
 use ringscope_engine::quorum::balancer::{BEGIN, REST};
@@ -27,7 +27,7 @@ fn one_click_shows_items_that_move_and_a_load_that_evens_out() {
     let mut session = staged("cluster replication=leader nodes=3\ncrash B");
     let own = session.cluster();
     (session.pace.speed, session.shows_waiting) = (Speed::Hundred, true);
-    NextStep.view(&session).unwrap().take(&mut session).unwrap();
+    next_step(&session).unwrap().take(&mut session).unwrap();
     let mut while_moving = Vec::new();
     for _ in 0..240 {
         session.frame(50.0, &mut || true);
@@ -50,12 +50,12 @@ fn one_click_shows_items_that_move_and_a_load_that_evens_out() {
 #[test]
 fn a_skewed_load_within_the_limit_has_one_figure_and_leads_to_the_example() {
     let session = checked("keys=zipf");
-    let load = Latest.view(&session).busiest.unwrap();
+    let load = latest_verdict(&session).busiest.unwrap();
     assert!((imbalance(&session) - load.0 as f64 / 1_000.0).abs() < 0.1);
     let (picture, load) = (drawn(Kind::Load, &session), times(load));
     assert_eq!(picture.title, format!("Busiest node: {load} × the mean"));
     assert_shows(&picture, &format!("is {load} × the mean. Up to 1.15, no move is needed."));
-    assert_eq!(NextStep.view(&session).unwrap().title, "Overload a node");
+    assert_eq!(next_step(&session).unwrap().title, "Overload a node");
 }
 
 #[test]
@@ -64,7 +64,7 @@ fn the_preset_skewed_gets_balanced() {
     let mut session = staged(&format!("set balancer=throughput\n{workload}"));
     let said = [(); 7].map(|()| {
         run(&mut session, "run 10s");
-        Latest.view(&session).words
+        latest_verdict(&session).words
     });
     assert!(said[4].contains("has moved") && said[6].contains("Balanced, down from"), "{said:?}");
 }
@@ -77,7 +77,7 @@ fn a_hot_key_leads_to_more_keys_which_relieve_its_replicas() {
     take(&mut session, Kind::Load, "Use more keys");
     session.finish_line();
     assert!(imbalance(&session) < 1.35);
-    assert_ne!(Latest.view(&session).ink, Ink::Bad);
+    assert_ne!(latest_verdict(&session).ink, Ink::Bad);
 }
 
 #[test]
@@ -92,7 +92,7 @@ fn each_verdict_agrees_with_the_figures_while_one_preset_follows_another() {
         let mut said = String::new();
         for _ in 0..seconds {
             run(&mut session, "run 1s");
-            let (verdict, rates) = (Latest.view(&session), imbalance(&session));
+            let (verdict, rates) = (latest_verdict(&session), imbalance(&session));
             said += &format!("{rates:.2}: {}\n", verdict.words);
             let stated = verdict.busiest.filter(|_| verdict.ink != Ink::Bad);
             let figure = times(stated.unwrap_or(OfMean((1_000.0 * rates) as u64)));
