@@ -1,6 +1,7 @@
 //! One row of the list: the newest content of an item, and the state of its replicas.
 
 use super::shown;
+use crate::item::copies;
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Date, NodeId};
@@ -95,13 +96,7 @@ impl Row {
 
 /// Returns the versions of an item that no other version replaces, from all stores and hints.
 pub(super) fn merged(replicas: &[Replica]) -> Option<Held> {
-    let mut versions = Vec::new();
-    for replica in replicas {
-        for held in replica.held.iter().chain(replica.hints.iter().map(|(_, held)| held)) {
-            versions.extend_from_slice(held.versions());
-        }
-    }
-    Held::of(versions)
+    Held::of(copies(replicas).cloned())
 }
 
 /// Returns an item without its key attributes.
