@@ -17,7 +17,7 @@ use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::pace::Pace;
 use ringscope_page::session::transcript::Entry;
-use ringscope_page::session::{Live, PageSession, Query};
+use ringscope_page::session::{Live, PageSession};
 use ringscope_page::shell::view::{self, Loading, StoryLine};
 
 #[derive(Clone, Debug, PartialEq)]

@@ -156,7 +156,6 @@ fn Formula(latex: &String, is_block: bool) -> Html {
     let setter = math.setter();
     use_effect_with((latex.clone(), is_block), move |formula| {
         let (latex, is_block) = formula.clone();
-        let FormulaProps { latex, is_block } = props.clone();
         wasm_bindgen_futures::spawn_local(async move {
             setter.set(TYPESET.load().await.ok().and_then(|typeset| typeset(&latex, is_block)));
         });

@@ -12,7 +12,7 @@ use yew::prelude::*;
 pub use dialog::CopyBlock;
 pub use opening::{InitialRun, LinkRemark};
 
-use super::driver::Handle;
+use super::driver::{Access, Handle};
 use super::platform::parts::part;
 use super::widgets::Draw;
 use crate::base::Result;
@@ -65,7 +65,7 @@ pub struct OwnCluster {
 
 impl OwnCluster {
     /// Notes the cluster that is shown, and saves it for a reload.
-    pub fn leave(driver: &Handle) -> Self {
+    pub fn leave(driver: &Access) -> Self {
         RUNS.get().into_iter().for_each(|work| (work.keep)(driver));
         let session = driver.session();
         Self { branch: session.history().branch().id, was_playing: session.playing }

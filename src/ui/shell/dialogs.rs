@@ -67,6 +67,7 @@ fn Dialog(label: &'static str, close: &Callback<()>, children: &Html) -> Html {
         }
     });
     let oncancel = close.reform(|event: Event| event.prevent_default());
+    let button = close.reform(|_: MouseEvent| ());
     let (root, close) = (dialog.clone(), close.clone());
     let onclick = move |event: MouseEvent| {
         // A click on the dialog element itself, not on its contents, is a click on the backdrop.
@@ -74,7 +75,6 @@ fn Dialog(label: &'static str, close: &Callback<()>, children: &Html) -> Html {
             close.emit(());
         }
     };
-    let button = close.reform(|_: MouseEvent| ());
     html! {
         <dialog ref={dialog} class="dialog" id="dialog" aria-label={label} {oncancel} {onclick}>
             <div class="dialog-frame">
