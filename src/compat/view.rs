@@ -13,11 +13,11 @@ use crate::travel::{Comparison, Metrics};
 use ringscope_page::cluster::node_state::HintLine;
 use ringscope_page::history::bar::HistoryBar;
 use ringscope_page::history::snapshots::SnapshotsState;
-use ringscope_page::inspector::{Inspect, Inspected};
+use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::pace::Pace;
 use ringscope_page::session::transcript::Entry;
-use ringscope_page::session::{Live, PageSession, Query};
+use ringscope_page::session::{Live, PageSession};
 use ringscope_page::shell::view::{self, Loading, StoryLine};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -90,10 +90,10 @@ impl View {
             phis: view.phis,
             shelf: Rc::default(),
             events: view.events,
-            inspected: Inspect.view(session),
+            inspected: inspect(session),
             metrics: view.metrics,
             now: view.now,
-            balancing: view.balancing,
+            balancing: session.world().balancing(),
             workloads: view.workloads,
             outcome: view.outcome,
         }

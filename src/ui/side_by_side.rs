@@ -4,6 +4,7 @@
 use std::cell::Cell;
 use std::rc::Rc;
 
+use gloo::timers::callback::Interval;
 use ringscope_engine::base::{Result, VirtualTime};
 use ringscope_lab::compare::Trial;
 use ringscope_page::address::fragment_of_comparison;
@@ -13,6 +14,7 @@ use ringscope_page::text::counts;
 use ringscope_page::views::side_by_side::{Side, SideBySide, legend};
 use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::driver::Handle;
 use crate::browser::platform;
@@ -27,7 +29,7 @@ const SLICE_MS: f64 = 12.0;
 /// Number of simulation steps after which the clock is read.
 const STEPS: u64 = 512;
 /// The time on screen of a frame, in milliseconds.
-const FRAME_MS: i32 = 100;
+const FRAME_MS: u32 = 100;
 
 #[derive(Properties, PartialEq)]
 pub struct OpenerProps {
@@ -136,15 +138,9 @@ fn choice(
     html! { <select {onchange} aria-label={[text!("Left side"), text!("Right side")][side]}>{ options(&chosen, names) }</select> }
 }
 
-#[derive(Properties, PartialEq)]
-struct RunsProps {
-    draft: Draft,
-    pair: [usize; 2],
-    driver: Handle,
-}
-
+#[autoprops]
 #[component]
-fn Runs(RunsProps { draft, pair, driver }: &RunsProps) -> Html {
+fn Runs(draft: &Draft, pair: &[usize; 2], driver: &Handle) -> Html {
     let filmed = use_state(|| Ok(None));
     let set = filmed.setter();
     use_effect_with((draft.clone(), *pair), move |(draft, pair)| {
@@ -216,7 +212,7 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
     let (plays, at) = (*is_playing && *frame < last, VirtualTime(*frame * interval));
     let next = frame.setter();
     use_effect_with((plays, *frame), move |&(plays, frame)| {
-        let ticker = plays.then(|| platform::every(FRAME_MS, move || next.set(frame + 1)));
+        let ticker = plays.then(|| Interval::new(FRAME_MS, move || next.set(frame + 1)));
         move || drop(ticker)
     });
     let toggle = {
@@ -285,14 +281,9 @@ fn Player(PlayerProps { both, driver }: &PlayerProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-pub struct CopyLinkProps {
-    pub id: &'static str,
-    pub fragment: String,
-}
-
+#[autoprops]
 #[component]
-pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
+pub fn CopyLink(id: &'static str, fragment: &String) -> Html {
     let copied = use_state(|| None::<bool>);
     let (fragment, setter) = (fragment.clone(), copied.setter());
     let onclick = move |_: MouseEvent| {
@@ -313,7 +304,7 @@ pub fn CopyLink(CopyLinkProps { id, fragment }: &CopyLinkProps) -> Html {
     };
     html! {
         <>
-            <button type="button" id={*id} {onclick}>{ text!("Copy link") }</button>
+            <button type="button" {id} {onclick}>{ text!("Copy link") }</button>
             <span class="hint" role="status">{ message }</span>
         </>
     }

@@ -1,8 +1,7 @@
 //! The moves in the picture: a frame around each message that has some, and the menu of a message or node.
 
-use wasm_bindgen::JsCast;
-use web_sys::HtmlElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::choices::buttons;
 use crate::base::tenths;
@@ -21,16 +20,14 @@ use ringscope_page::text;
 /// The space between a message and its frame, which makes a target of 24 px.
 const REACH: f64 = 3.0;
 
-#[derive(Properties, PartialEq)]
-pub struct MovesProps {
-    pub panel: PanelProps,
-    /// The element that the ring fills.
-    pub room: NodeRef,
-}
-
+#[autoprops]
 #[component]
-pub fn Moves(MovesProps { panel: PanelProps { view, driver, .. }, room }: &MovesProps) -> Html {
-    let (size, scene) = (use_size(room), &view.scene);
+pub fn Moves(
+    panel: &PanelProps,
+    /// The element that the ring fills.
+    room: &NodeRef,
+) -> Html {
+    let (size, scene, driver) = (use_size(room), &panel.view.scene, &panel.driver);
     use_effect_with(scene.selected.clone(), |selected| {
         let is_open = selected.is_some() && focus(".challenge-moves [data-choice]");
         // The menu takes the focus with it when it closes.
@@ -67,13 +64,11 @@ fn has_moves(board: &Board, subject: &Selection) -> bool {
 
 /// Returns false if no element matches.
 fn focus(selector: &str) -> bool {
-    let found = platform::document().query_selector(selector).ok().flatten();
-    found.is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
+    platform::focus_on(platform::document().query_selector(selector).ok().flatten())
 }
 
 fn select(subject: Option<Selection>, driver: &Handle) -> Callback<()> {
-    let driver = driver.clone();
-    Callback::from(move |()| driver.perform(Action::Select(subject.clone())))
+    driver.on(move |driver, ()| driver.perform(Action::Select(subject.clone())))
 }
 
 /// A button around a message, which itself is painted on a canvas.

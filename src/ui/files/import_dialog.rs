@@ -15,7 +15,7 @@ use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_files, problem};
 use ringscope_page::files::preview::ACCEPTED;
 use ringscope_page::item_loader::Refusal;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 
@@ -25,15 +25,12 @@ pub(super) const MAX_LISTED: usize = 50;
 /// Imports a file that is chosen or dropped.
 pub fn import(props: &PanelProps) -> Html {
     let (view, driver) = (&props.view, &props.driver);
-    let choose = {
-        let driver = driver.clone();
-        Callback::from(move |event: Event| {
-            let files: Vec<Dropped> = chosen_files(&event).into_iter().map(Dropped::File).collect();
-            if !files.is_empty() {
-                Files::of(&driver).open_files(files, false);
-            }
-        })
-    };
+    let choose = driver.on(|driver, event| {
+        let files: Vec<Dropped> = chosen_files(&event).into_iter().map(Dropped::File).collect();
+        if !files.is_empty() {
+            Files::of(driver).open_files(files, false);
+        }
+    });
     let (result, chosen, importing, is_reading) = Files::of(driver).state(|files| {
         let importing = files.importing.as_ref().map(|importing| progress(importing, driver));
         let importing = Scripts::of(driver).running().map(|it| script(&it, driver)).or(importing);
@@ -128,7 +125,7 @@ fn progress(importing: &Importing, driver: &Handle) -> Html {
     let cancel = driver.on_click(|driver| Files::of(driver).cancel_import());
     let back = driver.on_click(|driver| Files::of(driver).go_before_import());
     let percent = importing.read * 100 / importing.bytes.max(1);
-    let waits = !driver.ask(Cursor).is_loading && !importing.is_over;
+    let waits = !driver.ask(cursor).is_loading && !importing.is_over;
     html! {
         <div class="importing stack" id="importing">
             if importing.is_over {

@@ -1,12 +1,13 @@
 //! The parts of the ring that have many elements. Each is redrawn only when it has changed.
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use crate::browser::driver::Handle;
 use crate::browser::widgets::drawing::element;
 use ringscope_page::ring::boxes::NodeBox;
 use ringscope_page::ring::draw::{self, Dots, Ground};
-use ringscope_page::ring::items::{Density, Items};
+use ringscope_page::ring::items::{Items, density};
 
 #[derive(PartialEq)]
 pub(super) enum Content {
@@ -16,17 +17,13 @@ pub(super) enum Content {
     Node(NodeBox, bool),
 }
 
-#[derive(Properties, PartialEq)]
-pub(super) struct LayerProps {
-    pub content: Content,
-}
-
+#[autoprops]
 #[component]
-pub(super) fn Layer(props: &LayerProps) -> Html {
-    element(match &props.content {
+pub(super) fn Layer(content: &Content) -> Html {
+    element(match content {
         Content::Ground(ground) => ground.element(),
         Content::Dots(dots, driver) => match dots.items {
-            Items::Many(_) => dots.element(&driver.ask(Density)),
+            Items::Many(_) => dots.element(&driver.ask(density)),
             Items::Dots(_) => dots.element(&[]),
         },
         Content::Node(node, is_current) => {

@@ -6,13 +6,14 @@ use yew::prelude::*;
 use super::RingCanvas;
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
 use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
 use crate::browser::widgets::fields::typed;
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
 use ringscope_page::drawing::geometry::{CENTRE, Point};
 use ringscope_page::ring::messages::FlightOf;
-use ringscope_page::session::Cursor;
+use ringscope_page::session::cursor;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 use ringscope_page::text::protocol::message_name;
@@ -103,10 +104,7 @@ fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) -
     let error = error.clone();
     use_effect_with((first.clone(), message), move |(first, _)| {
         error.set(None);
-        if let Some(button) = first.cast::<web_sys::HtmlElement>() {
-            // If focusing is not allowed, the menu is shown all the same.
-            let _ = button.focus();
-        }
+        platform::focus_on(first.cast());
     });
     first
 }
@@ -187,7 +185,7 @@ fn summary(driver: &Handle, message: MessageId, flight: Option<&Flight>) -> Html
     let Some(flight) = flight else {
         return html! { <p>{ text!("Message {message} was delivered or lost.", message) }</p> };
     };
-    let left = flight.arrives_at.since(VirtualTime(driver.ask(Cursor).shown_us as u64));
+    let left = flight.arrives_at.since(VirtualTime(driver.ask(cursor).shown_us as u64));
     let took: Duration = flight.arrives_at.since(flight.sent_at);
     let when = match flight.request {
         Some(request) => text!(

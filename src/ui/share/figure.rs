@@ -4,6 +4,7 @@ use std::cell::RefCell;
 
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::dialog::CopyBlock;
 use crate::browser::driver::{Access, Feature};
@@ -12,7 +13,7 @@ use crate::browser::views::Views;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{edit, options};
 use ringscope_page::figure::Control;
-use ringscope_page::figure::markup::{Markup, OfScreen};
+use ringscope_page::figure::markup::{Markup, markup_of_screen};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
@@ -27,7 +28,7 @@ impl Feature for Edited {
 
 #[component]
 pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
-    let first = use_memo((), |()| driver.ask(OfScreen));
+    let first = use_memo((), |()| driver.ask(markup_of_screen));
     let (edited, fresh) = (Edited::of(driver), (*first).clone().unwrap_or_default());
     // The last line only says how far the time has passed.
     let commands = fresh.scenario.trim_end_matches(|it| it != '\n').to_owned();
@@ -63,16 +64,12 @@ pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
     }
 }
 
-#[derive(Properties, PartialEq)]
-struct PreviewProps {
-    address: String,
-}
-
+#[autoprops]
 #[component]
-fn Preview(props: &PreviewProps) -> Html {
+fn Preview(address: &String) -> Html {
     let frame = use_node_ref();
     // A new `src` would add an entry to the browser's history for each typed letter.
-    use_effect_with((frame.clone(), props.address.clone()), |(frame, address)| {
+    use_effect_with((frame.clone(), address.clone()), |(frame, address)| {
         let window =
             frame.get().and_then(|it| js_sys::Reflect::get(&it, &"contentWindow".into()).ok());
         let _ = window.map(|it| web_sys::Window::from(it).location().replace(address));

@@ -7,6 +7,7 @@ use gloo::events::{EventListener, EventListenerOptions};
 use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::app::Page;
 use crate::browser::driver::{Access, Feature};
@@ -15,7 +16,7 @@ use crate::browser::share::LinkRemark;
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_window_event};
 use crate::travel::BranchId;
-use ringscope_page::history::fork::NewestFork;
+use ringscope_page::history::fork::newest_fork;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
@@ -67,14 +68,14 @@ struct KnownFork(Cell<Option<BranchId>>);
 impl Feature for KnownFork {
     fn new(driver: Access) -> Self {
         // A branch that the script of the address has started is no change by the user.
-        Self(Cell::new(driver.ask(NewestFork).map(|fork| fork.branch)))
+        Self(Cell::new(driver.ask(newest_fork).map(|fork| fork.branch)))
     }
 }
 
 /// The notice that a change in the past has started a branch, with the way back.
 fn fork(page: &Page) -> Option<Html> {
     let known = KnownFork::of(&page.driver);
-    let fork = page.driver.ask(NewestFork).filter(|fork| Some(fork.branch) > known.0.get())?;
+    let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.0.get())?;
     let ((parent, from), branch, driver) = (fork.from, fork.branch, page.driver.clone());
     let close = Callback::from(move |()| {
         known.0.set(Some(branch));
@@ -112,18 +113,10 @@ fn toast(id: &'static str, words: String, button: Option<Button>, close: Callbac
     html! { <Toast {key} {id} {words} {button} {close} /> }
 }
 
-#[derive(Properties, PartialEq)]
-struct ToastProps {
-    id: &'static str,
-    words: String,
-    button: Option<Button>,
-    close: Callback<()>,
-}
-
 /// A notice that closes with the user's next action, or after some seconds.
+#[autoprops]
 #[component]
-fn Toast(props: &ToastProps) -> Html {
-    let ToastProps { id, words, button, close } = props;
+fn Toast(id: &'static str, words: &String, button: &Option<Button>, close: &Callback<()>) -> Html {
     let element = use_node_ref();
     let (shown, closing) = (element.clone(), close.clone());
     use_effect_with((), move |()| {
@@ -132,7 +125,7 @@ fn Toast(props: &ToastProps) -> Html {
         move || drop(listeners)
     });
     html! {
-        <div class="note toast" id={*id} ref={element}>
+        <div class="note toast" {id} ref={element}>
             <p>{ words.clone() }</p>
             if let Some((id, label, onclick)) = button.clone() { <button {id} {onclick}>{ label }</button> }
             <button class="icon" aria-label={text!("Dismiss")} onclick={close.reform(|_| ())}>{ "✕" }</button>

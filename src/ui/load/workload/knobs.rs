@@ -11,7 +11,7 @@ use crate::browser::widgets::fields::{chosen_value, edit, options, typed_value, 
 use crate::browser::widgets::hooks::use_flag;
 use crate::scenario::{Line, Term};
 use crate::sim::KeyPattern;
-use ringscope_page::session::{Action, Cursor};
+use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};
 
 /// The values of all fields, in the order of [`FIELDS`].
@@ -125,23 +125,21 @@ pub(super) fn Knobs(props: &KnobsProps) -> Html {
     });
     let line = line(&values);
     let rate = values[RATE].trim().parse().unwrap_or(1);
-    let submit = {
-        let (driver, new_speed) = (props.driver.clone(), new_speed.clone());
-        move |_: SubmitEvent| {
-            match &line {
-                Ok(line) => {
-                    let running = driver.view().workloads.len();
-                    driver.begin(line);
-                    if driver.view().workloads.len() > running {
-                        // The form closes, and would take the focus with it.
-                        platform::focus("new-workload");
-                    }
-                    new_speed.set(hurry(&driver, rate));
+    let hurried = new_speed.setter();
+    let submit = props.driver.on(move |driver, _: SubmitEvent| {
+        match &line {
+            Ok(line) => {
+                let running = driver.view().workloads.len();
+                driver.begin(line);
+                if driver.view().workloads.len() > running {
+                    // The form closes, and would take the focus with it.
+                    platform::focus("new-workload");
                 }
-                Err(error) => driver.refuse_field(error),
+                hurried.set(hurry(driver, rate));
             }
+            Err(error) => driver.refuse_field(error),
         }
-    };
+    });
     let preset = |(name, title, preset): (&'static str, &'static str, Values)| {
         let [name, title] = [name, title].map(text::of);
         let pressed = values.iter().zip(preset).all(|(value, preset)| value == preset);
@@ -249,7 +247,7 @@ fn field(at: usize, values: &UseStateHandle<Vec<String>>) -> Html {
 /// Raises the playback speed until requests at this rate can be seen. Returns the new speed's name if it
 /// changed.
 fn hurry(driver: &Handle, rate: u32) -> Option<&'static str> {
-    let pace = driver.ask(Cursor).pace;
+    let pace = driver.ask(cursor).pace;
     let speed = pace.at_least(rate, VISIBLE_PER_SECOND);
     (speed != pace.speed).then(|| {
         driver.perform(Action::SetSpeed(speed));
