@@ -229,7 +229,7 @@ modes! {
     throttling: Switch = Switch::On,
     /// The age at which a tombstone is collected, whether or not every owner has it.
     grace: Interval = Interval::OFF,
-    /// It cannot change while the cluster runs. The modes below are those of leaders.
+    /// The protocol. It cannot change while the cluster runs.
     replication: ReplicationMode = ReplicationMode::default(),
     /// The time for which a leader may read without hearing from its followers.
     lease: Millis = Millis(2_000),

@@ -19,9 +19,10 @@ use crate::sim::{Limits, World};
 const FIRST_LOOK: Duration = Duration::from_ms(15_000);
 const LOOKS_PER_SETTLING: u64 = 4;
 /// Request timeouts without progress after which a wait gives up. The longest pause between two
-/// attempts of a transaction has 24.
+/// attempts of a transaction lasts 24 timeouts.
 const TIMEOUTS_WITHOUT_PROGRESS: u64 = 64;
-/// The work that anti-entropy gets for differences that it may never repair, because a node is down.
+/// The work, as a [`Budget`] counts it, that anti-entropy gets for differences that it may never
+/// repair, because a node is down.
 const WORK_FOR_REPAIRS: u64 = 500_000;
 /// Up to this work, a suspension ends when the next item expires. After that, items are swept
 /// together at its end: there may be thousands of such times.

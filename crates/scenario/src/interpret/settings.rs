@@ -69,9 +69,7 @@ pub(super) fn settings(world: &World, line: &Line) -> Result<Vec<Command>> {
     }
     match commands.is_empty() {
         true => Err(Error::invalid(
-            "give a setting to change: r=, w=, network=, routing=, coordinator=, quorum=, \
-             handoff=, repair=, timestamps=, gossip=, anti_entropy=, collection=, balancer= or \
-             throttling=",
+            "give a setting to change, such as network=wan: `help set` lists them",
         )),
         false => Ok(commands),
     }

@@ -2,8 +2,8 @@
 //!
 //! ```text
 //!   leader A      sends ├────────── lease ──────────┤
-//!   follower B       receives ├────────── lease + margin ──────────┤
-//!   candidate C                            B's vote has the rest ├─┤ serves
+//!   follower B       receives ├──────── lease + 2 × margin ────────┤
+//!   candidate C           waits for the rest, which B's vote reports ├─┤ serves
 //! ```
 //!
 //! The majority that has granted a lease shares a replica with the one that elects the next leader.
@@ -21,7 +21,8 @@ const MILLION: u64 = 1_000_000;
 impl Leader {
     /// Returns the end of its lease, by its own clock.
     pub fn lease_end(&self, host: &Host) -> VirtualTime {
-        // A follower that restarts assumes that it has granted a lease of the present length.
+        // Leases from before the last change of their length do not count, because a follower that
+        // restarts assumes that it has granted one of the present length.
         let counts = |lease: &Lease| {
             lease.since >= host.leases_since || mutated(Mutation::LeaseOutlivesSetting)
         };

@@ -10,10 +10,11 @@
 //! | is its own | proposes it again |
 //! | includes its own | is done, as soon as the newest version is chosen |
 //! | does not include it | starts afresh, and always ends with a proposal: once that is chosen, the earlier versions can never be |
-//! | has a lineage that does not reach back that far | fails as [`Failure::Overtaken`]; this takes a fault |
+//! | has a lineage that does not reach back that far | fails as [`Failure::Overtaken`], which happens only after a fault |
 //!
 //! **A plain version has no lineage**: its write did not read the item. The round that finds it
-//! gives it one, from the last votes of the owners that promise:
+//! gives it one, from the last votes of the owners that promise. Here p1 is this request's plain
+//! write, p2 a later plain write, and v a version that was accepted in a round:
 //!
 //! ```text
 //!   no owner has voted     p1  p2 ─▶ round     p1 may have been acknowledged, or read. It counts as
@@ -81,7 +82,7 @@ impl LastVotes {
         lineage: Option<Lineage<Stamp>>,
     ) {
         self.has_gaps |= lineage.is_none();
-        // No vote that it has forgotten, or that was given in its place, is above its version.
+        // A restarted or new owner does not know the last vote, which is not above its version.
         let vote = match lineage {
             Some(lineage) => accepted.map(|ballot| (ballot, lineage)),
             None => accepted.max(stored).map(|most| (most, Lineage::unknown(most))),
@@ -197,8 +198,8 @@ impl Node {
         if !is_own {
             return lineage;
         }
-        // The writes of other coordinators go with time. No request waits longer than its timeout,
-        // and clocks nearly always differ by less than another one.
+        // The writes of other coordinators are dropped after two timeouts: no request waits longer
+        // than one, and clocks nearly always differ by less than another.
         let ballot = attempt.proposal.ballot();
         let needed_from = ballot.time.clock_us().saturating_sub(self.time.two_timeouts.0);
         lineage.of_next(ballot, |older| older.time.clock_us() >= needed_from)

@@ -175,7 +175,8 @@ impl World {
         }
     }
 
-    /// Passes an input to a node, if it is up, and performs the effects that it returns.
+    /// Passes an input to a node, and performs the effects that it returns. Callers give a node that is
+    /// down only changes of settings, tables and partitions.
     pub(in crate::sim) fn step_node(&mut self, node: NodeId, input: NodeInput) {
         let (now, mut effects) = (self.reading(node), self.take_effects());
         self.machines[node.index()].node.step(now, input, &mut self.directory, &mut effects);

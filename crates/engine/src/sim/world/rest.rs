@@ -13,11 +13,11 @@ const SHORTEST_SETTLING: Duration = Duration(60 * SECOND);
 const DETECTION: u64 = 16;
 /// Time in which the balancer has measured the load several times.
 const BALANCING: u64 = 120 * SECOND;
-/// Lower bounds on the items that a node sweeps in a second, and that it compares with their index
-/// entries, in both directions, in an interval of anti-entropy.
-const SWEPT: u64 = 4_096;
-const COMPARED: u64 = 64;
-/// Time after which expired items are swept at the latest. After five years they would stay.
+/// A lower bound on the items that a node checks for expiry.
+const SWEPT_PER_SECOND: u64 = 4_096;
+/// A lower bound on the items that anti-entropy compares with their index entries, in both directions.
+const COMPARED_PER_INTERVAL: u64 = 64;
+/// The longest time between sweeps, because TTL ignores items that expired over five years ago.
 const YEAR: Duration = Duration(365 * 86_400 * SECOND);
 
 impl World {
@@ -29,7 +29,7 @@ impl World {
         let round = (self.config.timeout + MESSAGE_LIFETIME).0;
         let collection = modes.anti_entropy.0.map_or(0, |interval| 2 * interval.0 + 4 * round);
         let sweep = if self.tables.has_expiry() {
-            self.machines.largest_store() / SWEPT * SECOND
+            self.machines.largest_store() / SWEPT_PER_SECOND * SECOND
         } else {
             0
         };
@@ -43,7 +43,8 @@ impl World {
         let Some(interval) = self.config.modes.anti_entropy.0 else { return Duration(0) };
         let exchanges = if self.replicas_agree() { 0 } else { self.config.nodes.into() };
         let is_behind = self.index_statuses().iter().any(|index| index.behind > 0);
-        let comparisons = if is_behind { self.machines.largest_store() / COMPARED + 1 } else { 0 };
+        let comparisons =
+            if is_behind { self.machines.largest_store() / COMPARED_PER_INTERVAL + 1 } else { 0 };
         Duration(interval.0.saturating_mul(exchanges + comparisons))
     }
 
