@@ -69,7 +69,9 @@ pub(super) fn settings(world: &World, line: &Line) -> Result<Vec<Command>> {
     }
     match commands.is_empty() {
         true => Err(Error::invalid(
-            "give a setting to change, such as network=wan: `help set` lists them",
+            "give a setting to change, such as r=, w=, network=, routing=, coordinator=, quorum=, \
+             handoff=, repair=, timestamps=, gossip=, anti_entropy=, collection=, balancer= or \
+             throttling=",
         )),
         false => Ok(commands),
     }
