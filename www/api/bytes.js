@@ -122,7 +122,6 @@ export class Bytes {
 
   #unfit(what, why) {
     const place = this.#path.map((name) => (typeof name === "number" ? `[${name}]` : `.${name}`));
-    this.#path.length = 0;
     return new TypeError(`${what}${place.join("")}: ${why}`);
   }
 

@@ -30,7 +30,7 @@
   let [us] = instants;
   // The time of the last frame, and under reduced motion how long the current step has been shown.
   let [last, shownMs] = [null, 0];
-  let pending = data(`${picture.id}-changes`);
+  const pending = data(`${picture.id}-changes`);
   // The buttons that were clicked, and the control that has the focus. The engine's own controls have the same ids.
   const clicked = new Set();
   let focused;
@@ -79,10 +79,7 @@
   }
 
   function show() {
-    while (pending.length > 0 && pending[0].at <= us) {
-      pending[0].parts.forEach(change);
-      pending = pending.slice(1);
-    }
+    while (pending.length > 0 && pending[0].at <= us) pending.shift().parts.forEach(change);
     air.innerHTML = messages.filter(({ sent, arrives }) => sent <= us && us < arrives).map(messageSvg).join("");
     applyStyles();
     root.dataset.opening = Math.floor(us);
