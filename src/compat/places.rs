@@ -1,6 +1,7 @@
 //! Places and tabs as enumerations. They know the tabs of version 0.2.
 
 use crate::lab::Anomaly;
+use ringscope_engine::base::named;
 use ringscope_page::address::{self, Panel};
 use ringscope_page::shell::places::{self, PLACES};
 use ringscope_page::{cluster, data, history, lessons, load};
@@ -14,23 +15,23 @@ pub enum Place {
     History,
 }
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Tab {
-    Lessons,
-    Item,
-    Query,
-    Code,
-    Tables,
-    Nodes,
-    Faults,
-    Settings,
-    Workload,
-    Results,
-    Compare,
-    Find,
-    Events,
-    Branches,
-    Snapshots,
+named! {
+    Tab:
+    Lessons = "lessons",
+    Item = "item",
+    Query = "query",
+    Code = "code",
+    Tables = "tables",
+    Nodes = "nodes",
+    Faults = "faults",
+    Settings = "settings",
+    Workload = "workload",
+    Results = "results",
+    Compare = "compare",
+    Find = "find",
+    Events = "events",
+    Branches = "branches",
+    Snapshots = "snapshots"
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -70,24 +71,6 @@ impl Place {
 }
 
 impl Tab {
-    pub const ALL: [Tab; 15] = [
-        Tab::Lessons,
-        Tab::Item,
-        Tab::Query,
-        Tab::Code,
-        Tab::Tables,
-        Tab::Nodes,
-        Tab::Faults,
-        Tab::Settings,
-        Tab::Workload,
-        Tab::Results,
-        Tab::Compare,
-        Tab::Find,
-        Tab::Events,
-        Tab::Branches,
-        Tab::Snapshots,
-    ];
-
     pub fn place(self) -> Place {
         match self {
             Tab::Query | Tab::Tables => Place::Data,
@@ -96,7 +79,7 @@ impl Tab {
     }
 
     pub fn id(self) -> &'static str {
-        self.current().id
+        self.name()
     }
 
     pub fn label(self) -> &'static str {
@@ -135,8 +118,7 @@ impl Tab {
 
 impl Destination {
     pub fn named(name: &str) -> Option<Self> {
-        let tab = Tab::ALL.into_iter().find(|tab| tab.id() == name);
-        tab.map(Self::Tab).or_else(|| Self::former(places::destination_named(name)?))
+        Tab::named(name).map(Self::Tab).or_else(|| Self::former(places::destination_named(name)?))
     }
 
     pub fn of(panel: Panel) -> Self {

@@ -222,7 +222,7 @@ const DAMAGED: &str = r#"{"__type":"com.amazonaws.dynamodb.v20120810#InternalSer
 fn unpacked(head: &Parts, body: Vec<u8>) -> Option<Vec<u8>> {
     match head.headers.get(CONTENT_ENCODING).map(|encoding| encoding.to_str()) {
         None | Some(Ok("" | "identity")) => Some(body),
-        Some(Ok(name)) => Packing::named(name)?.unpack(&body, MAX_REQUEST_BYTES),
+        Some(Ok(name)) => Packing::of_header(name)?.unpack(&body, MAX_REQUEST_BYTES),
         Some(Err(_)) => None,
     }
 }

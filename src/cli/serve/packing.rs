@@ -8,31 +8,23 @@ use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
 use crate::files::{Gunzip, Gzip};
+use ringscope_engine::base::named;
 
 /// Smaller responses are not compressed, in bytes.
 const MIN_BYTES: usize = 4096;
 /// Compression level, of ten.
 const EFFORT: u8 = 6;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Packing {
-    Gzip,
-    Deflate,
+named! {
+    Packing:
+    Gzip = "gzip",
+    Deflate = "deflate"
 }
 
 impl Packing {
-    const ALL: [Self; 2] = [Self::Gzip, Self::Deflate];
-
-    pub fn name(self) -> &'static str {
-        match self {
-            Self::Gzip => "gzip",
-            Self::Deflate => "deflate",
-        }
-    }
-
-    /// Returns the encoding with this name, in any case.
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|it| it.name().eq_ignore_ascii_case(name.trim()))
+    /// Returns the encoding that a header names, in any case.
+    pub fn of_header(name: &str) -> Option<Self> {
+        Self::named(&name.trim().to_ascii_lowercase())
     }
 
     /// Returns the encoding that the client prefers for a response of this length, or `None` to

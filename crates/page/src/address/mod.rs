@@ -24,67 +24,34 @@ pub use tabs::{Destination, Place, Tab};
 
 use crate::text;
 use crate::text::language;
+use ringscope_engine::base::named;
 use run_options::RunOptions;
 
-/// Content that an address can name. [`Destination`] gives its place on the page.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Panel {
+named! {
+    /// Content that an address can name. [`Destination`] gives its place on the page.
+    Panel:
     /// The timeline.
-    Trace,
-    Console,
-    Tables,
-    Code,
-    Cluster,
-    Workload,
-    Faults,
-    Inspect,
-    Charts,
-    Run,
-    Backups,
-    Snapshots,
-    Lessons,
-    Files,
-    Share,
+    Trace = "trace",
+    Console = "console",
+    Tables = "tables",
+    Code = "code",
+    Cluster = "cluster",
+    Workload = "workload",
+    Faults = "faults",
+    Inspect = "inspect",
+    Charts = "charts",
+    Run = "run",
+    Backups = "backups",
+    Snapshots = "snapshots",
+    Lessons = "lessons",
+    Files = "files",
+    Share = "share"
 }
 
 impl Panel {
-    pub const ALL: [Panel; 15] = [
-        Panel::Trace,
-        Panel::Console,
-        Panel::Tables,
-        Panel::Code,
-        Panel::Cluster,
-        Panel::Workload,
-        Panel::Faults,
-        Panel::Inspect,
-        Panel::Charts,
-        Panel::Run,
-        Panel::Backups,
-        Panel::Snapshots,
-        Panel::Lessons,
-        Panel::Files,
-        Panel::Share,
-    ];
-
     /// The name in addresses and element ids.
     pub fn id(self) -> &'static str {
-        match self {
-            Panel::Trace => "trace",
-            Panel::Console => "console",
-            Panel::Tables => "tables",
-            Panel::Code => "code",
-            Panel::Cluster => "cluster",
-            Panel::Workload => "workload",
-            Panel::Faults => "faults",
-            Panel::Inspect => "inspect",
-            Panel::Charts => "charts",
-            Panel::Run => "run",
-            Panel::Backups => "backups",
-            Panel::Snapshots => "snapshots",
-            Panel::Lessons => "lessons",
-            Panel::Files => "files",
-            Panel::Share => "share",
-        }
+        self.name()
     }
 
     /// The name in words.
@@ -106,10 +73,6 @@ impl Panel {
             Panel::Files => text!("Files"),
             Panel::Share => text!("Share"),
         }
-    }
-
-    pub fn named(name: &str) -> Option<Self> {
-        Self::ALL.into_iter().find(|panel| panel.id() == name)
     }
 }
 

@@ -1,6 +1,7 @@
 //! The preview of the items of imported files.
 
 use crate::text;
+use ringscope_engine::base::named;
 use ringscope_engine::data::TableSchema;
 use ringscope_files::{
     About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, Survey, separator,
@@ -109,26 +110,19 @@ impl Preview {
     }
 }
 
-/// A setting that corrects how CSV files are read.
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Correction {
-    Encoding,
-    Separator,
-    Header,
-    Decimal,
+named! {
+    /// A setting that corrects how CSV files are read.
+    Correction:
+    Encoding = "import-encoding",
+    Separator = "import-separator",
+    Header = "import-header",
+    Decimal = "import-decimal"
 }
 
 impl Correction {
-    pub const ALL: [Self; 4] = [Self::Encoding, Self::Separator, Self::Header, Self::Decimal];
-
     /// The name in element ids.
     pub fn id(self) -> &'static str {
-        match self {
-            Self::Encoding => "import-encoding",
-            Self::Separator => "import-separator",
-            Self::Header => "import-header",
-            Self::Decimal => "import-decimal",
-        }
+        self.name()
     }
 
     pub fn label(self) -> &'static str {

@@ -35,7 +35,7 @@ pub use student::{Student, points};
 pub use submission::{Submission, Work};
 
 use crate::text;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, Result, named};
 use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
@@ -45,10 +45,10 @@ const FORMAT: u32 = 1;
 /// Stands before the submission in a link.
 const IN_LINK: &str = "#submission=";
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Kind {
-    Assignment,
-    Submission,
+named! {
+    Kind:
+    Assignment = "ringscope-assignment",
+    Submission = "ringscope-submission"
 }
 
 #[derive(Serialize, Deserialize)]
@@ -62,16 +62,9 @@ impl Kind {
     /// Recognises a file by its text, or by the start of that.
     pub fn of(text: &str) -> Option<Self> {
         let is_named = |kind: &Self| text.contains(&format!("\"{}\"", kind.name()));
-        let named = [Self::Assignment, Self::Submission].into_iter().find(is_named);
+        let named = Self::ALL.into_iter().find(is_named);
         // With the header of zlib, since the items of a table can have links of other sites.
         named.or(text.contains(&format!("{IN_LINK}eN")).then_some(Self::Submission))
-    }
-
-    fn name(self) -> &'static str {
-        match self {
-            Self::Assignment => "ringscope-assignment",
-            Self::Submission => "ringscope-submission",
-        }
     }
 
     fn write(self, content: &impl Serialize) -> String {
