@@ -12,8 +12,8 @@ use ringscope_engine::data::{AttributeValue, Item, Json, TableSchema};
 
 /// The names and values that placeholders stand for.
 struct Placeholders {
-    names: Vec<(String, String)>,
-    values: Vec<(String, String)>,
+    names: Item,
+    values: Item,
 }
 
 impl Placeholders {
@@ -24,16 +24,15 @@ impl Placeholders {
             if !name.starts_with('#') {
                 return Some(part.to_owned());
             }
-            let (_, attribute) = self.names.iter().find(|(placeholder, _)| placeholder == name)?;
-            Some(attribute.clone() + rest)
+            let AttributeValue::S(attribute) = self.names.get(name)? else { return None };
+            Some(format!("{attribute}{rest}"))
         };
         let parts: Option<Vec<String>> = text.trim().split('.').map(part).collect();
         parts.map(|parts| parts.join("."))
     }
 
     fn value(&self, text: &str) -> Option<String> {
-        let found = self.values.iter().find(|(placeholder, _)| placeholder == text.trim());
-        found.map(|(_, value)| value.clone())
+        self.values.get(text.trim()).map(field_text)
     }
 }
 
@@ -65,7 +64,7 @@ impl Form {
     pub fn from_request(&self, body: &str, schema: Option<&TableSchema>) -> Option<Self> {
         let Json::Object(members) = Json::read(body).ok()? else { return None };
         let raw: Raw = serde_json::from_str(body).ok()?;
-        let placeholders = Placeholders { names: raw.names(), values: raw.values()? };
+        let placeholders = raw.placeholders()?;
         let mut form = Self { table: String::new(), index: String::new(), ..self.clone() };
         form.clear();
         for (name, value) in &members {
@@ -305,18 +304,9 @@ impl Raw<'_> {
         (item(self.key), values)
     }
 
-    fn names(&self) -> Vec<(String, String)> {
-        let item = self.names.and_then(|names| Item::from_json(names.get()).ok());
-        let text = |(name, value): (&str, &AttributeValue)| match value {
-            AttributeValue::S(text) => Some((name.to_owned(), text.to_string())),
-            _ => None,
-        };
-        item.iter().flat_map(Item::iter).filter_map(text).collect()
-    }
-
-    fn values(&self) -> Option<Vec<(String, String)>> {
-        let Some(values) = self.values else { return Some(Vec::new()) };
-        let values = Item::from_dynamodb_json(values.get()).ok()?;
-        Some(values.iter().map(|(name, value)| (name.to_owned(), field_text(value))).collect())
+    fn placeholders(&self) -> Option<Placeholders> {
+        let names = self.names.and_then(|raw| Item::from_json(raw.get()).ok());
+        let values = self.values.map(|raw| Item::from_dynamodb_json(raw.get())).transpose().ok()?;
+        Some(Placeholders { names: names.unwrap_or_default(), values: values.unwrap_or_default() })
     }
 }
