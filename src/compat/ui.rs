@@ -3,11 +3,9 @@
 #[cfg(target_arch = "wasm32")]
 pub use crate::browser::files::{Rows, open_rows};
 #[cfg(target_arch = "wasm32")]
-pub use crate::browser::platform::background::open_task;
-#[cfg(target_arch = "wasm32")]
 pub use crate::browser::shell::mount;
 #[cfg(target_arch = "wasm32")]
-pub use background::Work;
+pub use background::{Work, open_task};
 pub use faults as trouble;
 pub use history_bar as course;
 pub use run_options as asked;

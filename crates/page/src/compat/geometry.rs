@@ -120,13 +120,10 @@ impl FlightPath {
             Stop::Node(_) => disc_radius(count, false),
         };
         let has_client = !matches!((from, to), (Stop::Node(_), Stop::Node(_)));
-        Self::bent([from, to].map(centre_of), [from, to].map(trim), has_client)
-    }
-
-    fn bent([from, to]: [Point; 2], [trim_from, trim_to]: [f64; 2], has_client: bool) -> Self {
-        let chord = to.minus(from);
+        let [trim_from, trim_to] = [from, to].map(trim);
+        let [from, to] = [from, to].map(centre_of);
         let length = from.distance_to(to);
-        let direction = chord.unit();
+        let direction = to.minus(from).unit();
         let left = Point::new(direction.y, -direction.x);
         let middle = from.toward(to, 0.5);
         let bend = match has_client {
@@ -138,13 +135,8 @@ impl FlightPath {
         };
         // A quadratic curve passes half way between its chord and its control point.
         let control = middle.plus(left, 2.0 * bend);
-        let trim_to = trim_to.min(length * 0.4);
-        let trim_from = trim_from.min(length * 0.4);
-        Self {
-            start: from.plus(control.minus(from).unit(), trim_from),
-            control,
-            end: to.plus(control.minus(to).unit(), trim_to),
-        }
+        let rim = |at: Point, trim: f64| at.plus(control.minus(at).unit(), trim.min(length * 0.4));
+        Self { start: rim(from, trim_from), control, end: rim(to, trim_to) }
     }
 }
 
@@ -190,6 +182,7 @@ fn heights(y: f64) -> impl Iterator<Item = f64> {
 #[cfg(test)]
 mod tests {
     use super::*;
+    use crate::drawing::geometry::Rect;
 
     #[test]
     fn a_label_takes_the_next_free_place() {
@@ -275,9 +268,7 @@ mod tests {
             let direction = outward(index, 12);
             let disc = node_point(index, 12);
             let middle = beside(disc, 50.0, direction, 40.0, 20.0);
-            let inside_x = (disc.x - middle.x).abs() - 40.0;
-            let inside_y = (disc.y - middle.y).abs() - 20.0;
-            let gap = inside_x.max(0.0).hypot(inside_y.max(0.0));
+            let gap = Rect { centre: middle, size: [80.0, 40.0] }.nearest(disc);
             assert!(gap > 49.9, "{index}: {gap}");
         }
     }
@@ -290,8 +281,8 @@ mod tests {
                 let direction = Point::new(-out.x, -out.y);
                 let disc = node_point(index, count);
                 let middle = beside_clear_of_client(disc, 68.0, direction, 64.0, 50.0);
-                let [dx, dy] = [(middle.x - 500.0).abs() - 64.0, (middle.y - 500.0).abs() - 50.0];
-                assert!(dx.max(0.0).hypot(dy.max(0.0)) > CLIENT_RADIUS, "{index} of {count}");
+                let gap = Rect { centre: middle, size: [128.0, 100.0] }.nearest(CENTRE);
+                assert!(gap > CLIENT_RADIUS, "{index} of {count}");
             }
         }
     }
