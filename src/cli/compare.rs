@@ -7,7 +7,7 @@ use serde_json::{Map, Number, Value, json};
 
 use super::output::cannot;
 use super::{parallel, reading};
-use crate::base::{Duration, Error, Result, tenths};
+use crate::base::{Duration, Error, Result, joined, tenths};
 use crate::lab::compare::{
     Compared, Comparing, Configuration, configurations, csv, figures, percent, remarks,
 };
@@ -160,8 +160,7 @@ fn as_text(configurations: &[Configuration], compared: &[Compared]) -> String {
         }
     }
     let remarks = remarks(compared);
-    let sentences: Vec<String> = remarks.iter().map(|remark| remark.sentence(compared)).collect();
-    text + "\n" + &sentences.join("\n") + "\n"
+    text + "\n" + &joined(remarks.iter().map(|remark| remark.sentence(compared)), "\n") + "\n"
 }
 
 /// Width of the picture of a distribution, in characters.

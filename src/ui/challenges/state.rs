@@ -9,7 +9,7 @@ use gloo::file::File;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
-use crate::base::{Error, Result};
+use crate::base::{Error, Result, joined};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::lessons::{Lessons, OpenTask};
 use crate::browser::platform::background::Background;
@@ -368,9 +368,8 @@ impl Challenges {
                 "This is not a challenge. A challenge is a text file of up to 200 KB with a block “clients” or “task”."
             )));
         }
-        let file = challenge::File::parse(&text).map_err(|mistakes| {
-            Error::invalid(mistakes.iter().map(ToString::to_string).collect::<Vec<_>>().join("\n"))
-        })?;
+        let file =
+            challenge::File::parse(&text).map_err(|all| Error::invalid(joined(all, "\n")))?;
         let (texts, mut playing) = (file.texts().clone(), Playing::new(file)?);
         let watched = moves.map_or(Ok(()), |moves| playing.watch(&moves));
         let view = Kind::named(playing.view());

@@ -6,7 +6,7 @@ use crate::story::{Status, Tone};
 use crate::text;
 use crate::text::counts::span;
 use crate::text::protocol::message_name;
-use ringscope_engine::base::{ClientId, Duration};
+use ringscope_engine::base::{ClientId, Duration, joined};
 use ringscope_engine::protocol::Address;
 use ringscope_lab::challenge::{Game, Miss, Outcome, StepState, Verdict, name_of};
 use ringscope_lab::{Hop, Move, Point};
@@ -84,7 +84,7 @@ pub fn step(command: &str, state: &StepState, attempts: usize) -> String {
         StepState::Read(values) if values.is_empty() => text!("not found"),
         StepState::Read(values) if values.len() == 1 => &values[0].1,
         StepState::Read(values) => {
-            &values.iter().map(|(name, it)| format!("{name}: {it}")).collect::<Vec<_>>().join("; ")
+            &joined(values.iter().map(|(name, it)| format!("{name}: {it}")), "; ")
         }
         StepState::Ended(Outcome::Ok) if command.starts_with("delete") => text!("deleted"),
         StepState::Ended(Outcome::Ok) => text!("saved"),

@@ -4,7 +4,7 @@ use super::{Fallback, QuorumState, Repair, ReplicaVote, RoundPhase, Story};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
-use ringscope_engine::base::{Duration, NodeId};
+use ringscope_engine::base::{Duration, NodeId, joined};
 use ringscope_engine::protocol::{Action, Answer, Condition, Guard, Page, Vote, Write};
 use ringscope_engine::ring::Swap;
 
@@ -184,8 +184,7 @@ impl Story {
     }
 
     fn with_votes(&self, what: &str, took: Duration) -> String {
-        let voters =
-            self.ballots_with(Vote::Counted).map(ReplicaVote::name).collect::<Vec<_>>().join(", ");
+        let voters = joined(self.ballots_with(Vote::Counted).map(ReplicaVote::name), ", ");
         match self.needed {
             0 if self.has_log => format!("{what} ({took:#})."),
             1 => {

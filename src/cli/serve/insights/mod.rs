@@ -12,7 +12,7 @@ mod top;
 use std::collections::BTreeMap;
 
 use crate::api::{Access, InsightsMode};
-use crate::base::{Error, Result};
+use crate::base::{Error, Result, joined};
 use crate::data::{KeyValue, TableName};
 use crate::protocol::Answer;
 use crate::sim::{Command, World};
@@ -114,8 +114,7 @@ impl Keys {
                 0 => number(seen),
                 _ => format!("{} to {}", number(seen), number(seen + missed)),
             };
-            let values: Vec<String> = key.iter().map(shown).collect();
-            format!("{weight:>10}  {}\n", values.join(", "))
+            format!("{weight:>10}  {}\n", joined(key.iter().map(shown), ", "))
         };
         let lines = |top: &Top<_>| top.heaviest(SHOWN).into_iter().map(line).collect::<String>();
         match (lines(&self.partitions), lines(&self.items)) {
