@@ -112,7 +112,7 @@ pub fn permit(line: &str) -> Result<()> {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::sim::{ClusterConfig, World};
+    use crate::session::tests::session;
 
     fn read(text: &str) -> Value {
         serde_json::from_str(text).expect("a message is JSON")
@@ -120,7 +120,7 @@ mod tests {
 
     #[test]
     fn the_state_message_describes_the_cluster() {
-        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        let mut session = session();
         assert_eq!(read(&state(&session))["answer"], Value::Null);
         session.act("crash B").unwrap();
         session.act_and_wait("put T k '{}'").unwrap();

@@ -299,7 +299,7 @@ fn needs_a_past(line: &Line) -> bool {
 mod tests {
     use super::*;
     use crate::api::WorldAccess;
-    use crate::base::UNIX_EPOCH_S;
+    use crate::base::{Date, UNIX_EPOCH_S};
     use pace::Time;
     use tokio::sync::oneshot::{Receiver, channel};
 
@@ -311,12 +311,12 @@ mod tests {
             replied
         }
 
-        /// Runs lines to their end.
-        fn lines(&mut self, text: &str) -> Result<String> {
+        /// Runs lines to their end. They must succeed.
+        fn lines(&mut self, text: &str) -> String {
             let mut replied = self.tell(text);
             loop {
                 match replied.try_recv() {
-                    Ok(result) => return result,
+                    Ok(result) => return result.expect(text),
                     Err(_) => self.go_on_with_scripts(),
                 }
             }
@@ -327,20 +327,27 @@ mod tests {
         Engine::new(pace::begin(ClusterConfig::default()).expect("a cluster"), None, Time::Fast)
     }
 
+    /// Returns an engine whose cluster has begun at the computer's date, and that date.
+    fn begun_today(config: ClusterConfig) -> (Engine, Date) {
+        let date = pace::date();
+        let world = World::begun_at(date, config, TraceMode::Answers).expect("a cluster");
+        (Engine::new(world, None, Time::Fast), date)
+    }
+
     #[test]
     fn a_month_with_expiring_items_and_an_index_takes_few_steps() {
         let mut engine = engine();
         let today = UNIX_EPOCH_S + pace::date().0 / 1_000_000;
         let tables = "table Sessions id\nexpire Sessions gone\nindex Sessions by-user user";
-        engine.lines(tables).expect("it makes sense");
+        engine.lines(tables);
         for number in 0..200 {
             // Half of them expire within the month, each at another time.
             let gone = today + 10_000 + number * 25_920;
             let put = format!("put Sessions s{number} '{{\"gone\":{gone},\"user\":\"u\"}}'");
-            engine.lines(&put).expect("it makes sense");
+            engine.lines(&put);
         }
         let before = engine.count();
-        let output = engine.lines("run 30d").expect("it makes sense");
+        let output = engine.lines("run 30d");
         assert_eq!(output, "30 days later\nThe date is 30 days ahead\n");
         assert!(engine.count() - before < 100_000, "{} steps", engine.count() - before);
         let index = &engine.world().index_statuses()[0];
@@ -350,10 +357,10 @@ mod tests {
     #[test]
     fn other_lines_run_while_a_long_one_waits() {
         let mut engine = engine();
-        engine.lines("workload rate=1000").expect("it makes sense");
+        engine.lines("workload rate=1000");
         let mut long = engine.tell("run 30d");
         assert!(long.try_recv().is_err(), "it has 2.6 billion requests ahead");
-        engine.lines("workload stop").expect("it is running");
+        engine.lines("workload stop");
         while !engine.scripts.is_empty() {
             engine.go_on_with_scripts();
         }
@@ -371,7 +378,7 @@ mod tests {
             if wait.go_on(world, &mut || false) == Waited::Done {
                 return;
             }
-            engine.lines(&format!("put Visits v{number}")).expect("it makes sense");
+            engine.lines(&format!("put Visits v{number}"));
             wait.share();
         }
         panic!("the month has not passed");
@@ -381,7 +388,7 @@ mod tests {
     fn a_reset_ends_a_line_that_waits() {
         let mut engine = engine();
         let mut long = engine.tell("workload rate=1000\nrun 30d");
-        engine.lines("reset").expect("it is always possible");
+        engine.lines("reset");
         let error = long.try_recv().expect("it has ended").expect_err("its cluster is gone");
         assert!(error.message.contains("has replaced the cluster"), "{error}");
     }
@@ -391,36 +398,28 @@ mod tests {
         let mut engine = engine();
         let put = r#"{"TransactItems":[{"Put":{"TableName":"Tab","Item":{"id":{"S":"k"}}}}]}"#;
         let lines = format!("table Tab id\ncall TransactWriteItems '{put}'\ncrash A B C D\nrun");
-        let output = engine.lines(&lines).expect("it makes sense");
+        let output = engine.lines(&lines);
         assert!(output.ends_with("still waiting: 1 transaction\nfaults: A, B, C, D are down\n"));
     }
 
     #[test]
     fn a_month_passes_at_once_and_items_expire_in_it() {
-        let date = pace::date();
-        let world = World::begun_at(date, ClusterConfig::default(), TraceMode::Answers);
-        let mut engine = Engine::new(world.expect("a cluster"), None, Time::Fast);
+        let (mut engine, date) = begun_today(ClusterConfig::default());
         let gone = UNIX_EPOCH_S + date.0 / 1_000_000 + 86_400;
         let begin = format!(
             "table Sessions id\nexpire Sessions gone\nput Sessions a '{{\"gone\":{gone}}}'"
         );
-        engine.lines(&begin).expect("it makes sense");
-        assert!(engine.lines("get Sessions a").is_ok_and(|output| output.contains("gone")));
-        let output = engine.lines("run 30d").expect("it makes sense");
-        assert!(
-            engine.lines("get Sessions a").is_ok_and(|output| !output.contains("gone")),
-            "{output}"
-        );
+        engine.lines(&begin);
+        assert!(engine.lines("get Sessions a").contains("gone"));
+        let output = engine.lines("run 30d");
+        assert!(!engine.lines("get Sessions a").contains("gone"), "{output}");
         assert_eq!(output, "30 days later\nThe date is 30 days ahead\n");
     }
 
     #[test]
     fn a_reset_leaves_an_empty_cluster_of_the_same_shape_today() {
-        let date = pace::date();
-        let config = ClusterConfig { nodes: 4, ..ClusterConfig::default() };
-        let world = World::begun_at(date, config, TraceMode::Answers).expect("a cluster");
-        let mut engine = Engine::new(world, None, Time::Fast);
-        engine.lines("table Visits id\nrun 30d\ncrash B\nreset").expect("it makes sense");
+        let (mut engine, date) = begun_today(ClusterConfig { nodes: 4, ..Default::default() });
+        engine.lines("table Visits id\nrun 30d\ncrash B\nreset");
         let world = engine.world();
         assert_eq!((world.tables().count(), world.config().nodes), (0, 4));
         assert!((date..=pace::date()).contains(&world.date()));
@@ -428,15 +427,11 @@ mod tests {
 
     #[test]
     fn the_date_stays_the_computers_when_many_requests_time_out() {
-        let begun = pace::date();
-        let world = World::begun_at(begun, ClusterConfig::default(), TraceMode::Answers);
-        let mut engine = Engine::new(world.expect("a cluster"), None, Time::Fast);
-        engine
-            .lines("table Visits id\nsplit A\nsplit B\nsplit C\nsplit D")
-            .expect("it makes sense");
+        let (mut engine, begun) = begun_today(ClusterConfig::default());
+        engine.lines("table Visits id\nsplit A\nsplit B\nsplit C\nsplit D");
         for visit in 0..100 {
             engine.set_date(true);
-            engine.lines(&format!("put Visits {visit} '{{}}'")).expect("it makes sense");
+            engine.lines(&format!("put Visits {visit} '{{}}'"));
         }
         assert!(engine.world().now().since(begun) > Duration::from_ms(50_000), "nobody waited");
         let date = engine.world().date();

@@ -144,16 +144,13 @@ mod tests {
 
     #[test]
     fn errors_name_what_is_missing() {
-        let name = |checked: Result<(), Refusal>| checked.expect_err("it is not signed").0;
-        assert_eq!(name(checked(&[], "")), "MissingAuthenticationTokenException");
-        assert_eq!(
-            name(checked(&[("authorization", "Basic x")], "")),
-            "MissingAuthenticationTokenException"
-        );
-        assert_eq!(
-            name(checked(&[("authorization", "AWS4-")], "X-Amz-Algorithm")),
-            "InvalidSignatureException"
-        );
+        for (headers, query, name) in [
+            (&[][..], "", "MissingAuthenticationTokenException"),
+            (&[("authorization", "Basic x")], "", "MissingAuthenticationTokenException"),
+            (&[("authorization", "AWS4-")], "X-Amz-Algorithm", "InvalidSignatureException"),
+        ] {
+            assert_eq!(checked(headers, query).expect_err("it is not signed").0, name);
+        }
         assert_eq!(
             checked(&[("authorization", "AWS4- Signature=b,Credential=a"), ("date", "x")], ""),
             Err((

@@ -239,13 +239,12 @@ pub fn judges(node: NodeId, nodes: &[NodeStatus]) -> usize {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::PageSession;
+    use crate::session::{PageSession, tests::session};
     use ringscope_engine::base::ClientId;
-    use ringscope_engine::sim::ClusterConfig;
 
     #[test]
     fn every_fault_is_listed_with_the_command_that_ends_it() {
-        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        let mut session = session();
         for line in [
             "split A B oneway=true",
             "link A C loss=10 oneway=true",

@@ -105,8 +105,7 @@ impl Recording {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::session::{FollowUp, FollowedCluster};
-    use ringscope_engine::sim::ClusterConfig;
+    use crate::session::{FollowUp, FollowedCluster, tests::session};
 
     /// Opens a recording in the smallest slices. Returns the notice.
     fn open(session: &mut PageSession, bytes: &[u8]) -> Result<Option<&'static str>> {
@@ -130,8 +129,7 @@ mod tests {
         for line in ["put T k '{}'", "crash A", "put T l '{}'"] {
             cluster.run(line).into_iter().for_each(|entry| Message::Entry(entry).write(&mut bytes));
         }
-        let mut session =
-            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut session = session();
         assert_eq!(open(&mut session, &bytes), Ok(None));
         assert_eq!(session.world().now(), cluster.0.now());
         assert_eq!(session.world().summary().items, 2);

@@ -206,10 +206,9 @@ fn between(knots: &[ScalePoint], x: f64, pair: impl Fn(&ScalePoint) -> (f64, f64
 #[cfg(test)]
 mod tests {
     use super::*;
-    use ringscope_engine::sim::{ClusterConfig, World};
 
     fn session(lines: &[&str]) -> PageSession {
-        let mut session = PageSession::new(World::new(ClusterConfig::default()).unwrap());
+        let mut session = crate::session::tests::session();
         for line in lines {
             session.act(line).unwrap();
         }

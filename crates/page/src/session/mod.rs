@@ -291,4 +291,4 @@ impl PageSession {
 }
 
 #[cfg(test)]
-mod tests;
+pub(crate) mod tests;

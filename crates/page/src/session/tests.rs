@@ -7,7 +7,7 @@ use crate::item_loader::Loader;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::sim::ClusterConfig;
 
-pub(super) fn session() -> PageSession {
+pub(crate) fn session() -> PageSession {
     PageSession::new(World::new(ClusterConfig::default()).unwrap())
 }
 

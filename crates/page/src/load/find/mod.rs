@@ -95,6 +95,7 @@ pub fn show(session: &mut PageSession, finding: &Finding, name: &str) -> Result<
 mod tests {
     use super::*;
     use crate::load::background::{Task, begin};
+    use crate::session::tests::session;
     use ringscope_engine::sim::ClusterConfig;
     use ringscope_lab::{Anomaly, Search};
 
@@ -145,8 +146,7 @@ mod tests {
 
     #[test]
     fn a_found_run_opens_at_the_decisive_read() {
-        let mut session =
-            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut session = session();
         let own = session.history().branch().id;
         let finding = found(Anomaly::StaleRead);
         show(&mut session, &finding, "Stale read").expect("the run is possible");
@@ -161,8 +161,7 @@ mod tests {
 
     #[test]
     fn replicas_of_a_found_run_differ_on_the_page_too() {
-        let mut session =
-            PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut session = session();
         show(&mut session, &found(Anomaly::Divergence), "Divergence").expect("it is possible");
         assert!(!session.world().replicas_agree());
     }
