@@ -358,8 +358,8 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_script_with_escapes_of_json_is_printed_as_it_was_written() {
-        let script = "cluster\nput T k '{\"a\":\"\\u00e9\\/\\\\n\"}' # \\b\nget T k\n---\n";
+    fn a_script_with_escapes_of_json_and_a_hash_in_a_key_is_printed_as_it_was_written() {
+        let script = "cluster\nput T k#1 '{\"a\":\"\\u00e9\\/\\\\n\"}' # \\b\nget T 'k#1'\n---\n";
         let output = Session::default().run_script(script).expect("the lines are valid");
         assert!(output.starts_with(script), "{output}");
         assert!(output.contains(r#""a":"é/\n""#), "{output}");
