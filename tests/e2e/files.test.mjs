@@ -237,8 +237,8 @@ test("an import names its table without accents, warns of nodes that are down, a
   const page = await sharedPage(browser);
   await openLoaded(page);
   await commands(page, "cluster nodes=3", "crash B C");
-  await choose(page, "Städte.csv", "Stadt\nMünchen\nKöln\nGießen\nBad Tölz\n");
-  assert.equal(await page.inputValue("#import-table"), "Stadte");
+  await choose(page, "Großstädte.csv", "Stadt\nMünchen\nKöln\nGießen\nBad Tölz\n");
+  assert.equal(await page.inputValue("#import-table"), "Grossstadte");
   await page.locator("#import-down").waitFor();
   await page.click("#import-begin");
   assert.match(await imported(page), /rejected 4/);

@@ -173,6 +173,14 @@ test("the page and the command line give the same grades, and name a damaged fil
   assert.deepEqual(page.complaints, []);
 });
 
+test("a lecturer grades a single submission in the assignment's web page", async () => {
+  const page = await visit("week.html");
+  await page.click("#to-grades");
+  await page.waitForSelector("#choose-submissions", { state: "attached" });
+  await drop(page, ["ada.json"]);
+  await page.locator("#grades tr", { hasText: "Ada" }).waitFor();
+});
+
 test("the SCORM package unpacks, and its manifest is valid", () => {
   execFileSync("tar", ["-xzf", fromXtask("SCORM_SCHEMAS"), "-C", site.path("")]);
   const program = `

@@ -65,7 +65,7 @@ test.main("a student predicts, tries, reaches the goals, and opens the event tha
   await page.click('.ring [data-node="0"]');
   await page.locator("#inspector").getByRole("button", { name: "Crash" }).click();
   await page.waitForSelector("#try-1 .turn.is-done");
-  assert.equal(await text(page, "#step-view"), "View: Item");
+  assert.equal(await text(page, "#step-view"), "Show Item");
   await doStep(page);
   assert.match(await text(page, "#status"), /Stale read: runways 3/);
   assert.equal(await page.locator("#try-1 pre").count(), 0);

@@ -23,9 +23,8 @@ pub fn of_map(state: &ChallengeState) -> Html {
 }
 
 pub fn of_challenge(open: &Open, driver: &Handle) -> Html {
-    let is_graded = open.task.as_ref().is_some_and(|task| task.home == GRADE);
     let back = match open.origin.is_task() {
-        _ if is_graded => GRADE.label(),
+        _ if open.is_graded() => GRADE.label(),
         true => text!("All tasks"),
         false => text!("All challenges"),
     };
@@ -35,7 +34,7 @@ pub fn of_challenge(open: &Open, driver: &Handle) -> Html {
                 { "← " }<span class="is-roomy">{ back }</span>
             </button>
             <h1 id="challenge-title" tabindex="-1">{ open.texts.title.clone() }</h1>
-            if is_graded { <bdi id="graded-student">{ open.origin.name() }</bdi> } else { { stars(open.stars) } }
+            if open.is_graded() { <bdi id="graded-student">{ open.origin.name() }</bdi> } else { { stars(open.stars) } }
             <span class="grow"></span>
             { switch(open, "ghost is-roomy", driver) }
         </>

@@ -70,7 +70,7 @@ fn game(play: &Play, open: &Open, driver: &Handle) -> Html {
             }
             if open.may_fix() {
                 { fix(play, open, driver) }
-            } else {
+            } else if !open.is_graded() {
                 <section class="is-locked">
                     <h4>{ text!("Fix it") }</h4>
                     <p class="hint">{ text!("Then choose a fix, and the computer tries to break it.") }</p>

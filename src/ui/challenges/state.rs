@@ -20,7 +20,7 @@ use crate::lab::challenge::{self, Remedy, Texts};
 use ringscope_page::address::{Destination, Tab, challenge_of_query, with_challenge};
 use ringscope_page::challenges::{Phase, Playing, Record};
 use ringscope_page::homework::proof_of_fix;
-use ringscope_page::lessons::{CHALLENGES, Listed, Origin, index, origin};
+use ringscope_page::lessons::{CHALLENGES, GRADE, Listed, Origin, index, origin};
 use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Report;
 use ringscope_page::session::{Action, Cue};
@@ -73,6 +73,11 @@ pub struct Open {
 }
 
 impl Open {
+    /// Whether a lecturer watches a student's run.
+    pub fn is_graded(&self) -> bool {
+        self.task.as_ref().is_some_and(|task| task.home == GRADE)
+    }
+
     /// A solution that was only watched also leads on to the fixes, except in homework.
     pub fn may_fix(&self) -> bool {
         self.stars.is_broken || self.phase != Phase::Playing && !self.origin.is_task()

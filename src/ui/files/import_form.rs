@@ -101,7 +101,7 @@ pub fn ImportForm(props: &FormProps) -> Html {
                 }
                 if props.view.scene.nodes.iter().any(|node| !node.up) {
                     <p class="notice" id="import-down">
-                        { text!("A node is down, so items may be rejected. You can restart it under Cluster → Faults.") }
+                        { text!("Not all nodes are up, so items may be rejected. You can restart them under Cluster → Faults.") }
                     </p>
                 }
                 { check("import-stops", &stops, text!("Stop on first error")) }

@@ -92,7 +92,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
                         <tbody>{ for (0..book.rows.len()).map(|at| row(book, at, homework)) }</tbody>
                     </table>
                 </div>
-                <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. A button ▸ shows the student’s run.") }</p>
+                <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run.") }</p>
                 if book.assignment.any_answer { <p class="hint">{ text!("(✓) incorrect, but any answer earns the point.") }</p> }
                 <div><button type="button" id="save-grades" class="primary" onclick={save}>{ text!("Export CSV") }</button></div>
                 { wrong_answers(book) }

@@ -8,12 +8,13 @@ use super::fields::{back, back_to, files, on, problem, use_homework};
 use super::is_awaited;
 use super::state::Homework;
 use crate::browser::driver::Feature;
+use crate::browser::lessons::open_tab;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::typed;
 use crate::browser::widgets::hooks::use_text;
 use ringscope_page::homework::{CourseSystem, Mark, Marks, Student, points};
-use ringscope_page::lessons::{ASSIGN, HOMEWORK};
+use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::text;
 
 #[component]
@@ -39,6 +40,7 @@ pub fn Tasks(props: &PanelProps) -> Html {
                 } else if state.assignment.is_some() {
                     { name_form(&name, &homework) }
                     <div>{ files("choose-work", text!("Continue from a saved file"), &homework, Homework::open_files) }</div>
+                    <div><button type="button" id="to-grades" class="link" onclick={open_tab(GRADE, &props.driver)}>{ text!("For lecturers: grade submissions") }</button></div>
                 } else {
                     <p>{ text!("Open the file of your assignment, or drop it onto the page.") }</p>
                     <div>{ files("choose-assignment", text!("Choose a file"), &homework, Homework::open_files) }</div>

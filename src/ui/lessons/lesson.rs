@@ -302,7 +302,7 @@ fn link(kind: Kind, driver: &Handle) -> Html {
     });
     html! {
         <button type="button" class="link" id="step-view" title={text!("Show the view of this step")} {onclick}>
-            { text!("View: {view}", view = kind.label()) }
+            { text!("Show {view}", view = kind.label()) }
         </button>
     }
 }

@@ -410,7 +410,7 @@ impl Files {
 
 /// Returns "Stadte" for "Städte", because the name of a table has only letters of ASCII.
 fn without_accents(name: &str) -> String {
-    let apart = String::from(js_sys::JsString::from(name).normalize("NFD"));
+    let apart = String::from(js_sys::JsString::from(name.replace('ß', "ss")).normalize("NFD"));
     apart.replace(|it| matches!(it, '\u{300}'..='\u{36f}'), "")
 }
 
