@@ -21,7 +21,7 @@
   const originalFetch = window.fetch;
   window.fetch = async (wanted, ...options) => {
     const name = String(wanted).replace(/^\.\//, "");
-    if (name === "ringscope.html") return new Response(files[name].join(engineElements()));
+    if (name === "ringscope.html") return new Response(files["page/before"] + engineElements() + files["page/after"]);
     if (name in files) return new Response(files[name]);
     if (/^[^/]+\.wasm$/.test(name)) return wasm(name);
     return originalFetch(wanted, ...options);

@@ -49,7 +49,8 @@ pub fn write_page(www: &Path, folder: &Path) -> Result<()> {
 /// page. They include the text `around` them, so that a page on a disk can copy itself for homework.
 fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
     let (mut glue, mut packed) = (None, String::new());
-    let mut texts = Map::from_iter([(NAME.to_owned(), Value::from(&around[..]))]);
+    let around = ["page/before", "page/after"].map(String::from).into_iter().zip(around);
+    let mut texts: Map<_, _> = around.map(|(name, text)| (name, Value::from(text))).collect();
     let files = files_of_page(folder)?;
     for (name, bytes) in files.iter().filter(|(name, _)| !name.starts_with(SDK)) {
         if name.ends_with(".wasm") {
