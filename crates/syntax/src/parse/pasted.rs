@@ -64,8 +64,8 @@ fn outside_of_quotes() -> impl FnMut(char) -> bool {
 }
 
 /// Puts values such as `USER#1` between quotes, because the parser would take their end for a
-/// comment. `mark` is inside each added quote. The line stays as it is if it would be no command
-/// then, such as `crash B#why`.
+/// comment. `mark` is inside each added quote. If the quotes would make the command invalid, as
+/// in `crash B#why`, returns the line unchanged.
 pub(super) fn with_hashes<'a>(line: &'a str, mark: &str) -> Cow<'a, str> {
     if !line.contains('#') {
         return Cow::Borrowed(line);
