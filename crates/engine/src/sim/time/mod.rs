@@ -69,12 +69,16 @@ impl Agenda {
     }
 
     /// Returns what is due at `next`, the time of [`Agenda::next_at`], and removes it if it is an alarm
-    /// or a timer. Scheduled steps come before alarms, and these before timers. `None` if a timer has
-    /// to wait for the end of a suspension.
+    /// or a timer. Scheduled steps come before alarms, and these before timers. `None` if a retry or a
+    /// timer has to wait for the end of a suspension.
     #[inline]
     pub fn take_due(&mut self, next: VirtualTime) -> Option<Due> {
         if self.queue.next_at() == Some(next) {
-            return Some(Due::Step);
+            let is_retry = |_: &_| self.queue.peek().is_some_and(|(_, step)| step.is_retry());
+            let Some(until) = self.suspended_until.filter(is_retry) else { return Some(Due::Step) };
+            let step = self.take_step();
+            self.schedule(until, step);
+            return None;
         }
         if self.alarms.next_at() == Some(next) {
             return self.alarms.pop().map(|(_, who)| Due::Alarm(who));
@@ -85,12 +89,12 @@ impl Agenda {
         None
     }
 
-    /// Removes the step that is due.
+    /// Removes the step that is due. It is read while still in the queue, which saves a copy.
     #[inline]
     pub fn take_step(&mut self) -> ScheduledStep {
-        let (_, step) = self.queue.pop().expect("a step is due");
+        let (_, step) = self.queue.peek().expect("a step is due");
         self.foreground -= usize::from(!step.is_background());
-        step
+        self.queue.pop().expect("a step is due").1
     }
 
     /// Removes a step before it is due.

@@ -23,7 +23,7 @@ const SPREAD: Duration = Duration::from_ms(1_000);
 
 impl ScheduledStep {
     /// Whether it repeats an attempt that has failed.
-    pub(in crate::sim) fn is_retry(&self) -> bool {
+    pub(super) fn is_retry(&self) -> bool {
         match self {
             ScheduledStep::Continue(_) | ScheduledStep::Replicate(Wake::Retry) => true,
             ScheduledStep::ScanLedger { of, .. } => *of > 1,

@@ -244,10 +244,7 @@ impl World {
         match self.agenda.take_due(next) {
             Some(Due::Step) => {
                 let step = self.agenda.take_step();
-                match self.agenda.suspended_until {
-                    Some(until) if step.is_retry() => self.agenda.schedule(until, step),
-                    _ => self.happen(step),
-                }
+                self.happen(step);
             }
             Some(Due::Alarm(who)) => self.wake(who),
             Some(Due::Timer(who)) => self.tick(who),
