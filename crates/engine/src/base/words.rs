@@ -25,6 +25,7 @@ macro_rules! named {
         impl $name {
             pub const ALL: $list = $all;
 
+            #[doc(hidden)]
             pub fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $word,)+
@@ -32,6 +33,7 @@ macro_rules! named {
             }
 
             /// Returns the value with exactly this name.
+            #[doc(hidden)]
             pub fn named(name: &str) -> Option<Self> {
                 Self::ALL.iter().copied().find(|value| value.name() == name)
             }
