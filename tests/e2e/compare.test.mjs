@@ -51,6 +51,16 @@ test("a link reopens a comparison, on a phone too", async () => {
   assert.equal(await page.inputValue("#compare-network-1"), "lnkd-disk");
   const width = await page.evaluate(() => document.documentElement.scrollWidth);
   assert.ok(width <= NARROW.width, `the page is ${width} px wide`);
+  const cut = await page.locator(".comparison select").evaluateAll((lists) =>
+    lists.filter((list) => {
+      const whole = list.parentNode.appendChild(list.cloneNode(true));
+      whole.style = "position: absolute; width: max-content";
+      const isCut = whole.offsetWidth > list.offsetWidth;
+      whole.remove();
+      return isCut;
+    }).map((list) => list.id),
+  );
+  assert.deepEqual(cut, [], "each list has room for its longest choice");
   await page.click("#compare-run");
   await page.locator("#compare-summary").waitFor();
   assert.equal(await summary(page), before, "the same comparison has the same result");

@@ -46,6 +46,8 @@ test.main("a student predicts, tries, reaches the goals, and opens the event tha
   const page = await sharedPage(browser);
   await open(page);
   await show(page, "lessons");
+  const [start, lesson] = [page.locator(".lesson-list .primary"), page.locator(".lesson-list .what").first()];
+  assert.ok((await start.boundingBox()).height < (await lesson.boundingBox()).height, "Start is not stretched");
   await page.locator(".lesson-list button").nth(4).click();
   await page.waitForSelector("#lesson-step");
   assert.match(await text(page, "#lesson-title"), /^Stale reads/);
