@@ -148,6 +148,7 @@ def test_one_bug_on_tables_with_random_names_is_one_report_which_can_be_accepted
     assert (status, [it["signature"] for it in report["failures"]]) == (0, ["error PutItem on a table with a random name"])
     status, report = shake("--seed", "2", *ONLY_ERRORS, *suite)
     assert (status, report["failures"], report["obsolete"], report["runs"]) == (0, [], [], 3)
+    assert report["summary"].endswith(" ringscope-accepted.txt accepts 1 report.")
 
 
 def test_a_stale_read_names_the_write_that_it_has_missed():

@@ -267,7 +267,8 @@ impl<'a> Report<'a> {
         let Self { left, missed, planned, .. } = self;
         let file = self.accepted.file.display();
         summary += &match (confirmed, self.options.accept) {
-            (0, _) => String::new(),
+            (0, _) if accepted == 0 => String::new(),
+            (0, _) => format!(" {file} accepts {}.", counted(accepted, "report")),
             (_, true) => {
                 format!(" {file} now accepts {}.", counted(accepted + confirmed, "report"))
             }
