@@ -14,7 +14,7 @@ use std::path::Path;
 pub fn run(project: &Project, port: u16, is_release: bool) -> Result<()> {
     let (how, estimate) = match is_release {
         true => (Build::Release, "about 6 minutes on two cores"),
-        false => (Build::Quick, "about 2 minutes on two cores, and less after the first time"),
+        false => (Build::Quick, "2 to 3 minutes on two cores, and less after the first time"),
     };
     setup::for_page(project, how)?;
     setup::say(&format!("Building the page ({estimate})"));

@@ -50,7 +50,7 @@ fn found(finding: &Finding, progress: &Progress, finder: &Finder) -> Html {
             <p id="find-incident">{ words::incident(finding) }</p>
             { requests(finding, finder) }
             if finding.moves.is_empty() {
-                <p>{ text!("It took no fault.") }</p>
+                <p>{ text!("No fault was needed.") }</p>
             } else {
                 <h4>{ text!("Faults in this run") }</h4>
                 <ol id="find-moves">{ for finding.moves.iter().map(|it| html! { <li>{ fault(*it, &[]) }</li> }) }</ol>
