@@ -88,9 +88,9 @@ test.main("a backup outlives its table, and a deleted backup can be restored wit
   await page.waitForFunction(() => /before-lunch.*1 item,/s.test(document.querySelector("#backups")?.textContent));
   await commands(page, `call DeleteTable '{"TableName": "Music"}'`);
   await showBackups(page);
+  // The deleted table leaves a backup of its own. The code of `call` loads on first use.
+  await page.locator("#backups li", { hasText: "Music$DeletedTableBackup" }).waitFor();
   assert.match(await textOf(page, "backups"), /before-lunch \(b1\)Music at/);
-  // The deleted table has left a backup of its own.
-  assert.match(await textOf(page, "backups"), /Music\$DeletedTableBackup/);
   const lunch = page.locator("#backups li", { hasText: "before-lunch" });
   await lunch.locator("summary").click();
   await page.fill("#b1-name", "Music");

@@ -19,8 +19,8 @@ test.main("conditional writes: only if the item is absent, and only if it is the
   await openLoaded(page);
   await putIf(page, "absent", { key: "XYZ", item: '{"city": "Nowhere"}' });
   await endsWith(page, /^Write succeeded \(.*\)\. 2 of 2 votes/);
-  // The trace has both phases of the round.
-  const trace = await page.locator(".time-pane").last().textContent();
+  // The view Consensus, which loads on first use, has both phases of the round.
+  const trace = await page.locator(".time-pane", { hasNotText: "Loading …" }).last().textContent();
   for (const half of ["prepare", "promise", "accept"]) assert.match(trace, new RegExp(half));
 
   await putIf(page, "absent", { key: "XYZ", item: '{"city": "Elsewhere"}' }, "1");
