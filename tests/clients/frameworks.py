@@ -76,6 +76,27 @@ def test_a_failure_is_repeated_with_its_test_or_its_file(package, framework, tmp
     assert "passed" not in Path(first["output"]).read_text().split("Tests")[-1]
 
 
+OUTLIVING = """
+import os
+def test_it():
+    assert "IS_LATE" not in os.environ
+    import boto3
+    boto3.resource("dynamodb").create_table(
+        TableName="Notes", BillingMode="PAY_PER_REQUEST", KeySchema=[{"AttributeName": "id", "KeyType": "HASH"}],
+        AttributeDefinitions=[{"AttributeName": "id", "AttributeType": "S"}],
+    ).put_item(Item={"id": "a"})
+"""
+
+
+def test_a_worker_that_outlives_its_run_does_not_fail_the_next_one(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    Path("test_it.py").write_text(OUTLIVING)
+    # In each run, the test first fails in a process that has the variables of the run before.
+    script = '(. ./variables; IS_LATE=1 "$0" -m pytest); export -p > variables; "$0" -m pytest'
+    report = shake("--", "sh", "-c", script, sys.executable)
+    assert (report["result"], report["faults"], report["runs"]) == ("passed", 1, 3), report
+
+
 MOCKED = """
 import boto3, moto, pytest
 @pytest.mark.parametrize("time", [1, 2])

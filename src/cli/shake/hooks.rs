@@ -74,13 +74,15 @@ pub struct TestResult {
     pub state: State,
 }
 
+/// The scripts and files of one run. No later run uses this folder, because workers can outlive
+/// their command, as with Jest's `--bail`, and go on to report results.
 pub struct Hooks {
     folder: PathBuf,
 }
 
 impl Hooks {
     pub fn install(scratch: &Path) -> io::Result<Self> {
-        let folder = scratch.join("hooks");
+        let folder = tempfile::tempdir_in(scratch)?.keep();
         for (name, text) in FILES {
             let path = folder.join(name);
             fs::create_dir_all(path.parent().unwrap_or(&folder))?;

@@ -64,7 +64,6 @@ pub struct Runner<'a> {
     credentials: Replacement,
     /// Ends at Ctrl-C, SIGTERM or SIGHUP.
     signal: JoinHandle<()>,
-    hooks: Hooks,
     pub baseline: Baseline,
     longest_pause: Option<Duration>,
 }
@@ -103,7 +102,6 @@ impl<'a> Runner<'a> {
             options,
             credentials,
             serve,
-            hooks: Hooks::install(scratch.path()).map_err(failed)?,
             scratch,
             deadline: Instant::now() + Duration::from_micros(options.limit.0),
             signal: thread::spawn(move || runtime.block_on(interrupted)),
@@ -123,34 +121,37 @@ impl<'a> Runner<'a> {
         let shared = Arc::new(Mutex::new(Journal::default()));
         let journal = || shared.lock().unwrap_or_else(PoisonError::into_inner);
         let (port, scratch) = (self.options.port.unwrap_or(0), self.scratch.path().to_owned());
+        let hooks = Hooks::install(&scratch).map_err(failed)?;
         let server = Watched::start(&self.serve, port, scratch, shared.clone())?;
         let url = format!("http://{}", server.address);
-        let senders = self.hooks.begin(scopes, &self.baseline.tests).map_err(failed)?;
-        let ran = self.set_up(&url).and_then(|()| {
+        let senders = hooks.begin(scopes, &self.baseline.tests).map_err(failed)?;
+        let ran = self.set_up(&url, &hooks).and_then(|()| {
             *journal() = Journal::new(faults, self.baseline.clone(), senders);
             let program = &self.options.command[0];
             // `Command` looks only for `npm.exe`, not for `npm.cmd`.
             #[cfg(windows)]
             let program = which::which(program).unwrap_or_else(|_| program.into());
             let mut command = Command::new(program);
-            command.args(&self.options.command[1..]).envs(self.hooks.variables());
-            self.execute(command, &url, self.patience(faults))
+            command.args(&self.options.command[1..]).envs(hooks.variables());
+            self.execute(command, &url, &hooks, self.patience(faults))
         });
+        // Before the server ends, which fails the tests of any worker that is left.
+        let results = hooks.results();
         server.end()?;
         let (outcome, output, pause) = ran?;
         self.longest_pause.get_or_insert(pause);
-        let (journal, results) = (std::mem::take(&mut *journal()), self.hooks.results());
+        let journal = std::mem::take(&mut *journal());
         Ok(Trial::new(outcome, output, journal, results.map_err(failed)?, scopes))
     }
 
-    fn set_up(&self, url: &str) -> std::result::Result<(), Stop> {
+    fn set_up(&self, url: &str, hooks: &Hooks) -> std::result::Result<(), Stop> {
         let Some(line) = &self.options.setup else { return Ok(()) };
         let mut command = Command::new(if cfg!(windows) { "cmd" } else { "sh" });
         #[cfg(windows)]
         std::os::windows::process::CommandExt::raw_arg(command.arg("/C"), line);
         #[cfg(not(windows))]
         command.args(["-c", line]);
-        match self.execute(command, url, Duration::MAX)? {
+        match self.execute(command, url, hooks, Duration::MAX)? {
             (Outcome::Passed, ..) => Ok(()),
             (_, output, _) => {
                 let what = format!("the command of --setup has failed\n{}", last_lines(&output));
@@ -164,6 +165,7 @@ impl<'a> Runner<'a> {
         &self,
         mut command: Command,
         url: &str,
+        hooks: &Hooks,
         patience: Duration,
     ) -> std::result::Result<(Outcome, String, Duration), Stop> {
         let program = command.get_program().to_string_lossy().into_owned();
@@ -175,7 +177,7 @@ impl<'a> Runner<'a> {
         // Not a pipe, which a daemon of the command would keep open.
         let mut output = tempfile::tempfile().map_err(failed)?;
         let mut child = self.spawn(&mut command, url, &output).map_err(failed)?;
-        let (outcome, pause) = self.wait(&mut child, patience)?;
+        let (outcome, pause) = self.wait(&mut child, hooks, patience)?;
         Ok((outcome, end_of(&mut output).map_err(failed)?, pause))
     }
 
@@ -217,13 +219,14 @@ impl<'a> Runner<'a> {
     fn wait(
         &self,
         child: &mut Child,
+        hooks: &Hooks,
         patience: Duration,
     ) -> std::result::Result<(Outcome, Duration), Stop> {
         let (mut progress, mut since, mut longest) = (0, Instant::now(), Duration::ZERO);
         let cut_short = loop {
             longest = longest.max(since.elapsed());
-            if self.hooks.progress() != progress {
-                (progress, since) = (self.hooks.progress(), Instant::now());
+            if hooks.progress() != progress {
+                (progress, since) = (hooks.progress(), Instant::now());
             }
             match child.try_wait() {
                 Ok(Some(status)) if status.success() => return Ok((Outcome::Passed, longest)),
