@@ -1,5 +1,5 @@
-// Everything at once, for half an hour: a million items beside a busy table with an index, a stream and
-// expiring items, while nodes fail and the process is killed every minute. `cargo xtask test --only soak`;
+// Everything at once, for thirty rounds: a million items beside a busy table with an index, a stream and
+// expiring items, while nodes fail and the process is killed in each round. `cargo xtask test --only soak`;
 // SOAK_MINUTES=2 makes it shorter.
 
 import assert from "node:assert/strict";

@@ -86,8 +86,8 @@ pub const STEPS: &[Step] = &[
     step("release", "the release build of the program", Native, PUBLISHED, release),
     step("dist", "the published page", Browser, PUBLISHED, dist),
     step("e2e-all", "that page in three browsers", Browser, PUBLISHED, e2e_all).after("dist"),
-    // Its time is fixed, so it runs while the other lane builds. The campaigns fill both cores at the end.
-    step("soak", "half an hour of load, faults and kills", Native, LONG, soak),
+    // It often waits, so it runs while the other lane builds. The campaigns fill both cores at the end.
+    step("soak", "thirty rounds of load, faults and kills", Native, LONG, soak),
     step("kills", "a server that is killed repeatedly", Native, LONG, kills),
     step("native-long", "the slowest native tests", Native, LONG, native_long),
     step("properties", "property tests with new cases", Native, LONG, properties),
