@@ -30,6 +30,15 @@ pub fn script_of(line: &str, lines: usize) {
     print(&format!("cluster nodes=5\nsnapshot start\n{}---\n", format!("{line}\n").repeat(lines)));
 }
 
+/// Deletes items, and collects their tombstones at once. The slow node is asked about one batch while
+/// its records of another are not durable yet.
+pub fn collect_tombstones(items: usize) {
+    let start = "cluster nodes=5 collection=off\ntrace off\ntable Items id";
+    let deletes: Vec<_> = (0..items).map(|number| format!("delete Items k{number}")).collect();
+    let end = "set collection=on anti_entropy=1s\nslow B 3s\nrun 100s";
+    print(&format!("{start}\n{}\n{end}\n---\n", deletes.join("\n")));
+}
+
 pub fn puts_with_checkpoints(puts: usize) {
     let script = workload_script(puts);
     counted(&mut || drop(Session::keeping(Keep::PAGE).run_script(&script).expect("it runs")));

@@ -14,7 +14,7 @@ use ringscope_engine::protocol::ReplicationMode::{Leader, Quorum};
 type Job = fn(usize);
 
 /// Each row with its size. Rows of growth compare that with a tenth of it.
-const ROWS: [(&str, usize, Job); 14] = [
+const ROWS: [(&str, usize, Job); 15] = [
     ("work.put.page", 50_000, jobs::puts_with_checkpoints),
     ("work.put.engine", 50_000, jobs::puts_without_trace),
     ("work.put.api", 20_000, |it| jobs::puts_through_api(it, Quorum)),
@@ -29,6 +29,7 @@ const ROWS: [(&str, usize, Job); 14] = [
     ("growth.tables.delete", 500, jobs::delete_tables),
     ("growth.stream", 50_000, |records| jobs::read_stream(records, records)),
     ("growth.stream.one-item", 50_000, |records| jobs::read_stream(records, 1)),
+    ("growth.tombstones", 30_000, jobs::collect_tombstones),
 ];
 
 fn main() {

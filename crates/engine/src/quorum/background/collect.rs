@@ -80,11 +80,6 @@ impl Tombstones {
         }
     }
 
-    /// Takes into account that the node no longer holds anything of an item.
-    pub fn remove(&mut self, key: &ItemKey) {
-        self.of.remove(key);
-    }
-
     /// Forgets those of a dropped table.
     pub fn forget(&mut self, gone: impl Fn(&ItemKey) -> bool) {
         self.of.retain(|key, _| !gone(key));
@@ -219,16 +214,15 @@ impl Node {
         let Some(mut collection) = self.state.background.tombstones.collection.take() else {
             return;
         };
-        let mut kept = std::mem::take(&mut collection.kept);
+        let of_entries = collection.round & ENTRIES != 0;
+        let mut kept = self.to_keep(&collection.tombstones, of_entries);
+        kept.append(&mut collection.kept);
         // For the search below: an owner that is rebuilding may keep thousands of them.
         heap_sort(&mut kept, u32::cmp);
         let mut number = 0..;
-        let of_entries = collection.round & ENTRIES != 0;
         // The nodes have named the tombstones that they keep by their positions in the list.
-        collection.tombstones.retain(|(key, stamp)| {
-            let is_kept = number.next().is_some_and(|number| kept.binary_search(&number).is_ok());
-            !is_kept && self.may_forget(key, *stamp, of_entries)
-        });
+        let may_go = |number| kept.binary_search(&number).is_err();
+        collection.tombstones.retain(|_| number.next().is_some_and(may_go));
         let is_early = mutated(Mutation::CollectedEarly);
         // Without an answer from every node, the collection ends here. The tombstones get another
         // chance later.
@@ -257,9 +251,19 @@ impl Node {
         self.state.background.tombstones.collection = Some(collection);
     }
 
-    /// Whether this node agrees to drop a tombstone. An owner must have it, and any other node
-    /// nothing of the item. In addition, the node must have no hint for the item, and no record
-    /// about it that is not durable yet.
+    /// Returns the positions of the tombstones that this node may not forget, or whose items have
+    /// unsynced records. Those records are sorted once, as a collection appends thousands of them.
+    fn to_keep(&self, tombstones: &[(ItemKey, Stamp)], of_entries: bool) -> Vec<u32> {
+        let mut unsynced: Vec<_> = self.appended().filter_map(Record::key).collect();
+        heap_sort(&mut unsynced, Ord::cmp);
+        let keep = (0..).zip(tombstones).filter(|(_, (key, stamp))| {
+            unsynced.binary_search(&key).is_ok() || !self.may_forget(key, *stamp, of_entries)
+        });
+        keep.map(|(number, _)| number).collect()
+    }
+
+    /// Whether the store allows dropping a tombstone. An owner must have it, and any other node
+    /// nothing of the item. In addition, the node must have no hint for the item.
     fn may_forget(&self, key: &ItemKey, stamp: Stamp, is_entry: bool) -> bool {
         let is_owner = self.owners(key).contains(&self.id);
         let has_it = match is_entry {
@@ -270,7 +274,6 @@ impl Node {
         (if is_owner { has_it && self.is_disk_intact() } else { holds_none })
             && self.lists.topology().underway.is_none()
             && self.store.hints().about(key).next().is_none()
-            && !self.appended().any(|record| record.key() == Some(key))
             && (!is_entry || self.may_drop_entry(key, stamp))
     }
 
@@ -283,9 +286,7 @@ impl Node {
         of_entries: bool,
         effects: &mut Effects,
     ) {
-        let all = (0..).zip(tombstones);
-        let keep = all.filter(|(_, (key, stamp))| !self.may_forget(key, *stamp, of_entries));
-        let keep = keep.map(|(number, _)| number).collect();
+        let keep = self.to_keep(tombstones, of_entries);
         effects.send_background(peer, Body::Sync(Sync::Keep { exchange, keep }));
     }
 
@@ -311,7 +312,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         if let Some(held) = self.store.collect(&self.lists, &key, stamp) {
-            self.state.background.tombstones.remove(&key);
+            self.state.background.tombstones.watch(&key, false);
             let has_grace = self.settings.modes.grace.0.is_some() && !key.is_entry();
             effects.note(|| match held.tombstone() {
                 Some(_) if has_grace => Note::GraceEnded { key, stamp },

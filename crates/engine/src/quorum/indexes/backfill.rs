@@ -208,7 +208,7 @@ impl Node {
     pub(in crate::quorum) fn discard(&mut self, table: &TableName, effects: &mut Effects) {
         let all = self.store.discard(&self.lists, table);
         for (key, _) in &all {
-            self.state.background.tombstones.remove(key);
+            self.state.background.tombstones.watch(key, false);
         }
         self.state.background.handoffs.forget(|key| key.table() == table);
         let base = table.as_index().map(|(base, _)| base);

@@ -154,7 +154,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         if self.store.drop_stray(&self.lists, key, dots).is_some() {
-            self.state.background.tombstones.remove(key);
+            self.state.background.tombstones.watch(key, false);
         }
         if self.store.is_empty() && self.lists.topology().leaving.contains(&self.id) {
             self.report_empty(effects);
