@@ -88,7 +88,7 @@ impl Node {
             let is_ours = || self.is_disk_intact() && self.is_first_trusted_owner(key);
             // A transaction relies on the items that it has locked not to change.
             let is_free = held.newest().lock().is_none();
-            if is_free && self.expiry_of(key).is_some_and(is_due) && is_ours() {
+            if !is_tombstone && is_free && self.expiry_of(key).is_some_and(is_due) && is_ours() {
                 expired.push((key.clone(), held.newest().clone()));
             }
             if room == 0 {
