@@ -98,7 +98,7 @@ pub fn delete_tables(tables: usize) {
     endpoint.count("DeleteTable", (0..tables).map(named));
 }
 
-/// Writes `records` changes to `items` items, and reads their stream to its end.
+/// Writes `records` changes to `items` items, and reads the whole stream.
 pub fn read_stream(records: usize, items: usize) {
     let mut endpoint = Endpoint::new();
     let created = endpoint.call("CreateTable", &with_stream(table(0)));

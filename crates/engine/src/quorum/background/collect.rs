@@ -175,7 +175,7 @@ impl Node {
         self.go_on_collecting(effects);
     }
 
-    /// Drops the tombstones whose grace period is over. The other nodes are told to do the same, or else
+    /// Drops the tombstones whose grace period is over. All other nodes must drop them too, or else
     /// anti-entropy would bring each one back.
     pub(super) fn collect_overdue(&mut self, effects: &mut Effects) {
         let Some(grace) = self.settings.modes.grace.0 else { return };
