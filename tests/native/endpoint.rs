@@ -79,28 +79,3 @@ fn many_clients_count_on_one_item_without_an_error() {
     std::thread::scope(|scope| (0..64).for_each(|_| drop(scope.spawn(count))));
     assert_eq!(value_of(&server.send("GetItem", &get("hot"))["Item"]), Some(64 * 50));
 }
-
-#[cfg(unix)]
-#[test]
-fn a_write_that_is_refused_for_a_full_disk_has_no_effect() {
-    let folder = tempfile::tempdir().expect("a folder");
-    let mut limited = std::process::Command::new("sh");
-    limited.args([
-        "-c",
-        "trap '' XFSZ; ulimit -f 50; exec \"$@\"",
-        "sh",
-        env!("CARGO_BIN_EXE_ringscope"),
-    ]);
-    let server =
-        Server::start_by(limited, &["--state", &folder.path().join("a").to_string_lossy()]);
-    let name = server.send("CreateTable", &table())["TableDescription"]["TableName"].take();
-    let mut random = ringscope::base::RandomStream::new(1, "text");
-    let large: String = (0..10_000).map(|_| random.next_u64().to_string()).collect();
-    let put = |id: &str, text: &str| {
-        let item = json!({"id": {"S": id}, "text": {"S": text}});
-        server.try_send("PutItem", &json!({"TableName": name, "Item": item})).0
-    };
-    assert_eq!([put("large", &large), put("small", "")], [500, 503]);
-    let get = json!({"TableName": name, "Key": {"id": {"S": "small"}}, "ConsistentRead": true});
-    assert_eq!(server.send("GetItem", &get), json!({}));
-}

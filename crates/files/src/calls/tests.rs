@@ -6,41 +6,7 @@ use ringscope_engine::base::Result;
 use ringscope_scenario::{Session, quoted};
 
 /// Uses every kind of command about tables.
-const SESSION: &str = r#"cluster nodes=4 n=3 seed=3
-call CreateTable '{"TableName":"Music","AttributeDefinitions":[{"AttributeName":"artist","AttributeType":"S"},{"AttributeName":"song","AttributeType":"N"},{"AttributeName":"year","AttributeType":"N"}],"KeySchema":[{"AttributeName":"artist","KeyType":"HASH"},{"AttributeName":"song","KeyType":"RANGE"}],"BillingMode":"PROVISIONED","ProvisionedThroughput":{"ReadCapacityUnits":3,"WriteCapacityUnits":4},"Tags":[{"Key":"k","Value":"v"}],"GlobalSecondaryIndexes":[{"IndexName":"by-year","KeySchema":[{"AttributeName":"year","KeyType":"HASH"}],"Projection":{"ProjectionType":"INCLUDE","NonKeyAttributes":["title"]},"ProvisionedThroughput":{"ReadCapacityUnits":1,"WriteCapacityUnits":2}}],"LocalSecondaryIndexes":[{"IndexName":"by-title","KeySchema":[{"AttributeName":"artist","KeyType":"HASH"},{"AttributeName":"year","KeyType":"RANGE"}],"Projection":{"ProjectionType":"ALL"}}]}'
-table Airports iata
-put Airports SEA '{"name":{"S":"Seattle\'s \\\\ \\"Tacoma\\""},"bytes":{"B":"AAH/"},"set":{"SS":["a","b"]}}'
-put Music 'Acme/7' '{"year":1999,"title":"$HOME `ls` !"}'
-put Music 'Acme/8' '{"year":1999}'
-put Airports ZRH '{"n":1}' if=absent
-put Airports ZRH '{"n":2}' if=absent
-update Airports ZRH 'SET n = n + 41, town = if_not_exists(city, "Zürich")' if='n < 5 AND attribute_exists(iata)'
-update Airports NEW 'ADD n 3'
-delete Airports SEA if='name = "other"'
-crash B
-delete Airports SEA old=true
-restart B
-run 1s
-index Airports by-n 'n:N'
-expire Airports until
-pitr Music on days=7
-backup Music as=before
-call UpdateTable '{"TableName":"Music","BillingMode":"PAY_PER_REQUEST"}'
-call BatchWriteItem '{"RequestItems":{"Airports":[{"PutRequest":{"Item":{"iata":{"S":"FCO"}}}},{"DeleteRequest":{"Key":{"iata":{"S":"NEW"}}}}]}}'
-call TransactWriteItems '{"ClientRequestToken":"t","TransactItems":[{"Put":{"TableName":"Airports","Item":{"iata":{"S":"OSL"}}}},{"Update":{"TableName":"Airports","Key":{"iata":{"S":"ZRH"}},"UpdateExpression":"SET n = n - :n","ConditionExpression":"n > :n","ExpressionAttributeValues":{":n":{"N":"1"}}}},{"Delete":{"TableName":"Music","Key":{"artist":{"S":"Acme"},"song":{"N":"8"}}}},{"ConditionCheck":{"TableName":"Airports","Key":{"iata":{"S":"FCO"}},"ConditionExpression":"attribute_exists(iata)"}}]}'
-call TransactGetItems '{"TransactItems":[{"Get":{"TableName":"Airports","Key":{"iata":{"S":"OSL"}}}},{"Get":{"TableName":"Airports","Key":{"iata":{"S":"ZRH"}}}}]}'
-query Music 'artist = "Acme" AND song BETWEEN 7 AND 9' limit=1 reverse=true
-query Music 'artist = "Acme" AND song > 7'
-query Airports 'iata = "ZRH"' consistent=true
-scan Airports segment=1/4
-scan Music index=by-year
-get Airports ZRH consistent=true
-split A from='B C'
-heal
-client2: put Airports AAA '{"n":1}'
-client2: put Airports BBB '{"n":2}'
-client2: put Airports AAA '{"n":3}'
-"#;
+const SESSION: &str = include_str!("session.txt");
 
 fn played(lines: &str) -> Session {
     let mut session = Session::default();
@@ -131,32 +97,19 @@ fn writes_of_the_loader_become_batches_of_distinct_items() {
     assert_eq!(operations, ["BatchWriteItem", "PutItem"]);
 }
 
-/// Checks the syntax of a program with its interpreter.
-fn check(command: &str, arguments: &[&str], program: Program, name: &str) -> String {
-    let text = script(program, &entries(&played(SESSION)));
-    let folder =
-        std::env::temp_dir().join(format!("ringscope-script-{}-{name}", std::process::id()));
-    std::fs::create_dir_all(&folder).expect("a folder");
-    let file = folder.join(name);
-    std::fs::write(&file, &text).expect("a file");
-    let done = std::process::Command::new(command).args(arguments).arg(&file).output();
-    let done = done.unwrap_or_else(|error| panic!("the tests need {command}: {error}"));
-    assert!(done.status.success(), "{}\n{text}", String::from_utf8_lossy(&done.stderr));
-    std::fs::remove_dir_all(&folder).expect("the folder");
-    text
-}
-
+/// `tests/clients/test_programs.py` lets their interpreters check the syntax.
 #[test]
-fn programs_have_valid_syntax() {
-    let cli = check("bash", &["-n"], Program::Cli, "session.sh");
+fn programs_write_values_as_their_languages_do() {
+    let entries = entries(&played(SESSION));
+    let cli = script(Program::Cli, &entries);
     assert!(cli.contains("call create-table --cli-input-json '{\"TableName\":\"Music\""));
     assert!(cli.contains(r#"{"S":"Seattle'\''s \\ \"Tacoma\""}"#), "{cli}");
     assert!(cli.contains("batch <<'JSON'\n{\"Airports\":["), "{cli}");
-    let python = check("python3", &["-m", "py_compile"], Program::Python, "session.py");
+    let python = script(Program::Python, &entries);
     assert!(python.contains("call(\"put_item\", **{\"TableName\": \"Airports\""));
     assert!(python.contains("{\"B\": base64.b64decode(\"AAH/\")}"));
     assert!(python.contains("\"ConsistentRead\": True"));
-    let javascript = check("node", &["--check"], Program::JavaScript, "session.mjs");
+    let javascript = script(Program::JavaScript, &entries);
     assert!(javascript.contains("await call(\"CreateBackup\", {\"TableName\": \"Music\""));
     assert!(javascript.contains("{\"B\": bytes(\"AAH/\")}"));
     assert!(javascript.contains("// at ") && javascript.contains(": crash B\n"));
