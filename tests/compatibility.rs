@@ -1,15 +1,20 @@
-//! Files, programs, lines and requests from the commits e3afa22, 59907c1c and 77c48607 and from each
-//! release, which every later version must open, run and answer. Later ones are in a folder with their name.
+//! Files, programs, lines and requests from the commits e3afa22, 59907c1c, 77c48607 and 08ea4a00 and
+//! from each release, which every later version must open, run and answer. Later ones are in a folder
+//! with their name.
 //!
 //! `docs/compatibility.md` lists the promises. Do not change a file in `tests/compatibility` to
 //! make a test pass: a later format gets files of its own beside the old ones.
 
 #![cfg(not(target_arch = "wasm32"))]
 
+#[path = "compatibility/08ea4a00/challenges.rs"]
+mod challenges_08ea4a00;
 #[path = "compatibility/cluster.rs"]
 mod cluster;
 #[path = "compatibility/commands.rs"]
 mod commands;
+#[path = "compatibility/08ea4a00/files.rs"]
+mod files_08ea4a00;
 #[path = "compatibility/0.2.0/files.rs"]
 mod files_0_2_0;
 #[path = "compatibility/0.3.0/files.rs"]
@@ -38,6 +43,8 @@ mod links;
 mod links_4;
 #[path = "compatibility/offered.rs"]
 mod offered;
+#[path = "compatibility/08ea4a00/page.rs"]
+mod page_08ea4a00;
 #[path = "compatibility/77c48607/page.rs"]
 mod page_77c48607;
 #[path = "compatibility/59907c1c/page_items.rs"]

@@ -71,7 +71,10 @@ impl Cluster<'_> {
     /// Returns the records of a table's stream, shard by shard.
     pub fn records(&mut self, table: &str) -> Vec<Value> {
         let table = self.send("DescribeTable", &json!({"TableName": table}));
-        let Some(arn) = table["Table"].get("LatestStreamArn") else { return Vec::new() };
+        table["Table"].get("LatestStreamArn").map_or(Vec::new(), |arn| self.records_of(arn))
+    }
+
+    pub fn records_of(&mut self, arn: &Value) -> Vec<Value> {
         let stream = self.send("DescribeStream", &json!({"StreamArn": arn}));
         let mut records = Vec::new();
         for shard in stream["StreamDescription"]["Shards"].as_array().expect("a list") {

@@ -10,7 +10,7 @@ import { createServer } from "node:http";
 import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import { address, closePages, launch, newPage, open, test } from "./support.mjs";
-import { command, newest } from "./page.mjs";
+import { command, newest, show as showTab } from "./page.mjs";
 
 const kept = (name, encoding) => readFile(new URL(`../compatibility/${name}`, import.meta.url), encoding);
 
@@ -272,24 +272,78 @@ test.main("a link of version 0.3.0 opens two configurations side by side", async
   assert.deepEqual(page.complaints, []);
 });
 
-test.main("links of commit 77c48607 show a solution, and two configurations side by side", async () => {
-  const [, , solution, sides] = JSON.parse(await kept("77c48607/page/links.json", "utf8"));
-  const page = await newPage(browser);
-  await open(page, solution.address);
-  await page.locator("#status", { hasText: solution.status }).waitFor();
-  await open(page, sides.address);
-  await page.locator("dialog[open]", { hasText: /r=1 w=1.*DynamoDB \(2022\)/s }).waitFor();
-  assert.deepEqual(await page.locator("dialog[open] option:checked").allTextContents(), ["Configuration 1", "Configuration 3"]);
+for (const [commit, configurations, points] of [
+  ["77c48607", ["Configuration 1", "Configuration 3"], "6 of 6 points"],
+  ["08ea4a00", ["Configuration 1", "Configuration 2"], "5 of 5 points"],
+]) {
+  test.main(`links of commit ${commit} show a solution, and two configurations side by side`, async () => {
+    const [, , solution, sides] = JSON.parse(await kept(`${commit}/page/links.json`, "utf8"));
+    const page = await newPage(browser);
+    await open(page, solution.address);
+    await page.locator("#status", { hasText: solution.status }).waitFor();
+    await open(page, sides.address);
+    await page.locator("dialog[open]", { hasText: /r=1 w=1.*DynamoDB \(2022\)/s }).waitFor();
+    assert.deepEqual(await page.locator("dialog[open] option:checked").allTextContents(), configurations);
+    assert.deepEqual(page.complaints, []);
+  });
+
+  test.main(`homework that commit ${commit} has stored keeps its points`, async () => {
+    const page = await newPage(browser);
+    await page.route("**/assignment.json", async (route) => route.fulfill({ body: await kept(`${commit}/homework/assignment.json`) }));
+    const storage = JSON.parse(await kept(`${commit}/homework/storage.json`, "utf8"));
+    await open(page);
+    await page.evaluate((storage) => Object.assign(localStorage, storage), storage);
+    await open(page, "?assignment=assignment.json");
+    await page.locator("#homework-score", { hasText: points }).waitFor();
+    assert.deepEqual(page.complaints, []);
+  });
+}
+
+/** Returns a tab with both storages as commit 08ea4a00 left them, and what they must give. */
+async function returningReader() {
+  const files = ["storage", "session-storage", "storage-expected"].map((name) => kept(`08ea4a00/page/${name}.json`, "utf8"));
+  const [local, session, expected] = (await Promise.all(files)).map((text) => JSON.parse(text));
+  const page = await newPage(browser, { isNew: true });
+  await page.goto(address("lecturers/"));
+  await page.evaluate(([local, session, path]) => {
+    Object.assign(localStorage, local);
+    // These keys name the path of the page, which was "/".
+    for (const [key, text] of Object.entries(session)) sessionStorage.setItem(key.replace(/(?<=tab|place)\//, path), text);
+  }, [local, session, new URL(address()).pathname]);
+  return { page, expected };
+}
+
+test.main("a tab of commit 08ea4a00 keeps its cluster, and its lesson opens", async () => {
+  const { page, expected } = await returningReader();
+  const { down, tables } = expected.session["#panel=item"];
+  await open(page, "#panel=item");
+  await page.locator("#item-rows", { hasText: "cora" }).waitFor();
+  await command(page, "nodes");
+  assert.deepEqual((await newest(page)).match(/^[A-Z](?= down)/gm), down);
+  for (const { id, port, v } of tables.Ferries) {
+    await command(page, `replicas Ferries ${id.S}`);
+    assert.match(await newest(page), new RegExp(`"port":"${port.S}","v":${v.N}`));
+  }
+  assert.doesNotMatch(await page.textContent("#item-rows"), /baltic/);
+
+  // The step is not promised, because a lesson can be rewritten.
+  await open(page, "?lesson=05-stale-read");
+  await page.waitForSelector("#lesson-title");
   assert.deepEqual(page.complaints, []);
 });
 
-test.main("homework that commit 77c48607 has stored keeps its points", async () => {
-  const page = await newPage(browser);
-  await page.route("**/assignment.json", async (route) => route.fulfill({ body: await kept("77c48607/homework/assignment.json") }));
-  const storage = JSON.parse(await kept("77c48607/homework/storage.json", "utf8"));
-  await open(page);
-  await page.evaluate((storage) => Object.assign(localStorage, storage), storage);
-  await open(page, "?assignment=assignment.json");
-  await page.locator("#homework-score", { hasText: "6 of 6 points" }).waitFor();
+test.main("a browser of commit 08ea4a00 keeps its theme and its drafts", async () => {
+  const { page, expected } = await returningReader();
+  const { code, lesson, assignment } = expected.drafts;
+  await open(page, "#panel=code");
+  assert.equal(await page.getAttribute("html", "data-theme"), expected.theme);
+  assert.equal(await page.inputValue("#code-text.pce-textarea"), code);
+  await showTab(page, "lessons");
+  await page.click("#write-lesson");
+  assert.equal(await page.inputValue("#lesson-text.pce-textarea"), lesson);
+  await page.click("#close-dialog");
+  await page.click("#open-assign");
+  await page.locator("#assigned li", { hasText: assignment.tasks[0] }).waitFor();
+  assert.equal(await page.inputValue("#assignment-title"), assignment.title);
   assert.deepEqual(page.complaints, []);
 });

@@ -27,11 +27,7 @@ impl Drop for Server {
 impl Server {
     /// Starts the program on a free port.
     pub fn start(arguments: &[&str]) -> Self {
-        Self::start_by(Command::new(env!("CARGO_BIN_EXE_ringscope")), arguments)
-    }
-
-    /// The same by a command that runs the program with its further arguments.
-    pub fn start_by(mut command: Command, arguments: &[&str]) -> Self {
+        let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
         command.args(["serve", "--port", "0"]).args(arguments).stdout(Stdio::piped());
         let mut child = command.spawn().expect("the program starts");
         let mut output = BufReader::new(child.stdout.take().expect("it was piped"));
@@ -61,7 +57,7 @@ impl Server {
 
     /// Sends lines of the scenario language.
     pub fn tell(&self, lines: &str) -> (u16, String) {
-        self.connect().post("/ringscope", "", lines)
+        self.connect().tell(lines)
     }
 }
 
@@ -84,6 +80,10 @@ impl Connection {
         (status.expect("a status"), String::from_utf8(body).expect("text"))
     }
 
+    pub fn tell(&mut self, lines: &str) -> (u16, String) {
+        self.post("/ringscope", "", lines)
+    }
+
     pub fn send(&mut self, operation: &str, input: &Value) -> (u16, Value) {
         self.send_as("any", "us-east-1", operation, input)
     }
@@ -96,8 +96,8 @@ impl Connection {
         operation: &str,
         input: &Value,
     ) -> (u16, Value) {
-        let is_of_streams =
-            ["DescribeStream", "GetShardIterator", "GetRecords"].contains(&operation);
+        let is_of_streams = ["ListStreams", "DescribeStream", "GetShardIterator", "GetRecords"]
+            .contains(&operation);
         let service = if is_of_streams { "DynamoDBStreams" } else { "DynamoDB" };
         let headers = format!(
             "Content-Type: application/x-amz-json-1.0\r\nX-Amz-Target: {service}_20120810.{operation}\r\n\

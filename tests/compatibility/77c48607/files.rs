@@ -21,7 +21,7 @@ fn expected(folder: &str, name: &str) -> Value {
     serde_json::from_str(&read(&format!("77c48607/{folder}/{name}"))).expect("JSON")
 }
 
-fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
+pub fn members(object: &Value) -> impl Iterator<Item = (&String, &Value)> {
     object.as_object().expect("an object").iter()
 }
 
@@ -31,7 +31,16 @@ fn pairs(list: &Value, [first, second]: [&str; 2]) -> Vec<String> {
     sorted(&entries.map(|entry| json!([entry[first], entry[second]])).collect())
 }
 
-fn assert_whole(cluster: &mut Cluster, tables: &Value, file: &str) {
+/// Reads the events of a stream in `streams.json`, whose keys are JSON themselves.
+pub fn by_item(items: &Value) -> BTreeMap<Vec<String>, Vec<Value>> {
+    let item = |(key, events): (&String, &Value)| {
+        let key: Value = serde_json::from_str(key).expect("JSON");
+        (sorted(&json!([key])), events.as_array().expect("a list").clone())
+    };
+    members(items).map(item).collect()
+}
+
+pub fn assert_whole(cluster: &mut Cluster, tables: &Value, file: &str) {
     let names: Value = members(tables).map(|(name, _)| name.as_str()).collect();
     assert_eq!(cluster.send("ListTables", &json!({}))["TableNames"], names, "{file}");
     for (name, expected) in members(tables) {
@@ -104,11 +113,7 @@ fn the_recordings_open_whole_with_their_streams() {
                 let event = json!([record["eventName"], change["NewImage"]["rev"]["N"]]);
                 found.entry(sorted(&json!([change["Keys"]]))).or_default().push(event);
             }
-            let item = |(key, events): (&String, &Value)| {
-                let key: Value = serde_json::from_str(key).expect("JSON");
-                (sorted(&json!([key])), events.as_array().expect("a list").clone())
-            };
-            assert_eq!(found, members(items).map(item).collect(), "{table} with {folder}");
+            assert_eq!(found, by_item(items), "{table} with {folder}");
         }
     }
 }

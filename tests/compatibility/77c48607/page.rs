@@ -2,6 +2,7 @@
 //! solution and to Side by side, and a student's stored work, need the page:
 //! `tests/e2e/compatibility.test.mjs`.
 
+use std::path::MAIN_SEPARATOR;
 use std::process::Command;
 
 use ringscope::scenario::command_line;
@@ -16,8 +17,10 @@ use super::links::{open, tables, verb};
 use super::storage::Browser;
 use super::{kept, read};
 
-fn expected(name: &str) -> Value {
-    serde_json::from_str(&read(&format!("77c48607/{name}"))).expect("JSON")
+const COMMIT: &str = "77c48607";
+
+fn expected(commit: &str, name: &str) -> Value {
+    serde_json::from_str(&read(&format!("{commit}/{name}"))).expect("JSON")
 }
 
 fn list(value: &Value) -> impl Iterator<Item = &Value> {
@@ -30,7 +33,7 @@ fn text(value: &Value) -> &str {
 
 #[test]
 fn exported_snapshots_have_their_items_indexes_and_backups() {
-    let expected = expected("snapshots/expected.json");
+    let expected = expected(COMMIT, "snapshots/expected.json");
     for mode in ["quorum", "leader"] {
         let file = kept(&format!("77c48607/snapshots/page-{mode}.ringscope"));
         let world = World::open(&std::fs::read(file).expect("it is there")).expect("whole").world;
@@ -49,7 +52,11 @@ fn exported_snapshots_have_their_items_indexes_and_backups() {
 
 #[test]
 fn links_to_runs_have_the_same_commands_and_results() {
-    let links = expected("page/links.json");
+    assert_links_run(COMMIT);
+}
+
+pub fn assert_links_run(commit: &str) {
+    let links = expected(commit, "page/links.json");
     let runs: Vec<_> = list(&links).filter(|link| link["kind"] == "run").collect();
     assert_eq!(runs.len(), 2);
     for link in runs {
@@ -69,8 +76,12 @@ fn links_to_runs_have_the_same_commands_and_results() {
 
 #[test]
 fn a_browser_keeps_its_snapshots_and_stars() {
-    let browser = Browser::open("77c48607/page/storage.json");
-    let progress = read("77c48607/page/progress.csv");
+    assert_browser_keeps_work(COMMIT);
+}
+
+pub fn assert_browser_keeps_work(commit: &str) {
+    let browser = Browser::open(&format!("{commit}/page/storage.json"));
+    let progress = read(&format!("{commit}/page/progress.csv"));
     let challenges = progress.lines().skip(1).filter_map(|line| line.split(',').next());
     assert_eq!(Record::table(&browser, challenges), progress);
 
@@ -79,23 +90,30 @@ fn a_browser_keeps_its_snapshots_and_stars() {
         let opened = World::open(&store.get(&entry.id).expect("its bytes")).expect("whole");
         (entry.name, tables(&opened.world))
     });
-    let expected = expected("page/storage-expected.json");
+    let expected = expected(commit, "page/storage-expected.json");
     assert_eq!(Value::Object(snapshots.collect()), expected["snapshots"]);
 }
 
 #[test]
 fn students_keep_their_values_and_their_points() {
-    let assignment = Assignment::parse(&read("77c48607/homework/assignment.json")).expect("whole");
-    for student in list(&expected("homework/expected.json")) {
+    assert_homework_stays(COMMIT, |n, key| format!("N = {n}, how many replicas must store {key}?"));
+}
+
+/// `question` returns a sentence of the lesson with a student's values.
+pub fn assert_homework_stays(commit: &str, question: fn(&Value, &str) -> String) {
+    let assignment =
+        Assignment::parse(&read(&format!("{commit}/homework/assignment.json"))).expect("whole");
+    for student in list(&expected(commit, "homework/expected.json")) {
         let lesson = assignment.tasks[0].text_for(text(&student["student"])).expect("a lesson");
         let (n, key) = (&student["values"]["n"], text(&student["values"]["key"]));
-        assert!(
-            lesson.contains(&format!("N = {n}, how many replicas must store {key}?")),
-            "{lesson}"
-        );
+        assert!(lesson.contains(&question(n, key)), "{lesson}");
     }
     let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
     command.args(["grade", "assignment.json", "submissions", "--csv"]);
-    let output = command.current_dir(kept("77c48607/homework")).output().expect("it starts");
-    assert_eq!(String::from_utf8_lossy(&output.stdout), read("77c48607/homework/grades.csv"));
+    let output =
+        command.current_dir(kept(&format!("{commit}/homework"))).output().expect("it starts");
+    // The column `file` has paths of this system.
+    let grades = read(&format!("{commit}/homework/grades.csv"))
+        .replace("submissions/", &format!("submissions{MAIN_SEPARATOR}"));
+    assert_eq!(String::from_utf8_lossy(&output.stdout), grades);
 }
