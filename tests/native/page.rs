@@ -56,6 +56,8 @@ impl Drop for Running {
 
 fn folder(name: &str) -> PathBuf {
     let folder = std::env::temp_dir().join(format!("ringscope-{name}-{}", std::process::id()));
+    // An earlier run can have had the same process id.
+    drop(fs::remove_dir_all(&folder));
     fs::create_dir_all(&folder).expect("a folder");
     fs::write(folder.join("page.html"), PAGE).expect("a file");
     folder

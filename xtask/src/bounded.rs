@@ -25,7 +25,7 @@ pub fn wait(child: &mut Child, limit: Duration) -> io::Result<Option<ExitStatus>
 /// processes that it started, and tries once more.
 pub fn run(command: &mut Command, limit: Duration) -> Result<()> {
     #[cfg(unix)]
-    // In a process group of its own, so that `kill` below also reaches the processes that it
+    // In a process group of its own, so that `kill_all` also reaches the processes that it
     // starts.
     command.process_group(0);
     for _ in 0..2 {
@@ -34,11 +34,19 @@ pub fn run(command: &mut Command, limit: Duration) -> Result<()> {
             Some(status) => return succeeded(command, status),
             None => println!("Killed: no result after {} s", limit.as_secs()),
         }
-        let group = format!("-{}", child.id());
-        Command::new("kill").args(["-9", "--", &group]).status().context("killing it")?;
+        kill_all(&child).context("killing it")?;
         child.wait()?;
     }
     bail!("`{}` hung twice", display(command))
+}
+
+fn kill_all(child: &Child) -> io::Result<ExitStatus> {
+    let id = child.id();
+    if cfg!(windows) {
+        Command::new("taskkill").args(["/T", "/F", "/PID", &id.to_string()]).status()
+    } else {
+        Command::new("kill").args(["-9", "--", &format!("-{id}")]).status()
+    }
 }
 
 #[cfg(test)]
@@ -47,11 +55,15 @@ mod tests {
 
     #[test]
     fn a_command_that_hangs_is_ended_with_what_it_started() {
-        let run = |program: &str, seconds: u64| {
-            run(Command::new("sh").args(["-c", program]), Duration::from_secs(seconds))
+        let [shell, option, endless] = match cfg!(windows) {
+            true => ["cmd", "/C", "for /L %i in (0,0,1) do @rem"],
+            false => ["sh", "-c", "sleep 1000 & wait"],
         };
-        assert!(run("true", 1000).is_ok());
-        assert!(run("false", 1000).unwrap_err().to_string().contains("failed"));
-        assert!(run("sleep 1000 & wait", 0).unwrap_err().to_string().contains("hung"));
+        let run = |program: &str, seconds: u64| {
+            run(Command::new(shell).args([option, program]), Duration::from_secs(seconds))
+        };
+        assert!(run("exit 0", 1000).is_ok());
+        assert!(run("exit 1", 1000).unwrap_err().to_string().contains("failed"));
+        assert!(run(endless, 0).unwrap_err().to_string().contains("hung"));
     }
 }

@@ -65,11 +65,12 @@ mod tests {
             let (server, lock) = prepare(&project, 0, build).unwrap();
             (client(server), lock)
         };
-        let (first, _lock) = play("first");
-        let (second, _lock) = play("second");
+        let (first, first_lock) = play("first");
+        let (second, second_lock) = play("second");
         page::empty_dist(&project).unwrap();
         assert!(first("/").ends_with("\r\n\r\nfirst"));
         assert!(second("/").ends_with("\r\n\r\nsecond"));
+        drop((first_lock, second_lock));
         fs::remove_dir_all(&project.root).unwrap();
     }
 }

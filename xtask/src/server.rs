@@ -47,6 +47,8 @@ impl Server {
                     return Ok(Server { listener, site, port });
                 }
                 Err(error) if error.kind() == ErrorKind::AddrInUse => {}
+                // Windows reserves ranges of ports, for example for Hyper-V.
+                Err(error) if cfg!(windows) && error.kind() == ErrorKind::PermissionDenied => {}
                 Err(error) => {
                     return Err(error)
                         .with_context(|| format!("port {port}: choose one by --port"));

@@ -91,7 +91,8 @@ fn run(server: &Server, seed: u64, work: Work, has_faults: bool) -> (Vec<Vec<Acc
         for history in 0..HISTORIES {
             client.keys = keys(history);
             if number == 0 && has_faults {
-                server.tell(FAULTS[client.random.below(FAULTS.len() as u64) as usize]);
+                // Thousands of new connections could use up the ports of Windows and macOS.
+                client.connection.tell(FAULTS[client.random.below(FAULTS.len() as u64) as usize]);
             }
             // The first round about an item is a case of its own. Half of the items have had it.
             if number == 0 && history % 2 == 1 {

@@ -40,14 +40,14 @@ fn name_preview(folder: &Path, site: &str) -> Result<()> {
     Ok(())
 }
 
-/// Returns all files below a folder, relative to it and sorted.
+/// Returns all files below a folder, relative to it and sorted, except those of macOS's Finder.
 pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     fn walk(root: &Path, folder: &Path, found: &mut Vec<PathBuf>) -> Result<()> {
         for entry in fs::read_dir(folder).with_context(|| format!("reading {folder:?}"))? {
             let path = entry?.path();
             if path.is_dir() {
                 walk(root, &path, found)?;
-            } else {
+            } else if !path.ends_with(".DS_Store") {
                 found.push(path.strip_prefix(root)?.to_owned());
             }
         }

@@ -212,8 +212,9 @@ mod tests {
         let file = write(&places[0], b"one").expect("it was first");
         let error = write(&places[1], b"other").expect_err("it was second");
         assert!(error.message.contains("another ringscope"), "{error}");
-        assert_eq!(fs::read(&path).expect("it is there"), b"one");
+        // Windows lets no other handle read a locked file.
         drop(file);
+        assert_eq!(fs::read(&path).expect("it is there"), b"one");
     }
 
     #[test]

@@ -162,6 +162,8 @@ fn a_failed_write_is_tried_again_later_with_the_whole_state() {
     let mut world = world();
     let mut state = StateFile::create(&path, &mut world).expect("it can be written");
     ask(&mut world, &mut state, "CreateTable", TABLE);
+    // Some file systems of Windows cannot remove a folder with an open file.
+    state.file = tempfile::tempfile().expect("it can be made");
     fs::remove_dir_all(&folder).expect("it is there");
     state.is_torn = true;
     let first = state.flush(&mut world, 1).expect_err("there is no folder");
@@ -201,7 +203,10 @@ fn a_file_that_is_replaced_in_the_background_has_all_later_writes() {
         if number % 50 == 49 {
             // If the process were killed here, the file would lead to the same run.
             let copy = file("beside-copy");
-            fs::copy(&path, &copy).expect("it is there");
+            // Windows lets no other handle read a locked file.
+            state.file.unlock().expect("it is locked");
+            fs::write(&copy, fs::read(&path).expect("it is there")).expect("it can be written");
+            state.file.try_lock().expect("it is unlocked");
             let mut again = opened(&copy);
             again.run_until(VirtualTime(world.now().0 + 5_000_000));
             let mut world = world.clone();
