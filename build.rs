@@ -46,8 +46,8 @@ fn main() {
     let is_wanted = built.is_some() || env::var_os("CARGO_FEATURE_PAGE").is_some();
     if !is_wanted && !is_installed_from(Path::new(&root)) {
         return advise(
-            "build it with `--features page`, or build the page alone by `cargo xtask dist`, and pass \
-             `--page dist/ringscope.html`",
+            "run `cargo xtask play`, which builds the page and serves it. To put the page into this \
+             program, run `cargo build --features page`, or pass a release's `--page ringscope.html`",
         );
     }
     let page = match built {
