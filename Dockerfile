@@ -4,7 +4,7 @@ FROM rust:1.95-slim-trixie AS build
 RUN rustup target add wasm32-unknown-unknown
 WORKDIR /source
 COPY . .
-RUN cargo install --locked --path . --features page --root /installed
+RUN cargo install --locked --path . --profile dist --features page --root /installed
 
 # The C library of the same Debian release as above, without a shell or a package manager.
 FROM gcr.io/distroless/cc-debian13:nonroot

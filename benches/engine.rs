@@ -1,6 +1,6 @@
 //! Benchmarks of the engine, native and on one core. Prints one JSON line per row.
 //!
-//! `cargo bench --bench engine -- [ROW…]` measures the rows named, or all. Each value is the median
+//! `cargo bench -p ringscope --bench engine -- [ROW…]` measures the rows named, or all. Each value is the median
 //! of several runs, with the least and the greatest beside it. Wall time is read here and nowhere
 //! in the engine.
 

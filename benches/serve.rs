@@ -1,7 +1,7 @@
 //! Benchmarks of DynamoDB's protocol, for `ringscope serve` and other servers. Prints one JSON line
 //! per row.
 //!
-//! `cargo bench --bench serve -- [ROW…]` measures the rows named, or all. Each server is a process
+//! `cargo bench -p ringscope --bench serve -- [ROW…]` measures the rows named, or all. Each server is a process
 //! of its own, with 16 connections that have one request outstanding each. The servers take turns,
 //! so that other work on the machine affects all of them. The client writes to plain sockets,
 //! because an HTTP client would be slower than the servers.

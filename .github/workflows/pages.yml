@@ -33,9 +33,9 @@ jobs:
       - uses: actions/cache@v5
         with:
           path: ~/.cache/ringscope/tools
-          key: tools-${{ runner.os }}-${{ hashFiles('xtask/src/setup.rs') }}
+          key: tools-${{ runner.os }}-${{ hashFiles('xtask/src/setup/*') }}
       - id: site
-        uses: actions/configure-pages@v5
+        uses: actions/configure-pages@v6
       - run: cargo xtask dist
         env:
           RINGSCOPE_SITE: ${{ steps.site.outputs.base_url }}

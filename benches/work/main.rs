@@ -1,6 +1,6 @@
 //! Benchmarks in instructions, which repeat where times vary. Prints one JSON line per row.
 //!
-//! `cargo bench --bench work -- [ROW…]` runs this program again under
+//! `cargo bench -p ringscope --bench work -- [ROW…]` runs this program again under
 //! Valgrind's Callgrind for each job and size. The profiles stay in `target/tmp`.
 
 mod jobs;

@@ -6,8 +6,8 @@
 // parts of the page arrive late. RINGSCOPE_SIZES lists the sizes of the tests to run:
 //
 //   size        written as   runs
-//   main        test.main    in `cargo xtask test`, on the page of `play`, and again on the published page
-//   published   test         in `cargo xtask test --published`
+//   main        test.main    in `cargo xtask test`, on the page of `play`, and with the next size
+//   published   test         in `.ci/run` and `cargo xtask test --published`, on the published page
 //   long        test.long    in `cargo xtask test --long`
 
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";

@@ -44,7 +44,7 @@ fn each_line_fits_the_repository_and_the_other_lines() {
     for source in sources.split(' ') {
         assert!(is_in_context(source), "{source}");
     }
-    let root = next("RUN cargo install --locked --path . --features page --root ");
+    let root = next("RUN cargo install --locked --path . --profile dist --features page --root ");
     assert!(MANIFEST.contains("\npage = ["));
 
     // The program does not start with an older C library than it was linked with.

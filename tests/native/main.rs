@@ -1,7 +1,5 @@
 //! Tests of the library and the command line, in a single program: each further one would link the
 //! engine again.
-//!
-//! `tests/browser.rs` runs in a browser.
 
 #![cfg(not(target_arch = "wasm32"))]
 
@@ -9,7 +7,6 @@ mod airports;
 mod allocation;
 mod campaign;
 mod cli;
-mod determinism;
 mod dockerfile;
 mod endings;
 mod endpoint;

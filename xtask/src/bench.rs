@@ -4,9 +4,9 @@
 //! measure, in programs that print one JSON line per row, `{"row", "value", "unit"}`, optionally
 //! with `"spread": [low, high]`:
 //!
-//! - [`Source::Engine`]: `cargo bench --bench engine -- ROW…` (`benches/engine.rs`, native);
-//! - [`Source::Work`]: `cargo bench --bench work -- ROW…` (`benches/work`, needs Valgrind);
-//! - [`Source::Serve`]: `cargo bench --bench serve -- ROW…` (`benches/serve.rs`, on Linux);
+//! - [`Source::Engine`]: `cargo bench -p ringscope --bench engine -- ROW…` (`benches/engine.rs`, native);
+//! - [`Source::Work`]: `cargo bench -p ringscope --bench work -- ROW…` (`benches/work`, needs Valgrind);
+//! - [`Source::Serve`]: `cargo bench -p ringscope --bench serve -- ROW…` (`benches/serve.rs`, on Linux);
 //! - [`Source::Browser`]: `tests/e2e/bench.mjs ROW…` on the engine alone (`benches/browser.rs`);
 //! - [`Source::Api`]: the same script on the JavaScript API alone;
 //! - [`Source::Page`]: the same script on the built page, in headless Chromium.
@@ -175,11 +175,14 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
 }
 
 fn measure(project: &Project, options: &Options, source: Source, rows: &[&str]) -> Result<String> {
+    // With all packages, their tests would switch on the engine's slow feature `mutations`.
+    let bench =
+        |name| project.cargo(["bench", "--quiet", "--package=ringscope", "--bench", name, "--"]);
     match source {
-        Engine => output(project.cargo(["bench", "--quiet", "--bench", "engine", "--"]).args(rows)),
-        Work => output(project.cargo(["bench", "--quiet", "--bench", "work", "--"]).args(rows)),
+        Engine => output(bench("engine").args(rows)),
+        Work => output(bench("work").args(rows)),
         Serve => {
-            let mut bench = project.cargo(["bench", "--quiet", "--bench", "serve", "--"]);
+            let mut bench = bench("serve");
             bench.args(rows);
             if rows.iter().any(|row| row.ends_with("dynoxide")) {
                 bench.env("DYNOXIDE", setup::dynoxide(project)?);

@@ -26,6 +26,7 @@ use anyhow::{Context, Result};
 use flate2::Compression;
 use flate2::write::GzEncoder;
 use serde_json::json;
+use std::env;
 use std::env::consts::EXE_SUFFIX;
 use std::fs::File;
 use std::path::{Path, PathBuf};
@@ -113,7 +114,7 @@ fn build_wheel(
 ) -> Result<PathBuf> {
     let mut maturin = project.command(python.with_file_name("maturin"));
     // With `--target` the program has a folder of its own, and does not replace the one without a page.
-    maturin.args(["build", "--release", "--target", host, "--out"]).arg(folder);
+    maturin.args(["build", "--profile=dist", "--target", host, "--out"]).arg(folder);
     if cfg!(target_os = "linux") {
         maturin.args(["--zig", "--compatibility=manylinux2014"]);
     }
@@ -132,7 +133,14 @@ fn pack_for_npm(project: &Project, folder: &Path, program: &Path, contents: &Pat
             project.command("npm").args(arguments).arg("--loglevel=error").current_dir(contents),
         )
     };
-    let pack = |folder: &Path| npm(&["pack", "--pack-destination", &folder.to_string_lossy()]);
+    let pack = |folder: &Path| {
+        // Trusted publishing accepts only packages that name the repository of the workflow.
+        if let Ok(repository) = env::var("GITHUB_REPOSITORY") {
+            let url = format!("repository.url=git+https://github.com/{repository}.git");
+            npm(&["pkg", "set", "repository.type=git", &url])?;
+        }
+        npm(&["pack", "--pack-destination", &folder.to_string_lossy()])
+    };
     let begin = |files: &[&str]| {
         empty(contents)?;
         files.iter().chain(&TEXTS).try_for_each(|it| copy(&project.at(it), &contents.join(it)))

@@ -1,7 +1,7 @@
 //! Writes a history of clients on one register, and times its verdict:
 //!
 //! ```sh
-//! cargo run --release -p ringscope-linearizability --example speed -- \
+//! cargo run --profile dist -p ringscope-linearizability --example speed -- \
 //!     clients=20 operations=10000 values=5 unknown=2 stale=1 seed=1 file=history.log
 //! ```
 //!

@@ -37,14 +37,14 @@ const NAMES: &str =
 /// Lets cargo name the files that it has built, and print the compiler's errors as usual.
 const MESSAGES: &str = "--message-format=json-render-diagnostics";
 
-/// Cargo's options for [`Build::Quick`]. The packages and the test decide the features of the
+/// Cargo's options for code in wasm32. The packages and the test decide the features of the
 /// dependencies, so page, JavaScript API and test all name them, and share one build of those.
-pub const QUICK: [&str; 5] = [
-    "--profile=quick",
+pub const IN_WASM: [&str; 5] = [
     "--target=wasm32-unknown-unknown",
     "--package=ringscope",
     "--package=ringscope-js",
-    "--test=browser",
+    "--package=ringscope-scenario",
+    "--test=determinism",
 ];
 
 /// esbuild's options for a bundle of a library, which the page loads as a classic script.
@@ -150,11 +150,11 @@ pub fn build_api_alone(project: &Project) -> Result<PathBuf> {
 }
 
 /// Builds the JavaScript API: the files of `www/api`, and the engine that they import.
-fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
+pub fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
     if how == Build::Release {
         build_module(
             project,
-            ["--profile=release", "--package=ringscope-js", "--bin=ringscope-js"],
+            ["--profile=dist", "--package=ringscope-js", "--bin=ringscope-js"],
             folder,
         )?;
         optimise(project, folder, Goal::Fast)?;
@@ -172,8 +172,8 @@ fn build_module(project: &Project, what: [&str; 3], folder: &Path) -> Result<()>
 
 /// Does the same for a program of [`Build::Quick`].
 fn build_quickly(project: &Project, program: &str, folder: &Path) -> Result<()> {
-    let mut cargo = project.cargo(["build", MESSAGES, "--bin", program]);
-    bind(&mut Bindgen::new(), &run_cargo(cargo.args(QUICK), program)?, folder)
+    let mut cargo = project.cargo(["build", "--profile=quick", MESSAGES, "--bin", program]);
+    bind(&mut Bindgen::new(), &run_cargo(cargo.args(IN_WASM), program)?, folder)
 }
 
 /// Compiles one target for wasm32 and returns the path of its file. `options` are passed to `cargo
@@ -228,9 +228,11 @@ fn write_editor(project: &Project, folder: &Path) -> Result<()> {
     let licence = read_text(&project.at("node_modules/prism-code-editor/LICENSE"))?;
     let mut esbuild = project.command("esbuild");
     esbuild.args(["www/editor/editor.js", "www/editor/editor.css"]).args(STANDALONE);
-    esbuild.arg(format!("--banner:js=/* prism-code-editor\n{licence}*/"));
     esbuild.arg(format!("--outdir={}", folder.display()));
-    prepare(&mut esbuild).context("esbuild failed on the code editor")
+    prepare(&mut esbuild).context("esbuild failed on the code editor")?;
+    // Not by `--banner`: on Windows esbuild is a batch file, whose arguments can have only one line.
+    let script = folder.join("editor.js");
+    hosts::write(&script, &format!("/* prism-code-editor\n{licence}*/\n{}", read_text(&script)?))
 }
 
 #[derive(Clone, Copy, Debug)]

@@ -1,12 +1,13 @@
 //! Runs steps at the same time, each in a process of its own, whose output is printed when the step
 //! ends.
 
+use super::plan::{Lane, Run, Step};
 use super::skipped;
-use super::steps::{Lane, Run, Step};
 use crate::bounded;
 use crate::project::Project;
 use crate::table;
 use anyhow::{Context, Result};
+use std::env::consts::EXE_EXTENSION;
 use std::fs::{self, File};
 use std::io::{self, Write};
 use std::path::Path;
@@ -39,7 +40,7 @@ pub fn run(
     let folder = project.at("target/test");
     fs::create_dir_all(&folder).with_context(|| format!("making {folder:?}"))?;
     // A copy, because a step that builds this program again replaces the original.
-    let program = folder.join("xtask");
+    let program = folder.join("xtask").with_extension(EXE_EXTENSION);
     let this = std::env::current_exe().context("finding this program")?;
     fs::copy(&this, &program).with_context(|| format!("copying {this:?}"))?;
     let ended = Ended::default();
@@ -81,7 +82,7 @@ fn run_step(project: &Project, program: &Path, step: &'static Step, ended: &Ende
         let ended = ended.lock().expect("a lane does not panic");
         ended.iter().any(|(name, outcome, _)| *name == needed && *outcome != StepResult::Passed)
     };
-    let outcome = if step.needs.is_some_and(has_failed) {
+    let outcome = if step.after.is_some_and(has_failed) {
         StepResult::NotRun
     } else {
         println!("── {} started: {}", step.name, step.what);

@@ -4,12 +4,13 @@
 //! | run | steps | for |
 //! |---|---|---|
 //! | `--quick` | formatting, lints, unit and golden tests, a first visit of the page | each edit |
-//! | without an option | all checks of the source, and each feature's main way on the page of `play` | each commit |
-//! | `--published` | the builds that are published: all tests of the page in three browsers, the program, the documentation | each push, with the run above: `.ci/run` |
-//! | `--long` | the slowest tests, soaks, campaigns over many seeds | each release |
+//! | without an option | `cargo test`, lints, SDKs, wasm32, and each feature's main way on the page of `play` | each commit |
+//! | `--ci` | lints, SDKs, wasm32, a first visit of that page, and the published page in three browsers | `.ci/run`, after `cargo test` |
+//! | `--published` | the builds that are published: the page, the JavaScript API, the program, the documentation | changes of these builds |
+//! | `--long` | the last three of these, the slowest tests, soaks, campaigns over many seeds | each release |
 //! | `--packages` | each package, built and installed outside the checkout | each release |
 //!
-//! Two steps run at the same time, one from each [`steps::Lane`]: half of the work, such as linking
+//! Two steps run at the same time, one from each [`plan::Lane`]: half of the work, such as linking
 //! with LTO, uses only one core, or waits for a browser. After a failed step, the others still run,
 //! except those that need it.
 
@@ -17,27 +18,31 @@ mod lanes;
 mod lint;
 mod outside;
 mod packages;
+mod plan;
 mod skipped;
 mod steps;
 
-use crate::page::Build;
 use crate::project::Project;
-use crate::setup;
+use crate::setup::Need;
 use anyhow::{Result, bail};
 use clap::Args;
+use std::collections::BTreeSet;
 use std::time::Instant;
 
-use steps::{Run, STEPS, Step};
+use plan::{Run, STEPS, Step};
 
 #[derive(Args)]
 pub struct Options {
     /// Run only what an edit needs: formatting, lints, unit and golden tests, a first visit of the page
     #[arg(long, group = "run")]
     quick: bool,
-    /// Test the published builds instead: the page in three browsers, the program, the documentation
+    /// Run what CI adds to `cargo test`: lints, SDKs, wasm32, the published page in three browsers
+    #[arg(long, group = "run")]
+    ci: bool,
+    /// Test the published builds instead: the page, the JavaScript API, the program, the documentation
     #[arg(long, group = "run")]
     published: bool,
-    /// Run what takes long instead: the slowest tests, soaks, campaigns over many seeds
+    /// Run what takes long instead: optimised builds, the slowest tests, soaks, campaigns over many seeds
     #[arg(long, group = "run")]
     long: bool,
     /// Build and install the packages instead
@@ -54,8 +59,7 @@ pub struct Options {
 pub fn run(project: &Project, options: &Options) -> Result<()> {
     let steps = chosen(options)?;
     let start = Instant::now();
-    let is_published = steps.iter().any(|step| step.runs[0] >= Run::Published);
-    setup::for_tests(project, if is_published { Build::Release } else { Build::Quick })?;
+    needs(&steps).into_iter().try_for_each(|need| need.install(project))?;
     if let [step] = steps[..] {
         return skipped::report((step.run)(project));
     }
@@ -71,6 +75,10 @@ pub fn run(project: &Project, options: &Options) -> Result<()> {
     )
 }
 
+fn needs(steps: &[&Step]) -> BTreeSet<Need> {
+    steps.iter().flat_map(|step| step.needs).copied().collect()
+}
+
 fn chosen(options: &Options) -> Result<Vec<&'static Step>> {
     for name in options.only.iter().chain(&options.skip) {
         if !STEPS.iter().any(|step| step.name == name) {
@@ -80,6 +88,7 @@ fn chosen(options: &Options) -> Result<Vec<&'static Step>> {
     }
     let run = match options {
         Options { quick: true, .. } => Run::Quick,
+        Options { ci: true, .. } => Run::Ci,
         Options { published: true, .. } => Run::Published,
         Options { long: true, .. } => Run::Long,
         Options { packages: true, .. } => Run::Packages,
@@ -108,20 +117,45 @@ mod tests {
         options: Options,
     }
 
-    fn names(line: &str) -> Result<Vec<&'static str>> {
+    fn steps(line: &str) -> Result<Vec<&'static Step>> {
         let line = Line::try_parse_from(["test"].into_iter().chain(line.split_whitespace()))?;
-        Ok(chosen(&line.options)?.iter().map(|step| step.name).collect())
+        chosen(&line.options)
+    }
+
+    fn names(line: &str) -> Result<Vec<&'static str>> {
+        Ok(steps(line)?.iter().map(|step| step.name).collect())
     }
 
     #[test]
     fn steps_are_chosen_in_their_order() {
         assert_eq!(names("--only e2e,fmt").unwrap(), ["fmt", "e2e"]);
         assert_eq!(names("--only e2e,fmt --skip e2e").unwrap(), ["fmt"]);
-        assert_eq!(names("--quick --skip unit").unwrap()[..2], ["fmt", "lint"]);
+        assert_eq!(names("--quick --skip unit").unwrap()[..2], ["fmt", "xtask"]);
         assert!(names("--only fmt --skip fmt").is_err());
         assert!(names("--quick --long").is_err());
         let error = names("--only format").unwrap_err().to_string();
         assert!(error.contains("fmt, unit"), "{error}");
+    }
+
+    #[test]
+    fn a_step_asks_only_for_its_own_tools() {
+        assert_eq!(
+            needs(&steps("--only fmt,native,tidy,release").unwrap()),
+            [Need::Rustfmt].into()
+        );
+        assert!(!needs(&steps("").unwrap()).contains(&Need::OtherBrowsers));
+    }
+
+    #[test]
+    fn a_pull_request_gets_each_check_of_a_commit_and_of_the_published_builds() {
+        let workflow = include_str!("../../../.github/workflows/test.yml");
+        let ci = names("--ci").unwrap();
+        let is_run =
+            |name: &&str| ci.contains(name) || workflow.contains(&format!("--only {name}\n"));
+        let all = [names("").unwrap(), names("--published").unwrap()].concat();
+        let others: Vec<_> = all.into_iter().filter(|name| !is_run(name)).collect();
+        // `.ci/run` begins with `cargo test`, and `e2e-all` has the tests of `e2e`.
+        assert_eq!(others, ["native", "e2e"]);
     }
 
     #[test]

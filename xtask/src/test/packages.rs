@@ -57,6 +57,8 @@ fn use_from_npm(project: &Project, outside: &Outside, package: &OsStr) -> Result
     let app = outside.at("app");
     copy(&project.at("tests/packages/app"), &app)?;
     let mut install = outside.command("npm");
+    // npm 12 refuses a git URL without this setting. Versions that do not know it ignore the variable.
+    install.env("npm_config_allow_git", "all");
     run(install.args(["install", "--no-audit", "--no-fund"]).arg(package).current_dir(&app))?;
     test(project, e2e::node(project, &app)?, "npm.mjs")
 }
@@ -142,7 +144,7 @@ pub fn docker(project: &Project) -> Result<()> {
     if probe(project.command("docker").args(version)).is_some() {
         return test(project, project.command("node"), "docker.mjs");
     }
-    run(&mut project.cargo(["test", "--workspace", "--test=native", "dockerfile::"]))?;
+    run(&mut project.cargo(["test", "--test=native", "dockerfile::"]))?;
     Err(Skipped("no Docker engine answers, so the Dockerfile was only read").into())
 }
 

@@ -30,7 +30,7 @@ use crate::stream::Undecided;
 use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
-/// (`tests/native/determinism.rs` checks that): an engine with another tag reads only the data.
+/// (the test `determinism` checks that): an engine with another tag reads only the data.
 pub const EXACT_TAG: u32 = 16;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or

@@ -1,12 +1,16 @@
-//! The same run gives the same digests, natively. `tests/browser.rs` checks the same in a browser.
+//! The same run gives the same digests, natively and in wasm32. `cargo xtask test --only wasm` runs the
+//! first test in a browser.
 
-#[path = "../determinism/mod.rs"]
 mod runs;
 
-use ringscope::base::Digest;
-use ringscope::sim::EXACT_TAG;
+use ringscope_engine::base::Digest;
+use ringscope_engine::sim::EXACT_TAG;
 
-#[test]
+#[cfg(target_arch = "wasm32")]
+wasm_bindgen_test::wasm_bindgen_test_configure!(run_in_browser);
+
+#[cfg_attr(target_arch = "wasm32", wasm_bindgen_test::wasm_bindgen_test)]
+#[cfg_attr(not(target_arch = "wasm32"), test)]
 fn runs_have_their_digests() {
     let all = |digests: fn(&runs::Run) -> (String, String)| {
         runs::RUNS.iter().map(|run| (run.name, digests(run))).collect::<Vec<_>>()

@@ -3,7 +3,7 @@
 //! A change of the engine that alters events, or how they are encoded, changes these digests. Then
 //! take the new ones from the failing test, and say why in the commit.
 
-use ringscope::scenario::Session;
+use ringscope_scenario::Session;
 
 /// A scenario, and the digests of its trace and its state at the end.
 pub struct Run {
