@@ -272,9 +272,10 @@ test.main("a link of version 0.3.0 opens two configurations side by side", async
   assert.deepEqual(page.complaints, []);
 });
 
-for (const [commit, configurations, points] of [
-  ["77c48607", ["Configuration 1", "Configuration 3"], "6 of 6 points"],
-  ["08ea4a00", ["Configuration 1", "Configuration 2"], "5 of 5 points"],
+for (const [commit, names, configurations, points] of [
+  ["77c48607", /r=1 w=1.*DynamoDB \(2022\)/s, ["Configuration 1", "Configuration 3"], "6 of 6 points"],
+  // This link has only two configurations, so the dialog offers no choice.
+  ["08ea4a00", /Dynamo \(2007\).*DynamoDB \(2022\)/s, [], "5 of 5 points"],
 ]) {
   test.main(`links of commit ${commit} show a solution, and two configurations side by side`, async () => {
     const [, , solution, sides] = JSON.parse(await kept(`${commit}/page/links.json`, "utf8"));
@@ -282,7 +283,7 @@ for (const [commit, configurations, points] of [
     await open(page, solution.address);
     await page.locator("#status", { hasText: solution.status }).waitFor();
     await open(page, sides.address);
-    await page.locator("dialog[open]", { hasText: /r=1 w=1.*DynamoDB \(2022\)/s }).waitFor();
+    await page.locator("dialog[open]", { hasText: names }).waitFor();
     assert.deepEqual(await page.locator("dialog[open] option:checked").allTextContents(), configurations);
     assert.deepEqual(page.complaints, []);
   });
@@ -324,7 +325,7 @@ test.main("a tab of commit 08ea4a00 keeps its cluster, and its lesson opens", as
     await command(page, `replicas Ferries ${id.S}`);
     assert.match(await newest(page), new RegExp(`"port":"${port.S}","v":${v.N}`));
   }
-  assert.doesNotMatch(await page.textContent("#item-rows"), /baltic/);
+  assert.match(await page.textContent("#item-rows"), /baltic\s*deleted/);
 
   // The step is not promised, because a lesson can be rewritten.
   await open(page, "?lesson=05-stale-read");
@@ -336,7 +337,7 @@ test.main("a browser of commit 08ea4a00 keeps its theme and its drafts", async (
   const { page, expected } = await returningReader();
   const { code, lesson, assignment } = expected.drafts;
   await open(page, "#panel=code");
-  assert.equal(await page.getAttribute("html", "data-theme"), expected.theme);
+  assert.equal(await page.evaluate(() => getComputedStyle(document.documentElement).colorScheme), expected.theme);
   assert.equal(await page.inputValue("#code-text.pce-textarea"), code);
   await showTab(page, "lessons");
   await page.click("#write-lesson");
