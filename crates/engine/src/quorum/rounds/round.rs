@@ -335,7 +335,12 @@ impl Node {
         let is_split =
             attempt.preempted_by.is_some() && have > 0 && have + tally.waiting().len() < asked;
         if !is_split || !tally.is_open() {
-            attempt.patience.take().into_iter().for_each(|at| self.deadlines.clear(at, request));
+            // If the next attempt is due at the same time, the two share one deadline.
+            if let Some(at) = attempt.patience.take()
+                && attempt.phase != (Phase::Waiting { until: at })
+            {
+                self.deadlines.clear(at, request);
+            }
         } else if attempt.patience.is_none()
             && until < *deadline
             && !mutated(Mutation::RoundAwaitsSilent)
