@@ -1,4 +1,4 @@
-//! What the steps of `cargo xtask test` do. [`super::plan`] lists them.
+//! The commands of each step of `cargo xtask test`. [`super::plan`] lists the steps.
 //!
 //! Each combination of profile, target and features is a build of all dependencies, so the steps
 //! share as few as possible. `.ci/run` generates the engine's code four times:
