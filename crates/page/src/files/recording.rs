@@ -5,8 +5,8 @@
 
 use crate::session::PageSession;
 use crate::text;
-use ringscope_engine::base::{Error, Result};
-use ringscope_engine::sim::{Limits, World};
+use ringscope_engine::base::{Error, Result, VirtualTime};
+use ringscope_engine::sim::{Command, Limits, World};
 use ringscope_engine::travel::feed::{Content, Entry, FeedReader, Message, RECORDING};
 use ringscope_engine::travel::{History, Keep};
 
@@ -74,12 +74,19 @@ impl Recording {
 
     /// Carries out an entry at its time. A command that is not valid in this run is left out.
     fn repeat(&mut self, Entry { at, content, .. }: Entry) {
-        let passed = at.since(self.entries[0].at);
-        self.history.run_until((self.history.start().at + passed).min(Limits::END));
+        // A cluster that is opened at rest has another virtual time than the recorded one.
+        let (first, start) = (self.entries[0].at, self.history.start().at);
+        let shifted = |at: VirtualTime| (start + at.since(first)).min(Limits::END);
+        self.history.run_until(shifted(at));
         match content {
             Content::Reached => {}
             Content::Title(_) => self.history.begin_line(),
-            Content::Command(command) => drop(self.history.apply(command)),
+            Content::Command(mut command) => {
+                if let Command::Schedule { at, .. } | Command::Suspend(Some(at)) = &mut command {
+                    *at = shifted(*at);
+                }
+                drop(self.history.apply(command));
+            }
         }
     }
 
