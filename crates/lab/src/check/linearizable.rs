@@ -21,8 +21,8 @@ use ringscope_linearizability::{
     self as linearizability, Budget, Kind, Model, Verdict, find_order,
 };
 
-/// Maximum number of steps in a search.
-const MAX_STEPS: u64 = 300_000;
+/// Maximum number of steps in a search. Few need many: those with dozens of overlapping writes.
+const MAX_STEPS: u64 = 5_000_000;
 
 /// A version by the number of the request that wrote it.
 pub(super) type Writer = u64;
