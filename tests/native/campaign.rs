@@ -10,6 +10,7 @@ use std::sync::atomic::{AtomicU64, Ordering};
 use ringscope::lab::{Bounds, Plan, Situation, Tally, run};
 use ringscope::protocol::ReplicationMode;
 use ringscope::scenario::Session;
+use ringscope_engine::base::{Mutation, with_mutation};
 use test_each_file::test_each_path;
 
 const SEEDS: u64 = 2_000;
@@ -129,4 +130,19 @@ test_each_path! { in "./tests/regressions" => check }
 
 fn check(path: &Path) {
     goldenscript::run(&mut Session::default(), path).expect("the scenario runs");
+}
+
+/// A golden scenario proves nothing once its timing has changed. These must still reach their mistakes.
+#[test]
+fn a_regression_has_its_wrong_answer_with_its_mistake() {
+    for (name, mistake, wrong) in [
+        ("refused_write_is_read", Mutation::ProposalStored, r#"client3: {"goods":"jam""#),
+        ("refused_and_written", Mutation::RefusedWriteKept, r#"client: {"id":"a","v":1}"#),
+        ("expired_item_returns", Mutation::SweptWithoutRound, r#"client: {"gone""#),
+        ("restore_before_ttl", Mutation::SweepDatedBySetting, "Before is ready, with 1 item"),
+    ] {
+        let script = std::fs::read_to_string(format!("tests/regressions/{name}")).unwrap();
+        let output = with_mutation(mistake, || Session::default().run_script(&script)).unwrap();
+        assert!(output.contains(wrong) && !script.contains(wrong), "{output}");
+    }
 }

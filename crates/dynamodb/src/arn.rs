@@ -143,13 +143,32 @@ impl ApiError {
     }
 }
 
-/// Replaces the region in the cluster's own ARNs. Those of Kinesis data streams stay as they were
-/// sent.
+/// Returns the second part of the ARNs in a region, as botocore's `partitions.json` has it.
+fn partition_of(region: &str) -> &'static str {
+    const BY_PREFIX: [(&str, &str); 7] = [
+        ("cn-", "aws-cn"),
+        ("eu-isoe-", "aws-iso-e"),
+        ("eusc-", "aws-eusc"),
+        ("us-gov-", "aws-us-gov"),
+        ("us-iso-", "aws-iso"),
+        ("us-isob-", "aws-iso-b"),
+        ("us-isof-", "aws-iso-f"),
+    ];
+    let found = BY_PREFIX.iter().find(|(prefix, _)| region.starts_with(prefix));
+    found.map_or("aws", |(_, partition)| partition)
+}
+
+/// Moves the cluster's own ARNs to a region. Those of Kinesis data streams stay as they were sent.
 fn moved(text: &str, region: &str) -> String {
-    ["dynamodb", "kms", "logs"].into_iter().fold(text.to_owned(), |text, service| {
-        let own = format!(":{service}:{REGION}:{ACCOUNT}:");
-        text.replace(&own, &format!(":{service}:{region}:{ACCOUNT}:"))
-    })
+    let partition = partition_of(region);
+    let regional = ["dynamodb", "kms", "logs"].map(|service| (service, REGION, region));
+    regional.into_iter().chain([("iam", "", "")]).fold(
+        text.to_owned(),
+        |text, (service, from, to)| {
+            let own = format!("arn:aws:{service}:{from}:{ACCOUNT}:");
+            text.replace(&own, &format!("arn:{partition}:{service}:{to}:{ACCOUNT}:"))
+        },
+    )
 }
 
 /// The tables that a request names by their ARNs, and these ARNs.

@@ -41,7 +41,7 @@ pub(crate) fn describe_table(schema: &TableSchema, status: &'static str, world: 
         ("SSEDescription", describe_encryption(settings)),
         ("TableClassSummary", describe_class(settings)),
         ("StreamSpecification", on.map(|stream| stream_specification(Some(stream.view)))),
-        ("LatestStreamLabel", stream.map(|stream| Output::text(label(stream.created)))),
+        ("LatestStreamLabel", stream.map(|stream| Output::text(label(stream.label)))),
         ("LatestStreamArn", stream.map(|stream| Output::text(stream_arn(&schema.name, &stream)))),
         ("DeletionProtectionEnabled", Some(Output::Bool(settings.is_protected))),
         ("OnDemandThroughput", describe_limits_of(settings, of)),

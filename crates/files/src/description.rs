@@ -73,7 +73,13 @@ fn add_settings(table: &Json<'_>, schema: &mut TableSchema) {
     let stream = member(table, "StreamSpecification").filter(is_on);
     let view = stream.and_then(|it| StreamView::from_name(text_of(it, "StreamViewType")?));
     schema.recording = view.map(|view| VersionRetention {
-        stream: Some(Stream { created: Date::ZERO, since: Date::ZERO, until: None, view }),
+        stream: Some(Stream {
+            created: Date::ZERO,
+            label: Date::ZERO,
+            since: Date::ZERO,
+            until: None,
+            view,
+        }),
         ..VersionRetention::default()
     });
 }

@@ -330,7 +330,7 @@ impl Awaiting for Exchange<'_> {
                 take(at, &answer);
             }
         }
-        let mut done = 0;
+        let (mut done, announced) = (0, self.world().announcements());
         self.flow(|ground| awaits_any(ground.world(), requests, &mut done), &mut |event| {
             if let EventKind::Answered { request, answer, .. } = &event.kind
                 && let Ok(at) = requests.binary_search(request)
@@ -338,5 +338,8 @@ impl Awaiting for Exchange<'_> {
                 take(at, answer);
             }
         });
+        if let Some(end) = self.world().indexed_by(announced) {
+            self.flow(|ground| ground.world().next_at().is_some_and(|at| at <= end), &mut |_| {});
+        }
     }
 }

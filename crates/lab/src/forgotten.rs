@@ -3,6 +3,7 @@
 //!
 //! ```text
 //!   A proposes 1, with promises from A B C. Its messages to C are delayed, to B and D lost.
+//!     E accepts 1, and cannot reach B and D either.
 //!   D proposes 2 at a higher ballot, with promises from B C D. Its messages to B are delayed, the
 //!     others lost.
 //!   D crashes. C loses its disk, and with it the promise to D, and is rebuilt.
@@ -45,7 +46,8 @@ impl Script {
     }
 
     fn delay(&mut self, at_us: u64, from: NodeId, to: NodeId) {
-        let fault = LinkFault { latency: Duration::from_ms(400), ..LinkFault::default() };
+        // Until C is rebuilt, but not until the next background round of A or E.
+        let fault = LinkFault { latency: Duration::from_ms(70), ..LinkFault::default() };
         self.fault(at_us, Command::SetLink { between: Some((from, to)), fault, oneway: true });
     }
 }
@@ -62,6 +64,8 @@ fn scripted_plan() -> Plan {
     script.lose(2_000, D, E);
     script.lose(3_000, A, B);
     script.lose(3_000, A, D);
+    script.lose(3_000, E, B);
+    script.lose(3_000, E, D);
     script.delay(3_000, A, C);
     script.delay(4_500, D, B);
     script.lose(4_500, D, C);
@@ -72,11 +76,11 @@ fn scripted_plan() -> Plan {
     script.fault(10_000, Command::Restart(D));
     let fault = LinkFault::default();
     script.fault(20_000, Command::SetLink { between: Some((A, C)), fault, oneway: true });
-    script.ask(BEGIN_US + 420_000, 3, 0, PlannedRequest::GetConsistent);
-    script.ask(BEGIN_US + 500_000, 2, 0, PlannedRequest::GetConsistent);
+    script.fault(85_000, Command::SetLink { between: Some((E, B)), fault, oneway: true });
+    script.ask(BEGIN_US + 75_000, 3, 0, PlannedRequest::GetConsistent);
+    script.ask(BEGIN_US + 90_000, 2, 0, PlannedRequest::GetConsistent);
     script.0.sort_by_key(|(at, _)| *at);
-    let off = Interval::OFF;
-    let modes = Modes { gossip: off, anti_entropy: off, ..Modes::default() };
+    let modes = Modes { gossip: Interval::OFF, ..Modes::default() };
     let config = ClusterConfig {
         nodes: 5,
         vnodes: 1,

@@ -19,7 +19,7 @@ use super::s3::S3Jobs;
 use super::state::StateFile;
 use super::watch::Watch;
 use crate::api::{ApiError, Call, ErrorName, Output, S3Tasks, WorldAccess, enter};
-use crate::base::{ClientId, Region, RequestId, Result};
+use crate::base::{ClientId, Region, RequestId, Result, VirtualTime};
 use crate::cli::import::Tables;
 use crate::protocol::Answer;
 use crate::scenario::Session;
@@ -223,7 +223,12 @@ impl Engine {
     /// Ends a turn: continues all that is in progress.
     pub(super) fn go_on(&mut self) {
         if self.pace.time == Time::Fast {
+            let announced = self.world().announcements();
             self.settle_briefly();
+            if let Some(end) = self.world().indexed_by(announced) {
+                self.run_until(end);
+                self.collect();
+            }
         }
         self.go_on_with_s3_jobs();
         self.go_on_with_deliveries();
@@ -280,16 +285,20 @@ impl Engine {
     fn pass_time(&mut self, is_busy: bool) {
         let passed = self.pace.passed();
         // A line that waits lets the time pass itself, and shows what happens in it.
-        let has_waiting_line = self.scripts.iter().any(Script::is_waiting);
-        if let Some(world) = self.world.as_mut().filter(|_| !has_waiting_line) {
-            let end = world.now() + passed;
-            let is_due = |world: &World| world.next_at().is_some_and(|at| at <= end);
-            if !(0..MAX_STEPS_IN_PACE).all(|_| is_due(world) && world.step()) {
-                world.run_until(end);
-            }
+        if !self.scripts.iter().any(Script::is_waiting) {
+            self.run_until(self.world().now() + passed);
         }
         self.set_date(is_busy);
         self.collect();
+    }
+
+    /// Lets virtual time pass, for a limited number of steps.
+    fn run_until(&mut self, end: VirtualTime) {
+        let Some(world) = &mut self.world else { return };
+        let is_due = |world: &World| world.next_at().is_some_and(|at| at <= end);
+        if !(0..MAX_STEPS_IN_PACE).all(|_| is_due(world) && world.step()) {
+            world.run_until(end);
+        }
     }
 
     pub(super) fn set_date(&mut self, is_busy: bool) {
@@ -465,6 +474,15 @@ impl Engine {
         }
     }
 
+    /// Adds the results so far to the state file's log. They must come before a command that changes
+    /// their table.
+    pub(super) fn note_results(&mut self) {
+        let count = self.count();
+        if let Some((state, world)) = self.state.as_mut().zip(self.world.as_mut()) {
+            state.note_acknowledged(count, world);
+        }
+    }
+
     /// Writes commands and acknowledged writes to the state file.
     ///
     /// # Errors
@@ -511,6 +529,7 @@ impl WorldAccess for Engine {
 
     fn apply(&mut self, command: Command) -> Result<Option<RequestId>> {
         let (count, now) = (self.count(), self.world().now());
+        self.note_results();
         if let Some(state) = &mut self.state {
             state.note(count, now, Some(&command));
         }

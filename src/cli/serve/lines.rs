@@ -111,8 +111,12 @@ impl Engine {
         let lets_pass = line.kind() == LineKind::Time;
         if lets_pass {
             self.settle_briefly();
-            // While the line runs, the date advances with virtual time.
-            self.set_date(false);
+        }
+        // Only while such a line runs does the date advance with virtual time.
+        self.set_date(!lets_pass);
+        self.note_results();
+        if let Line::Snapshot(name) = line {
+            self.pace.note_snapshot(name);
         }
         let wait = unfinished.map(|Unfinished { mut wait, count }| {
             if count != self.count() {
@@ -127,8 +131,8 @@ impl Engine {
             self.in_session(world, |session| run_part(session, line, client, wait));
         let (happened, now, run) = (world.happenings(), world.now(), world.run().clone());
         world.trace_from_here(TraceMode::Answers);
-        if is_restore(line) && result.is_ok() {
-            self.change_over(world)?;
+        if restored_snapshot(line).is_some() && result.is_ok() {
+            self.change_over(world, restored_snapshot(line))?;
             return result.map(|(output, _)| Progress::done(output));
         }
         if let Some(first) = run.first() {
@@ -171,16 +175,16 @@ impl Engine {
     fn begin_anew(&mut self, config: ClusterConfig) -> Result<()> {
         let world = self.tables.add_to(pace::begin(config)?)?;
         self.fresh = config;
-        self.change_over(world)
+        self.change_over(world, None)
     }
 
-    /// Replaces the world. Requests that wait for the old one fail.
-    fn change_over(&mut self, world: World) -> Result<()> {
+    /// Replaces the world by a new one, or by that of a snapshot. Requests that wait for the old one fail.
+    fn change_over(&mut self, world: World, snapshot: Option<&str>) -> Result<()> {
         if let Some(before) = self.world.take() {
             self.happened += before.happenings();
         }
         self.watch.iter_mut().for_each(Watch::begin_anew);
-        self.pace.is_today();
+        self.pace.return_to(snapshot);
         self.followers.disconnect_all();
         self.world = Some(world);
         let count = self.count();
@@ -260,7 +264,7 @@ fn begin_wait(session: &mut Session, line: &Line, client: ClientId) -> Result<Op
 fn may_take_long(line: &Line) -> bool {
     match line {
         Line::Run { .. } | Line::Step(_) | Line::Backup { .. } => true,
-        Line::Restore { .. } => !is_restore(line),
+        Line::Restore { .. } => restored_snapshot(line).is_none(),
         _ => false,
     }
 }
@@ -286,8 +290,11 @@ fn long_span(line: &Line) -> Option<Duration> {
     }
 }
 
-fn is_restore(line: &Line) -> bool {
-    matches!(line, Line::Restore { table: None, at: None, .. })
+fn restored_snapshot(line: &Line) -> Option<&str> {
+    match line {
+        Line::Restore { name, table: None, at: None, .. } => Some(name),
+        _ => None,
+    }
 }
 
 /// Whether a line needs the run's past, which a server does not keep.
@@ -312,7 +319,7 @@ mod tests {
         }
 
         /// Runs lines to their end. They must succeed.
-        fn lines(&mut self, text: &str) -> String {
+        pub(in crate::cli::serve) fn lines(&mut self, text: &str) -> String {
             let mut replied = self.tell(text);
             loop {
                 match replied.try_recv() {
@@ -352,6 +359,23 @@ mod tests {
         assert!(engine.count() - before < 100_000, "{} steps", engine.count() - before);
         let index = &engine.world().index_statuses()[0];
         assert_eq!((index.entries, index.behind), (100, 0));
+    }
+
+    #[test]
+    fn a_default_timeout_follows_the_network() {
+        let mut engine = engine();
+        let timeouts = [
+            "cluster",
+            "set network=wan",
+            "set network=lan",
+            "cluster timeout=3s",
+            "set network=wan",
+        ]
+        .map(|line| {
+            engine.lines(line);
+            engine.world().config().timeout.0 / 1_000_000
+        });
+        assert_eq!(timeouts, [1, 20, 1, 3, 3]);
     }
 
     #[test]

@@ -2,11 +2,12 @@
 
 #![expect(clippy::disallowed_types, reason = "this is where virtual time meets the date")]
 
+use std::collections::BTreeMap;
 use std::time::{Instant, SystemTime, UNIX_EPOCH};
 
 use clap::ValueEnum;
 
-use crate::base::{Date, Duration, Result, UNIX_EPOCH_S};
+use crate::base::{Date, Duration, Mutation, Result, UNIX_EPOCH_S, mutated};
 use crate::protocol::{Capability, Interval, Modes};
 use crate::sim::{ClusterConfig, Command, TraceMode, World};
 
@@ -34,6 +35,8 @@ pub struct Pace {
     looked: Instant,
     /// How far commands have moved the cluster's date ahead of the computer's.
     ahead: Duration,
+    /// The same at each snapshot, by its name.
+    of_snapshots: BTreeMap<String, Duration>,
     /// Whether the date stands still; `None` if that is unknown.
     stands: Option<bool>,
 }
@@ -111,7 +114,8 @@ impl Pace {
     /// For a cluster with the date `shown`. If that is ahead of the computer's, it stays ahead,
     /// because versions are ordered by dates.
     pub fn new(time: Time, shown: Date) -> Self {
-        Self { time, looked: Instant::now(), ahead: shown.since(date()), stands: None }
+        let (ahead, of_snapshots) = (shown.since(date()), BTreeMap::new());
+        Self { time, looked: Instant::now(), ahead, of_snapshots, stands: None }
     }
 
     /// Returns the real time that has passed since the last call.
@@ -139,9 +143,17 @@ impl Pace {
         self.stands = None;
     }
 
-    /// Returns to the computer's date.
-    pub fn is_today(&mut self) {
-        self.ahead = Duration::default();
+    /// Remembers how far the date of a snapshot is ahead.
+    pub fn note_snapshot(&mut self, name: &str) {
+        self.of_snapshots.insert(name.to_owned(), self.ahead);
+    }
+
+    /// Puts the date as far ahead as it was at this snapshot; without one, returns to the computer's.
+    /// A cluster's date cannot go back, and would otherwise stand still until the computer's is there.
+    pub fn return_to(&mut self, snapshot: Option<&str>) {
+        let snapshot = snapshot.filter(|_| !mutated(Mutation::DateStandsAfterRestore));
+        self.ahead =
+            snapshot.and_then(|name| self.of_snapshots.get(name)).copied().unwrap_or_default();
         self.begin_anew();
     }
 

@@ -1,7 +1,7 @@
 //! The state file: a snapshot of the cluster, and a log of what has happened since.
 //!
 //! ```text
-//!   "RINGSRV2" · length of the snapshot u64 · snapshot · log
+//!   "RINGSRV3" · length of the snapshot u64 · snapshot · log
 //! ```
 //!
 //! The log has each command with its position in the run, and each acknowledged write. The version
@@ -14,7 +14,8 @@
 //! | format | begins with | since | difference |
 //! |---|---|---|---|
 //! | 1 | `RINGSERV` | 0.1.0 | no acknowledged writes in the log |
-//! | 2 | `RINGSRV2` | 0.2.0 | |
+//! | 2 | `RINGSRV2` | 0.2.0 | no replicated writes and no deletions by TTL in the log |
+//! | 3 | `RINGSRV3` | 0.5.0 | |
 //!
 //! Caveat: entries are written but not synced. They are lost if the machine itself stops, not if
 //! the process does.
@@ -36,8 +37,8 @@ use super::pace::date;
 use crate::base::{Date, Duration, Error, Result, VirtualTime};
 use crate::sim::{Command, World};
 
-/// The first bytes of a file of format 1, and of format 2.
-const MAGIC: [&[u8; 8]; 2] = [b"RINGSERV", b"RINGSRV2"];
+/// The first bytes of a file of each format, from 1 on.
+const MAGIC: [&[u8; 8]; 3] = [b"RINGSERV", b"RINGSRV2", b"RINGSRV3"];
 /// Length of the magic and of the snapshot's length.
 const HEAD: usize = 16;
 /// Limits of the log, in bytes and in simulation steps. Replaying that much takes some seconds.
@@ -130,11 +131,15 @@ impl StateFile {
         self.log.add(happened, at, command);
     }
 
-    /// Adds the writes acknowledged since the last call to the log.
+    /// Adds the acknowledged writes and the results of background work since the last call to the log.
     pub fn note_acknowledged(&mut self, happened: u64, world: &mut World) {
         let writes = world.take_acknowledged();
         if !writes.is_empty() {
             self.log.add_writes(happened, world.now(), &writes);
+        }
+        let background = world.take_background();
+        if !background.is_empty() {
+            self.log.add_background(happened, world.now(), &background);
         }
     }
 
@@ -230,7 +235,7 @@ impl StateFile {
 fn prepare(place: &StatePath, world: &World) -> Result<File> {
     let snapshot = world.snapshot();
     let length = (snapshot.len() as u64).to_le_bytes();
-    place.prepare(&[MAGIC[1], &length, &snapshot])
+    place.prepare(&[MAGIC[2], &length, &snapshot])
 }
 
 fn damaged(why: &str) -> Error {
@@ -254,7 +259,7 @@ fn read(bytes: &[u8]) -> Result<Replayed> {
             let there = rest.len();
             damaged(&format!("it was cut: {there} of the {length} bytes of its snapshot are there"))
         })?;
-    replay(snapshot, &log::read(entries)?, format > 0)
+    replay(snapshot, &log::read(entries)?, format + 1)
 }
 
 #[cfg(test)]

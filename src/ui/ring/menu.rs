@@ -81,6 +81,8 @@ pub fn gist(flight: &Flight) -> &'static str {
         MessageKind::Promise => text!("Promised; stored version attached"),
         MessageKind::Accept => text!("Accept this version"),
         MessageKind::Accepted => text!("Accepted and written to disk"),
+        MessageKind::Chosen => text!("This version is chosen"),
+        MessageKind::Round | MessageKind::RoundVote => text!("Consensus in the background"),
         MessageKind::Preempted => text!("Rejected: a higher ballot was promised"),
         MessageKind::NeedsConsensus => {
             text!("Rejected: conditional writes to this item require consensus")

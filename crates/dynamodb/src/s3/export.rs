@@ -256,7 +256,7 @@ impl Reading {
             }
             Period::Incremental(from, to) => (from, to),
         };
-        let changes = net_changes(page, self.schema.expiry.as_ref(), &(from..to));
+        let changes = net_changes(page, &(from..to));
         let line = |(key, change): (ItemKey, NetChange)| {
             let latest = change.after.as_ref().or(change.before.as_ref());
             let latest = latest.filter(|item| filter.reads(item))?;

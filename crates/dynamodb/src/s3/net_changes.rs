@@ -6,7 +6,7 @@ use std::sync::Arc;
 
 use ringscope_engine::base::Date;
 use ringscope_engine::causality::Stamp;
-use ringscope_engine::data::{Expiry, Item};
+use ringscope_engine::data::Item;
 use ringscope_engine::protocol::Page;
 use ringscope_engine::storage::{ItemKey, Version};
 use ringscope_engine::stream::{Change, changes_between};
@@ -22,17 +22,18 @@ pub(super) struct NetChange {
 
 /// Returns each item that changed in a span of a history, in the order of the ring. An item that was
 /// both created and deleted in it is left out.
-pub(super) fn net_changes(
-    history: &Page,
-    expiry: Option<&Expiry>,
-    span: &Range<Date>,
-) -> BTreeMap<ItemKey, NetChange> {
+pub(super) fn net_changes(history: &Page, span: &Range<Date>) -> BTreeMap<ItemKey, NetChange> {
     let mut found: BTreeMap<ItemKey, NetChange> = BTreeMap::new();
+    let swept: BTreeMap<Stamp, Date> = history.swept.iter().copied().collect();
     let version = |((key, item), stamp): (&(ItemKey, Arc<Item>), &Stamp)| {
-        (key.clone(), Version::new(*stamp, Some(Arc::clone(item)).filter(|item| !item.is_empty())))
+        let version = match swept.get(stamp) {
+            Some(date) => Version::of_sweep(*stamp, *date),
+            None => Version::new(*stamp, Some(Arc::clone(item)).filter(|item| !item.is_empty())),
+        };
+        (key.clone(), version)
     };
     let versions: Vec<_> = history.items.iter().zip(&history.stamps).map(version).collect();
-    for Change { key, before, after, position, .. } in changes_between(&versions, expiry) {
+    for Change { key, before, after, position, .. } in changes_between(&versions, None) {
         let at = position.date;
         if span.contains(&at) {
             let before = found.remove(&key).map_or(before, |earlier| earlier.before);
@@ -85,7 +86,7 @@ mod tests {
         ];
         let net = |from: u64, to: u64| {
             let span = Date(from)..Date(to);
-            let found = net_changes(&history(&versions), None, &span).into_iter();
+            let found = net_changes(&history(&versions), &span).into_iter();
             let word = |(key, change): (ItemKey, NetChange)| {
                 let images = [change.before.is_some(), change.after.is_some()].map(u8::from);
                 format!("{}{}{}@{}", key.key(), images[0], images[1], change.at.0)
@@ -101,15 +102,16 @@ mod tests {
     }
 
     #[test]
-    fn an_item_counts_as_deleted_from_its_expiry_on_unless_that_was_extended() {
-        let (second, expiry) = (1_000_000, Expiry { attribute: "gone".into(), hides: false });
+    fn an_item_counts_as_deleted_from_its_sweep_on_unless_its_ttl_was_extended() {
+        let second = 1_000_000;
         let net = |versions: &[_]| {
             let span = Date(10)..Date(3 * second);
-            let found = net_changes(&history(versions), Some(&expiry), &span).into_values();
+            let swept = vec![(just_above(stamp(5)), Date(2 * second))];
+            let found = net_changes(&Page { swept, ..history(versions) }, &span).into_values();
             found.map(|change| (change.after.is_some(), change.at.0)).collect::<Vec<_>>()
         };
         let swept = [("a", stamp(5), Some(1)), ("a", just_above(stamp(5)), None)];
-        assert_eq!(net(&swept), [(false, second)]);
+        assert_eq!(net(&swept), [(false, 2 * second)]);
         // The sweep did not know of the extension.
         assert_eq!(net(&[swept[0], swept[1], ("a", stamp(12), Some(8))]), [(true, 12)]);
     }

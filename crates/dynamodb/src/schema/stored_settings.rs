@@ -1,6 +1,6 @@
 //! Settings of a table that the engine does not know, but that requests can read: its class,
 //! its encryption, the limits and the warmth of its throughput, the dates of changes to its billing,
-//! its policies, its insights, its Kinesis data streams, and its vector indexes.
+//! its policies, its insights, its Kinesis data streams, its vector indexes, and the tags of its stream.
 //!
 //! They are stored among the table's tags, under the prefix `aws:`, which a user's tags cannot
 //! have. So everything that preserves tags preserves them as well: snapshots, session logs, the

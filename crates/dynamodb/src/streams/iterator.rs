@@ -111,13 +111,7 @@ pub(in super::super) fn get_iterator(input: Input<'_>, world: &World) -> Result<
     let begin = Position::before(shard.since);
     let after = match kind {
         "LATEST" => found.log.end().max(begin),
-        "AT_TIMESTAMP" => {
-            let Some(unix) = input.instant("Timestamp") else {
-                return Err(ApiError::invalid("Timestamp cannot be null"));
-            };
-            let us = u128::from(unix).saturating_sub(UNIX_EPOCH_US);
-            Position::before(Date(us.try_into().unwrap_or(u64::MAX))).max(begin)
-        }
+        "AT_TIMESTAMP" => position_at(input, world.date())?.map_or(begin, |at| at.max(begin)),
         _ => match number {
             None => begin,
             Some(number) => position_after(number, kind == "AT_SEQUENCE_NUMBER", &shard, world)?,
@@ -127,6 +121,20 @@ pub(in super::super) fn get_iterator(input: Input<'_>, world: &World) -> Result<
         ShardIterator { arn: arn.to_owned(), shard: Some(shard.id), after, issued: world.date() };
     let response = object([("ShardIterator", Some(Output::text(iterator.to_string())))]);
     Known::work(Vec::new(), response)
+}
+
+/// Returns the position before the first record whose `ApproximateCreationDateTime`, a whole second,
+/// is not before `Timestamp`. `None` if that has been trimmed.
+fn position_at(input: Input<'_>, now: Date) -> Result<Option<Position>> {
+    const SECOND: u64 = 1_000_000;
+    let unix =
+        input.instant("Timestamp").ok_or_else(|| ApiError::invalid("Timestamp cannot be null"))?;
+    let wanted = Date(unix.saturating_sub(UNIX_EPOCH_S * SECOND));
+    // The cluster's date can lag behind its client's clock.
+    if wanted.since(now).0 > SECOND {
+        return Err(ApiError::invalid("Timestamp cannot be in the future"));
+    }
+    Ok((wanted > horizon(now)).then(|| Position::before(Date(wanted.0.next_multiple_of(SECOND)))))
 }
 
 /// Returns the position after which to read. `with`: the change with this sequence number is read

@@ -73,12 +73,14 @@ pub(super) fn requested_view(
 /// Returns the recording of a table that is created with a stream.
 pub(super) fn initial_recording(
     input: Input<'_>,
+    table: &TableName,
     world: &World,
 ) -> Result<Option<VersionRetention>> {
     let view = requested_view(input, true)?.flatten();
     let Some(view) = view else { return Ok(None) };
     check_time(world)?;
-    let stream = Stream { created: world.date(), since: Date::ZERO, until: None, view };
+    let (created, label) = (world.date(), world.next_stream_label(table));
+    let stream = Stream { created, label, since: Date::ZERO, until: None, view };
     Ok(Some(VersionRetention { stream: Some(stream), ..VersionRetention::default() }))
 }
 
@@ -120,7 +122,7 @@ pub fn stream_specification(view: Option<StreamView>) -> Output {
 // Names.
 
 pub(super) fn stream_arn(table: &TableName, stream: &Stream) -> String {
-    format!("{}/stream/{}", table_arn(table), label(stream.created))
+    format!("{}/stream/{}", table_arn(table), label(stream.label))
 }
 
 /// Returns the table and the label in the ARN of a stream.
@@ -188,7 +190,7 @@ pub(super) fn list(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     let start = start.map(|(table, label)| (label.to_owned(), table));
     let wanted = input.text("TableName");
     let all =
-        readable(input.client, world).map(|it| (label(it.stream.created), it.schema.name.clone()));
+        readable(input.client, world).map(|it| (label(it.stream.label), it.schema.name.clone()));
     let is_wanted = |table: &TableName| wanted.is_none_or(|name| table.as_str() == name);
     let mut all: Vec<(String, TableName)> = all.filter(|(_, table)| is_wanted(table)).collect();
     // The newest stream comes first.
@@ -234,7 +236,7 @@ pub(super) fn describe(input: Input<'_>, world: &World) -> Result<Box<dyn Work>>
     let status = if stream.is_on() { "ENABLED" } else { "DISABLED" };
     let description = object([
         ("StreamArn", Some(Output::text(arn))),
-        ("StreamLabel", Some(Output::text(label(stream.created)))),
+        ("StreamLabel", Some(Output::text(label(stream.label)))),
         ("StreamStatus", Some(status.into())),
         ("StreamViewType", Some(stream.view.name().into())),
         ("CreationRequestDateTime", Some(Output::Thousandths(unix_ms(stream.created)))),

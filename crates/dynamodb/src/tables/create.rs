@@ -114,7 +114,7 @@ pub(super) fn schema(input: Input<'_>, world: &World) -> Result<TableSchema> {
         store_index_throughput(given, settings)?;
     }
     create_policy(input, settings, world)?;
-    let recording = streams::initial_recording(input, world)?;
+    let recording = streams::initial_recording(input, &schema.name, world)?;
     Ok(TableSchema { recording, ..schema })
 }
 

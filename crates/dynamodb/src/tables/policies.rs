@@ -69,7 +69,7 @@ impl<'w> Resource<'w> {
             }
         };
         let schema = ready(table, world)?;
-        let stream = schema.stream(world.date()).map(|stream| label(stream.created));
+        let stream = schema.stream(world.date()).map(|stream| label(stream.label));
         match requested {
             None => Ok(Self { schema, label: None }),
             Some(requested) if stream.as_deref() == Some(requested) => {

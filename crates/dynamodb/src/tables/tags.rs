@@ -5,6 +5,7 @@ use super::super::error::{ApiError, ErrorName, Result};
 use super::super::input::Input;
 use super::super::output::object;
 use super::super::{Known, Output, Work};
+use crate::dates::label;
 use crate::error::not_found;
 use crate::schema::{check_ready, is_setting, replace_settings, tags_of};
 use ringscope_engine::base::heap_sort;
@@ -14,22 +15,65 @@ use ringscope_engine::sim::World;
 /// Keys and values of tags, in the order of the keys.
 type Tags = Vec<(Box<str>, Box<str>)>;
 
-/// Maximum number of a table's tags, and the maximum length of their keys and values in characters.
+/// Maximum number of a resource's tags, and the maximum length of their keys and values in characters.
 const MAX_TAGS: usize = 50;
 const MAX_KEY_LENGTH: usize = 128;
 const MAX_VALUE_LENGTH: usize = 256;
 
-/// Returns the table that `ResourceArn` names. `operation`: the one that asks for it.
-fn resource<'w>(input: Input<'_>, operation: &str, world: &'w World) -> Result<&'w TableSchema> {
-    let Some(arn) = input.text("ResourceArn") else {
-        return Err(ApiError::validation("Invalid TableArn"));
-    };
-    check_arn(arn, operation)?;
-    let table = table_of_arn(arn).and_then(|name| world.table(&name));
-    table.ok_or_else(|| not_found(&format!("ResourceArn: {arn} not found")))
+/// The beginning of the settings that have a stream's tags. Its label and a tag's key follow.
+const OF_STREAM: &str = "aws:stream-tag/";
+
+/// A table or its latest stream. A stream inherits no tags (Developer Guide, "Using attribute-based
+/// access control with DynamoDB Streams").
+struct Resource<'w> {
+    schema: &'w TableSchema,
+    /// Of a stream: what comes before the keys of its tags, among the table's.
+    prefix: Option<String>,
 }
 
-/// Refuses an ARN that is not that of a table.
+impl<'w> Resource<'w> {
+    /// Returns what `ResourceArn` names. `operation`: the one that asks for it.
+    fn of(input: Input<'_>, operation: &str, world: &'w World) -> Result<Self> {
+        let Some(arn) = input.text("ResourceArn") else {
+            return Err(ApiError::validation("Invalid TableArn"));
+        };
+        check_arn(arn, operation)?;
+        let wanted = arn.splitn(4, '/').nth(3);
+        let has_stream = |schema: &&TableSchema| {
+            let latest = schema.stream(world.date()).map(|stream| label(stream.label));
+            wanted.is_none() || wanted == latest.as_deref()
+        };
+        let schema = table_of_arn(arn).and_then(|name| world.table(&name)).filter(has_stream);
+        let schema = schema.ok_or_else(|| not_found(&format!("ResourceArn: {arn} not found")))?;
+        Ok(Self { schema, prefix: wanted.map(|label| format!("{OF_STREAM}{label}/")) })
+    }
+
+    fn tags(&self) -> Tags {
+        let settings = &self.schema.settings;
+        let Some(prefix) = &self.prefix else { return tags_of(settings).cloned().collect() };
+        let all = settings.tags.iter();
+        all.filter_map(|(key, value)| Some((key.strip_prefix(prefix)?.into(), value.clone())))
+            .collect()
+    }
+
+    /// Replaces its tags. Those of a stream also replace the tags of earlier streams.
+    fn retagged(&self, new: Tags, world: &World) -> Result<Box<dyn Work>> {
+        check_ready(self.schema, world)?;
+        let mut settings = self.schema.settings.clone();
+        settings.tags.retain(|(key, _)| match self.prefix {
+            Some(_) => !key.starts_with(OF_STREAM),
+            None => is_setting(key),
+        });
+        let prefix = self.prefix.as_deref().unwrap_or_default();
+        settings
+            .tags
+            .extend(new.into_iter().map(|(key, value)| (format!("{prefix}{key}").into(), value)));
+        heap_sort(&mut settings.tags, |(one, _), (other, _)| one.cmp(other));
+        replace_settings(self.schema, settings, object([]))
+    }
+}
+
+/// Refuses an ARN that is not that of a table or a stream.
 fn check_arn(arn: &str, operation: &str) -> Result<()> {
     let parts: Vec<&str> = arn.splitn(6, ':').collect();
     match parts[..] {
@@ -37,7 +81,11 @@ fn check_arn(arn: &str, operation: &str) -> Result<()> {
             Some(("table", name)) if name.len() < 3 => Err(ApiError::validation(format!(
                 "Invalid TableArn: Invalid ResourceArn provided as input {arn}"
             ))),
-            Some(("table", name)) if !name.contains('/') => Ok(()),
+            Some(("table", name))
+                if name.split_once('/').is_none_or(|(_, it)| it.starts_with("stream/")) =>
+            {
+                Ok(())
+            }
             _ => Err(ApiError::invalid(format!(
                 "Invalid resource arn provided, only table or stream is accepted. Provided resource \
                  arn: {arn}"
@@ -101,40 +149,34 @@ fn is_valid(text: &str, longest: usize) -> bool {
     text.chars().count() <= longest && text.chars().all(is_allowed)
 }
 
-fn retagged(schema: &TableSchema, tags: Tags, world: &World) -> Result<Box<dyn Work>> {
-    check_ready(schema, world)?;
-    let settings = TableSettings { tags, ..schema.settings.clone() };
-    replace_settings(schema, settings, object([]))
-}
-
 pub(in super::super) fn tag(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     if input.has("ResourceArn") && input.elements("Tags").is_empty() {
         return Err(ApiError::validation("Atleast one Tag needs to be provided as Input."));
     }
-    let schema = resource(input, "TagResource", world)?;
-    retagged(schema, tags(input, schema.settings.tags.clone())?, world)
+    let resource = Resource::of(input, "TagResource", world)?;
+    resource.retagged(tags(input, resource.tags())?, world)
 }
 
 pub(in super::super) fn untag(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
     if input.has("ResourceArn") && input.elements("TagKeys").is_empty() {
         return Err(ApiError::validation("Atleast one Tag Key needs to be provided as Input."));
     }
-    let schema = resource(input, "UntagResource", world)?;
-    let removed: Vec<&str> = input.texts("TagKeys").collect();
-    // Settings are stored among the tags (see `stored_settings`), but are not tags of the user.
-    let is_kept = |key: &str| is_setting(key) || !removed.contains(&key);
-    let kept = schema.settings.tags.iter().filter(|(key, _)| is_kept(key));
-    retagged(schema, kept.cloned().collect(), world)
+    let resource = Resource::of(input, "UntagResource", world)?;
+    let mut kept = resource.tags();
+    kept.retain(|(key, _)| input.texts("TagKeys").all(|removed| removed != &**key));
+    resource.retagged(kept, world)
 }
 
 pub(in super::super) fn list_tags(input: Input<'_>, world: &World) -> Result<Box<dyn Work>> {
-    let schema = resource(input, "ListTagsOfResource", world)?;
-    let tags = describe_tags(&schema.settings).collect();
+    let tags = Resource::of(input, "ListTagsOfResource", world)?.tags();
+    let tags = tags.iter().map(describe_tag).collect();
     Known::work(Vec::new(), object([("Tags", Some(Output::List(tags)))]))
 }
 
 pub(super) fn describe_tags(settings: &TableSettings) -> impl Iterator<Item = Output> {
-    tags_of(settings).map(|(key, value)| {
-        object([("Key", Some(Output::text(&**key))), ("Value", Some(Output::text(&**value)))])
-    })
+    tags_of(settings).map(describe_tag)
+}
+
+fn describe_tag((key, value): &(Box<str>, Box<str>)) -> Output {
+    object([("Key", Some(Output::text(&**key))), ("Value", Some(Output::text(&**value)))])
 }

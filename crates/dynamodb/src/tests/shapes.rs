@@ -250,3 +250,17 @@ fn provisioned_throughput_is_limited() {
         assert_eq!(done(&mut world, "PutItem", &put), "{}", "what was charged is paid");
     }
 }
+
+#[test]
+fn arns_have_the_partition_of_their_region() {
+    let mut world = world_with(&[PLAIN]);
+    for (partition, region) in [("aws-us-gov", "us-gov-west-1"), ("aws-cn", "cn-north-1")] {
+        let begun =
+            begin(&mut world, "DescribeTable", r#"{"TableName":"Plain"}"#).expect("a table");
+        let text = answered(&mut world, begun).expect("a table").in_region(region).to_json();
+        let arn = format!("arn:{partition}:dynamodb:{region}:000000000000:table/Plain");
+        assert!(text.contains(&arn), "{text}");
+        let tags = done(&mut world, "ListTagsOfResource", &format!(r#"{{"ResourceArn":"{arn}"}}"#));
+        assert_eq!(tags, r#"{"Tags":[]}"#);
+    }
+}

@@ -555,3 +555,56 @@ fn the_size_of_pages_does_not_change_the_records() {
         }
     }
 }
+
+#[test]
+fn an_iterator_at_a_timestamp_goes_by_the_shown_second() {
+    let mut world = world_with(&[&streamed("KEYS_ONLY")]);
+    let count_at = |world: &mut World, seconds: f64| {
+        let kind = format!(r#""AT_TIMESTAMP","Timestamp":{}"#, UNIX_EPOCH_S as f64 + seconds);
+        let iterator = iterator(world, &kind);
+        iterator.is_string().then(|| read(world, iterator, 10).0.len())
+    };
+    for id in ["a", "b"] {
+        world.run_for(Duration::from_ms(2_300));
+        put(&mut world, id, "");
+    }
+    let counts = [-9.0, 2.0, 2.001, 4.0, 4.5, 60.0].map(|at| count_at(&mut world, at));
+    assert_eq!(counts, [Some(2), Some(2), Some(1), Some(1), Some(0), None]);
+    let date = world.date() + Duration::from_ms(86_399_000);
+    world.apply(Command::SetDate { date, stands: true }).expect("it is in the future");
+    assert_eq!(count_at(&mut world, 1.0), Some(1), "the first record is trimmed");
+}
+
+#[test]
+fn streams_of_the_same_millisecond_have_their_own_arns_and_tags() {
+    let mut world = world_with(&[&streamed("KEYS_ONLY")]);
+    let tags = |world: &mut World, arn: &Value| {
+        done(world, "ListTagsOfResource", &format!(r#"{{"ResourceArn":{arn}}}"#))
+    };
+    let (mut arns, none) = (Vec::new(), r#"{"Tags":[]}"#);
+    let switch = |wanted: &str| {
+        format!(r#"{{"TableName":"Plain","StreamSpecification":{{"StreamEnabled":{wanted}}}}}"#)
+    };
+    for round in 0..6 {
+        let arn = described(&mut world)["StreamArn"].take();
+        assert!(!arns.contains(&arn), "{arn}");
+        assert_eq!(tags(&mut world, &arn), none);
+        let both = r#"[{"Key":"a/b","Value":"c"},{"Key":"d","Value":""}]"#;
+        done(&mut world, "TagResource", &format!(r#"{{"ResourceArn":{arn},"Tags":{both}}}"#));
+        done(&mut world, "UntagResource", &format!(r#"{{"ResourceArn":{arn},"TagKeys":["d"]}}"#));
+        world = World::open_at_rest(&world.snapshot()).expect("a snapshot").world;
+        assert_eq!(tags(&mut world, &arn), r#"{"Tags":[{"Key":"a/b","Value":"c"}]}"#);
+        assert_eq!(
+            tags(&mut world, &"arn:aws:dynamodb:us-east-1:000000000000:table/Plain".into()),
+            none
+        );
+        arns.push(arn);
+        if round % 2 == 0 {
+            done(&mut world, "UpdateTable", &switch("false"));
+            done(&mut world, "UpdateTable", &switch(r#"true,"StreamViewType":"KEYS_ONLY""#));
+        } else {
+            done(&mut world, "DeleteTable", r#"{"TableName":"Plain"}"#);
+            done(&mut world, "CreateTable", &streamed("KEYS_ONLY"));
+        }
+    }
+}

@@ -24,9 +24,8 @@
 //! each token range, so that every acknowledged write is on at least one of them. (Writes of
 //! consensus rounds are too: they have W votes at least. So are the versions that these were made
 //! from, even if their own writes had failed.) Each owner returns the versions of every item
-//! around t. Of these, the one with the greatest stamp up to t wins, unless its write was refused. An item that was swept
-//! after its TTL counts as deleted from its expiry time on, because the tombstone of a sweep is
-//! stamped like the version that it deletes ([`crate::expiry`]). These reads repair nothing. If
+//! around t. Of these, the one with the greatest stamp up to t wins, unless it was never chosen. An
+//! expired item counts as deleted from the date in its tombstone on ([`crate::expiry`]). If
 //! owners cannot be reached, others are asked; if too few can be reached, the restore is refused
 //! and nothing has changed.
 //!

@@ -211,7 +211,25 @@ mutations! {
     /// The log of an index has updates that are older than its entries.
     LateIndexUpdateLogged,
     /// A leader keeps the leases that it had before their length was changed.
-    LeaseOutlivesSetting
+    LeaseOutlivesSetting,
+    /// An owner stores a version when it accepts it, so reads return it before it is chosen.
+    ProposalStored,
+    /// A read does not wait for a proposal, whose write may be acknowledged.
+    ReadPassesProposal,
+    /// An owner that has missed the result of a round asks for it only if a read waits.
+    ProposalLeftUndecided,
+    /// A plain write that meets a lock is refused, although an owner has stored it.
+    StoredWriteRefused,
+    /// An item that had rounds is swept without one.
+    SweptWithoutRound,
+    /// A read of the past dates a deletion by the table's present TTL attribute.
+    SweepDatedBySetting,
+    /// A region that is removed takes its unreplicated writes with it.
+    RegionLeavesWithWrites,
+    /// The log of a state file lacks replicated writes and deletions by TTL.
+    BackgroundNotLogged,
+    /// A server forgets how far the date of a restored snapshot is ahead.
+    DateStandsAfterRestore
 }
 
 /// Whether the engine has this bug.

@@ -23,8 +23,11 @@ pub struct VersionRetention {
 /// A table's change stream (Developer Guide, "Change data capture for DynamoDB Streams").
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Stream {
-    /// The time when it was switched on, from which its name is derived.
+    /// The time when it was switched on.
     pub created: Date,
+    /// The time in its name. It is later if an earlier stream of the table has that millisecond.
+    #[doc(hidden)]
+    pub label: Date,
     /// The time of the first changes in the stream.
     pub since: Date,
     /// The time of the last changes, if it was switched off.
@@ -146,7 +149,7 @@ mod tests {
     fn a_stream_is_kept_for_a_day_after_its_end() {
         let (begin, end) = (Date(5), Date(9));
         let view = StreamView::KeysOnly;
-        let open = Stream { created: begin, since: begin, until: None, view };
+        let open = Stream { created: begin, label: begin, since: begin, until: None, view };
         let closed = Stream { until: Some(end), ..open };
         let recording =
             |stream| VersionRetention { since: begin, stream: Some(stream), ..Default::default() };

@@ -12,11 +12,11 @@
 //!
 //! **The tombstone has the lowest stamp above that of the version.** So it deletes this version and
 //! no other: every later write wins over it. And all nodes that sweep the same version make the
-//! same tombstone.
+//! same tombstone. As its stamp does not say when the item was deleted, it has that date as well.
 //!
 //! A conditional delete, decided by a round of consensus, would be as exact. But then every item
-//! that ever expired would keep its ballots for ever. If an item had rounds before, the next one
-//! finds the tombstone like any other version that was replicated, below its own ballot.
+//! that ever expired would keep its ballots for ever. So quorums use a round only for an item that
+//! had rounds before.
 //!
 //! **Such a stamp is always free**, because nodes number their writes with even counters as soon as
 //! anything expires. Between the dots 4 and 6 there is 5, which only a sweep uses.

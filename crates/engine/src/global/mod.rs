@@ -30,6 +30,8 @@
 //! message of that write can be left. The item counts as written when the failed write began only if it
 //! is the known result of that write. Otherwise it replaces no write that its region has not seen.
 //!
+//! **A region that is removed** first gives its unreplicated writes to the others, even if it is isolated.
+//!
 //! | file | contents |
 //! |---|---|
 //! | `table` | the regions of a table, and the rules for changing them |

@@ -3,6 +3,7 @@
 
 use std::collections::{BTreeMap, VecDeque};
 use std::fmt;
+use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
@@ -11,7 +12,7 @@ use super::item::{Activity, Change, FailedWrite, Plan, Shipment, Step, Unreplica
 use super::{GlobalTable, Links, RegionFault};
 use crate::base::{ClientId, Duration, Region, RequestId, VirtualTime};
 use crate::causality::HybridTime;
-use crate::data::TableName;
+use crate::data::{Item, TableName};
 use crate::protocol::{Action, Answer, ClientRequest, Condition, Guard, Overrides, Write};
 use crate::storage::ItemKey;
 
@@ -81,7 +82,7 @@ pub struct InTransit<'a> {
     pub to: Region,
     pub due: VirtualTime,
     /// `None` for a delete.
-    pub item: Option<&'a crate::data::Item>,
+    pub item: Option<&'a Item>,
 }
 
 /// Work on one item in one region.
@@ -130,6 +131,22 @@ impl Replication {
         self.tables.iter().find(|table| table.name.as_str() == name.home())
     }
 
+    /// Whether there is no global table, and no work is left of one.
+    pub(crate) fn is_unused(&self) -> bool {
+        self.tables.is_empty() && self.items.is_empty()
+    }
+
+    /// Returns the region of an item in a replica table, or of one that still gets the write of a
+    /// removed region.
+    pub(crate) fn region_of(&self, key: &ItemKey) -> Option<Region> {
+        match self.table(key.table()) {
+            Some(table) => {
+                Some(table.replica(key.table().region().unwrap_or(table.home()))?.region)
+            }
+            None => Some(self.items.get(key)?.locals.first()?.region),
+        }
+    }
+
     /// Whether a region has a replica table, or is a witness.
     pub fn uses(&self, region: Region) -> bool {
         self.tables.iter().flat_map(GlobalTable::voters).any(|voter| voter == region)
@@ -151,6 +168,17 @@ impl Replication {
     /// Returns each such item of all tables, with a region that has its last write.
     pub fn winners(&self) -> impl Iterator<Item = (&ItemKey, Region)> {
         self.items.iter().filter_map(|(key, item)| Some((key, item.winner()?)))
+    }
+
+    /// Returns each such item with each region whose own write is the last one that it knows of.
+    pub(crate) fn writers(&self) -> impl Iterator<Item = (&ItemKey, Region)> {
+        self.items.iter().flat_map(|(key, item)| {
+            let own = item
+                .locals
+                .iter()
+                .filter(|it| it.written.is_some_and(|last| last.region == it.region));
+            own.map(move |local| (key, local.region))
+        })
     }
 
     /// Returns the writes on the links between regions.
@@ -183,31 +211,49 @@ impl Replication {
         Self { tables, ..self }
     }
 
-    /// Adds a global table, or changes its regions. One with a single region is removed.
+    /// Adds a global table, or changes its regions. One with a single region is removed, but that
+    /// region still stores the changes that it has got.
     pub fn set_table(&mut self, table: GlobalTable, now: VirtualTime) {
         let name = table.name.clone();
-        if table.replicas.len() < 2 {
-            return self.remove_table(&name, now);
-        }
+        let is_global = table.replicas.len() > 1;
         let is_gone = |region| table.replica(region).is_none();
         let mut senders = Vec::new();
         for (key, item) in self.items.iter_mut().filter(|(key, _)| *key.table() == name) {
             item.locals.retain(|local| !is_gone(local.region));
-            item.shipments.retain(|shipment| !is_gone(shipment.to));
+            item.shipments
+                .retain(|shipment| !is_gone(shipment.to) && !is_gone(shipment.change.from));
             // A new region must get the writes that were sent before it was added.
             item.locals.iter_mut().for_each(|local| local.must_send |= local.written.is_some());
             senders.extend(item.locals.iter().map(|local| (key.clone(), local.region)));
         }
-        self.items.retain(|_, item| !item.is_replicated());
+        self.items.retain(|key, item| match is_global || *key.table() != name {
+            true => !item.is_replicated(),
+            false => item.locals.iter().any(|local| local.incoming.is_some()),
+        });
         self.forget(&name, is_gone);
-        if table.replicas.iter().any(|replica| !replica.is_filled) {
+        if is_global && table.replicas.iter().any(|replica| !replica.is_filled) {
             self.backfills.push(Backfill::new(name.clone()));
         }
         self.tables.retain(|other| other.name != name);
-        let at = self.tables.partition_point(|other| other.name < name);
-        self.tables.insert(at, table);
+        if is_global {
+            self.tables.insert(self.tables.partition_point(|other| other.name < name), table);
+        }
         senders.into_iter().for_each(|(key, region)| self.enqueue(&key, region, false));
         self.end_faults_of_unused_regions(now);
+    }
+
+    /// Gives the last write of a region that is being removed to the regions of `table`, at once.
+    pub(crate) fn hand_over(
+        &mut self,
+        key: &ItemKey,
+        (from, content): (Region, Option<Arc<Item>>),
+        table: &GlobalTable,
+    ) {
+        let Some(item) = self.items.get_mut(key) else { return };
+        let change = Change { from, written: item.local(from).written, item: content };
+        for replica in &table.replicas {
+            item.local(replica.region).on_arrival(change.clone());
+        }
     }
 
     pub fn remove_table(&mut self, name: &TableName, now: VirtualTime) {
@@ -217,9 +263,12 @@ impl Replication {
         self.end_faults_of_unused_regions(now);
     }
 
-    /// Ends the backfill of a table, and all its work in these regions.
+    /// Ends the backfill of a table, and all its work in these regions or on forgotten items.
     fn forget(&mut self, name: &TableName, is_gone: impl Fn(Region) -> bool) {
-        let is_over = |task: &Task| task.key.table() == name && is_gone(task.region);
+        let is_over = |task: &Task| {
+            task.key.table() == name
+                && (is_gone(task.region) || !self.items.contains_key(&task.key))
+        };
         self.queue.retain(|(task, _)| !is_over(task));
         self.requests.retain(|(_, purpose)| match purpose {
             Purpose::Item(task, _) => !is_over(task),
@@ -378,8 +427,11 @@ impl Replication {
         while self.requests.len() < MAX_REQUESTS {
             let (task, step) = self.queue.pop_front()?;
             let step = step.or_else(|| self.items.get_mut(&task.key)?.local(task.region).begin());
-            let key = self.table(task.key.table()).map(|it| it.key_in(&task.key, task.region));
-            let Some((step, key)) = step.zip(key) else {
+            let key = match self.table(task.key.table()) {
+                Some(table) => table.key_in(&task.key, task.region),
+                None => task.key.clone(),
+            };
+            let Some(step) = step else {
                 self.end_task(&task, false);
                 continue;
             };

@@ -53,7 +53,7 @@ pub use liveness::{Heartbeat, Phi, THRESHOLD};
 pub(crate) use message::SharedPast;
 pub use message::{
     Address, BallotStep, Body, EpochBallot, Message, MessageKind, OpaqueMessage, Payload,
-    PromiseContent, Strays, Stream, Sync,
+    PromiseContent, RoundStep, Strays, Stream, Sync,
 };
 pub(crate) use node::Node;
 pub use note::{Cause, Note, Vote};

@@ -142,6 +142,14 @@ pub enum Note {
     Partition { partition: PartitionId, news: News },
     /// Its clock drifts by more than leases allow for, in microseconds per second.
     DriftExceeded { max_drift: u32 },
+    /// A proposal is durable here. No read returns it before it is chosen.
+    Accepted { request: Option<RequestId>, stamp: Stamp },
+    /// A read waits until the node knows whether this proposal is chosen.
+    AwaitsDecision { request: RequestId, stamp: Stamp },
+    /// It begins a round in the background, about an item that has a proposal or has expired.
+    Decides { key: ItemKey, ballot: Stamp },
+    /// Such a round proposes the version that it has found again.
+    ProposesAgain { key: ItemKey, ballot: Stamp, found: Stamp },
 }
 
 /// How a coordinator counts the response of a replica, or its absence.
@@ -209,8 +217,11 @@ impl Note {
             | Note::AsksForParts { request, .. }
             | Note::ToldPart { request, .. }
             | Note::Undecided { request, .. }
+            | Note::AwaitsDecision { request, .. }
             | Note::TurnsToRound { request, .. } => Some(*request),
-            Note::Applied { request, .. } | Note::KeepsHint { request, .. } => *request,
+            Note::Applied { request, .. }
+            | Note::Accepted { request, .. }
+            | Note::KeepsHint { request, .. } => *request,
             _ => None,
         }
     }

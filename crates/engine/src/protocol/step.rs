@@ -85,7 +85,7 @@ pub enum Effect {
     Follow(Arc<PreferenceLists>),
     /// The node owns nothing and holds nothing: end its process, and never start it again.
     Leave,
-    /// A replica has stored a version. Only while any table has a stream.
+    /// A replica has stored or accepted a version. Only deletions by TTL, unless a table has a stream.
     #[doc(hidden)]
     Store(Box<Stored>),
 }
@@ -96,8 +96,10 @@ pub enum Effect {
 pub struct Stored {
     pub key: ItemKey,
     pub version: Version,
-    /// The replica's newest version before.
+    /// The replica's highest version or proposal before.
     pub replaced: Option<Version>,
+    /// Whether the replica has only accepted it in a round.
+    pub is_proposal: bool,
 }
 
 /// The effects of one step, in order.
@@ -136,11 +138,22 @@ impl Effects {
     /// Reports a version that is about to go into this store.
     #[inline]
     pub(crate) fn store(&mut self, store: &Store, key: &ItemKey, version: &Version) {
-        if self.stores_wanted && !key.is_entry() {
-            let replaced = store.get(key).map(|held| held.newest().clone());
-            let stored = Stored { key: key.clone(), version: version.clone(), replaced };
-            self.list.push(Effect::Store(Box::new(stored)));
+        if (self.stores_wanted || version.swept().is_some()) && !key.is_entry() {
+            self.report(store, key, version, false);
         }
+    }
+
+    /// Reports a version that is about to become a proposal in this store.
+    pub(crate) fn propose(&mut self, store: &Store, key: &ItemKey, version: &Version) {
+        if self.stores_wanted {
+            self.report(store, key, version, true);
+        }
+    }
+
+    fn report(&mut self, store: &Store, key: &ItemKey, version: &Version, is_proposal: bool) {
+        let replaced = store.highest(key).cloned();
+        let stored = Stored { key: key.clone(), version: version.clone(), replaced, is_proposal };
+        self.list.push(Effect::Store(Box::new(stored)));
     }
 
     /// Adds a note for the trace. It is a closure because nothing should be built while no trace is

@@ -34,6 +34,8 @@ impl SavedNode {
             && state.operations.is_sound()
             && state.relays.values().all(|relay| relay.is_sound(&known, &possible))
             && state.operations.values().all(|operation| operation.is_sound(&known, &possible))
+            && state.rounds.is_sound()
+            && state.waiting_reads.iter().all(|read| known(Address::Node(read.coordinator)))
             && state.background.is_sound(&known)
             && balance.as_ref().is_none_or(Balance::is_sound)
             && nodes.all(|node| known(Address::Node(node)))

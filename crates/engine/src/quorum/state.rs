@@ -10,7 +10,7 @@ use super::indexes::IndexWork;
 use super::ownership::{Balance, Ownership, nodes_known};
 use super::replica::{LogTail, ReplicaStore};
 use super::request::{Operation, Relay};
-use super::rounds::LastVote;
+use super::rounds::{BackgroundRounds, LastVote, WaitingRead};
 use super::{background, indexes};
 use crate::base::{Incarnation, NodeId, VirtualTime, earliest};
 use crate::data::TableName;
@@ -32,6 +32,8 @@ pub(super) struct Volatile {
     pub optional_work: OptionalWork,
     /// This node's last vote about each item that had rounds, where it knows that vote.
     pub last_votes: BTreeMap<ItemKey, LastVote>,
+    pub rounds: BackgroundRounds,
+    pub waiting_reads: Vec<WaitingRead>,
 }
 
 /// One node of the cluster.
@@ -80,6 +82,8 @@ impl Node {
             ownership: Ownership::default(),
             optional_work: OptionalWork::default(),
             last_votes: BTreeMap::new(),
+            rounds: BackgroundRounds::default(),
+            waiting_reads: Vec::new(),
         };
         // The trees follow from the store, so they are computed anew instead of saved.
         let store = ReplicaStore::new(id, &lists, store);
@@ -162,6 +166,8 @@ impl Node {
         }
         state.log.forget(table);
         state.last_votes.retain(|key, _| !gone(key));
+        state.rounds.forget(gone);
+        state.waiting_reads.retain(|read| !read.awaited.iter().any(|(key, _)| gone(key)));
         state.background.handoffs.forget(gone);
         state.background.tombstones.forget(gone);
         if let Some(upkeep) = &mut state.optional_work.upkeep {

@@ -7,8 +7,8 @@
 use std::sync::Arc;
 
 use super::Node;
-use super::rounds::Refusal;
-use crate::base::{NodeId, RequestId, VirtualTime};
+use super::rounds::{Question, Refusal, VoteRequest};
+use crate::base::{NodeId, RequestId, VirtualTime, earliest};
 use crate::causality::HybridTime;
 use crate::protocol::{
     Address, Answer, Body, Effect, Effects, Failure, Message, MessageKind, NodeInput, Reading,
@@ -60,6 +60,9 @@ impl Node {
             // The operator has dropped a table: forgets all about it.
             NodeInput::Forget(table) => self.forget(&table),
             NodeInput::Partitions(_) => {}
+        }
+        if !self.state.waiting_reads.is_empty() {
+            self.go_on_with_reads(effects);
         }
         // Hints and index updates that this input has caused travel together.
         self.hand_over_new(effects);
@@ -145,7 +148,7 @@ impl Node {
             }
 
             // A write with `timestamps=quorum` begins with a question: which is your highest stamp?
-            (Body::ReadStamp { key }, coordinator) => {
+            (Body::ReadStamp { key }, Address::Node(coordinator)) => {
                 self.respond_with_stamp(coordinator, request, &key, effects);
             }
             // After R answers, the coordinator stamps the version above all of them, and sends it.
@@ -161,14 +164,14 @@ impl Node {
                 self.count_write(replica, request, effects);
             }
 
-            // A replica is asked for an item: responds with all versions that it holds.
-            (Body::Read { key }, coordinator) => {
-                self.respond_to_read(coordinator, request, &key, effects);
+            // A replica is asked for an item: responds with its versions, once its proposals are decided.
+            (Body::Read { key, is_quorum }, Address::Node(coordinator)) => {
+                self.take_read(coordinator, request, Question::Item { key, is_quorum }, effects);
             }
             // The same, for a consistent read: refuses if there were rounds about the item.
             (Body::ReadConsistent { key }, Address::Node(coordinator)) => {
                 if !self.refuses_plain(coordinator, request, &key, effects) {
-                    self.respond_to_read(from, request, &key, effects);
+                    self.respond_to_read(coordinator, request, &key, effects);
                 }
             }
             // After R responses, the coordinator answers the client, or first repairs stale ones.
@@ -201,7 +204,10 @@ impl Node {
 
             // Phase 1 of a round: an owner promises the ballot, unless it knows of a higher one.
             (Body::Prepare { key, ballot }, Address::Node(proposer)) => {
-                self.take_prepare(proposer, request, key, ballot, effects);
+                self.take_prepare(
+                    VoteRequest { proposer, request: Some(request), key, ballot },
+                    effects,
+                );
             }
             // After a majority of promises, the proposer decides what to propose, or answers.
             (Body::Promise { ballot, content }, Address::Node(owner)) => {
@@ -209,11 +215,17 @@ impl Node {
             }
             // Phase 2: an owner accepts the version, unless it has promised a higher ballot.
             (Body::Accept { key, version, lineage }, Address::Node(proposer)) => {
-                self.take_accept(proposer, request, key, (version, lineage), effects);
+                let asked =
+                    VoteRequest { proposer, request: Some(request), key, ballot: version.stamp };
+                self.take_accept(asked, (version, lineage), effects);
             }
             // After a majority of votes, the version is chosen: the proposer answers the client.
             (Body::Accepted { ballot }, Address::Node(owner)) => {
                 self.count_accepted(owner, request, ballot, effects);
+            }
+            // The owners learn of that: they store the version, so that reads return it.
+            (Body::Chosen { key, version }, _) => {
+                self.store_chosen(Some(request), &key, version, effects)
             }
             // An owner knows of a higher ballot: the proposer tries again above that one.
             (Body::Preempted { ballot, highest, never }, Address::Node(owner)) => {
@@ -222,7 +234,7 @@ impl Node {
 
             // A replica is asked for its part of a query or scan: returns the next items it holds.
             (Body::PageAsk(ask), Address::Node(coordinator)) => {
-                self.tell_part(coordinator, request, &ask, effects);
+                self.take_read(coordinator, request, Question::Part(ask), effects);
             }
             // After the last part, the coordinator merges them, and asks for more or answers.
             (Body::PagePart { number, part }, Address::Node(replica)) => {
@@ -280,8 +292,9 @@ impl Node {
             let lists = Arc::clone(&self.lists);
             effects.send_background(peer, Body::Topology { lists });
         }
-        // An exchange refers to token ranges by number, and another epoch has other numbers.
-        if epoch != self.lists.epoch() && matches!(body, Body::Sync(_)) {
+        // An exchange refers to token ranges by number, and another epoch has other numbers. A round
+        // needs the owners of one epoch.
+        if epoch != self.lists.epoch() && matches!(body, Body::Sync(_) | Body::Round { .. }) {
             return;
         }
         self.handle_background(peer, (epoch, body), effects);
@@ -305,6 +318,11 @@ impl Node {
             // The fallback drops its hints.
             Body::HandoffAck { owner, versions } => self.handed_over(owner, versions, effects),
 
+            // A round about an undecided or expired item: votes, or counts a vote.
+            Body::Round { key, step } => self.take_round_step(peer, key, *step, effects),
+            // Its result: stores it.
+            Body::Chosen { key, version } => self.take_result(&key, version, effects),
+
             // Anti-entropy, step 1: compares the roots of Merkle trees, and returns the leaves of
             // those that differ. A peer that has lost its disk gets its promises back as well.
             Body::Sync(Sync::Roots { exchange, roots }) => {
@@ -317,8 +335,16 @@ impl Node {
             Body::Sync(Sync::Leaves { exchange, trees, whole, floor }) => {
                 self.compare_leaves(peer, exchange, &trees, (whole, floor), effects);
             }
-            Body::Sync(Sync::Promises { exchange, trees, whole, floor, promises, past }) => {
-                self.take_promises(peer, promises, effects);
+            Body::Sync(Sync::Promises {
+                exchange,
+                trees,
+                whole,
+                floor,
+                promises,
+                proposals,
+                past,
+            }) => {
+                self.take_promises(peer, promises, &proposals, effects);
                 self.rebuild_past(*past, whole, effects);
                 self.compare_leaves(peer, exchange, &trees, (whole, floor), effects);
             }
@@ -429,7 +455,8 @@ impl Node {
             (None, None) => true,
             _ => false,
         };
-        let next = self.deadlines.next();
+        let reads = self.state.waiting_reads.iter().map(|read| read.next).min();
+        let next = earliest([self.deadlines.next(), reads]);
         if !keeps(self.alarm, next) {
             self.alarm = next;
             effects.list.push(Effect::SetAlarm(next));
@@ -439,7 +466,11 @@ impl Node {
             self.timer = next;
             effects.list.push(Effect::SetTimer(next));
         }
-        debug_assert!(keeps(self.alarm, self.deadlines.next()), "a deadline would go unnoticed");
+        let is_in_time = |deadline| keeps(self.alarm, Some(deadline));
+        debug_assert!(
+            self.deadlines.next().is_none_or(is_in_time),
+            "a deadline would go unnoticed"
+        );
         debug_assert!(keeps(self.timer, self.next_task()), "a task would be forgotten");
     }
 }

@@ -126,17 +126,33 @@ impl fmt::Display for ClusterConfig {
     }
 }
 
+/// Returns the endpoint's timeout on a network for which the default is too short. With `lnkd-disk`,
+/// about one write message in 100,000 takes more than a second.
+fn long_timeout(network: NetworkPreset) -> Option<Duration> {
+    use NetworkPreset::{LnkdDisk, Wan, Ymmr};
+    matches!(network, Wan | Ymmr | LnkdDisk).then_some(Duration::from_ms(20_000))
+}
+
 impl ClusterConfig {
     /// Returns this cluster with the defaults of the endpoint. DynamoDB's clients notice neither a wrong
     /// clock nor a node that does not answer, and no timeout unless there is a fault.
     #[doc(hidden)]
     pub fn for_endpoint(self) -> Self {
-        // With `lnkd-disk`, about one write message in 100,000 takes more than a second.
-        use NetworkPreset::{LnkdDisk, Wan, Ymmr};
-        let is_slow = matches!(self.network, Wan | Ymmr | LnkdDisk);
-        let timeout = if is_slow { Duration::from_ms(20_000) } else { self.timeout };
+        let timeout = long_timeout(self.network).unwrap_or(self.timeout);
         let modes = Modes { timestamps: Timestamps::Arrival, ..self.modes };
         Self { routing: Routing::Healthy, timeout, modes, ..self }
+    }
+
+    /// Returns the timeout after a change of the network. In a cluster with the endpoint's timestamps
+    /// or routing, a default timeout follows the network.
+    pub(super) fn timeout_after(&self, old: NetworkPreset, new: NetworkPreset) -> Duration {
+        let default = Self::default().timeout;
+        let is_served =
+            self.routing == Routing::Healthy || self.modes.timestamps == Timestamps::Arrival;
+        match is_served && [Some(default), long_timeout(old)].contains(&Some(self.timeout)) {
+            true => long_timeout(new).unwrap_or(default),
+            false => self.timeout,
+        }
     }
 
     /// Refuses a set-up that cannot work, and says what to change.

@@ -195,6 +195,17 @@ impl Machines {
         })
     }
 
+    /// Returns the proposals in a table that a majority has accepted. They are about to be stored.
+    fn chosen_in(&self, table: &TableName) -> impl Iterator<Item = (&ItemKey, &Version)> {
+        self.stores().flat_map(move |store| {
+            let n = store.cluster_state().lists.as_ref().map_or(0, |lists| lists.n());
+            store.proposals().iter().filter(move |(key, version)| {
+                let having = self.stores().filter(|it| it.proposals().has(key, version.stamp));
+                key.table() == table && having.count() > n / 2
+            })
+        })
+    }
+
     /// Returns the newest version of each item of a table, on any node.
     pub fn newest_of(&self, table: &TableName) -> impl Iterator<Item = (ItemKey, Version)> {
         let all = self.versions_of(table).into_iter();
@@ -212,7 +223,7 @@ impl Machines {
         let held = held.flat_map(|(key, held)| held.versions().iter().map(move |it| (key, it)));
         let past = self.stores().flat_map(|store| store.changes().of_table(table));
         let mut all: BTreeMap<ItemKey, BTreeMap<Stamp, Version>> = BTreeMap::new();
-        for (key, version) in held.chain(past) {
+        for (key, version) in held.chain(past).chain(self.chosen_in(table)) {
             all.entry(key.clone()).or_default().insert(version.stamp, version.clone());
         }
         all
@@ -236,6 +247,8 @@ impl Machines {
         let held = self.stored_in(table);
         let held = held.map(|(_, _, held)| held.stamp().time);
         let past = self.stores().flat_map(|store| store.changes().of_table(table));
+        let proposed = self.stores().flat_map(|store| store.proposals().highest());
+        let past = past.chain(proposed.filter(|(key, _)| key.table() == table));
         let past = past.map(|(_, version)| version.stamp.time);
         let pending = self.iter().flat_map(|machine| machine.node.appended());
         let pending = pending.filter(|it| it.key().is_some_and(|key| key.table() == table));

@@ -28,7 +28,7 @@ use serde::{Deserialize, Serialize};
 
 use super::version::RoundMark;
 use super::{ItemKey, TransactionMark, Version};
-use crate::base::{Mutation, mutated};
+use crate::base::{Date, Mutation, mutated};
 use crate::causality::Stamp;
 use crate::data::Item;
 
@@ -48,6 +48,8 @@ pub struct Ancestor {
     pub transaction: Option<TransactionMark>,
     pub origin: Option<Origin>,
     pub withdrawn: Vec<Stamp>,
+    #[doc(hidden)]
+    pub swept: Option<Date>,
 }
 
 impl From<&Version> for Ancestor {
@@ -58,14 +60,15 @@ impl From<&Version> for Ancestor {
             transaction: version.transaction().cloned(),
             origin: version.origin(),
             withdrawn: version.withdrawn().to_vec(),
+            swept: version.swept(),
         }
     }
 }
 
 impl From<&Ancestor> for Version {
     fn from(ancestor: &Ancestor) -> Self {
-        let Ancestor { stamp, item, transaction, origin, withdrawn } = ancestor.clone();
-        let mark = RoundMark { transaction, origin, withdrawn, ..RoundMark::default() };
+        let Ancestor { stamp, item, transaction, origin, withdrawn, swept } = ancestor.clone();
+        let mark = RoundMark { transaction, origin, withdrawn, swept, ..RoundMark::default() };
         Self { mark: mark.stored(), ..Self::new(stamp, item) }
     }
 }
@@ -86,20 +89,24 @@ pub fn retain_history<T>(versions: &mut Vec<T>, parts: impl Fn(&T) -> (&ItemKey,
     versions.retain(|_| is_part.next().unwrap_or_default());
 }
 
-/// Drops the versions of an item that their own request has withdrawn, such as those of a refused
-/// write, and all that were made from them. `versions`: oldest first.
-pub(crate) fn drop_withdrawn(versions: &mut Vec<&Version>) {
-    if versions.iter().all(|it| it.withdrawn().is_empty())
-        || mutated(Mutation::RefusedWriteRestored)
-    {
+/// Drops the versions of an item that have had no effect: proposals that are not part of its history,
+/// versions that their own request has withdrawn, and all that were made from these. `versions`:
+/// oldest first.
+pub(crate) fn drop_ineffective(versions: &mut Vec<&Version>) {
+    if versions.iter().all(|it| it.origin().is_none()) || mutated(Mutation::RefusedWriteRestored) {
         return;
     }
-    let named = history(versions).into_iter().flat_map(|place| versions[place].withdrawn());
+    let mut history = history(versions);
+    let named = history.iter().flat_map(|place| versions[*place].withdrawn());
     let mut withdrawn: BTreeSet<Stamp> = named.copied().collect();
+    let mut places = 0..;
     versions.retain(|version| {
-        let is_dropped = is_withdrawn(version, &withdrawn);
-        withdrawn.extend(is_dropped.then_some(version.stamp));
-        !is_dropped
+        let place = places.next();
+        let is_part = history.pop_if(|oldest| Some(*oldest) == place).is_some();
+        let is_withdrawn = is_withdrawn(version, &withdrawn);
+        withdrawn.extend(is_withdrawn.then_some(version.stamp));
+        // A plain write can have been acknowledged, although a round has missed it.
+        !is_withdrawn && (is_part || version.origin().is_none())
     });
 }
 

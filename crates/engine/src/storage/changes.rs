@@ -19,9 +19,9 @@ use std::collections::BTreeMap;
 
 use super::items::Items;
 use super::{Held, ItemKey, Record, Version};
-use crate::base::{Mutation, SortedMap, UNIX_EPOCH_S, mutated};
+use crate::base::{Mutation, SortedMap, mutated};
 use crate::causality::{HybridTime, Stamp};
-use crate::data::{AttributeValue, Number, TableName};
+use crate::data::TableName;
 
 /// Replaced versions, for tables with point-in-time recovery.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -197,23 +197,11 @@ fn needed_from(past: &[Version], held: Option<&Held>, horizon: HybridTime) -> us
     let base = held.map(|held| past.partition_point(|it| it.stamp < held.stamp)).or(base);
     let Some(base) = base else { return 0 };
     let Some(gone) = held.or(past.get(base)).filter(|it| it.is_tombstone()) else { return base };
-    match base.checked_sub(1).filter(|before| may_outlive(&past[*before], gone.stamp, horizon)) {
+    // An expired version was current until its sweep.
+    match base.checked_sub(1).filter(|_| gone.effective() > horizon) {
         Some(before) => before,
         None => base + usize::from(held.is_none()),
     }
-}
-
-/// Whether this version may have been current at the horizon in spite of the tombstone. The
-/// tombstone of an expired item is stamped just above the version that it deletes, not with the
-/// time of the sweep. The TTL attribute is not known here, so any number in the item may be its
-/// expiry time.
-fn may_outlive(version: &Version, tombstone: Stamp, horizon: HybridTime) -> bool {
-    let horizon_s = Number::from((UNIX_EPOCH_S + horizon.clock_us() / 1_000_000) as i64);
-    let is_later =
-        |value: &AttributeValue| matches!(value, AttributeValue::N(it) if *it > horizon_s);
-    let stamp = version.stamp;
-    (stamp.time, stamp.dot.node) == (tombstone.time, tombstone.dot.node)
-        && version.item.iter().any(|item| item.iter().any(|(_, value)| is_later(value)))
 }
 
 #[cfg(test)]

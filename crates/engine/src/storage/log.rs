@@ -57,6 +57,9 @@ pub enum Record {
     Past { key: ItemKey, version: Version },
     /// Versions that were replaced before this time are dropped from the change log.
     Trimmed(HybridTime),
+    /// A version that this owner has accepted in a round, and does not know to be chosen.
+    #[doc(hidden)]
+    Proposed { key: ItemKey, version: Version },
 }
 
 impl Record {
@@ -69,6 +72,7 @@ impl Record {
             | Record::Dropped { key, .. }
             | Record::Promised { key, .. }
             | Record::Accepted { key, .. }
+            | Record::Proposed { key, .. }
             | Record::Past { key, .. } => Some(key),
             Record::HandedOver { .. }
             | Record::Floor(_)
@@ -108,6 +112,7 @@ impl Record {
         match self {
             Record::Own { version, .. }
             | Record::Hint { version, .. }
+            | Record::Proposed { version, .. }
             | Record::Past { version, .. } => Some(version),
             _ => None,
         }

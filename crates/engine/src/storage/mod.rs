@@ -1,5 +1,5 @@
 //! One node's storage: the versions of every item that it holds, its hints for other nodes, its
-//! ballot state, and the commit log behind all of them.
+//! ballots and proposals, and the commit log behind all of them.
 //!
 //! A write is first appended to the [`CommitLog`]. Once its record is durable, it is applied to the
 //! [`Store`] and may be acknowledged, never before. So the store always equals a replay of the
@@ -33,12 +33,13 @@ mod hints;
 mod items;
 mod key;
 mod log;
+mod proposals;
 mod range;
 mod ring_map;
 mod store;
 mod version;
 
-pub(crate) use ancestry::drop_withdrawn;
+pub(crate) use ancestry::drop_ineffective;
 pub use ancestry::{Ancestor, Origin, retain_history};
 pub use ballots::{BallotBook, Ballots};
 pub use changes::ChangeLog;
@@ -46,6 +47,7 @@ pub use cluster_state::{ClusterState, EpochAcceptor};
 pub use hints::Hints;
 pub use key::ItemKey;
 pub use log::{CommitLog, DiskState, Lsn, Record};
+pub use proposals::Proposals;
 pub use store::{IndexBook, Store};
 pub use version::{Applied, Held, Lock, RoundMark, TransactionMark, Version};
 

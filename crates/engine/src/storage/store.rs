@@ -5,7 +5,9 @@ use std::ops::Bound;
 
 use super::items::Items;
 use super::version::Size;
-use super::{Applied, BallotBook, ChangeLog, ClusterState, Held, Hints, ItemKey, Record, Version};
+use super::{
+    Applied, BallotBook, ChangeLog, ClusterState, Held, Hints, ItemKey, Proposals, Record, Version,
+};
 use crate::base::{Mutation, NodeId, SortedMap, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::data::{TableName, TableSchema};
@@ -21,6 +23,7 @@ pub struct Store {
     pub(super) items: Items,
     hints: Hints,
     ballots: BallotBook,
+    proposals: Proposals,
     /// Tombstones up to this time may have been collected.
     floor: HybridTime,
     cluster_state: ClusterState,
@@ -73,6 +76,7 @@ impl Store {
             }
             Record::Promised { key, ballot } => self.promise(key, *ballot),
             Record::Accepted { key, ballot } => self.accept(key, *ballot),
+            Record::Proposed { key, version } => self.propose(key.clone(), version.clone()),
             Record::Indexed { index, definition, filled } => {
                 self.indexes.insert(index.clone(), (*definition, *filled));
             }
@@ -86,8 +90,9 @@ impl Store {
     }
 
     /// Drops an item that this node no longer owns, if an owner has acknowledged all versions held
-    /// here. Returns what was dropped.
+    /// here. Returns what was dropped. Its proposals go in any case: the new owner has fetched them.
     pub fn drop_stray(&mut self, key: &ItemKey, dots: &[Dot]) -> Option<Held> {
+        self.proposals.forget(&|other| other == key);
         let held = self.items.get(key)?;
         let is_all = held.versions().iter().all(|version| dots.contains(&version.dot()));
         let held = is_all.then(|| self.items.remove(key)).flatten()?;
@@ -127,6 +132,10 @@ impl Store {
         for ancestor in version.ancestors() {
             self.changes.push(key, ancestor.into());
         }
+        if !self.proposals.is_empty() {
+            let ended = self.proposals.take_up_to(key, version.stamp).into_iter();
+            ended.filter(|it| it.stamp < version.stamp).for_each(|it| self.keep_as_past(key, it));
+        }
         let (place, live) = self.items.entry(key);
         let (removed, added) = match place {
             Entry::Vacant(place) => {
@@ -161,6 +170,30 @@ impl Store {
         Applied::Stored
     }
 
+    /// Keeps a version that was accepted in a round, apart from the stored ones.
+    pub(crate) fn propose(&mut self, key: ItemKey, version: Version) {
+        match self.would_apply(&key, &version) {
+            Applied::Stored => self.proposals.add(key, version),
+            Applied::Superseded => self.keep_as_past(&key, version),
+            Applied::Known => {}
+        }
+    }
+
+    fn keep_as_past(&mut self, key: &ItemKey, version: Version) {
+        version.ancestors().iter().for_each(|ancestor| self.changes.push(key, ancestor.into()));
+        self.changes.push(key, version);
+    }
+
+    #[doc(hidden)]
+    pub fn proposals(&self) -> &Proposals {
+        &self.proposals
+    }
+
+    /// Returns the highest proposal of an item, or else its newest stored version.
+    pub(crate) fn highest(&self, key: &ItemKey) -> Option<&Version> {
+        self.proposals.of(key).last().or_else(|| self.get(key).map(Held::newest))
+    }
+
     /// Drops a table and its indexes, with their hints, ballots and change logs. Returns the
     /// dropped items.
     pub fn forget(&mut self, table: &TableName) -> Vec<(ItemKey, Held)> {
@@ -169,6 +202,7 @@ impl Store {
         all.iter().for_each(|(_, held)| self.resize(held.size(), Size::default()));
         self.hints.forget(gone);
         self.ballots.forget(gone);
+        self.proposals.forget(&gone);
         for index in table.indexes_in(&self.indexes) {
             self.indexes.remove(&index);
         }
@@ -241,6 +275,7 @@ impl Store {
         all.iter().for_each(|(_, held)| self.resize(held.size(), Size::default()));
         self.hints.forget(is_its);
         self.ballots.forget(is_its);
+        self.proposals.forget(&is_its);
         self.indexes.remove(table);
         all
     }
@@ -393,7 +428,11 @@ impl Store {
         let past = self.changes.iter().flat_map(|(key, past)| {
             past.iter().map(|version| Record::Past { key: key.clone(), version: version.clone() })
         });
-        own.chain(hints).chain(self.facts()).chain(past)
+        let proposals = self
+            .proposals
+            .iter()
+            .map(|(key, version)| Record::Proposed { key: key.clone(), version: version.clone() });
+        own.chain(proposals).chain(hints).chain(self.facts()).chain(past)
     }
 
     /// The records without a version. They must come before the change log's versions, which are
@@ -425,9 +464,16 @@ impl Store {
         self.item_count
     }
 
-    /// Number of items of a table or an index, without tombstones, and their size in bytes.
+    /// Number of items of a table or an index, without tombstones, and their size in bytes. A
+    /// proposal counts in the place of the stored version, as its write may be acknowledged.
     pub fn extent(&self, table: &TableName) -> (u64, u64) {
-        self.items.live(table)
+        let (mut items, mut bytes) = self.items.live(table);
+        for (key, proposal) in self.proposals.highest().filter(|(key, _)| key.table() == table) {
+            let stored = self.get(key).map(Held::size).unwrap_or_default();
+            items = items + u64::from(!proposal.is_tombstone()) - stored.items as u64;
+            bytes = bytes + proposal.item_size() - stored.bytes;
+        }
+        (items, bytes)
     }
 
     /// Size of all items in bytes, as DynamoDB counts them.

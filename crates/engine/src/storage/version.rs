@@ -6,7 +6,7 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::{Ancestor, Origin};
-use crate::base::{Mutation, RequestId, heap_sort, mutated};
+use crate::base::{Date, Mutation, RequestId, heap_sort, mutated};
 use crate::causality::{Context, Dot, HybridTime, Stamp};
 use crate::consensus::Lineage;
 use crate::data::Item;
@@ -19,7 +19,7 @@ pub struct Version {
     /// In a table that keeps siblings: the writes that the writer had seen, which this version
     /// replaces. None in a table where the last writer wins.
     pub context: Option<Arc<Context>>,
-    /// The notes of the consensus round that wrote this version; none for a plain write.
+    /// The notes of the consensus round or the sweep that wrote this version; none for a plain write.
     pub mark: Option<Arc<RoundMark>>,
 }
 
@@ -38,6 +38,9 @@ pub struct RoundMark {
     pub withdrawn: Vec<Stamp>,
     /// The writes that this version includes, its own among them. Change logs do not keep it.
     pub lineage: Option<Lineage<Stamp>>,
+    /// In the tombstone of an expired item: the date at which it was deleted.
+    #[doc(hidden)]
+    pub swept: Option<Date>,
 }
 
 /// The part of a transaction in a version.
@@ -69,6 +72,23 @@ impl Version {
     /// A version of a table where the last writer wins.
     pub fn new(stamp: Stamp, item: Option<Arc<Item>>) -> Self {
         Self { stamp, item, context: None, mark: None }
+    }
+
+    /// The tombstone of an expired item that is deleted at this date.
+    #[doc(hidden)]
+    pub fn of_sweep(stamp: Stamp, date: Date) -> Self {
+        let mark = RoundMark { swept: Some(date), ..RoundMark::default() };
+        Self { mark: mark.stored(), ..Self::new(stamp, None) }
+    }
+
+    /// The date of the deletion, if this is the tombstone of an expired item.
+    pub(crate) fn swept(&self) -> Option<Date> {
+        self.mark.as_ref()?.swept
+    }
+
+    /// The time from which on it counts. The stamp of a sweep's tombstone can be much older.
+    pub(crate) fn effective(&self) -> HybridTime {
+        self.stamp.time.max(HybridTime::of_clock(self.swept().unwrap_or_default().0))
     }
 
     /// Returns this version without its ancestors and its lineage, for a change log.
@@ -153,7 +173,7 @@ pub enum Applied {
 /// all siblings (versions that no other version replaces). Never empty.
 ///
 /// Replicas that were offered the same versions hold the same ones, in whatever order they arrived.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+#[derive(Clone, Debug, Eq, Serialize, Deserialize)]
 #[serde(try_from = "Vec<Version>", into = "Vec<Version>")]
 pub struct Held(Versions);
 
@@ -172,6 +192,14 @@ enum Versions {
     One(Version),
     /// Two or more, ordered by stamp.
     Siblings(Vec<Version>),
+}
+
+impl PartialEq for Held {
+    /// Two owners that sweep the same version have the same tombstone, whatever its dates are.
+    fn eq(&self, other: &Self) -> bool {
+        let is_swept = |held: &Self| held.newest().swept().is_some();
+        self.0 == other.0 || is_swept(self) && is_swept(other) && self.stamp() == other.stamp()
+    }
 }
 
 impl From<Version> for Held {

@@ -1,7 +1,7 @@
 //! The changes in a stream, and their positions.
 //!
 //! ```text
-//!   SEA   v1 {}     v2 {}    ✗ tombstone just above v2, which expired at e   v3 {}
+//!   SEA   v1 {}     v2 {}    ✗ tombstone just above v2, swept at e          v3 {}
 //!         INSERT    MODIFY   REMOVE, at e, by the TTL sweep                  INSERT
 //! ```
 
@@ -33,12 +33,15 @@ impl Change {
     pub fn new(key: &ItemKey, last: Option<&Version>, next: &Version) -> Option<Self> {
         let before = last.and_then(|last| last.item.clone());
         (before != next.item).then(|| Self {
-            position: Position::of(next.stamp.time, next.stamp),
+            position: match next.swept() {
+                Some(date) => Position::before(date).next(),
+                None => Position::of(next.stamp.time, next.stamp),
+            },
             key: key.clone(),
             before,
             after: next.item.clone(),
             stamp: next.stamp,
-            has_expired: last.is_some_and(|last| sweeps(next, last)),
+            has_expired: next.swept().is_some() || last.is_some_and(|last| sweeps(next, last)),
         })
     }
 
@@ -54,14 +57,14 @@ pub(super) fn sweeps(tombstone: &Version, expired: &Version) -> bool {
 }
 
 /// Returns the changes between these versions, in the order of their times. `versions`: by item, and
-/// those of an item oldest first.
+/// those of an item oldest first. `expiry` dates the deletions by TTL from before version 0.5.
 pub fn changes_between(versions: &[(ItemKey, Version)], expiry: Option<&Expiry>) -> Vec<Change> {
     let mut changes = Vec::new();
     for of_item in versions.chunk_by(|(one, _), (next, _)| one == next) {
         let mut last: Option<&Version> = None;
         for (number, (key, version)) in of_item.iter().enumerate() {
-            let swept = last.filter(|last| sweeps(version, last));
-            let at = swept.map_or(version.stamp.time, |swept| end_of(swept, expiry));
+            let undated = last.filter(|last| sweeps(version, last) && version.swept().is_none());
+            let at = undated.map_or(version.effective(), |swept| end_of(swept, expiry));
             // The sweep did not know of a newer version, written before the expiry. So the item was
             // not deleted.
             if of_item.get(number + 1).is_some_and(|(_, next)| next.stamp.time < at) {
@@ -95,7 +98,7 @@ impl Position {
     pub const PLACES: u128 = 10_u128.pow(22);
 
     /// Returns the position that the version with this stamp has by itself. It takes effect at a
-    /// time: that of the stamp, or a later full second if it is the deletion of an expired item.
+    /// time: that of the stamp, or a later one if it is the deletion of an expired item.
     ///
     /// Such deletions come first. They have no time below the microsecond, so their incarnation tells
     /// them apart instead. All others follow in the order of their stamps. The number of a node fits

@@ -116,8 +116,7 @@ impl Log {
     pub fn add(&mut self, change: Change, shard: OpenShard) {
         let own = change.position;
         let is_recent = own.date <= shard.now && shard.now.since(own.date) < RECENT;
-        let wanted =
-            if is_recent && !change.has_expired { own } else { Position::before(shard.now).next() };
+        let wanted = if is_recent { own } else { Position::before(shard.now).next() };
         let first = self.end().max(Position::before(shard.since)).next();
         let position =
             if mutated(Mutation::StreamOrderedByStamps) { own } else { wanted.max(first) };

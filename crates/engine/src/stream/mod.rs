@@ -1,7 +1,7 @@
 //! Streams: the changes of a table, in the order in which they were decided.
 //!
 //! As in DynamoDB, a stream is a service beside the nodes, so no fault of a node can touch what it
-//! has. It learns of each version that a replica stores, and of each response to a write. A version
+//! has. It learns of each version that a replica stores or accepts, and of each response to a write. A version
 //! becomes a [`Change`] once it is *decided*:
 //!
 //! ```text
@@ -13,7 +13,7 @@
 //! | a version is decided if | example |
 //! |---|---|
 //! | its write was acknowledged, or a leader has committed it | any write that succeeds |
-//! | it is the newest one on a majority of the replicas | a deletion by TTL; a failed write that repair has spread |
+//! | it is the newest stored one on a majority of the replicas | a deletion by TTL; a failed write that repair has spread |
 //! | a decided version was made from it | a failed write that an update has found |
 //!
 //! Writes of an item can be acknowledged in another order than that of their stamps. So a decided

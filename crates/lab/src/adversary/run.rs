@@ -163,9 +163,14 @@ impl Run {
         self.log.push(Entry { step: began, command, made: None });
     }
 
-    /// The messages that the adversary has not seen. Background work that repeats itself is left alone.
+    /// The messages that the adversary has not seen. Background work that repeats itself is left alone,
+    /// and so is the result of a round, for which its client does not wait.
     fn unseen(&self) -> impl Iterator<Item = Flight> {
-        let matters = |kind: MessageKind| !kind.is_background() || kind == MessageKind::Index;
+        let matters = |kind: MessageKind| match kind {
+            MessageKind::Index => true,
+            MessageKind::Chosen => false,
+            kind => !kind.is_background(),
+        };
         self.world.flights().filter(move |it| Some(it.message) > self.message && matters(it.kind))
     }
 

@@ -66,6 +66,8 @@ impl Checker {
         let found = held.map(Held::stamp);
         if let Some((stamp, expired)) = found.and_then(|found| item.swept.get_key_value(&found)) {
             let between = |it: &Stamp| it > expired && it < stamp;
+            // Like any round, that of a sweep may pass over a write that has failed.
+            let written = written.filter(|_| !item.background_ballots.contains(stamp));
             let later = acknowledged.chain(written).filter(between).max();
             self.check_swept(key, found, later)?;
         }

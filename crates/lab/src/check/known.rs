@@ -96,6 +96,8 @@ pub(super) struct KnownItem {
     /// Versions of requests that may have several: those proposed by rounds, and plain ones written
     /// before the first round.
     pub ballots: BTreeMap<Dot, Stamp>,
+    /// The ballots of the rounds that no request has asked for.
+    pub background_ballots: Vec<Stamp>,
     /// The request that replaced each version on condition.
     pub replacements: BTreeMap<Stamp, RequestId>,
     pub has_plain_writes: bool,
@@ -119,6 +121,7 @@ impl KnownItem {
             replaced: Context::default(),
             collected: Vec::new(),
             ballots: BTreeMap::new(),
+            background_ballots: Vec::new(),
             replacements: BTreeMap::new(),
             has_plain_writes: false,
             has_rounds: false,

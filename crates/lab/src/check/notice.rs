@@ -78,9 +78,6 @@ impl Checker {
                 self.coverage.add_if(*outcome == Applied::Superseded, Situation::Superseded);
                 let is_handoff = *cause == Cause::Handoff && *outcome == Applied::Stored;
                 self.coverage.add_if(is_handoff, Situation::HandoffApplied);
-                if let (Cause::Round, Some(request)) = (cause, request) {
-                    self.note_durable(*request, *stamp);
-                }
                 if let (Cause::Write, Some(request)) = (cause, request) {
                     self.learn(*request, *stamp)?;
                     self.requests[request.0 as usize].is_durable = true;

@@ -13,8 +13,8 @@ use ringscope_engine::storage::{Held, ItemKey, Version};
 
 /// Returns why a world is not at rest; none if it is.
 ///
-/// At rest, all requests are answered, all nodes are up, rebuilt and trusted, no hints and index
-/// updates are left, every owner of an item or index entry holds the same versions, and no other
+/// At rest, all requests are answered, all nodes are up, rebuilt and trusted, no hints, proposals and
+/// index updates are left, every owner of an item or index entry holds the same versions, and no other
 /// node holds any.
 pub(crate) fn why_not_at_rest(world: &World) -> Option<String> {
     if world.outstanding_count() > 0 {
@@ -60,6 +60,10 @@ pub(crate) fn why_not_at_rest(world: &World) -> Option<String> {
         };
         if !why.is_empty() {
             return Some(format!("{node} {why}"));
+        }
+        if let Some((key, _)) = world.store(node).and_then(|store| store.proposals().iter().next())
+        {
+            return Some(format!("{node} has an undecided proposal of {key}"));
         }
         if status.requests > 0 {
             return Some(format!("{node} has {} unfinished requests", status.requests));

@@ -30,8 +30,20 @@ impl Checker {
         match note {
             Note::Proposes { request, ballot, found } => {
                 self.coverage.add_if(found.is_some(), Situation::FoundProposed);
-                return self.learn_ballot(*request, *ballot, *found);
+                let key = self.known(*request).key.into();
+                return match found {
+                    Some(found) => self.learn_repetition(key, *ballot, *found),
+                    None => self.learn_ballot(key, *ballot, *request),
+                };
             }
+            Note::ProposesAgain { key, ballot, found } => {
+                return self.learn_repetition(self.number_of(key), *ballot, *found);
+            }
+            Note::Decides { key, ballot } => {
+                let key = self.number_of(key);
+                self.items[key].background_ballots.push(*ballot);
+            }
+            Note::Accepted { request: Some(request), stamp } => self.note_durable(*request, *stamp),
             Note::Undecided { request, key } => {
                 self.coverage.add(Situation::PageSettled);
                 self.requests[request.0 as usize].key = self.number_of(key) as u8;
@@ -60,41 +72,38 @@ impl Checker {
         Ok(())
     }
 
-    /// Records the ballot of a proposal: the request's own version, or the one that it `found`,
-    /// proposed again.
-    fn learn_ballot(&mut self, request: RequestId, ballot: Stamp, found: Option<Stamp>) -> Verdict {
-        let item = &mut self.items[usize::from(self.requests[request.0 as usize].key)];
-        let writer = match found {
-            None => Some(request),
-            Some(found) => item.writes.get(&found.dot).copied(),
-        };
-        let Some(writer) = writer else {
-            // The writer may be unknown: the version survived a crash before any event mentioned
-            // it, or it is the tombstone of a sweep. The new ballot is then recorded as the same
-            // version.
-            let deleter =
-                found.and_then(|found| item.unreported_tombstones.get(&found.dot).copied());
-            if let Some((request, _)) = deleter {
-                item.unreported_tombstones.insert(ballot.dot, (request, ballot));
-            }
-            let sweep = found.and_then(|found| item.sweeps.get(&found.dot).copied());
-            if let Some((sweep, _)) = sweep {
-                item.sweeps.insert(ballot.dot, (sweep, ballot));
-            }
-            return Ok(());
-        };
+    /// Records the ballot under which a version that was `found` is proposed again.
+    fn learn_repetition(&mut self, key: usize, ballot: Stamp, found: Stamp) -> Verdict {
+        let item = &mut self.items[key];
+        if let Some(writer) = item.writes.get(&found.dot).copied() {
+            return self.learn_ballot(key, ballot, writer);
+        }
+        // The version survived a crash before any event mentioned it, or it is the tombstone of a
+        // sweep. The new ballot is recorded as the same version.
+        if let Some((request, _)) = item.unreported_tombstones.get(&found.dot).copied() {
+            item.unreported_tombstones.insert(ballot.dot, (request, ballot));
+        }
+        if let Some((sweep, _)) = item.sweeps.get(&found.dot).copied() {
+            item.sweeps.insert(ballot.dot, (sweep, ballot));
+        }
+        Ok(())
+    }
+
+    /// Records the ballot of a proposal that has this request's write.
+    fn learn_ballot(&mut self, key: usize, ballot: Stamp, writer: RequestId) -> Verdict {
+        let item = &mut self.items[key];
         item.ballots.insert(ballot.dot, ballot);
         match item.writes.insert(ballot.dot, writer) {
             None => Ok(()),
             Some(other) => self.fail(Invariant::DotsUnique, || {
-                format!("{other} and {request} both proposed version {}", ballot.dot)
+                format!("{other} and {writer} both proposed version {}", ballot.dot)
             }),
         }
     }
 
     /// Records that a version proposed by a round is durable on a node. Another request may have
     /// written it.
-    pub(super) fn note_durable(&mut self, request: RequestId, stamp: Stamp) {
+    fn note_durable(&mut self, request: RequestId, stamp: Stamp) {
         let item = &self.items[usize::from(self.known(request).key)];
         if let Some(writer) = item.writes.get(&stamp.dot) {
             self.requests[writer.0 as usize].is_durable = true;

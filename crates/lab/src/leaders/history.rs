@@ -222,8 +222,11 @@ impl History {
         for (key, history) in &self.items {
             let (replicas, newest) = (world.replicas(key), self.newest(key));
             let is_gone = history.last().is_some_and(|it| it.is_collected);
-            let is_right =
-                |held: Option<&Held>| held.map(Held::newest) == newest || held.is_none() && is_gone;
+            let content = |version: &Version| (version.stamp, version.item.clone());
+            let is_right = |held: Option<&Held>| {
+                held.map(Held::newest).map(content) == newest.map(content)
+                    || held.is_none() && is_gone
+            };
             let is_whole = replicas.len() == usize::from(world.config().n)
                 && replicas.iter().all(|it| is_right(it.held.as_ref()));
             self.demand(is_whole, Invariant::AcknowledgedSurvives, || {

@@ -423,3 +423,19 @@ fn a_violation_is_shrunk_to_a_short_scenario() {
         assert!(short.steps.len() < 15, "{} steps", short.steps.len());
     });
 }
+
+#[test]
+fn a_read_that_does_not_wait_for_a_proposal_is_caught() {
+    catch(Mutation::ReadPassesProposal, &[Invariant::AcknowledgedIsRead], &BOUNDS, |plan| {
+        last_writer_wins(plan);
+        contended(plan, 20);
+    });
+}
+
+#[test]
+fn a_proposal_that_stays_undecided_is_caught() {
+    catch(Mutation::ProposalLeftUndecided, &[Invariant::Convergence], &BOUNDS, |plan| {
+        last_writer_wins(plan);
+        plan.steps.insert(0, (VirtualTime::ZERO, losing(30)));
+    });
+}

@@ -154,6 +154,13 @@ pub fn meaning(kind: MessageKind) -> &'static str {
             "Consensus, accept phase: this replica has accepted the version and written it to \
              disk."
         ),
+        MessageKind::Chosen => {
+            text!("Consensus: a majority has accepted this version, so reads may now return it.")
+        }
+        MessageKind::Round | MessageKind::RoundVote => text!(
+            "Consensus in the background: the replicas finish an undecided write, or delete an \
+             expired item."
+        ),
         MessageKind::Preempted => {
             text!("Not counted towards the quorum: this replica has promised a higher ballot.")
         }

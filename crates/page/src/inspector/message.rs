@@ -135,11 +135,13 @@ type Namer<'a> = &'a dyn Fn(Stamp) -> String;
 fn content(message: &Message, name: Namer<'_>) -> String {
     match &message.body {
         Body::Request(request) | Body::Forward(request) => decoded(request).to_string(),
-        Body::Write { key, version, .. } | Body::Accept { key, version, .. } => {
+        Body::Write { key, version, .. }
+        | Body::Accept { key, version, .. }
+        | Body::Chosen { key, version } => {
             format!("{key}: {}", version_text(version, name))
         }
         Body::WriteAck | Body::RepairAck => text!("Written to disk.").to_owned(),
-        Body::Read { key } | Body::ReadStamp { key } => key.to_string(),
+        Body::Read { key, .. } | Body::ReadStamp { key } => key.to_string(),
         Body::ReadResult { held: Some(held) } => held_text(held, name),
         Body::StampResult { stamp: Some(stamp), .. } => name(*stamp),
         Body::ReadResult { held: None } | Body::StampResult { stamp: None, .. } => {

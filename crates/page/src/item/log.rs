@@ -89,6 +89,7 @@ impl ItemLog {
             EventKind::Noted {
                 note:
                     Note::Sweeps { key, .. }
+                    | Note::ProposesAgain { key, .. }
                     | Note::Collected { key, .. }
                     | Note::GraceEnded { key, .. },
                 ..
@@ -146,11 +147,16 @@ impl ItemLog {
                 let cause = if self.swept == Some(stamp) { Cause::Expiry } else { cause };
                 (outcome == Applied::Stored).then_some(ChangeKind::Stored(stamp, cause))
             }
+            Note::Accepted { stamp, .. } => {
+                self.add_written_by(event, stamp);
+                None
+            }
             Note::KeepsHint { owner, stamp, .. } => {
                 self.add_written_by(event, stamp);
                 Some(ChangeKind::Hint(owner))
             }
-            Note::Proposes { ballot, found: Some(found), .. } => {
+            Note::Proposes { ballot, found: Some(found), .. }
+            | Note::ProposesAgain { ballot, found, .. } => {
                 self.repeated.push((ballot, self.first_stamp(found)));
                 keep_last(&mut self.repeated, VERSIONS);
                 self.earlier.retain(|version| version.stamp != ballot);

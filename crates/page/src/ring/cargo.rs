@@ -52,9 +52,9 @@ fn value_in(message: &Message, item: &ItemState) -> Option<Cargo> {
     let short = |value: Value, tone: Tone| Cargo::Value(value.short, tone);
     match &message.body {
         Body::Request(_) | Body::Forward(_) => Some(short(item.written_by(story)?, Tone::Good)),
-        Body::Write { version, .. } | Body::Accept { version, .. } => {
-            Some(of_held(&version.clone().into()))
-        }
+        Body::Write { version, .. }
+        | Body::Accept { version, .. }
+        | Body::Chosen { version, .. } => Some(of_held(&version.clone().into())),
         Body::ReadResult { held: Some(held) }
         | Body::Repair { held, .. }
         | Body::RepairConsistent { held, .. } => Some(of_held(held)),

@@ -72,6 +72,9 @@ impl Shape {
             | MessageKind::Accept
             | MessageKind::Accepted
             | MessageKind::Preempted
+            | MessageKind::Chosen
+            | MessageKind::Round
+            | MessageKind::RoundVote
             | MessageKind::NeedsConsensus
             | MessageKind::Commit
             | MessageKind::AskHealth

@@ -331,7 +331,8 @@ impl Story {
             Note::Missed { failure, .. } => {
                 self.standing = QuorumState::Missed { at, failure: *failure };
             }
-            Note::Applied { cause, .. } => {
+            Note::Accepted { .. } => self.stored.push((at, node)),
+            Note::Applied { cause, .. } if *cause != Cause::Round => {
                 self.stored.push((at, node));
                 if let (Cause::Repair, Some(repair)) = (cause, &mut self.repair) {
                     repair.done.push(node);

@@ -60,6 +60,9 @@ const NAMES: [&str; MessageKind::COUNT] = [
     later!("vote?"),
     later!("vote"),
     later!("take over"),
+    later!("chosen"),
+    later!("round"),
+    later!("round vote"),
 ];
 
 pub fn message_name(kind: MessageKind) -> &'static str {

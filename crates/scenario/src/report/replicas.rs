@@ -22,6 +22,9 @@ pub fn replicas(world: &World, key: &ItemKey) -> String {
         let held = replica.held.as_ref().map_or("no version".to_owned(), versions);
         let stale = if replica.stale { " (stale)" } else { "" };
         let _ = write!(text, "{} {place}, {state}: {held}{stale}", replica.node);
+        if let Some(proposal) = replica.proposal {
+            let _ = write!(text, "; accepted {}", versions(&proposal.into()));
+        }
         if let Some(promised) = replica.promised {
             let _ = write!(text, "; promised {promised}");
         }

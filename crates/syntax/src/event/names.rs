@@ -121,6 +121,10 @@ names! {
     Queued "queued"
     Partition "partition"
     DriftExceeded "driftExceeded"
+    Accepted "accepted"
+    AwaitsDecision "awaitsDecision"
+    Decides "roundStarted"
+    ProposesAgain "proposedAgain"
 }
 
 names! {

@@ -5,6 +5,7 @@
 //!   body     simulation steps since the last entry, virtual time: numbers · kind · content
 //!   kind     0 the position reached       1 a command, before it is carried out
 //!            2 acknowledged writes, before the clients have their responses (since format 2)
+//!            3 replicated writes and deletions by TTL (since format 3)
 //! ```
 //!
 //! An incomplete entry at the end is ignored, and so is one with zeros from some point up to the
@@ -23,6 +24,7 @@ const HEAD: usize = 12;
 const REACHED: u8 = 0;
 const COMMAND: u8 = 1;
 const WRITES: u8 = 2;
+const BACKGROUND: u8 = 3;
 /// From this many zeros on, the end of a file counts as a torn write. Entries rarely end with so
 /// many.
 const TORN: usize = 16;
@@ -43,6 +45,8 @@ pub enum Content<'a> {
     Command(Encoded<'a>),
     /// Acknowledged writes, as [`write_acknowledged`] encodes them.
     Writes(&'a [u8]),
+    /// The results of background work, in the same encoding.
+    Background(&'a [u8]),
 }
 
 /// A command that is not decoded yet. If the log has the acknowledged writes, requests are never
@@ -85,6 +89,10 @@ impl Log {
     /// Adds acknowledged writes, before the clients have their responses.
     pub fn add_writes(&mut self, happened: u64, at: VirtualTime, writes: &[Acknowledged]) {
         self.entry(happened, (at, WRITES), &write_acknowledged(writes));
+    }
+
+    pub fn add_background(&mut self, happened: u64, at: VirtualTime, results: &[Acknowledged]) {
+        self.entry(happened, (at, BACKGROUND), &write_acknowledged(results));
     }
 
     fn entry(&mut self, happened: u64, begin: impl Serialize, end: &[u8]) {
@@ -139,6 +147,7 @@ fn entry(body: &[u8]) -> Option<LoggedCommand<'_>> {
         REACHED if content.is_empty() => Content::Reached,
         COMMAND => Content::Command(Encoded(content)),
         WRITES => Content::Writes(content),
+        BACKGROUND => Content::Background(content),
         _ => return None,
     };
     Some(LoggedCommand { happenings, at, content })

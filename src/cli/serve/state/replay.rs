@@ -3,7 +3,7 @@
 //! | the file was written by | the restored cluster |
 //! |---|---|
 //! | this version of the engine | continues bit for bit |
-//! | another version, with results in the log (format 2) | has the results, and is at rest |
+//! | another version, with results in the log (since format 2) | has the results, and is at rest |
 //! | another version, without results (format 1) | has the effects of running the commands again, and is at rest |
 //!
 //! A replay shows which version wrote a file: if it differs from the log, it is discarded. It is
@@ -12,6 +12,8 @@
 //! Caveats: a cluster at rest has no faults, workloads, messages in flight or scheduled commands.
 //! Without results, the commands run one after the other on a healthy cluster. Then every write
 //! succeeds that has succeeded before, but of two concurrent writes, the other one may win.
+
+use std::mem::take;
 
 use super::super::pace;
 use super::damaged;
@@ -35,11 +37,11 @@ pub struct Replayed {
     pub notice: Option<String>,
 }
 
-/// Replays a log on its snapshot.
+/// Replays the log of a file with this format on its snapshot.
 ///
 /// # Errors
 /// If either is damaged.
-pub fn replay(snapshot: &[u8], log: &[LoggedCommand<'_>], has_results: bool) -> Result<Replayed> {
+pub fn replay(snapshot: &[u8], log: &[LoggedCommand<'_>], format: usize) -> Result<Replayed> {
     let opened = World::open(snapshot)?;
     if opened.is_exact
         && let Some(world) = exactly(opened.world, log)
@@ -48,9 +50,9 @@ pub fn replay(snapshot: &[u8], log: &[LoggedCommand<'_>], has_results: bool) -> 
     }
     let opened = World::open_at_rest(snapshot)?;
     let (notice, engine) = (opened.notice(), opened.engine.clone());
-    let mut world = match has_results {
-        true => by_results(opened.world, log)?,
-        false => in_order(opened.world, log)?,
+    let mut world = match format {
+        1 => in_order(opened.world, log)?,
+        _ => by_results(opened.world, log, format > 2)?,
     };
     if ["0.1.", "0.2."].iter().any(|version| engine.starts_with(version)) {
         replace_former_defaults(&mut world)?;
@@ -97,6 +99,11 @@ fn exactly(mut world: World, log: &[LoggedCommand<'_>]) -> Option<World> {
                     return None;
                 }
             }
+            Content::Background(results) => {
+                if write_acknowledged(&world.take_background()) != *results {
+                    return None;
+                }
+            }
         }
         taken = world.take_events(taken);
     }
@@ -112,8 +119,12 @@ fn finish(world: &mut World, requests: &[RequestId]) {
 }
 
 /// Runs the commands that define the cluster and its tables, and takes the tables' contents from
-/// the results.
-fn by_results(mut world: World, log: &[LoggedCommand<'_>]) -> Result<World> {
+/// the results. `has_background`: whether these include replicated writes and deletions by TTL.
+fn by_results(mut world: World, log: &[LoggedCommand<'_>], has_background: bool) -> Result<World> {
+    let read = |bytes| {
+        read_acknowledged(bytes).ok_or_else(|| damaged("a result in its log cannot be read"))
+    };
+    let mut background = has_background.then(Vec::new);
     let (mut writes, mut now) = (Vec::new(), world.date());
     let mut dates = Dates::of(log);
     let mut scheduled: Vec<(VirtualTime, Command)> = Vec::new();
@@ -124,10 +135,8 @@ fn by_results(mut world: World, log: &[LoggedCommand<'_>]) -> Result<World> {
         now = now.max(dates.date(*at, now));
         match content {
             Content::Reached => {}
-            Content::Writes(bytes) => {
-                let more = read_acknowledged(bytes);
-                writes.extend(more.ok_or_else(|| damaged("a result in its log cannot be read"))?);
-            }
+            Content::Writes(bytes) => writes.extend(read(bytes)?),
+            Content::Background(bytes) => background.get_or_insert_default().extend(read(bytes)?),
             Content::Command(command) if command.is_request() => {}
             Content::Command(command) => match command.decode()? {
                 Command::Schedule { at, command } => scheduled.push((at, *command)),
@@ -140,19 +149,36 @@ fn by_results(mut world: World, log: &[LoggedCommand<'_>]) -> Result<World> {
             },
         }
         for (at, command) in commands.into_iter().filter(|(_, command)| shapes(command)) {
-            world = world.amended(at, std::mem::take(&mut writes))?;
-            let takes_time = matches!(command, Command::Archive(_) | Command::ChangeTopology(_));
-            let command = without_items(&world, command);
-            carry_out(&mut world, command);
-            if takes_time {
-                world.run_until_idle();
-            }
+            world = world.amended_with(at, take(&mut writes), background.as_mut().map(take))?;
+            reshape(&mut world, command);
         }
     }
-    settled(world.amended(now, writes)?)
+    settled(world.amended_with(now, writes, background)?)
 }
 
-/// Repeats replication between regions and deletions by TTL, which are not among the results. A
+/// Runs a command that defines the cluster or its tables, to its end.
+fn reshape(world: &mut World, command: Command) {
+    let command = without_items(world, command);
+    // Later commands and results must not find the date ahead of their own.
+    let finish = |world: &mut World| {
+        if !world.is_idle() {
+            carry_out(world, Command::SetDate { date: world.date(), stands: true });
+            world.run_until_idle();
+        }
+    };
+    // A backup, and the regions that stay, need the writes of all regions.
+    let copies = matches!(command, Command::Archive(_) | Command::Replicate(..));
+    if copies && world.replication().is_some() {
+        finish(world);
+    }
+    let takes_time = matches!(command, Command::Archive(_) | Command::ChangeTopology(_));
+    carry_out(world, command);
+    if takes_time {
+        finish(world);
+    }
+}
+
+/// Finishes the replication between regions, and deletes the items that have just expired. A
 /// cluster that has been stopped for a while does so in [`pace::wake_up`], at today's date.
 fn settled(mut world: World) -> Result<World> {
     if pace::date().since(world.date()) < SETTLING {

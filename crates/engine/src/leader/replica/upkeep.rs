@@ -94,8 +94,9 @@ impl Replica {
                 && version.item.as_ref().is_some_and(|item| is_expired(expiry, item, cx.time.date))
         };
         let expired = batch.into_iter().filter(|(_, held)| is_due(held.newest()));
-        let tombstones =
-            expired.map(|(key, it)| (key.clone(), Version::new(just_above(it.stamp()), None)));
+        let tombstones = expired.map(|(key, it)| {
+            (key.clone(), Version::of_sweep(just_above(it.stamp()), cx.time.date))
+        });
         (tombstones.collect(), next)
     }
 }

@@ -105,6 +105,10 @@ message_kinds! {
     AskVote        "vote?"           Question,
     Vote           "vote"            Answer,
     TakeOver       "take over"       Question,
+    // With quorums: the result of a round, and rounds in the background.
+    Chosen         "chosen"          Question,
+    Round          "round"           Background,
+    RoundVote      "round vote"      BackgroundAnswer,
 }
 
 written_by_name!(MessageKind);

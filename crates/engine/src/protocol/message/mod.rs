@@ -27,7 +27,7 @@ use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::Lineage;
 use crate::data::TableName;
 use crate::ring::{Epoch, PreferenceLists};
-use crate::storage::{Held, ItemKey, Version};
+use crate::storage::{Held, ItemKey, Proposals, Version};
 
 /// The sender or receiver of a message.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize)]
@@ -70,8 +70,8 @@ pub enum Body {
     Write { key: ItemKey, version: Version, hint: Option<NodeId> },
     /// Replica to coordinator: the version is durable.
     WriteAck,
-    /// Coordinator to replica: read the item.
-    Read { key: ItemKey },
+    /// Coordinator to replica: read the item. `is_quorum`: the read must find every acknowledged write.
+    Read { key: ItemKey, is_quorum: bool },
     /// Replica to coordinator: the versions that it holds of the item.
     ReadResult { held: Option<Held> },
     /// Coordinator to replica: read the highest stamp of the item.
@@ -153,12 +153,42 @@ pub enum Body {
     PageRepairedExcept { number: u32, keys: Vec<ItemKey> },
     /// A message of another protocol.
     Parcel(OpaqueMessage),
+    /// Proposer to owner: this version is chosen, so store it.
+    #[doc(hidden)]
+    Chosen { key: ItemKey, version: Version },
+    /// A step of a round that belongs to no request.
+    #[doc(hidden)]
+    Round { key: ItemKey, step: Box<RoundStep> },
+}
+
+/// The steps of a round in the background. They mean the same as those of a request.
+#[doc(hidden)]
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum RoundStep {
+    /// `undecided`: the sender's highest proposal. An owner that knows its fate sends that instead of
+    /// a promise.
+    Prepare {
+        ballot: Stamp,
+        undecided: Option<Stamp>,
+    },
+    Promise {
+        ballot: Stamp,
+        content: Box<PromiseContent>,
+    },
+    Accept(Version),
+    Accepted {
+        ballot: Stamp,
+    },
+    Preempted {
+        ballot: Stamp,
+        highest: Stamp,
+    },
 }
 
 /// The state of the item that an owner reports with its promise.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct PromiseContent {
-    /// The newest version that it holds, whether it accepted that in a round or received a copy.
+    /// Its highest proposal, or else the newest version that it has stored.
     pub version: Option<Version>,
     /// The version that it accepted last in a round.
     pub accepted: Option<Stamp>,
@@ -192,14 +222,15 @@ pub enum Sync {
     /// Like `Roots`, from a node that is rebuilding: with its disk it has lost its promises as
     /// well.
     Rebuild { exchange: u64, roots: Vec<u64> },
-    /// Like `Leaves`, as the answer to `Rebuild`: with the sender's promises about items that both
-    /// own, and their past.
+    /// Like `Leaves`, as the answer to `Rebuild`: with the sender's promises and proposals about items
+    /// that both own, and their past.
     Promises {
         exchange: u64,
         trees: Vec<(u32, Vec<u64>)>,
         whole: bool,
         floor: HybridTime,
         promises: Vec<(ItemKey, Stamp)>,
+        proposals: Box<Proposals>,
         past: Box<SharedPast>,
     },
     /// The index entries that the sender's items should have, each with its stamp.
@@ -258,6 +289,11 @@ impl Body {
             Body::Accept { .. } => MessageKind::Accept,
             Body::Accepted { .. } => MessageKind::Accepted,
             Body::Preempted { .. } => MessageKind::Preempted,
+            Body::Chosen { .. } => MessageKind::Chosen,
+            Body::Round { step, .. } => match **step {
+                RoundStep::Prepare { .. } | RoundStep::Accept(_) => MessageKind::Round,
+                _ => MessageKind::RoundVote,
+            },
             Body::NeedsConsensus => MessageKind::NeedsConsensus,
             Body::ReadConsistent { .. } => MessageKind::Read,
             Body::Parcel(parcel) => parcel.payload().kind(),
@@ -325,7 +361,9 @@ impl Message {
                 gone(&client_request.key)
             }
             Body::Write { key, .. }
-            | Body::Read { key }
+            | Body::Read { key, .. }
+            | Body::Chosen { key, .. }
+            | Body::Round { key, .. }
             | Body::ReadStamp { key }
             | Body::Repair { key, .. }
             | Body::RepairConsistent { key, .. }

@@ -8,7 +8,7 @@ use crate::causality::{HybridTime, Stamp};
 use crate::consensus::Ballot;
 use crate::data::TableName;
 use crate::ring::{Epoch, PreferenceLists, Token};
-use crate::storage::{Held, ItemKey, Version};
+use crate::storage::{Held, ItemKey, Proposals, Version};
 
 /// A message of the round that chooses the topology after that of the epoch `follows`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -75,12 +75,13 @@ pub enum Stream {
     /// Asks for the data in these token ranges (each without its first position, up to and
     /// including its second), from the item after this one on.
     Ask { number: u64, ranges: Vec<(Token, Token)>, after: Option<ItemKey> },
-    /// The next items. The first part also has all promises about these token ranges. `is_last`:
-    /// nothing follows. `whole` and `floor` as in [`Leaves`](super::Sync::Leaves).
+    /// The next items. The first part also has all promises and proposals in these token ranges.
+    /// `is_last`: nothing follows. `whole` and `floor` as in [`Leaves`](super::Sync::Leaves).
     Part {
         number: u64,
         entries: Vec<(ItemKey, Held)>,
         promises: Vec<(ItemKey, Stamp)>,
+        proposals: Box<Proposals>,
         is_last: bool,
         whole: bool,
         floor: HybridTime,

@@ -1,11 +1,11 @@
 //! The sizes of messages, to show what replication costs.
 
-use super::{Body, Strays, Stream, Sync};
+use super::{Body, PromiseContent, RoundStep, Strays, Stream, Sync};
 use crate::causality::Stamp;
 use crate::consensus::Lineage;
 use crate::protocol::load::PARTS;
 use crate::protocol::{Action, Answer, Guard, PageAsk, Write};
-use crate::storage::{Held, ItemKey, Version};
+use crate::storage::{Held, ItemKey, Proposals, Version};
 
 /// The bytes of a stamp: 12 for its time, 10 for its dot.
 const STAMP: u64 = 22;
@@ -42,6 +42,24 @@ fn stamped(names: &[(ItemKey, Stamp)]) -> u64 {
     names.iter().map(|(name, _)| key(name) + STAMP).sum()
 }
 
+fn proposed(proposals: &Proposals) -> u64 {
+    proposals.iter().map(|(name, proposal)| key(name) + version(proposal)).sum()
+}
+
+fn promise(content: &PromiseContent) -> u64 {
+    let lineage = content.lineage.as_ref().map_or(0, lineage);
+    2 * STAMP + content.version.as_ref().map_or(0, version) + lineage
+}
+
+fn round_step(step: &RoundStep) -> u64 {
+    match step {
+        RoundStep::Prepare { .. } | RoundStep::Preempted { .. } => 2 * STAMP,
+        RoundStep::Promise { content, .. } => promise(content),
+        RoundStep::Accept(content) => version(content),
+        RoundStep::Accepted { .. } => STAMP,
+    }
+}
+
 fn leaves_of(trees: &[(u32, Vec<u64>)]) -> u64 {
     trees.iter().map(|(_, leaves)| 4 + 8 * leaves.len() as u64).sum()
 }
@@ -55,7 +73,7 @@ fn page_ask(ask: &PageAsk) -> u64 {
 fn stream(stream: &Stream) -> u64 {
     match stream {
         Stream::Ask { ranges, .. } => 32 * ranges.len() as u64,
-        Stream::Part { entries: all, .. } => entries(all),
+        Stream::Part { entries: all, proposals, .. } => entries(all) + proposed(proposals),
         Stream::WithPast { part, past, .. } => {
             let past = past.iter().map(|(name, content)| key(name) + version(content));
             self::stream(part) + past.sum::<u64>()
@@ -115,15 +133,14 @@ impl Body {
                     + parcel.payload().more_bytes()
             }
             Body::Write { key: name, version: content, .. } => key(name) + version(content),
-            Body::Read { key: name }
+            Body::Read { key: name, .. }
             | Body::ReadStamp { key: name }
             | Body::ReadConsistent { key: name } => key(name),
             Body::Prepare { key: name, .. } => key(name) + STAMP,
-            Body::Promise { content, .. } => {
-                let lineage = content.lineage.as_ref().map_or(0, lineage);
-                2 * STAMP + content.version.as_ref().map_or(0, version) + lineage
-            }
-            Body::Accept { key: name, version: content, .. } => key(name) + version(content),
+            Body::Promise { content, .. } => promise(content),
+            Body::Accept { key: name, version: content, .. }
+            | Body::Chosen { key: name, version: content } => key(name) + version(content),
+            Body::Round { key: name, step } => key(name) + round_step(step),
             Body::Accepted { .. } => STAMP,
             Body::Preempted { .. } => 2 * STAMP,
             Body::ReadResult { held: content } => content.as_ref().map_or(0, held),
@@ -168,9 +185,13 @@ impl Sync {
         match self {
             Sync::Roots { roots, .. } | Sync::Rebuild { roots, .. } => 8 * roots.len() as u64,
             Sync::Leaves { trees, .. } => leaves_of(trees),
-            Sync::Promises { trees, promises, past, .. } => {
+            Sync::Promises { trees, promises, proposals, past, .. } => {
                 let replaced = past.replaced.iter().map(|(name, it)| key(name) + version(it));
-                leaves_of(trees) + stamped(promises) + replaced.sum::<u64>() + entries(&past.held)
+                leaves_of(trees)
+                    + stamped(promises)
+                    + proposed(proposals)
+                    + replaced.sum::<u64>()
+                    + entries(&past.held)
             }
             Sync::Entries { leaves, entries: all, .. } => 12 * leaves.len() as u64 + entries(all),
             Sync::Missing { entries: all, .. } => entries(all),

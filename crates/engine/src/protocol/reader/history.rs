@@ -3,10 +3,10 @@
 use std::ops::RangeInclusive;
 
 use super::Reader;
-use crate::base::Date;
+use crate::base::{Date, Mutation, mutated};
 use crate::causality::HybridTime;
-use crate::expiry::{expires_at, is_expired, just_above};
-use crate::storage::{Held, ItemKey, Origin, TransactionMark, Version, drop_withdrawn};
+use crate::expiry::{is_expired, just_above};
+use crate::storage::{Held, ItemKey, Origin, TransactionMark, Version, drop_ineffective};
 
 impl Reader<'_> {
     /// Returns the versions of an item in a span, oldest first. They come with the earlier versions
@@ -48,19 +48,10 @@ impl Reader<'_> {
         key: &ItemKey,
         span: &RangeInclusive<HybridTime>,
     ) -> Vec<&Version> {
-        // The tombstone of a sweep is stamped like the expired version. So it may look older than
-        // the span, although the sweep came in it.
-        let has_expired = |version: &&Version| {
-            let (Some(expiry), Some(item)) = (self.expiry_of(key), &version.item) else {
-                return false;
-            };
-            let at = expires_at(expiry, item).map(|at| HybridTime::of_clock(at.0));
-            at.is_some_and(|at| span.contains(&at) && version.stamp.time <= at)
-                && is_expired(expiry, item, self.date)
-        };
         let versions = self.versions_around(key, span);
-        let is_inside =
-            |version: &&Version| span.contains(&version.stamp.time) || has_expired(version);
+        let is_inside = |version: &&Version| {
+            span.contains(&version.stamp.time) || span.contains(&version.effective())
+        };
         if versions.iter().any(is_inside) { versions } else { Vec::new() }
     }
 
@@ -71,7 +62,7 @@ impl Reader<'_> {
         mut versions: Vec<&'v Version>,
         at: HybridTime,
     ) -> Option<&'v Version> {
-        drop_withdrawn(&mut versions);
+        drop_ineffective(&mut versions);
         let (earlier, later) =
             versions.split_at(versions.partition_point(|it| it.stamp.time <= at));
         let (&current, before) = earlier.split_last()?;
@@ -84,14 +75,16 @@ impl Reader<'_> {
         {
             return Some(ended);
         }
-        // The tombstone of a sweep looks as old as the expired version. It counts only from the time
-        // of expiry on.
-        let lives = |swept: &&Version| {
-            let expiring = self.expiry_of(key).zip(swept.item.as_ref());
-            just_above(swept.stamp) == current.stamp
-                && expiring.is_some_and(|(ttl, item)| !is_expired(ttl, item, Date(at.clock_us())))
+        // The tombstone of a sweep looks as old as the expired version, which was current until then.
+        let lives = |swept: &&Version| match mutated(Mutation::SweepDatedBySetting) {
+            false => at < current.effective(),
+            true => {
+                let expiring = self.expiry_of(key).zip(swept.item.as_ref());
+                expiring.is_some_and(|(ttl, item)| !is_expired(ttl, item, Date(at.clock_us())))
+            }
         };
-        before.last().copied().filter(lives).or(Some(current))
+        let swept = before.last().copied().filter(|it| just_above(it.stamp) == current.stamp);
+        swept.filter(lives).or(Some(current))
     }
 }
 

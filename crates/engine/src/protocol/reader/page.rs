@@ -92,6 +92,17 @@ impl PageProgress {
         self.next.is_none()
     }
 
+    /// Returns a version as an entry of the page. A history shows a delete as an item without
+    /// attributes, and notes the date if it is a deletion by TTL.
+    pub fn entry(&mut self, key: ItemKey, version: &Version) -> PageEntry {
+        let mut item = version.item.clone();
+        if item.is_none() && self.page().freshness.is_history() {
+            self.done.swept.extend(version.swept().map(|date| (version.stamp, date)));
+            item = Some(Arc::default());
+        }
+        (key, item.map(|item| (item, version.stamp)))
+    }
+
     /// Adds items to the page. False if there is no room for more.
     pub fn put(&mut self, entries: Vec<PageEntry>) -> bool {
         let page = Arc::clone(self.page());
@@ -186,7 +197,7 @@ fn nearest_of(all: Page, search: &VectorSearch) -> Page {
     }
     let (items, stamps): (Vec<_>, Vec<_>) = ranking.into_best().unzip();
     let size = items.iter().map(|(_, item)| item.size() as u64).sum();
-    Page { items, stamps, last: None, size }
+    Page { items, stamps, size, ..Page::default() }
 }
 
 /// The order of keys in a page.
@@ -208,13 +219,9 @@ impl PageProgress {
 
     /// Adds the part for the next positions, up to `last`. Returns the page, if that completes it.
     pub fn add(&mut self, part: PageResponse, last: Token, reader: &Reader<'_>) -> Option<Answer> {
-        let is_history = self.page().freshness.is_history();
-        let entry = |ReplicaItem { key, held, .. }| {
-            // A history shows a delete as an item without attributes.
-            let item = held.newest().item.clone().or_else(|| is_history.then(Arc::default));
-            (key, item.map(|item| (item, held.stamp())))
-        };
-        let has_room = self.put(part.entries.into_iter().map(entry).collect());
+        let entry = |ReplicaItem { key, held, .. }| self.entry(key, held.newest());
+        let entries = part.entries.into_iter().map(entry).collect();
+        let has_room = self.put(entries);
         self.advance(part.last, Some(last));
         (!has_room || self.is_through()).then(|| self.answer(has_room, reader))
     }

@@ -70,6 +70,17 @@ struct PartBuilder {
 }
 
 impl PageAsk {
+    /// Whether the part may have this item.
+    pub(crate) fn covers(&self, key: &ItemKey) -> bool {
+        *key.table() == self.page.source
+            && match &self.page.span {
+                Span::Collection { partition, .. } => key.key().partition() == partition,
+                _ => {
+                    self.ranges.iter().any(|(first, last)| (*first..=*last).contains(&key.position))
+                }
+            }
+    }
+
     /// Whether the part is complete, because it is large enough.
     fn is_enough(&self, telling: &PartBuilder) -> bool {
         telling.items >= self.limit
@@ -304,8 +315,8 @@ impl Reader<'_> {
             _ => telling.uncounted += 1,
         }
         telling.bytes += held.bytes();
-        // A consistent page must not return a version that a round has proposed but not chosen. The
-        // owners' votes show the coordinator which is the case.
+        // A consistent page must not return a version that the next round could miss. The owners'
+        // votes show the coordinator whether it could.
         let in_rounds =
             ask.page.is_consistent() && self.voter.is_some_and(|it| it.is_in_rounds(key));
         let ballots = self.store.ballots().get(key).filter(|_| in_rounds);

@@ -270,7 +270,7 @@ impl Node {
             false => self.store.tombstone(key).is_some_and(|it| it.stamp == stamp),
             true => self.store.may_collect(key, stamp),
         };
-        let holds_none = self.store.get(key).is_none();
+        let holds_none = self.store.highest(key).is_none();
         (if is_owner { has_it && self.is_disk_intact() } else { holds_none })
             && self.lists.topology().underway.is_none()
             && self.store.hints().about(key).next().is_none()

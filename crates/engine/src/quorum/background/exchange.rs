@@ -150,7 +150,11 @@ impl Node {
         };
         let sync = match promises.is_empty() && past.since.is_empty() {
             true => Sync::Leaves { exchange, trees, whole, floor },
-            false => Sync::Promises { exchange, trees, whole, floor, promises, past: past.into() },
+            false => {
+                let (proposals, past) =
+                    (self.store.proposals().only(&is_shared).into(), past.into());
+                Sync::Promises { exchange, trees, whole, floor, promises, proposals, past }
+            }
         };
         effects.send_background(peer, Body::Sync(sync));
     }

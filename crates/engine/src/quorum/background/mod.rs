@@ -6,6 +6,7 @@
 //!   anti-entropy   comparing Merkle trees with one peer after the other
 //!   rebuild        anti-entropy with all peers, after the disk was lost
 //!   collection     dropping tombstones that all owners have
+//!   rounds         deciding proposals that were left undecided
 //!   changes        of ownership: leading them, fetching data, dropping it
 //!   balance        load reports to the node that balances the load
 //! ```
@@ -124,6 +125,9 @@ impl Node {
             }
         }
         self.begin_handoffs();
+        if !self.store.proposals().is_empty() {
+            self.state.rounds.look_by(now);
+        }
         if !whole {
             self.begin_rebuild(effects);
         }
@@ -134,7 +138,12 @@ impl Node {
     /// Returns when the next task in the background is due.
     pub(super) fn next_task(&self) -> Option<VirtualTime> {
         let state = &self.state;
-        earliest([state.background.next(), state.ownership.next(), state.optional_work.next()])
+        earliest([
+            state.background.next(),
+            state.ownership.next(),
+            state.optional_work.next(),
+            state.rounds.next,
+        ])
     }
 
     /// Applies a new configuration.
@@ -248,6 +257,9 @@ impl Node {
                 self.sweep(effects);
             }
             self.go_on_filling(effects);
+        }
+        if is_due(&mut self.state.rounds.next, now) {
+            self.look_after_rounds(effects);
         }
         if self.state.ownership.strays_are_due(now) {
             self.offer_strays(effects);

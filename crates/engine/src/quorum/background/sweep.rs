@@ -12,6 +12,11 @@
 //! From then on this is a tombstone like any other. Read repair and anti-entropy spread it, indexes
 //! follow it, and in the end it is collected. [`crate::expiry`] explains its stamp.
 //!
+//! **An item that had rounds is deleted by a round.** Another owner may have a proposal that repeats
+//! the expired version under a higher stamp, and would bring the item back. If the sweeper has missed
+//! all rounds, the other owners take its tombstone only as a proposal. But where a round can miss an
+//! acknowledged put, none is used: that put may have extended the TTL.
+//!
 //! Caveats: until an item is swept, conditions and updates still see it, as in DynamoDB, even if
 //! reads hide it. An index without the TTL attribute cannot hide it, either.
 
@@ -49,7 +54,7 @@ pub(in crate::quorum) fn expires(tables: &Tables) -> bool {
 
 impl Node {
     /// Returns how the items of this item's table expire; `None` if they do not.
-    pub(in crate::quorum) fn expiry_of(&self, key: &ItemKey) -> Option<&Expiry> {
+    fn expiry_of(&self, key: &ItemKey) -> Option<&Expiry> {
         self.expires.then(|| self.settings.tables.get(key.table())?.expiry.as_ref()).flatten()
     }
 
@@ -69,6 +74,35 @@ impl Node {
         }
     }
 
+    /// Whether a version has expired, and can be deleted. A transaction relies on the items that it
+    /// has locked not to change.
+    fn is_due(&self, key: &ItemKey, version: &Version) -> bool {
+        let item = version.item.as_ref().filter(|_| version.lock().is_none());
+        item.is_some_and(|item| {
+            self.expiry_of(key).is_some_and(|it| is_expired(it, item, self.time.date))
+        })
+    }
+
+    /// Whether a majority of the owners, as in a background round, has every acknowledged write.
+    fn sweeps_by_rounds(&self) -> bool {
+        !self.settings.is_sloppy()
+            && usize::from(self.settings.w) + self.lists.n() / 2 + 1 > self.lists.n()
+            && !mutated(Mutation::SweptWithoutRound)
+    }
+
+    /// Whether a round that finds this version deletes it.
+    pub(in crate::quorum) fn is_swept_by_round(&self, key: &ItemKey, version: &Version) -> bool {
+        self.is_due(key, version) && self.sweeps_by_rounds()
+    }
+
+    /// Whether this is the tombstone of a sweeper that did not know of the item's rounds.
+    pub(in crate::quorum) fn needs_round_for(&self, key: &ItemKey, version: &Version) -> bool {
+        version.swept().is_some()
+            && version.lineage().is_none()
+            && self.sweeps_by_rounds()
+            && self.has_ballots(key)
+    }
+
     /// Checks the next batch of items, and deletes the expired ones.
     pub(super) fn sweep(&mut self, effects: &mut Effects) {
         let after = self.state.optional_work.upkeep.as_ref().and_then(|it| it.sweeps.after.clone());
@@ -79,16 +113,10 @@ impl Node {
         for (key, held) in self.store.after_in(expires, after.as_ref()) {
             let is_tombstone = held.newest().is_tombstone();
             room = room.saturating_sub(if is_tombstone { 1 } else { TOMBSTONES_PER_ITEM });
-            let is_due = |expiry: &Expiry| {
-                let item = held.newest().item.as_ref();
-                item.is_some_and(|item| is_expired(expiry, item, self.time.date))
-            };
             // One owner sweeps each item. Two that suspect each other do no harm, as both make the
             // same tombstone.
             let is_ours = || self.is_disk_intact() && self.is_first_trusted_owner(key);
-            // A transaction relies on the items that it has locked not to change.
-            let is_free = held.newest().lock().is_none();
-            if !is_tombstone && is_free && self.expiry_of(key).is_some_and(is_due) && is_ours() {
+            if self.is_due(key, held.newest()) && is_ours() {
                 expired.push((key.clone(), held.newest().clone()));
             }
             if room == 0 {
@@ -107,8 +135,12 @@ impl Node {
     /// Deletes an expired version: a tombstone just above its stamp is stored here, and goes to the
     /// other owners.
     fn sweep_away(&mut self, key: ItemKey, version: &Version, effects: &mut Effects) {
-        // The version may not be chosen yet. Its proposer then looks for it in the tombstone.
-        let mark = RoundMark { lineage: version.lineage().cloned(), ..RoundMark::default() };
+        let lineage = version.lineage().cloned();
+        if (lineage.is_some() || self.has_ballots(&key)) && self.sweeps_by_rounds() {
+            return self.state.rounds.enqueue(key, self.time.now);
+        }
+        // A proposer may still look for its write in the tombstone.
+        let mark = RoundMark { lineage, swept: Some(self.time.date), ..RoundMark::default() };
         let expired = version.stamp;
         let owners: Vec<NodeId> = self.lists.write_owners(key.position).collect();
         let mut stamp = just_above(expired);

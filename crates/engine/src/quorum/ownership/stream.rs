@@ -28,16 +28,16 @@ use crate::protocol::{Body, Cause, Effects, Note, Stream};
 use crate::quorum::Node;
 use crate::quorum::replica::{ChangeLogPart, OnceDurable};
 use crate::ring::{ChangeStage, Epoch, PreferenceLists, Swap, Token};
-use crate::storage::{ChangeLog, Held, ItemKey, Record};
+use crate::storage::{ChangeLog, Held, ItemKey, Proposals, Record};
 
 /// The most items that a part can have.
 const PART: usize = 32;
 /// How often the time allowed for an answer is doubled at most.
 const MOST_DOUBLINGS: u32 = 4;
 
+type Promises = (Vec<(ItemKey, Stamp)>, Box<Proposals>);
 /// The content of a part: versions, promises, the change log, and the last item.
-type Content =
-    (Vec<(ItemKey, Held)>, Vec<(ItemKey, Stamp)>, Option<ChangeLogPart>, Option<ItemKey>);
+type Content = (Vec<(ItemKey, Held)>, Promises, Option<ChangeLogPart>, Option<ItemKey>);
 
 /// The progress of a pending owner.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -277,14 +277,23 @@ impl Node {
                 self.send_part(peer, number, &ranges, after.as_ref(), effects);
             }
             Stream::WithPast { part, past, since, last } => {
-                if let Stream::Part { number, entries, promises, is_last, whole, floor } = *part {
-                    let content = (entries, promises, Some((past, since)), last);
+                if let Stream::Part {
+                    number,
+                    entries,
+                    promises,
+                    proposals,
+                    is_last,
+                    whole,
+                    floor,
+                } = *part
+                {
+                    let content = (entries, (promises, proposals), Some((past, since)), last);
                     self.take_part(peer, number, content, (is_last, whole, floor), effects);
                 }
             }
-            Stream::Part { number, entries, promises, is_last, whole, floor } => {
+            Stream::Part { number, entries, promises, proposals, is_last, whole, floor } => {
                 let last = entries.last().map(|(key, _)| key.clone());
-                let content = (entries, promises, None, last);
+                let content = (entries, (promises, proposals), None, last);
                 self.take_part(peer, number, content, (is_last, whole, floor), effects);
             }
         }
@@ -319,7 +328,8 @@ impl Node {
         let is_in =
             |key: &ItemKey| ranges.iter().any(|(from, to)| key.position.lies_in(*from, *to));
         let promises = if after.is_none() { self.store.promises(is_in) } else { Vec::new() };
-        let part = Stream::Part { number, entries, promises, is_last, whole, floor };
+        let proposals = self.store.proposals().only(&|key| after.is_none() && is_in(key)).into();
+        let part = Stream::Part { number, entries, promises, proposals, is_last, whole, floor };
         let stream = match self.store.past_of(&names) {
             Some((past, since)) => {
                 let (part, last) = (Box::new(part), names.pop());
@@ -335,7 +345,7 @@ impl Node {
         &mut self,
         peer: NodeId,
         number: u64,
-        (entries, promises, past, last): Content,
+        (entries, (promises, proposals), past, last): Content,
         (is_last, whole, floor): (bool, bool, HybridTime),
         effects: &mut Effects,
     ) {
@@ -363,7 +373,7 @@ impl Node {
             self.append(record, None, Cause::Stream, OnceDurable::Nothing, effects);
         }
         if !promises.is_empty() {
-            self.take_promises(peer, promises, effects);
+            self.take_promises(peer, promises, &proposals, effects);
         }
         if let Some((versions, mut since)) = past {
             // An owner that has lost its disk counts only if there are too few others.

@@ -179,18 +179,7 @@ impl Node {
                 let ranges = mine.flat_map(|(_, ranges)| ranges);
                 let ranges = ranges.filter_map(|at| paging.ranges.get(*at as usize).copied());
                 let ask = paging.progress.ask(number, ranges.collect());
-                if seat.replica != own {
-                    let body = Body::PageAsk(Box::new(ask));
-                    return effects.send(Address::Node(seat.replica), request, body);
-                }
-                // This node's own part takes no message.
-                match self.may_tell(&ask) {
-                    true => {
-                        let part = self.part_of(&ask);
-                        self.count_part(own, request, number, part, effects);
-                    }
-                    false => self.lose_part(own, request, Vote::Rebuilding, effects),
-                }
+                self.send_or_handle(seat.replica, request, Body::PageAsk(Box::new(ask)), effects);
             }
             Phase::Repairing { sent, .. } => {
                 let its = sent.iter().find(|(node, _)| *node == seat.replica);
@@ -236,7 +225,6 @@ impl Node {
         let Phase::Asking { parts, patience } = &mut paging.phase else { return };
         let (parts, patience) = (std::mem::take(parts), *patience);
         let (page, room) = (Arc::clone(paging.progress.page()), paging.progress.room().0);
-        let is_history = page.freshness.is_history();
         let (mut found, mut end) = match page.freshness {
             Freshness::Eventual | Freshness::Consistent => gather(&parts, page.reverse),
             Freshness::AsOf(at) => self.gather_as_of(&parts, at),
@@ -249,18 +237,13 @@ impl Node {
             true => self.lacking_and_undecided(request, &found),
             false => Default::default(),
         };
-        let entry = |found: MergedItem| {
-            let newest = found.held.newest();
-            // A history shows a delete as an item without attributes.
-            let item = newest.item.clone().or_else(|| is_history.then(Arc::default));
-            (found.key, item.map(|item| (item, newest.stamp)))
-        };
+        let Some(paging) = self.paging(request) else { return };
+        let entry = |found: MergedItem| paging.progress.entry(found.key, found.held.newest());
         let entries = found.into_iter().map(entry).collect();
         let gathered = Gathered { entries, undecided, end };
         if lacking.is_empty() || mutated(Mutation::PageNotRepaired) {
             return self.settle_page(request, gathered, effects);
         }
-        let Some(paging) = self.paging(request) else { return };
         let seats: Vec<Seat> = lacking.iter().map(|(node, _)| Seat::of_owner(*node)).collect();
         let needed = seats.len() as u8;
         paging.phase = Phase::Repairing { sent: lacking, gathered };

@@ -1,7 +1,7 @@
 //! The node as replica: its part of a query or scan, and the repairs that follow.
 
 use crate::base::{Mutation, NodeId, RequestId, mutated};
-use crate::protocol::{Address, Body, Cause, Effects, PageAsk, PageResponse, Reader, Voter};
+use crate::protocol::{Body, Cause, Effects, PageAsk, PageResponse, Reader, Voter};
 use crate::quorum::Node;
 use crate::quorum::replica::OnceDurable;
 use crate::ring::Token;
@@ -34,11 +34,11 @@ impl Node {
             true => Body::PagePart { number: ask.number, part: Box::new(self.part_of(ask)) },
             false => Body::Rebuilding,
         };
-        effects.send(Address::Node(coordinator), request, body);
+        self.send_or_handle(coordinator, request, body, effects);
     }
 
     /// Returns this node's part of a page.
-    pub(super) fn part_of(&mut self, ask: &PageAsk) -> PageResponse {
+    fn part_of(&mut self, ask: &PageAsk) -> PageResponse {
         assert!(self.is_disk_intact(), "{} votes before it is rebuilt", self.id);
         let part = self.reader().part_of(ask);
         // Each item that is returned adds to the load of its token range.

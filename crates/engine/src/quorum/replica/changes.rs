@@ -72,14 +72,17 @@ impl Node {
         }
     }
 
-    /// Returns the newest time of any version of a table that is held, or in a record that is not
-    /// durable yet.
+    /// Returns the newest time of any version of a table that is held, proposed, or in a record that
+    /// is not durable yet.
     fn newest_time(&self, table: &TableName) -> HybridTime {
         let held = self.store.of_table(table).map(|(_, held)| held.stamp());
         let appended = self.appended().filter_map(|record| {
             record.version().filter(|_| record.key().is_some_and(|key| key.table() == table))
         });
-        let all = held.chain(appended.map(|version| version.stamp));
+        let proposed = self.store.proposals().highest().filter(|(key, _)| key.table() == table);
+        let all = held.chain(
+            appended.chain(proposed.map(|(_, version)| version)).map(|version| version.stamp),
+        );
         all.map(|stamp| stamp.time).max().unwrap_or_default()
     }
 

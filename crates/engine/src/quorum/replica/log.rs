@@ -70,11 +70,7 @@ pub(in crate::quorum) enum OnceDurable {
     /// Promise a ballot, and report the item's newest version.
     Promise(Box<VoteRequest>),
     /// Confirm that a version was accepted in a round.
-    Accepted {
-        proposer: NodeId,
-        request: RequestId,
-        ballot: Stamp,
-    },
+    Accepted(Box<VoteRequest>),
     /// Refuse a ballot, because this higher one is known.
     Preempt(Box<VoteRequest>, Stamp),
     /// Acknowledge the repair of a page, except that of the items that had rounds.
@@ -202,8 +198,9 @@ impl Appended {
             | OnceDurable::ConfirmPage { coordinator, .. } => Some(coordinator),
             OnceDurable::AckHandoff { fallback, .. } => Some(fallback),
             OnceDurable::AckTopology { to, .. } | OnceDurable::VoteOnEpoch { to, .. } => Some(to),
-            OnceDurable::Promise(asked) | OnceDurable::Preempt(asked, _) => Some(&asked.proposer),
-            OnceDurable::Accepted { proposer, .. } => Some(proposer),
+            OnceDurable::Promise(asked)
+            | OnceDurable::Accepted(asked)
+            | OnceDurable::Preempt(asked, _) => Some(&asked.proposer),
             OnceDurable::Nothing | OnceDurable::EndExchange { .. } | OnceDurable::StreamOn => None,
         };
         peer.is_none_or(|node| known(Address::Node(*node)))

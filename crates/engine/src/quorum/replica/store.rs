@@ -16,7 +16,7 @@ impl Node {
     /// writes.
     pub(in crate::quorum) fn respond_to_read(
         &mut self,
-        coordinator: Address,
+        coordinator: NodeId,
         request: RequestId,
         key: &ItemKey,
         effects: &mut Effects,
@@ -25,24 +25,25 @@ impl Node {
             true => Body::ReadResult { held: self.serve(key) },
             false => Body::Rebuilding,
         };
-        effects.send(coordinator, request, body);
+        self.send_or_handle(coordinator, request, body, effects);
     }
 
     /// Responds with the highest stamp of an item. Like a read, this needs a replica that has every
     /// write it acknowledged.
     pub(in crate::quorum) fn respond_with_stamp(
         &mut self,
-        coordinator: Address,
+        coordinator: NodeId,
         request: RequestId,
         key: &ItemKey,
         effects: &mut Effects,
     ) {
-        let stamp = self.serve(key).map(|held| held.stamp());
+        let proposed = self.store.proposals().of(key).last().map(|version| version.stamp);
+        let stamp = self.serve(key).map(|held| held.stamp()).max(proposed);
         let body = match self.is_disk_intact() {
             true => Body::StampResult { stamp, floor: self.store.floor() },
             false => Body::Rebuilding,
         };
-        effects.send(coordinator, request, body);
+        self.send_or_handle(coordinator, request, body, effects);
     }
 
     /// Stores a coordinator's write: as an owner or, with a `hint`, as a fallback for that owner.
@@ -142,7 +143,11 @@ impl Node {
             // one.
             let is_last = at + 1 == count;
             let then = then.take_if(|_| is_last).unwrap_or(OnceDurable::Nothing);
-            self.append(Record::Own { key, version }, request, cause, then, effects);
+            let record = match self.needs_round_for(&key, &version) {
+                false => Record::Own { key, version },
+                true => Record::Proposed { key, version },
+            };
+            self.append(record, request, cause, then, effects);
         }
         // Nothing is new. What the store holds is durable already.
         if let Some(then) = then {
@@ -213,6 +218,7 @@ impl Node {
             Record::Own { key, version } => {
                 self.apply_version(&key, version, request, cause, effects)
             }
+            Record::Proposed { key, version } => self.keep_proposal(key, version, request, effects),
             // An update of an index is a hint that is sent at once.
             Record::Hint { owner, key, version } if key.is_entry() => {
                 self.queue_update(owner, &key, version);
@@ -327,8 +333,8 @@ impl Node {
             OnceDurable::VoteOnEpoch { to, ballot } => self.vote_on_epoch(to, ballot, effects),
             OnceDurable::StreamOn => self.stream_on(effects),
             OnceDurable::Promise(asked) => self.tell_promise(&asked, effects),
-            OnceDurable::Accepted { proposer, request, ballot } => {
-                self.send_or_handle(proposer, request, Body::Accepted { ballot }, effects);
+            OnceDurable::Accepted(asked) => {
+                self.tell_vote(&asked, Body::Accepted { ballot: asked.ballot }, effects);
             }
             OnceDurable::Preempt(asked, highest) => self.tell_preempted(&asked, highest, effects),
         }

@@ -174,6 +174,10 @@ impl ReplicaStore {
         self.store.raise_floor(time);
     }
 
+    pub fn propose(&mut self, key: ItemKey, version: Version) {
+        self.store.propose(key, version);
+    }
+
     pub fn promise(&mut self, key: &ItemKey, ballot: Stamp) {
         let before = self.promised(key);
         self.store.promise(key, ballot);

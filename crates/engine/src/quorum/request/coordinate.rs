@@ -280,7 +280,6 @@ impl Node {
     pub(in crate::quorum) fn ask(&mut self, request: RequestId, seat: Seat, effects: &mut Effects) {
         let Some(operation) = self.state.operations.get(request) else { return };
         let key = operation.client_request.key.clone();
-        let is_own = seat.replica == self.id;
         let body = match &operation.stage {
             VotingStage::Writing { version, .. } => {
                 let version = version.clone();
@@ -290,28 +289,14 @@ impl Node {
                 let Some(body) = attempt.question(key) else { return };
                 body
             }
-            // A node that has lost its disk does not vote on its own requests, either.
-            VotingStage::Stamping { .. } | VotingStage::Reading(_)
-                if is_own && !self.is_disk_intact() =>
-            {
-                self.lose_vote(self.id, request, Vote::Rebuilding, effects);
-                return;
-            }
-            VotingStage::Stamping { .. } if is_own => {
-                let stamp = self.serve(&key).map(|held| held.stamp());
-                self.count_stamp(self.id, request, stamp, self.store.floor(), effects);
-                return;
-            }
-            VotingStage::Reading(_) if is_own => {
-                let held = self.serve(&key);
-                self.count_read(self.id, request, held, effects);
-                return;
-            }
             VotingStage::Stamping { .. } => Body::ReadStamp { key },
             VotingStage::Reading(_) if operation.client_request.action == Action::GetConsistent => {
                 Body::ReadConsistent { key }
             }
-            VotingStage::Reading(_) => Body::Read { key },
+            VotingStage::Reading(read) => {
+                let (r, n) = (read.tally().quorum().needed(), self.lists.n());
+                Body::Read { key, is_quorum: self.settings.meets_rounds(r, n) }
+            }
             // `repair_first` has sent the repairs. A replica that refused its repair, because it
             // was behind, gets it again.
             VotingStage::Repairing { read, .. } => {

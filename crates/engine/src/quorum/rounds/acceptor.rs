@@ -6,6 +6,8 @@
 //!   anything below what it promised        ── durable ─▶  preempted
 //! ```
 //!
+//! An accepted version is only a *proposal*, until [`super::learner`] finds it chosen.
+//!
 //! A promise binds the owner from the moment when its record is appended. It is sent once the
 //! record is durable, and the item's version is looked up only then: so it includes everything that
 //! was appended before.
@@ -15,21 +17,22 @@
 
 use serde::{Deserialize, Serialize};
 
-use crate::base::{Mutation, NodeId, RequestId, invariant, mutated};
+use crate::base::{Mutation, NodeId, RequestId, VirtualTime, invariant, mutated};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::{Acceptor, Lineage};
-use crate::protocol::{Body, Cause, Effects, Note, PromiseContent};
+use crate::protocol::{Body, Cause, Effects, Note, PromiseContent, RoundStep};
 use crate::quorum::Node;
 use crate::quorum::replica::{OnceDurable, ReplicaStore};
-use crate::storage::{ItemKey, Record, Version};
+use crate::storage::{ItemKey, Proposals, Record, Version};
 
 /// A proposer's request for a vote.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::quorum) struct VoteRequest {
     pub proposer: NodeId,
-    pub request: RequestId,
-    key: ItemKey,
-    ballot: Stamp,
+    /// `None` in a round in the background.
+    pub request: Option<RequestId>,
+    pub key: ItemKey,
+    pub ballot: Stamp,
 }
 
 /// The last version that an owner has accepted of an item, if any, and its lineage. A plain version
@@ -38,6 +41,7 @@ pub(in crate::quorum) struct VoteRequest {
 pub(in crate::quorum) struct LastVote {
     ballot: Option<Stamp>,
     lineage: Lineage<Stamp>,
+    pub(super) at: VirtualTime,
 }
 
 /// An owner's refusal to vote at a ballot.
@@ -54,7 +58,11 @@ impl ReplicaStore {
     /// Returns the promises about some items, for a node that has lost or never had them.
     pub fn promises(&self, is_wanted: impl Fn(&ItemKey) -> bool) -> Vec<(ItemKey, Stamp)> {
         let all = self.ballots().iter().filter(|(key, _)| is_wanted(key));
-        all.filter_map(|(key, ballots)| Some((key.clone(), ballots.promised?))).collect()
+        let promised = all.filter_map(|(key, ballots)| Some((key.clone(), ballots.promised?)));
+        // A crash can keep a proposal, and lose the vote for it.
+        let is_alone = |key: &ItemKey| is_wanted(key) && self.promised(key).is_none();
+        let proposed = self.proposals().highest().filter(|(key, _)| is_alone(key));
+        promised.chain(proposed.map(|(key, version)| (key.clone(), version.stamp))).collect()
     }
 }
 
@@ -64,7 +72,9 @@ impl Node {
     pub(in crate::quorum) fn has_ballots(&self, key: &ItemKey) -> bool {
         let is_known = !self.store.ballots().is_empty() && self.store.ballots().get(key).is_some();
         // Promises bind from the moment they are appended, so pending records count as well.
-        is_known || self.state.log.promised(key).is_some()
+        is_known
+            || self.state.log.promised(key).is_some()
+            || !self.store.proposals().of(key).is_empty()
     }
 
     /// Returns this node's state as an acceptor: the highest ballot that it has promised for an
@@ -78,77 +88,53 @@ impl Node {
         // The lowest stamp above all tombstones that were collected here.
         let dot = Dot { node: NodeId(0), incarnation: Default::default(), counter: 0 };
         let above = (floor > HybridTime::default()).then(|| Stamp { time: floor.next(), dot });
-        let accepted = self.store.get(key).map(|held| (held.stamp(), ()));
+        let accepted = self.store.highest(key).map(|version| (version.stamp, ()));
         Acceptor::new(promised.max(above), accepted)
     }
 
     /// Handles a proposer's request for a promise.
-    pub(in crate::quorum) fn take_prepare(
-        &mut self,
-        proposer: NodeId,
-        request: RequestId,
-        key: ItemKey,
-        ballot: Stamp,
-        effects: &mut Effects,
-    ) {
+    pub(in crate::quorum) fn take_prepare(&mut self, asked: VoteRequest, effects: &mut Effects) {
         // This owner may have promised a higher ballot before it lost its disk.
         if !self.is_disk_intact() {
-            return self.send_or_handle(proposer, request, Body::Rebuilding, effects);
+            return self.tell_vote(&asked, Body::Rebuilding, effects);
         }
-        match self.acceptor(&key).prepare(ballot) {
-            Ok(()) => {
-                if !self.has_ballots(&key) {
-                    self.state.last_votes.insert(key.clone(), LastVote::default());
-                }
-                let vote_request = VoteRequest { proposer, request, key: key.clone(), ballot };
-                let then = OnceDurable::Promise(Box::new(vote_request));
-                // The log comes first. An owner that forgets a promise could help a second proposer
-                // to win.
-                let record = Record::Promised { key, ballot };
-                self.append(record, Some(request), Cause::Round, then, effects);
-            }
-            Err(highest) => {
-                let vote_request = Box::new(VoteRequest { proposer, request, key, ballot });
-                self.refuse(vote_request, highest, effects);
-            }
+        let VoteRequest { request, key, ballot, .. } = asked.clone();
+        if let Err(highest) = self.acceptor(&key).prepare(ballot) {
+            return self.refuse(Box::new(asked), highest, effects);
         }
+        if !self.has_ballots(&key) {
+            self.state.last_votes.insert(key.clone(), LastVote::default());
+        }
+        // The log comes first. An owner that forgets a promise could help a second proposer to win.
+        let then = OnceDurable::Promise(Box::new(asked));
+        self.append(Record::Promised { key, ballot }, request, Cause::Round, then, effects);
     }
 
     /// Handles a proposer's request to accept a version.
     pub(in crate::quorum) fn take_accept(
         &mut self,
-        proposer: NodeId,
-        request: RequestId,
-        key: ItemKey,
+        asked: VoteRequest,
         (version, lineage): (Version, Lineage<Stamp>),
         effects: &mut Effects,
     ) {
         if !self.is_disk_intact() {
-            return self.send_or_handle(proposer, request, Body::Rebuilding, effects);
+            return self.tell_vote(&asked, Body::Rebuilding, effects);
         }
-        let ballot = version.stamp;
-        match self.acceptor(&key).accept(ballot, ()) {
-            Ok(()) => {
-                // A copy of the version may be here already, from another owner. The vote is
-                // recorded all the same.
-                if self.store.would_take(&key, &version) {
-                    let record = Record::Own { key: key.clone(), version };
-                    self.append(record, Some(request), Cause::Round, OnceDurable::Nothing, effects);
-                }
-                // In memory only: after a restart this owner cannot say what a plain version has
-                // replaced.
-                let vote = LastVote { ballot: Some(ballot), lineage };
-                self.state.last_votes.insert(key.clone(), vote);
-                // The vote has the later record of the two. Once it is durable, so is the version.
-                let then = OnceDurable::Accepted { proposer, request, ballot };
-                let record = Record::Accepted { key, ballot };
-                self.append(record, Some(request), Cause::Round, then, effects);
-            }
-            Err(highest) => {
-                let vote_request = Box::new(VoteRequest { proposer, request, key, ballot });
-                self.refuse(vote_request, highest, effects);
-            }
+        let VoteRequest { request, key, ballot, .. } = asked.clone();
+        if let Err(highest) = self.acceptor(&key).accept(ballot, ()) {
+            return self.refuse(Box::new(asked), highest, effects);
         }
+        let record = match mutated(Mutation::ProposalStored) {
+            false => Record::Proposed { key: key.clone(), version },
+            true => Record::Own { key: key.clone(), version },
+        };
+        self.append(record, request, Cause::Round, OnceDurable::Nothing, effects);
+        // In memory only: after a restart this owner cannot say what a plain version has replaced.
+        let vote = LastVote { ballot: Some(ballot), lineage, at: self.time.now };
+        self.state.last_votes.insert(key.clone(), vote);
+        // The vote has the later record of the two. Once it is durable, so is the version.
+        let then = OnceDurable::Accepted(Box::new(asked));
+        self.append(Record::Accepted { key, ballot }, request, Cause::Round, then, effects);
     }
 
     /// Refuses to vote, once everything appended so far is durable.
@@ -163,10 +149,9 @@ impl Node {
         vote_request: &VoteRequest,
         effects: &mut Effects,
     ) {
-        let VoteRequest { proposer, request, key, ballot } = vote_request;
-        let (request, ballot) = (*request, *ballot);
+        let &VoteRequest { request, ref key, ballot, .. } = vote_request;
         // Everything that was appended before the promise is in the store by now.
-        let version = self.store.get(key).map(|held| held.newest().clone());
+        let version = self.store.highest(key).cloned();
         let last_vote = self.state.last_votes.get(key);
         let stamp = version.as_ref().map(|version| version.stamp);
         if let Some(highest) = stamp.max(last_vote.and_then(|vote| vote.ballot))
@@ -179,11 +164,13 @@ impl Node {
             "{} promises before it is durable",
             self.id
         );
-        effects.note(|| Note::Promised { request, ballot });
+        if let Some(request) = request {
+            effects.note(|| Note::Promised { request, ballot });
+        }
         let accepted = self.store.ballots().get(key).and_then(|ballots| ballots.accepted);
         let lineage = last_vote.filter(|it| it.ballot == accepted).map(|it| it.lineage.clone());
         let content = Box::new(PromiseContent { version, accepted, lineage });
-        self.send_or_handle(*proposer, request, Body::Promise { ballot, content }, effects);
+        self.tell_vote(vote_request, Body::Promise { ballot, content }, effects);
     }
 
     /// Sends a refusal.
@@ -193,12 +180,33 @@ impl Node {
         highest: Stamp,
         effects: &mut Effects,
     ) {
-        let VoteRequest { proposer, request, key, ballot } = vote_request;
-        let (request, ballot) = (*request, *ballot);
+        let &VoteRequest { ref key, ballot, .. } = vote_request;
         invariant!(highest >= ballot, "{} refuses {ballot} for the lower {highest}", self.id);
         let never = self.store.ballots().get(key).unwrap_or_default().never_accepted(ballot);
         let body = Body::Preempted { ballot, highest, never };
-        self.send_or_handle(*proposer, request, body, effects);
+        self.tell_vote(vote_request, body, effects);
+    }
+
+    /// Sends a vote, or the refusal of one, to its proposer.
+    pub(in crate::quorum) fn tell_vote(
+        &mut self,
+        asked: &VoteRequest,
+        vote: Body,
+        effects: &mut Effects,
+    ) {
+        let step = match (asked.request, vote) {
+            (Some(request), vote) => {
+                return self.send_or_handle(asked.proposer, request, vote, effects);
+            }
+            (None, Body::Promise { ballot, content }) => RoundStep::Promise { ballot, content },
+            (None, Body::Accepted { ballot }) => RoundStep::Accepted { ballot },
+            (None, Body::Preempted { ballot, highest, .. }) => {
+                RoundStep::Preempted { ballot, highest }
+            }
+            // A round in the background is repeated if votes are missing.
+            (None, _) => return,
+        };
+        self.send_round_step(asked.proposer, asked.key.clone(), step, effects);
     }
 
     /// Refuses a plain write or a consistent read of an item that had rounds. False if it had none,
@@ -220,14 +228,19 @@ impl Node {
         true
     }
 
-    /// Adopts the promises of a peer: those that this node may have lost with its disk, or those
-    /// for a range that it is about to own.
+    /// Adopts the promises and proposals of a peer: those that this node may have lost with its disk,
+    /// or those for a range that it is about to own.
     pub(in crate::quorum) fn take_promises(
         &mut self,
         peer: NodeId,
         promises: Vec<(ItemKey, Stamp)>,
+        proposals: &Proposals,
         effects: &mut Effects,
     ) {
+        for (key, version) in proposals.iter() {
+            let record = Record::Proposed { key: key.clone(), version: version.clone() };
+            self.append(record, None, Cause::AntiEntropy, OnceDurable::Nothing, effects);
+        }
         if mutated(Mutation::PromisesNotRebuilt) {
             return;
         }

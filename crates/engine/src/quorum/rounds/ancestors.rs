@@ -48,7 +48,8 @@ impl Node {
         let found = attempt.proposal.found().map(|(_, found)| found);
         // While there are two lists of owners, the promises were not counted for each.
         let is_in_one_list = self.lists.swap_at(key.position).is_none();
-        let quorum = is_in_one_list.then(|| usize::from(attempt.tally.quorum().needed()));
+        let quorum =
+            is_in_one_list.then(|| usize::from(self.settings.votes_in_round(self.lists.n())));
         let mut ancestors =
             found.map(|found| carried(found, &attempt.reported, quorum)).unwrap_or_default();
         for own in attempt.made.iter().flat_map(|made| with_carried(&made.version)) {

@@ -9,6 +9,8 @@
 //!                 └ preempted ──▶ random delay ──▶ prepare, at a higher ballot
 //! ```
 //!
+//! With its answer, the proposer tells the owners which version is chosen: [`super::learner`].
+//!
 //! **Quorum.** Only owners vote, never fallbacks. A majority of them decides, or W if that is more.
 //! So a read with R + W > N also meets what rounds have written.
 //!
@@ -28,8 +30,8 @@ use crate::base::{Mutation, NodeId, RequestId, VirtualTime, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::consensus::Proposal;
 use crate::protocol::{
-    Action, Address, Body, ClientRequest, Effects, MessageKind, NodeSettings, Note, Timestamps,
-    Vote,
+    Action, Address, Body, ClientRequest, Effects, MessageKind, NodeSettings, Note, PromiseContent,
+    Timestamps, Vote,
 };
 use crate::quorum::Node;
 use crate::quorum::coordinator::{Seat, Tally};
@@ -55,6 +57,8 @@ pub(in crate::quorum) struct Attempt {
     pub has_proposed: bool,
     /// Those of its own versions that an owner may have stored.
     pub pending: Vec<PendingWrite>,
+    /// The owners that have refused the plain write with which the request began.
+    pub refused_plain: Vec<NodeId>,
     pub votes: LastVotes,
     /// The request's own earlier version that the found one includes. The request is done once the
     /// found version is chosen.
@@ -81,6 +85,34 @@ pub(in crate::quorum) enum Phase {
 }
 
 impl Attempt {
+    pub(super) fn new(tally: Tally, ballot: Stamp) -> Self {
+        Self {
+            tally,
+            proposal: Proposal::new(ballot),
+            reported: Vec::new(),
+            phase: Phase::Preparing,
+            preempted_by: None,
+            patience: None,
+            earlier: 0,
+            has_proposed: false,
+            pending: Vec::new(),
+            refused_plain: Vec::new(),
+            votes: LastVotes::default(),
+            made: None,
+            page: None,
+        }
+    }
+
+    /// Adds what an owner has reported with its promise. Returns the stamp of its version.
+    pub(super) fn add_promise(&mut self, content: PromiseContent) -> Option<Stamp> {
+        let PromiseContent { version, accepted, lineage } = content;
+        let stamp = version.as_ref().map(|version| version.stamp);
+        self.reported.extend(stamp);
+        self.proposal.promised(version.map(|version| (version.stamp, version)), accepted);
+        self.votes.add(stamp, accepted, lineage);
+        stamp
+    }
+
     /// The kind of message that asks for votes.
     pub fn asks_with(&self) -> MessageKind {
         match self.phase {
@@ -124,13 +156,21 @@ impl NodeSettings {
         let fewer = u8::from(mutated(Mutation::MinorityDecides) && majority > 1);
         majority.max(self.w.min(asked as u8)) - fewer
     }
+
+    /// Whether so many votes of `n` owners always include one of each round's quorum.
+    pub(in crate::quorum) fn meets_rounds(&self, votes: u8, n: usize) -> bool {
+        !self.is_sloppy() && usize::from(votes + self.votes_in_round(n)) > n
+    }
 }
 
 impl Node {
     /// Returns an empty tally of all owners. While the token range changes hands, it needs a quorum
     /// in both lists.
     pub(super) fn round_tally(&self, key: &ItemKey) -> Tally {
-        let needed = self.settings.votes_in_round(self.lists.n());
+        self.tally_of_owners(key, self.settings.votes_in_round(self.lists.n()))
+    }
+
+    pub(super) fn tally_of_owners(&self, key: &ItemKey, needed: u8) -> Tally {
         let mut swap = self.lists.swap_at(key.position);
         if mutated(Mutation::PendingOwnerForgotten) {
             swap = None;
@@ -181,21 +221,10 @@ impl Node {
         effects: &mut Effects,
     ) -> VotingStage {
         let ballot = self.new_ballot(key, above, effects);
-        VotingStage::Round(Box::new(Attempt {
-            tally: self.round_tally(key),
-            proposal: Proposal::new(ballot),
-            reported: Vec::new(),
-            phase: Phase::Preparing,
-            preempted_by: None,
-            patience: None,
-            earlier: 0,
-            // The plain write, which came before the round, may have reached an owner.
-            has_proposed: above.is_some(),
-            pending: Vec::new(),
-            votes: LastVotes::default(),
-            made: None,
-            page: None,
-        }))
+        // The plain write, which came before the round, may have reached an owner.
+        let has_proposed = above.is_some();
+        let attempt = Attempt { has_proposed, ..Attempt::new(self.round_tally(key), ballot) };
+        VotingStage::Round(Box::new(attempt))
     }
 
     /// Returns a ballot above everything that this node knows of the item.
@@ -244,6 +273,7 @@ impl Node {
             VotingStage::Writing { version, .. } => Some(version.clone()),
             VotingStage::Reading(_) => None,
             VotingStage::Repairing { .. } if client_request.action == Action::GetConsistent => None,
+            VotingStage::Round(attempt) => return attempt.refused_plain.push(replica),
             _ => return,
         };
         let is_waiting = stage.tally().waiting().iter().any(|seat| seat.replica == replica);
@@ -259,6 +289,7 @@ impl Node {
         let mut stage = self.first_attempt(&key, stamp, effects);
         if let VotingStage::Round(attempt) = &mut stage {
             attempt.pending.extend(written.map(PendingWrite::plain));
+            attempt.refused_plain.push(replica);
         }
         self.operation_mut(request).stage = stage;
         self.prepare_in_turn(request, effects);

@@ -92,9 +92,8 @@ impl LastVotes {
         }
     }
 
-    /// Returns the lineage of the version that a round has found. `expires`: whether its table has
-    /// a TTL attribute.
-    pub(super) fn lineage_of(&self, found: &Version, expires: bool) -> Lineage<Stamp> {
+    /// Returns the lineage of the version that a round has found.
+    pub(super) fn lineage_of(&self, found: &Version) -> Lineage<Stamp> {
         if let Some(lineage) = found.lineage() {
             return lineage.clone();
         }
@@ -103,7 +102,7 @@ impl LastVotes {
             Some((most, _)) if self.has_gaps => Lineage::unknown(*most).beginning_with(stamp),
             Some((voted, lineage)) if *voted < stamp => {
                 // The tombstone of a sweep includes the plain version that has expired.
-                let swept = swept_by(stamp).filter(|_| expires && found.is_tombstone());
+                let swept = swept_by(stamp).filter(|_| found.swept().is_some());
                 let writes = swept.into_iter().filter(|it| it > voted).chain([stamp]);
                 writes.fold(lineage.clone(), |older, write| older.of_next(write, |_| true))
             }
@@ -133,14 +132,14 @@ impl Attempt {
     }
 
     /// Returns the fate of the request's earlier versions, where `found` is the newest one.
-    pub(super) fn fate_in(&self, found: &Version, expires: bool) -> Fate<'_> {
+    pub(super) fn fate_in(&self, found: &Version) -> Fate<'_> {
         if self.pending.is_empty() || mutated(Mutation::UpdateAppliedAgain) {
             return Fate::NotIncluded;
         }
         if let Some(own) = self.pending_at(found.stamp) {
             return Fate::Newest(own);
         }
-        let lineage = self.votes.lineage_of(found, expires);
+        let lineage = self.votes.lineage_of(found);
         // A version includes only lower stamps.
         let mut lower = self.pending.iter().filter(|own| own.version.stamp < found.stamp);
         match lower.clone().find(|own| own.is_in(&lineage) == Some(true)) {
@@ -174,6 +173,13 @@ impl Operation {
 }
 
 impl Node {
+    /// Whether an owner may have stored the plain write with which a request began.
+    pub(super) fn may_be_stored(&self, key: &ItemKey, attempt: &Attempt) -> bool {
+        attempt.pending.iter().any(|own| own.owners.is_none())
+            && self.lists.write_owners(key.position).any(|it| !attempt.refused_plain.contains(&it))
+            && !mutated(Mutation::StoredWriteRefused)
+    }
+
     /// Returns the lineage of an attempt's proposal. `is_own`: it is the request's own write.
     ///
     /// Only the coordinator of a write looks for it. So each coordinator removes its own writes
@@ -185,8 +191,7 @@ impl Node {
         is_own: bool,
     ) -> Lineage<Stamp> {
         let found = attempt.proposal.found();
-        let expires = self.expiry_of(key).is_some();
-        let lineage = found.map(|(_, found)| attempt.votes.lineage_of(found, expires));
+        let lineage = found.map(|(_, found)| attempt.votes.lineage_of(found));
         let is_over = |stamp: Stamp| {
             let asks = |it: &Operation| it.may_ask_about(stamp) && it.client_request.key == *key;
             // This attempt's own tally is not open between its two phases.
@@ -209,7 +214,7 @@ impl Node {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::Incarnation;
+    use crate::base::{Date, Incarnation};
     use crate::causality::{Dot, HybridTime};
     use crate::expiry::just_above;
 
@@ -223,7 +228,7 @@ mod tests {
         let mut votes = LastVotes::default();
         votes.add(Some(stamp(9)), None, Some(Lineage::default()));
         votes.add(Some(stamp(5)), Some(stamp(3)), None);
-        let lineage = votes.lineage_of(&Version::new(stamp(9), None), false);
+        let lineage = votes.lineage_of(&Version::new(stamp(9), None));
         assert_eq!([4, 7].map(|us| lineage.includes(stamp(us))), [None, Some(false)]);
     }
 
@@ -231,7 +236,7 @@ mod tests {
     fn the_tombstone_of_a_plain_version_includes_it() {
         let mut votes = LastVotes::default();
         votes.add(None, Some(stamp(3)), Some(Lineage::default().of_next(stamp(3), |_| true)));
-        let lineage = votes.lineage_of(&Version::new(just_above(stamp(9)), None), true);
+        let lineage = votes.lineage_of(&Version::of_sweep(just_above(stamp(9)), Date(20)));
         assert_eq!([3, 7, 9].map(|us| lineage.includes(stamp(us))), [true, false, true].map(Some));
     }
 }

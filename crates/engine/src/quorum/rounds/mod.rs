@@ -7,14 +7,22 @@
 //! | `fate` | whether an earlier attempt has taken effect, so that no write does so twice |
 //! | `queue` | rounds of one coordinator about the same item: one after the other |
 //! | `acceptor` | the owners: promises and votes |
+//! | `learner` | the owners: a proposal is stored once it is chosen |
+//! | `waiting` | reads that wait for that |
+//! | `background` | rounds without a request: for a proposal that stays undecided, and for an expired item |
 //! | `ancestors` | the versions that a proposal carries, so that an item's history has no gap |
 
 mod acceptor;
 mod ancestors;
 mod attempt;
+mod background;
 mod fate;
+mod learner;
 mod queue;
 mod round;
+mod waiting;
 
 pub(super) use acceptor::{LastVote, Refusal, VoteRequest};
 pub(super) use attempt::Attempt;
+pub(super) use background::BackgroundRounds;
+pub(super) use waiting::{Question, WaitingRead};

@@ -2,7 +2,7 @@
 //! the deadline has passed. `attempt` explains what they are for.
 //!
 //! ```text
-//!   prepare ─▶ count_promise ─▶ decide ─▶ propose ─▶ count_accepted ─▶ answer
+//!   prepare ─▶ count_promise ─▶ decide ─▶ propose ─▶ count_accepted ─▶ answer, tell_chosen
 //!      ▲             │                                    │
 //!      │             └────────── count_preempted ─────────┘
 //!      └─ propose_again ◀─ random delay ◀─ lose_round
@@ -87,7 +87,7 @@ impl Node {
         owner: NodeId,
         request: RequestId,
         ballot: Stamp,
-        PromiseContent { version, accepted, lineage }: PromiseContent,
+        content: PromiseContent,
         effects: &mut Effects,
     ) {
         let Some(attempt) = self.attempt_at(request, ballot) else { return };
@@ -97,10 +97,7 @@ impl Node {
             return;
         }
         let Some((_, vote, reached)) = attempt.tally.voted(owner) else { return };
-        let stamp = version.as_ref().map(|version| version.stamp);
-        attempt.reported.extend(stamp);
-        attempt.proposal.promised(version.map(|version| (version.stamp, version)), accepted);
-        attempt.votes.add(stamp, accepted, lineage);
+        let stamp = attempt.add_promise(content);
         // If there is no version, nothing was chosen, and a proposer is free. It goes on from its own
         // earlier version, which could otherwise come to light after the answer.
         if reached
@@ -145,7 +142,7 @@ impl Node {
         let is_careless =
             mutated(Mutation::PlainWriteAppliedAgain) && !client_request.action.depends_on_found();
         if let Some(found) = found.filter(|_| !is_careless) {
-            match attempt.fate_in(found, self.expiry_of(&client_request.key).is_some()) {
+            match attempt.fate_in(found) {
                 // This request's version is still the newest one. It is proposed again, unchanged.
                 Fate::Newest(PendingWrite { made_as, before, .. }) => {
                     let write = OwnWrite { made_as: *made_as, before: before.clone() };
@@ -169,6 +166,12 @@ impl Node {
             Some(WriteOutcome::Write(item, transaction)) => {
                 let before = found.and_then(|found| found.item.clone());
                 return own(item, transaction, OwnWrite { made_as: ballot, before });
+            }
+            // A read may have returned this write, so it is too late to refuse it. It replaces the
+            // lock, as it would if its owner had promised first.
+            Some(WriteOutcome::Locked) if self.may_be_stored(&client_request.key, attempt) => {
+                let item = client_request.action.item().cloned();
+                return own(item, None, OwnWrite { made_as: ballot, before: None });
             }
             Some(WriteOutcome::Locked) => effects.note(|| Note::IsLocked { request }),
             Some(WriteOutcome::ConditionFalse) => {
@@ -293,7 +296,9 @@ impl Node {
                 None if is_own => action.answer_after_write(ballot, before, &version),
                 None => action.answer_without_write(Some(&version), schema, self.time.now),
             };
+            let key = client_request.key.clone();
             self.answer(request, answer, effects);
+            self.tell_chosen(Some(request), &key, &version, effects);
         }
         self.forget_if_settled(request, effects);
     }
@@ -381,8 +386,7 @@ impl Node {
         };
         // A random delay keeps two proposers from preempting each other for ever. It is at most
         // 1/64 of the timeout at first, then twice as much after each failure, up to 1/4.
-        let most = (timeout.0 >> 6u8.saturating_sub(earlier).max(2)).max(1);
-        let after = Duration(1 + self.state.background.choices.below(most));
+        let after = self.random_span(Duration(timeout.0 >> 6u8.saturating_sub(earlier).max(2)));
         let until = (now + after).min(deadline);
         let tally = self.round_tally(&key);
         let VotingStage::Round(attempt) = &mut self.operation_mut(request).stage else { return };

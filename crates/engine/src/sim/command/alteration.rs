@@ -114,7 +114,7 @@ fn with_stream(
     let kept = recording.unwrap_or_default();
     let now = Date::ZERO;
     let stream = match (kept.stream.filter(Stream::is_on), wanted) {
-        (None, Some(view)) => Stream { created: now, since: now, until: None, view },
+        (None, Some(view)) => Stream { created: now, label: now, since: now, until: None, view },
         (Some(stream), None) => Stream { until: Some(now), ..stream },
         (Some(_), Some(_)) => return Err("already has a stream"),
         (None, None) => return Err("has no stream"),

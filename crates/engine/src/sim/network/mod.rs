@@ -128,16 +128,26 @@ pub(super) fn has_connection(kind: MessageKind) -> bool {
 pub struct Network {
     pub preset: NetworkPreset,
     messages: RandomStream,
+    /// For the results of rounds, and for rounds in the background. With a stream of their own, they
+    /// change no latency in links and lessons from before version 0.5, which had neither.
+    decisions: RandomStream,
 }
 
 impl Network {
     pub fn new(seed: u64, preset: NetworkPreset) -> Self {
-        Self { preset, messages: RandomStream::new(seed, "network") }
+        let [messages, decisions] = ["network", "decisions"].map(|it| RandomStream::new(seed, it));
+        Self { preset, messages, decisions }
     }
 
     /// Draws the latency of one message, without what faults add.
     pub fn latency(&mut self, from: Zone, to: Zone, kind: MessageKind) -> Duration {
-        self.preset.latency(from, to, kind).sample(&mut self.messages)
+        let stream = match kind {
+            MessageKind::Chosen | MessageKind::Round | MessageKind::RoundVote => {
+                &mut self.decisions
+            }
+            _ => &mut self.messages,
+        };
+        self.preset.latency(from, to, kind).sample(stream)
     }
 
     /// Draws the latency of a copy from another stream, so that no other message's latency changes.

@@ -318,7 +318,7 @@ pub(super) fn page(table: &TableName, rows: &[Row]) -> Answer {
     let one = |(key, item): &Row| (ItemKey::new(table.clone(), key.clone()), Arc::clone(item));
     let size = rows.iter().map(|(_, item)| item.size() as u64).sum();
     let items = rows.iter().map(one).collect();
-    Answer::Page(Arc::new(Page { items, stamps: Vec::new(), last: None, size }))
+    Answer::Page(Arc::new(Page { items, size, ..Page::default() }))
 }
 
 // Archives the items and the stream of a table that is about to be dropped. The items are copied

@@ -4,10 +4,10 @@
 use std::sync::Arc;
 
 use super::GlobalTables;
-use crate::base::{ClientId, RequestId, VirtualTime};
+use crate::base::{ClientId, Mutation, Region, RequestId, VirtualTime, mutated};
 use crate::causality::HybridTime;
 use crate::data::{Item, TableName};
-use crate::global::{Consistency, Effect, GlobalTable, Regions, Replication, Wake};
+use crate::global::{Effect, GlobalTable, Regions, Replication, Wake};
 use crate::protocol::{Action, Answer, ClientRequest, MESSAGE_LIFETIME, Write};
 use crate::sim::EventKind;
 use crate::sim::time::ScheduledStep;
@@ -20,6 +20,10 @@ impl GlobalTables<'_> {
         let (date, is_empty) = (self.port.date(), self.port.is_empty(table));
         let global = GlobalTable::new(table.clone(), wanted, before.as_ref(), date, is_empty);
         let kept = global.replicas[1..].to_vec();
+        if let Some(before) = before.as_ref().filter(|_| !mutated(Mutation::RegionLeavesWithWrites))
+        {
+            self.hand_over(before, &global);
+        }
         let now = self.port.now;
         self.port.replication_mut().get_or_insert_default().set_table(global, now);
         for replica in before.iter().flat_map(|before| &before.replicas[1..]) {
@@ -31,12 +35,37 @@ impl GlobalTables<'_> {
         self.replicate();
     }
 
-    /// Drops the replica tables of a table that is dropped, if it is a global one.
+    /// Passes on the unreplicated writes of the regions that are removed. Their items are copied from
+    /// the nodes' stores, because these are deleted next.
+    fn hand_over(&mut self, before: &GlobalTable, after: &GlobalTable) {
+        let writers = self.port.replication.iter().flat_map(|replication| replication.writers());
+        let leaving =
+            writers.filter(|(key, it)| *key.table() == after.name && after.replica(*it).is_none());
+        let with_item = |(key, region): (&ItemKey, Region)| {
+            let own = before.key_in(key, region);
+            let stores = || self.port.machines.stores();
+            let hints = stores().flat_map(|it| it.hints().about(&own)).map(|(_, it)| it.newest());
+            let versions = stores().filter_map(|store| store.highest(&own)).chain(hints);
+            let item = versions.max_by_key(|it| it.stamp).and_then(|it| it.item.clone());
+            (key.clone(), (region, item))
+        };
+        let writes: Vec<_> = leaving.map(with_item).collect();
+        let Some(replication) = self.port.replication_mut() else { return };
+        writes.into_iter().for_each(|(key, write)| replication.hand_over(&key, write, after));
+    }
+
+    /// Ends the replication of a table that is dropped, and drops its replica tables.
     pub fn drop_replica_tables(&mut self, table: &TableName) {
-        if let Some(global) = self.port.global_table(table).filter(|global| global.name == *table) {
-            let (replicas, consistency) = (vec![global.home()], Consistency::Eventual);
-            self.set_regions(table, &Regions { replicas, consistency, witness: None });
+        let global = self.port.global_table(table).filter(|global| global.name == *table).cloned();
+        let now = self.port.now;
+        self.change(|replication| replication.remove_table(table, now));
+        for replica in global.iter().flat_map(|global| &global.replicas[1..]) {
+            self.port.drop_table(&table.in_region(Some(replica.region)));
         }
+    }
+
+    fn region_of(&self, key: &ItemKey) -> Option<Region> {
+        self.port.replication.as_ref()?.region_of(key)
     }
 
     /// Changes the replication, if there is any, and does what follows from that.
@@ -64,7 +93,7 @@ impl GlobalTables<'_> {
             let Some(request) = request else { break };
             self.port.send(request);
         }
-        self.port.replication_mut().take_if(|replication| replication.tables().is_empty());
+        self.port.replication_mut().take_if(|replication| replication.is_unused());
     }
 
     /// Passes the end of a request on to replication, if it is about a global table.
@@ -81,10 +110,9 @@ impl GlobalTables<'_> {
             return self.change(|it| it.on_response(id, answer.clone(), is_contended, now));
         }
         let Action::Write(write, _) = &request.action else { return };
-        let Some(global) = self.port.global_table(request.key.table()) else { return };
-        let region = request.key.table().region().unwrap_or(global.home());
+        let Some(region) = self.region_of(&request.key) else { return };
         // The requests about a replica table end when it is dropped.
-        if global.replica(region).is_none() || self.port.table(request.key.table()).is_none() {
+        if self.port.table(request.key.table()).is_none() {
             return;
         }
         let (key, time) = (request.key.in_region(None), HybridTime::of_clock(began.0));
@@ -112,9 +140,7 @@ impl GlobalTables<'_> {
 
     /// Passes on the end of a request that has reached no node. A change may have waited for it.
     pub fn on_refusal(&mut self, ClientRequest { key, .. }: &ClientRequest) {
-        let Some(global) = self.port.global_table(key.table()) else { return };
-        let region = key.table().region().unwrap_or(global.home());
-        if global.replica(region).is_some() {
+        if let Some(region) = self.region_of(key) {
             self.change(|it| it.on_no_write(&key.in_region(None), region));
         }
     }

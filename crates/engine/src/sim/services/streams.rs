@@ -15,7 +15,7 @@ use crate::ring::PreferenceLists;
 use crate::sim::machines::Machines;
 use crate::sim::snapshot::empty_stamp;
 use crate::sim::{ClusterConfig, World};
-use crate::storage::{Held, ItemKey, Version, retain_history};
+use crate::storage::{Held, ItemKey, Store, Version, retain_history};
 use crate::stream::{Change, Log, Position, Undecided, changes_between};
 
 /// A node that is storing versions of an item, and the one that counts as its newest.
@@ -86,8 +86,19 @@ impl World {
             None => {
                 let next = last.map(|last| last + Duration(1)).unwrap_or_default();
                 (stream.created, stream.since) = (self.date(), self.date().max(next));
+                stream.label = self.next_stream_label(table);
             }
         }
+    }
+
+    /// Returns the label of a stream that begins now. Labels show milliseconds, and those of one table
+    /// differ.
+    #[doc(hidden)]
+    pub fn next_stream_label(&self, table: &TableName) -> Date {
+        let closed = self.archive.streams().iter().filter(|closed| closed.schema.name == *table);
+        let latest = self.tables.get(table).and_then(|schema| schema.stream(self.date()));
+        let taken = closed.map(|closed| closed.stream).chain(latest);
+        taken.map(|it| Date((it.label.0 / 1_000 + 1) * 1_000)).fold(self.date(), Date::max)
     }
 
     /// Opens, closes or drops the log of a table whose schema has changed.
@@ -242,7 +253,9 @@ impl<'w> Streams<'w> {
         let log = self.logs.get_mut(key.table()).filter(|log| log.opened().is_some());
         let Some((log, schema)) = log.zip(self.tables.get(key.table())) else { return };
         let before = storing.map(|(node, stored)| (node, stored.replaced.as_ref()));
-        let after = storing.map(|(node, stored)| (node, Some(&stored.version)));
+        let after = storing
+            .filter(|(_, it)| !it.is_proposal)
+            .map(|(node, stored)| (node, Some(&stored.version)));
         update(log.item(key, || self.replicas.last_acknowledged(key, before)));
         let is_spread = |stamp| self.replicas.is_spread(key, stamp, after);
         log.decide(key, schema.open_shard(self.date), &is_spread);
@@ -256,19 +269,22 @@ impl Replicas<'_> {
 
     /// Whether this is the newest version of an item on a majority of its replicas.
     fn is_spread(&self, key: &ItemKey, stamp: Stamp, storing: Storing) -> bool {
-        let copies = self.newest_versions(key, storing).filter(|it| it.stamp == stamp);
+        let copies = self
+            .versions(key, storing, |store, key| store.get(key).map(Held::newest))
+            .filter(|it| it.stamp == stamp);
         copies.count() > self.owners(key).len() / 2
     }
 
-    /// Returns the newest version of each replica that has one.
-    fn newest_versions<'a>(
+    /// Returns a version of each replica that has one.
+    fn versions<'a>(
         &'a self,
         key: &'a ItemKey,
         storing: Storing<'a>,
+        of: fn(&'a Store, &ItemKey) -> Option<&'a Version>,
     ) -> impl Iterator<Item = &'a Version> {
         self.owners(key).iter().filter_map(move |node| match storing {
             Some((storing, version)) if storing == *node => version,
-            _ => self.machines[node.index()].store().get(key).map(Held::newest),
+            _ => of(self.machines[node.index()].store(), key),
         })
     }
 
@@ -276,7 +292,7 @@ impl Replicas<'_> {
     /// it, or a newer one.
     fn last_acknowledged(&self, key: &ItemKey, storing: Storing) -> Option<Version> {
         let owners = self.owners(key);
-        let mut versions: Vec<&Version> = self.newest_versions(key, storing).collect();
+        let mut versions: Vec<&Version> = self.versions(key, storing, Store::highest).collect();
         heap_sort(&mut versions, |one, other| other.stamp.cmp(&one.stamp));
         let lost = owners.iter().filter(|node| !self.machines[node.index()].log.is_whole()).count();
         let others = match self.config.modes.has(Capability::Log) {

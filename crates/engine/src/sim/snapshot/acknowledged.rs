@@ -5,17 +5,18 @@
 //! ```
 //!
 //! Replaying a log of commands gives the same world only in the engine that wrote the log. Other
-//! engines take the items from these versions.
+//! engines take the items from these versions. They also need the results of *background work*:
+//! replication between regions, and deletions by TTL.
 
 use std::collections::BTreeMap;
 
 use super::data::Data;
 use super::values::{read_key, read_version, write_key, write_version};
 use super::{Contents, damaged, fresh};
-use crate::base::{Date, Result, heap_sort};
+use crate::base::{ClientId, Date, Mutation, NodeId, Result, heap_sort, mutated};
 use crate::causality::Stamp;
 use crate::data::{Resolution, TableName};
-use crate::protocol::Answer;
+use crate::protocol::{self, Answer, ClientRequest};
 use crate::sim::World;
 use crate::sim::machines::Machine;
 use crate::sim::wire::Stored;
@@ -25,6 +26,13 @@ use crate::transaction::ledger;
 
 /// The version that an acknowledged write stored.
 pub type Acknowledged = (ItemKey, Version);
+
+/// The versions that a world has collected for a log.
+#[derive(Clone, Debug, Default)]
+pub(in crate::sim) struct Results {
+    acknowledged: Vec<Acknowledged>,
+    background: Vec<Acknowledged>,
+}
 
 /// Encodes writes.
 pub fn write_acknowledged(writes: &[Acknowledged]) -> Vec<u8> {
@@ -52,19 +60,47 @@ impl World {
     /// Starts to collect acknowledged writes, including those of workloads, restores and
     /// transactions.
     pub fn collect_acknowledged(&mut self) {
-        self.acknowledged = Some(Vec::new());
+        self.results = Some(Results::default());
     }
 
     /// Returns the writes acknowledged since the last call, in order.
     pub fn take_acknowledged(&mut self) -> Vec<Acknowledged> {
-        self.acknowledged.as_mut().map(std::mem::take).unwrap_or_default()
+        self.results.as_mut().map(|it| std::mem::take(&mut it.acknowledged)).unwrap_or_default()
+    }
+
+    /// Returns the results of background work since the last call, in order.
+    #[doc(hidden)]
+    pub fn take_background(&mut self) -> Vec<Acknowledged> {
+        let results = self.results.as_mut().filter(|_| !mutated(Mutation::BackgroundNotLogged));
+        results.map(|it| std::mem::take(&mut it.background)).unwrap_or_default()
     }
 
     /// Collects the version that an acknowledged write stored.
-    pub(in crate::sim) fn acknowledge(&mut self, key: &ItemKey, answer: &Answer) {
+    pub(in crate::sim) fn acknowledge(&mut self, request: &ClientRequest, answer: &Answer) {
         let (Answer::Written { stamp } | Answer::Changed { stamp, .. }) = answer else { return };
-        let version = self.version_at(key, *stamp);
-        self.acknowledged.iter_mut().for_each(|all| all.extend(version.clone()));
+        let version = self.version_at(&request.key, *stamp);
+        match (&mut self.results, request.client) {
+            (None, _) => {}
+            (Some(results), ClientId::REPLICATION) => results.background.extend(version),
+            (Some(results), _) => results.acknowledged.extend(version),
+        }
+    }
+
+    /// Collects a deletion by TTL, if this node is the first to store it.
+    pub(in crate::sim) fn collect_sweep(&mut self, node: NodeId, stored: &protocol::Stored) {
+        let protocol::Stored { key, version, is_proposal, .. } = stored;
+        if self.results.is_none() || *is_proposal || version.swept().is_none() {
+            return;
+        }
+        let has_it = |owner: &NodeId| {
+            let held = self.machines[owner.index()].store().get(key);
+            *owner != node && held.is_some_and(|held| held.covers(version.stamp))
+        };
+        if !self.owners(key).iter().any(has_it)
+            && let Some(results) = &mut self.results
+        {
+            results.background.push((key.clone(), version.clone().without_ancestors()));
+        }
     }
 
     /// The version with this stamp, or the newer one that has replaced it on every replica.
@@ -78,7 +114,9 @@ impl World {
             let hints = stores().flat_map(|store| store.hints().about(key));
             stores().filter_map(|store| store.get(key)).chain(hints.map(|(_, held)| held))
         };
-        let exact = held().flat_map(Held::versions).find(|version| version.stamp == stamp);
+        let proposals = stores().flat_map(|store| store.proposals().of(key));
+        let exact =
+            held().flat_map(Held::versions).chain(proposals).find(|version| version.stamp == stamp);
         let version = exact.or_else(|| held().find(|it| it.covers(stamp)).map(Held::newest))?;
         Some((key.clone(), version.clone().without_ancestors()))
     }
@@ -87,17 +125,33 @@ impl World {
     /// is later.
     ///
     /// In a table where the last writer wins, the newest of these writes replaces this world's
-    /// version of its item. Siblings are merged.
+    /// version of its item. Siblings are merged. Items that have expired in the meantime are deleted.
     ///
     /// # Errors
     /// If the writes do not fit the tables.
     pub fn amended(&self, now: Date, writes: Vec<Acknowledged>) -> Result<World> {
+        self.amended_with(now, writes, None)
+    }
+
+    /// The same with the results of background work, if these are known.
+    ///
+    /// # Errors
+    /// If the writes do not fit the tables.
+    #[doc(hidden)]
+    pub fn amended_with(
+        &self,
+        now: Date,
+        mut writes: Vec<Acknowledged>,
+        background: Option<Vec<Acknowledged>>,
+    ) -> Result<World> {
+        heap_sort(&mut writes, |(_, one), (_, other)| one.stamp.cmp(&other.stamp));
         let (body, _) = self.body();
         let amended = Contents::read(&body).and_then(|contents| {
             let Contents { mut data, digest, .. } = contents;
             data.streams.come_to_rest(data.now);
+            let background = background.unwrap_or_else(|| data.presumed_sweeps(&writes, now));
             data.now = data.now.max(now);
-            data.amend(writes);
+            data.amend(writes, background);
             fresh::world(data, digest)
         });
         amended.ok_or_else(|| damaged("the writes in its log do not match its tables"))
@@ -105,7 +159,7 @@ impl World {
 }
 
 impl Data {
-    fn amend(&mut self, mut writes: Vec<Acknowledged>) {
+    fn amend(&mut self, writes: Vec<Acknowledged>, background: Vec<Acknowledged>) {
         let is_ledger = |(key, _): &Acknowledged| *key.table() == ledger::name();
         let place = self.tables.binary_search_by(|(_, table)| table.name.cmp(&ledger::name()));
         if let Err(place) = place
@@ -114,18 +168,22 @@ impl Data {
             // The first transaction creates the ledger, without a command.
             self.tables.insert(place, (true, ledger::schema()));
         }
-        heap_sort(&mut writes, |(_, one), (_, other)| one.stamp.cmp(&other.stamp));
-        for write @ (key, _) in &writes {
+        let mut all: Vec<(usize, &Acknowledged)> =
+            writes.iter().chain(&background).enumerate().collect();
+        heap_sort(&mut all, |(a, one), (b, other)| {
+            (one.1.effective(), a).cmp(&(other.1.effective(), b))
+        });
+        for (_, write @ (key, version)) in all {
+            // New versions need dots that these writes have not used.
+            if let Some(seat) = self.nodes.get_mut(version.dot().node.index()) {
+                seat.incarnation = seat.incarnation.max(version.dot().incarnation);
+            }
             if let Ok(at) = self.tables.binary_search_by(|(_, table)| table.name.cmp(key.table())) {
                 self.streams.note_write(&self.tables[at].1, write, &self.versions);
             }
         }
         let mut written: BTreeMap<ItemKey, Vec<Version>> = BTreeMap::new();
         for (key, version) in writes {
-            // New versions need dots that these writes have not used.
-            if let Some(seat) = self.nodes.get_mut(version.dot().node.index()) {
-                seat.incarnation = seat.incarnation.max(version.dot().incarnation);
-            }
             self.global.note_write(&key);
             written.entry(key).or_default().push(version);
         }
@@ -143,6 +201,7 @@ impl Data {
         for (key, versions) in written {
             self.versions.extend(versions.into_iter().map(|version| (key.clone(), version)));
         }
+        self.versions.extend(background);
         heap_sort(&mut self.versions, |(one, left), (other, right)| {
             one.cmp(other).then(right.stamp.cmp(&left.stamp))
         });

@@ -156,6 +156,11 @@ fn share_items(of_one: &mut [(ItemKey, Version)]) {
 }
 
 impl Data {
+    pub fn table(&self, name: &TableName) -> Option<&TableSchema> {
+        let place = self.tables.binary_search_by(|(_, table)| table.name.cmp(name));
+        Some(&self.tables[place.ok()?].1)
+    }
+
     /// Reads part 1. `None` if the bytes are damaged, or describe an impossible cluster.
     pub fn read(r: &mut Reader<'_>, format: Format) -> Option<Self> {
         let (config, in_force) = read_settings(r.text()?)?;
@@ -174,6 +179,7 @@ impl Data {
             let kept = schema.recording.unwrap_or_default();
             let streamed = kept.stream.map(|stream| stream.created).unwrap_or_default();
             schema.settings.created.max(kept.since).max(streamed) <= now
+                && kept.stream.is_none_or(|stream| stream.label.0 <= Limits::END.0)
         };
         let closed = streams.closed.iter().map(|closed| &closed.schema);
         let fits = now.0 <= Limits::END.0

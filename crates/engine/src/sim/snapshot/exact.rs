@@ -31,7 +31,7 @@ use crate::transaction;
 
 /// Must be raised whenever the bytes of part 2 change their meaning, or the engine its behaviour
 /// (the test `determinism` checks that): an engine with another tag reads only the data.
-pub const EXACT_TAG: u32 = 16;
+pub const EXACT_TAG: u32 = 17;
 
 /// Limit on the memory for references to versions, which are cheap in the file: this many bytes, or
 /// this many times the size of the body if that is more.
@@ -82,8 +82,9 @@ pub(in crate::sim) struct Time {
 /// One machine. Version numbers are stored as distances, each from the one before.
 #[derive(Serialize, Deserialize)]
 pub(in crate::sim) struct ExactMachine {
-    /// The versions that it holds, then those that it keeps as hints, then those of its change log.
+    /// The versions that it holds, then its proposals, its hints, and its change log.
     pub own: Vec<u32>,
+    pub proposals: Vec<u32>,
     pub hints: Vec<(NodeId, Vec<u32>)>,
     pub past: Vec<u32>,
     /// The other records on its disk, as indices into the world's `records`.
@@ -107,6 +108,7 @@ pub(in crate::sim) enum ExactRecord {
     Own(u32),
     Hint(NodeId, u32),
     Past(u32),
+    Proposed(u32),
     Other(Record),
 }
 
@@ -117,7 +119,7 @@ impl Exact {
         let tables = &data.global.tables;
         let replication =
             exact.replication.map(|state| Box::new(state.with_tables(tables.clone())));
-        let fits = rest.is_empty() && replication.is_none() == tables.is_empty();
+        let fits = rest.is_empty() && (replication.is_some() || tables.is_empty());
         fits.then_some(Self { replication, ..exact })
     }
 
@@ -236,6 +238,10 @@ impl ExactRecord {
                 let (key, version) = find(at)?;
                 Record::Past { key, version }
             }
+            ExactRecord::Proposed(at) => {
+                let (key, version) = find(at)?;
+                Record::Proposed { key, version }
+            }
             ExactRecord::Other(record) => record,
         })
     }
@@ -245,7 +251,7 @@ impl ExactMachine {
     /// Returns the number of versions that it refers to.
     fn version_count(&self) -> usize {
         let hints = self.hints.iter().map(|(_, hints)| hints.len()).sum::<usize>();
-        self.own.len() + hints + self.past.len()
+        self.own.len() + self.proposals.len() + hints + self.past.len()
     }
 
     fn into_machine(
@@ -265,6 +271,9 @@ impl ExactMachine {
         };
         for (key, version) in versions_of(self.own)? {
             store.apply(key, version.clone(), |_, _| {});
+        }
+        for (key, version) in versions_of(self.proposals)? {
+            store.propose(key.clone(), version.clone());
         }
         for (owner, hints) in self.hints {
             for (key, version) in versions_of(hints)? {

@@ -6,6 +6,8 @@
 //! point-in-time recovery continues. Incarnations continue as well, so that no new write
 //! reuses a dot. So do request numbers, by which transactions are named: a transaction that was in
 //! progress is finished or aborted, as after a crash of its coordinator.
+//!
+//! The highest proposal of an item counts as chosen, as in a round to which all owners promise.
 
 use std::sync::Arc;
 
@@ -30,6 +32,7 @@ use crate::transaction::ledger;
 /// tables.
 pub(super) fn world(mut data: Data, digest: Digest) -> Option<World> {
     data.streams.come_to_rest(data.now);
+    data.date_sweeps();
     let lists = Arc::new(lists(&data)?);
     let tables = Arc::new(tables(&data));
     let directory = first_directory(&data.config.modes, &lists, &tables);

@@ -61,6 +61,7 @@
 //! | `exact` | part 2 |
 //! | `fresh` | builds a cluster from part 1 alone |
 //! | `acknowledged` | writes since a snapshot, for a log beside it |
+//! | `sweeps` | the deletions by TTL that earlier versions did not record |
 //!
 //! Caveats: the trace itself is not saved, only its digest. A restore of the data alone loses what
 //! was in progress: messages, requests, workloads, faults, backups being made, and tables being
@@ -77,6 +78,7 @@ mod pool;
 mod settings;
 mod state;
 mod streams;
+mod sweeps;
 mod validation;
 mod values;
 
@@ -91,6 +93,7 @@ use super::wire::bytes::{Reader, Writer, read_length, write_length};
 use crate::base::{Digest, Error, Result, VirtualTime};
 use crate::storage::{Held, ItemKey, Version};
 
+pub(super) use acknowledged::Results;
 pub use acknowledged::{Acknowledged, read_acknowledged, write_acknowledged};
 pub use envelope::{SNAPSHOT_VERSION, seal, unseal, unseal_up_to};
 pub use exact::EXACT_TAG;

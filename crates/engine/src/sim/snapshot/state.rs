@@ -152,11 +152,12 @@ pub(super) fn held(machine: &Machine) -> impl Iterator<Item = (&ItemKey, &Versio
     machine.store().iter().flat_map(all)
 }
 
-/// Adds the places of a machine: its versions, its hints for each owner, its change log, and each
-/// record that is not durable. [`exact_machine`] relies on this order.
+/// Adds the places of a machine: its versions, its proposals, its hints for each owner, its change
+/// log, and each record that is not durable. [`exact_machine`] relies on this order.
 fn add<'a>(machine: &'a Machine, pool: &mut Pool<'a>) {
     pool.add(held(machine));
     let store = machine.store();
+    pool.add(store.proposals().iter());
     for owner in store.hints().owners() {
         pool.add(store.hints().of(owner).flat_map(all));
     }
@@ -173,7 +174,7 @@ fn exact_machine(
     facts: Vec<u32>,
     next: &mut impl FnMut() -> Numbers,
 ) -> ExactMachine {
-    let own = steps(next());
+    let (own, proposals) = (steps(next()), steps(next()));
     let hints = machine.store().hints().owners();
     let hints = hints.map(|owner| (owner, steps(next()))).collect();
     let past = steps(next());
@@ -182,10 +183,12 @@ fn exact_machine(
             (Some(at), Record::Own { .. }) => ExactRecord::Own(*at),
             (Some(at), Record::Hint { owner, .. }) => ExactRecord::Hint(*owner, *at),
             (Some(at), Record::Past { .. }) => ExactRecord::Past(*at),
+            (Some(at), Record::Proposed { .. }) => ExactRecord::Proposed(*at),
             (_, other) => ExactRecord::Other(other.clone()),
         });
     ExactMachine {
         own,
+        proposals,
         hints,
         past,
         facts,
@@ -246,6 +249,7 @@ fn name(record: &Record) -> (Option<&ItemKey>, u8, Option<NodeId>, Option<Stamp>
             (key, 13, Some(is_kept), Some(Stamp { time, dot }), &[])
         }
         Record::Past { version, .. } => (key, 14, None, Some(version.stamp), &[]),
+        Record::Proposed { version, .. } => (key, 16, None, Some(version.stamp), &[]),
         Record::Trimmed(time) => (key, 15, None, Some(Stamp { time: *time, ..number(0) }), &[]),
     }
 }

@@ -92,6 +92,7 @@ impl Exact {
             | Record::Dropped { .. }
             | Record::Promised { .. }
             | Record::Accepted { .. }
+            | Record::Proposed { .. }
             | Record::Indexed { .. }
             | Record::Discarded(_)
             | Record::Keeps { .. }
@@ -116,7 +117,7 @@ impl Exact {
             && owners.is_sorted_by(|one, next| one < next)
             && machine.hints.iter().all(|(owner, _)| self.is_known(Address::Node(*owner)))
             && machine.pending.iter().all(|record| match record {
-                ExactRecord::Own(_) | ExactRecord::Past(_) => true,
+                ExactRecord::Own(_) | ExactRecord::Proposed(_) | ExactRecord::Past(_) => true,
                 ExactRecord::Hint(owner, _) => self.is_known(Address::Node(*owner)),
                 ExactRecord::Other(record) => {
                     record.version().is_none() && self.record_is_sound(record)
@@ -164,7 +165,7 @@ impl Exact {
             (Body::Ahead { lists }, _) => {
                 between_nodes && message.request.is_some() && self.topology_is_sound(lists)
             }
-            (Body::TopologyAck { .. } | Body::Parcel(_), _) => between_nodes,
+            (Body::TopologyAck { .. } | Body::Parcel(_) | Body::Chosen { .. }, _) => between_nodes,
             (Body::Ballot(ballot), _) => {
                 let value = ballot.step.value();
                 between_nodes
@@ -182,6 +183,7 @@ impl Exact {
                 Body::Gossip { .. }
                 | Body::Handoff { .. }
                 | Body::HandoffAck { .. }
+                | Body::Round { .. }
                 | Body::Stream(_)
                 | Body::Strays(_)
                 | Body::Sync(_),

@@ -8,7 +8,8 @@
 //!   stamp      microseconds of the clock, logical counter, node, incarnation, counter: numbers
 //!   version    stamp; its parts: a number with one bit for each; these parts, in the order of their
 //!              bits; maybe a context: text, such as A1:2,B1:4-6
-//!   parts      1 item (a tombstone has none), 2 mark, 4 origin, 8 list of withdrawn stamps, 16 lineage
+//!   parts      1 item (a tombstone has none), 2 mark, 4 origin, 8 list of withdrawn stamps, 16 lineage,
+//!              32 the date of a deletion by TTL: instant
 //!   mark       0 locked by a transaction that deletes the item: request;
 //!              1 locked by a transaction that writes an item: request, item;
 //!              2 committed: microseconds of the clock, logical counter
@@ -23,7 +24,7 @@
 use std::sync::Arc;
 
 use super::pool::empty_stamp;
-use crate::base::{Incarnation, NodeId, RequestId};
+use crate::base::{Date, Incarnation, NodeId, RequestId};
 use crate::causality::{Dot, HybridTime, Stamp};
 use crate::consensus::{Lineage, LineageParts};
 use crate::data::{AttributeValue, Item, Key, KeyValue, MAX_NESTING, Number, Set};
@@ -40,8 +41,9 @@ mod part {
     pub const ORIGIN: u32 = 1 << 2;
     pub const WITHDRAWN: u32 = 1 << 3;
     pub const LINEAGE: u32 = 1 << 4;
+    pub const SWEPT: u32 = 1 << 5;
     /// A version with any other bit is from a later engine.
-    pub const KNOWN: u32 = ITEM | MARK | ORIGIN | WITHDRAWN | LINEAGE;
+    pub const KNOWN: u32 = ITEM | MARK | ORIGIN | WITHDRAWN | LINEAGE | SWEPT;
 }
 
 pub(super) fn write_item(item: &Item, w: &mut Writer) {
@@ -175,14 +177,14 @@ pub(super) fn write_version(version: &Version, w: &mut Writer) {
 
 pub(super) fn read_version(r: &mut Reader<'_>) -> Option<Version> {
     let mut ancestors = Vec::new();
-    let (Ancestor { stamp, item, transaction, origin, withdrawn }, lineage) =
+    let (Ancestor { stamp, item, transaction, origin, withdrawn, swept }, lineage) =
         read_ancestor(r, |r| {
             ancestors = r.list(|r| Some(read_ancestor(r, |_| Some(()))?.0))?;
             Some(())
         })?;
     let context = r.maybe(Reader::word)?.map(Arc::new);
     let is_older = |older: &Ancestor| older.stamp < stamp && older.stamp != empty_stamp();
-    let mark = RoundMark { transaction, origin, ancestors, withdrawn, lineage };
+    let mark = RoundMark { transaction, origin, ancestors, withdrawn, lineage, swept };
     let is_possible = mark.ancestors.is_sorted_by(|one, next| one.stamp < next.stamp)
         && mark.ancestors.iter().all(is_older)
         && (context.is_none() || stamp != empty_stamp());
@@ -196,7 +198,7 @@ fn write_ancestor(
     w: &mut Writer,
     write_carried: impl FnOnce(&mut Writer),
 ) {
-    let Ancestor { stamp, item, transaction, origin, withdrawn } = version;
+    let Ancestor { stamp, item, transaction, origin, withdrawn, swept } = version;
     write_stamp(*stamp, w);
     let bit = |part: u32, is_there: bool| if is_there { part } else { 0 };
     w.number(
@@ -204,7 +206,8 @@ fn write_ancestor(
             | bit(part::MARK, transaction.is_some())
             | bit(part::ORIGIN, origin.is_some())
             | bit(part::WITHDRAWN, !withdrawn.is_empty())
-            | bit(part::LINEAGE, lineage.is_some()),
+            | bit(part::LINEAGE, lineage.is_some())
+            | bit(part::SWEPT, swept.is_some()),
     );
     item.iter().for_each(|item| write_item(item, w));
     transaction.iter().for_each(|mark| write_mark(mark, w));
@@ -223,6 +226,7 @@ fn write_ancestor(
         w.maybe(*forgotten, write_stamp);
         w.maybe(*beginning, write_stamp);
     }
+    swept.iter().for_each(|date| w.number(date.0));
 }
 
 fn read_ancestor(
@@ -243,6 +247,7 @@ fn read_ancestor(
     }
     let withdrawn = if has(part::WITHDRAWN) { r.list(read_stamp)? } else { Vec::new() };
     let lineage = if has(part::LINEAGE) { Some(read_lineage(r, stamp)?) } else { None };
+    let swept = if has(part::SWEPT) { Some(Date(r.number()?)) } else { None };
     let is_possible = match stamp == empty_stamp() {
         true => parts == part::ITEM,
         false => {
@@ -251,9 +256,11 @@ fn read_ancestor(
                 && clock_us < u64::MAX / 2
                 && incarnation < u32::MAX / 2
                 && stamp.dot.counter > 0
+                && swept.is_none_or(|date| item.is_none() && date.0 < u64::MAX / 2)
         }
     };
-    is_possible.then_some((Ancestor { stamp, item, transaction, origin, withdrawn }, lineage))
+    is_possible
+        .then_some((Ancestor { stamp, item, transaction, origin, withdrawn, swept }, lineage))
 }
 
 /// Reads the lineage of the version with this stamp.

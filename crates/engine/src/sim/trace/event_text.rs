@@ -209,6 +209,18 @@ fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Res
         Note::Proposes { request, ballot, found: Some(found) } => {
             write!(f, "{request} {node} has enough promises: proposes {found} again, as {ballot}")
         }
+        Note::Accepted { request, stamp } => {
+            write!(f, "{}{node} has accepted {stamp}", of(*request))
+        }
+        Note::AwaitsDecision { request, stamp } => {
+            write!(f, "{request} {node} waits to learn whether {stamp} is chosen")
+        }
+        Note::Decides { key, ballot } => {
+            write!(f, "{node} starts a consensus round for {key}, with ballot {ballot}")
+        }
+        Note::ProposesAgain { key, ballot, found } => {
+            write!(f, "{node} has enough promises for {key}: proposes {found} again, as {ballot}")
+        }
         Note::FoundChosen { request, found: Some(found) } => {
             write!(f, "{request} {node} proposes nothing: {found} is already chosen")
         }

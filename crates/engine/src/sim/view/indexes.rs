@@ -2,10 +2,10 @@
 
 use std::collections::BTreeMap;
 
-use crate::base::{NodeId, VirtualTime};
+use crate::base::{Duration, NodeId, VirtualTime};
 use crate::data::{IndexName, IndexSchema, Item, TableName, TableSchema};
 use crate::index::entry;
-use crate::protocol::Capability;
+use crate::protocol::{Capability, MessageKind};
 use crate::sim::World;
 use crate::storage::{Held, ItemKey, Version};
 
@@ -157,6 +157,24 @@ impl World {
         let (items, bytes) = stores.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1));
         let n = u64::from(self.config.n);
         Extent { items: (items + n / 2) / n, bytes: (bytes + n / 2) / n }
+    }
+
+    /// Returns a number that grows with each version that a round of consensus chooses.
+    #[doc(hidden)]
+    pub fn announcements(&self) -> u64 {
+        self.traffic.of(MessageKind::Chosen).messages
+    }
+
+    /// Returns when the global indexes of a healthy cluster have the versions that were chosen since
+    /// [`World::announcements`] returned `earlier`. `None` if there is nothing to wait for.
+    ///
+    /// A round updates indexes only with its response, one round trip later than a plain write does. A
+    /// client that takes no time between its requests would often find them stale.
+    #[doc(hidden)]
+    pub fn indexed_by(&self, earlier: u64) -> Option<VirtualTime> {
+        let has_index = |table: &TableSchema| table.indexes.iter().any(IndexSchema::is_global);
+        let is_behind = self.announcements() > earlier && self.tables.values().any(has_index);
+        is_behind.then(|| self.now + Duration(4 * self.network.preset.typical_us()))
     }
 
     /// Returns the extent of the items for which `counts` holds. Each counts once: the newest

@@ -19,7 +19,7 @@ use crate::data::{TableName, TableSchema};
 use crate::partition::{Directory, Partition, PartitionId, ReplicaStatus};
 use crate::protocol::{Address, Message, MessageKind};
 use crate::ring::{Basis, PreferenceLists, SearchStep, Zone};
-use crate::storage::{Held, ItemKey, Store};
+use crate::storage::{Held, ItemKey, Store, Version};
 
 /// A message in flight.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -111,6 +111,9 @@ pub struct Replica {
     pub stale: bool,
     /// The ballot below which it accepts nothing, if there were consensus rounds about the item.
     pub promised: Option<Stamp>,
+    /// The last version that it has accepted in a round, if it does not know that to be chosen.
+    #[doc(hidden)]
+    pub proposal: Option<Version>,
 }
 
 impl World {
@@ -233,6 +236,7 @@ impl World {
                     .collect(),
                 stale: false,
                 promised: machine.store().ballots().get(key).and_then(|it| it.promised),
+                proposal: machine.store().proposals().of(key).last().cloned(),
             })
             .filter(|replica| {
                 replica.place.is_some() || replica.held.is_some() || !replica.hints.is_empty()
@@ -254,19 +258,20 @@ impl World {
     }
 
     /// Whether all owners of each item hold the same versions of it, and no other node holds any.
-    /// Hints are not considered.
+    /// No proposal may be undecided. Hints are not considered.
     pub fn replicas_agree(&self) -> bool {
         self.machines.in_use().all(|machine| {
-            machine.store().iter().all(|(key, held)| {
-                let owners = self.owners(key);
-                let Some(place) = owners.iter().position(|owner| *owner == machine.id) else {
-                    return false;
-                };
-                // It is enough that each owner agrees with the next one, and the last with the
-                // first.
-                let next = &self.machines[owners[(place + 1) % owners.len()].index()];
-                next.retired.is_none() && next.store().get(key) == Some(held)
-            })
+            machine.store().proposals().is_empty()
+                && machine.store().iter().all(|(key, held)| {
+                    let owners = self.owners(key);
+                    let Some(place) = owners.iter().position(|owner| *owner == machine.id) else {
+                        return false;
+                    };
+                    // It is enough that each owner agrees with the next one, and the last with the
+                    // first.
+                    let next = &self.machines[owners[(place + 1) % owners.len()].index()];
+                    next.retired.is_none() && next.store().get(key) == Some(held)
+                })
         })
     }
 

@@ -9,18 +9,14 @@
 //! ```
 //!
 //! Caveats: a restore reads from a quorum, this from all nodes. They differ in writes that were
-//! never acknowledged, and where change logs were lost with their disks. An item that TTL deleted
-//! counts as present until it expired, by the TTL attribute that the table has now.
+//! never acknowledged, and where change logs were lost with their disks.
 
 use std::sync::Arc;
 
 use crate::base::{Date, heap_sort};
-use crate::data::{Expiry, Item, Key, TableSchema};
-use crate::expiry::{expires_at, just_above};
+use crate::data::{Item, Key, TableSchema};
 use crate::sim::World;
-use crate::storage::{ItemKey, Version, drop_withdrawn};
-
-const SECOND_US: u64 = 1_000_000;
+use crate::storage::{ItemKey, Version, drop_ineffective};
 
 /// An item from a time on; `None` if it did not exist.
 pub type ItemState = (Date, Option<Arc<Item>>);
@@ -88,11 +84,7 @@ impl World {
             let key = of_one[0].0.key();
             let life = ItemHistory {
                 key: key.clone(),
-                turns: turns(
-                    of_one.iter().map(|(_, version)| *version).collect(),
-                    schema.expiry.as_ref(),
-                    self.date(),
-                ),
+                turns: turns(of_one.iter().map(|(_, version)| *version).collect()),
             };
             let is_steady = life.turns.last().is_none_or(|(since, _)| *since <= earliest);
             match (is_steady, life.now()) {
@@ -106,42 +98,16 @@ impl World {
 }
 
 /// Converts the versions of an item, in the order of their stamps, to its history.
-fn turns(mut versions: Vec<&Version>, expiry: Option<&Expiry>, now: Date) -> Vec<ItemState> {
-    drop_withdrawn(&mut versions);
+fn turns(mut versions: Vec<&Version>) -> Vec<ItemState> {
+    drop_ineffective(&mut versions);
     let mut turns: Vec<ItemState> = Vec::with_capacity(versions.len());
     for (at, version) in versions.iter().enumerate() {
-        let written = Date(version.stamp.time.clock_us());
-        let before = at.checked_sub(1).map(|at| versions[at]);
-        let swept = before.filter(|it| just_above(it.stamp) == version.stamp);
-        let since = match (expiry, swept.and_then(|it| it.item.as_ref())) {
-            (Some(expiry), Some(item)) => expired(expiry, item, written, now),
-            _ => written,
-        };
-        // A TTL deletion counts from the expiry time, which is later than its stamp. If the item
+        let since = Date(version.effective().clock_us());
+        // A TTL deletion is later than its stamp. If the item
         // was written again before that, the deletion changed nothing.
         if versions.get(at + 1).is_none_or(|next| since.0 <= next.stamp.time.clock_us()) {
             turns.push((since, version.item.clone()));
         }
     }
     turns
-}
-
-/// Returns when an item expired, between the time of its write and now: at a whole second.
-fn expired(expiry: &Expiry, item: &Item, written: Date, now: Date) -> Date {
-    let earliest = Date((written.0 / SECOND_US + 1) * SECOND_US);
-    expires_at(expiry, item).unwrap_or(earliest).max(earliest).min(now).max(written)
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-    use crate::base::UNIX_EPOCH_S;
-
-    #[test]
-    fn an_expiry_keeps_its_date_after_more_than_five_years() {
-        let expiry = Expiry { attribute: "gone".into(), hides: false };
-        let item = Item::parse(&format!(r#"{{"gone":{}}}"#, UNIX_EPOCH_S + 10)).expect("an item");
-        let later = Date(20 * 365 * 86_400 * SECOND_US);
-        assert_eq!(expired(&expiry, &item, Date(0), later), Date(10 * SECOND_US));
-    }
 }

@@ -23,7 +23,7 @@ record!(IndexSchema { name, kind, partition, sort, projection, throughput });
 record!(KeyAttribute { name, kind });
 record!(Expiry { attribute, hides });
 record!(VersionRetention { since, days, stream, is_backed_up = false });
-record!(Stream { created, since, until, view });
+record!(Stream { created, since, until, view, label = created });
 
 choice!(KeyKind { 0 => S, 1 => N, 2 => B, });
 choice!(Resolution { 0 => LastWriterWins, 1 => Siblings, });
@@ -117,7 +117,8 @@ mod tests {
             ..plain.clone()
         };
         let (created, since, until) = (VirtualTime(7), VirtualTime(8), Some(VirtualTime(1 << 40)));
-        let stream = Some(Stream { created, since, until, view: StreamView::OldImage });
+        let stream =
+            Some(Stream { created, label: since, since, until, view: StreamView::OldImage });
         let recording = Some(VersionRetention { stream, ..VersionRetention::default() });
         let streamed = TableSchema { recording, ..plain.clone() };
         for schema in [plain, full, streamed] {

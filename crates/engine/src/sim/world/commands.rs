@@ -72,7 +72,13 @@ impl World {
                 self.config.w = w;
                 self.configure_nodes();
             }
-            Command::SetNetwork(network) => self.network.preset = network,
+            Command::SetNetwork(network) => {
+                let timeout = self.config.timeout_after(self.network.preset, network);
+                self.network.preset = network;
+                if std::mem::replace(&mut self.config.timeout, timeout) != timeout {
+                    self.configure_nodes();
+                }
+            }
             Command::SetRouting(routing) => self.config.routing = routing,
             Command::SetCoordinator(coordinator) => {
                 self.config.coordinator = coordinator;
@@ -259,9 +265,8 @@ impl World {
         };
         let Outstanding { client_request, began, .. } = outstanding;
         let (took, is_write) = (self.now.since(began), client_request.action.is_write());
-        // Another engine replicates the writes of clients again, when it replays them.
-        if is_write && self.acknowledged.is_some() && client != ClientId::REPLICATION {
-            self.acknowledge(&client_request.key, &answer);
+        if is_write && self.results.is_some() {
+            self.acknowledge(&client_request, &answer);
         }
         if !self.streams.is_empty() {
             Streams::of(self).on_response(request, &client_request, &answer);

@@ -230,7 +230,10 @@ impl World {
             Effect::Rebuilt => self.machines[node.index()].log.set_whole(),
             Effect::Note(note) => self.record(|| EventKind::Noted { node, note }),
             Effect::Follow(lists) => self.follow_topology(lists),
-            Effect::Store(stored) => Streams::of(self).on_version(node, &stored),
+            Effect::Store(stored) => {
+                self.collect_sweep(node, &stored);
+                Streams::of(self).on_version(node, &stored);
+            }
             Effect::Leave => self.machines[node.index()].retired = Some(Retired::Left),
         }
     }

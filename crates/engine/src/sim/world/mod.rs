@@ -27,10 +27,11 @@ use super::network::Transport;
 use super::protocols::{NewNode, new_node, require_code};
 use super::sample::stocked;
 use super::services::{GlobalTables, Transactions};
+use super::snapshot::Results;
 use super::time::{Agenda, Due, ScheduledStep};
 use super::{
-    Acknowledged, Calendar, ClusterConfig, Event, EventKind, Faults, Gateway, Network,
-    NetworkPreset, RunLog, Trace, TraceMode, Traffic,
+    Calendar, ClusterConfig, Event, EventKind, Faults, Gateway, Network, NetworkPreset, RunLog,
+    Trace, TraceMode, Traffic,
 };
 use crate::backup::Archive;
 use crate::base::{
@@ -94,8 +95,8 @@ pub struct World {
     pub(super) run: Arc<RunLog>,
     /// Number of steps since the origin.
     pub(super) happenings: u64,
-    /// Acknowledged writes since they were last taken; `None` if they are not collected.
-    pub(super) acknowledged: Option<Vec<Acknowledged>>,
+    /// The results of writes since they were last taken; `None` if they are not collected.
+    pub(super) results: Option<Results>,
     /// Always empty between steps: a buffer that is used again.
     pub(super) effects: Effects,
 }
@@ -201,7 +202,7 @@ impl World {
             run: Arc::default(),
             happenings: 0,
             is_built_in: true,
-            acknowledged: None,
+            results: None,
             effects: Effects::default(),
         }
     }

@@ -25,7 +25,7 @@ fn needs_majority(action: &Action) -> bool {
 impl World {
     /// Returns the global tables and their replication; `None` if there is no such table.
     pub fn replication(&self) -> Option<&Replication> {
-        self.replication.as_deref()
+        self.replication.as_deref().filter(|replication| !replication.tables().is_empty())
     }
 
     /// Returns the global table that has this name, or an index or a replica table with it.

@@ -8,7 +8,7 @@ use crate::session::Journal;
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
-use ringscope_engine::protocol::{Action, Answer, Cause, ClientRequest, Note, Vote, Write};
+use ringscope_engine::protocol::{Action, Answer, ClientRequest, Note, Vote, Write};
 use ringscope_engine::sim::{Event, EventKind};
 
 /// Number of phases that are kept, and of requests that may yet begin one.
@@ -145,7 +145,7 @@ impl Phases {
             Note::Promised { ballot, .. } => {
                 self.of_ballot(ballot, false)?.add_reply(node, Reply::Agreed)
             }
-            Note::Applied { stamp, cause: Cause::Round, .. } => {
+            Note::Accepted { stamp, .. } => {
                 self.of_ballot(stamp, true)?.add_reply(node, Reply::Agreed)
             }
             Note::Voted { request, replica, vote, .. } => {

@@ -85,9 +85,9 @@ fn lanes(scene: &Scene, focus: &Focus, item: &ItemState, width: f64) -> Vec<Repl
     let coordinators = item.log.requests.iter().rev().take(3).filter_map(|story| story.coordinator);
     for node in hints.take(2).map(|it| it.node).chain(coordinators) {
         if lanes.iter().all(|lane| lane.node != node) {
-            let (place, held, hints, stale, promised) = Default::default();
+            let (place, held, hints, stale, promised, proposal) = Default::default();
             let up = scene.nodes[node.index()].up;
-            lanes.push(Replica { node, place, up, held, hints, stale, promised });
+            lanes.push(Replica { node, place, up, held, hints, stale, promised, proposal });
         }
     }
     lanes.truncate((((width - CLIENT) / NARROWEST_LANE - 1.0) as usize).max(1));

@@ -98,6 +98,9 @@ impl Topic {
             | MessageKind::AppendAck
             | MessageKind::Accepted
             | MessageKind::Preempted
+            | MessageKind::Chosen
+            | MessageKind::Round
+            | MessageKind::RoundVote
             | MessageKind::NeedsConsensus => Topic::Votes,
             MessageKind::Repair | MessageKind::RepairAck => Topic::Repair,
             MessageKind::Handoff
@@ -152,6 +155,10 @@ impl Topic {
             | Note::IsLocked { .. }
             | Note::CannotChange { .. }
             | Note::TriesAgain { .. }
+            | Note::Accepted { .. }
+            | Note::AwaitsDecision { .. }
+            | Note::Decides { .. }
+            | Note::ProposesAgain { .. }
             | Note::Queued { .. } => Topic::Votes,
             Note::Applied { cause, .. } => match cause {
                 Cause::Write | Cause::Round => Topic::Writes,

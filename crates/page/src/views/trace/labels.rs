@@ -90,6 +90,7 @@ fn has_label(note: &Note) -> bool {
             | Note::ConditionFalse { .. }
             | Note::IsLocked { .. }
             | Note::TriesAgain { .. }
+            | Note::AwaitsDecision { .. }
             | Note::Queued { .. }
             | Note::TurnsToRound { .. }
             | Note::Exchanged { differing: 1.., .. }
@@ -152,6 +153,7 @@ fn of_note(note: &Note, is_write: bool) -> (String, Tone) {
         Note::IsLocked { .. } => ("locked".into(), Tone::Warn),
         Note::TriesAgain { .. } => ("retry".into(), Tone::Warn),
         Note::Queued { .. } => ("queued".into(), Tone::Quiet),
+        Note::AwaitsDecision { .. } => ("waits".into(), Tone::Quiet),
         Note::TurnsToRound { .. } => ("Paxos".into(), Tone::Warn),
         Note::Exchanged { differing, .. } => (format!("≠ {differing}"), Tone::Warn),
         _ => (String::new(), Tone::Quiet),

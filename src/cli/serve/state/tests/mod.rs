@@ -1,3 +1,4 @@
+mod model;
 mod versions;
 
 use std::fs;

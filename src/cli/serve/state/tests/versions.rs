@@ -6,7 +6,7 @@ use crate::data::AttributeValue;
 use crate::sim::{EXACT_TAG, read_acknowledged, seal, unseal};
 
 /// Returns the snapshot as an engine with another internal state would have written it.
-fn of_another_engine(snapshot: &[u8]) -> Vec<u8> {
+pub fn of_another_engine(snapshot: &[u8]) -> Vec<u8> {
     let mut body = unseal(snapshot).expect("it is one");
     let tag = 1 + usize::from(body[0]);
     // A kept file may have an earlier tag.
@@ -15,8 +15,12 @@ fn of_another_engine(snapshot: &[u8]) -> Vec<u8> {
     seal(&body)
 }
 
-/// Returns a log with other virtual times, and with results or without.
-fn rewritten(log: &[u8], at: impl Fn(VirtualTime) -> VirtualTime, has_results: bool) -> Vec<u8> {
+/// Returns a log with other virtual times: in format 2 with results, or in format 1 without.
+pub fn rewritten(
+    log: &[u8],
+    at: impl Fn(VirtualTime) -> VirtualTime,
+    has_results: bool,
+) -> Vec<u8> {
     let (mut rewritten, mut happened) = (Log::default(), 0);
     for entry in log::read(log).expect("it is whole") {
         happened += entry.happenings;
@@ -29,7 +33,7 @@ fn rewritten(log: &[u8], at: impl Fn(VirtualTime) -> VirtualTime, has_results: b
                 let writes = read_acknowledged(writes).expect("writes");
                 rewritten.add_writes(happened, at(entry.at), &writes);
             }
-            _ => {}
+            _ => rewritten.add(happened, at(entry.at), None),
         }
     }
     rewritten.bytes
@@ -123,7 +127,7 @@ fn reopened_by_another_engine(path: &Path, mut state: StateFile, world: &mut Wor
     state.flush(world, happened).expect("it can be written");
     drop(state);
     let (snapshot, log) = parts(path);
-    write_parts(path, MAGIC[1], &of_another_engine(&snapshot), &log);
+    write_parts(path, MAGIC[2], &of_another_engine(&snapshot), &log);
     opened(path)
 }
 
@@ -190,7 +194,7 @@ fn another_engine_restores_the_changes_of_tables() {
 }
 
 /// Returns the records of the only stream, in JSON.
-fn records(world: &mut World) -> Vec<String> {
+pub fn records(world: &mut World) -> Vec<String> {
     let mut ask = |operation: &str, body: serde_json::Value| -> serde_json::Value {
         serde_json::from_str(&response(world, operation, &body.to_string())).expect("JSON")
     };
@@ -290,7 +294,7 @@ fn another_engine_repeats_replication_and_expiry_if_the_date_is_ahead() {
     more.add(0, at, Some(&Command::SetDate { date: ahead, stands: true }));
     more.add(0, at, None);
     log.extend(log::read(&more.bytes).expect("it is whole"));
-    let world = replay(&of_another_engine(&snapshot), &log, true).expect("it is whole").world;
+    let world = replay(&of_another_engine(&snapshot), &log, 2).expect("it is whole").world;
     let name = |name| crate::data::TableName::new(name).expect("a name");
     let count = |name| crate::files::newest_items(&world, &name).len();
     let seats = world.global_table(&name("Seats")).expect("it has regions");

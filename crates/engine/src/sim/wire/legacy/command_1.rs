@@ -161,7 +161,8 @@ pub fn archive(stored: Archiving1) -> Command {
 
 fn table(Table1 { name, partition_key, sort_key, rest }: Table1) -> TableSchema {
     let plain = |resolution| (resolution, Vec::new(), None, Settings1::default());
-    let stream = |(created, since, until, view)| Stream { created, since, until, view };
+    let stream =
+        |(created, since, until, view)| Stream { created, label: created, since, until, view };
     let (details, recording) = match rest {
         Rest1::LastWriterWins => (plain(Resolution::LastWriterWins), None),
         Rest1::Siblings => (plain(Resolution::Siblings), None),

@@ -61,12 +61,12 @@ fn read_recording(r: &mut Reader<'_>) -> Option<Option<VersionRetention>> {
         ..VersionRetention::default()
     };
     let stream = match kind {
-        2 => Some(Stream {
-            created: Date(r.number()?),
-            since: Date(r.number()?),
-            until: r.maybe(|r| Some(Date(r.number()?)))?,
-            view: StreamView::from_name(r.text()?)?,
-        }),
+        2 => {
+            let (created, since) = (Date(r.number()?), Date(r.number()?));
+            let until = r.maybe(|r| Some(Date(r.number()?)))?;
+            let view = StreamView::from_name(r.text()?)?;
+            Some(Stream { created, label: created, since, until, view })
+        }
         _ => None,
     };
     Some(Some(VersionRetention { stream, ..recording }))
