@@ -277,9 +277,9 @@ pub fn campaigns(project: &Project) -> Result<()> {
         command.args(["campaign", "--seeds", "10000..30000", "--out"]).arg(&out);
         run_command(command.args(options.split_whitespace()))?;
     }
-    let endpoint =
-        ["test", "--profile=dist", "--package=ringscope-lab", "--test=endpoint", "promises"];
-    run_command(project.cargo(endpoint).env("SEEDS", "10000..30000"))
+    let endpoint = ["test", "--profile=dist", "--package=ringscope-lab", "--test=endpoint"];
+    run_command(project.cargo(endpoint).arg("promises").env("SEEDS", "10000..30000"))?;
+    run_command(project.cargo(endpoint).arg("work_with").env("SEEDS", "10000..12000"))
 }
 
 /// Runs the property tests with another seed than the fixed one of `.cargo/config.toml`.

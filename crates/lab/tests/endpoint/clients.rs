@@ -22,6 +22,8 @@ pub const INDEX: &str = "by-group";
 /// These stand for `PutItem` with a condition, and without any option.
 pub const PUT_IF_ABSENT: &str = "put if absent";
 pub const PLAIN_PUT: &str = "plain put";
+/// This stands for an eventually consistent `GetItem`.
+pub const DEFAULT_GET: &str = "default get";
 
 /// Requests about a pair of items, after which clients go on with a new pair. The search for a serial
 /// order takes too long otherwise.
@@ -29,12 +31,25 @@ const PER_PAIR: usize = 18;
 /// A token is remembered for ten minutes.
 const REPEATED_WITHIN: u64 = 8 * 60 * SECOND;
 
-#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+/// Of several attempts, the greatest outcome counts.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub enum Outcome {
-    Succeeded,
     /// It has had no effect.
     Refused,
     Unknown,
+    Succeeded,
+}
+
+impl Outcome {
+    pub fn of(exchange: &Exchange) -> Self {
+        match &exchange.response {
+            Some(Ok(_)) => Self::Succeeded,
+            Some(Err(it)) if ![InternalServer, NoResponse, ConnectionClosed].contains(&it.name) => {
+                Self::Refused
+            }
+            _ => Self::Unknown,
+        }
+    }
 }
 
 /// A request about one or both items of a pair.
@@ -58,15 +73,7 @@ impl Request {
     }
 
     pub fn outcome(&self, endpoint: &Endpoint) -> Outcome {
-        let is_unknown = |it: &Exchange| {
-            it.error()
-                .is_none_or(|it| [InternalServer, NoResponse, ConnectionClosed].contains(&it.name))
-        };
-        match () {
-            () if self.exchanges(endpoint).any(|it| it.output().is_some()) => Outcome::Succeeded,
-            () if self.exchanges(endpoint).any(is_unknown) => Outcome::Unknown,
-            () => Outcome::Refused,
-        }
+        self.exchanges(endpoint).map(Outcome::of).max().expect("it was sent")
     }
 
     pub fn began(&self, endpoint: &Endpoint) -> Moment {
@@ -101,8 +108,20 @@ pub fn number(item: &Value, name: &str) -> Option<i64> {
     item[name]["N"].as_str().map(|text| text.parse().expect("a whole number"))
 }
 
-fn n(number: i64) -> Value {
+pub fn n(number: i64) -> Value {
     json!({"N": number.to_string()})
+}
+
+/// Returns the input that creates a table with a stream, and with an index of the attribute `g`.
+pub fn definition(table: &str) -> Value {
+    let define = |name| json!({"AttributeName": name, "AttributeType": "S"});
+    let hash = |name| json!([{"AttributeName": name, "KeyType": "HASH"}]);
+    let index = json!({"IndexName": INDEX, "KeySchema": hash("g"), "Projection": {"ProjectionType": "ALL"}});
+    json!({
+        "TableName": table, "BillingMode": "PAY_PER_REQUEST", "KeySchema": hash("id"),
+        "AttributeDefinitions": [define("id"), define("g")], "GlobalSecondaryIndexes": [index],
+        "StreamSpecification": {"StreamEnabled": true, "StreamViewType": "NEW_AND_OLD_IMAGES"},
+    })
 }
 
 #[derive(Default)]
@@ -116,15 +135,7 @@ pub struct Clients {
 impl Clients {
     pub fn create(endpoint: &mut Endpoint, tables: &[&'static str]) -> Self {
         for &table in tables {
-            let define = |name| json!({"AttributeName": name, "AttributeType": "S"});
-            let hash = |name| json!([{"AttributeName": name, "KeyType": "HASH"}]);
-            let index = json!({"IndexName": INDEX, "KeySchema": hash("g"), "Projection": {"ProjectionType": "ALL"}});
-            let create = json!({
-                "TableName": table, "BillingMode": "PAY_PER_REQUEST", "KeySchema": hash("id"),
-                "AttributeDefinitions": [define("id"), define("g")], "GlobalSecondaryIndexes": [index],
-                "StreamSpecification": {"StreamEnabled": true, "StreamViewType": "NEW_AND_OLD_IMAGES"},
-            });
-            endpoint.demand(HOME, "CreateTable", &create);
+            endpoint.demand(HOME, "CreateTable", &definition(table));
             let add = |region| json!({"Create": {"RegionName": region}});
             let changes = match table {
                 PAIRS => vec![(
@@ -189,6 +200,7 @@ impl Clients {
         let (operation, variant) = match operation {
             PUT_IF_ABSENT => ("PutItem", 0),
             PLAIN_PUT => ("PutItem", 2),
+            DEFAULT_GET => ("GetItem", 0),
             operation => (operation, endpoint.random.below(4)),
         };
         let mut effects = [None; 2];

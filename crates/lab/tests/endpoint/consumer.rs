@@ -17,7 +17,7 @@ struct Shard {
 pub struct Consumer {
     pub table: &'static str,
     pub region: &'static str,
-    arn: Value,
+    pub arn: Value,
     shards: BTreeMap<String, Shard>,
     /// By the keys of their items, and in the order in which they were read.
     pub records: BTreeMap<String, Vec<Value>>,
@@ -72,6 +72,25 @@ impl Consumer {
             assert_eq!(shard.is_over, is_closed, "stream: the end of {id}");
             self.shards.insert(id.to_owned(), shard);
         }
+    }
+
+    /// Returns the copy of the table that results from these items and all records, by key.
+    pub fn copy(&self, mut items: BTreeMap<String, Value>) -> Vec<Value> {
+        for (id, records) in &self.records {
+            for change in records.iter().map(|record| &record["dynamodb"]) {
+                let old = match change.get("NewImage") {
+                    Some(new) => items.insert(id.clone(), new.clone()),
+                    None => items.remove(id),
+                };
+                assert_eq!(
+                    change.get("OldImage"),
+                    old.as_ref(),
+                    "copy: a gap in {id} of {}",
+                    self.table
+                );
+            }
+        }
+        items.into_values().collect()
     }
 
     /// Returns whether there may be more.

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 use ringscope_lab::serial::{self, Access, Effect};
 use serde_json::Value;
 
-use crate::clients::{Clients, LEASES, Outcome, Request, has_leaders, id_of, number};
+use crate::clients::{Clients, LEASES, Outcome, Request, id_of, number};
 use crate::consumer::Consumer;
 use crate::endpoint::{Endpoint, Moment};
 
@@ -110,17 +110,16 @@ impl Judge<'_> {
         }
     }
 
-    /// Any read returns what a write has written before. With leaders, that write was not refused.
+    /// Any read returns what a write has written before, and that write was not refused.
     pub fn check_reads(&self, table: &str) {
         for (request, item) in self.clients.of_table(table).flat_map(|it| [(it, 0), (it, 1)]) {
             let Some(id) = self.found(request, item).and_then(|it| number(&it, "w")) else {
                 continue;
             };
-            let may_be_refused = !request.is_consistent() && !has_leaders(self.endpoint);
             let is_it = |it: &Write| {
                 it.id == id
                     && it.began < request.ended(self.endpoint)
-                    && (may_be_refused || it.outcome != Outcome::Refused)
+                    && it.outcome != Outcome::Refused
             };
             let is_known = self.writes(table, (request.pair, item)).iter().any(is_it);
             assert!(is_known, "reads: write {} found {id} in {table}", request.id);
@@ -188,11 +187,8 @@ impl Judge<'_> {
             let (states, writes) =
                 (Self::states(consumer, item), self.writes(consumer.table, item));
             let ids: BTreeSet<&i64> = states.iter().flatten().collect();
-            // With quorums, a sweep can miss the copy of an expired item that a failed round has left.
-            let can_return = consumer.table == LEASES && !has_leaders(self.endpoint);
-            let returns = |it: &&[Option<i64>]| can_return && it[1].is_none() && it[0] == it[2];
             assert_eq!(
-                ids.len() + states.windows(3).filter(returns).count(),
+                ids.len(),
                 states.iter().flatten().count(),
                 "once: {item:?} went through {states:?}"
             );

@@ -6,6 +6,8 @@
 //! |---|---|
 //! | `endpoint` | the cluster, and the passing of time |
 //! | `clients`, `consumer` | the tables and the requests; a reader of a stream |
+//! | `applications` | clients that act on what they read |
+//! | `settings` | a table whose settings change |
 //! | `faults` | episodes with faults |
 //! | `run` | a run, and the reads at its end |
 //! | `judge` | the promises |
@@ -15,6 +17,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod applications;
 mod clients;
 mod consumer;
 mod endpoint;
@@ -22,6 +25,7 @@ mod faults;
 mod judge;
 mod mistakes;
 mod run;
+mod settings;
 
 use std::ops::Range;
 use std::panic::catch_unwind;
@@ -29,9 +33,16 @@ use std::sync::Mutex;
 
 use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
+use crate::run::Subject;
+
 /// Returns the broken promise, if there is one.
-fn failure(replication: ReplicationMode, seed: u64, is_loud: bool) -> Option<String> {
-    let panic = catch_unwind(|| run::run(replication, seed, is_loud)).err()?;
+fn failure(
+    replication: ReplicationMode,
+    subject: Subject,
+    seed: u64,
+    is_loud: bool,
+) -> Option<String> {
+    let panic = catch_unwind(|| run::run(replication, subject, seed, is_loud)).err()?;
     let text = panic.downcast_ref::<String>().cloned();
     Some(text.or(panic.downcast_ref::<&str>().map(|text| (*text).to_owned())).unwrap_or_default())
 }
@@ -51,7 +62,7 @@ fn in_parallel<T, F: Send>(
     })
 }
 
-fn campaign(replication: ReplicationMode, seeds: Range<u64>) {
+fn campaign(replication: ReplicationMode, subject: Subject, seeds: Range<u64>) {
     let number =
         |text: &str| text.parse::<u64>().expect("SEEDS is a number, or two with .. between");
     let seeds = std::env::var("SEEDS").map_or(seeds, |text| match text.split_once("..") {
@@ -60,17 +71,42 @@ fn campaign(replication: ReplicationMode, seeds: Range<u64>) {
     });
     let is_loud = seeds.end - seeds.start == 1;
     let failures = in_parallel(seeds, |seed| {
-        failure(replication, seed, is_loud).map(|text| format!("seed {seed}: {text}"))
+        failure(replication, subject, seed, is_loud).map(|text| format!("seed {seed}: {text}"))
     });
     assert!(failures.is_empty(), "{} runs failed:\n{}", failures.len(), failures.join("\n"));
 }
 
 #[test]
 fn quorums_keep_their_promises() {
-    campaign(Quorum, 0..60);
+    campaign(Quorum, Subject::Requests, 0..60);
 }
 
 #[test]
 fn leaders_keep_their_promises() {
-    campaign(Leader, 0..60);
+    campaign(Leader, Subject::Requests, 0..60);
+}
+
+#[test]
+fn applications_work_with_quorums() {
+    campaign(Quorum, Subject::Applications, 0..20);
+}
+
+#[test]
+fn changes_of_settings_work_with_quorums() {
+    campaign(Quorum, Subject::Settings, 0..20);
+}
+
+#[test]
+fn contested_writes_work_with_quorums() {
+    campaign(Quorum, Subject::Contests, 0..40);
+}
+
+#[test]
+fn applications_work_with_leaders() {
+    campaign(Leader, Subject::Applications, 0..20);
+}
+
+#[test]
+fn changes_of_settings_work_with_leaders() {
+    campaign(Leader, Subject::Settings, 0..20);
 }

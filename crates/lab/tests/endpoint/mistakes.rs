@@ -4,64 +4,88 @@ use ringscope_engine::base::Mutation::{self, *};
 use ringscope_engine::base::with_mutation;
 use ringscope_engine::protocol::ReplicationMode::{self, Leader, Quorum};
 
+use crate::run::Subject;
 use crate::{failure, in_parallel};
 
 /// The seeds that are tried for a mistake.
 const SEEDS: u64 = 600;
 
-/// Each with a promise, and the seed at which the search begins. Any seed will do, but with the one
+/// A mistake with a promise, and the seed at which the search begins. Any seed will do, but with the one
 /// that the search prints it ends at once.
-const MISTAKES: &[(ReplicationMode, Mutation, &str, u64)] = &[
+type Mistake = (ReplicationMode, Mutation, &'static str, u64);
+
+const OF_REQUESTS: &[Mistake] = &[
     (Quorum, TokenExpiresByVirtualTime, "order", 2),
     (Quorum, FailedWriteRenewsItem, "last writer", 40),
     (Quorum, FailedWriteNotSent, "regions", 70),
-    (Quorum, StreamDoesNotWait, "stream", 1),
-    (Quorum, StreamSkipsOrigins, "stream", 15),
+    (Quorum, StreamDoesNotWait, "stream", 21),
+    (Quorum, StreamSkipsOrigins, "stream", 39),
     (Quorum, StreamOrderedByStamps, "stream", 0),
-    (Quorum, StreamLacksOverwritten, "stream", 4),
+    (Quorum, StreamLacksOverwritten, "stream", 20),
     (Quorum, ChangeInClosedShard, "stream", 5),
     (Quorum, StrongReadIsLocal, "order", 20),
     (Quorum, ScanNeverHurries, "progress", 142),
     (Quorum, TransactionNotAwaited, "progress", 2),
     (Quorum, RoundAwaitsSilent, "progress", 89),
     (Quorum, LeavesWithRequests, "progress", 98),
-    (Quorum, PastNotRebuilt, "progress", 188),
-    (Quorum, RefusedWriteRestored, "restore", 36),
-    (Quorum, BackupDoesNotWait, "restore", 36),
-    (Quorum, ProposalDenied, "order", 15),
+    (Quorum, PastNotRebuilt, "progress", 205),
+    (Quorum, RefusedWriteRestored, "restore", 168),
+    (Quorum, BackupDoesNotWait, "restore", 339),
+    (Quorum, ProposalDenied, "order", 60),
     (Quorum, OneVoteLess, "order", 158),
     (Quorum, MinorityDecides, "order", 5),
     (Quorum, UpdateAppliedAgain, "order", 1),
     (Quorum, LocksIgnored, "order", 1),
     (Quorum, ReadOnce, "order", 5),
-    (Quorum, RefusedWriteKept, "restore", 36),
-    (Quorum, VotesBeforeRebuild, "order", 451),
+    (Quorum, VotesBeforeRebuild, "order", 900),
     (Quorum, PageOfFewer, "order", 168),
-    (Quorum, SweptWithNewStamp, "expiry", 1),
+    (Quorum, SweptWithNewStamp, "expiry", 322),
     (Quorum, PastOfOne, "restore", 26),
     (Leader, TokenExpiresByVirtualTime, "order", 5),
     (Leader, FailedWriteRenewsItem, "last writer", 22),
-    (Leader, DeposedLeaderUpdatesIndex, "index", 19),
-    (Leader, LateIndexUpdateLogged, "index", 15),
+    (Leader, DeposedLeaderUpdatesIndex, "index", 297),
+    (Leader, LateIndexUpdateLogged, "index", 28),
     (Leader, LeaseOutlivesSetting, "order", 28),
     (Leader, LeaseNeverEnds, "order", 11),
     (Leader, MinorityCommits, "order", 1),
     (Leader, SilentWriteSentAgain, "order", 60),
-    (Leader, PastNotCopied, "restore", 92),
+    (Leader, PastNotCopied, "restore", 144),
 ];
+
+const OF_APPLICATIONS: &[Mistake] = &[
+    (Quorum, ProposalStored, "cart", 42),
+    (Quorum, ProposalStored, "lease", 48),
+    (Quorum, ProposalStored, "queue", 186),
+];
+
+const OF_SETTINGS: &[Mistake] = &[
+    (Quorum, SweepDatedBySetting, "restore", 1),
+    (Leader, SweepDatedBySetting, "restore", 0),
+    (Quorum, RegionLeavesWithWrites, "regions", 2),
+];
+
+const OF_CONTESTS: &[Mistake] =
+    &[(Quorum, ProposalStored, "reads", 0), (Quorum, StoredWriteRefused, "reads", 103)];
 
 #[test]
 fn each_mistake_breaks_its_promise() {
-    let missed = in_parallel(MISTAKES.iter(), |&(replication, mistake, promise, first)| {
+    let all = [
+        (Subject::Requests, OF_REQUESTS),
+        (Subject::Applications, OF_APPLICATIONS),
+        (Subject::Settings, OF_SETTINGS),
+        (Subject::Contests, OF_CONTESTS),
+    ];
+    let all = all.into_iter().flat_map(|(subject, all)| all.iter().map(move |it| (subject, *it)));
+    let missed = in_parallel(all, |(subject, (replication, mistake, promise, first))| {
         let breaks = |seed: &u64| {
-            let found = with_mutation(mistake, || failure(replication, *seed, false));
+            let found = with_mutation(mistake, || failure(replication, subject, *seed, false));
             // An `assert_eq` puts its own words before the message.
             found.is_some_and(|text| {
                 text.trim_start_matches("assertion `left == right` failed: ").starts_with(promise)
             })
         };
         let seed = (first..first + SEEDS).find(breaks);
-        println!("{replication:?}, {mistake:?}: {seed:?}");
+        println!("{replication:?}, {mistake:?}, {promise}: {seed:?}");
         seed.is_none().then_some((replication, mistake))
     });
     assert_eq!(missed, []);

@@ -6,20 +6,35 @@ use ringscope_engine::protocol::{Modes, ReplicationMode};
 use ringscope_engine::sim::{ClusterConfig, NetworkPreset};
 use serde_json::{Value, json};
 
+use crate::applications::Applications;
 use crate::clients::{
-    Clients, INDEX, LEASES, LOCKS, PAIRS, PUT_IF_ABSENT, SEATS, has_leaders, number, scan,
+    Clients, DEFAULT_GET, INDEX, LEASES, LOCKS, PAIRS, PLAIN_PUT, PUT_IF_ABSENT, SEATS,
+    has_leaders, number, scan,
 };
 use crate::consumer::Consumer;
 use crate::endpoint::{Endpoint, HOME, Moment, SECOND};
 use crate::judge::Judge;
+use crate::settings::Changing;
 
 const HOUR: u64 = 3_600 * SECOND;
 /// A consumer reads this often. With the four hours of a shard, that is less than a stream's day.
 const LONGEST_PAUSE: u64 = 19 * HOUR;
 
+/// What a run has besides its random requests.
+#[derive(Clone, Copy, Debug, PartialEq)]
+pub enum Subject {
+    Requests,
+    Applications,
+    Settings,
+    /// Writes that compete for new items, while default reads watch.
+    Contests,
+}
+
 pub struct Run {
     pub endpoint: Endpoint,
     pub clients: Clients,
+    subject: Subject,
+    applications: Option<Applications>,
     /// About the time of a request, in microseconds.
     pub latency: u64,
     /// Whether a client waits for a quiet cluster before each request.
@@ -38,16 +53,20 @@ pub struct Run {
 ///
 /// # Panics
 /// If a promise is broken.
-pub fn run(replication: ReplicationMode, seed: u64, is_loud: bool) {
-    let mut run = Run::new(replication, seed, is_loud);
+pub fn run(replication: ReplicationMode, subject: Subject, seed: u64, is_loud: bool) {
+    let mut run = Run::new(replication, subject, seed, is_loud);
+    let mut changing = (subject == Subject::Settings).then(Changing::default);
+    changing.iter_mut().for_each(|table| table.create(&mut run.endpoint));
     for _ in 0..4 + run.endpoint.random.below(4) {
+        changing.iter_mut().for_each(|table| table.change(&mut run.endpoint));
         match run.endpoint.random.below(8) {
             0 => {
                 run.operate();
                 (0..3).for_each(|_| run.burst());
             }
             1 => run.read_latest(),
-            2 => {
+            // The stream of the changing table is not read meanwhile.
+            2 if changing.is_none() => {
                 let most = run.endpoint.pick(&[600 * SECOND, 600 * SECOND, 100 * HOUR]);
                 let span = run.endpoint.span(most);
                 run.pass(span);
@@ -59,11 +78,12 @@ pub fn run(replication: ReplicationMode, seed: u64, is_loud: bool) {
         run.burst();
         run.endpoint.settle();
     }
+    changing.iter_mut().for_each(|table| table.check(&mut run.endpoint));
     run.end();
 }
 
 impl Run {
-    fn new(replication: ReplicationMode, seed: u64, is_loud: bool) -> Self {
+    fn new(replication: ReplicationMode, subject: Subject, seed: u64, is_loud: bool) -> Self {
         let mut random = RandomStream::new(seed, "endpoint");
         // Half of the runs have the default network.
         let network = NetworkPreset::ALL
@@ -79,8 +99,9 @@ impl Run {
         };
         let modes = Modes { replication, partitions, ..default.modes };
         let mut config = ClusterConfig { nodes, seed, network, modes, ..default }.for_endpoint();
-        // As after `set network=wan`, which keeps the timeout. That is enough for one client.
-        let is_alone = network == NetworkPreset::Wan && random.below(2) == 0;
+        // A timeout of a second is enough for one client.
+        let is_alone =
+            network == NetworkPreset::Wan && random.below(2) == 0 && subject == Subject::Requests;
         config.timeout = if is_alone { default.timeout } else { config.timeout };
         let mut endpoint = Endpoint::new(config, random, is_loud);
         let mut tables = vec![PAIRS];
@@ -99,11 +120,15 @@ impl Run {
             NetworkPreset::Lan | NetworkPreset::LnkdSsd => 2_000,
             _ => 6_000,
         };
+        let applications =
+            (subject == Subject::Applications).then(|| Applications::create(&mut endpoint));
         endpoint.run(SECOND);
         let began = endpoint.now();
         Self {
             endpoint,
             clients,
+            subject,
+            applications,
             latency,
             is_alone,
             has_delayed: false,
@@ -119,6 +144,10 @@ impl Run {
 
     /// Sends some requests, most of which overlap. It does not wait for their responses.
     pub fn burst(&mut self) {
+        self.applications.iter_mut().for_each(|all| all.work(&mut self.endpoint, self.latency));
+        if self.subject == Subject::Contests {
+            self.contest();
+        }
         for _ in 0..=self.endpoint.random.below(6) {
             match self.endpoint.random.below(24) {
                 0 => self.copy(),
@@ -135,8 +164,34 @@ impl Run {
         }
     }
 
+    /// Sends writes of a new item at nearly the same time, and reads it until they have ended.
+    fn contest(&mut self) {
+        self.clients.skipped += 1;
+        for turn in 0..12 {
+            let operation = match turn {
+                0..3 => self.endpoint.pick(&[
+                    PUT_IF_ABSENT,
+                    PUT_IF_ABSENT,
+                    PLAIN_PUT,
+                    "TransactWriteItems",
+                ]),
+                _ => DEFAULT_GET,
+            };
+            self.clients.send_as(&mut self.endpoint, PAIRS, operation, 0);
+            // A transaction writes to the ledger before it locks its items.
+            let most =
+                if operation == "TransactWriteItems" { self.latency } else { self.latency / 4 };
+            let span = self.endpoint.random.below(most);
+            self.endpoint.proceed(span);
+        }
+    }
+
     fn consume(&mut self) {
-        self.consumers.iter_mut().for_each(|consumer| consumer.read(&mut self.endpoint));
+        let of_applications = self.applications.iter_mut().map(|all| &mut all.consumer);
+        self.consumers
+            .iter_mut()
+            .chain(of_applications)
+            .for_each(|consumer| consumer.read(&mut self.endpoint));
     }
 
     pub fn pass(&mut self, mut span: u64) {
@@ -227,6 +282,7 @@ impl Run {
 
     fn end(&mut self) {
         self.rest();
+        self.applications.iter_mut().for_each(|all| all.check(&mut self.endpoint));
         self.copy();
         self.endpoint.settle();
         // An item may expire between a scan and the read of its stream, but not in the same second.
