@@ -219,7 +219,7 @@ impl Server {
 }
 
 fn run(name: &str, replication: ReplicationMode, seed: u64) {
-    println!("{replication:?}, seed {seed}");
+    eprintln!("{replication:?}, seed {seed}");
     let mut server = Server::start(name, replication, seed);
     for _ in 0..40 {
         server.step();
