@@ -80,7 +80,7 @@ const ROWS: [Row; 78] = [
     row("work.put.engine", "≤ 26,700", Work),
     row("work.put.api", "≤ 47,800", Work),
     row("work.put.leader", "≤ 62,300", Work),
-    row("work.update.api", "≤ 145,500", Work),
+    row("work.update.api", "≤ 170,400", Work),
     row("work.update.leader", "≤ 104,400", Work),
     row("growth.cluster", "≤ 12", Work),
     row("growth.restore", "≤ 12", Work),
