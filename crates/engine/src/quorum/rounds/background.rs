@@ -42,6 +42,7 @@ pub(in crate::quorum) struct BackgroundRounds {
 struct Running {
     key: ItemKey,
     epoch: Epoch,
+    /// The start of its phase. Each has a timeout of its own, as one may be too short for both.
     began: VirtualTime,
     attempt: Attempt,
 }
@@ -245,8 +246,12 @@ impl Node {
                     return self.tell_chosen(None, &round.key, version, effects);
                 }
             }
-            // With this promise, the next round begins above the other ballot.
-            (RoundStep::Preempted { highest, .. }, _) => {
+            (RoundStep::Preempted { highest, .. }, phase) => {
+                if matches!(phase, Phase::Accepting { .. }) {
+                    let pause = self.random_span(Duration(2 * self.settings.timeout.0));
+                    self.state.rounds.next = Some(self.time.now + pause);
+                }
+                // With this promise, the next round begins above the other ballot.
                 let record = Record::Promised { key: round.key, ballot: highest };
                 return self.append(record, None, Cause::Round, OnceDurable::Nothing, effects);
             }
@@ -287,6 +292,7 @@ impl Node {
         };
         let item = kept.and_then(|found| found.item.clone());
         let version = Version { mark: mark.stored(), ..Version::new(ballot, item) };
+        round.began = self.time.now;
         round.attempt.tally = self.majority_of_owners(&round.key);
         round.attempt.phase = Phase::Accepting { version: version.clone(), is_own: false };
         self.ask_owners(round, &RoundStep::Accept(version), effects);
