@@ -148,7 +148,7 @@ impl Pace {
         self.of_snapshots.insert(name.to_owned(), self.ahead);
     }
 
-    /// Puts the date as far ahead as it was at this snapshot; without one, returns to the computer's.
+    /// Restores this snapshot's date offset. Without a snapshot, returns to the computer's date.
     /// A cluster's date cannot go back, and would otherwise stand still until the computer's is there.
     pub fn return_to(&mut self, snapshot: Option<&str>) {
         let snapshot = snapshot.filter(|_| !mutated(Mutation::DateStandsAfterRestore));

@@ -66,7 +66,7 @@ pub struct Applications {
     pub consumer: Consumer,
 }
 
-/// Returns the input of a write on the condition that an attribute is as it was found.
+/// Returns the input of a write that succeeds only if an attribute is unchanged.
 fn if_unchanged(name: &str, found: &Value, mut input: Value) -> Value {
     input["ConditionExpression"] = "attribute_not_exists(id)".into();
     if let Some(value) = found.get(name) {

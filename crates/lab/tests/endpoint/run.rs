@@ -20,7 +20,7 @@ const HOUR: u64 = 3_600 * SECOND;
 /// A consumer reads this often. With the four hours of a shard, that is less than a stream's day.
 const LONGEST_PAUSE: u64 = 19 * HOUR;
 
-/// What a run has besides its random requests.
+/// The workload that a run adds to its random requests.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub enum Subject {
     Requests,
