@@ -96,6 +96,12 @@ impl Operation {
         let (What::Saw(found) | What::Wrote { found, .. }) = self.what;
         found.fits(state) && self.content.is_none_or(|expected| expected == content(state))
     }
+
+    /// Whether it is possible only without an item, or with one that updates have made from none.
+    fn needs_absence(&self) -> bool {
+        let (What::Saw(found) | What::Wrote { found, .. }) = self.what;
+        found == Seen::Absent || matches!(self.content, Some(None | Some((None, _))))
+    }
 }
 
 impl Makes {
@@ -171,10 +177,39 @@ impl Model for Register<'_> {
 /// their order does not matter.
 ///
 /// A write with an unknown result whose version was found took effect before that response. Such a
-/// put that was not found can count as never done.
+/// put that was not found can count as never done, and so can a delete that nothing later depends on.
 fn narrow(history: &mut Vec<Operation>) {
-    let mut found_by: BTreeMap<Writer, u64> = BTreeMap::new();
-    for operation in history.iter() {
+    let found_by = first_finds(history);
+    let unseen = |operation: &Operation| match operation.what {
+        What::Wrote { version, makes, .. } if operation.ended.is_none() => {
+            (!found_by.contains_key(&version)).then_some(makes)
+        }
+        _ => None,
+    };
+    let others = history.iter().filter(|it| unseen(it) != Some(Makes::Nothing));
+    let needed_until =
+        others.filter(|it| it.needs_absence()).map(|it| it.ended.unwrap_or(u64::MAX)).max();
+    history.retain(|operation| match unseen(operation) {
+        Some(Makes::Item) => false,
+        Some(Makes::Nothing) => needed_until >= Some(operation.began),
+        _ => true,
+    });
+    // Some versions were found only by the conditions of those writes.
+    let found_by = first_finds(history);
+    for operation in history {
+        let What::Wrote { version, .. } = &mut operation.what else { continue };
+        match (found_by.get(version), operation.ended) {
+            (Some(_), Some(_)) => {}
+            (Some(first), None) => operation.ended = Some(*first).filter(|it| *it < u64::MAX),
+            (None, _) => *version = UNSEEN,
+        }
+    }
+}
+
+/// Returns each version that an operation found or demanded, with the first end of such an operation.
+fn first_finds(history: &[Operation]) -> BTreeMap<Writer, u64> {
+    let mut found_by = BTreeMap::new();
+    for operation in history {
         let (What::Saw(found) | What::Wrote { found, .. }) = operation.what;
         let version = if let Seen::Version(writer) = found { Some(writer) } else { None };
         let put = operation.content.and_then(|content| content?.0);
@@ -183,16 +218,7 @@ fn narrow(history: &mut Vec<Operation>) {
             *first = operation.ended.unwrap_or(u64::MAX).min(*first);
         }
     }
-    history.retain_mut(|operation| {
-        let What::Wrote { version, makes, .. } = &mut operation.what else { return true };
-        match (found_by.get(version), operation.ended) {
-            (Some(_), Some(_)) => {}
-            (Some(first), None) => operation.ended = Some(*first).filter(|it| *it < u64::MAX),
-            (None, None) if *makes == Makes::Item => return false,
-            (None, _) => *version = UNSEEN,
-        }
-        true
-    });
+    found_by
 }
 
 #[cfg(test)]
@@ -307,6 +333,22 @@ mod tests {
         assert_eq!(is_linearizable(once), Some(true));
         let twice = vec![counted(1, 0, 0, 1), unknown, counted(2, 3, 4, 5)];
         assert_eq!(is_linearizable(twice), Some(false));
+    }
+
+    /// Seed 21435 of the campaign with backups had such a history.
+    #[test]
+    fn many_unknown_updates_are_decided_although_unknown_deletes_name_their_versions() {
+        let ending_with = |count: u32| {
+            let mut history = vec![put(1, Absent, 0, Some(1))];
+            for at in 2..60 {
+                history.push(wrote(at, Makes::OneMore, Seen::Anything, at, None));
+                history.push(delete(100 + at, Version(at), at, None));
+            }
+            let content = Some(Some((Some(1), count)));
+            history.push(Operation { content, ..saw(Seen::Anything, 90, 91) });
+            is_linearizable(history)
+        };
+        assert_eq!([30, 58, 59].map(ending_with), [Some(true), Some(true), Some(false)]);
     }
 
     #[test]
