@@ -32,9 +32,6 @@
       openingRun: "Die Simulation aus dem Link wird geöffnet.",
       lessons: "Lektionen",
       allLessons: "Alle Lektionen",
-      lessonNumber: "Lektion {number} von {count}",
-      firstStep: "Schritt 1 von {count}",
-      predict: "Vorhersage",
     },
   };
   const root = document.documentElement;

@@ -158,8 +158,6 @@
       frame.title = this.title || "Ringscope: a simulated database cluster";
       frame.allow = "clipboard-write; fullscreen";
       frame.referrerPolicy = "no-referrer";
-      // The iframe is as high as its content, so scroll bars would only take up width.
-      frame.scrolling = "no";
       frame.style.blockSize = `${Number(this.getAttribute("height")) || 640}px`;
       if (this.hasAttribute("sandbox")) frame.sandbox = this.getAttribute("sandbox");
       this.#frame = frame;

@@ -36,6 +36,7 @@
     essay.head.append(style, document.querySelector("link[rel=icon]"));
     essay.documentElement.dataset.oneFile = "";
     document.documentElement.replaceWith(essay.documentElement);
+    document.head.append(Object.assign(document.createElement("script"), { textContent: files["essay/terms.js"] }));
   };
 
   /** Lets the figures use the engine of this file: see www/figure/loader.js. */

@@ -2,7 +2,8 @@
 
 import assert from "node:assert/strict";
 import { pathToFileURL } from "node:url";
-import { commands, digests, doStep, openLoaded, show } from "./page.mjs";
+import { openInPlayground, until } from "./lesson.mjs";
+import { commands, digests, openLoaded, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { NARROW, address, fromXtask, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
@@ -129,15 +130,8 @@ test("an address with parameters has no door, and a later visit goes on where th
 test("a lesson continues after the door, and its last step leads to the essay and to its challenge", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=04-overlap");
-  for (let isLast = false; !isLast; ) {
-    if (await page.locator(".question").count()) {
-      await page.locator(".question input").first().check();
-      await page.click(".question button");
-    }
-    if (await page.locator(".tries").count()) await doStep(page);
-    isLast = (await page.locator("#step-next").count()) === 0;
-    if (!isLast) await page.click("#step-next");
-  }
+  await until(page, "#lesson-onward");
+  await openInPlayground(page);
   await page.click("#logo");
   await page.click("#door-learn");
   await page.locator(".lesson-list").waitFor();

@@ -35,9 +35,9 @@ async function commands(page) {
 
 // In the page: returns the texts of the lesson's first step, each with its markup and its place.
 function firstStep() {
-  const texts = ".lesson-place > :last-child, .lesson-steps i, h3, .part :is(h4, p, li, legend, .answer > span, code, em, strong, a)";
+  const texts = ".lesson-steps i, h3:not(.aloud), .part :is(h4, p, li, legend, .answer > span, code, em, strong, a)";
   const isInteractive = (element) => element.closest(".tries, .goal, .lesson-end, details");
-  return [...document.querySelector(".lesson").querySelectorAll(texts)].filter((it) => !isInteractive(it)).map((element) => {
+  return [...document.querySelectorAll(`.task-head h1, .lesson :is(${texts})`)].filter((it) => !isInteractive(it)).map((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     const { font, color } = getComputedStyle(element);
     return [element.localName, element.textContent, element.href, font, color, [x, y, width, height].map(Math.round).join()];
@@ -60,9 +60,10 @@ async function staysInPlace(page) {
 
 test("a lesson's first step can be read before the engine has loaded, and does not move then", async () => {
   for (const [rest, viewport, expected] of [
-    ["?lesson=01-ring", WIDE, /Lesson 1 of \d+.*Each dot on the circle/s],
-    ["?lesson=05-stale-read&embed=true&hide=trace", EMBED, /Stale reads.*Predict/s],
-    ["?lesson=07-hinted-handoff&lang=de", NARROW, /Lektion 7 von.*Vorhersage/s],
+    ["?lesson=01-ring", WIDE, /Consistent hashing.*Each dot on the circle/s],
+    ["?lesson=05-stale-read&embed=true&hide=trace", EMBED, /Stale reads.*When can the read/s],
+    ["?lesson=05-stale-read&show=console", WIDE, /Stale reads.*When can the read/s],
+    ["?lesson=07-hinted-handoff&lang=de", NARROW, /Hinted Handoff.*Replikat/s],
   ]) {
     assert.match(await staysInPlace(await enter(rest, { viewport })), expected);
   }
@@ -237,7 +238,7 @@ test("if the engine cannot be loaded, the entrance says so and keeps its text", 
   await page.route(MAIN_FILE, (route) => route.abort());
   await page.goto(address("?lesson=01-ring"));
   assert.match(await page.locator("#loading-words[role=alert]").textContent(), /could not be loaded/);
-  assert.match(await page.locator(".lesson h3").textContent(), /Consistent hashing/);
+  assert.match(await page.locator("h1").textContent(), /Consistent hashing/);
 });
 
 test("the page in one file shows a lesson's first step too, and requests nothing", async () => {
@@ -246,7 +247,7 @@ test("the page in one file shows a lesson's first step too, and requests nothing
   page.on("request", (request) => requests.push(request.url()));
   await page.addInitScript(() => {
     new MutationObserver(() => {
-      window.earlyTitle ??= document.querySelector(".entrance h3")?.textContent;
+      window.earlyTitle ??= document.querySelector(".task-head:has(+ .entrance) h1")?.textContent;
     }).observe(document, { childList: true, subtree: true });
   });
   await page.goto(address("ringscope.html?lesson=01-ring&lang=de"));

@@ -1,6 +1,7 @@
 // Load → Find: the search for a run in which something surprising happens.
 
 import assert from "node:assert/strict";
+import { until } from "./lesson.mjs";
 import { command, openLoaded, says, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { newPage, open, sharedPage, test } from "./support.mjs";
@@ -94,16 +95,8 @@ test("a lesson about a failure ends with a search with the settings of the user'
   const page = await sharedPage(browser);
   await open(page, "?lesson=10-clock-skew");
   await page.locator("#lesson-title").waitFor();
-  assert.match(await settings(page), /^3 nodes/);
-  // The last step can be reached once the questions are answered.
-  while (await page.locator("#step-next").isVisible()) {
-    const question = page.locator("#lesson-step .question input").first();
-    if (await page.locator("#step-next").isDisabled()) {
-      await question.check();
-      await page.getByRole("button", { name: "Check answer" }).click();
-    }
-    await page.click("#step-next");
-  }
+  await until(page, ".lesson-end");
+  assert.equal(await page.locator(".ring [data-node]").count(), 3);
   await page.getByRole("button", { name: "Search its runs" }).click();
   assert.match(await settings(page), /^5 nodes/);
   await page.getByRole("radio", { name: /write disappears/, checked: true }).waitFor();

@@ -6,9 +6,9 @@ import { command } from "./page.mjs";
 /** Answers the three questions of the open lesson, and returns the student's own key. */
 export async function answer(page, isRight) {
   const submit = async () => {
-    await page.click(".question > button");
+    await page.click("#step-next");
     assert.match(await page.textContent(".why"), isRight ? /^Correct/ : /^Incorrect/);
-    assert.ok(await page.locator(".question input").first().isDisabled(), "the first answer stays");
+    assert.equal(await page.locator(".question input").count(), 0, "the first answer stays");
     await page.click("#step-next");
   };
   await page.waitForSelector("#lesson-step mfrac");

@@ -3,17 +3,12 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { chooseSpeed, doStep, rests, show } from "./page.mjs";
+import { doStep, fromMenu, offers, openInPlayground, predict, pressOnward, until } from "./lesson.mjs";
+import { chooseSpeed, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { NARROW, newPage, open, sharedPage, test } from "./support.mjs";
 
 const text = async (page, selector) => (await page.locator(selector).textContent()).replace(/\s+/g, " ").trim();
-
-/** Continues in a lesson until an element is visible. */
-async function until(page, selector) {
-  await page.waitForSelector("#lesson-step");
-  while (!(await page.locator(selector).first().isVisible())) await page.click("#step-next");
-}
 
 /** A lecturer's lesson, with parts that must remain plain text. */
 const FOREIGN = `# Sets
@@ -57,17 +52,16 @@ test.main("a student predicts, tries, reaches the goals, and opens the event tha
   await until(page, "#question-1");
   assert.equal(await page.locator(".why").count(), 0);
   assert.ok(await page.locator("#step-next").isDisabled());
-  await page.locator("#question-1 label").first().click();
-  await page.click("#question-1 button");
-  assert.match(await text(page, "#question-1 .why"), /^Incorrect\. Here, an acknowledgement .* One replica acknowledged/);
+  await predict(page);
+  assert.match(await text(page, "#why-1"), /^Incorrect\. The right answer: Any time.*Here, an acknowledgement .* One replica acknowledged/);
 
-  // The turn is taken on the ring. Then the inspector closes, and the result of the buttons is in the picture.
+  // The turn is taken on the ring, and the result of the buttons is in the picture.
   await chooseSpeed(page, "16×");
   await until(page, "#try-1");
   await page.click('.ring [data-node="0"]');
-  await page.locator("#inspector").getByRole("button", { name: "Crash" }).click();
+  await page.locator("#node-menu").getByRole("button", { name: "Crash" }).click();
   await page.waitForSelector("#try-1 .turn.is-done");
-  assert.equal(await text(page, "#step-view"), "Show Item");
+  assert.equal(await text(page, "#swap-pictures"), "Show Item");
   await doStep(page);
   assert.match(await text(page, "#status"), /Stale read: runways 3/);
   assert.equal(await page.locator("#try-1 pre").count(), 0);
@@ -78,32 +72,24 @@ test.main("a student predicts, tries, reaches the goals, and opens the event tha
   const event = page.locator("#goal-1 .event").first();
   assert.match(await event.getAttribute("title"), /written as/);
   await event.click();
-  const clock = await text(page, "#clock");
-  assert.equal(parseFloat(clock), parseFloat(await event.textContent()), clock);
+  await page.locator("#status", { hasText: "Write succeeded" }).waitFor();
   assert.ok(await page.locator("#goal-1.is-reached").isVisible());
 
   // The next command continues from the end of the run, not from that event.
   await until(page, "#question-2");
-  await page.locator("#question-2 label").first().click();
-  await page.click("#question-2 button");
-  await until(page, "#try-2");
-  await page.click("#try-2 li button");
-  await until(page, "#goal-2");
+  await predict(page);
   await page.waitForSelector("#goal-2.is-reached");
-  await until(page, "#question-3");
-  await page.locator("#question-3 label").first().click();
-  await page.click("#question-3 button");
   await until(page, "#lesson-goals");
   assert.equal(await text(page, "#lesson-goals"), "All goals reached.");
 
-  // The lesson is still marked as done after a reload, and a click begins the next one.
+  // The lesson is still marked as done after a reload, also in a new attempt, and a click begins the next one.
   await page.reload();
   await page.click("#all-lessons");
   await page.waitForSelector("#lesson-05-stale-read .is-whole");
   await page.click("#lesson-05-stale-read");
-  await until(page, "#question-1 .why");
-  await until(page, "#goal-2");
-  assert.match(await text(page, "#goal-2"), /reached this goal earlier/);
+  await fromMenu(page, "#begin-again");
+  await until(page, "#goal-1");
+  assert.match(await text(page, "#goal-1"), /reached this goal earlier/);
   await until(page, "#next-lesson");
   await page.click("#next-lesson");
   await page.waitForFunction(() => /sloppy/.test(document.querySelector("#lesson-title")?.textContent));
@@ -114,11 +100,7 @@ test("the announcement of a goal ends with its lesson", async () => {
   const page = await sharedPage(browser);
   const announcement = () => text(page, "#panel-lessons p.aloud[role=status]");
   await open(page, "?lesson=05-stale-read");
-  await page.locator("#question-1 input").first().check();
-  await page.click("#question-1 button");
-  await until(page, "#try-1");
-  await page.click("#step-next");
-  await page.waitForSelector("#goal-1.is-reached");
+  await until(page, "#goal-1.is-reached");
   assert.equal(await announcement(), "Goal 1 of 2 reached.");
   await page.click("#all-lessons");
   await page.click("#lesson-01-ring");
@@ -129,16 +111,16 @@ test("the announcement of a goal ends with its lesson", async () => {
 test("Next waits for the commands that later steps build on, and commands are hidden until they are wanted", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=05-stale-read");
-  await page.locator("#question-1 input").first().check();
-  await page.click("#question-1 button");
-  await page.click("#step-next");
+  await until(page, "#try-1");
   const command = page.locator("#try-1 code").first();
-  await command.waitFor({ state: "attached" });
-  assert.deepEqual([await text(page, "#step-next"), await command.isVisible()], ["Run all", false]);
-  await page.click("#lesson-options summary");
-  await page.check("#show-commands");
+  assert.deepEqual([await text(page, "#step-next"), await command.isVisible()], ["Do it for me", false]);
+  await fromMenu(page, "#show-commands");
   assert.equal(await command.innerText(), "crash A");
+  await page.keyboard.press("Escape");
   await page.click("#step-next");
+  await offers(page, "run");
+  assert.equal(await text(page, "#step-next"), "Write 4 runways");
+  await doStep(page);
   await page.waitForSelector("#goal-1.is-reached");
   assert.equal(await text(page, "#step-next"), "Next");
   assert.deepEqual(page.complaints, []);
@@ -164,11 +146,11 @@ test("a lesson of questions alone opens, says how it reads a comma, and ends aft
   const quiz = "# Quiz\nSource: a\n\n```predict\nHow many?\nnumber: 3\nwhy: So.\n```\n";
   await page.setInputFiles("#choose-lesson", { name: "quiz.md", mimeType: "", buffer: Buffer.from(quiz) });
   await page.fill(".number-answer", "3,000");
-  assert.equal(await text(page, ".question .hint"), "A comma is read as a decimal point.");
+  assert.equal(await text(page, ".question [role=status]"), "A comma is read as a decimal point.");
   await page.fill(".number-answer", "3");
-  await page.waitForSelector(".question .hint", { state: "detached" });
+  await page.waitForSelector(".question [role=status]", { state: "detached" });
   assert.equal(await page.locator("#lesson-goals, #show-solution").count(), 0);
-  await page.click(".question > button");
+  await page.click("#step-next");
   assert.equal(await text(page, "#lesson-goals"), "All questions answered.");
   assert.deepEqual(page.complaints, []);
 });
@@ -176,8 +158,7 @@ test("a lesson of questions alone opens, says how it reads a comma, and ends aft
 test("watching a solution does not count as reaching the goals", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=04-overlap");
-  await page.click("#lesson-options summary");
-  await page.click("#show-solution");
+  await fromMenu(page, "#show-solution");
   await page.click("#solution .hurry");
   await page.waitForFunction(() => !document.querySelector("#solution li:not(.is-done)"));
   assert.match(await text(page, "#solution .notice"), /does not count/);
@@ -192,8 +173,7 @@ test("a lecturer's lesson is loaded from a URL, and HTML in it is shown as text"
   await open(page, "?lesson=course/sets.md&show=console");
   await page.waitForSelector("#lesson-step");
   assert.match(await text(page, "#lesson-step"), /A <script> is text here/);
-  await page.click("#lesson-options summary");
-  const links = await page.locator(".lesson a").evaluateAll((all) => all.map((a) => [a.href, a.target, a.rel]));
+  const links = await page.locator("#more .source a").evaluateAll((all) => all.map((a) => [a.href, a.target, a.rel]));
   assert.deepEqual(links, [["https://example.org/week3", "_blank", "noopener noreferrer"]]);
   await until(page, "#try-1");
   await page.click("#try-1 li button");
@@ -227,8 +207,7 @@ test("errors in a lesson name the file and line, and a failed download says what
 
   // With the mistakes corrected, the lesson begins.
   await page.setInputFiles("#choose-lesson", { name: "sets.md", mimeType: "", buffer: Buffer.from(FOREIGN) });
-  await until(page, "#goal-1");
-  await rests(page);
+  await until(page, "#goal-1.is-reached");
 });
 
 test("the lesson editor reports errors at once", async () => {
@@ -285,10 +264,7 @@ test("the lesson editor reports errors at once", async () => {
 test("references in a lesson highlight a replica on the ring", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=03-replication");
-  await until(page, "#question-1");
-  await page.locator("#question-1 label").nth(1).click();
-  await page.click("#question-1 button");
-  await page.click("#step-next");
+  await until(page, ".why");
   const marked = () => page.locator(".node-selected").getAttribute("aria-label");
   await page.locator(".spot").nth(0).click();
   const first = await marked();
@@ -316,41 +292,22 @@ function cutOff(selector) {
 /** Goes through the open lesson, and returns the number of reached goals and all that was cut off. */
 async function walk(page) {
   await page.waitForSelector("#lesson-step");
-  return page.evaluate(async (source) => {
-    const cutOff = new Function(`return ${source}`)();
+  return page.evaluate(async (sources) => {
+    const [cutOff, pressOnward] = sources.map((source) => new Function(`return ${source}`)());
     const find = (selector) => document.querySelector(selector);
-    /** Clicks an element, if it is there, and waits until the page shows the outcome. */
-    const press = async (selector, isDone) => {
-      find(selector)?.click();
-      while (!isDone()) await new Promise((later) => setTimeout(later));
-    };
-    const found = { reached: 0, cut: [] };
-    /** Notes what is still cut off once the panel has scrolled. */
-    const check = async (selector) => {
+    const [reached, cut] = [new Set(), []];
+    do {
+      if (find("[data-does=skip]")) continue;
+      // The step has scrolled to the first of these.
+      const news = [".why", ".tries .is-next", ".goal .because"].find(find) ?? "fieldset .asked";
+      const selector = `${news}, .lesson-foot button`;
       for (let frames = 0; frames < 30 && cutOff(selector).length; frames++) await new Promise(requestAnimationFrame);
-      found.cut.push(...cutOff(selector));
-    };
-    for (;;) {
-      await check(".goal, .question");
-      find(".number-answer")?.setRangeText("1");
-      find(".number-answer")?.dispatchEvent(new InputEvent("input", { bubbles: true }));
-      await press(".question input", () => !find(".question button:disabled"));
-      await press(".question button", () => !find(".question button"));
-      for (let next; (next = find(".tries .is-next")); ) {
-        await check(".tries .is-next");
-        await press(".tries .is-next button", () => !next.matches(".is-next"));
-        await press(".tries .hurry", () => !find(".tries .hurry"));
-      }
-      await check(".goal, .lesson-end");
-      found.reached += document.querySelectorAll(".goal.is-reached .because").length;
-      if (!find("#step-next")) break;
-      const steps = () => document.querySelectorAll(".lesson .lesson-steps .on").length;
-      const before = steps();
-      await press("#step-next", () => steps() > before && document.activeElement.id === "lesson-step");
-    }
-    await press("#all-lessons", () => find(".lesson-list"));
-    return found;
-  }, String(cutOff));
+      cut.push(...cutOff(selector));
+      for (const goal of document.querySelectorAll(".goal.is-reached")) reached.add(goal.id);
+    } while (await pressOnward());
+    find("#all-lessons").click();
+    return { reached: reached.size, cut };
+  }, [cutOff, pressOnward].map(String));
 }
 
 test("a phone scrolls to the first button of a long step", async () => {
@@ -393,20 +350,14 @@ test("the focus stays in Learn when the button that was pressed disappears", asy
   };
   await press("#lesson-05-stale-read", "#lesson-title");
   await page.locator("#question-1 input").first().check();
-  await press("#question-1 button", "#why-1");
+  await press("#step-next", "#step-next[data-does=next]");
   await press("#step-next", "#lesson-step");
-  await press("#try-1 .turn button", "#try-1 .turn.is-done button");
+  await press("#step-next", "#step-next[data-does=run]");
   await doStep(page);
-  await page.click("#step-next");
-  await page.locator("#question-2 input").first().check();
-  await page.click("#question-2 button");
-  await page.click("#step-next");
-  await chooseSpeed(page, "¼×");
-  await page.click("#try-2 li button");
-  await press("#try-2 .hurry", "#try-2 button:not(.hurry)");
+  await openInPlayground(page);
   await page.click("#reset");
   await press("#lesson-elsewhere button", "#lesson-title");
-  await page.click("#lesson-options summary");
+  await page.click("#more > summary");
   await press("#show-solution", "#lesson-title");
   await press("#all-lessons", "#lesson-05-stale-read");
   await page.click("#write-lesson");

@@ -260,14 +260,3 @@ export async function countFrames(page) {
   });
   return () => page.evaluate(() => window.frames_requested);
 }
-
-/** Uses all buttons of a lesson's step, without waiting for their animations. */
-export async function doStep(page) {
-  await page.waitForSelector(".tries");
-  await page.evaluate(async () => {
-    for (let button; (button = document.querySelector(".tries .hurry, .tries .is-next button")); ) {
-      button.click();
-      await new Promise((later) => setTimeout(later));
-    }
-  });
-}

@@ -108,9 +108,9 @@ test("a lesson is usable with the files of its entrance, and no other cluster is
   const page = await newPage(browsers.chromium);
   await hold(page, /_(?!bg\.|entrances\.|lessons\.)\w+\.wasm/);
   await open(page, "?lesson=05-stale-read");
-  const shown = await page.evaluate(() => ["#lesson-title", "#cluster-chip summary"].map((it) => document.querySelector(it).textContent));
+  const shown = await page.evaluate(() => ["#lesson-title", "#status"].map((it) => document.querySelector(it).textContent));
   assert.match(shown[0], /Stale reads/);
-  assert.match(shown[1], /R 1.*W 1/);
+  assert.match(shown[1], /The replicas of SEA agree/);
   assert.deepEqual(page.complaints, []);
 });
 

@@ -1,10 +1,11 @@
-// Reload, Back and Forward keep the reader's place: the lesson, its step, the answers and the run.
+// Reload, Back, Forward and a later visit keep the reader's place: the lesson, its step, the answers and the run.
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
-import { command, digests, doStep, node, openLoaded, show } from "./page.mjs";
+import { doStep, fromMenu, openInPlayground, predict, until } from "./lesson.mjs";
+import { command, digests, node, openLoaded, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
-import { address, newPage, ready, test } from "./support.mjs";
+import { address, newPage, open, ready, test } from "./support.mjs";
 
 const lessonInAddress = (page) => new URL(page.url()).searchParams.get("lesson");
 const showsLesson = (page, title) => page.locator("#lesson-title", { hasText: title }).waitFor();
@@ -18,9 +19,11 @@ async function reload(page) {
 /** Returns all that shows the reader's place. */
 async function place(page) {
   await page.waitForSelector("#lesson-step");
-  const texts = await page.locator("#lesson-title, #lesson-step, #step-goals, #lesson-navigation, #clock").allTextContents();
+  const texts = await page.locator("#lesson-title, #lesson-step, #lesson-navigation").allTextContents();
+  await openInPlayground(page);
   const run = await digests(page);
   await page.click("#close-drawer");
+  await page.click(".lesson .switch-screen");
   return { texts, run };
 }
 
@@ -31,8 +34,7 @@ async function begin() {
   await command(page, "crash E");
   await show(page, "lessons");
   await page.click("#lesson-05-stale-read");
-  await page.locator("#question-1 input").first().check();
-  await page.click("#question-1 button");
+  await predict(page);
   await page.click("#step-next");
   await doStep(page);
   await page.waitForSelector("#goal-1.is-reached");
@@ -46,17 +48,13 @@ test("a reload keeps the place in a lesson from the list, and the reader can fin
   await reload(page);
   assert.deepEqual(await place(page), before);
   await page.click("#step-back");
-  assert.ok(await page.locator("#question-1 input").first().isChecked());
+  assert.match(await page.textContent(".said"), /Only if a message has been lost/);
   await page.click("#step-next");
 
-  const event = page.locator("#goal-1 .event").first();
-  await event.click();
-  assert.equal(parseFloat(await page.textContent("#clock")), parseFloat(await event.textContent()));
+  await page.locator("#goal-1 .event").first().click();
+  await page.locator("#status", { hasText: "Write succeeded" }).waitFor();
   await page.click("#step-next");
-  await page.locator("#question-2 input").first().check();
-  await page.click("#question-2 button");
-  await page.click("#step-next");
-  await page.click("#try-2 li button");
+  await predict(page);
   await page.waitForSelector("#goal-2.is-reached");
   assert.deepEqual(page.complaints, []);
 });
@@ -94,18 +92,37 @@ test("Back returns to a lesson from the list, from another lesson and from anoth
   assert.deepEqual(await place(page), before);
 });
 
-test("a restart and a click in the list begin the lesson again", async () => {
+test("a click in the list continues the lesson, and Start again begins it again", async () => {
   const page = await begin();
-  await page.click("#lesson-options summary");
-  await page.click("#begin-again");
-  await reload(page);
-  await page.waitForSelector("#question-1 .why");
-  assert.doesNotMatch(await node(page, "C"), /down/);
-  await page.click("#step-next");
   await page.click("#all-lessons");
   await page.click("#lesson-05-stale-read");
-  await page.waitForSelector("#question-1 .why");
+  await page.waitForSelector("#goal-1.is-reached");
+  await fromMenu(page, "#begin-again");
+  await reload(page);
+  await page.waitForSelector("#question-1 .answer");
+  assert.doesNotMatch(await node(page, "C"), /down/);
   assert.deepEqual(page.complaints, []);
+});
+
+test("a lesson continues after its tab was closed, where the tab that came furthest was", async () => {
+  const page = await begin();
+  const [before, context] = [await place(page), page.context()];
+  await page.close({ runBeforeUnload: true });
+  const visit = async () => {
+    const tab = await context.newPage();
+    await open(tab, "?lesson=05-stale-read");
+    return tab;
+  };
+  const [behind, ahead] = [await visit(), await visit()];
+  assert.match(await behind.textContent("#lesson-resumed"), /where you left off/);
+  assert.deepEqual(await place(behind), before);
+  await until(ahead, "#why-2 .why");
+  await ahead.goto(address("icon.svg"));
+  await behind.click("#step-back");
+  await behind.goto(address("icon.svg"));
+  const last = await visit();
+  await last.waitForSelector("#goal-2.is-reached");
+  assert.ok(await last.isVisible("#question-2 .said"));
 });
 
 test("a lesson from a file survives a reload", async () => {
@@ -137,7 +154,7 @@ test("if there is no room for the run, a reload keeps the step and says so", asy
     const { setItem } = Storage.prototype;
     let isRefused = false;
     Storage.prototype.setItem = function (key, text) {
-      if (key.startsWith("ringscope/place") && (isRefused = !isRefused)) throw new DOMException("full", "QuotaExceededError");
+      if (this === sessionStorage && key.startsWith("ringscope/place") && (isRefused = !isRefused)) throw new DOMException("full", "QuotaExceededError");
       setItem.call(this, key, text);
     };
   });

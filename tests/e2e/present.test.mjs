@@ -27,7 +27,7 @@ test.main("one key leads through a lesson: its answers, its commands and its ste
   const page = await projector();
   await open(page, "?lesson=05-stale-read");
   await page.locator(".answer").first().click();
-  await page.click(".question > button");
+  await page.click("#step-next");
   await page.keyboard.press("p");
   await page.waitForSelector(".why", { state: "detached" });
   assert.equal(await page.locator(".answer :checked").count(), 0, "the lecturer's own answer is hidden");
@@ -43,8 +43,9 @@ test.main("one key leads through a lesson: its answers, its commands and its ste
   // The lesson ends three steps after its last command. The fourth press takes that command back.
   for (let presses = 0; presses < 4; presses += 1) await page.keyboard.press("PageUp");
   await page.locator("#status b", { hasText: "Stale read" }).waitFor();
+  await page.waitForSelector("#question-2:enabled");
   await page.keyboard.press("PageUp");
-  await page.waitForSelector(".question");
+  await page.waitForSelector("#goal-1");
   assert.deepEqual(page.complaints, []);
 });
 

@@ -8,7 +8,6 @@ import {
   command,
   commands,
   disclose,
-  doStep,
   editItem,
   endsWith,
   findItems,
@@ -25,6 +24,7 @@ import {
   show,
 } from "./page.mjs";
 import { film } from "./film.mjs";
+import { until } from "./lesson.mjs";
 import { MECHANISMS, openView } from "./views.mjs";
 import { NARROW, WIDE, launch, newPage, open } from "./support.mjs";
 
@@ -185,11 +185,7 @@ export const STATES = {
   // A lesson whose first goal is reached.
   lesson: async (page) => {
     await open(page, "?lesson=05-stale-read");
-    await page.click("#question-1 label:nth-of-type(2)");
-    await page.click("#question-1 button");
-    await page.click("#step-next");
-    await doStep(page);
-    await page.waitForSelector("#goal-1.is-reached");
+    await until(page, "#goal-1.is-reached");
   },
   writing: async (page) => {
     await openLoaded(page);

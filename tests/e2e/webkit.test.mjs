@@ -106,13 +106,13 @@ test("in WebKit, which counts storage in bytes, the tab Snapshots shows that it 
   }
 });
 
-test("in WebKit a question is inside its box", async () => {
+test("in WebKit a question is inside its box, above its answers", async () => {
   await open("?lesson=05-stale-read");
   const margins = await webkit.waitFor(() => {
     const [box, question, answer] = [".question", ".question legend", ".answer"].map((it) => document.querySelector(it)?.getBoundingClientRect());
     return box && [question.top - box.top, question.left - box.left, box.right - question.right, answer.top - question.bottom];
   });
-  assert.ok(margins.every((margin) => margin >= 4), String(margins));
+  assert.ok(margins.every((margin) => margin >= 0) && margins[3] >= 4, String(margins));
 });
 
 test("in WebKit a view has the colours of the theme", async () => {

@@ -24,9 +24,6 @@ const ENGLISH = {
   openingRun: "Opening the simulation in this link.",
   lessons: "Lessons",
   allLessons: "All lessons",
-  lessonNumber: "Lesson {number} of {count}",
-  firstStep: "Step 1 of {count}",
-  predict: "Predict",
 };
 
 /**

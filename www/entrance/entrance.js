@@ -4,9 +4,10 @@
 //
 // The build joins this file and its imports into one classic script: see xtask/src/page/assets.rs.
 
+import { explainTerms } from "../terms/meaning.js";
 import { commandList, commandsOfScript, readRun } from "./commands.js";
 import { element, translate } from "./elements.js";
-import { showFrame } from "./frame.js";
+import { drawFrame, showFrame } from "./frame.js";
 import { lessonStart } from "./lesson.js";
 import { beginVisit, isAtDoor } from "./visit.js";
 
@@ -23,6 +24,8 @@ const isSingleFile = "oneFile" in document.documentElement.dataset;
 
 beginVisit();
 enter();
+// The essay of the single file has a script of its own for this.
+if (!new URLSearchParams(location.search).has("essay")) explainTerms();
 
 function enter() {
   const query = new URLSearchParams(location.search);
@@ -30,11 +33,11 @@ function enter() {
   const scenario = query.get("scenario")?.trim();
   const run = new URLSearchParams(location.hash.slice(1)).get("run")?.trim();
   // The entrance's own text is requested before the parts, so that it does not wait behind them.
-  // After a reload, the engine continues at the saved step, so the first one is not shown.
-  const resumes = lesson && isSaved(`ringscope/place${location.pathname}?${lesson}`);
+  // The engine continues at a saved step, so the first one is not shown.
+  const resumes = lesson && (isSaved(`ringscope/place${location.pathname}?${lesson}`) || isKept(`ringscope/place/${lesson}`));
   if (isAtDoor()) document.documentElement.dataset.opening = "";
   else if (resumes) showFrame(query);
-  else if (lesson) showLesson(lesson, showFrame(query));
+  else if (lesson) showLesson(lesson, query, showFrame(query));
   else if (run) showRun(run, showFrame(query));
   else if (scenario) showScenario(scenario, showFrame(query));
   else if (!query.has("essay")) showFrame(query);
@@ -77,11 +80,21 @@ function isSaved(key) {
   }
 }
 
+/** @param {string} key a key in the storage of all tabs */
+function isKept(key) {
+  try {
+    return localStorage.getItem(key) !== null;
+  } catch {
+    return false;
+  }
+}
+
 /**
  * @param {string} name the name of a bundled lesson, or a URL
+ * @param {URLSearchParams} query
  * @param {Promise<import("./frame.js").Frame>} frame
  */
-async function showLesson(name, frame) {
+async function showLesson(name, query, frame) {
   const { lang } = document.documentElement;
   const listLanguage = lang in build.lessons ? lang : "en";
   const paths = build.lessons[listLanguage];
@@ -89,12 +102,15 @@ async function showLesson(name, frame) {
   const isUrl = /[/.:]/.test(name);
   const fetched = isUrl ? fetchText(name) : at < 0 ? "" : bundledText(`lessons/${paths[at]}`);
   preload(listLanguage === "en" ? "lessons/index.txt" : `lessons/${listLanguage}/index.txt`);
-  const [text, { ring, panel }] = await Promise.all([fetched, frame]);
-  const position = isUrl ? name : translate("lessonNumber", { number: at + 1, count: paths.length });
+  const [text, drawn] = await Promise.all([fetched, frame]);
   // A list names the English lesson where there is no translation.
   const language = isUrl ? undefined : paths[at]?.includes("/") ? listLanguage : "en";
-  const start = lessonStart(text, position, language);
-  (panel ?? ring).append(...(start ?? [element("p", "panel hint", translate("opening", { name }))]));
+  const start = lessonStart(text, language);
+  const { ring, panel, title } = start?.needsPlayground ? drawFrame(query, false) : drawn;
+  if (!start) return (panel ?? ring).append(element("p", "panel hint", translate("opening", { name })));
+  if (title) title.append(start.title);
+  else start.article.prepend(element("div", "lesson-place", element("span", "link")), element("h3", "", start.title));
+  (panel ?? ring).append(element("h2", "aloud", translate("lessons")), start.article, element("div", "lesson-foot"));
 }
 
 /**

@@ -1,7 +1,7 @@
 // The title and first step of a lesson, where and as the engine will show them. Commands, goals, tables, formulas and
 // the like need the engine, so the text ends before them. docs/lessons.md describes the format.
 
-import { element, translate } from "./elements.js";
+import { element } from "./elements.js";
 import { isSimple, passages, spans } from "./prose.js";
 
 // The engine refuses longer lessons.
@@ -15,34 +15,27 @@ const MAX_LESSON_LENGTH = 200_000;
  */
 
 /**
- * Returns the elements for the side card, or undefined if the text is no lesson.
+ * Returns the title and the first step, or undefined if the text is no lesson.
  * @param {string} text
- * @param {string} position the lesson's number in words, or its URL
  * @param {string | undefined} language the language of the lesson, if it is known
  */
-export function lessonStart(text, position, language) {
+export function lessonStart(text, language) {
   if (text.length > MAX_LESSON_LENGTH) return undefined;
-  const { title, blocks } = parseLesson(text);
+  const { title, blocks, solution } = parseLesson(text);
   if (!title) return undefined;
-  const ends = blocks.flatMap((block, at) => (endsStep(block, blocks[at + 1]) ? [at + 1] : []));
-  const step = blocks.slice(0, ends[0]).filter(({ kind }) => kind !== "try" && kind !== "goal");
-  const rich = step.findIndex(({ lines }) => !isSimple(lines));
-  const simple = rich < 0 ? step : step.slice(0, rich);
-  const content = [element("h3", "", title), ...simple.map((block) => element("div", "part", ...drawBlock(block)))];
-  if (language) for (const part of content) part.lang = language;
-  const back = element("span", "link back", `← ${translate("allLessons")}`);
-  const article = element(
-    "article",
-    "lesson",
-    element("div", "lesson-place", back, element("span", "", position)),
-    element("div", "lesson-steps", ...ends.map((_, at) => element("i", at === 0 ? "on" : ""))),
-    ...content,
-  );
+  const ends = blocks.flatMap((block, at) => (endsStep(block, blocks.slice(at + 1)) ? [at + 1] : []));
+  const step = blocks.slice(0, ends[0]);
+  // What follows a question is shown after its answer.
+  const end = step.findIndex(({ kind, lines }, at) => /try|goal/.test(kind) || !isSimple(lines) || step[at - 1]?.kind === "predict");
+  const parts = (end < 0 ? step : step.slice(0, end)).map((block) => element("div", "part", ...drawBlock(block)));
+  if (language) for (const part of parts) part.lang = language;
+  const progress = element("div", "lesson-steps", ...ends.map((_, at) => element("i", at === 0 ? "on" : "")));
+  const article = element("article", "lesson", progress, ...parts);
   // It has no controls, so the keyboard could not scroll it otherwise.
   article.tabIndex = 0;
   keepScrollPosition(article);
-  const foot = element("div", "outcome lesson-foot", element("p", "", translate("firstStep", { count: ends.length })));
-  return [element("h2", "aloud", translate("lessons")), article, foot];
+  const offered = new Set(blocks.flatMap(({ kind, lines }) => (kind === "try" ? lines : [])));
+  return { title, article, needsPlayground: solution.some((line) => /^[^#]/.test(line) && !offered.has(line)) };
 }
 
 /** @param {string} text */
@@ -56,6 +49,8 @@ function parseLesson(text) {
    */
   let open;
   let isFenced = false;
+  /** @type {string[]} */
+  let solution = [];
   for (const line of text.split("\n").map((line) => line.trimEnd())) {
     const fence = /^\s*```(.*)/.exec(line);
     const heading = /^(##?)\s+(.*)/.exec(line);
@@ -67,6 +62,7 @@ function parseLesson(text) {
       isFenced = true;
       open = { kind: fence[1].trim().toLowerCase(), lines: [] };
       if (["predict", "try", "goal"].includes(open.kind)) blocks.push(open);
+      else if (open.kind === "solution") solution = open.lines;
       else if (!/^(setup|solution|vary|view)/.test(open.kind)) blocks.push({ kind: "prose", lines: [line] });
     } else if (heading?.[1] === "#") {
       title ||= heading[2];
@@ -78,16 +74,19 @@ function parseLesson(text) {
       open.lines.push(line);
     }
   }
-  return { title, blocks };
+  return { title, blocks, solution };
 }
 
 /**
- * Whether a step ends with a block: with a question, with the goal of its commands, or before a heading.
+ * Whether a step ends with a block: with the goal of its commands, before a heading, or with a question that no commands
+ * follow.
  * @param {Block} block
- * @param {Block | undefined} next
+ * @param {Block[]} later
  */
-function endsStep({ kind }, next) {
-  if (!next || next.kind === "heading" || kind === "predict") return true;
+function endsStep({ kind }, later) {
+  const [next] = later;
+  if (!next || next.kind === "heading") return true;
+  if (kind === "predict") return later.find((block) => block.kind !== "prose")?.kind !== "try";
   if (kind === "try") return next.kind !== "try" && next.kind !== "goal";
   return kind === "goal" && next.kind !== "goal";
 }
@@ -115,7 +114,7 @@ function drawQuestion(lines) {
   return element(
     "fieldset",
     "question",
-    element("legend", "", element("span", "kicker", translate("predict")), ...spans(question)),
+    element("legend", "asked", ...spans(question)),
     ...answers.map((answer) => element("div", "answer", element("i", ""), element("span", "", ...spans(answer)))),
   );
 }

@@ -49,6 +49,7 @@ const MARKUP = [
   [/^\*(?!\s)([^*]*[^\s*])\*/, ([, text]) => element("em", "", ...spans(text))],
   // These words become a button when the engine has loaded.
   [/^\[([^\]]*)\]\((?:node|replica|find):[^)]*\)/, ([, text]) => element("span", "link", ...spans(text))],
+  [/^\[([^\]]*)\]\(term:[^)]*\)/, ([, text]) => element("span", "", ...spans(text))],
   [
     /^\[([^\]]*)\]\((https?:\/\/(?:[^\s()]|\([^\s()]*\))*)\)/,
     ([, text, href]) =>

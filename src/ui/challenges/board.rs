@@ -10,12 +10,15 @@ use super::diagram::Diagram;
 use super::puzzle::settings;
 use super::state::Open;
 use crate::browser::driver::Handle;
+use crate::browser::ring::{Mark, legend_keys};
 use crate::browser::views;
+use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::drawing::element;
 use crate::browser::widgets::hooks::use_size;
-use crate::browser::widgets::{self, PanelProps};
 use ringscope_page::challenges::picture::Still;
 use ringscope_page::challenges::{Play, Playing, Source, turns};
+use ringscope_page::ring::draw::legend;
+use ringscope_page::ring::scene::Scene;
 use ringscope_page::session::{Action, Shows};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
@@ -26,9 +29,9 @@ pub fn board(open: &Open, props: &PanelProps) -> Html {
         _ if board.shows == Shows::Diagram => html! { <Diagram ..props.clone() /> },
         _ if open.is_in_playground || board.has_secret() => Html::default(),
         (Playing::Game(play), _) => {
-            html! { <>{ comparison(play) }{ past(play, &props.driver) }</> }
+            html! { <>{ comparison(play) }{ votes(&props.view.scene) }{ past(play, &props.driver) }</> }
         }
-        (Playing::Puzzle(_), Some(kind)) => html! { <Beside {kind} panel={props.clone()} /> },
+        (Playing::Puzzle(_), Some(kind)) => html! { <views::Alone {kind} panel={props.clone()} /> },
         (Playing::Puzzle(_), None) => Html::default(),
     };
     html! {
@@ -94,13 +97,10 @@ fn Before(still: &Rc<Still>) -> Html {
     }
 }
 
-/// The view that a puzzle's task names.
-#[autoprops]
-#[component]
-fn Beside(kind: &Kind, panel: &PanelProps) -> Html {
-    let (kind, driver) = (kind.in_protocol(&panel.view.scene), panel.driver.clone());
-    use_effect_with(kind, move |kind| {
-        views::part_of(*kind).into_iter().for_each(|part| widgets::fetch(part, &driver));
-    });
-    html! { <div class="time-pane">{ views::body(panel, kind, &Callback::noop()) }</div> }
+/// The key to the marks of votes in the picture. It keeps its line while there are none.
+fn votes(scene: &Scene) -> Html {
+    let marks: Vec<Mark> =
+        scene.story.iter().flat_map(|it| &it.ballots).filter_map(Mark::of).collect();
+    let keys = Mark::ALL.into_iter().filter(|it| marks.contains(it)).map(legend::vote);
+    html! { <div class="challenge-votes">{ legend_keys(keys.collect()) }</div> }
 }

@@ -1,14 +1,18 @@
 //! The header of the map and of a challenge, and its entries in the menu "More".
 
+use std::rc::Rc;
+
 use yew::prelude::*;
 
 use super::on;
 use super::reward::stars;
 use super::state::{ChallengeState, Open};
 use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
+use crate::browser::host::controls;
+use crate::browser::lessons::Handover;
 use crate::browser::widgets::popovers;
 use ringscope_page::lessons::GRADE;
+use ringscope_page::session::Action;
 use ringscope_page::text;
 
 pub fn of_map(state: &ChallengeState) -> Html {
@@ -42,14 +46,18 @@ pub fn of_challenge(open: &Open, driver: &Handle) -> Html {
 }
 
 pub fn menu(open: &Open, driver: &Handle) -> Html {
-    let (lessons, text) = (Lessons::of(driver), open.text.clone());
-    let edit = move |_| {
+    let text = open.text.clone();
+    let edit = driver.on_click(move |driver| {
         popovers::escape_all();
-        lessons.edit(&text);
-    };
+        Handover::of(driver).edit(Some(&text));
+    });
     html! {
         <>
             { switch(open, "ghost is-narrow-only", driver) }
+            if controls::is_embedded() {
+                { controls::start_again(driver.performs(Action::Reset)) }
+                { controls::new_tab(&open.query(), "button ghost") }
+            }
             if !open.origin.is_task() {
                 <button type="button" class="ghost" id="edit-challenge" onclick={edit}>
                     { text!("Edit a copy (shows the solution)") }
@@ -67,7 +75,7 @@ pub fn switch(open: &Open, class: &'static str, driver: &Handle) -> Html {
     };
     let onclick = on(driver, |challenges| {
         popovers::escape_all();
-        challenges.switch_screen();
+        Rc::clone(challenges).switch_screen();
     });
     html! { <button type="button" {class} {onclick}>{ label }</button> }
 }

@@ -6,6 +6,7 @@ use super::reward::stars;
 use super::state::{ChallengeState, Challenges};
 use super::{on, problem};
 use crate::browser::driver::{Feature, Handle};
+use crate::browser::host::controls;
 use crate::browser::platform;
 use crate::browser::widgets::fields::chosen_files;
 use ringscope_page::address::Destination;
@@ -38,6 +39,7 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
     html! {
         <div class="challenge-map">
             { problem(state) }
+            { controls::unsaved(&platform::query()) }
             <p class="hint">
                 { text!("Break the database, then fix it. Win a star for the goal, one for the fewest moves, and one for a fix or a second task.") }
             </p>

@@ -18,28 +18,17 @@ use super::driver::{Feature, Handle};
 use super::platform;
 use super::platform::parts::{Later, part};
 use super::widgets::hooks::reveal;
-use super::widgets::{Draw, PanelProps};
+use super::widgets::{Draw, Fill, PanelProps, Slot};
 use ringscope_page::text;
 pub use state::Challenges;
 use state::{ChallengeState, Open};
 
 part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in challenges);
-part!(SLOTS: fn(Slot, &PanelProps) -> Html = fill, in challenges);
+part!(SLOTS: Fill = fill, in challenges);
 part!(
     ENTER: fn(&Handle) -> Later<()> = |driver| Box::pin(Challenges::of(driver).follow_address()),
     in challenges
 );
-
-/// A place outside the panel that a challenge fills.
-pub enum Slot {
-    Header,
-    /// In the menu "More".
-    Menu,
-    /// Over the ring, which fills this element.
-    Moves(NodeRef),
-    /// In the ring's card.
-    Board,
-}
 
 /// Draws nothing until the code has loaded.
 pub fn draw(slot: Slot, props: &PanelProps) -> Html {
@@ -55,7 +44,7 @@ fn fill(slot: Slot, props: &PanelProps) -> Html {
         (Slot::Menu, Some(open)) => head::menu(open, driver),
         (Slot::Moves(room), Some(_)) => html! { <moves::Moves {room} panel={props.clone()} /> },
         (Slot::Board, Some(open)) => board::board(open, props),
-        (_, None) => Html::default(),
+        (Slot::Strip | Slot::Drawer, _) | (_, None) => Html::default(),
     }
 }
 

@@ -64,7 +64,7 @@ fn has_moves(board: &Board, subject: &Selection) -> bool {
 
 /// Returns false if no element matches.
 fn focus(selector: &str) -> bool {
-    platform::focus_on(platform::document().query_selector(selector).ok().flatten())
+    platform::focus_on(platform::find(selector))
 }
 
 fn select(subject: Option<Selection>, driver: &Handle) -> Callback<()> {

@@ -9,6 +9,7 @@ use super::reward::{links, reward};
 use super::state::{ChallengeState, Open};
 use super::{goal, on, problem, tips};
 use crate::browser::driver::Handle;
+use crate::browser::host::controls;
 use crate::browser::lessons::markdown;
 use crate::browser::widgets::PanelProps;
 use crate::lab::challenge::{Game, StepState};
@@ -27,6 +28,7 @@ pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Htm
                 <h3 class="aloud">{ open.texts.title.clone() }</h3>
             }
             { problem(state) }
+            if !is_task { { controls::unsaved(&open.query()) } }
             if props.view.scene.board.is_none() {
                 <button type="button" class="primary" id="continue-challenge" onclick={on(driver, |it| it.change(|_| Ok(())))}>
                     { text!("Show the challenge on the ring") }
@@ -35,13 +37,13 @@ pub fn challenge(open: &Open, state: &ChallengeState, props: &PanelProps) -> Htm
             if open.phase != Phase::Playing && was_won {
                 { reward(open, is_done, state, driver) }
             } else if !is_done {
-                { markdown(&open.texts.story) }
+                { markdown(&open.texts.story, driver) }
             }
             if let (Playing::Game(play), true) = (&open.playing, is_done) {
                 { for play.trial.iter().map(|trial| verdict(play, trial, driver)) }
             }
             // The debriefing may give the answer away.
-            if is_done { { markdown(&open.texts.debriefing) } }
+            if is_done { { markdown(&open.texts.debriefing, driver) } }
             { match &open.playing {
                 Playing::Game(play) => game(play, open, driver),
                 Playing::Puzzle(solving) => puzzle(solving, open, was_won, props),

@@ -42,7 +42,7 @@ fn task(solving: &Solving, progress: &Progress, open: &Open, driver: &Handle) ->
     let goals = progress.goals.iter().map(|(words, holds)| goal(words, *holds, progress.is_judged));
     html! {
         <>
-            { markdown(&task.words) }
+            { markdown(&task.words, driver) }
             if !task.goals.is_empty() { <ul class="challenge-goals unmarked">{ for goals }</ul> }
             if shared.is_empty() {
                 { tips(&task.tips, solving.at, open, driver) }

@@ -11,7 +11,7 @@ use yew::Callback;
 
 use crate::base::{Error, Result, joined};
 use crate::browser::driver::{Access, Feature};
-use crate::browser::lessons::{Lessons, OpenTask};
+use crate::browser::lessons::{Handover, OpenTask};
 use crate::browser::platform::background::Background;
 use crate::browser::views::Views;
 use crate::browser::{platform, share};
@@ -78,6 +78,16 @@ impl Open {
         self.task.as_ref().is_some_and(|task| task.home == GRADE)
     }
 
+    /// The query of an address that opens it.
+    pub fn query(&self) -> String {
+        match &self.origin {
+            Origin::Own(name) | Origin::Address(name) => {
+                with_challenge(&platform::query(), Some(name), None)
+            }
+            _ => platform::query(),
+        }
+    }
+
     /// A solution that was only watched also leads on to the fixes, except in homework.
     pub fn may_fix(&self) -> bool {
         self.stars.is_broken || self.phase != Phase::Playing && !self.origin.is_task()
@@ -108,6 +118,18 @@ impl Feature for Challenges {
 
     fn has_own_screen(&self) -> bool {
         self.state.borrow().open.as_ref().is_some_and(|it| !it.is_in_playground)
+    }
+
+    fn title(&self) -> Option<String> {
+        Some(self.state.borrow().open.as_ref()?.texts.title.clone())
+    }
+
+    fn switch_screen(self: Rc<Self>) {
+        self.focus.set(Some("challenge-title"));
+        self.change(|open| {
+            open.is_in_playground ^= true;
+            Ok(())
+        });
     }
 
     fn take_cue(self: Rc<Self>, cue: Cue) {
@@ -232,6 +254,7 @@ impl Challenges {
         let Some(Open { playing, .. }) = &state.open else { return };
         if self.driver.session().board().is_none() {
             state.own = Some(share::OwnCluster::leave(&self.driver));
+            share::reset_speed(&mut self.driver.session_mut());
         }
         if let Err(error) = playing.show(&mut self.driver.session_mut()) {
             state.problem = Some(error.message);
@@ -246,15 +269,6 @@ impl Challenges {
         self.show(&mut state);
         drop(state);
         self.driver.redraw();
-    }
-
-    /// Leads from the challenge's own screen to the playground, or back.
-    pub fn switch_screen(&self) {
-        self.focus.set(Some("challenge-title"));
-        self.change(|open| {
-            open.is_in_playground ^= true;
-            Ok(())
-        });
     }
 
     pub fn move_focus(&self) {
@@ -349,7 +363,7 @@ impl Challenges {
     /// Opens a file that was dropped onto the page, or written in the editor. It waits for the list.
     pub fn take_file(self: &Rc<Self>) {
         if !self.state.borrow().listed.is_empty()
-            && let Some((origin, text)) = Lessons::of(&self.driver).take_challenge()
+            && let Some((origin, text)) = Handover::of(&self.driver).challenge.take()
         {
             let this = Rc::clone(self);
             spawn_local(async move {

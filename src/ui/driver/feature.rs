@@ -42,7 +42,7 @@ pub trait Feature: Any {
         None
     }
 
-    /// Whether a tab shows a lesson or challenge of this feature. The next three methods are called only then.
+    /// Whether a tab shows a lesson or challenge of this feature. The next five methods are called only then.
     fn is_open_in(&self, _: Tab) -> bool {
         false
     }
@@ -51,6 +51,14 @@ pub trait Feature: Any {
     fn has_own_screen(&self) -> bool {
         false
     }
+
+    /// The title of the lesson or challenge.
+    fn title(&self) -> Option<String> {
+        None
+    }
+
+    /// Leads from its own screen to the playground, or back.
+    fn switch_screen(self: Rc<Self>) {}
 
     fn take_cue(self: Rc<Self>, _: Cue) {}
 

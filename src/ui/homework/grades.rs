@@ -7,6 +7,7 @@ use yew::prelude::*;
 
 use super::fields::{back, files, on, problem, use_homework};
 use super::state::Homework;
+use crate::browser::driver::Handle;
 use crate::browser::lessons::markdown;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
@@ -95,7 +96,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
                 <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run.") }</p>
                 if book.assignment.any_answer { <p class="hint">{ text!("(✓) incorrect, but any answer earns the point.") }</p> }
                 <div><button type="button" id="save-grades" class="primary" onclick={save}>{ text!("Export CSV") }</button></div>
-                { wrong_answers(book) }
+                { wrong_answers(book, &homework.driver) }
             }
         </>
     }
@@ -135,13 +136,13 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
     }
 }
 
-fn wrong_answers(book: &Gradebook) -> Html {
+fn wrong_answers(book: &Gradebook, driver: &Handle) -> Html {
     let all = book.wrong_answers();
     html! {
         if !all.is_empty() {
             <h4>{ text!("Most frequent wrong answers") }</h4>
             <ul id="wrong-answers" class="unmarked">
-                { for all.iter().map(|it| html! { <li>{ markdown(&it.question) }<b>{ format!("{} × {}", it.count, it.answer) }</b></li> }) }
+                { for all.iter().map(|it| html! { <li>{ markdown(&it.question, driver) }<b>{ format!("{} × {}", it.count, it.answer) }</b></li> }) }
             </ul>
         }
     }

@@ -26,6 +26,9 @@
 //! In a frame, the page moves only while it is visible, and never takes the focus. It leaves the
 //! mouse wheel to the host page until the reader clicks into it.
 
+pub mod controls;
+mod height;
+
 use std::cell::{Cell, RefCell};
 use std::rc::Rc;
 
@@ -43,6 +46,8 @@ use ringscope_page::host as message;
 use ringscope_page::lessons::GoalNews;
 use ringscope_page::session::Response;
 use wasm_bindgen::closure::Closure;
+
+pub use height::NEW_CONTENT;
 
 /// Delay between a change and the state message, in milliseconds. Changes in between share one
 /// message.
@@ -89,8 +94,8 @@ impl Host {
         on_change(move |is_seen| handle.set_seen(is_seen));
         leave_wheel_to_others();
         hand_on_clicker();
-        if platform::is_root_marked("data-embed") {
-            platform::on_frame_height(|height| post(&message::resize(height)));
+        if controls::is_embedded() {
+            height::watch(|height| post(&message::resize(height)));
         }
         post(&message::ready());
         Some(host)

@@ -10,21 +10,16 @@ use ringscope_page::lessons::progress::Asking;
 use ringscope_page::session::Cue;
 
 impl Lessons {
-    pub(super) fn change_answer(self: &Rc<Self>, change: &dyn Fn(&mut LessonProgress)) {
-        self.change(|lessons| {
-            lessons.open.iter_mut().for_each(change);
-            self.keep(lessons);
-        });
-    }
-
     pub(super) fn confirm_answer(self: &Rc<Self>) {
         self.change(|lessons| {
-            let answer = lessons.open.as_mut().and_then(LessonProgress::confirm);
+            let open = lessons.open.as_mut();
+            let answer = open.and_then(|it| it.confirm(&mut self.driver.session_mut()));
+            self.keep(lessons, answer.as_ref().map(|(question, _)| *question));
             if let (Some(answer), Some(task)) = (answer, &lessons.task) {
                 task.on_answer.emit(answer);
             }
-            self.keep(lessons);
         });
+        self.show_commands();
     }
 
     /// Chooses a node as an answer. Returns false if no question asks for it.
@@ -37,7 +32,7 @@ impl Lessons {
         let is_asked =
             self.is_here() && self.state(|lessons| lessons.open.as_ref().is_some_and(asks));
         if is_asked {
-            self.change_answer(&|open| open.pick(&node.to_string()));
+            self.change_open(&|open, _| open.pick(&node.to_string()));
         }
         is_asked
     }

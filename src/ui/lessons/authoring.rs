@@ -2,7 +2,9 @@
 
 use std::rc::Rc;
 
+use super::Handover;
 use super::state::Lessons;
+use crate::browser::driver::Feature;
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
 use crate::lab::challenge::File;
@@ -18,7 +20,7 @@ use ringscope_page::storage::TextStorage;
 part!(CHECK: fn(&Lesson) -> Check = Check::of, in editor);
 
 /// The file name of a draft.
-const DRAFT: &str = "draft.md";
+pub(super) const DRAFT: &str = "draft.md";
 /// Storage key of the draft.
 const DRAFT_KEY: &str = "ringscope/lesson-draft";
 
@@ -26,13 +28,7 @@ impl Lessons {
     /// Opens the editor with the text of the lesson opened last, or with the user's draft.
     pub fn write_lesson(self: &Rc<Self>, is_opened: bool) {
         let text = self.state(|lessons| lessons.text.clone().filter(|_| is_opened));
-        self.state.borrow_mut().wants_to_edit = text;
-        self.driver.open(Destination::LessonEditor);
-    }
-
-    /// Returns the initial text of the editor, once.
-    pub fn take_text_to_edit(&self) -> Option<Rc<str>> {
-        self.state.borrow_mut().wants_to_edit.take()
+        Handover::of(&self.driver).edit(text.as_deref());
     }
 
     /// Returns the reader's draft, if there is one.
@@ -48,27 +44,10 @@ impl Lessons {
         self.state.borrow_mut().unsaved_draft = (!is_stored).then(|| text.to_owned());
     }
 
-    /// Opens the editor with a text.
-    pub fn edit(&self, text: &str) {
-        self.state.borrow_mut().wants_to_edit = Some(text.into());
-        self.driver.open(Destination::LessonEditor);
-    }
-
-    /// Opens the tab of challenges, which takes the file once its code has loaded.
-    pub(super) fn pass_on_challenge(&self, name: &str, text: &str) {
-        self.state.borrow_mut().challenge = Some((Origin::File(name.to_owned()), text.to_owned()));
-        self.driver.open(Destination::Tab(lessons::CHALLENGES));
-        self.driver.redraw();
-    }
-
-    pub fn take_challenge(&self) -> Option<(Origin, String)> {
-        self.state.borrow_mut().challenge.take()
-    }
-
     /// Opens a draft as its readers will see it.
     pub fn try_lesson(self: &Rc<Self>, text: &str) {
         if File::is_in(text) {
-            return self.pass_on_challenge(DRAFT, text);
+            return Handover::of(&self.driver).play(DRAFT, text);
         }
         let (this, text) = (Rc::clone(self), text.to_owned());
         wasm_bindgen_futures::spawn_local(async move {

@@ -4,6 +4,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::Handover;
 use super::claims::Claims;
 use super::on;
 use super::preview::preview;
@@ -29,8 +30,8 @@ const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"
 /// Returns the text that the editor opens with, and the reader's own draft if that is another one.
 fn initial_texts(lessons: &Lessons) -> (String, Option<String>) {
     let own = lessons.draft();
-    match lessons.take_text_to_edit() {
-        Some(text) => (text.to_string(), own.filter(|own| **own != *text && own != EXAMPLE)),
+    match Handover::of(&lessons.driver).to_edit.take() {
+        Some(text) => (text.clone(), own.filter(|own| *own != text && own != EXAMPLE)),
         None => (own.unwrap_or_else(|| EXAMPLE.to_owned()), None),
     }
 }

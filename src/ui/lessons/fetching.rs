@@ -4,8 +4,10 @@ use std::rc::Rc;
 
 use gloo::file::File;
 
-use super::place::{lesson_of_entry, saved_place};
+use super::Handover;
+use super::place::{lesson_of_entry, place_in_tab};
 use super::state::Lessons;
+use crate::browser::driver::Feature;
 use crate::browser::platform;
 use crate::files::text_of;
 use crate::lab::challenge;
@@ -61,7 +63,7 @@ impl Lessons {
     /// Opens the lesson of the current entry in the browser's history, at the reader's saved place. The
     /// panel shows any errors.
     pub(super) async fn open_entry(self: Rc<Self>, name: String) {
-        let place = saved_place(&name);
+        let place = place_in_tab(&name);
         let loaded = match place.as_ref().and_then(|place| place.file.clone()) {
             Some(text) => Ok((Origin::File(name.clone()), text)),
             None if platform::entry_note().is_some() => {
@@ -106,7 +108,9 @@ impl Lessons {
         };
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
         match bytes.and_then(|bytes| text_of(&bytes).ok()) {
-            Some(text) if challenge::File::is_in(&text) => self.pass_on_challenge(&name, &text),
+            Some(text) if challenge::File::is_in(&text) => {
+                Handover::of(&self.driver).play(&name, &text)
+            }
             Some(text) => self.begin_lesson(Origin::File(name), &text).await,
             None => self.show_error(LessonError::new(
                 &name,

@@ -1,4 +1,5 @@
-//! Moves the focus in the panel: to a new step, and on from a button that disappears.
+//! Leads the reader through a lesson: scrolls to what is new, and moves the focus to a new step, and on
+//! from a button that disappears.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -18,42 +19,56 @@ const HEADINGS: [&str; 2] = ["lesson-title", "lesson-list-title"];
 
 /// The element with the parts of the current step.
 const STEP: &str = "lesson-step";
-/// The room above and below a step that is scrolled into view, in CSS pixels.
-const MARGIN: f64 = 6.0;
+/// The room below what is scrolled into view, in CSS pixels.
+const MARGIN: f64 = 10.0;
+/// What the reader should see next in a step: the first of these that is there.
+const NEWS: [&str; 3] = [".why", ".tries :is(.is-next, .is-going)", ".goal .because"];
 
-/// Moves the focus to an element. A step is scrolled into view.
+/// Moves the focus to an element. A new step begins at its top.
 pub fn move_to(id: &str) {
-    if id != STEP {
-        return platform::focus(id);
+    if HEADINGS.contains(&id) || id == STEP {
+        platform::find("#panel-lessons .lesson").inspect(|area| area.set_scroll_top(0));
     }
-    platform::focus_in_place(id);
-    reveal_step();
+    match id {
+        STEP => {
+            platform::focus_in_place(id);
+            platform::find(".lesson .lesson-steps").inspect(|it| platform::scroll_into_view(it));
+        }
+        "step-next" => platform::focus_in_place(id),
+        _ => platform::focus(id),
+    }
 }
 
-/// Scrolls to show as much of the step as fits, from its start.
-pub fn reveal_step() {
-    let step = platform::document().get_element_by_id(STEP);
-    let Some((area, step)) = step.and_then(|step| Some((step.parent_element()?, step))) else {
-        return;
-    };
-    area.set_scroll_top(0);
-    let (visible, step) = (area.get_bounding_client_rect(), step.get_bounding_client_rect());
-    let hidden = step.bottom() + MARGIN - visible.bottom();
-    area.set_scroll_top(
-        (hidden.min(step.top() - MARGIN - visible.top()) / platform::scale_of(&area)) as i32,
-    );
+/// Scrolls the page to the picture, if that is out of view.
+pub fn reveal_picture() {
+    platform::find(".ring-pane").inspect(|it| platform::scroll_into_view(it));
 }
 
-/// Scrolls to the next button of the step.
-pub fn reveal_next_button() {
-    let Ok(Some(next)) = platform::document().query_selector(".tries .is-next") else {
-        return;
-    };
-    let Ok(Some(area)) = next.closest(".lesson") else { return };
-    let [end, visible] = [&next, &area].map(|it| it.get_bounding_client_rect().bottom());
-    area.set_scroll_top(
-        area.scroll_top() + ((end + MARGIN - visible).max(0.0) / platform::scale_of(&area)) as i32,
-    );
+/// Scrolls the step to what has appeared in it. The page itself does not scroll, so the picture stays in view.
+#[hook]
+pub fn use_news() {
+    let last = use_mut_ref(|| (None::<Element>, None::<Element>));
+    use_effect(move || {
+        let [first, news] = [platform::find("#lesson-step .part"), newest()];
+        let before = last.replace((first.clone(), news.clone()));
+        // A new step is read from its top.
+        if let Some(news) = news.filter(|news| before.0 == first && before.1.as_ref() != Some(news))
+        {
+            reveal(&news);
+        }
+    });
+}
+
+fn newest() -> Option<Element> {
+    NEWS.iter().find_map(|it| platform::find(&format!("#lesson-step {it}")))
+}
+
+/// Scrolls down until the end of an element is visible, but not past its start.
+fn reveal(element: &Element) {
+    let Ok(Some(area)) = element.closest(".lesson") else { return };
+    let (inner, outer) = (element.get_bounding_client_rect(), area.get_bounding_client_rect());
+    let way = (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - outer.top()).max(0.0);
+    area.set_scroll_top(area.scroll_top() + (way / platform::scale_of(&area)) as i32);
 }
 
 #[hook]

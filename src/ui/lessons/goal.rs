@@ -3,68 +3,78 @@
 use yew::prelude::*;
 
 use super::on;
-use super::prose::{with_events, words};
+use super::prose::{with_events, with_terms};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
+use crate::browser::widgets::terms::Terms;
 use ringscope_page::lessons::progress::Point;
 use ringscope_page::lessons::{LessonProgress, Shown};
 use ringscope_page::text;
 
-pub fn goal(open: &LessonProgress, number: usize, driver: &Handle) -> Html {
-    let view = &open.sheet.goals[number];
+/// The task of a goal, with its state.
+pub fn aim(open: &LessonProgress, number: usize, terms: &Terms) -> Html {
     let (mark, state, class) = match &open.goals[number] {
         Shown::Open => ("○", text!("not reached yet"), ""),
         Shown::Reached(_) => ("✓", text!("reached"), "is-reached"),
         Shown::Spoiled(..) => ("✗", text!("no longer possible"), "is-spoiled"),
     };
-    let explanation = match &open.goals[number] {
-        Shown::Open if open.has_used_all_buttons(&Lessons::of(driver).driver.session()) => html! {
+    html! {
+        <p class={classes!("aim", class)}>
+            <span aria-hidden="true">{ mark }</span>
+            <b>{ text!("Goal") }<span class="aloud">{ ", " }{ state }</span>{ ": " }</b>
+            { with_terms(&open.sheet.goals[number].words, terms) }
+        </p>
+    }
+}
+
+pub fn goal(open: &LessonProgress, number: usize, terms: &Terms, driver: &Handle) -> Html {
+    let (view, aim) = (&open.sheet.goals[number], aim(open, number, terms));
+    let class = match &open.goals[number] {
+        Shown::Open => "",
+        Shown::Reached(_) => "is-reached",
+        Shown::Spoiled(..) => "is-spoiled",
+    };
+    let restart = |why: &'static str| {
+        html! {
             <p class="because" role="status">
-                { text!("The order of the actions matters.") }{ " " }
-                <button type="button" class="link" onclick={on(driver, Lessons::restart_step)}>
-                    { text!("Restart this step") }
-                </button>
+                { why }{ " " }
+                <button type="button" class="link" onclick={on(driver, Lessons::restart_step)}>{ text!("Restart this step") }</button>
             </p>
-        },
+        }
+    };
+    let explanation = match &open.goals[number] {
+        Shown::Open if open.has_used_all_buttons(&Lessons::of(driver).driver.session()) => {
+            restart(text!("The order of the actions matters."))
+        }
         Shown::Open if open.kept.goals[number] => {
             html! { <p class="hint">{ text!("You reached this goal earlier.") }</p> }
         }
         Shown::Open => Html::default(),
         Shown::Reached(points) => {
-            let event = |at: usize| points.get(at).map_or(Html::default(), |it| link(it, driver));
-            html! { <p class="because">{ with_events(&view.because, &event) }</p> }
+            let event = |at: usize| link(open, points, at, driver);
+            html! { <p class="because">{ with_events(&view.because, &event, Some(terms)) }</p> }
         }
         Shown::Spoiled(spoil, point) => {
             let event = |at: usize| match at == *spoil {
-                true => link(point, driver),
+                true => link(open, std::slice::from_ref(point), 0, driver),
                 false => Html::default(),
             };
             html! {
                 <>
-                    <p class="because">{ with_events(&view.instead, &event) }</p>
-                    <p class="hint">{ text!("Go back to before this event, or restart the lesson.") }</p>
+                    <p class="because">{ with_events(&view.instead, &event, Some(terms)) }</p>
+                    { restart(text!("The goal can no longer be reached.")) }
                 </>
             }
         }
     };
-    html! {
-        <section class={classes!("goal", class)} id={format!("goal-{}", number + 1)}>
-            <p class="kicker">
-                <span aria-hidden="true">{ mark }{ " " }</span>
-                { text!("Goal {number}", number = number + 1) }
-                <span class="standing">{ " · " }{ state }</span>
-            </p>
-            <p class="aim">{ words(&view.words) }</p>
-            { explanation }
-        </section>
-    }
+    html! { <section class={classes!("goal", class)} id={format!("goal-{}", number + 1)}>{ aim }{ explanation }</section> }
 }
 
-/// Shows the time of an event, as a link that jumps there.
-pub fn link(point: &Point, driver: &Handle) -> Html {
-    let to = point.clone();
+/// Shows the time of one of a goal's events, as a link that jumps there.
+pub fn link(open: &LessonProgress, points: &[Point], at: usize, driver: &Handle) -> Html {
+    let Some(point) = points.get(at).cloned() else { return Html::default() };
+    let (time, title) = (open.time_of(&point, points), point.words.clone());
     html! {
-        <button type="button" class="link event" title={point.words.clone()}
-            onclick={on(driver, move |it| it.go_to(&to))}>{ text::number(format!("{:#}", point.at)) }</button>
+        <button type="button" class="link event" {title} onclick={on(driver, move |it| it.go_to(&point))}>{ time }</button>
     }
 }

@@ -22,6 +22,7 @@ pub fn lines(open: &LessonProgress, group: usize, kicker: &'static str, driver: 
                     <code>{ line.text.clone() }</code>
                     <span class="aloud">{ aloud }</span>
                 </button>
+                if let Some(why) = &line.refusal { <p class="caption">{ why.clone() }</p> }
                 if let LineState::Done(output) | LineState::Failed(output) = &line.state {
                     if !output.is_empty() { <pre tabindex="0">{ output.clone() }</pre> }
                 }
@@ -79,39 +80,33 @@ pub fn buttons(open: &LessonProgress, group: usize, driver: &Handle) -> Html {
 fn button(open: &LessonProgress, group: usize, button: &Button, driver: &Handle) -> Html {
     let state = open.state_of(group, button);
     let (mark, aloud, class) = look(state);
-    let is_busy = matches!(state, LineState::Waits | LineState::Going);
-    let is_next = !open.is_busy() && open.next_button() == Some((group, button));
+    let is_next = open.due_button() == Some((group, button));
     let lines = &open.groups[group][button.lines.clone()];
     let commands: Vec<&str> = lines.iter().map(|line| &*line.text).collect();
+    let problem = match state {
+        LineState::Failed(why) => Some(why),
+        _ => lines.iter().find_map(|line| line.refusal.as_ref()),
+    };
     let range = button.lines.clone();
-    let onclick = on(driver, move |it| match is_busy {
-        true => it.hurry_lesson(),
-        false => it.carry_out(group, range.clone()),
-    });
-    let hurry = is_busy.then_some("hurry");
-    let title = is_busy.then(|| text!("Skip animation"));
+    let onclick = on(driver, move |it| it.carry_out(group, range.clone()));
     let mark = html! { <span class="state" aria-hidden="true">{ mark }</span> };
+    let aloud = html! { <span class="aloud">{ aloud }</span> };
     html! {
         <li class={classes!(class, button.is_turn.then_some("turn"), is_next.then_some("is-next"))}>
             if button.is_turn {
                 <div>
-                    { mark }<b>{ text!("Your turn") }</b><span class="aloud">{ aloud }</span>
-                    <button type="button" class={classes!("link", hurry)} {onclick}>
-                        { match state {
-                            _ if is_busy => text!("Skip animation"),
-                            LineState::Done(_) => text!("Do it again"),
-                            _ => text!("Do it for me"),
-                        } }
-                    </button>
+                    { mark }
+                    <p><b>{ text!("Your turn") }{ ": " }</b>{ button.words.clone() }{ aloud }</p>
+                    // The button below the step does this for a turn that later steps build on.
+                    if is_next && open.next_commands().is_none() {
+                        <button type="button" class="link" {onclick}>{ text!("Do it for me") }</button>
+                    }
                 </div>
-                <p>{ button.words.clone() }</p>
             } else {
-                <button type="button" class={hurry} {title} {onclick}>
-                    { mark }<b>{ button.words.clone() }</b><span class="aloud">{ aloud }</span>
-                </button>
+                <button type="button" {onclick}>{ mark }<span>{ button.words.clone() }{ aloud }</span></button>
             }
             <code>{ commands.join("\n") }</code>
-            if let LineState::Failed(why) = state { <p class="hint">{ why.clone() }</p> }
+            if let Some(why) = problem { <p class="hint">{ why.clone() }</p> }
         </li>
     }
 }

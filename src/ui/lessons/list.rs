@@ -169,7 +169,7 @@ pub fn CustomLesson(driver: &Handle) -> Html {
 
 /// A button that leads back to the list.
 pub fn back(lessons: &LessonsState, driver: &Handle) -> Html {
-    let label = if lessons.task.is_some() { text!("All tasks") } else { text!("All lessons") };
+    let label = super::head::back_label(lessons);
     html! {
         <button type="button" class="link back" id="all-lessons"
             onclick={on(driver, Lessons::leave_lesson)}>{ "← " }{ label }</button>

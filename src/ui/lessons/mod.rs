@@ -1,4 +1,5 @@
-//! The place Learn: lessons, and their editor.
+//! The place Learn: the list of lessons, the open one on a screen of its own or in the playground, and
+//! the editor.
 
 mod answering;
 mod authoring;
@@ -7,11 +8,15 @@ mod editor;
 mod endpoint;
 mod fetching;
 mod focus;
+mod foot;
 mod goal;
+mod handover;
+mod head;
 mod lesson;
 mod lines;
 mod list;
 mod panel;
+mod picture;
 mod place;
 mod preview;
 mod prose;
@@ -20,16 +25,17 @@ mod state;
 
 use yew::prelude::*;
 
+pub use handover::Handover;
 pub use list::open_tab;
 pub use prose::markdown;
 pub use state::Lessons;
 
 use super::driver::{Feature, Handle};
 use super::platform::parts::{Later, part};
-use super::widgets::Draw;
+use super::widgets::{Draw, Fill, PanelProps, Slot};
 use crate::base::Result;
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::progress::Recorder;
+use ringscope_page::lessons::progress::{Recorder, needs_playground};
 use ringscope_page::lessons::{Origin, StoredProgress};
 use std::rc::Rc;
 
@@ -39,6 +45,27 @@ part!(
     OPEN: fn(&Handle) -> Later<()> = |driver| Box::pin(Lessons::of(driver).open_from_address()),
     in lessons
 );
+
+part!(SLOTS: Fill = fill, in lessons);
+
+/// Draws nothing until the code has loaded.
+pub fn draw(slot: Slot, props: &PanelProps) -> Html {
+    SLOTS.get().map(|fill| fill(slot, props)).unwrap_or_default()
+}
+
+fn fill(slot: Slot, props: &PanelProps) -> Html {
+    Lessons::of(&props.driver).state(|lessons| {
+        let Some(open) = &lessons.open else { return Html::default() };
+        match slot {
+            Slot::Header => head::header(lessons, open, &props.driver),
+            Slot::Menu => head::menu(lessons, open, &props.driver),
+            Slot::Moves(room) => picture::node_menu(lessons, open, room, props),
+            Slot::Board => picture::view(open, props),
+            Slot::Strip => picture::swap_button(open, props),
+            Slot::Drawer => lesson::reminder(open, &props.driver),
+        }
+    })
+}
 
 /// Opens the lesson that the address names, before the page is drawn. If the code cannot be fetched,
 /// the tab says so.
@@ -74,6 +101,12 @@ impl Lessons {
         self.put_aside();
         self.state.borrow_mut().task = Some(task);
         self.begin_lesson(origin, text).await;
-        self.change(|lessons| lessons.focus = Some("lesson-title".to_owned()));
+        self.change(|lessons| {
+            // The assignment keeps answers and goals, which tell the step.
+            if let Some(open) = lessons.open.as_mut().filter(|it| !needs_playground(&it.lesson)) {
+                open.skip_finished_steps(&mut self.driver.session_mut());
+            }
+            lessons.focus = Some("lesson-title".to_owned());
+        });
     }
 }

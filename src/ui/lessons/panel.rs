@@ -9,6 +9,8 @@ use super::state::{Lessons, LessonsState};
 use super::{endpoint, lesson, list, on};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::terms::glossary;
+use crate::browser::{host, platform};
 use ringscope_page::lessons::{GoalNews, LessonError, Origin};
 use ringscope_page::text;
 
@@ -20,15 +22,14 @@ pub fn LessonsPanel(props: &PanelProps) -> Html {
     let (opening, listing) = (lessons.clone(), lessons.clone());
     use_effect_with((), move |()| wasm_bindgen_futures::spawn_local(opening.open_from_address()));
     use_effect_with(props.is_hidden, move |is_hidden| {
-        if !is_hidden {
-            listing.list_lessons();
-        }
+        if *is_hidden { listing.give_way() } else { listing.list_lessons() }
     });
     if props.is_hidden {
         return Html::default();
     }
     let is_here = lessons.is_here();
     let is_listed = lessons.state(|state| state.open.is_none() && state.trouble.is_none());
+    let terms = if is_listed { 0 } else { glossary(driver).0.len() };
     let (aloud, revision) =
         lessons.state(|state| (state.news.as_ref().map(announcement), state.revision));
     html! {
@@ -37,7 +38,7 @@ pub fn LessonsPanel(props: &PanelProps) -> Html {
             if is_listed && view.live.is_some() {
                 { endpoint::endpoint(props) }
             }
-            <Contents driver={driver.clone()} {revision} {is_here} />
+            <Contents driver={driver.clone()} {revision} {is_here} {terms} />
         </>
     }
 }
@@ -58,14 +59,17 @@ fn Contents(
     revision: u32,
     /// Whether the page shows the lesson's cluster.
     is_here: bool,
+    /// The size of the glossary, which arrives later.
+    terms: usize,
 ) -> Html {
     let lessons = Lessons::of(driver);
-    use_effect_with((revision, is_here), move |_| {
+    focus::use_news();
+    use_effect_with((revision, is_here, terms), move |_| {
         lessons.show_step_view();
         if let Some(id) = lessons.lesson_focus() {
             focus::move_to(&id);
         }
-        focus::reveal_next_button();
+        platform::tell(host::NEW_CONTENT);
     });
     Lessons::of(driver).state(|lessons| {
         let body = match (&lessons.trouble, &lessons.open) {

@@ -1,8 +1,10 @@
-//! The reader's place across Reload, Back and Forward.
+//! The reader's place across Reload, Back and Forward, and from visit to visit.
 //!
 //! Each lesson that the reader opens gets an entry in the browser's history, with `?lesson=` in its
 //! address. A lesson that is left stays in memory, and its place is also saved in the storage of the tab,
-//! for a reload. Frames do neither: their history and storage are shared with the host page.
+//! for a reload. Frames do neither: their history and that storage are shared with the host page.
+//!
+//! For a later visit, localStorage has the place of the tab or frame that has come furthest.
 
 use std::rc::Rc;
 
@@ -40,8 +42,8 @@ pub(super) fn listen(driver: &Handle) -> [EventListener; 2] {
     ]
 }
 
-/// Returns the place that was saved for a lesson.
-pub(super) fn saved_place(name: &str) -> Option<SavedPlace> {
+/// Returns the place that this tab has saved for a lesson.
+pub(super) fn place_in_tab(name: &str) -> Option<SavedPlace> {
     let (storage, key) = platform::tab_entry(KEY_PREFIX, &format!("?{name}"))?;
     SavedPlace::parse(&storage.get_item(&key).ok()??)
 }
@@ -57,6 +59,30 @@ fn store(name: &str, mut place: SavedPlace) {
 }
 
 impl Lessons {
+    /// Saves the place once the reader has moved on and nothing runs, because a phone can close a tab
+    /// without any event.
+    pub(super) fn follow_place(&self) {
+        let lessons = self.state.borrow();
+        let session = self.driver.session();
+        let Some(open) = lessons.open.as_ref().filter(|it| !it.is_busy() && session.is_line_over())
+        else {
+            return;
+        };
+        let now = (session.cluster(), open.step, session.transcript.next_number());
+        let before = self.followed.replace(now);
+        if before != now && before.0 == now.0 && open.is_here(&session) {
+            let this = Self::of(&self.driver);
+            wasm_bindgen_futures::spawn_local(async move {
+                // Without this code, the place has the step, and says that the run is lost.
+                let _ = share::RUNS.load().await;
+                let is_at_rest = this.driver.session().is_line_over();
+                if is_at_rest && this.state(|it| it.open.as_ref().is_some_and(|it| !it.is_busy())) {
+                    this.save_place();
+                }
+            });
+        }
+    }
+
     /// Saves the place in the open lesson, and the reader's own cluster if the page shows that.
     pub(super) fn save_place(&self) {
         let mut lessons = self.state.borrow_mut();
@@ -74,8 +100,10 @@ impl Lessons {
         if let Some(work) = work.filter(|_| !place.was_here) {
             (work.keep)(&self.driver);
         }
+        let stored = place.write(&mut **self.storage.borrow_mut(), open.origin.name());
         store(open.origin.name(), place);
-        self.keep(&lessons);
+        self.keep(&lessons, None);
+        lessons.is_storage_full.update(|is_full| is_full || stored.is_err());
         lessons.revision += 1;
         // The browser may show this page again without loading it.
         self.driver.redraw_soon();
@@ -155,6 +183,7 @@ impl Lessons {
         place: &SavedPlace,
         replay: Result<share::Replayer, Error>,
     ) -> Result<(), Error> {
+        self.put_aside();
         let kept = self.kept(origin.name());
         self.leave_own_cluster();
         let replay = |session: &mut PageSession| replay.as_ref().map_err(Error::clone)?(session);
@@ -168,12 +197,13 @@ impl Lessons {
         Ok(())
     }
 
-    /// Notes and saves the reader's own cluster, before a lesson replaces it.
+    /// Notes and saves the reader's own cluster, before a lesson replaces it and begins at its own speed.
     pub(super) fn leave_own_cluster(&self) {
         let cluster = self.driver.session().cluster();
         if self.state(|lessons| !lessons.clusters.contains(&cluster)) {
             self.state.borrow_mut().own = Some(share::OwnCluster::leave(&self.driver));
         }
+        share::reset_speed(&mut self.driver.session_mut());
     }
 
     /// Switches to the reader's own cluster, if the page shows that of a lesson.

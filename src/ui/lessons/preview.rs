@@ -89,7 +89,7 @@ fn goal(sheet: &LessonView, number: usize, check: Option<&Check>) -> Html {
         <div class="goal">
             <p class="kicker">{ text!("Goal {number}", number = number + 1) }{ " · " }{ state }</p>
             <p class="aim">{ words(&view.words) }</p>
-            <p class="because">{ with_events(&view.because, &event) }</p>
+            <p class="because">{ with_events(&view.because, &event, None) }</p>
         </div>
     }
 }

@@ -9,9 +9,10 @@ use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
 use crate::browser::side_by_side;
+use crate::browser::widgets::{self, terms::Terms};
 use crate::lab::Anomaly;
 use ringscope_page::lessons::formula::mathml;
-use ringscope_page::lessons::prose::{self, Passage, RingPlace, Span};
+use ringscope_page::lessons::prose::{self, Document, Passage, RingPlace, Span};
 use ringscope_page::lessons::{LessonProgress, Shown};
 use ringscope_page::text;
 use ringscope_page::views::side_by_side::PROTOCOLS_LINK;
@@ -28,6 +29,8 @@ pub struct Marks<'a> {
     pub search: &'a dyn Fn(Anomaly, Html) -> Html,
     /// Shows words that open Dynamo beside DynamoDB.
     pub protocols: &'a dyn Fn(Html) -> Html,
+    /// None where a term could not be clicked, as in a link or an answer.
+    pub terms: Option<&'a Terms>,
 }
 
 /// Omits events, and shows references to the ring and searches as plain words.
@@ -36,6 +39,7 @@ const PLAIN: Marks<'_> = Marks {
     spot: &|_, words| words,
     search: &|_, words| words,
     protocols: &|words| words,
+    terms: None,
 };
 
 /// Shows a text without references to events.
@@ -43,24 +47,33 @@ pub fn words(spans: &[Span]) -> Html {
     marked(spans, &PLAIN)
 }
 
+/// The same with its terms.
+pub fn with_terms(spans: &[Span], terms: &Terms) -> Html {
+    marked(spans, &Marks { terms: Some(terms), ..PLAIN })
+}
+
 /// Shows a text; `event` shows an event by its number.
-pub fn with_events(spans: &[Span], event: &dyn Fn(usize) -> Html) -> Html {
-    marked(spans, &Marks { event, ..PLAIN })
+pub fn with_events(spans: &[Span], event: &dyn Fn(usize) -> Html, terms: Option<&Terms>) -> Html {
+    marked(spans, &Marks { event, terms, ..PLAIN })
 }
 
 fn marked(spans: &[Span], marks: &Marks<'_>) -> Html {
+    let label = |words: &[Span]| marked(words, &Marks { terms: None, ..*marks });
     let to_html = |span: &Span| match span {
-        Span::Text(text) => Html::from(text.clone()),
+        Span::Text(text) => marks.terms.map_or_else(|| text.clone().into(), |it| it.find_in(text)),
+        Span::Term { name, words } => {
+            marks.terms.map_or_else(|| label(words), |it| it.named(name, label(words)))
+        }
         Span::Code(code) => html! { <code>{ code.clone() }</code> },
         Span::Emphasis(inner) => html! { <em>{ marked(inner, marks) }</em> },
         Span::Strong(inner) => html! { <strong>{ marked(inner, marks) }</strong> },
-        Span::Link { to, words } if to == PROTOCOLS_LINK => (marks.protocols)(marked(words, marks)),
+        Span::Link { to, words } if to == PROTOCOLS_LINK => (marks.protocols)(label(words)),
         Span::Link { to, words } => html! {
-            <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ marked(words, marks) }</a>
+            <a href={to.clone()} target="_blank" rel="noopener noreferrer">{ label(words) }</a>
         },
         Span::Event(number) => (marks.event)(*number),
-        Span::Spot { of, words } => (marks.spot)(of, marked(words, marks)),
-        Span::Search { anomaly, words } => (marks.search)(*anomaly, marked(words, marks)),
+        Span::Spot { of, words } => (marks.spot)(of, label(words)),
+        Span::Search { anomaly, words } => (marks.search)(*anomaly, label(words)),
         Span::Image { address, description } => html! {
             <img referrerpolicy="no-referrer" src={address.clone()} alt={description.clone()} />
         },
@@ -78,18 +91,31 @@ pub fn passages(passages: &[Passage]) -> Html {
     marked_passages(passages, &PLAIN)
 }
 
-/// The same for a text that was not parsed yet.
-pub fn markdown(text: &str) -> Html {
-    passages(&prose::passages(text, &[]))
+part!(pub LIBRARY: fn() = prose::install_library, in markdown);
+
+/// The same for a text that was not parsed yet, with its terms.
+pub fn markdown(text: &str, driver: &Handle) -> Html {
+    LIBRARY.get().into_iter().for_each(|install| install());
+    let document = Document::new("", "");
+    let passages = document.passages(text, &[]);
+    if document.awaits_library() && !LIBRARY.has_failed() {
+        widgets::fetch(&LIBRARY, driver);
+    }
+    marked_passages(&passages, &Marks { terms: Some(&Terms::new(driver)), ..PLAIN })
 }
 
 /// Shows prose of the open lesson. Events that have happened are links to their time, references to
 /// the ring show the place when clicked, and searches open the tab Find.
-pub fn live_passages(passages: &[Passage], open: &LessonProgress, driver: &Handle) -> Html {
+pub fn live_passages(
+    passages: &[Passage],
+    open: &LessonProgress,
+    terms: &Terms,
+    driver: &Handle,
+) -> Html {
     let event = |number: usize| {
         let (goal, at) = open.sheet.events[number];
         match &open.goals[goal] {
-            Shown::Reached(points) => points.get(at).map_or(Html::default(), |at| link(at, driver)),
+            Shown::Reached(points) => link(open, points, at, driver),
             _ => html! { <span title={text!("This has not happened yet.")}>{ "…" }</span> },
         }
     };
@@ -105,7 +131,13 @@ pub fn live_passages(passages: &[Passage], open: &LessonProgress, driver: &Handl
     let protocols = |words: Html| html! { <side_by_side::Link {words} driver={driver.clone()} /> };
     marked_passages(
         passages,
-        &Marks { event: &event, spot: &spot, search: &search, protocols: &protocols },
+        &Marks {
+            event: &event,
+            spot: &spot,
+            search: &search,
+            protocols: &protocols,
+            terms: Some(terms),
+        },
     )
 }
 

@@ -1,83 +1,87 @@
-//! A question that asks for a prediction. The reader confirms the answer with a button, because the
-//! arrow keys select each answer that they pass: that alone must not reveal the result.
+//! A question that asks for a prediction, and the verdict on its answer. The button below the step confirms
+//! the answer, because the arrow keys select each answer that they pass.
 
 use yew::prelude::*;
-use yew_autoprops::autoprops;
 
-use super::on;
-use super::prose::words;
+use super::prose::{with_terms, words};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
-use crate::browser::platform;
 use crate::browser::widgets::fields::typed_value;
+use crate::browser::widgets::terms::Terms;
+use crate::browser::widgets::with_nodes;
 use crate::lesson::Expected;
 use ringscope_page::lessons::LessonProgress;
 use ringscope_page::lessons::view::Prediction;
 use ringscope_page::text;
 
-/// Shows the question of the current step.
-pub fn question(open: &LessonProgress, number: usize, driver: &Handle) -> Html {
-    let (question, is_open) = (&open.sheet.questions[number], open.has_open_question());
-    let has_nodes = question.expected.has_nodes();
+/// Shows the question of the current step: with its choices, or with the answer that was given.
+pub fn question(open: &LessonProgress, number: usize, terms: &Terms, driver: &Handle) -> Html {
+    let question = &open.sheet.questions[number];
+    let (id, text) = (format!("question-{}", number + 1), with_terms(&question.words, terms));
+    if let Some(answer) = open.answer() {
+        let said =
+            with_nodes(text!("You said: {answer}"), &[("answer", in_words(question, &answer))]);
+        return html! { <div class="question" {id}><p class="asked">{ text }</p><p class="said">{ said }</p></div> };
+    }
     let offered =
         question.answers.iter().enumerate().map(|(at, (it, _))| (at.to_string(), words(it)));
-    let nodes =
-        open.nodes.iter().filter(|_| has_nodes).map(|it| (it.to_string(), it.to_string().into()));
+    let nodes = open.nodes.iter().filter(|_| question.expected.has_nodes());
+    let nodes = nodes.map(|it| (it.to_string(), it.to_string().into()));
     let choices: Html =
         offered.chain(nodes).map(|(id, label)| choice(open, number, id, label, driver)).collect();
     let (instruction, fields) = match question.expected {
-        Expected::One => (text!("Predict"), choices),
-        Expected::Several => (text!("Choose all correct answers"), choices),
-        Expected::Number(_) => (text!("Enter a number"), number_field(open, driver)),
+        Expected::One => (None, choices),
+        Expected::Several => (Some(text!("Choose all correct answers")), choices),
+        Expected::Number(_) => (Some(text!("Enter a number")), number_field(open, driver)),
         _ => (
-            text!("Click the nodes, here or on the ring"),
+            Some(text!("Click the nodes, here or on the ring")),
             html! { <div class="node-answers">{ choices }</div> },
         ),
     };
-    let confirm = on(driver, Lessons::confirm_answer);
     html! {
-        <fieldset class="question" id={format!("question-{}", number + 1)} disabled={!open.takes_answer()}>
-            <legend><span class="kicker">{ instruction }</span>{ words(&question.words) }</legend>
+        <fieldset class="question" {id} disabled={!open.has_open_question()}>
+            <legend class="asked">{ text }</legend>
+            if let Some(instruction) = instruction { <p class="hint">{ instruction }</p> }
             { fields }
-            <Why {number} {is_open}>
-                if !is_open { { explanation(question, open.answer(), &open.solutions[number]) } }
-            </Why>
-            if is_open {
-                <button type="button" disabled={!question.expected.takes(&open.asking.draft)} onclick={confirm}>
-                    { if open.origin.is_task() { text!("Submit answer (one attempt)") } else { text!("Check answer") } }
-                </button>
-            }
         </fieldset>
+    }
+}
+
+/// Shows an answer as it is stored: indexes of the question's choices, nodes, or a number.
+fn in_words(question: &Prediction, answer: &str) -> Html {
+    let choice = |part: &str| Some(words(&question.answers.get(part.parse::<usize>().ok()?)?.0));
+    match question.expected {
+        Expected::Number(_) => answer.to_owned().into(),
+        _ if question.answers.is_empty() => answer.replace(',', ", ").into(),
+        _ => answer
+            .split(',')
+            .filter_map(choice)
+            .map(|it| html! { <span class="chosen">{ it }</span> })
+            .collect(),
     }
 }
 
 fn choice(open: &LessonProgress, number: usize, id: String, label: Html, driver: &Handle) -> Html {
     let is_in = |answer: &str| answer.split(',').any(|it| it == id);
-    let is_chosen = is_in(open.answer().as_ref().unwrap_or(&open.asking.draft));
-    let verdict = match (open.has_open_question(), is_in(&open.solutions[number]), is_chosen) {
-        (false, true, _) => Some(("✓", text!("correct"), "is-right")),
-        (false, false, true) => Some(("✗", text!("incorrect"), "is-wrong")),
-        _ => None,
-    };
+    let (is_chosen, is_right) =
+        (is_in(&open.asking.draft), open.shows_verdict() && is_in(&open.solutions[number]));
     let kind =
         if open.sheet.questions[number].expected == Expected::One { "radio" } else { "checkbox" };
     let lessons = Lessons::of(driver);
-    let onchange = move |_| lessons.change_answer(&|open| open.pick(&id));
+    let onchange = move |_| lessons.change_open(&|open, _| open.pick(&id));
     html! {
-        <label class={classes!("answer", verdict.map(|(.., class)| class))}>
+        <label class={classes!("answer", is_right.then_some("is-right"))}>
             <input type={kind} name={format!("question-{number}")} checked={is_chosen} {onchange} />
             <span>{ label }</span>
-            if let Some((mark, aloud, _)) = verdict {
-                <span class="verdict"><span aria-hidden="true">{ mark }</span>
-                    <span class="aloud">{ aloud }</span></span>
-            }
+            if is_right { <b><span aria-hidden="true">{ "✓" }</span><span class="aloud">{ text!("correct") }</span></b> }
         </label>
     }
 }
 
 fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     let (typing, confirming) = (Lessons::of(driver), Lessons::of(driver));
-    let oninput = move |event| typing.change_answer(&|open| open.enter(&typed_value(&event)));
+    let oninput =
+        move |event| typing.change_open(&|open, _| open.asking.draft = typed_value(&event));
     let onkeydown = move |event: KeyboardEvent| {
         if event.key() == "Enter" {
             confirming.confirm_answer();
@@ -86,44 +90,44 @@ fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     html! {
         <>
             <input class="number-answer" aria-label={text!("Enter a number")} autocomplete="off" maxlength="24"
-                readonly={!open.has_open_question()} value={open.answer().unwrap_or_else(|| open.asking.draft.clone())}
-                {oninput} {onkeydown} />
+                value={open.asking.draft.clone()} {oninput} {onkeydown} />
             if open.asking.draft.contains(',') { <p class="hint" role="status">{ text!("A comma is read as a decimal point.") }</p> }
         </>
     }
 }
 
-/// Moves the focus from the button, which is gone after an answer, to the explanation, and scrolls there.
-#[autoprops]
-#[component]
-fn Why(number: usize, is_open: bool, children: &Html) -> Html {
-    let (why, was_answered) = (use_node_ref(), use_mut_ref(|| !is_open));
-    let element = why.clone();
-    use_effect_with(is_open, move |is_open| {
-        if !is_open && !was_answered.replace(true) {
-            let Some(element) = element.cast::<web_sys::Element>() else { return };
-            platform::focus_in_place(&element.id());
-            element.scroll_into_view_with_bool(false);
-        }
-    });
-    html! { <div role="status" id={format!("why-{}", number + 1)} tabindex="-1" ref={why}>{ children.clone() }</div> }
-}
-
-/// The explanation after an answer, or after a lecturer has revealed it.
-fn explanation(question: &Prediction, answer: Option<String>, solution: &str) -> Html {
+/// Says whether the answer is right, and why. It is an empty live region until the picture has shown that.
+pub fn verdict(open: &LessonProgress, terms: &Terms) -> Html {
+    let Some(number) = open.question() else { return Html::default() };
+    let (question, solution, answer) =
+        (&open.sheet.questions[number], &open.solutions[number], open.answer());
     let is_right = answer.as_ref().map(|it| question.expected.is_right(it, solution));
     let chosen =
         answer.iter().flat_map(|it| it.split(',')).filter_map(|it| it.parse::<usize>().ok());
     let replies =
         chosen.filter_map(|at| question.replies.get(at)).filter(|reply| !reply.is_empty());
+    let tone = is_right.map(|is_right| if is_right { "is-good" } else { "is-warning" });
+    // Without an answer, the choices are still there, and the right ones are marked.
+    let names_solution =
+        is_right.map_or(matches!(question.expected, Expected::Number(_)), |it| !it);
     html! {
-        <p class="why">
-            if let Some(is_right) = is_right { <b>{ if is_right { text!("Correct.") } else { text!("Incorrect.") } }</b>{ " " } }
-            if matches!(question.expected, Expected::Number(_)) && is_right != Some(true) {
-                <b>{ text!("The answer is {solution}.", solution) }</b>{ " " }
+        <div role="status" id={format!("why-{}", number + 1)}>
+            if open.shows_verdict() {
+                <div class={classes!("why", tone)}>
+                    if is_right.is_some() || names_solution {
+                        <p>
+                            if let Some(is_right) = is_right { <b>{ if is_right { text!("Correct.") } else { text!("Incorrect.") } }</b>{ " " } }
+                            if names_solution {
+                                { with_nodes(text!("The right answer: {answer}"), &[("answer", in_words(question, solution))]) }
+                            }
+                        </p>
+                    }
+                    <p>
+                        { for replies.map(|reply| html! { <>{ with_terms(reply, terms) }{ " " }</> }) }
+                        { with_terms(&question.why, terms) }
+                    </p>
+                </div>
             }
-            { for replies.map(|reply| html! { <>{ words(reply) }{ " " }</> }) }
-            { words(&question.why) }
-        </p>
+        </div>
     }
 }

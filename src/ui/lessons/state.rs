@@ -5,31 +5,37 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
-use super::lesson::Wanted;
-use super::{OpenTask, place};
+use super::prose::LIBRARY;
+use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
 use crate::browser::driver::{Access, Driver, Feature};
+use crate::browser::views::Views;
 use crate::browser::{host, platform, share};
 use crate::lab::Anomaly;
 use crate::lesson::Lesson;
-use ringscope_page::address::{Destination, Tab};
-use ringscope_page::lessons::progress::Point;
+use ringscope_page::address::{Destination, Tab, asks_for_tools};
+use ringscope_page::lessons::progress::{Point, needs_playground};
 use ringscope_page::lessons::{
-    GoalNews, LESSONS, LessonError, LessonProgress, Listed, Origin, SavedPlace, StoredProgress,
+    GoalNews, LESSONS, LessonError, LessonProgress, LessonView, Listed, Origin, SavedPlace,
+    StoredProgress,
 };
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::{Cue, PageSession};
 use ringscope_page::storage::TextStorage;
 use ringscope_page::text;
+use ringscope_page::views::Kind;
 
 /// The list of lessons, and the open one.
 pub struct Lessons {
     pub(super) driver: Access,
     pub(super) state: RefCell<LessonsState>,
-    storage: RefCell<Box<dyn TextStorage>>,
+    pub(super) storage: RefCell<Box<dyn TextStorage>>,
     /// The language in which the lesson of the address was opened.
     pub(super) opened_in: Cell<Option<&'static str>>,
-    pub(super) wanted: Cell<Option<Wanted>>,
+    /// What the open lesson has asked the page to show.
+    wanted: Cell<Option<Wanted>>,
+    /// The cluster, the step and the next command when the place was last looked at.
+    pub(super) followed: Cell<(u64, usize, u64)>,
     _listeners: [EventListener; 2],
 }
 
@@ -42,6 +48,7 @@ impl Feature for Lessons {
             storage: RefCell::new(platform::text_storage()),
             opened_in: Cell::new(None),
             wanted: Cell::new(None),
+            followed: Cell::default(),
             _listeners: listeners,
         }
     }
@@ -54,10 +61,32 @@ impl Feature for Lessons {
     fn before_view(&self) {
         self.update_goals();
         self.follow_present_mode();
+        self.follow_place();
+        let guide = self.state(|it| it.open.as_ref()?.guide(&self.driver.session()));
+        self.driver.session_mut().guide = guide;
     }
 
     fn is_open_in(&self, tab: Tab) -> bool {
         tab == LESSONS && self.state(|it| it.open.is_some() || it.trouble.is_some())
+    }
+
+    fn has_own_screen(&self) -> bool {
+        self.state(|it| {
+            it.trouble.is_none() && it.open.as_ref().is_some_and(|it| !it.is_in_playground)
+        })
+    }
+
+    fn title(&self) -> Option<String> {
+        self.state(|it| Some(it.open.as_ref()?.sheet.title.clone()))
+    }
+
+    fn switch_screen(self: Rc<Self>) {
+        self.driver.select(None);
+        self.state.borrow_mut().focus = Some("lesson-title".to_owned());
+        self.change_open(&|open, session| {
+            open.is_in_playground = !open.is_in_playground || needs_playground(&open.lesson);
+            session.change_over_to(open.branch);
+        });
     }
 
     fn take_cue(self: Rc<Self>, cue: Cue) {
@@ -65,8 +94,23 @@ impl Feature for Lessons {
     }
 
     fn takes_click(self: Rc<Self>, node: NodeId) -> bool {
-        self.pick_node(node)
+        if !self.pick_node(node) {
+            // On its own screen, a node has a menu in place of the inspector.
+            let clicked = self.has_own_screen().then_some(node);
+            self.state.borrow_mut().clicked = clicked;
+            return false;
+        }
+        true
     }
+}
+
+/// What a lesson has asked the page to show.
+#[derive(Clone, Copy, PartialEq)]
+struct Wanted {
+    cluster: u64,
+    step: usize,
+    kind: Kind,
+    needs_ring: bool,
 }
 
 /// A lesson with its source and its text.
@@ -89,10 +133,12 @@ pub struct LessonsState {
     pub flaw: Option<String>,
     /// The goal of the open lesson that was reached or spoiled last. Screen readers announce it.
     pub news: Option<GoalNews>,
-    /// The text that the editor opens with.
-    pub(super) wants_to_edit: Option<Rc<str>>,
-    /// A file that was opened as a lesson, and is a challenge.
-    pub(super) challenge: Option<(Origin, String)>,
+    /// The node whose menu is open.
+    pub(super) clicked: Option<NodeId>,
+    /// The step at which the open lesson has continued an earlier visit.
+    pub(super) resumed_at: Option<usize>,
+    /// Whether the storage has refused the progress.
+    pub(super) is_storage_full: Cell<bool>,
     /// The reader's own cluster, which lessons have replaced: its branch.
     pub(super) own: Option<share::OwnCluster>,
     /// The numbers of the clusters of lessons.
@@ -120,6 +166,11 @@ impl LessonsState {
         let Origin::Own(name) = &self.open.as_ref()?.origin else { return None };
         Some((listed, listed.iter().position(|listed| listed.name() == name)?))
     }
+
+    /// The language of the open lesson, if it is known.
+    pub fn language(&self) -> Option<String> {
+        self.place_in_list().map(|(all, at)| all[at].language().to_owned())
+    }
 }
 
 impl Lessons {
@@ -128,11 +179,12 @@ impl Lessons {
         StoredProgress::read(&**self.storage.borrow(), name)
     }
 
-    pub(super) fn keep(&self, lessons: &LessonsState) {
+    /// Stores the goals and answers of the open lesson. `answered`: the question that has a new answer.
+    pub(super) fn keep(&self, lessons: &LessonsState, answered: Option<usize>) {
         if let Some(open) = lessons.open.as_ref().filter(|open| !open.origin.is_task()) {
-            // If storage is full, the progress lasts until the tab closes. There is nothing for the
-            // user to fix.
-            let _ = open.kept.write(&mut **self.storage.borrow_mut(), open.origin.name());
+            let stored =
+                open.kept.add_to(&mut **self.storage.borrow_mut(), open.origin.name(), answered);
+            lessons.is_storage_full.set(stored.is_err());
         }
     }
 
@@ -149,7 +201,10 @@ impl Lessons {
         self.driver.redraw();
     }
 
-    fn change_open(self: &Rc<Self>, change: &dyn Fn(&mut LessonProgress, &mut PageSession)) {
+    pub(super) fn change_open(
+        self: &Rc<Self>,
+        change: &dyn Fn(&mut LessonProgress, &mut PageSession),
+    ) {
         self.change(|lessons| {
             lessons.open.iter_mut().for_each(|open| change(open, &mut self.driver.session_mut()));
         });
@@ -179,7 +234,7 @@ impl Lessons {
         self.change(|lessons| (lessons.trouble, lessons.fetching) = (Some(error), None));
     }
 
-    /// Opens a lesson at its first step.
+    /// Opens a lesson where an earlier visit has left it, or else at its first step.
     pub(super) async fn begin_lesson(self: &Rc<Self>, origin: Origin, text: &str) {
         self.opened_in.set(Some(text::language()));
         self.open_text(origin, text, None).await;
@@ -200,14 +255,33 @@ impl Lessons {
         };
         let commands = lesson.setup.iter().chain(lesson.tries().flatten()).chain(&lesson.solution);
         Driver::fetch_code(&Code::missing(commands.map(String::as_str))).await;
+        // It is in the same file as this code.
+        let _ = super::SLOTS.load().await;
+        if LessonView::awaits_library(&lesson) {
+            // Without it, such a text is shown as its source.
+            LIBRARY.load().await.into_iter().for_each(|install| install());
+        }
+        let is_from_visit = place.is_none();
+        // The author of a draft wants to see all of it.
+        let is_kept = !origin.is_task() && name != super::authoring::DRAFT;
+        let place =
+            place.or_else(|| SavedPlace::read(&**self.storage.borrow(), &name).filter(|_| is_kept));
+        let place = place.filter(|place| place.is_in(&lesson));
         // The solutions of the page's own lessons are checked by tests, and those of tasks
         // when they are assigned.
         let is_checked = matches!(origin, Origin::Own(_) | Origin::Task { .. });
         let opened = (origin, Rc::clone(&lesson), text);
-        let result = match place.filter(|place| place.is_in(&lesson)) {
-            Some(place) => self.resume(opened, &place, replayer(&place).await),
+        let result = match &place {
+            Some(place) => self.resume(opened, place, replayer(place).await),
             None => self.attend(opened, false),
         };
+        let wants_tools = asks_for_tools(&platform::query(), &platform::fragment());
+        self.change(|lessons| {
+            let Some(open) = lessons.open.as_mut().filter(|_| result.is_ok()) else { return };
+            open.is_in_playground =
+                open.is_in_playground && !is_from_visit || wants_tools || needs_playground(&lesson);
+            lessons.resumed_at = (is_from_visit && place.is_some()).then_some(open.step);
+        });
         match result {
             Ok(()) if is_checked => {}
             Ok(()) => self.check_solution(&lesson),
@@ -237,11 +311,7 @@ impl Lessons {
             lessons.clusters.push(self.driver.session().cluster());
             (lessons.trouble, lessons.fetching, lessons.flaw) = (None, None, None);
             (lessons.text, lessons.open_text) = (Some(Rc::clone(&text)), Some(text));
-            (lessons.open, lessons.lost) = (Some(open), lost);
-        });
-        // Without this code, a reload keeps the step, and says that the run is lost.
-        platform::when_idle(|| {
-            wasm_bindgen_futures::spawn_local(async { drop(share::RUNS.load().await) })
+            (lessons.open, lessons.lost, lessons.resumed_at) = (Some(open), lost, None);
         });
     }
 
@@ -249,14 +319,25 @@ impl Lessons {
     pub fn begin_again(self: &Rc<Self>, is_solution: bool) {
         let opened = self.state(|lessons| {
             let open = lessons.open.as_ref()?;
-            Some((open.origin.clone(), Rc::clone(&open.lesson), lessons.open_text.clone()?))
+            let opened = (open.origin.clone(), Rc::clone(&open.lesson), lessons.open_text.clone()?);
+            Some((opened, open.is_in_playground))
         });
-        let Some(opened) = opened else { return };
+        let Some((opened, is_in_playground)) = opened else { return };
         let name = opened.0.name().to_owned();
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
-        if let Err(error) = self.attend(opened, is_solution) {
-            self.show_error(LessonError::new(&name, error.message));
+        match self.attend(opened, is_solution) {
+            Ok(()) => self.change_open(&|open, _| open.is_in_playground = is_in_playground),
+            Err(error) => self.show_error(LessonError::new(&name, error.message)),
         }
+    }
+
+    /// Restarts the open lesson with its questions, also for later visits.
+    pub fn start_again(self: &Rc<Self>) {
+        self.begin_again(false);
+        self.change_open(&|open, _| {
+            open.ask_again();
+            SavedPlace::forget(&mut **self.storage.borrow_mut(), open.origin.name());
+        });
     }
 
     /// Restarts the lesson, and returns to the start of the current step.
@@ -300,6 +381,14 @@ impl Lessons {
             open.queue(group, lines, &mut self.driver.session_mut());
         }
         drop(lessons);
+        self.show_commands();
+    }
+
+    /// Starts the commands that wait, and brings the picture into view if there are any.
+    pub(super) fn show_commands(self: &Rc<Self>) {
+        if self.state(|lessons| lessons.open.as_ref().is_some_and(LessonProgress::is_busy)) {
+            focus::reveal_picture();
+        }
         self.run_next_commands();
         self.change(|_| {});
     }
@@ -309,12 +398,7 @@ impl Lessons {
         self.change_open(&LessonProgress::finish_all);
     }
 
-    /// Runs the commands of the step that later steps build on.
-    pub fn run_rest(self: &Rc<Self>) {
-        self.change_open(&LessonProgress::run_rest);
-    }
-
-    /// Checks whether the reader has taken a turn. If so, closes the inspector, which covers the lesson.
+    /// Checks whether the reader has taken a turn. If so, closes the inspector or the menu of a node.
     fn notice_turn(self: &Rc<Self>) {
         let mut lessons = self.state.borrow_mut();
         let Some(open) = &mut lessons.open else { return };
@@ -324,7 +408,7 @@ impl Lessons {
             // The click that gave the command may give more.
             platform::after(0, move || {
                 this.driver.select(None);
-                this.change(|lessons| lessons.focus = Some("lesson-step".to_owned()));
+                this.change(|lessons| lessons.focus = Some("step-next".to_owned()));
             });
         }
     }
@@ -355,7 +439,7 @@ impl Lessons {
             lessons.task.iter().for_each(|task| task.on_proof.emit(proof.clone()));
         }
         lessons.revision += 1;
-        self.keep(&lessons);
+        self.keep(&lessons, None);
         for report in reports.into_iter().filter(|_| is_counted) {
             host::report_goal(&report);
             lessons.news = Some(report);
@@ -372,6 +456,31 @@ impl Lessons {
     /// Goes to just after an event. The lesson panel stays open.
     pub fn go_to(self: &Rc<Self>, point: &Point) {
         self.change_open(&|open, session| open.visit(point, session));
+        focus::reveal_picture();
+    }
+
+    /// Chooses the view of a new step. Within a step, the reader can choose another.
+    pub(super) fn show_step_view(&self) {
+        let wanted = self.state(|lessons| {
+            let session = self.driver.session();
+            let open = lessons.open.as_ref().filter(|open| open.is_here(&session))?;
+            let (cluster, needs_ring) = (session.cluster(), open.needs_ring());
+            Some(Wanted { cluster, step: open.step, kind: open.view()?, needs_ring })
+        });
+        if self.wanted.replace(wanted) != wanted {
+            Views::of(&self.driver).choose(wanted.map(|it| it.kind));
+            self.driver.open(match wanted.is_none_or(|it| it.needs_ring) {
+                true => Destination::Ring,
+                false => Destination::Timeline,
+            });
+        }
+    }
+
+    /// Moves the open lesson into the playground, because another tab of that has opened.
+    pub(super) fn give_way(self: &Rc<Self>) {
+        if self.state(|lessons| lessons.open.is_some()) {
+            self.change_open(&|open, _| open.is_in_playground = true);
+        }
     }
 }
 

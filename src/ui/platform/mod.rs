@@ -15,7 +15,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
     Event, FocusOptions, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver,
-    Response, SubmitEvent, SubmitEventInit,
+    Response, ScrollIntoViewOptions, ScrollLogicalPosition, SubmitEvent, SubmitEventInit,
 };
 use yew::NodeRef;
 
@@ -243,6 +243,18 @@ pub fn closest(event: &Event, selector: &str) -> Option<web_sys::Element> {
     event.target()?.dyn_into::<web_sys::Element>().ok()?.closest(selector).ok()?
 }
 
+/// The first element that matches a selector.
+pub fn find(selector: &str) -> Option<web_sys::Element> {
+    document().query_selector(selector).ok()?
+}
+
+/// Scrolls as little as possible to show an element. In a frame, the host page scrolls too.
+pub fn scroll_into_view(element: &web_sys::Element) {
+    let options = ScrollIntoViewOptions::new();
+    options.set_block(ScrollLogicalPosition::Nearest);
+    element.scroll_into_view_with_scroll_into_view_options(&options);
+}
+
 /// Whether no element has the focus.
 pub fn is_nothing_focused() -> bool {
     document().active_element().is_none_or(|element| element.tag_name() == "BODY")
@@ -306,28 +318,7 @@ pub fn on_resize(element: &NodeRef, callback: impl Fn() + 'static) -> Option<Wat
     watch_size(&element.cast::<web_sys::Element>()?, callback)
 }
 
-/// Calls back with the height that the page needs in a frame, in CSS pixels: now, and after every
-/// change.
-pub fn on_frame_height(callback: impl Fn(f64) + 'static) {
-    let Some(body) = document().body() else { return };
-    let last = std::cell::Cell::new(0.0);
-    let watcher = watch_size(&body, move || {
-        let page = document().query_selector(".page").ok().flatten();
-        let style = page.and_then(|page| window().get_computed_style(&page).ok().flatten());
-        let height = style.and_then(|style| style.get_property_value("--frame-height").ok());
-        // JavaScript's parser, since Rust's would add 8 kB to the first visit.
-        let height = height.map(|height| js_sys::Number::parse_float(&height));
-        if let Some(height) =
-            height.filter(|height| height.is_finite() && last.replace(*height) != *height)
-        {
-            callback(height);
-        }
-    });
-    // The observer lasts as long as the page.
-    std::mem::forget(watcher);
-}
-
-fn watch_size(element: &web_sys::Element, callback: impl Fn() + 'static) -> Option<Watcher> {
+pub fn watch_size(element: &web_sys::Element, callback: impl Fn() + 'static) -> Option<Watcher> {
     let closure = Closure::<dyn Fn()>::new(callback);
     let observer = ResizeObserver::new(closure.as_ref().unchecked_ref()).ok()?;
     observer.observe(element);

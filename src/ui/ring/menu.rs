@@ -13,8 +13,8 @@ use crate::scenario::Line;
 use crate::sim::Flight;
 use ringscope_page::drawing::geometry::{CENTRE, Point};
 use ringscope_page::ring::messages::FlightOf;
-use ringscope_page::session::cursor;
 use ringscope_page::session::selection::Selection;
+use ringscope_page::session::{Guide, PageSession, cursor};
 use ringscope_page::text;
 use ringscope_page::text::protocol::message_name;
 
@@ -96,19 +96,18 @@ pub struct MenuProps {
     pub message: MessageId,
     /// The message's position when it was clicked.
     pub place: Point,
-    pub on_close: Callback<()>,
+    /// Opens the menu of another message, or closes it.
+    pub on_message: Callback<Option<MessageId>>,
 }
 
 /// Focuses the menu's first button when the menu opens.
 #[hook]
-fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) -> NodeRef {
-    let first = use_node_ref();
+fn use_first_focus(message: MessageId, error: &UseStateHandle<Option<String>>) {
     let error = error.clone();
-    use_effect_with((first.clone(), message), move |(first, _)| {
+    use_effect_with(message, move |_| {
         error.set(None);
-        platform::focus_on(first.cast());
+        platform::focus_on(platform::find(".ring .message-menu button"));
     });
-    first
 }
 
 /// Returns the classes and the style of a menu beside a point of the ring.
@@ -139,10 +138,19 @@ pub fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
 
 #[component]
 pub(super) fn MessageMenu(props: &MenuProps) -> Html {
-    let MenuProps { driver, message, place, on_close } = props;
+    let MenuProps { driver, message, place, on_message } = props;
+    let on_close = &on_message.reform(|()| None);
+    let (canvas, open, own, on_escape) =
+        (RingCanvas::of(driver), on_message.clone(), *message, escape(on_close));
+    let onkeydown = move |event: KeyboardEvent| {
+        if event.key() == "m" && platform::closest(&event, "input").is_none() {
+            open.emit(canvas.message_after(Some(own)));
+        }
+        on_escape.emit(event);
+    };
     let error = use_state_eq(|| None::<String>);
     let by = use_state_eq(|| "50ms".to_owned());
-    let first = use_first_focus(*message, &error);
+    use_first_focus(*message, &error);
     let act = |line: Result<Line>| {
         let (driver, error, on_close) = (driver.clone(), error.clone(), on_close.clone());
         move |_: MouseEvent| match line.clone().and_then(|line| driver.run(&line)) {
@@ -155,23 +163,39 @@ pub(super) fn MessageMenu(props: &MenuProps) -> Html {
     let close = on_close.reform(|_: MouseEvent| ());
     let delay = by.trim().parse().map(|by| Line::Delay { message: *message, by });
     let flight = driver.ask(FlightOf(*message));
+    let guide = driver.ask(|session: &PageSession| session.guide.clone());
+    // A lesson offers only what takes its turn. Any delay is offered, because its length is typed here.
+    let offers = |line: &Line| {
+        let takes = |it: &Guide| match line {
+            Line::Delay { .. } => it.resembles_turn(&line.to_string()),
+            _ => it.allows(&line.to_string()),
+        };
+        flight.is_some() && guide.as_ref().is_none_or(takes)
+    };
+    let (drop, duplicate) = (Line::Drop(*message), Line::Duplicate(*message));
+    let [can_drop, can_duplicate] = [&drop, &duplicate].map(offers);
+    let can_delay = offers(&Line::Delay { message: *message, by: Duration(0) });
     let (class, style) = beside(driver, *place);
     html! {
-        <div {class} {style} role="dialog" aria-label={text!("Message {message}", message)}
-            onkeydown={escape(on_close)}>
+        <div {class} {style} role="dialog" aria-label={text!("Message {message}", message)} {onkeydown}>
             { summary(driver, *message, flight.as_ref()) }
-            if flight.is_some() {
+            if can_drop || can_duplicate {
                 <div class="row">
-                    <button ref={first} onclick={act(Ok(Line::Drop(*message)))}>{ text!("Drop") }</button>
-                    <button onclick={act(Ok(Line::Duplicate(*message)))}>{ text!("Duplicate") }</button>
+                    if can_drop { <button onclick={act(Ok(drop))}>{ text!("Drop") }</button> }
+                    if can_duplicate { <button onclick={act(Ok(duplicate))}>{ text!("Duplicate") }</button> }
                 </div>
+            }
+            if guide.is_some() && !(can_drop || can_duplicate || can_delay) {
+                <p>{ text!("This step is about another message.") }</p>
+            }
+            if can_delay {
                 <div class="row">
                     <button onclick={act(delay)}>{ text!("Delay by") }</button>
                     <input aria-label={text!("Delay")} value={(*by).clone()} oninput={typed(&by)} />
                 </div>
             }
             <div class="row">
-                <button class="link" onclick={inspect}>{ text!("Inspect") }</button>
+                if guide.is_none() { <button class="link" onclick={inspect}>{ text!("Inspect") }</button> }
                 <button class="quiet" title={text!("Close (Escape)")} aria-label={text!("Close")} onclick={close}>
                     { "✕" }
                 </button>

@@ -18,7 +18,7 @@ pub mod suggestions;
 mod touch;
 
 pub use canvas::RingCanvas;
-pub use legend::{MessageLegend, mark};
+pub use legend::{MessageLegend, keys as legend_keys, mark};
 pub use messages::MessagePainter;
 pub use partition::CALL as PARTITION;
 pub use ringscope_page::ring::boxes::state_words;
@@ -70,7 +70,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
     let square = use_node_ref();
     let size = use_size(&props.room);
     let (opened, on_message) = use_menu(driver);
-    let tool = partition::use_partition_tool(&square, driver, &on_message);
+    let tool = partition::use_partition_tool(&square, props, &on_message);
     let touch = use_state_eq(|| None::<Touch>);
     let lit: Rc<Highlight> =
         use_memo((*touch, scene.items.clone(), scene.lists.epoch()), |(touch, ..)| {
@@ -110,7 +110,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
         layout.is_compact().then_some("ring-compact"),
         scene.elastic.is_some().then_some("is-changing"),
         (scene.has_secret() || toucher.token_control().is_some()).then_some("keeps-focus"),
-        tool.is_armed.then_some("is-armed")
+        (tool.is_armed || partition::is_turn(scene)).then_some("is-armed")
     );
     // With keys, each node keeps its element when others are added or removed.
     let nodes = layout.nodes.iter().enumerate().map(|(seat, it)| {
@@ -138,7 +138,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
                 <p class="ring-told" role="status">{ lit.words.clone() }</p>
             }
             if let Some((Opened { message, place, .. }, menu)) = opened.zip(MESSAGE_MENU.get()) {
-                { menu(MenuProps { message, place, driver: driver.clone(), on_close: on_message.reform(|()| None) }) }
+                { menu(MenuProps { message, place, driver: driver.clone(), on_message: on_message.clone() }) }
             }
         </div>
     }

@@ -12,8 +12,8 @@ use wasm_bindgen::JsCast;
 use yew::prelude::*;
 
 use super::pointer::{Drag, Pressed, use_pointer};
-use super::{Layout, RingCanvas};
-use crate::base::{MessageId, NodeId};
+use super::{Layout, RingCanvas, RingProps};
+use crate::base::{Error, MessageId, NodeId, Result};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::widgets::drawing::element;
@@ -22,6 +22,8 @@ use crate::browser::widgets::with_nodes;
 use crate::scenario::Line;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::ring::draw::cut_preview;
+use ringscope_page::ring::scene::Scene;
+use ringscope_page::session::{PageSession, Tool};
 use ringscope_page::text;
 use ringscope_page::text::counts::names;
 
@@ -73,20 +75,41 @@ fn command(line: [Point; 2], driver: &Handle) -> Option<Line> {
     Some(Line::Split { nodes, from: None, oneway: None })
 }
 
+/// Whether a lesson asks for a line, which a finger can then draw too.
+pub(super) fn is_turn(scene: &Scene) -> bool {
+    scene.guide.is_some() && scene.offers(Tool::Partition)
+}
+
+/// Runs the command of a line, unless a lesson asks for another one.
+fn run(command: &Line, driver: &Handle) -> Result<()> {
+    let is_wanted = |session: &PageSession| {
+        session.guide.as_ref().is_none_or(|guide| guide.allows(&command.to_string()))
+    };
+    match driver.ask(is_wanted) {
+        true => driver.run(command),
+        false => Err(Error::refused(text!("This line separates other nodes. Try again."))),
+    }
+}
+
 /// Sets up the tool and the ring's pointer input, which draws lines and selects messages.
 #[hook]
 pub(super) fn use_partition_tool(
     square: &NodeRef,
-    driver: &Handle,
+    props: &RingProps,
     on_message: &Callback<Option<MessageId>>,
 ) -> UseReducerHandle<PartitionTool> {
+    let RingProps { scene, driver, .. } = props;
     let tool = use_reducer(PartitionTool::default);
     let called = tool.dispatcher();
     use_window_event(CALL, Callback::from(move |()| called.dispatch(ToolAction::Arm(true))));
+    let cleared = tool.dispatcher();
+    // The reader may have had the turn done for them after a wrong line.
+    use_effect_with(is_turn(scene), move |_| cleared.dispatch(ToolAction::Arm(false)));
     let pressed = use_memo((), |()| Cell::new(None));
     use_escape(&tool, &pressed);
     let on_drag = use_drag(&tool, driver);
-    use_pointer(square, driver, tool.is_armed, &pressed, on_message.clone(), on_drag);
+    let is_armed = scene.offers(Tool::Partition).then(|| tool.is_armed || is_turn(scene));
+    use_pointer(square, driver, is_armed, &pressed, on_message.clone(), on_drag);
     tool
 }
 
@@ -97,7 +120,7 @@ fn use_drag(tool: &UseReducerHandle<PartitionTool>, driver: &Handle) -> Callback
     use_callback(driver.clone(), move |drag, driver| match drag {
         Drag::Moves(line) => tool.dispatch(ToolAction::Line(line)),
         Drag::Ends(line) => {
-            let result = command(line, driver).map_or(Ok(()), |command| driver.run(&command));
+            let result = command(line, driver).map_or(Ok(()), |command| run(&command, driver));
             tool.dispatch(ToolAction::Done(result.err().map(|error| error.message)));
         }
         Drag::Cancelled => tool.dispatch(ToolAction::Done(None)),

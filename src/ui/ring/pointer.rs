@@ -42,12 +42,13 @@ pub(super) fn is_on(event: &Event, selector: &str) -> bool {
 
 /// Listens to the pointer on the ring while the component is mounted.
 ///
-/// `is_armed`: whether touch input draws a line as well, instead of scrolling the page.
+/// `is_armed`: whether touch input draws a line as well, instead of scrolling the page. None if no line
+/// can be drawn.
 #[hook]
 pub(super) fn use_pointer(
     square: &NodeRef,
     driver: &Handle,
-    is_armed: bool,
+    is_armed: Option<bool>,
     pressed: &Pressed,
     on_message: Callback<Option<MessageId>>,
     on_drag: Callback<Drag>,
@@ -110,16 +111,16 @@ fn message_listeners(
 fn drag_listeners(
     square: &Element,
     driver: &Handle,
-    (is_armed, start, dragged): (bool, Pressed, Rc<Cell<bool>>),
+    (is_armed, start, dragged): (Option<bool>, Pressed, Rc<Cell<bool>>),
     on_drag: &Callback<Drag>,
 ) -> [EventListener; 4] {
-    let (canvas, handle, press, was_dragged) =
-        (RingCanvas::of(driver), driver.clone(), start.clone(), Rc::clone(&dragged));
+    let (canvas, press, was_dragged) = (RingCanvas::of(driver), start.clone(), Rc::clone(&dragged));
     let pressed = listen(square, "pointerdown", move |event| {
         let Some(pointer) = event.dyn_ref::<PointerEvent>() else { return };
         let place = canvas.point_under(pointer);
         was_dragged.set(false);
-        let draws = (is_armed || pointer.pointer_type() != "touch") && !handle.ask(is_game);
+        let Some(is_armed) = is_armed else { return };
+        let draws = is_armed || pointer.pointer_type() != "touch";
         let is_free = is_armed || canvas.message_at(place).is_none();
         if draws && is_free && pointer.button() == 0 && !is_on(event, NO_GROUND) {
             press.set(Some((place, false)));

@@ -13,12 +13,15 @@ pub use dialog::CopyBlock;
 pub use opening::{InitialRun, LinkRemark};
 
 use super::driver::{Access, Handle};
+use super::platform;
 use super::platform::parts::part;
 use super::widgets::Draw;
 use crate::base::Result;
 use crate::browser::platform::parts::Later;
 use crate::travel::BranchId;
+use ringscope_page::address::Address;
 use ringscope_page::session::PageSession;
+use ringscope_page::session::pace::Speed;
 use ringscope_page::share::{Run, record_exactly, replay_on};
 
 part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
@@ -61,6 +64,7 @@ async fn prepare(text: String) -> Result<Replayer> {
 pub struct OwnCluster {
     branch: BranchId,
     was_playing: bool,
+    speed: Speed,
 }
 
 impl OwnCluster {
@@ -68,12 +72,23 @@ impl OwnCluster {
     pub fn leave(driver: &Access) -> Self {
         RUNS.get().into_iter().for_each(|work| (work.keep)(driver));
         let session = driver.session();
-        Self { branch: session.history().branch().id, was_playing: session.playing }
+        Self {
+            branch: session.history().branch().id,
+            was_playing: session.playing,
+            speed: session.pace.speed,
+        }
     }
 
     /// Shows it again, as it was left.
     pub fn show(self, session: &mut PageSession) {
         session.change_over_to(self.branch);
         session.set_playback(self.was_playing);
+        session.pace.speed = self.speed;
     }
+}
+
+/// Sets the speed at which a lesson or a challenge begins: that of the address, or else the normal one.
+pub fn reset_speed(session: &mut PageSession) {
+    let speed = Address::of_query(&platform::query()).run_options.speed;
+    session.pace.speed = speed.unwrap_or(Speed::Normal);
 }

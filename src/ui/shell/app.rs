@@ -6,25 +6,26 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::dialogs::overlay;
-use super::header::{game_header, header};
+use super::header::{header, task_header};
 use super::keys::use_keys;
 use super::layout::{Layout, use_latest, use_layout};
 use super::notices::notices;
 use super::parts::use_parts;
 use super::places::side;
-use super::playback::playback;
+use super::playback::{playback, strip};
+use super::screen::{skip_link, use_title};
 use crate::base::NodeId;
-use crate::browser::challenges::{self, Slot};
 use crate::browser::driver::{Feature, Handle, Shell};
 use crate::browser::files::DropZone;
 use crate::browser::host::Host;
-use crate::browser::platform;
 use crate::browser::ring::status::status;
 use crate::browser::ring::suggestions::{next_steps, present_steps};
 use crate::browser::ring::{RingCanvas, RingPicture, picture};
 use crate::browser::views::timeline;
-use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::{PanelProps, Slot};
+use crate::browser::{challenges, lessons, platform};
 use ringscope_page::address::Panel;
+use ringscope_page::lessons::{CHALLENGES, LESSONS};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
 use ringscope_page::shell::view::View;
@@ -46,6 +47,7 @@ pub fn App(props: &AppProps) -> Html {
     use_parts(&driver, &layout, &view);
     let room = use_node_ref();
     use_keys(&driver, &layout);
+    use_title(&layout);
     let (handle, is_board) = (driver.clone(), view.scene.board.is_some());
     let on_node = use_callback((is_board, layout.tab()), move |node: NodeId, (is_board, tab)| {
         let feature = tab.and_then(|tab| handle.open_in(tab));
@@ -58,19 +60,26 @@ pub fn App(props: &AppProps) -> Html {
     });
     let page = Page { view: Rc::clone(&view), driver, layout, on_node };
     let has_timeline = page.layout.shows(Panel::Trace) && !view.scene.has_secret();
-    let is_game = page.layout.is_game();
+    let is_task = page.layout.is_task();
     let class = classes!(
         "page",
-        is_game.then(|| if page.layout.open_feature().is_some() { "game" } else { "game is-map" }),
+        is_task.then_some("task"),
+        page.layout.is_lesson().then_some("is-lesson"),
+        page.layout.is_game().then(|| if page.layout.open_feature().is_some() {
+            "game"
+        } else {
+            "game is-map"
+        }),
         (!page.layout.has_side()).then_some("without-side"),
         (!has_timeline).then_some("without-timeline"),
         page.layout.has_wide_tab().then_some("has-wide-side"),
     );
     html! {
         <>
-            if is_game { { game_header(&page) } } else if !page.is_bare() { { header(&page) } }
+            { skip_link(&page.layout) }
+            if is_task { { task_header(&page) } } else if !page.is_bare() { { header(&page) } }
             <main {class}>
-                if page.is_bare() && !is_game { <h1 class="aloud">{ "Ringscope" }</h1> }
+                if page.is_bare() && !is_task { <h1 class="aloud">{ "Ringscope" }</h1> }
                 { ring_card(&page, room) }
                 if has_timeline && page.layout.is_wide {
                     <section class="card time-pane" aria-label={text!("View")}>
@@ -78,7 +87,7 @@ pub fn App(props: &AppProps) -> Html {
                     </section>
                 }
                 { side(&page) }
-                if !is_game { { playback(&page) } }
+                if !is_task { { playback(&page) } }
             </main>
             { notices(&page) }
             { overlay(&page) }
@@ -126,9 +135,12 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
         false if has_diagram || *layout.presents => Html::default(),
         false => picture::save_button(&page.driver),
     };
+    let is_lesson = layout.is_lesson();
+    // A challenge keeps its moves while another tab of the playground is open.
+    let fill = if is_lesson { lessons::draw } else { challenges::draw };
     html! {
         <section class="card ring-pane" aria-label={text!("Ring")}>
-            { status(&page.view, button) }
+            if !is_lesson { { status(&page.view, button) } }
             <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram}>
                 <RingPicture
                     scene={Rc::clone(&page.view.scene)}
@@ -136,11 +148,12 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                     on_node={page.on_node.clone()}
                     room={room.clone()}
                 />
-                { challenges::draw(Slot::Moves(room.clone()), &props) }
+                { fill(Slot::Moves(room.clone()), &props) }
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
-            if page.view.scene.board.is_some() {
-                { challenges::draw(Slot::Board, &props) }
+            if is_lesson || page.view.scene.board.is_some() {
+                { fill(Slot::Board, &props) }
+                if is_lesson { { strip(page) } }
             } else if *layout.presents {
                 if !layout.has_side() { { present_steps(&props) } }
             } else {
@@ -178,6 +191,15 @@ pub struct Page {
 impl Page {
     pub fn panel(&self, is_hidden: bool) -> PanelProps {
         PanelProps { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
+    }
+
+    /// Lets the lesson or challenge of the open tab fill a slot.
+    pub fn fill(&self, slot: Slot) -> Html {
+        match self.layout.tab() {
+            Some(LESSONS) => lessons::draw(slot, &self.panel(false)),
+            Some(CHALLENGES) => challenges::draw(slot, &self.panel(false)),
+            _ => Html::default(),
+        }
     }
 
     /// Whether the page has no header: in a frame, and in present mode.

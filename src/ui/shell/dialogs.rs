@@ -11,8 +11,11 @@ use super::parts;
 use crate::browser::ring::MessageLegend;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{checkbox, edit};
+use crate::browser::widgets::terms::glossary;
 use crate::browser::{platform, widgets};
+use crate::protocol::Capability;
 use ringscope_page::address::Panel;
+use ringscope_page::lessons::glossary::Term;
 use ringscope_page::text;
 
 pub fn overlay(page: &Page) -> Html {
@@ -92,16 +95,22 @@ pub fn help(props: &PanelProps) -> Html {
         let [key, effect] = [key, effect].map(text::of);
         html! { <><dt><kbd>{ key }</kbd></dt><dd>{ effect }</dd></> }
     };
+    let term = |it: &Term| html! { <div><dt>{ it.name.clone() }</dt><dd>{ it.meaning.clone() }</dd></div> };
     let switch = Callback::from(|is_on: bool| platform::mark_root(KEYS_OFF, !is_on));
     html! {
         <>
-            <MessageLegend placement={scene.lists.topology().basis.placement} is_elastic={scene.is_elastic()} />
+            <MessageLegend placement={scene.lists.topology().basis.placement} is_elastic={scene.is_elastic()}
+                has_partitions={props.view.config.modes.has(Capability::Partitions)} />
             <section class="keys">
                 <h3>{ text!("Keyboard shortcuts") }</h3>
                 <dl>{ for LIST.map(row) }</dl>
                 <p class="hint">{ text!("In the ring diagram, arrow keys move between nodes, Enter \
                    opens a node, and Escape exits.") }</p>
                 { checkbox("use-keys", !platform::is_root_marked(KEYS_OFF), text!("Enable single-key shortcuts"), switch) }
+            </section>
+            <section class="glossary">
+                <h3>{ text!("Terms") }</h3>
+                <dl>{ for glossary(&props.driver).0.iter().map(term) }</dl>
             </section>
         </>
     }

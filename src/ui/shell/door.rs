@@ -11,7 +11,7 @@ use yew::prelude::*;
 
 use super::header::more;
 use super::notices::NewVersion;
-use super::parts::{DOOR_MENU, use_preload};
+use super::parts::{DOOR_MENU, PATIENCE_MS, use_preload};
 use crate::browser::driver::{Access, Feature, Handle};
 use crate::browser::figure::ring::{Ring, use_own_driver};
 use crate::browser::files::files_of;
@@ -69,7 +69,7 @@ pub fn DoorScreen() -> Html {
         Handle::new(session)
     });
     let view = use_own_driver(&driver);
-    use_preload(&driver, false);
+    use_preload(&driver, Some(PATIENCE_MS));
     // The playground opens while a file is still being dragged, and so gets it.
     use_effect_with((), |()| {
         let listener = EventListener::new(&platform::window(), "dragenter", |event| {

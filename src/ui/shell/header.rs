@@ -6,15 +6,18 @@ use super::app::Page;
 use super::layout::{Layout, Overlay};
 use super::menu::{present, reset};
 use super::parts::MENU;
-use super::playback::leave;
-use crate::browser::challenges::{self, Slot};
+use super::playback::{leave, quorums};
 use crate::browser::driver::Handle;
+use crate::browser::host::controls;
 use crate::browser::platform::parts::Part;
+use crate::browser::widgets::Slot;
 use crate::browser::widgets::links::logo;
 use crate::browser::{cluster, widgets};
 use crate::protocol::Capability;
+use ringscope_page::address::Destination;
 use ringscope_page::address::Panel;
 use ringscope_page::cluster::network_name;
+use ringscope_page::lessons::LESSONS;
 use ringscope_page::session::{Action, Live};
 use ringscope_page::text;
 
@@ -24,6 +27,7 @@ pub fn header(page: &Page) -> Html {
             <h1>{ logo(&page.driver) }</h1>
             { cluster_chip(page) }
             <span class="grow"></span>
+            { to_lesson(page) }
             if let Some(live) = page.view.live {
                 { live_state(page, live) }
             } else {
@@ -37,13 +41,32 @@ pub fn header(page: &Page) -> Html {
     }
 }
 
-/// The header of a challenge, or of their map. Frames and present mode have it too.
-pub fn game_header(page: &Page) -> Html {
+/// The way back to a lesson from the other tabs of the playground.
+pub fn to_lesson(page: &Page) -> Html {
+    let lesson = page.driver.open_in(LESSONS).filter(|it| it.title().is_some());
+    let Some(lesson) = lesson.filter(|_| page.layout.tab() != Some(LESSONS)) else {
+        return Html::default();
+    };
+    let onclick = page.driver.on_click(move |driver| {
+        driver.open(Destination::Tab(LESSONS));
+        lesson.clone().switch_screen();
+    });
+    html! { <button type="button" class="ghost" id="to-lesson" {onclick}>{ text!("Back to the lesson") }</button> }
+}
+
+/// The header of a lesson, of a challenge, or of their map. Frames and present mode have it too.
+pub fn task_header(page: &Page) -> Html {
     html! {
-        <header class="head game-head">
+        <header class="head task-head">
             if !page.is_bare() && page.layout.open_feature().is_none() { { logo(&page.driver) } }
-            { challenges::draw(Slot::Header, &page.panel(false)) }
-            if *page.layout.presents { { leave(page) } } else { { page_menu(page) } }
+            { page.fill(Slot::Header) }
+            if *page.layout.presents {
+                if page.layout.is_lesson() { { quorums(&page.view) } }
+                { leave(page) }
+            } else {
+                { controls::full_screen() }
+                { page_menu(page) }
+            }
         </header>
     }
 }
@@ -69,7 +92,7 @@ fn live_state(page: &Page, live: Live) -> Html {
 pub fn page_menu(page: &Page) -> Html {
     html! {
         <>
-            if page.layout.can_share() && !page.layout.is_game() { { share(&page.layout) } }
+            if page.layout.can_share() && !page.layout.is_task() { { share(&page.layout) } }
             { more(&MENU, MENU.get().map(|menu| menu(page)), &page.driver) }
         </>
     }

@@ -65,7 +65,7 @@ pub struct Layout {
 impl Layout {
     pub fn shows(&self, panel: Panel) -> bool {
         let is_tool = matches!(panel, Panel::Trace | Panel::Inspect | Panel::Console);
-        self.address.panels.contains(&panel) && !(is_tool && self.is_game())
+        self.address.panels.contains(&panel) && !(is_tool && self.is_task())
     }
 
     /// Whether the view is on the screen: beside the ring, or instead of it.
@@ -105,6 +105,17 @@ impl Layout {
         self.tab() == Some(lessons::CHALLENGES)
             && !challenges::PANEL.has_failed()
             && self.open_feature().is_none_or(|it| it.has_own_screen())
+    }
+
+    /// Whether a lesson has the page to itself.
+    pub fn is_lesson(&self) -> bool {
+        self.tab() == Some(lessons::LESSONS)
+            && self.open_feature().is_some_and(|it| it.has_own_screen())
+    }
+
+    /// Whether the page is the screen of a lesson or a game, and not the playground.
+    pub fn is_task(&self) -> bool {
+        self.is_lesson() || self.is_game()
     }
 
     /// The tab that opens with a place: the one that was open there last.
@@ -166,6 +177,7 @@ impl Layout {
     /// The open drawer. Without tabs, the card shows only the inspector.
     pub fn shown_drawer(&self) -> Option<Drawer> {
         match self.tab() {
+            _ if self.is_task() => None,
             None if !*self.presents => self.shows(Panel::Inspect).then_some(Drawer::Inspector),
             _ => *self.drawer,
         }

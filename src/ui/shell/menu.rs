@@ -5,13 +5,16 @@ use yew::prelude::*;
 use super::app::Page;
 use super::languages::LanguageChoice;
 use super::layout::{Layout, Overlay};
-use crate::browser::challenges::{self, Slot};
+use super::playback::speed;
 use crate::browser::driver::Feature;
+use crate::browser::host::controls::{self, FirstCluster};
 use crate::browser::platform;
 use crate::browser::views::Views;
+use crate::browser::widgets::Slot;
 use crate::browser::widgets::fields::{checkbox, chosen_value};
 use crate::browser::widgets::popovers;
 use ringscope_page::address::Panel;
+use ringscope_page::lessons::LESSONS;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
@@ -31,14 +34,22 @@ pub fn page_menu(page: &Page) -> Html {
     let commands = Callback::from(move |_: MouseEvent| opening.open_commands());
     let chip = Callback::from(|_: MouseEvent| popovers::open_by_id("cluster-chip"));
     let has_commands = layout.shows(Panel::Console) && layout.has_side();
+    let has_lesson = layout.tab() == Some(LESSONS)
+        && layout.open_feature().is_some_and(|it| it.title().is_some());
     html! {
         <>
-            if layout.is_game() {
-                { challenges::draw(Slot::Menu, &page.panel(false)) }
+            if layout.is_task() || has_lesson { { page.fill(Slot::Menu) } }
+            if layout.address.embed && !layout.is_task() { { controls::full_screen() } }
+            if layout.address.embed && !has_lesson && !(layout.is_game() && layout.open_feature().is_some()) {
+                if !layout.is_game() { { controls::start_again(page.driver.on_click(FirstCluster::restore)) } }
+                { controls::new_tab(&platform::query(), "button ghost") }
+            }
+            if layout.is_task() {
                 if layout.open_feature().is_some() {
                     { menu("more-present", text!("Present"), present(layout)) }
                     if layout.shows(Panel::Share) { { menu("share", text!("Share"), layout.opens(Overlay::Share)) } }
                 }
+                if layout.is_lesson() { <label>{ text!("Speed") }{ speed("speed", &page.view, &page.driver) }</label> }
             } else if !page.is_bare() {
                 <div class="is-narrow-only">
                     { menu("more-cluster", text!("Cluster settings"), chip) }
@@ -50,7 +61,7 @@ pub fn page_menu(page: &Page) -> Html {
             { menu("open-help", text!("Legend and shortcuts (?)"), layout.opens(Overlay::Help)) }
             { appearance() }
             { ring_options(page) }
-            if !page.is_bare() { { about() } }
+            if !page.is_bare() && !layout.is_lesson() { { about() } }
         </>
     }
 }

@@ -12,6 +12,7 @@ mod notices;
 mod parts;
 mod places;
 mod playback;
+mod screen;
 mod start;
 
 pub use start::mount;

@@ -42,7 +42,9 @@ part!(pub MENU: fn(&Page) -> Html = menu::page_menu, in share);
 part!(pub DOOR_MENU: fn() -> Html = menu::door_menu, in share);
 
 /// Longest time that a visible panel has the line to itself, in milliseconds.
-const PATIENCE_MS: i32 = 2_000;
+pub const PATIENCE_MS: i32 = 2_000;
+/// The same for a lesson or a challenge, whose first step needs none of the preloaded code.
+const TASK_PATIENCE_MS: i32 = 5_000;
 
 type Panel = &'static Part<Draw>;
 
@@ -106,16 +108,21 @@ pub fn use_parts(driver: &Handle, layout: &Layout, view: &View) {
     };
     let handle = driver.clone();
     use_effect_with(shown, move |_| visible().for_each(|panel| widgets::fetch(panel, &handle)));
-    use_preload(driver, visible().all(|panel| panel.get().is_some() || panel.has_failed()));
+    let is_line_idle = visible().all(|panel| panel.get().is_some() || panel.has_failed());
+    let patience = match layout.is_task() {
+        true => Some(TASK_PATIENCE_MS),
+        false => (!is_line_idle).then_some(PATIENCE_MS),
+    };
+    use_preload(driver, patience);
 }
 
-/// Fetches the preloaded code: soon if the line is idle, or else after [`PATIENCE_MS`].
+/// Fetches the preloaded code: after some milliseconds, or else as soon as the page is idle.
 #[hook]
-pub fn use_preload(driver: &Handle, is_line_idle: bool) {
+pub fn use_preload(driver: &Handle, patience: Option<i32>) {
     let handle = driver.clone();
-    use_effect_with(is_line_idle, move |&is_line_idle| match is_line_idle {
-        true => platform::when_idle(move || preload(&handle)),
-        false => platform::after(PATIENCE_MS, move || preload(&handle)),
+    use_effect_with(patience, move |patience| match *patience {
+        None => platform::when_idle(move || preload(&handle)),
+        Some(ms) => platform::after(ms, move || preload(&handle)),
     });
     // The service worker, and scripts that drive the page, wait for this attribute.
     let are_loaded = MENU.get().is_some() && preloaded().all(|panel| panel.get().is_some());

@@ -6,9 +6,11 @@
 use yew::prelude::*;
 
 use super::app::Page;
+use super::header::to_lesson;
 use super::layout::Drawer;
 use super::parts;
 use crate::browser::history::CommandBar;
+use crate::browser::widgets::Slot;
 use crate::browser::widgets::hooks::reveal_opened;
 use crate::browser::widgets::result_strip::{command_status, strip};
 use crate::browser::{data, platform, widgets};
@@ -32,13 +34,14 @@ pub fn side(page: &Page) -> Html {
     html! {
         <aside {class} id="panels" aria-label={text!("Panels")}>
             if let Some(open) = open {
-                if !layout.is_game() { { places(page, open) } }
+                if page.is_bare() { { to_lesson(page) } }
+                if !layout.is_task() { { places(page, open) } }
                 <div class="place" inert={drawer.is_some()}>
                     if PLACES[place_of(open)] == ringscope_page::data::PLACE { { data::head(&page.panel(false)) } }
                     { tabs(page, open) }
                     { for all_tabs().map(|tab| body(page, tab, open)) }
                     // A wide tab shows its result beside the form.
-                    if !open.is_wide && !layout.is_game() { { result(page, open) } }
+                    if !open.is_wide && !layout.is_task() { { result(page, open) } }
                 </div>
             }
             if let Some(drawer) = drawer { { drawer_pane(page, drawer, open.is_some() || *layout.presents) } }
@@ -152,6 +155,7 @@ fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
                     <h2>{ label }</h2>
                 </div>
             }
+            { page.fill(Slot::Drawer) }
             if drawer == Drawer::Commands { <CommandBar ..page.panel(false) /> }
             <div class="panel" onclick={reveal_opened}>{ widgets::draw(parts::of_drawer(drawer), &page.panel(false)) }</div>
         </section>

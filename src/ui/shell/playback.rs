@@ -1,4 +1,5 @@
-//! The playback row: step, play, the history slider, time, speed, and skipping ahead.
+//! The playback row: step, play, the history slider, time, speed, and skipping ahead. A lesson has a strip
+//! with less.
 
 use std::cell::RefCell;
 use std::rc::Rc;
@@ -10,8 +11,9 @@ use super::app::Page;
 use super::header::page_menu;
 use crate::base::{Duration, VirtualTime, hundredths};
 use crate::browser::driver::{Access, Feature, Handle};
+use crate::browser::ring::status::status;
 use crate::browser::widgets::fields::{chosen_value, options};
-use crate::browser::widgets::{PAUSE, PLAY, popovers};
+use crate::browser::widgets::{PAUSE, PLAY, Slot, popovers};
 use crate::scenario::Line;
 use crate::travel::MarkKind;
 use ringscope_page::history::bar::{HistoryBar, Tick, TickKind, instant_of, share_of};
@@ -84,25 +86,16 @@ impl TimeDisplay {
 pub fn playback(page: &Page) -> Html {
     let (view, driver) = (&page.view, &page.driver);
     let display = TimeDisplay::of(driver);
-    display.bar.replace(Rc::clone(&view.history_bar));
-    let is_moving = view.playing && view.moves;
-    let play = if is_moving { text!("Pause") } else { text!("Play") };
-    let play_title = match (is_moving, view.playing && view.history_bar.is_at_end) {
-        (true, _) => text!("Pause (Space)"),
-        (false, true) => text!("Play the latest request again (Space)"),
-        (false, false) => text!("Play (Space)"),
-    };
     html! {
         <section class="playback" aria-label={text!("Playback")}>
             <button type="button" id="back" class="round" aria-label={text!("Back one event")}
                 title={text!("Back one event (,)")} disabled={view.history_bar.event.0 <= 1} onclick={driver.performs(Action::StepBack)}>
                 { icon(BACK) }
             </button>
-            <button type="button" id="play" class="round play" aria-label={play} title={play_title}
-                data-plays={is_moving.to_string()} onclick={driver.performs(Action::PlayOrPause)}>{ icon(if is_moving { PAUSE } else { PLAY }) }</button>
+            { play_button(view, driver, true) }
             <button type="button" id="step" class="round" aria-label={text!("Forward one event")}
                 title={text!("Forward one event, then pause (.)")} onclick={driver.performs(Action::Step)}>{ icon(FORWARD) }</button>
-            { slider(view, driver) }
+            { slider(view, driver, 0.0, true) }
             <span id="clock" class="clock" ref={display.clock.clone()}></span>
             { speed("speed", view, driver) }
             if view.scene.board.is_none() {
@@ -113,8 +106,45 @@ pub fn playback(page: &Page) -> Html {
     }
 }
 
-/// N, R and W, for present mode, which has no header.
-fn quorums(View { config, .. }: &View) -> Html {
+/// The strip below the picture of a lesson: a slider over the lesson's own commands, Play, and the status.
+pub fn strip(page: &Page) -> Html {
+    let (view, driver) = (&page.view, &page.driver);
+    let start = view.scene.guide.as_ref().map_or(VirtualTime(0), |it| it.start);
+    let has_past = view.history_bar.ends > start;
+    let is_running = !driver.ask(PageSession::is_line_over);
+    let can_replay = has_past && view.scene.story.is_some() && view.workloads.is_empty();
+    let from = share_of(&view.history_bar.knots, start.0 as f64);
+    html! {
+        <div class="strip" role="group" aria-label={text!("Playback")}>
+            // Going back would drop the commands that wait.
+            if has_past { { slider(view, driver, from, !is_running) } }
+            if has_past || is_running {
+                { play_button(view, driver, is_running || can_replay || !view.history_bar.is_at_end) }
+            }
+            { status(view, Html::default()) }
+            { page.fill(Slot::Strip) }
+        </div>
+    }
+}
+
+fn play_button(view: &View, driver: &Handle, is_enabled: bool) -> Html {
+    let is_moving = view.playing && view.moves;
+    let is_waiting =
+        view.playing || view.scene.guide.is_some() && driver.ask(PageSession::is_line_over);
+    let label = if is_moving { text!("Pause") } else { text!("Play") };
+    let title = match (is_moving, is_waiting && view.history_bar.is_at_end) {
+        (true, _) => text!("Pause (Space)"),
+        (false, true) => text!("Play the latest request again (Space)"),
+        (false, false) => text!("Play (Space)"),
+    };
+    html! {
+        <button type="button" id="play" class="round play" aria-label={label} {title} disabled={!is_enabled}
+            data-plays={is_moving.to_string()} onclick={driver.performs(Action::PlayOrPause)}>{ icon(if is_moving { PAUSE } else { PLAY }) }</button>
+    }
+}
+
+/// N, R and W, for present mode, which has no menu of the cluster.
+pub fn quorums(View { config, .. }: &View) -> Html {
     html! { <b id="quorums" translate="no">{ format!("N {} · R {} · W {}", config.n, config.r, config.w) }</b> }
 }
 
@@ -123,8 +153,10 @@ fn icon(path: &'static str) -> Html {
 }
 
 /// The position of the cursor in the history, with a tick for each command and important event.
-fn slider(view: &View, driver: &Handle) -> Html {
+/// `from` is the share of the history at which it begins.
+fn slider(view: &View, driver: &Handle, from: f64, is_enabled: bool) -> Html {
     let display = TimeDisplay::of(driver);
+    display.bar.replace(Rc::clone(&view.history_bar));
     let oninput = move |event: InputEvent| {
         let input = event.target_unchecked_into::<HtmlInputElement>();
         display.scrub(input.value_as_number() / BAR_STEPS);
@@ -145,15 +177,18 @@ fn slider(view: &View, driver: &Handle) -> Html {
     };
     html! {
         <div class="slider">
-            <div class="ticks" aria-hidden="true">{ for view.history_bar.ticks.iter().map(tick) }</div>
-            <input id="scrubber" ref={TimeDisplay::of(driver).slider.clone()} type="range" min="0"
+            if view.scene.guide.is_none() {
+                <div class="ticks" aria-hidden="true">{ for view.history_bar.ticks.iter().map(tick) }</div>
+            }
+            <input id="scrubber" ref={TimeDisplay::of(driver).slider.clone()} type="range"
+                min={((from * BAR_STEPS).ceil() as u32).to_string()} disabled={!is_enabled}
                 max={(BAR_STEPS as u32).to_string()} step="1" {oninput}
                 aria-label={text!("Position in history")} />
         </div>
     }
 }
 
-fn speed(id: &'static str, view: &View, driver: &Handle) -> Html {
+pub fn speed(id: &'static str, view: &View, driver: &Handle) -> Html {
     let choose = driver.on(|driver, event| {
         let chosen = chosen_value(&event);
         if let Some(speed) = Speed::ALL.into_iter().find(|speed| speed.label() == chosen) {

@@ -7,11 +7,12 @@ use yew::prelude::*;
 use super::app::{App, AppProps};
 use super::door::{self, DoorScreen};
 use super::languages::{self, speak};
-use crate::browser::driver::{Handle, failure};
+use crate::browser::driver::{Feature, Handle, failure};
+use crate::browser::host::controls::FirstCluster;
 use crate::browser::share::{InitialRun, KEEP_WORK};
 use crate::browser::widgets::popovers::use_popovers;
 use crate::browser::{challenges, lessons, platform};
-use ringscope_page::address::{challenge_of_query, lesson_of_query, run_of_fragment};
+use ringscope_page::address::{Address, challenge_of_query, lesson_of_query, run_of_fragment};
 use ringscope_page::text;
 use ringscope_page::text::language::Language;
 
@@ -24,6 +25,9 @@ pub fn mount() {
     wasm_bindgen_futures::spawn_local(async move {
         languages::begin().await;
         let InitialRun { driver, messages } = InitialRun::of_address().await;
+        if Address::of_query(&platform::query()).embed {
+            FirstCluster::of(&driver);
+        }
         if lesson_of_query(&platform::query()).or_else(platform::entry_note).is_some() {
             lessons::enter(&driver).await;
         } else if challenge_of_query(&platform::query()).is_some() {

@@ -7,6 +7,7 @@ pub mod trace;
 use std::cell::Cell;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::driver::{Access, Feature};
 use super::platform;
@@ -94,6 +95,17 @@ impl Views {
 pub fn timeline(props: &PanelProps, on_node: &Callback<NodeId>) -> Html {
     let shown = Views::of(&props.driver).shown(&props.view);
     html! { <>{ choice::head(props, shown) }{ body(props, shown, on_node) }</> }
+}
+
+/// A view without the choice of others, on the screen of a lesson or a challenge. It fetches its own code.
+#[autoprops]
+#[component]
+pub fn Alone(kind: &Kind, panel: &PanelProps, #[prop_or_default] class: &Classes) -> Html {
+    let (kind, driver) = (kind.in_protocol(&panel.view.scene), panel.driver.clone());
+    use_effect_with(kind, move |kind| {
+        part_of(*kind).into_iter().for_each(|part| widgets::fetch(part, &driver));
+    });
+    html! { <div class={classes!("time-pane", class.clone())}>{ body(panel, kind, &Callback::noop()) }</div> }
 }
 
 /// A view without the choice of others.

@@ -83,6 +83,13 @@ fn Figure(props: &FigureProps) -> Html {
     let picture = Rc::new(driver.ask(Drawn(props.draw, frame)));
     let saved = Rc::clone(&picture);
     let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], size[0]));
+    let guide = &props.panel.view.scene.guide;
+    let takes_turn = |offer: &&Offer| {
+        guide
+            .as_ref()
+            .is_none_or(|it| offer.commands.first().is_some_and(|first| it.resembles_turn(first)))
+    };
+    let offers = picture.offers.iter().filter(takes_turn);
     let scrolls = *shows_facts || picture.height > size[1] + 0.5;
     html! {
         <figure class={classes!("figure", picture.is_empty().then_some("is-empty"))} id={format!("view-{}", kind.name())}>
@@ -108,7 +115,7 @@ fn Figure(props: &FigureProps) -> Html {
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
             if let (Some(Controls { offer, .. }), None) = (props.controls, &props.panel.view.scene.board) {
                 <div class="figure-offers" aria-busy={is_busy.to_string()}>
-                    { for picture.offers.iter().map(|it| offer(it, kind, driver, &is_busy, &problem)) }
+                    { for offers.map(|it| offer(it, kind, driver, &is_busy, &problem)) }
                 </div>
             }
         </figure>

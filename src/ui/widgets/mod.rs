@@ -9,8 +9,9 @@ mod panel;
 pub mod popovers;
 pub mod result_strip;
 pub mod roving;
+pub mod terms;
 
-pub use panel::{Draw, PanelProps, PlacePanels, TabPanel, draw, fetch, missing};
+pub use panel::{Draw, Fill, PanelProps, PlacePanels, Slot, TabPanel, draw, fetch, missing};
 pub use ringscope_page::story::tone_class;
 
 use yew::prelude::*;

@@ -22,6 +22,24 @@ pub struct PanelProps {
 
 pub type Draw = fn(&PanelProps) -> Html;
 
+/// A place outside its panel that a lesson or a challenge fills.
+pub enum Slot {
+    Header,
+    /// In the menu "More".
+    Menu,
+    /// Over the ring, which fills this element.
+    Moves(NodeRef),
+    /// In the ring's card.
+    Board,
+    /// Beside the status below the picture.
+    Strip,
+    /// At the top of the inspector, which covers the panel.
+    Drawer,
+}
+
+/// Fills a slot.
+pub type Fill = fn(Slot, &PanelProps) -> Html;
+
 /// The browser half of a place.
 pub struct PlacePanels {
     pub tabs: &'static [TabPanel],

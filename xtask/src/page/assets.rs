@@ -96,6 +96,8 @@ pub fn write_page(
         copy(&project.at(from), &folder.join(to))?;
     }
     write_lessons(&project.at("lessons"), &folder.join("lessons"))?;
+    write(&folder.join("essay/essay.css"), &bundle("www/essay/essay.css")?)?;
+    write(&folder.join("essay/terms.js"), &classic(&bundle("www/terms/essay.js")?))?;
     // Other pages name this script, so its name has no hash.
     let style = asset(FIGURE_STYLE, &bundle(FIGURE_STYLE)?)?;
     let script =
@@ -282,9 +284,9 @@ fn join(file: &Path, included: &mut Vec<PathBuf>) -> Result<String> {
 
 /// Returns the file that a line of a style sheet or script imports, unless that is the engine.
 fn imported(line: &str) -> Option<&str> {
-    let of_script = || Some(line.strip_prefix("import ")?.split_once(" from \"./")?.1);
+    let of_script = || Some(line.strip_prefix("import ")?.split_once(" from \"")?.1);
     let name = line.strip_prefix("@import \"").or_else(of_script)?.strip_suffix("\";")?;
-    (name != "engine.js").then_some(name)
+    (name != "./engine.js").then_some(name)
 }
 
 /// Writes the text of a style sheet or script into a file, and returns its name.

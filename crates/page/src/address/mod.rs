@@ -54,6 +54,11 @@ impl Panel {
         self.name()
     }
 
+    /// Whether it is more than a lesson and its pictures.
+    pub fn is_tool(self) -> bool {
+        !matches!(self, Panel::Lessons | Panel::Trace)
+    }
+
     /// The name in words.
     pub fn label(self) -> &'static str {
         match self {
@@ -135,6 +140,19 @@ impl Address {
     }
 }
 
+/// Whether an address with a lesson asks for the tools of the playground: by choosing among them, or by
+/// opening one.
+pub fn asks_for_tools(query: &str, fragment: &str) -> bool {
+    let count = |panels: &[Panel]| panels.iter().filter(|it| it.is_tool()).count();
+    let is_chosen = (1..count(&Panel::ALL)).contains(&count(&Address::of_query(query).panels));
+    is_chosen || opened_name(fragment).is_some_and(|it| !matches!(&*it, "lessons" | "homework"))
+}
+
+/// Returns the query of an embedded page for a tab of its own.
+pub fn without_embed(query: &str) -> String {
+    with_parameters(query, &["embed"], &[])
+}
+
 /// The lesson in a query, by name or address.
 pub fn lesson_of_query(query: &str) -> Option<String> {
     value_of(query, "lesson")
@@ -164,8 +182,12 @@ pub fn with_challenge(query: &str, challenge: Option<&str>, moves: Option<&str>)
 }
 
 fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
+    with_parameters(query, &["lesson", "challenge", "moves"], parameters)
+}
+
+fn with_parameters(query: &str, removed: &[&str], parameters: &[(&str, Option<&str>)]) -> String {
     let is_other =
-        |it: &&str| !matches!(it.split('=').next(), Some("" | "lesson" | "challenge" | "moves"));
+        |it: &&str| !it.is_empty() && !removed.contains(&it.split('=').next().unwrap_or(it));
     let own = parameters
         .iter()
         .filter_map(|(name, value)| Some(format!("{name}={}", encoded((*value)?))));
@@ -322,6 +344,19 @@ mod tests {
         assert_eq!(ids("?hide=trace&show=console%2Cfaults"), ["console", "faults"]);
         assert_eq!(ids("?show=console&hide=console,trace"), [""; 0]);
         assert_eq!(ids("?show=faults&lesson=01-ring"), ["trace", "faults", "lessons"]);
+    }
+
+    #[test]
+    fn a_lesson_gets_the_playground_if_the_address_names_its_tools() {
+        for rest in ["", "&embed=true", "&hide=trace", "&show=lessons", "&show=trace"] {
+            assert!(!asks_for_tools(&format!("?lesson=a{rest}"), "#panel=lessons"), "{rest}");
+        }
+        for (rest, fragment) in
+            [("&show=console", ""), ("&hide=snapshots", ""), ("", "#panel=inspect")]
+        {
+            assert!(asks_for_tools(&format!("?lesson=a{rest}"), fragment), "{rest}{fragment}");
+        }
+        assert_eq!(without_embed("?embed=true&lesson=a"), "?lesson=a");
     }
 
     #[test]

@@ -6,7 +6,7 @@
 use std::sync::Arc;
 
 use crate::story::Story;
-use ringscope_engine::base::{EventSeq, NodeId, VirtualTime, heap_sort};
+use ringscope_engine::base::{ClientId, EventSeq, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{Action, Answer, Cause, Note};
@@ -64,6 +64,8 @@ pub struct ItemLog {
     repeated: Vec<(Stamp, Stamp)>,
     /// The tombstone of the last expiry. It reaches the other replicas as a hint.
     swept: Option<Stamp>,
+    /// Whether the restore of a table has written the item.
+    pub(super) is_restored: bool,
 }
 
 impl ItemLog {
@@ -72,7 +74,16 @@ impl ItemLog {
         heap_sort(&mut seen, |a, b| a.stamp.cmp(&b.stamp));
         seen.dedup_by_key(|version| version.stamp);
         let (requests, changes, written, repeated) = Default::default();
-        Self { key, requests, changes, earlier: seen, written, repeated, swept: None }
+        Self {
+            key,
+            requests,
+            changes,
+            earlier: seen,
+            written,
+            repeated,
+            swept: None,
+            is_restored: false,
+        }
     }
 
     /// Whether [`ItemLog::add_event`] needs this event.
@@ -179,6 +190,7 @@ impl ItemLog {
         let item = story.client_request.action.item().map(Arc::clone);
         let is_known = item.is_some() || story.is_delete();
         let context = story.client_request.context.clone();
+        self.is_restored |= story.client_request.client == ClientId::ARCHIVE;
         self.add_version(Version { stamp, item, context, mark: None }, is_known);
     }
 

@@ -20,7 +20,7 @@ use ringscope_engine::data::{Expiry, Item, TableName};
 use ringscope_engine::expiry::{expires_at, is_expired};
 use ringscope_engine::partition::{ReplicaRole, ReplicaStatus};
 use ringscope_engine::protocol::{Answer, Body, Note, Stream, Sync};
-use ringscope_engine::sim::{EventKind, Replica, World};
+use ringscope_engine::sim::{EventKind, Origin, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey, Version};
 use ringscope_engine::travel::Events;
 use std::collections::VecDeque;
@@ -39,6 +39,8 @@ pub struct ItemState {
     /// The same as `newest`, with the acknowledged writes that no node has any more, such as a delete
     /// whose tombstones were collected.
     latest: Option<Held>,
+    /// Whether the item has come from a snapshot or a backup, which knows nothing of its earlier versions.
+    is_restored: bool,
     /// The table's TTL attribute, and the cluster's date.
     expiry: Option<(Expiry, Date)>,
 }
@@ -61,6 +63,8 @@ impl ItemState {
             leader: leader_among(&statuses).map(|it| it.node),
             latest: Held::of(copies(replicas).cloned().chain(acknowledged)),
             newest: Held::of(copies(replicas).cloned()),
+            is_restored: log.is_restored
+                || world.origin() != Origin::Fresh && !log.earlier().is_empty(),
             expiry: schema.and_then(|it| it.expiry.clone()).map(|it| (it, world.date())),
             log,
         }
@@ -97,9 +101,10 @@ impl ItemState {
         if self.is_old(stamp) { Tone::Warn } else { Tone::Good }
     }
 
-    /// The name of a version: `v2`.
+    /// The name of a version: `v2`. After a restore the count begins again, and so has another letter: `r1`.
     pub fn name(&self, stamp: Stamp) -> String {
-        self.log.number(stamp).map_or_else(String::new, |number| format!("v{number}"))
+        let letter = if self.is_restored { 'r' } else { 'v' };
+        self.log.number(stamp).map_or_else(String::new, |number| format!("{letter}{number}"))
     }
 
     /// The values of versions that a node holds, side by side.

@@ -84,12 +84,9 @@ impl Values {
         });
         let attribute = best.map(|(_, name, _)| name.to_owned());
         let all_have = |name: &str| versions.iter().all(|it| it.get(name).is_some());
-        // A record that gains one attribute of another type is no cart.
-        let is_record = best.is_some_and(|(_, added, value)| {
-            let mut rest = others.iter().filter(|it| it.1 != added);
-            rest.clone().all(|it| all_have(it.1))
-                && rest.any(|it| it.2.type_descriptor() != value.type_descriptor())
-        });
+        // The things in a cart are counted in the same way.
+        let is_record =
+            others.windows(2).any(|it| it[0].2.type_descriptor() != it[1].2.type_descriptor());
         let are_sets = !is_record
             && attribute.as_deref().is_some_and(|it| !all_have(it) && distinct(it) == 2)
             && versions.iter().all(|it| it.len() <= keys.len() + FEW);
@@ -110,17 +107,9 @@ impl Values {
             return self.by_names(item, shared);
         }
         let Some(attribute) = &self.attribute else { return Value::word("{}") };
-        let long = |name, value| format!("{} {}", shortened(name, 2 * LONGEST), brief(value));
-        if let Some(value) = item.get(attribute) {
-            return Value { long: long(attribute, value), short: self.short(&brief(value)) };
-        }
-        // A version from before the attribute was added keeps the words that it had alone.
-        let others =
-            item.iter().take(ATTRIBUTES).filter(|it| self.keys.iter().all(|key| key != it.0));
-        let own = others.min_by_key(|(name, value)| rank(name, value));
-        let long = own.map_or("{}".into(), |(name, value)| long(name, value));
-        // Without its name, this value would seem to be one of the other attribute.
-        Value { short: self.short(&long), long }
+        let value = item.get(attribute).map_or_else(|| text!("unset").to_owned(), brief);
+        let long = format!("{} {value}", shortened(attribute, 2 * LONGEST));
+        Value { long, short: self.short(&value) }
     }
 
     fn short(&self, text: &str) -> String {
@@ -185,20 +174,24 @@ mod tests {
     }
 
     #[test]
-    fn an_airport_keeps_its_words_when_its_runways_are_written() {
+    fn all_versions_are_shown_by_one_attribute_even_if_some_lack_it() {
         let sample =
             r#"{"name":"Tacoma","city":"Seattle","state":"WA","latitude":47.4,"longitude":-122.3}"#;
         let [first, second] =
             [3, 4].map(|count| sample.replace('}', &format!(r#","runways":{count}}}"#)));
         assert_eq!([shown(&[sample]), shown(&[&first])], [["state WA"], ["runways 3"]]);
-        assert_eq!(shown(&[&second, &first, sample]), ["runways 4", "runways 3", "state WA"]);
+        assert_eq!(shown(&[&second, &first, sample]), ["runways 4", "runways 3", "runways unset"]);
+        assert_eq!(
+            shown(&[r#"{"gates":100}"#, r#"{"city":"Seattle"}"#]),
+            ["gates 100", "gates unset"]
+        );
     }
 
     #[test]
     fn a_record_that_gains_a_counter_is_no_cart() {
         assert_eq!(
             shown(&[r#"{"name":"Ann","edits":1}"#, r#"{"name":"Ann"}"#]),
-            ["edits 1", "name Ann"]
+            ["edits 1", "edits unset"]
         );
     }
 

@@ -12,6 +12,7 @@
 //! | [`index`] | the lessons that come with the page |
 //! | [`origin`] | the source of a lesson, and errors in opening it |
 //! | [`prose`], [`formula`], `links` | Markdown as a tree, its formulas, and its addresses |
+//! | [`glossary`] | the meanings of terms |
 //! | [`view`] | a lesson as the page shows it |
 //! | [`progress`] | the reader's progress in an open lesson |
 //! | [`stored`] | the progress that is stored |
@@ -25,6 +26,7 @@
 
 pub mod draft;
 pub mod formula;
+pub mod glossary;
 pub mod index;
 mod links;
 pub mod origin;

@@ -144,7 +144,7 @@ mod tests {
             (asking("12.500 ± 10"), "12.500"),
             (format!("{EXAMPLE}{varying}"), "{{town}}"),
             (EXAMPLE.replace("rome '{\"hills\":7}'", "{{ city }} '{}'"), "{{ city }}"),
-            (EXAMPLE.replace("At {written}", "At {writen}"), "{writen}"),
+            (EXAMPLE.replace("at {written}", "at {writen}"), "{writen}"),
             (EXAMPLE.replace("*down*", "down since {crashed}"), "{crashed}"),
             (EXAMPLE.replace("What happens?", "What happens at {failed}?"), "{failed}"),
             (challenge.replace("Lesson: 15-tombstones", "Lesson: 15-tomb"), "15-tomb"),

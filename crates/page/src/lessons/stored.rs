@@ -52,6 +52,28 @@ impl StoredProgress {
         storage.write(&format!("{PREFIX}{name}"), &text)
     }
 
+    /// Adds the progress to what is stored, which another tab may have changed. Only the answer to the
+    /// question `answered` replaces a stored one.
+    ///
+    /// # Errors
+    /// If there is no room.
+    pub fn add_to(
+        &self,
+        storage: &mut dyn TextStorage,
+        name: &str,
+        answered: Option<usize>,
+    ) -> Result<()> {
+        let mut stored = Self::read(storage, name);
+        stored.goals.resize(self.goals.len(), false);
+        stored.goals.iter_mut().zip(&self.goals).for_each(|(stored, own)| *stored |= own);
+        for at in 0..self.answers.len() {
+            if stored.answer(at).is_none() || answered == Some(at) {
+                stored.set_answer(at, &self.answer(at).unwrap_or_default());
+            }
+        }
+        stored.write(storage, name)
+    }
+
     pub fn answer(&self, question: usize) -> Option<String> {
         let text = || self.texts.get(question).filter(|text| !text.is_empty()).cloned();
         self.answers.get(question)?.map(|number| number.to_string()).or_else(text)
@@ -78,6 +100,24 @@ impl StoredProgress {
 mod tests {
     use super::*;
     use crate::storage::MemoryTexts;
+
+    #[test]
+    fn two_tabs_keep_each_others_answers_and_goals() {
+        let mut storage = MemoryTexts::default();
+        let tab = |goals: [bool; 2], answers: [Option<usize>; 2]| StoredProgress {
+            goals: goals.into(),
+            answers: answers.into(),
+            texts: Vec::new(),
+        };
+        let (first, second) =
+            (tab([true, false], [Some(1), None]), tab([false, true], [Some(0), Some(2)]));
+        first.add_to(&mut storage, "a", Some(0)).unwrap();
+        second.add_to(&mut storage, "a", Some(1)).unwrap();
+        first.add_to(&mut storage, "a", None).unwrap();
+        assert_eq!(StoredProgress::read(&storage, "a"), tab([true, true], [Some(1), Some(2)]));
+        second.add_to(&mut storage, "a", Some(0)).unwrap();
+        assert_eq!(StoredProgress::read(&storage, "a").answers, [Some(0), Some(2)]);
+    }
 
     #[test]
     fn progress_is_read_back_and_damaged_goals_count_as_not_reached() {

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::prose::{Document, Passage, Span};
+use super::prose::{self, Document, Passage, Span};
 use ringscope_scenario::lesson::{Block, Expected, ExpectedEvent, Lesson, Question};
 
 /// The content of a lesson for display. It does not change while the lesson is open.
@@ -12,8 +12,8 @@ pub struct LessonView {
     /// Where to read more.
     pub source: Vec<Span>,
     pub parts: Vec<Part>,
-    /// The parts that are shown together. A step ends with its question, because the text after a
-    /// question may answer it.
+    /// The parts that are shown together. A step has at most one question, and the parts after it are
+    /// its experiment.
     pub steps: Vec<Range<usize>>,
     pub questions: Vec<Prediction>,
     pub goals: Vec<GoalView>,
@@ -56,7 +56,15 @@ pub struct GoalView {
 
 impl LessonView {
     pub fn of(lesson: &Lesson) -> Self {
+        prose::install_library();
         Self::at(lesson, "")
+    }
+
+    /// Whether a text of the lesson needs the library for Markdown, which has not loaded.
+    pub fn awaits_library(lesson: &Lesson) -> bool {
+        let document = Document::new("", "");
+        Self::read(lesson, &document);
+        document.awaits_library()
     }
 
     /// `address` is that of the lesson's file.
@@ -66,7 +74,10 @@ impl LessonView {
             _ => ["", ""],
         });
         let prose: String = prose.collect();
-        let document = Document::new(&prose, address);
+        Self::read(lesson, &Document::new(&prose, address))
+    }
+
+    fn read(lesson: &Lesson, document: &Document<'_>) -> Self {
         let (mut questions, mut groups) = (Vec::new(), 0);
         // Of events with the same name, prose refers to the first.
         let names: Vec<&str> = lesson.goals.iter().flat_map(|it| names_of(&it.sights)).collect();
@@ -76,7 +87,7 @@ impl LessonView {
             Block::Heading(words) => Part::Heading(document.spans(words, &[])),
             Block::Prose(prose) => Part::Prose(document.passages(prose, &names)),
             Block::Predict(question) => {
-                questions.push(prediction(question, &document));
+                questions.push(prediction(question, document));
                 Part::Question(questions.len() - 1)
             }
             Block::Try(_) => {
@@ -107,13 +118,17 @@ fn names_of(events: &[ExpectedEvent]) -> Vec<&str> {
     events.iter().map(|event| &*event.name).collect()
 }
 
-/// A step ends with a question, with the goal of its commands, or before a heading.
+/// A step ends with the goal of its commands, before a heading, or with a question that no commands follow.
 fn steps(parts: &[Part]) -> Vec<Range<usize>> {
     let mut steps = Vec::new();
     let mut start = 0;
     for (at, part) in parts.iter().enumerate() {
         let ends = match (part, parts.get(at + 1)) {
-            (_, None | Some(Part::Heading(_))) | (Part::Question(_), _) => true,
+            (_, None | Some(Part::Heading(_))) => true,
+            (Part::Question(_), _) => {
+                let next = parts[at + 1..].iter().find(|it| !matches!(it, Part::Prose(_)));
+                !matches!(next, Some(Part::Lines(_)))
+            }
             (Part::Lines(_), next) => !matches!(next, Some(Part::Lines(_) | Part::Goal(_))),
             (Part::Goal(_), next) => !matches!(next, Some(Part::Goal(_))),
             _ => false,
@@ -143,7 +158,7 @@ mod tests {
     use super::*;
 
     #[test]
-    fn a_step_ends_with_its_question() {
+    fn a_step_has_a_question_and_its_experiment() {
         let (prose, question) = (|| Part::Prose(Vec::new()), Part::Question);
         let parts = [
             prose(),
@@ -157,7 +172,7 @@ mod tests {
             question(1),
             prose(),
         ];
-        assert_eq!(steps(&parts), [0..2, 2..4, 4..6, 6..7, 7..9, 9..10]);
+        assert_eq!(steps(&parts), [0..4, 4..6, 6..7, 7..9, 9..10]);
         assert!(steps(&[]).is_empty());
     }
 }

@@ -114,7 +114,7 @@ pub struct Label {
 }
 
 impl Label {
-    fn of(rows: Vec<Row>) -> Self {
+    pub(super) fn of(rows: Vec<Row>) -> Self {
         Self { rect: Rect { centre: CENTRE, size: size_of(&rows, Form::Full) }, rows }
     }
 }
@@ -122,6 +122,14 @@ impl Label {
 impl Row {
     pub fn text(&self, form: Form) -> &str {
         &self.texts[usize::from(form != Form::Full)]
+    }
+
+    /// Without the name of its attribute, a value needs a sign before it: `v1 3` would read as `v13`.
+    pub fn tag(&self, form: Form) -> String {
+        let is_bare = self.kind == Kind::Version
+            && !self.tag.is_empty()
+            && self.text(form).starts_with(|first: char| !first.is_alphabetic());
+        [&*self.tag, if is_bare { ":" } else { "" }].concat()
     }
 
     pub fn is_bold(&self) -> bool {
@@ -132,7 +140,7 @@ impl Row {
     pub fn widths(&self, form: Form) -> [f64; 3] {
         [
             if self.kind.icon().is_some() { 14.0 } else { 0.0 },
-            if self.tag.is_empty() { 0.0 } else { width_of(&self.tag, Ink::Plain) + PADDING },
+            if self.tag.is_empty() { 0.0 } else { width_of(&self.tag(form), Ink::Plain) + PADDING },
             width_of(self.text(form), if self.is_bold() { Ink::Strong } else { Ink::Plain }),
         ]
     }
@@ -186,7 +194,8 @@ pub(super) fn clients(scene: &Scene, clients: Clients, form: Form, has_figure: b
 pub(super) fn caption(scene: &Scene, form: Form) -> Option<Label> {
     let note = |tone, text: String| Row::new(Kind::Note, tone, text);
     if let Some(node) = scene.newcomer {
-        let items = counts::items(Load::of(scene)(scene.nodes.get(node.index())?).after);
+        let count = Load::of(scene)(scene.nodes.get(node.index())?).after;
+        let items = (count > 0).then(|| counts::items(count))?;
         let head = match scene.moving() {
             Some(_) => text!("Moving to {node}:", node),
             None => text!("Moved to {node}:", node),

@@ -88,7 +88,8 @@ pub(super) fn names(nodes: impl Iterator<Item = NodeId>) -> String {
 }
 
 fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
-    let is_stale = session.history().metrics().is_stale(story.request);
+    let is_stale = session.history().metrics().is_stale(story.request)
+        || scene.stale_reads.contains(&story.request);
     let with_values = |item: &ItemState| {
         let value = item.read_in(&story.answer.as_ref()?.0)?.long;
         let (newest, r) = (item.value_of(item.newest.as_ref()?).long, story.needed);
@@ -246,7 +247,10 @@ fn at_rest(session: &PageSession, scene: &Scene) -> Status {
         (Some(focus), Some(words)) => plain(focus.key.to_string(), words),
         _ => plain(
             text!("Cluster of {nodes}", nodes = counts::nodes(scene.seats().count())),
-            text!("Write or read an item to see how the request is processed."),
+            match scene.guide {
+                Some(_) => "",
+                None => text!("Write or read an item to see how the request is processed."),
+            },
         ),
     };
     if !session.playing && !session.history().is_at_end() {

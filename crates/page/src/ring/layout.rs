@@ -45,6 +45,12 @@ const TRIES: [(Form, f64); 6] = [
     (Form::Least, 0.72),
 ];
 
+/// The radii at which boxes shrink before the ring does again, in CSS pixels. The ring of the playground
+/// and of a game begins at the second.
+const LEAST_RADII: [f64; 3] = [95.0, 80.0, 0.0];
+/// The least radius of a lesson's ring, as shares of its room's width and height.
+const LEAST_IN_LESSON: [f64; 2] = [0.28, 0.355];
+
 /// The band of the ring, by its outer radius.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Band(pub f64);
@@ -118,11 +124,18 @@ impl Layout {
         let clients =
             if is_idle && scene.newcomer.is_some() { Clients::NONE } else { scene.clients };
         let mut layout = Self { nodes, is_stage, clients, ..bare };
+        if scene.guide.is_some() && size[0] < size[1] {
+            // In a narrow room, boxes can stand above and below the ring.
+            layout.room.size[1] *= f64::from(size[1]) / f64::from(size[0].max(1));
+        }
         layout.space_evenly();
         if !(is_stage && layout.nodes.len() <= STAGED_NODES && layout.set_stage(scene)) {
             layout.stand_at_tokens(scene);
-            if layout.nodes.len() > DETAILED_NODES || !layout.surround_band() {
-                layout.place_crowd();
+            let least = layout.least_radius(scene);
+            let mut radii =
+                [least].into_iter().chain(LEAST_RADII.into_iter().filter(|it| *it < least));
+            if layout.nodes.len() > DETAILED_NODES || !radii.any(|it| layout.surround_band(it)) {
+                layout.place_crowd(least);
             }
             layout.place_in_centre(scene);
         }
@@ -249,10 +262,22 @@ impl Layout {
         }
     }
 
+    /// The radius below which boxes shrink rather than the ring. The door and figures have none.
+    fn least_radius(&self, scene: &Scene) -> f64 {
+        let [width, height] = [0, 1].map(|side| self.room.size[side] * LEAST_IN_LESSON[side]);
+        match scene.guide {
+            _ if scene.is_plain || scene.is_figure => 0.0,
+            Some(_) => width.min(height),
+            // A disc needs room beside the band.
+            None => LEAST_RADII[1].min(width).min(self.room.size[1] / 2.0 - 30.0),
+        }
+    }
+
     /// Places all nodes as boxes outside the band. Returns false if they have no room.
-    fn surround_band(&mut self) -> bool {
+    fn surround_band(&mut self, least_radius: f64) -> bool {
         let order = self.clockwise();
         let placed = TRIES.into_iter().find_map(|(form, scale)| {
+            let scale = scale.max(least_radius / self.band.0);
             let wish = |seat: &usize| (self.nodes[*seat].turn, self.nodes[*seat].size_in(form));
             let track = Track::Around(self.room, self.band.0 * scale + GAP);
             Some((form, scale, track.place_all(order.iter().map(wish).collect(), form)?))
@@ -270,10 +295,11 @@ impl Layout {
     }
 
     /// Places the nodes as discs. Those that matter get a box further out, as long as there is room.
-    fn place_crowd(&mut self) {
+    fn place_crowd(&mut self, least_radius: f64) {
         let [width, height] = self.room.size;
         let widest = (width / 2.0 - 86.0).max(width / 4.0).min(height / 2.0);
         self.band.0 = self.band.0.min(widest - GAP - 2.0 * self.disc()).max(self.band.0 / 2.0);
+        self.band.0 = self.band.0.max(least_radius);
         self.space_evenly();
         let track = Track::Around(self.room, self.orbit() + GAP / 2.0);
         let seats = || 0..self.nodes.len();

@@ -24,6 +24,17 @@ pub enum Mark {
 }
 
 impl Mark {
+    pub const ALL: [Self; 8] = [
+        Self::Counted,
+        Self::Stale,
+        Self::Late,
+        Self::Refused,
+        Self::TimedOut,
+        Self::Rebuilding,
+        Self::Preempted,
+        Self::OnlyHint,
+    ];
+
     /// The mark for a replica's vote, or none if there is no vote yet.
     pub fn of(ballot: &ReplicaVote) -> Option<Self> {
         Some(match ballot.vote? {

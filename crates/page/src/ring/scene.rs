@@ -4,6 +4,7 @@ use std::rc::Rc;
 use std::sync::Arc;
 
 use super::items::{Items, hot};
+use super::shift::without_leftovers;
 use super::suggestions::{Subject, subject};
 use super::touch::Span;
 use crate::cluster::faults::Faults;
@@ -13,14 +14,14 @@ use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
 use crate::session::selection::Selection;
-use crate::session::{Board, PageSession, Shows};
+use crate::session::{Board, Guide, PageSession, Shows, Tool};
 use crate::story::Story;
 use crate::text;
 use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Capability, Note, ReplicationMode};
+use ringscope_engine::protocol::{Answer, Capability, Note, ReplicationMode};
 use ringscope_engine::ring::{
     Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
 };
@@ -68,7 +69,7 @@ impl Focus {
                 verdict: Verdict::Owner { place: 0 },
             }],
             None if !world.config().modes.has(Capability::Tokens) => Vec::new(),
-            None => world.walk(key),
+            None => without_leftovers(world.walk(key), world.preference_lists().ring()),
         };
         let partition = partition.map(|it| (it.id, it.leader));
         let entries = entries(world, key, &replicas);
@@ -129,6 +130,7 @@ pub struct Scene {
     /// See [`PageSession::is_plain`].
     #[doc(hidden)]
     pub is_plain: bool,
+    pub(crate) is_figure: bool,
     /// False in a figure with N = 1, whose readers may not know replicas and votes yet.
     #[doc(hidden)]
     pub names_replicas: bool,
@@ -160,6 +162,9 @@ pub struct Scene {
     pub clients: Clients,
     /// The game that is played on the ring.
     pub board: Option<Rc<Board>>,
+    /// Set while a lesson has a screen of its own.
+    #[doc(hidden)]
+    pub guide: Option<Guide>,
     /// Whether nodes and clients are drawn without the ring, because placement is not the subject.
     #[doc(hidden)]
     pub is_stage: bool,
@@ -197,7 +202,11 @@ impl Scene {
         // The end of a value may be the point of a game.
         let item = item.map(|it| Rc::new(if board.is_some() { it.widened() } else { it }));
         let requests = item.as_ref().map_or(&[][..], |item| &item.log.requests);
-        let is_stale = |request: &RequestId| session.history().metrics().is_stale(*request);
+        let is_stale = |story: &&Story| {
+            session.history().metrics().is_stale(story.request) || missed_write(story, requests)
+        };
+        let hides_result = session.guide.as_ref().is_some_and(|it| it.hides_result);
+        let story = session.story().filter(|story| !(hides_result && story.is_over()));
         let nodes = world.node_statuses();
         let partition = focus.as_ref().and_then(|focus| focus.partition);
         let roles = partition.map(|(id, _)| world.partition_replicas(id));
@@ -214,9 +223,10 @@ impl Scene {
             }),
             newcomer: newcomer(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
-            stale_reads: requests.iter().map(|story| story.request).filter(is_stale).collect(),
+            stale_reads: requests.iter().filter(is_stale).map(|story| story.request).collect(),
             clients: clients(session, requests),
             board: board.cloned(),
+            guide: session.guide.clone(),
             items: Items::of(world),
             hot: hot(session),
             item_counts: nodes.iter().map(|it| count_on(world, it.node)).collect(),
@@ -230,10 +240,11 @@ impl Scene {
             hints: hints(world),
             served: served(session),
             is_plain: session.is_plain,
+            is_figure: session.is_figure,
             names_replicas: !session.is_figure || world.config().n > 1,
             weighs_bytes: world.config().modes.balancer == Policy::Storage,
             focus,
-            story: session.story().cloned().map(Rc::new),
+            story: story.cloned().map(Rc::new),
             selected: session.selected().cloned(),
             elastic: OwnershipChanges::of(world)
                 .filter(|_| world.config().modes.has(Capability::Tokens))
@@ -258,7 +269,13 @@ impl Scene {
 
     /// Whether tokens can be dragged.
     pub fn has_handles(&self) -> bool {
-        self.elastic.is_none() && self.board.is_none() && self.has(Capability::Tokens)
+        self.elastic.is_none() && self.offers(Tool::Token) && self.has(Capability::Tokens)
+    }
+
+    /// Whether the reader may use a tool. A game has its own moves, and a lesson only its turn.
+    #[doc(hidden)]
+    pub fn offers(&self, tool: Tool) -> bool {
+        self.board.is_none() && self.guide.as_ref().is_none_or(|it| it.offers(tool))
     }
 
     /// Whether ownership has changed, or is changing.
@@ -312,6 +329,17 @@ impl Scene {
             .filter(move |(keeper, ..)| *keeper == node)
             .map(|(_, owner, n)| (*owner, *n))
     }
+}
+
+/// Whether a read has returned a version that an earlier, acknowledged request had replaced. The metrics
+/// forget an item once it is deleted, and so miss one that comes back.
+fn missed_write(read: &Story, requests: &[Story]) -> bool {
+    let Some((Answer::Read { stamp: Some(returned), item: Some(_), .. }, _)) = &read.answer else {
+        return false;
+    };
+    requests.iter().filter(|it| it.is_delete() && it.written() > Some(*returned)).any(|delete| {
+        delete.answer.as_ref().is_some_and(|(_, took)| delete.began + *took <= read.began)
+    })
 }
 
 fn newcomer(session: &PageSession) -> Option<NodeId> {

@@ -37,6 +37,12 @@ impl Shape {
         match flight.kind {
             _ if flight.refusal => Self::Cross,
             _ if flight.hint.is_some() => Self::Envelope,
+            kind => Self::of_kind(kind),
+        }
+    }
+
+    pub(super) fn of_kind(kind: MessageKind) -> Self {
+        match kind {
             MessageKind::Request
             | MessageKind::Forward
             | MessageKind::Reply

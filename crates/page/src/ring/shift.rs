@@ -6,11 +6,12 @@
 //!   backwards │ A │ B   B   B     B │     or to B
 //! ```
 //!
-//! A token stays between the neighbouring tokens at which the node changes.
+//! A token stays between the neighbouring tokens at which the node changes. The engine cannot move a
+//! token: it adds one, and the old one remains as a *leftover* inside an arc, which is not drawn.
 
 use super::touch::Span;
 use ringscope_engine::base::NodeId;
-use ringscope_engine::ring::{PreferenceLists, Ring, Token, Vnode};
+use ringscope_engine::ring::{PreferenceLists, Ring, SearchStep, Token, Vnode};
 use ringscope_scenario::Line;
 
 /// Number of vnodes up to which tokens are drawn, and can be dragged.
@@ -27,6 +28,31 @@ pub fn boundaries(ring: &Ring) -> impl Iterator<Item = Token> {
     let pairs = vnodes.iter().zip(vnodes.iter().cycle().skip(1));
     let drawn = pairs.filter(|(one, next)| one.node != next.node && vnodes.len() <= DRAWN_TOKENS);
     drawn.map(|(vnode, _)| vnode.token)
+}
+
+/// The bits that are zero in a token that was placed by hand, and practically never in a hash.
+const FINE_BITS: u128 = u64::MAX as u128;
+
+/// Whether a vnode lies inside an arc of its node that has a token placed by hand, at an end or within.
+pub fn is_leftover(ring: &Ring, at: usize) -> bool {
+    let (vnodes, count) = (ring.vnodes(), ring.vnodes().len());
+    let at_step = |step: usize| vnodes[(at + step) % count];
+    let is_own = |step: &usize| at_step(*step).node == at_step(0).node;
+    let Some(start) = (0..count).rev().find(|it| !is_own(it)) else { return false };
+    let mut arc = (start..count).chain((0..count).take_while(is_own));
+    is_own(&1) && arc.any(|step| at_step(step).token.0 & FINE_BITS == 0)
+}
+
+/// Lets the search for replicas stop at the tokens that are drawn.
+pub fn without_leftovers(mut walk: Vec<SearchStep>, ring: &Ring) -> Vec<SearchStep> {
+    let count = ring.vnodes().len();
+    for step in &mut walk {
+        let mut onward = (ring.successor(step.vnode.token)..).take(count).map(|at| at % count);
+        step.vnode =
+            onward.find(|at| !is_leftover(ring, *at)).map_or(step.vnode, |at| ring.vnodes()[at]);
+    }
+    walk.dedup_by_key(|step| step.vnode.token);
+    walk
 }
 
 /// The token that the pointer takes hold of at a position.
@@ -51,9 +77,12 @@ impl Shift {
             |it: Token| if is_clockwise { token.distance_to(it) } else { it.distance_to(token) };
         let room = boundaries(ring).map(distance).filter(|it| *it > 0).min().unwrap_or(0);
         let way = distance(position).min(room - room / 16);
-        let to =
-            Token(if is_clockwise { token.0.wrapping_add(way) } else { token.0.wrapping_sub(way) });
-        Self { token, to, is_clockwise }
+        let to = if is_clockwise { token.0.wrapping_add(way) } else { token.0.wrapping_sub(way) };
+        Self {
+            token,
+            to: if way > FINE_BITS { Token(to & !FINE_BITS) } else { token },
+            is_clockwise,
+        }
     }
 
     /// The part that the token has passed, from its start to its end, and the node that gets it.

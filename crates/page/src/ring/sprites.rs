@@ -154,6 +154,26 @@ impl Traffic {
 }
 
 impl Sprite {
+    /// A message with its label, for the legend.
+    pub(super) fn sample(kind: MessageKind, shape: Shape) -> Self {
+        let [start, end] = [0.0, 1_000.0].map(|x| Point::new(x, 0.0));
+        let plain = Self {
+            message: MessageId(0),
+            path: FlightPath { start, control: start.toward(end, 0.5), end },
+            share: 0.5,
+            rect: Rect::at(start),
+            shape,
+            kind,
+            label: None,
+            ink: Ink::Plain,
+            is_lost: false,
+            is_delayed: false,
+            is_strong: true,
+            is_selected: false,
+        };
+        plain.labelled(None)
+    }
+
     /// Half the size of its shape, among `count` messages.
     pub fn size(&self, count: usize) -> f64 {
         if self.is_strong {

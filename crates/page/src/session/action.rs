@@ -62,6 +62,8 @@ impl PageSession {
     pub fn perform(&mut self, action: Action) {
         let is_turn = self.board().is_some() && self.history.is_at_end();
         let has_secret = self.board().is_some_and(|board| board.has_secret());
+        let waits_for_reader =
+            self.guide.is_some() && self.is_line_over() && self.history.is_at_end();
         match action {
             Action::Select(Some(Selection::Node(node))) if has_secret => {
                 self.table.chosen = Some(node.to_string())
@@ -74,7 +76,9 @@ impl PageSession {
             Action::Step if is_turn => self.table.chosen = Some("next".to_owned()),
             Action::Step if self.board().is_some() => self.step_on_board(),
             Action::PlayOrPause if is_turn => self.table.chosen = Some("run".to_owned()),
-            Action::PlayOrPause if self.playing && !self.is_animating() => self.play_again(),
+            Action::PlayOrPause if waits_for_reader || self.playing && !self.is_animating() => {
+                self.play_again()
+            }
             Action::PlayOrPause => self.set_playing(!self.playing),
             Action::SetPlaying(playing) => self.set_playing(playing),
             Action::SetSpeed(speed) => self.pace.speed = speed,

@@ -52,6 +52,7 @@ impl PageSession {
     /// As [`PageSession::act`].
     pub fn run(&mut self, line: &Line, client: ClientId) -> Result<FollowUp> {
         let text = if client.0 == 0 { line.to_string() } else { format!("{client}: {line}") };
+        self.end_looking_back();
         self.run_and_log(&text, line, client)
     }
 

@@ -10,6 +10,7 @@
 //! | `requests` | the user's latest requests, the focus and the selection |
 //! | `item` | the log of the item in focus |
 //! | `board` | the run and the choices of a game |
+//! | `guide` | the limits of a lesson's screen |
 //! | `demo` | commands that are played in captioned steps |
 //! | [`transcript`] | the command history |
 //! | `calls` | requests of DynamoDB's API that wait for the cluster |
@@ -28,6 +29,7 @@ mod demo;
 mod events;
 mod following;
 pub mod forecast;
+mod guide;
 mod item;
 pub mod lines;
 mod loading;
@@ -58,6 +60,7 @@ pub use demo::Act;
 pub use following::Live;
 #[cfg(test)]
 pub(crate) use following::tests::Cluster as FollowedCluster;
+pub use guide::{Guide, Tool, Turn};
 pub use loading::{LoadAction, LoadSpan};
 pub use playback::HOP_MS;
 pub(crate) use query::Journal;
@@ -132,6 +135,9 @@ pub struct PageSession {
     /// Whether the ring is drawn for a first visit: with few texts, and without technical terms.
     #[doc(hidden)]
     pub is_plain: bool,
+    /// Set while a lesson has a screen of its own.
+    #[doc(hidden)]
+    pub guide: Option<Guide>,
     /// Whether the session is that of a figure.
     pub(crate) is_figure: bool,
 }
@@ -168,6 +174,7 @@ impl PageSession {
             calls: calls::Calls::default(),
             shows_gossip: false,
             is_plain: false,
+            guide: None,
             is_figure: false,
         };
         session.catch_up_with_events();

@@ -79,6 +79,9 @@ impl PageSession {
         }
         if self.board().is_some() {
             return self.glide(elapsed_ms);
+        } else if self.is_looking_back() {
+            // A game plays its messages twice as fast.
+            return self.look_back(elapsed_ms / 2.0);
         }
         // A request that waits for a paused node does not complete by itself: it must not hold up
         // the loader.
@@ -195,6 +198,8 @@ impl PageSession {
         }
         if self.board().is_some() {
             return self.glide(f64::INFINITY);
+        } else if self.is_looking_back() {
+            return self.look_back(HOP_MS);
         }
         // A hop comes sooner at a higher speed.
         let has_ended = self.advance_demo(HOP_MS / self.pace.speed.factor());

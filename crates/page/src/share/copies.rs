@@ -89,7 +89,7 @@ fn iframe(address: &str) -> String {
     let address = escaped(address);
     format!(
         "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"800\" loading=\"lazy\" \
-         allow=\"clipboard-write\"></iframe>"
+         allow=\"clipboard-write; fullscreen\"></iframe>"
     )
 }
 

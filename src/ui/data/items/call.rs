@@ -54,7 +54,7 @@ impl Call {
 
     fn receive(&self, context: &Context, json: &str) {
         self.reply.get_or_init(|| {
-            reveal(".response");
+            reveal(".response > *");
             let shown: String = json.chars().take(MAX_SHOWN).collect();
             (Reply::of(json, Some(&context.schema), None), pretty(&shown))
         });
@@ -64,7 +64,7 @@ impl Call {
         let error = Reply::of(&message, None, None).error;
         let error = error.or(Some((text!("Error").to_owned(), message)));
         self.reply.get_or_init(|| (Reply { error, ..Reply::default() }, String::new()));
-        reveal(".response");
+        reveal(".response > *");
     }
 
     /// Shows the response with `draw`, or its error, or that it has not arrived.

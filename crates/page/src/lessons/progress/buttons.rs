@@ -2,9 +2,26 @@
 
 use super::{LessonProgress, LineState};
 use crate::lessons::Part;
-use crate::session::PageSession;
 use crate::session::transcript::Outcome;
-use ringscope_scenario::lesson::Button;
+use crate::session::{PageSession, Tool, Turn};
+use crate::text;
+use ringscope_engine::base::{Duration, NodeId};
+use ringscope_engine::ring::Weight;
+use ringscope_engine::sim::World;
+use ringscope_scenario::Line;
+use ringscope_scenario::lesson::{Button, Lesson};
+
+/// Whether a lesson needs the tools of the playground: for a command of its solution that is on no
+/// button, or for a turn that neither the ring nor a view offers.
+pub fn needs_playground(lesson: &Lesson) -> bool {
+    let is_offered = |command: &String| lesson.tries().flatten().any(|it| it == command);
+    let has_offers =
+        lesson.views.iter().any(|it| !matches!(&*it.name, "request" | "item" | "events"));
+    let mut turns = lesson.tries().zip(&lesson.buttons).flat_map(|(lines, buttons)| {
+        buttons.iter().filter(|it| it.is_turn).map(|it| Tool::of(&lines[it.lines.start]))
+    });
+    !lesson.solution.iter().all(is_offered) || !has_offers && turns.any(|it| it == Tool::View)
+}
 
 impl LessonProgress {
     /// Returns the buttons in words of a group. Without any, each command is a button.
@@ -34,6 +51,45 @@ impl LessonProgress {
     /// Returns the first button of the current step that was not used yet, with its group.
     pub fn next_button(&self) -> Option<(usize, &Button)> {
         self.step_buttons().find(|(group, it)| *self.state_of(*group, it) == LineState::Open)
+    }
+
+    /// Returns the button that comes next: one that later steps build on, or else any unused one.
+    pub fn due_button(&self) -> Option<(usize, &Button)> {
+        let needed = self.next_commands().map(|(group, _, button)| Some((group, button?)));
+        let is_due = !self.is_solution && !self.has_open_question() && !self.is_busy();
+        needed.unwrap_or_else(|| self.next_button()).filter(|_| is_due)
+    }
+
+    /// Returns the turn that the reader is to take now.
+    pub fn due_turn(&self) -> Option<Turn> {
+        let (group, button) = self.due_button().filter(|(_, it)| it.is_turn)?;
+        let command = self.groups[group][button.lines.start].text.clone();
+        Some(Turn { command, button: button.clone() })
+    }
+
+    /// Returns the entries in the menu of a node, each with its label: those that take the due turn.
+    pub fn moves_of(&self, node: NodeId, world: &World) -> Vec<(&'static str, Line)> {
+        let Some(turn) = self.due_turn() else { return Vec::new() };
+        let basis = &world.preference_lists().topology().basis;
+        let Weight(weight) = basis.weights.get(node.index()).copied().unwrap_or_default();
+        let mut moves = vec![
+            (text!("Crash"), Line::Crash(vec![node])),
+            (text!("Restart"), Line::Restart(vec![node])),
+            (text!("Pause"), Line::Pause(vec![node])),
+            (text!("Resume"), Line::Resume(vec![node])),
+            (text!("Slow down"), Line::Slow { node, by: Duration::from_ms(20) }),
+            (text!("Reset speed"), Line::Slow { node, by: Duration::from_ms(0) }),
+            (text!("Wipe disk"), Line::Wipe(vec![node])),
+            (text!("Remove"), Line::Remove(node)),
+            (text!("Replace"), Line::Replace { node, by: None }),
+            (text!("Halve weight"), Line::Weigh { node, weight: Weight((weight / 2).max(1)) }),
+            (
+                text!("Double weight"),
+                Line::Weigh { node, weight: Weight(weight.saturating_mul(2)) },
+            ),
+        ];
+        moves.retain(|(_, line)| turn.is_taken_by(&line.to_string()));
+        moves
     }
 
     /// Checks whether the reader's latest command is a turn of the current step. If so, queues the

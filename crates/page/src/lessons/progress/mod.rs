@@ -5,7 +5,9 @@
 //! Its explanation refers to events of the branch on which it was reached.
 
 mod buttons;
+mod question;
 mod saved;
+mod screen;
 mod steps;
 
 use std::collections::VecDeque;
@@ -13,14 +15,17 @@ use std::rc::Rc;
 
 use serde::{Deserialize, Serialize};
 
+pub use buttons::needs_playground;
+pub use question::Asking;
 pub use saved::SavedPlace;
-pub use steps::Asking;
+pub use screen::Pictures;
 
 use super::{LessonView, Origin, StoredProgress};
 use crate::session::PageSession;
 use crate::session::transcript::Outcome;
 use crate::text;
-use ringscope_engine::base::{Error, EventSeq, NodeId, Result, VirtualTime};
+use ringscope_engine::base::{Duration, Error, EventSeq, NodeId, RequestId, Result, VirtualTime};
+use ringscope_engine::sim::EventKind;
 use ringscope_engine::travel::{BranchId, Moment};
 use ringscope_scenario as scenario;
 use ringscope_scenario::lesson::{Lesson, Standing, Watch};
@@ -32,6 +37,10 @@ pub struct TryLine {
     /// The text above the line.
     pub caption: String,
     pub state: LineState,
+    /// Whether it has ever succeeded.
+    has_run: bool,
+    /// Why it could not be repeated.
+    pub refusal: Option<String>,
 }
 
 /// State of a command.
@@ -67,6 +76,8 @@ pub struct Point {
     pub at: VirtualTime,
     /// As the trace prints it.
     pub words: String,
+    /// The request that it belongs to, and the time since that began.
+    pub in_request: Option<(RequestId, Duration)>,
 }
 
 /// Reports that a goal was reached or spoiled, for example to the page that embeds this one.
@@ -113,7 +124,15 @@ pub struct LessonProgress {
     /// Whether this attempt runs the solution. Then no goal is recorded as reached.
     pub is_solution: bool,
     pub is_presented: bool,
+    /// Whether the lesson is a panel of the playground, and has no screen of its own.
+    pub is_in_playground: bool,
     pub asking: Asking,
+    /// The questions that are asked again after a new start, although they have a stored answer.
+    asked_again: Vec<usize>,
+    /// The reader's choice between the ring and the view, until the step chooses another picture.
+    swapped: Option<Pictures>,
+    /// The last step that the reader has seen in this attempt.
+    furthest: usize,
     /// The right answer to each question, and the nodes that a question offers.
     pub solutions: Vec<String>,
     pub nodes: Vec<NodeId>,
@@ -158,6 +177,8 @@ impl LessonProgress {
                 text: text.clone(),
                 caption: captions.next().cloned().unwrap_or_default(),
                 state: LineState::Open,
+                has_run: false,
+                refusal: None,
             };
             lines.iter().map(line).collect()
         };
@@ -178,7 +199,11 @@ impl LessonProgress {
             step: 0,
             is_solution: false,
             is_presented: false,
+            is_in_playground: false,
             asking: Asking::default(),
+            asked_again: Vec::new(),
+            swapped: None,
+            furthest: 0,
             solutions,
             nodes: session.world().preference_lists().members().to_vec(),
             recorder: None,
@@ -232,6 +257,8 @@ impl LessonProgress {
             // The reader only looked at a past event: the commands belong at the end of the branch.
             session.go_to_end(from);
         }
+        session.end_looking_back();
+        self.all_lines().for_each(|line| line.refusal = None);
         for line in lines {
             self.set((group, line), LineState::Waits);
             self.queue.push_back((group, line));
@@ -272,6 +299,12 @@ impl LessonProgress {
                 self.running = Some(RunningLine { position, number, from: cursor(session) });
                 self.set(position, LineState::Going);
             }
+            // The step stays finished if the reader repeats a command such as `crash`.
+            Err(error) if self.groups[position.0][position.1].has_run => {
+                self.groups[position.0][position.1].refusal = Some(error.message);
+                self.queue.push_front(position);
+                self.drop_queue();
+            }
             Err(error) => {
                 self.set(position, LineState::Failed(error.message));
                 self.drop_queue();
@@ -306,12 +339,22 @@ impl LessonProgress {
 
     fn drop_queue(&mut self) {
         for position in std::mem::take(&mut self.queue) {
-            self.set(position, LineState::Open);
+            let has_run = self.groups[position.0][position.1].has_run;
+            self.set(
+                position,
+                if has_run { LineState::Done(String::new()) } else { LineState::Open },
+            );
         }
     }
 
+    fn all_lines(&mut self) -> impl Iterator<Item = &mut TryLine> {
+        self.groups.iter_mut().flatten()
+    }
+
     fn set(&mut self, (group, line): LinePosition, state: LineState) {
-        self.groups[group][line].state = state;
+        let line = &mut self.groups[group][line];
+        line.has_run |= matches!(state, LineState::Done(_));
+        line.state = state;
     }
 
     /// Judges the goals, and returns those that were reached or spoiled since the last call. Costs
@@ -403,8 +446,16 @@ fn cursor(session: &PageSession) -> (BranchId, EventSeq) {
 }
 
 fn point(event: EventSeq, session: &PageSession) -> Point {
-    let found = session.events().get(event);
+    let (events, found) = (session.events(), session.events().get(event));
+    let in_request = found.and_then(|found| {
+        let request = found.kind.request()?;
+        let mut before = (0..=event.0).rev().map_while(|seq| events.get(EventSeq(seq)));
+        let asked = before
+            .find(|it| matches!(it.kind, EventKind::Asked { request: id, .. } if id == request))?;
+        Some((request, found.at.since(asked.at)))
+    });
     Point {
+        in_request,
         branch: session.history().branch().id,
         event,
         at: found.map_or(VirtualTime::default(), |event| event.at),
@@ -412,6 +463,8 @@ fn point(event: EventSeq, session: &PageSession) -> Point {
     }
 }
 
+#[cfg(test)]
+mod reader_tests;
 #[cfg(test)]
 mod screen_tests;
 #[cfg(test)]

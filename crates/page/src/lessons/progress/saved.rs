@@ -1,5 +1,8 @@
-//! The reader's place in a lesson as a text, so that it survives a reload: the step, the answers, the
+//! The reader's place in a lesson as a text, so that it survives the tab: the step, the answers, the
 //! results of commands, the reached goals, and the run.
+//!
+//! The text is [`FORMAT`], and then [`SavedPlace`] by postcard in Base64. A change of its fields is a
+//! new format: see docs/compatibility.md.
 
 use std::rc::Rc;
 
@@ -10,10 +13,16 @@ use serde::{Deserialize, Serialize};
 use super::{LessonProgress, LineState, Point, Shown};
 use crate::lessons::{Origin, StoredProgress};
 use crate::session::PageSession;
-use ringscope_engine::base::{EventSeq, Result, VirtualTime};
+use crate::storage::TextStorage;
+use ringscope_engine::base::{Duration, EventSeq, RequestId, Result, VirtualTime};
 use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::travel::BranchId;
 use ringscope_scenario::lesson::Lesson;
+
+/// The start of the text, with the number of its format.
+const FORMAT: &str = "1.";
+/// The storage key of a place, before the lesson's name. `www/entrance/entrance.js` looks for it too.
+const PREFIX: &str = "ringscope/place/";
 
 /// Stands for a branch that was not saved. A jump to its events does nothing.
 const LOST_BRANCH: BranchId = BranchId(u32::MAX);
@@ -29,25 +38,63 @@ pub struct SavedPlace {
     pub was_here: bool,
     setup: Vec<String>,
     step: usize,
+    furthest: usize,
     is_solution: bool,
-    answers: Vec<Option<usize>>,
+    is_in_playground: bool,
+    /// The answer to each question, or an empty text.
+    answers: Vec<String>,
+    asked_again: Vec<usize>,
     /// The text and the state of each command, by group.
     lines: Vec<Vec<(String, LineState)>>,
     /// The events of each goal that is reached.
     goals: Vec<Option<Vec<SavedPoint>>>,
 }
 
-/// The number of an event, its time in microseconds, and its words.
-type SavedPoint = (u64, u64, String);
+/// The number of an event, its time, its words, and its request with the time since that began. Times are
+/// in microseconds.
+type SavedPoint = (u64, u64, String, Option<(u64, u64)>);
 
 impl SavedPlace {
     pub fn to_text(&self) -> String {
-        BASE64.encode(postcard::to_allocvec(self).expect("memory suffices"))
+        FORMAT.to_owned() + &BASE64.encode(postcard::to_allocvec(self).expect("memory suffices"))
     }
 
     /// Reads the text of [`SavedPlace::to_text`]. None if it is damaged.
     pub fn parse(text: &str) -> Option<Self> {
-        postcard::from_bytes(&BASE64.decode(text).ok()?).ok()
+        postcard::from_bytes(&BASE64.decode(text.strip_prefix(FORMAT)?).ok()?).ok()
+    }
+
+    /// Reads the place that any tab has stored for a lesson.
+    pub fn read(storage: &dyn TextStorage, name: &str) -> Option<Self> {
+        Self::parse(&storage.read(&format!("{PREFIX}{name}"))?)
+    }
+
+    /// Stores the place for a later visit, unless another tab has come further. Without room for the run,
+    /// the step is stored alone.
+    ///
+    /// # Errors
+    /// If there is no room for that either.
+    pub fn write(&self, storage: &mut dyn TextStorage, name: &str) -> Result<()> {
+        let stored = Self::read(storage, name).filter(|it| it.setup == self.setup);
+        if self.is_solution || stored.map_or(self.way() == (0, 0), |it| it.way() > self.way()) {
+            return Ok(());
+        }
+        let (key, mut place) =
+            (format!("{PREFIX}{name}"), Self { file: None, was_here: true, ..self.clone() });
+        storage.write(&key, &place.to_text()).or_else(|error| {
+            place.run = Err(error.message);
+            storage.write(&key, &place.to_text())
+        })
+    }
+
+    /// Removes the stored place, when the reader starts again.
+    pub fn forget(storage: &mut dyn TextStorage, name: &str) {
+        storage.remove(&format!("{PREFIX}{name}"));
+    }
+
+    /// How far the reader has come: the last step that they have seen, and the number of commands that ran.
+    fn way(&self) -> (usize, usize) {
+        (self.furthest, self.lines.iter().flatten().filter(|it| it.1 != LineState::Open).count())
     }
 
     /// Whether this is a place in the lesson. An author may have changed the setup since.
@@ -76,7 +123,12 @@ impl LessonProgress {
         if !was_here {
             session.change_over_to(shown);
         }
-        let point = |point: &Point| (point.event.0, point.at.0, point.words.clone());
+        let point = |point: &Point| {
+            let in_request = point.in_request.map(|(request, since)| (request.0, since.0));
+            (point.event.0, point.at.0, point.words.clone(), in_request)
+        };
+        let answers =
+            (0..self.sheet.questions.len()).map(|at| self.kept.answer(at).unwrap_or_default());
         let goals = self.goals.iter().map(|goal| match goal {
             Shown::Reached(points) => Some(points.iter().map(point).collect()),
             Shown::Open | Shown::Spoiled(..) => None,
@@ -91,14 +143,17 @@ impl LessonProgress {
             setup: self.lesson.setup.clone(),
             step: self.step,
             is_solution: self.is_solution,
-            answers: self.kept.answers.clone(),
+            furthest: self.furthest,
+            is_in_playground: self.is_in_playground,
+            answers: answers.collect(),
+            asked_again: self.asked_again.clone(),
             lines: lines.collect(),
             goals: goals.collect(),
         }
     }
 
     /// Continues a lesson at a saved place. `replay` repeats its run in a new cluster. If that fails, the
-    /// lesson's cluster begins again at the saved step, and the second value says why.
+    /// commands of the earlier steps run instead, and the second value says why.
     ///
     /// # Errors
     /// As [`LessonProgress::begin`].
@@ -108,10 +163,15 @@ impl LessonProgress {
         session: &mut PageSession,
         replay: &dyn Fn(&mut PageSession) -> Result<()>,
     ) -> Result<(Self, Option<String>)> {
-        kept.answers.clone_from(&place.answers);
+        let answers = place.answers.iter().enumerate().filter(|(_, it)| !it.is_empty());
+        answers.for_each(|(at, answer)| kept.set_answer(at, answer));
         let lost = replay(session).err().map(|error| error.message);
         let mut progress = match lost {
-            Some(_) => Self::begin(origin, lesson, kept, session)?,
+            Some(_) => {
+                let mut progress = Self::begin(origin, lesson, kept, session)?;
+                progress.skip_to(place.step.min(progress.sheet.steps.len()), session);
+                progress
+            }
             None => {
                 // The run contains the setup. A spare session shows after which event the goals count.
                 let mut spare = PageSession::new(World::new(ClusterConfig::default())?);
@@ -120,6 +180,8 @@ impl LessonProgress {
                 progress
             }
         };
+        progress.asked_again.clone_from(&place.asked_again);
+        (progress.furthest, progress.is_in_playground) = (place.furthest, place.is_in_playground);
         progress.go_to_step(place.step, session);
         progress.next_entry = session.transcript.next_number();
         progress.is_solution = place.is_solution;
@@ -135,7 +197,8 @@ impl LessonProgress {
             for (line, (text, state)) in group.iter_mut().zip(saved) {
                 if line.text == *text && matches!(state, LineState::Done(_) | LineState::Failed(_))
                 {
-                    line.state = state.clone();
+                    (line.state, line.has_run) =
+                        (state.clone(), matches!(state, LineState::Done(_)));
                 }
             }
         }
@@ -148,7 +211,7 @@ impl LessonProgress {
 }
 
 /// Returns a saved event. If its goal was reached on another branch, the run does not have it.
-fn restored((event, at, words): &SavedPoint, session: &PageSession) -> Point {
+fn restored((event, at, words, in_request): &SavedPoint, session: &PageSession) -> Point {
     let (event, at, branch) = (EventSeq(*event), VirtualTime(*at), session.history().branch());
     let is_in_run = session.events().get(event).map_or(event < branch.end.events, |it| it.at == at);
     Point {
@@ -156,5 +219,6 @@ fn restored((event, at, words): &SavedPoint, session: &PageSession) -> Point {
         event,
         at,
         words: words.clone(),
+        in_request: in_request.map(|(request, since)| (RequestId(request), Duration(since))),
     }
 }

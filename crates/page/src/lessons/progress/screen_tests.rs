@@ -7,7 +7,7 @@ use crate::ring::boxes::Form;
 use crate::ring::headline::Headline;
 use crate::ring::layout::Layout;
 use crate::ring::scene::Scene;
-use crate::ring::tests::geometry::{LAPTOP, misdrawn};
+use crate::ring::tests::geometry::{LAPTOP, misdrawn, misdrawn_in_lesson};
 use crate::session::opening;
 use crate::text::protocol::message_name;
 use crate::views::tests::misdrawn_views;
@@ -116,10 +116,15 @@ fn each_step_shows_what_it_says_and_each_lesson_has_a_turn() {
         let mut lesson = begin_lesson(name, &mut session);
         for step in 0..lesson.sheet.steps.len() {
             lesson.go_to_step(step, &mut session);
+            lesson.asking.is_passed = true;
+            lesson.focus_item(&mut session);
             turns += do_step(&mut lesson, &mut session);
             let mut flaws = flaws(&lesson, &session);
             flaws.extend(misdrawn(&session, &Scene::of(&session)));
             flaws.extend(misdrawn_views(&session));
+            session.guide = lesson.guide(&session);
+            flaws.extend(misdrawn_in_lesson(&session));
+            session.guide = None;
             found.extend(flaws.iter().map(|flaw| format!("{name}, step {}: {flaw}", step + 1)));
         }
         found.extend((turns == 0).then(|| format!("{name} has no turn")));
@@ -210,7 +215,7 @@ fn a_turn_does_not_repeat_what_the_button_of_a_view_has_run() {
     let mut session = opening::session();
     let mut lesson = begin_lesson("leader-failover", &mut session);
     lesson.finish_all(&mut session);
-    lesson.go_to_step(2, &mut session);
+    lesson.go_to_step(1, &mut session);
     let log =
         |session: &PageSession| picture_of(Kind::named("log").unwrap(), session, VIEW_PX).unwrap();
     log(&session).offers[0].take(&mut session).unwrap();

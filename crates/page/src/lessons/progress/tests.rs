@@ -16,6 +16,12 @@ pub(super) fn begin_lesson(name: &str, session: &mut PageSession) -> LessonProgr
         .unwrap_or_else(|error| panic!("{name}: {error}"))
 }
 
+/// Returns the names of the bundled lessons.
+pub(super) fn listed() -> Vec<String> {
+    let index = crate::lessons::index::read(include_str!("../../../../../lessons/index.txt"));
+    index.iter().map(|it| it.name().to_owned()).collect()
+}
+
 /// Advances frame by frame until all commands have finished.
 fn play(lesson: &mut LessonProgress, session: &mut PageSession) -> Vec<GoalNews> {
     let mut reports = Vec::new();
@@ -198,6 +204,6 @@ fn a_place_has_the_lessons_cluster_and_keeps_its_step_if_the_run_is_lost() {
     let parts = (lesson.origin.clone(), Rc::clone(&lesson.lesson), StoredProgress::default());
     let failing = |_: &mut PageSession| Err(Error::refused("too long"));
     let (after, lost) = LessonProgress::resume(parts, &place, &mut session, &failing).unwrap();
-    assert_eq!((after.step, after.reached(), lost.as_deref()), (2, 0, Some("too long")));
+    assert_eq!((after.step, after.reached(), lost.as_deref()), (2, 1, Some("too long")));
     assert!(after.is_here(&session) && SavedPlace::parse("AAAA").is_none());
 }

@@ -1,6 +1,12 @@
 //! The Markdown of lessons as a tree: CommonMark with tables and formulas. HTML, and links of other
 //! schemes, stay text.
+//!
+//! The library for Markdown is a tenth of all that a lesson would load, and most texts have only
+//! paragraphs, emphasis and links. So `simple` reads those, and the library loads for the others.
 
+mod simple;
+
+use std::cell::Cell;
 use std::ops::Range;
 
 use pulldown_cmark::{
@@ -14,6 +20,32 @@ use ringscope_lab::Anomaly;
 const OPTIONS: Options = Options::ENABLE_TABLES.union(Options::ENABLE_MATH);
 /// Markup that is nested more deeply is shown as its source.
 const DEEPEST: usize = 24;
+
+/// An event of the parser, with the bytes of the text that it comes from.
+type Parsed<'a> = (Event<'a>, Range<usize>);
+/// Parses a text of a file. The second text is the file's prose, which has the definitions of links.
+type Library = for<'a> fn(&'a str, &str) -> Vec<Parsed<'a>>;
+
+const COMMONMARK: Library = |text, prose| {
+    let mut whole = None;
+    let defined = |link: BrokenLink<'_>| {
+        let whole = whole.get_or_insert_with(|| Parser::new_ext(prose, OPTIONS));
+        let definition = whole.reference_definitions().get(&link.reference)?;
+        Some((definition.dest.to_string().into(), "".into()))
+    };
+    let parser = Parser::new_with_broken_link_callback(text, OPTIONS, Some(defined));
+    TextMergeWithOffset::new(parser.into_offset_iter()).collect()
+};
+
+thread_local! {
+    static LIBRARY: Cell<Option<Library>> =
+        const { Cell::new(if cfg!(feature = "parts") { None } else { Some(COMMONMARK) }) };
+}
+
+/// Makes the library available. Its code goes into the part of the page that calls this.
+pub fn install_library() {
+    LIBRARY.set(Some(COMMONMARK));
+}
 
 /// A piece of text with one kind of markup.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -37,6 +69,12 @@ pub enum Span {
     /// Words that open the search for an anomaly: `[search your cluster](find:stale-read)`
     Search {
         anomaly: Anomaly,
+        words: Vec<Span>,
+    },
+    /// Words that stand for a term of the glossary: `[a majority](term:quorum)`. Without a name they are
+    /// no term, although they look like one.
+    Term {
+        name: String,
         words: Vec<Span>,
     },
     Image {
@@ -113,23 +151,34 @@ pub fn spans(text: &str, names: &[&str]) -> Vec<Span> {
 
 /// A file whose texts are parsed one by one.
 pub struct Document<'a> {
-    /// Knows the definitions of links, which can be anywhere in the file.
-    whole: Parser<'a>,
+    /// Has the definitions of links, which can be anywhere in the file.
+    prose: &'a str,
     address: &'a str,
+    awaits_library: Cell<bool>,
 }
 
 impl<'a> Document<'a> {
     pub fn new(prose: &'a str, address: &'a str) -> Self {
-        Self { whole: Parser::new_ext(prose, OPTIONS), address }
+        Self { prose, address, awaits_library: Cell::new(false) }
+    }
+
+    /// Whether one of the texts was returned as its source, because the library is not installed.
+    pub fn awaits_library(&self) -> bool {
+        self.awaits_library.get()
     }
 
     pub fn passages(&self, text: &str, names: &[&str]) -> Vec<Passage> {
-        let defined = |link: BrokenLink<'_>| {
-            let definition = self.whole.reference_definitions().get(&link.reference)?;
-            Some((definition.dest.to_string().into(), "".into()))
-        };
-        let parser = Parser::new_with_broken_link_callback(text, OPTIONS, Some(defined));
-        let events = &mut TextMergeWithOffset::new(parser.into_offset_iter());
+        match simple::parse(text).or_else(|| Some(LIBRARY.get()?(text, self.prose))) {
+            Some(events) => self.read(events, text, names),
+            None => {
+                self.awaits_library.set(true);
+                vec![Passage::Paragraph(vec![Span::Text(text.to_owned())])]
+            }
+        }
+    }
+
+    fn read(&self, events: Vec<Parsed<'_>>, text: &str, names: &[&str]) -> Vec<Passage> {
+        let events = &mut events.into_iter();
         let passage = |span| match span {
             Span::Nested(passage) => passage,
             other => Passage::Paragraph(vec![other]),
@@ -153,7 +202,7 @@ impl<'a> Document<'a> {
 }
 
 struct Reader<'a, 'text> {
-    events: &'a mut dyn Iterator<Item = (Event<'text>, Range<usize>)>,
+    events: &'a mut dyn Iterator<Item = Parsed<'text>>,
     text: &'text str,
     names: &'a [&'a str],
     address: &'a str,
@@ -245,6 +294,9 @@ impl Reader<'_, '_> {
 
     fn link(&mut self, to: &str) -> Option<Span> {
         let words = self.content();
+        if let Some(name) = to.strip_prefix("term:") {
+            return Some(Span::Term { name: name.to_owned(), words });
+        }
         Some(match (RingPlace::parse(to), to.strip_prefix("find:").and_then(Anomaly::named)) {
             (Some(of), _) => Span::Spot { of, words },
             (_, Some(anomaly)) => Span::Search { anomaly, words },

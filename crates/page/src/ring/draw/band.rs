@@ -5,13 +5,13 @@ use std::sync::Arc;
 use super::colour;
 use crate::cluster::ownership::{ChangeInProgress, Stretch};
 use crate::drawing::element::Element;
-use crate::drawing::geometry::{CENTRE, at_turn};
+use crate::drawing::geometry::{CENTRE, Point, at_turn};
 use crate::drawing::palette::{self, TEXTURES};
 use crate::drawing::paths::{arc, push_sector, push_tick};
 use crate::ring::layout::{Band, Layout};
-use crate::ring::names::ahead;
+use crate::ring::names::{Rank, ahead};
 use crate::ring::scene::{Focus, Scene};
-use crate::ring::shift::{DRAWN_TOKENS, boundaries, reach};
+use crate::ring::shift::{DRAWN_TOKENS, boundaries, is_leftover, reach};
 use crate::ring::touch::{Highlight, Span, token_at};
 use crate::text;
 use ringscope_engine::base::NodeId;
@@ -63,10 +63,12 @@ impl Ground {
             let reach = reach(ring);
             push_sector(&mut handles, turn - reach, turn + reach, band.inner() - 3.0, band.0 + 3.0);
         }
+        let has_tick = |at: &usize| spans.len() <= DRAWN_TOKENS && !is_leftover(ring, *at);
+        let tokens: Vec<Span> = (0..spans.len()).filter(has_tick).map(|at| spans[at]).collect();
         let patterns = (0..TEXTURES).map(pattern).fold(Element::new("defs"), Element::child);
         all.child(patterns.class("textures"))
             .child(arcs("band", &spans, band).set("opacity", "var(--arc)"))
-            .child(ticks(if spans.len() <= DRAWN_TOKENS { &spans } else { &[] }, band))
+            .child(ticks(&tokens, band))
             .child(Element::new("path").class("handles").set("d", &handles))
     }
 }
@@ -153,7 +155,13 @@ pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> El
 /// The ranges of an item's replicas in full colour, and an arrow from the item past their tokens.
 fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
     let owners = focus.walk.iter().filter(|it| matches!(it.verdict, Verdict::Owner { .. }));
-    let spans = owners.map(|it| Span::of(ring, ring.successor(it.vnode.token), it.vnode.node));
+    let count = ring.vnodes().len();
+    let spans = owners.flat_map(|it| {
+        let last = ring.successor(it.vnode.token);
+        let before = (1..count).map(move |back| (last + count - back) % count);
+        let pieces = before.take_while(|at| is_leftover(ring, *at)).chain([last]);
+        pieces.map(|at| Span::of(ring, at, it.vnode.node))
+    });
     let (band, start) = (layout.band, focus.key.position.turn());
     let mut all = Element::group("walk").child(arcs("ranges", &spans.collect::<Vec<_>>(), band));
     let Some(end) = layout.ranks.last().map(|last| last.turn) else { return all };
@@ -161,6 +169,7 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
     let arrow =
         format!("{}M{inner}L{}L{outer}", arc(start, end, band.rim()), at_turn(end, band.rim()));
     all.children.push(Element::line(&arrow, "text", 1.2).rounded());
+    all.children.extend(layout.ranks.iter().filter_map(|rank| leader(rank, layout)));
     for step in &focus.walk {
         let (node, at) = (step.vnode.node, at_turn(ahead(focus, step), band.middle()));
         let why = match step.verdict {
@@ -173,6 +182,27 @@ fn search(focus: &Focus, ring: &Ring, layout: &Layout) -> Element {
         all.children.push(skip.child(Element::circle(at, 3.8)).child(stroke));
     }
     all
+}
+
+/// Joins the number of a replica to its box, which with vnodes stands elsewhere. The line runs through
+/// the inside, where it cannot be taken for a part of the band or for the stem of another box.
+fn leader(rank: &Rank, layout: &Layout) -> Option<Element> {
+    let node = layout.node(rank.node).filter(|it| it.stem.is_none() || it.form.is_none())?;
+    let (port, number) = (node.port?, rank.rect.centre);
+    let bend = port.toward(number, 0.5);
+    let along = port.minus(number).unit();
+    let inward = Point::new(along.y, -along.x);
+    // It bends towards the centre where it would follow the rim, and else away from the clients.
+    let depth = bend.minus(CENTRE).x * inward.x + bend.minus(CENTRE).y * inward.y;
+    let apex = (depth.abs() - 22.0).clamp(layout.band.rim() * 0.5, layout.band.rim());
+    let control = bend.plus(inward, 2.0 * (apex.copysign(depth) - depth));
+    let path = format!("M{}L{port}Q{control} {number}", node.rect.centre);
+    Some(
+        Element::line(&path, &colour(rank.node), 1.5)
+            .class("walk-leader")
+            .rounded()
+            .set("stroke-dasharray", "1 4"),
+    )
 }
 
 /// A strip outside the band has the colour of the new replica, and fills as the items arrive.

@@ -123,7 +123,7 @@ fn button(it: &NodeBox, rect: Rect, own: &str) -> Element {
     all
 }
 
-fn vote(mark: Mark, at: Point) -> Element {
+pub(super) fn vote(mark: Mark, at: Point) -> Element {
     Element::group(&format!("vote {}", mark.class()))
         .title(mark.words())
         .child(Element::circle(at, 7.5).fill(&mark.ink().variables()[0]).stroke("surface", 1.0))
@@ -173,7 +173,7 @@ fn row(row: &Row, form: Form, area @ [from, to]: [Point; 2], own: &str) -> Eleme
             let end = at(icon_width + tag - PADDING);
             all.children.push(svg::text(
                 end,
-                &format!("{} ", row.tag),
+                &format!("{} ", row.tag(form)),
                 Anchor::End,
                 &colour,
                 false,
@@ -203,19 +203,4 @@ fn class(kind: Kind) -> &'static str {
         Kind::Suspected => "chip is-suspected",
         Kind::Paused | Kind::Clock | Kind::Slow | Kind::Disk => "chip",
     }
-}
-
-/// The icon of each badge with its explanation, for the legend.
-pub fn badge_key() -> impl Iterator<Item = (&'static str, &'static str)> {
-    let badges = [
-        (Kind::TimeToLive, text!("time until the item expires")),
-        (Kind::Lock, text!("locked by a transaction, with the value after its commit")),
-        (Kind::Suspected, text!("suspected by other nodes (2/4: by 2 of 4)")),
-        (Kind::Hints, text!("hints stored for other nodes")),
-        (Kind::Paused, text!("paused: messages wait until it resumes")),
-        (Kind::Disk, text!("disk lost or rebuilding")),
-        (Kind::Clock, text!("clock error")),
-        (Kind::Slow, text!("slowed down: added delay")),
-    ];
-    badges.into_iter().filter_map(|(kind, words)| Some((kind.icon()?, words)))
 }

@@ -133,7 +133,10 @@ pub(super) fn names(scene: &Scene, layout: &Layout) -> Element {
         };
         let pin = Element::circle(at_turn(key.position.turn(), band.rim()), 4.5);
         let pin = pin.fill(fill).stroke("text", 1.5);
-        let mut group = Element::group("walk-key").title(&text!("{key}: click to inspect it", key));
+        let mut group = Element::group("walk-key").title(&match scene.guide {
+            Some(_) => key.to_string(),
+            None => text!("{key}: click to inspect it", key),
+        });
         let name = layout.names.iter().find(|name| name.subject == Subject::Focus);
         group.children.extend(name.map(|name| words(name, Some(key.position))));
         all.children.push(group.child(pin));

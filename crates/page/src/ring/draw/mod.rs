@@ -15,10 +15,11 @@
 mod band;
 mod boxes;
 mod items;
+pub mod legend;
 mod network;
 
 pub use band::Ground;
-pub use boxes::{badge_key, node};
+pub use boxes::node;
 pub use items::Dots;
 pub use network::{cut_preview, label, messages, network, way};
 

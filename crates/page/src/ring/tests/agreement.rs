@@ -97,7 +97,9 @@ fn comparisons(session: &PageSession) -> Vec<Comparison> {
         let column =
             facts.columns.iter().position(|it| it.to_lowercase().contains("after")).unwrap();
         let row = facts.rows.iter().find(|cells| cells[0] == node.to_string()).unwrap();
-        let count = notes.last().unwrap().texts[0].chars().filter(char::is_ascii_digit).collect();
+        // A join without items has no caption.
+        let caption = notes.iter().find_map(|it| Some(it.texts[0].split_once("item")?.0));
+        let count = caption.unwrap_or("0").chars().filter(char::is_ascii_digit).collect();
         all.push(("moved items", count, row[column].clone()));
     }
     all

@@ -22,8 +22,18 @@ pub const LAPTOP: [u32; 2] = [480, 460];
 const PHONE: [u32; 2] = [360, 220];
 /// The same on the screen of a challenge.
 const IN_GAME: [[u32; 2]; 2] = [[860, 440], [340, 300]];
-/// On a phone, a question takes a part of that room.
-const ABOVE_QUESTIONS: [[u32; 2]; 2] = [[300, 180], [360, 120]];
+/// On a phone, the two pictures of a fix share that room.
+const SMALL: [[u32; 2]; 2] = [[300, 180], [360, 120]];
+/// The room on the screen of a lesson, with the least diameter of its ring: in windows of 1280 × 720,
+/// 900 × 640, 700 × 800, 390 × 844, 683 × 330 and 320 × 256. tests/e2e/sizes.test.mjs measures it in them.
+const IN_LESSON: [([u32; 2], f64); 6] = [
+    ([800, 580], 360.0),
+    ([550, 500], 280.0),
+    ([688, 402], 280.0),
+    ([378, 354], 190.0),
+    ([393, 266], 160.0),
+    ([308, 354], 160.0),
+];
 
 fn standing(session: &PageSession, layout: &Layout) -> Vec<Sprite> {
     let traffic =
@@ -102,7 +112,7 @@ fn covered(session: &PageSession, scene: &Scene, layout: &Layout) -> Vec<String>
 
 /// Returns what is covered or missing on a laptop and on a phone, and what is shortened on a laptop.
 pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
-    let small = ABOVE_QUESTIONS.map(|size| covered(session, scene, &Layout::of(scene, size, &[])));
+    let small = SMALL.map(|size| covered(session, scene, &Layout::of(scene, size, &[])));
     let mut found = small.concat();
     for size in [LAPTOP, PHONE].into_iter().chain(scene.board.iter().flat_map(|_| IN_GAME)) {
         let layout = Layout::of(scene, size, &scene.moved());
@@ -134,6 +144,22 @@ pub fn misdrawn(session: &PageSession, scene: &Scene) -> Vec<String> {
         found.extend(flaws.iter().map(|flaw| format!("{size:?}: {flaw}")));
     }
     found
+}
+
+/// Returns what is covered, missing or too small on the screen of a lesson.
+pub fn misdrawn_in_lesson(session: &PageSession) -> Vec<String> {
+    let scene = Scene::of(session);
+    let flaws = IN_LESSON.map(|(size, least)| {
+        let layout = Layout::of(&scene, size, &scene.moved());
+        let mut flaws = covered(session, &scene, &layout);
+        let diameter = 2.0 * layout.band.0 * f64::from(size[0]) / layout.room.size[0];
+        let is_small = !layout.is_stage && diameter.round() < least;
+        flaws.extend(is_small.then(|| format!("the diameter is {diameter}")));
+        let hidden = layout.nodes.iter().filter(|it| it.is_replica && it.form.is_none());
+        flaws.extend(hidden.map(|it| format!("replica {} has no box", it.node)));
+        flaws.iter().map(|flaw| format!("{size:?}: {flaw}")).collect::<Vec<_>>()
+    });
+    flaws.concat()
 }
 
 #[test]
@@ -176,7 +202,7 @@ fn shown(session: &PageSession, size: [u32; 2]) -> Vec<String> {
 }
 
 #[test]
-fn each_node_has_its_letter_on_the_small_ring_above_a_question() {
+fn each_node_has_its_letter_on_a_small_ring() {
     for height in [120, 140, 160, 240] {
         let texts = shown(&played("cluster nodes=7\nput T k '{}'"), [340, height]);
         assert!(('A'..='G').all(|it| texts.contains(&it.to_string())), "{height}: {texts:?}");

@@ -11,7 +11,7 @@ use super::items::{Items, State, density};
 use super::messages::flights;
 use super::rows::{self, Kind};
 use super::scene::Scene;
-use super::shift::{Shift, boundaries};
+use super::shift::{Shift, boundaries, is_leftover};
 use super::suggestions::{Suggestion, suggestions};
 use crate::files::recording::Recording;
 use crate::item::stored_items;
@@ -21,7 +21,7 @@ use crate::story::Tone;
 use crate::views::log;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::protocol::MessageKind;
-use ringscope_engine::ring::Token;
+use ringscope_engine::ring::{Ring, Token};
 use ringscope_engine::travel::feed::{Message, RECORDING};
 
 const AIRPORTS: &str = "cluster vnodes=8 seed=7 data=airports";
@@ -103,7 +103,7 @@ fn a_stale_read_shows_in_cards_client_and_status() {
 #[test]
 fn sample_data_is_version_one() {
     let mut session = opening::session();
-    assert_eq!(cards(&session)[0], [row("v1 state CO", Kind::Version, Tone::Good)]);
+    assert_eq!(cards(&session)[0], [row("v1 runways unset", Kind::Version, Tone::Good)]);
     watch(&mut session, |_| {});
     assert_eq!(cards(&session)[0], [row("v2 runways 6", Kind::Version, Tone::Good)]);
 }
@@ -327,6 +327,11 @@ fn a_dragged_token_moves_exactly_the_items_that_lit_up() {
         let (after, lit) = (session.world().preference_lists(), shift.moved(&before));
         assert!(boundaries(after.ring()).any(|it| it == shift.to));
         assert!(boundaries(after.ring()).all(|it| it != token));
+        let ticks =
+            |ring: &Ring| (0..ring.vnodes().len()).filter(|at| !is_leftover(ring, *at)).count();
+        let old = after.ring().successor(token);
+        assert!(is_leftover(after.ring(), old), "the old tick stays");
+        assert!(ticks(after.ring()) <= ticks(before.ring()));
         for (_, key, _) in stored_items(session.world()) {
             let has_moved =
                 after.at(key.position).iter().any(|it| !before.at(key.position).contains(it));

@@ -1,0 +1,90 @@
+//! What an embedded page offers in addition: Full screen, Open in a new tab, and Start again. And the
+//! warning that the browser keeps nothing, which is common in frames.
+
+use yew::prelude::*;
+
+use crate::browser::driver::{Access, Feature, Handle};
+use crate::browser::platform;
+use crate::browser::widgets::popovers;
+use crate::sim::World;
+use ringscope_page::address::without_embed;
+use ringscope_page::session::Action;
+use ringscope_page::text;
+
+pub fn is_embedded() -> bool {
+    platform::is_root_marked("data-embed")
+}
+
+/// The button that fills the screen with the frame, and ends that. None where the host page forbids it.
+pub fn full_screen() -> Html {
+    if !is_embedded() || !platform::document().fullscreen_enabled() {
+        return Html::default();
+    }
+    let onclick = |_| {
+        popovers::escape_all();
+        let document = platform::document();
+        match document.fullscreen_element() {
+            Some(_) => document.exit_fullscreen(),
+            // After a refusal, the frame stays as it is.
+            None => drop(document.document_element().map(|root| root.request_fullscreen())),
+        }
+    };
+    html! {
+        <button type="button" class="ghost full-screen" id="full-screen" {onclick}>
+            <span>{ text!("Full screen") }</span><span>{ text!("Exit full screen") }</span>
+        </button>
+    }
+}
+
+/// A link to the page with this query, outside its frame.
+pub fn new_tab(query: &str, class: &'static str) -> Html {
+    let href = platform::page_address() + &without_embed(query) + &platform::fragment();
+    html! {
+        if is_embedded() { <a {class} {href} target="_blank" rel="noopener">{ text!("Open in a new tab") }</a> }
+    }
+}
+
+pub fn start_again(act: Callback<MouseEvent>) -> Html {
+    let onclick = move |event| {
+        popovers::escape_all();
+        act.emit(event);
+    };
+    html! { <button type="button" class="ghost" id="begin-again" {onclick}>{ text!("Start again") }</button> }
+}
+
+/// The cluster that the page opened with, and whether it was playing.
+pub struct FirstCluster {
+    driver: Access,
+    world: World,
+    was_playing: bool,
+}
+
+impl Feature for FirstCluster {
+    fn new(driver: Access) -> Self {
+        let (world, was_playing) = (driver.session().world().clone(), driver.session().playing);
+        Self { driver, world, was_playing }
+    }
+}
+
+impl FirstCluster {
+    /// Shows it again, and offers to undo that.
+    pub fn restore(driver: &Handle) {
+        let this = Self::of(driver);
+        this.driver.session_mut().replace(this.world.clone());
+        this.driver.session_mut().set_playback(this.was_playing);
+        driver.perform(Action::OfferUndo(true));
+    }
+}
+
+/// Says that answers and stars will be lost, if the browser's storage is blocked. `query` opens the same
+/// task.
+pub fn unsaved(query: &str) -> Html {
+    html! {
+        if platform::local_storage().is_none() {
+            <p class="notice" id="unsaved">
+                { text!("This browser blocks storage here, so your progress is lost when you leave the page.") }
+                { " " }{ new_tab(query, "") }
+            </p>
+        }
+    }
+}

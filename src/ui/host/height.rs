@@ -1,0 +1,52 @@
+//! The height that the page asks for in a frame.
+
+use std::cell::Cell;
+use std::rc::Rc;
+
+use gloo::events::EventListener;
+
+use crate::browser::platform;
+
+/// The window event after which the page may need another height.
+pub const NEW_CONTENT: &str = "new-content";
+/// How many times its preferred height a lesson can take. A longer step scrolls, so that its button stays
+/// near the picture.
+const MOST_GROWTH: f64 = 1.2;
+
+/// Calls back with the height that the page needs, in CSS pixels: now, and after every change.
+///
+/// It is `--frame-height` of the style sheet, or more for a long step of a lesson. It shrinks again only
+/// with another width or screen, so that the buttons do not jump from step to step.
+pub fn watch(callback: impl Fn(f64) + 'static) {
+    let Some(body) = platform::document().body() else { return };
+    let last = Cell::new(([0.0; 2], 0.0));
+    let measure = Rc::new(move || {
+        let Some(preferred) = preferred() else { return };
+        let width = platform::window().inner_width().ok().and_then(|it| it.as_f64());
+        let (layout, (last_layout, before)) = ([preferred, width.unwrap_or_default()], last.get());
+        let least = if layout == last_layout { before } else { preferred };
+        let height = of_step().unwrap_or_default().min(preferred * MOST_GROWTH).max(least).ceil();
+        last.set((layout, height));
+        if height != before {
+            callback(height);
+        }
+    });
+    let again = Rc::clone(&measure);
+    EventListener::new(&platform::window(), NEW_CONTENT, move |_| again()).forget();
+    // The observer lasts as long as the page.
+    std::mem::forget(platform::watch_size(&body, move || measure()));
+}
+
+fn preferred() -> Option<f64> {
+    let style = platform::window().get_computed_style(&platform::find(".page")?).ok()??;
+    // JavaScript's parser, since Rust's would add 8 kB to the first visit.
+    let height = js_sys::Number::parse_float(&style.get_property_value("--frame-height").ok()?);
+    height.is_finite().then_some(height)
+}
+
+/// The height at which the step of a lesson needs no scrolling. None if it needs none now.
+fn of_step() -> Option<f64> {
+    let (step, app) = (platform::find(".is-lesson .lesson")?, platform::find("#app")?);
+    let hidden = step.scroll_height() - step.client_height();
+    (hidden > 0).then(|| f64::from(app.client_height() + hidden))
+}

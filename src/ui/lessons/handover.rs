@@ -1,0 +1,37 @@
+//! Texts on their way between the lessons, the challenges and the editor. This is a feature of its own, so
+//! that a challenge loads no code of lessons.
+
+use std::cell::RefCell;
+
+use crate::browser::driver::{Access, Feature};
+use ringscope_page::address::Destination;
+use ringscope_page::lessons::{CHALLENGES, Origin};
+
+pub struct Handover {
+    driver: Access,
+    /// The text that the editor opens with.
+    pub to_edit: RefCell<Option<String>>,
+    /// A file that was opened as a lesson, and is a challenge.
+    pub challenge: RefCell<Option<(Origin, String)>>,
+}
+
+impl Feature for Handover {
+    fn new(driver: Access) -> Self {
+        Self { driver, to_edit: RefCell::default(), challenge: RefCell::default() }
+    }
+}
+
+impl Handover {
+    /// Opens the editor with a text, or else with the user's draft.
+    pub fn edit(&self, text: Option<&str>) {
+        self.to_edit.replace(text.map(str::to_owned));
+        self.driver.open(Destination::LessonEditor);
+    }
+
+    /// Opens the tab of challenges, which takes the file once its code has loaded.
+    pub fn play(&self, name: &str, text: &str) {
+        self.challenge.replace(Some((Origin::File(name.to_owned()), text.to_owned())));
+        self.driver.open(Destination::Tab(CHALLENGES));
+        self.driver.redraw();
+    }
+}

@@ -1,0 +1,106 @@
+//! The header of a lesson's screen, and its entries in the menu "More".
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::on;
+use super::prose::words;
+use super::state::{Lessons, LessonsState};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::host::controls;
+use crate::browser::platform;
+use crate::browser::widgets::popovers;
+use ringscope_page::address::{Address, with_lesson};
+use ringscope_page::lessons::progress::needs_playground;
+use ringscope_page::lessons::{LessonProgress, Origin};
+use ringscope_page::text;
+
+pub fn header(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> Html {
+    let back = back_label(lessons);
+    let position = match lessons.place_in_list() {
+        Some((all, at)) => text!("Lesson {number} of {count}", number = at + 1, count = all.len()),
+        None if open.origin.is_task() => open.origin.name().to_owned(),
+        None => String::new(),
+    };
+    html! {
+        <>
+            if !is_alone(open) && !open.is_presented {
+                <button type="button" class="ghost" id="all-lessons" aria-label={back} onclick={on(driver, Lessons::leave_lesson)}>
+                    { "← " }<span class="is-roomy">{ back }</span>
+                </button>
+            }
+            <h1 id="lesson-title" tabindex="-1" lang={lessons.language()}>{ open.sheet.title.clone() }</h1>
+            if !is_alone(open) { <span class="hint is-roomy" id="lesson-position">{ position }</span> }
+            <span class="grow"></span>
+            if !open.is_presented && !controls::is_embedded() { { switch(open, "ghost is-roomy", driver) } }
+        </>
+    }
+}
+
+pub fn back_label(lessons: &LessonsState) -> &'static str {
+    if lessons.task.is_some() { text!("All tasks") } else { text!("All lessons") }
+}
+
+/// Whether a course page has chosen the lesson, so that the way to the others is only in the menu.
+fn is_alone(open: &LessonProgress) -> bool {
+    controls::is_embedded() && !open.origin.is_task()
+}
+
+/// The query of an address that opens the lesson.
+pub fn query_of(open: &LessonProgress) -> String {
+    match &open.origin {
+        Origin::Own(name) | Origin::Address(name) => with_lesson(&platform::query(), Some(name)),
+        _ => platform::query(),
+    }
+}
+
+pub fn menu(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> Html {
+    let entry = |id: &'static str, label: &'static str, act: fn(&Rc<Lessons>)| {
+        let onclick = on(driver, move |lessons| {
+            popovers::escape_all();
+            act(lessons);
+        });
+        html! { <button type="button" class="ghost" {id} {onclick}>{ label }</button> }
+    };
+    let is_own = !open.origin.is_task();
+    html! {
+        <>
+            { controls::start_again(on(driver, Lessons::start_again)) }
+            { controls::new_tab(&query_of(open), "button ghost") }
+            if !open.is_in_playground {
+                { switch(open, if controls::is_embedded() { "ghost" } else { "ghost is-narrow-only" }, driver) }
+                if is_alone(open) { { entry("all-lessons", back_label(lessons), Lessons::leave_lesson) } }
+            }
+            if is_own && !open.is_solution && !open.goals.is_empty() {
+                { entry("show-solution", text!("Show solution"), Lessons::show_solution) }
+            }
+            if is_own { { entry("edit-lesson", text!("Edit a copy"), |it| it.write_lesson(true)) } }
+            if open.lesson.buttons.iter().any(|it| !it.is_empty()) {
+                <label class="check"><input type="checkbox" id="show-commands" />{ text!("Show the commands of buttons") }</label>
+            }
+            { source(open) }
+            <hr />
+        </>
+    }
+}
+
+pub fn source(open: &LessonProgress) -> Html {
+    html! { <p class="hint source">{ text!("Further reading:") }{ " " }{ words(&open.sheet.source) }</p> }
+}
+
+/// The button that leads from the lesson's own screen to the playground, and back. None if the lesson
+/// needs the playground, or if the address has hidden all of it.
+pub fn switch(open: &LessonProgress, class: &'static str, driver: &Handle) -> Html {
+    let has_tools = Address::of_query(&platform::query()).panels.iter().any(|it| it.is_tool());
+    let label = match open.is_in_playground {
+        true if !needs_playground(&open.lesson) => text!("Back to the lesson"),
+        false if has_tools => text!("Open in the playground"),
+        _ => return Html::default(),
+    };
+    let onclick = on(driver, |lessons| {
+        popovers::escape_all();
+        Rc::clone(lessons).switch_screen();
+    });
+    html! { <button type="button" class={classes!("switch-screen", class)} {onclick}>{ label }</button> }
+}

@@ -1,0 +1,132 @@
+//! The picture of a lesson's screen: the step's view, the button that swaps it with the ring, and the menu
+//! of a node.
+
+use gloo::events::EventListener;
+use yew::prelude::*;
+use yew_autoprops::autoprops;
+
+use super::on;
+use super::state::{Lessons, LessonsState};
+use crate::base::NodeId;
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::platform;
+use crate::browser::ring::menu::{beside, escape};
+use crate::browser::views::{self, Views};
+use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::hooks::use_size;
+use ringscope_page::address::{Address, Panel};
+use ringscope_page::drawing::geometry::CENTRE;
+use ringscope_page::lessons::LessonProgress;
+use ringscope_page::lessons::progress::Pictures;
+use ringscope_page::ring::layout::Layout;
+use ringscope_page::session::{Action, Tool};
+use ringscope_page::text;
+use ringscope_page::views::Kind;
+
+const RING: &str = "M3 10a7 7 0 1 0 14 0a7 7 0 1 0 -14 0";
+const VIEW: &str = "M4 3v14M16 3v14M4 6l12 4l-12 4";
+
+fn has_views() -> bool {
+    Address::of_query(&platform::query()).panels.contains(&Panel::Trace)
+}
+
+/// The view, if it is shown instead of the ring or may be beside it. The style sheet decides on the room.
+pub fn view(open: &LessonProgress, props: &PanelProps) -> Html {
+    let Pictures { is_view_first, needs_both } = open.pictures();
+    let class = classes!(is_view_first.then_some("is-first"), needs_both.then_some("is-beside"));
+    html! {
+        if (is_view_first || needs_both) && has_views() {
+            <views::Alone kind={Views::of(&props.driver).shown(&props.view)} panel={props.clone()} {class} />
+        }
+    }
+}
+
+pub fn swap_button(open: &LessonProgress, props: &PanelProps) -> Html {
+    let (label, icon) = match open.view() {
+        _ if open.pictures().is_view_first => (text!("Show the ring").to_owned(), RING),
+        None | Some(Kind::Request) => (text!("Show the timeline").to_owned(), VIEW),
+        Some(kind) => (text!("Show {view}", view = kind.label()), VIEW),
+    };
+    let onclick = on(&props.driver, |it| it.change_open(&|open, _| open.swap_pictures()));
+    html! {
+        if has_views() {
+            <button type="button" class="ghost" id="swap-pictures" {onclick}>
+                <svg viewBox="0 0 20 20" aria-hidden="true"><path d={icon} /></svg><span>{ label }</span>
+            </button>
+        }
+    }
+}
+
+/// The menu of the node that was clicked. It has only what takes the step's turn.
+pub fn node_menu(
+    lessons: &LessonsState,
+    open: &LessonProgress,
+    room: NodeRef,
+    props: &PanelProps,
+) -> Html {
+    let Some(node) = lessons.clicked.filter(|node| props.view.scene.is_selected(*node)) else {
+        return Html::default();
+    };
+    let moves = open.moves_of(node, Lessons::of(&props.driver).driver.session().world());
+    let is_other = moves.is_empty() && props.view.scene.offers(Tool::Node);
+    let buttons = moves.into_iter().map(|(label, line)| {
+        let onclick = props.driver.on_click(move |driver| {
+            close(driver);
+            // The goal says so if the command was not enough.
+            let _ = driver.run(&line);
+        });
+        html! { <button type="button" class="primary" {onclick}>{ label }</button> }
+    });
+    html! {
+        <NodeMenu key={node.0} {node} {room} {is_other} panel={props.clone()}>{ buttons.collect::<Html>() }</NodeMenu>
+    }
+}
+
+fn close(driver: &Handle) {
+    Lessons::of(driver).state.borrow_mut().clicked = None;
+    driver.perform(Action::Select(None));
+}
+
+#[autoprops]
+#[component]
+fn NodeMenu(
+    node: &NodeId,
+    /// The element that the ring fills.
+    room: &NodeRef,
+    /// Whether the step's turn is for another node.
+    is_other: bool,
+    panel: &PanelProps,
+    children: &Html,
+) -> Html {
+    let (size, scene, driver) = (use_size(room), &panel.view.scene, &panel.driver);
+    use_effect_with((*node, driver.clone()), |(node, driver)| {
+        platform::focus_in_place("node-menu");
+        let (own, driver) = (format!(".ring [data-node='{}']", node.0), driver.clone());
+        let outside = EventListener::new(&platform::document(), "pointerdown", move |event| {
+            if platform::closest(event, "#node-menu").is_none() {
+                close(&driver);
+            }
+        });
+        move || {
+            drop(outside);
+            if platform::is_nothing_focused() {
+                platform::focus_on(platform::find(&own));
+            }
+        }
+    });
+    let layout = Layout::of(scene, size, &scene.moved());
+    let Some(it) = layout.node(*node) else { return Html::default() };
+    let ((class, style), on_close) =
+        (beside(driver, it.rect.edge(CENTRE)), driver.on(|it, ()| close(it)));
+    html! {
+        <div id="node-menu" {class} {style} role="dialog" tabindex="-1" aria-label={it.description.clone()}
+            onkeydown={escape(&on_close)}>
+            <p><b>{ text!("Node {node}", node) }</b>{ " " }{ it.role.clone() }</p>
+            <div class="row">
+                { children.clone() }
+                if is_other { <p class="hint">{ text!("This step is about another node.") }</p> }
+                <button type="button" class="quiet" aria-label={text!("Close")} onclick={on_close.reform(|_| ())}>{ "✕" }</button>
+            </div>
+        </div>
+    }
+}

@@ -1,0 +1,62 @@
+// A lesson as its reader uses it.
+
+/** Waits until the button below the step does one of these: see src/ui/lessons/foot.rs. */
+export const offers = (page, ...kinds) => page.locator(kinds.map((kind) => `.lesson-foot [data-does=${kind}]`).join()).waitFor();
+
+/** Chooses an answer to the step's question, and gives it. */
+export async function predict(page, at = 0) {
+  await page.locator(".answer input").nth(at).check();
+  await page.click("#step-next");
+  await page.locator(".said").waitFor();
+}
+
+/** Uses all buttons of a step, without waiting for their animations. */
+export async function doStep(page) {
+  await page.waitForSelector(".tries");
+  await page.evaluate(async () => {
+    const due = "#step-next:is([data-does=skip], [data-does=run], [data-does=turn]), .tries .is-next button";
+    for (let button; (button = [...document.querySelectorAll(due)].at(-1)); ) {
+      button.click();
+      await new Promise((later) => setTimeout(later));
+    }
+  });
+}
+
+// In the page: presses the button below the step, with any answer, and waits until the page has followed. Returns false at
+// the end of the lesson.
+export async function pressOnward() {
+  const find = (selector) => document.querySelector(selector);
+  const until = async (holds) => {
+    while (!holds()) await new Promise((later) => setTimeout(later));
+  };
+  const shown = () => find(".lesson").innerHTML + find(".lesson-foot").innerHTML;
+  if (find("#step-next")?.disabled) {
+    find(".number-answer")?.setRangeText("1");
+    find(".number-answer")?.dispatchEvent(new InputEvent("input", { bubbles: true }));
+    find(".answer input")?.click();
+    await until(() => !find("#step-next").disabled);
+  }
+  const [button, before] = [find("#step-next"), shown()];
+  button?.click();
+  if (button) await until(() => shown() !== before);
+  return button !== null;
+}
+
+/** Goes on in a lesson until an element is visible. */
+export async function until(page, selector) {
+  await page.locator("#lesson-step").waitFor();
+  while (!(await page.locator(selector).first().isVisible())) {
+    if (!(await page.locator("#lesson-step").evaluate(pressOnward))) return page.locator(selector).first().waitFor();
+  }
+}
+
+/** Clicks an entry of the menu "More". */
+export async function fromMenu(page, selector) {
+  await page.click("#more > summary");
+  await page.click(`#more ${selector}`);
+}
+
+export async function openInPlayground(page) {
+  await page.locator(".switch-screen").first().dispatchEvent("click");
+  await page.locator(".places").waitFor();
+}
