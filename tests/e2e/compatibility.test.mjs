@@ -348,3 +348,16 @@ test.main("a browser of commit 08ea4a00 keeps its theme and its drafts", async (
   assert.equal(await page.inputValue("#assignment-title"), assignment.title);
   assert.deepEqual(page.complaints, []);
 });
+
+test.main("a place of format 1 continues its lesson, with its answer and its run", async () => {
+  const page = await newPage(browser);
+  const [stored, body] = [JSON.parse(await kept("place-1/storage.json", "utf8")), await kept("lesson.md")];
+  await page.route("**/course/lesson.md", (route) => route.fulfill({ body, contentType: "text/plain" }));
+  await page.goto(address("icon.svg"));
+  await page.evaluate((stored) => void Object.assign(localStorage, stored), stored);
+  await open(page, "?lesson=course/lesson.md");
+  await page.locator("#goal-1.is-reached").waitFor();
+  assert.match(await page.textContent(".said"), /The write waits until C is back/);
+  assert.match(await page.getAttribute('.ring [data-node="0"]', "aria-label"), /hills 8/);
+  assert.deepEqual([await page.locator("#lesson-lost").count(), page.complaints], [0, []]);
+});

@@ -22,7 +22,8 @@ const IN_PLAYGROUND = 160;
 function outOfReach() {
   const root = document.documentElement;
   const found = root.scrollWidth > root.clientWidth ? ["the page scrolls sideways"] : [];
-  const isShown = (it) => it.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !it.closest(".aloud, .skip-link, [inert]");
+  const isOnlyAloud = (it) => it !== null && (getComputedStyle(it).clipPath === "inset(50%)" || isOnlyAloud(it.parentElement));
+  const isShown = (it) => it.checkVisibility({ visibilityProperty: true, opacityProperty: true }) && !isOnlyAloud(it);
   for (const area of [...document.querySelectorAll(".panel, .lesson")].filter(isShown)) {
     if (area.scrollHeight > area.clientHeight + 1 && area.clientHeight < 150) found.push(`${area.className} has ${area.clientHeight} px`);
   }
