@@ -98,7 +98,7 @@ test("a page instead of a part is a failure, not a broken part", async () => {
 
 test("a script is usable with the files of its entrance", async () => {
   const page = await newPage(browsers.chromium);
-  await hold(page, /_(?!bg\.|entrances\.|run\.)\w+\.wasm/);
+  await hold(page, /_(?!(bg|entrances|scripts|replays|run)\.)\w+\.wasm/);
   await open(page, `?scenario=${encodeURIComponent("cluster nodes=4\nput Cities rome '{}'\nget Cities rome")}`);
   await says(page, /^Read succeeded/);
   assert.deepEqual(page.complaints, []);
@@ -106,11 +106,20 @@ test("a script is usable with the files of its entrance", async () => {
 
 test("a lesson is usable with the files of its entrance, and no other cluster is shown before", async () => {
   const page = await newPage(browsers.chromium);
-  await hold(page, /_(?!bg\.|entrances\.|lessons\.)\w+\.wasm/);
+  await hold(page, /_(?!(bg|entrances|scripts|tasks|lessons)\.)\w+\.wasm/);
   await open(page, "?lesson=05-stale-read");
   const shown = await page.evaluate(() => ["#lesson-title", "#status"].map((it) => document.querySelector(it).textContent));
   assert.match(shown[0], /Stale reads/);
   assert.match(shown[1], /The replicas of SEA agree/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("a challenge is usable without the code of scripts, lessons and panels", async () => {
+  const page = await newPage(browsers.chromium);
+  await hold(page, /_(scripts|lessons|run|figure|views|shared|texts)\.wasm/);
+  await open(page, "?challenge=find-the-replicas");
+  await page.click('.ring [data-node="2"]');
+  await page.waitForSelector(".walk-owner");
   assert.deepEqual(page.complaints, []);
 });
 

@@ -1,4 +1,4 @@
-//! What an embedded page offers in addition: Full screen, Open in a new tab, and Start again. And the
+//! The controls of an embedded page: Full screen, Open in a new tab, and Start again. And the
 //! warning that the browser keeps nothing, which is common in frames.
 
 use yew::prelude::*;

@@ -47,7 +47,7 @@ pub fn words(spans: &[Span]) -> Html {
     marked(spans, &PLAIN)
 }
 
-/// The same with its terms.
+/// Like [`words`], with the terms of the glossary marked.
 pub fn with_terms(spans: &[Span], terms: &Terms) -> Html {
     marked(spans, &Marks { terms: Some(terms), ..PLAIN })
 }

@@ -1,4 +1,4 @@
-//! What tells the screens apart for a browser and a keyboard: the title, and the link that skips to the task.
+//! Each screen's title, and the link that skips to its task.
 
 use yew::prelude::*;
 

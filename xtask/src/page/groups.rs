@@ -38,15 +38,22 @@ impl Piece {
     fn group(&self, bytes: usize) -> String {
         let entrances: Vec<_> = ENTRANCES.iter().filter(|(_, part)| self.is_for(part)).collect();
         let is_for_view = self.parts.iter().any(|part| part.starts_with(VIEW));
+        let (is_for_game, is_for_text) = (self.is_for("challenges"), self.is_for("markdown"));
         let is_joined = self.parts.len() > 1 && bytes < LARGE;
         let name = match entrances[..] {
+            [_, ..] if is_for_text => "entrances",
+            // A link to a challenge is an entrance too, and needs neither scripts nor most of the panels.
+            [(_, "lessons")] if is_for_game && !is_for_view => "tasks",
+            [(_, "run")] if is_for_game && !is_for_view => "replays",
+            [_, ..] if is_for_game => "entrances",
             [(_, part)] if !is_for_view => part,
-            [_, ..] => "entrances",
-            [] if is_joined && is_for_view => "views",
-            // A link to a challenge is an entrance too, and needs few of the panels' pieces.
-            [] if is_joined && self.is_for("challenges") => "games",
-            [] if is_joined => "shared",
-            [] => return self.file.clone(),
+            [_, ..] => "scripts",
+            [] if !is_joined => return self.file.clone(),
+            [] if is_for_text => "texts",
+            [] if is_for_view && is_for_game => "entrances",
+            [] if is_for_view => "views",
+            [] if is_for_game => "games",
+            [] => "shared",
         };
         format!("{ENGINE}_{name}.wasm")
     }
@@ -98,6 +105,8 @@ mod tests {
             ("chunk_3", "api data", "small"),
             ("chunk_4", "api editor", &large),
             ("chunk_5", "challenges data", "turn"),
+            ("chunk_6", "challenges lessons", "goal"),
+            ("chunk_7", "challenges figure lessons run", "all"),
             ("data", "data", "own"),
             ("lessons", "lessons", "step"),
             ("run", "run", "link"),
@@ -112,14 +121,20 @@ mod tests {
         write(&folder.join("engine.js"), &loader).unwrap();
         join(&folder, &pieces).unwrap();
         let text = |name: &str| read_text(&folder.join(name)).unwrap();
-        let contents = ["entrances", "lessons", "run", "shared", "data", "chunk_4"]
+        let contents = ["scripts", "lessons", "run", "shared", "data", "chunk_4"]
             .map(|name| text(&format!("engine_{name}.wasm")));
         assert_eq!(contents, ["both", "onestep", "link", "small", "own", &large]);
-        assert_eq!(text("engine_games.wasm"), "turn");
+        let of_game =
+            ["games", "tasks", "entrances"].map(|name| text(&format!("engine_{name}.wasm")));
+        assert_eq!(of_game, ["turn", "goal", "all"]);
         assert!(text("engine.js").contains("f(\"./engine_lessons.wasm#3-7\");"));
         assert_eq!(
             text("engine_parts.json"),
-            r#"{"lesson":["engine_entrances.wasm","engine_lessons.wasm"],"run":["engine_entrances.wasm","engine_run.wasm"]}"#
+            concat!(
+                r#"{"figure":["engine_entrances.wasm"],"#,
+                r#""lesson":["engine_scripts.wasm","engine_lessons.wasm","engine_tasks.wasm","engine_entrances.wasm"],"#,
+                r#""run":["engine_scripts.wasm","engine_entrances.wasm","engine_run.wasm"]}"#
+            )
         );
         assert!(!folder.join("engine_chunk_1.wasm").exists());
         fs::remove_dir_all(folder).unwrap();

@@ -55,7 +55,7 @@ impl Turn {
     }
 }
 
-/// What the current step of a lesson offers and shows.
+/// The tools and the results that the current step of a lesson shows.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Guide {
     pub turn: Option<Turn>,

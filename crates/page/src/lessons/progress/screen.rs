@@ -1,4 +1,4 @@
-//! What the screen of a lesson shows beside the step: its picture, the tools in it, and the times of events.
+//! The screen of a lesson beside the step: its picture, the tools in it, and the times of events.
 
 use super::{LessonProgress, Point};
 use crate::session::{Guide, PageSession, Tool, Turn};
@@ -19,7 +19,7 @@ pub struct Pictures {
 }
 
 impl LessonProgress {
-    /// Returns the last `view` block of what was shown so far.
+    /// Returns the last `view` block above the end of the shown text.
     pub fn step_view(&self) -> Option<&StepView> {
         let end = self.shown_parts().end;
         self.lesson.views.iter().rfind(|view| view.block < end)

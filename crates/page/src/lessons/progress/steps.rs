@@ -36,7 +36,8 @@ impl LessonProgress {
     }
 
     /// Returns the commands of the current step that have not run, and that later steps build on:
-    /// those of the solution, or else all of an experiment. None are left for a reader who has reached its goals without a button.
+    /// those of the solution, or else all of an experiment. None are left for a reader who has reached
+    /// the step's goals without a button.
     pub fn left_to_run(&self) -> Vec<(usize, Range<usize>)> {
         let goals = self.parts().iter().filter_map(|part| match part {
             Part::Goal(goal) => Some(matches!(self.goals[*goal], Shown::Reached(_))),

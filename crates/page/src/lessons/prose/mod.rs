@@ -190,7 +190,8 @@ impl<'a> Document<'a> {
     pub fn spans(&self, text: &str, names: &[&str]) -> Vec<Span> {
         // After a first word, an answer such as "> 2" or "3." begins no quote and no list.
         let line = format!("a {}", text.replace(['\n', '\r'], " "));
-        let Some(Passage::Paragraph(mut spans)) = self.passages(&line, names).pop() else {
+        let Some(Passage::Paragraph(mut spans)) = self.passages(line.trim_end(), names).pop()
+        else {
             return Vec::new();
         };
         if let Some(Span::Text(first)) = spans.first_mut() {

@@ -117,6 +117,22 @@ fn the_paragraphs_of_lessons_are_simple_and_read_as_by_the_library() {
 }
 
 #[test]
+fn only_lessons_with_lists_or_tables_load_the_library() {
+    use crate::lessons::{LessonView, index};
+    use ringscope_scenario::lesson::Lesson;
+
+    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
+    let read = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
+    LIBRARY.set(None);
+    let listed = index::read(&read("index.txt"));
+    let names = listed.iter().map(|it| it.name()).filter(|name| {
+        LessonView::awaits_library(&Lesson::parse(&read(&format!("{name}.md"))).unwrap())
+    });
+    let expected = ["18-not-linearizable", "16-consensus", "dynamo-and-dynamodb"];
+    assert_eq!(names.collect::<Vec<_>>(), expected);
+}
+
+#[test]
 fn without_the_library_other_markup_is_shown_as_its_source() {
     LIBRARY.set(None);
     let document = Document::new("", "");
