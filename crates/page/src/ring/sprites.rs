@@ -99,9 +99,18 @@ impl Traffic {
         let mut sprites: Vec<Sprite> =
             messages.filter_map(|motion| self.sprite(&motion, look, layout)).collect();
         let mut taken = (!self.is_moving || self.has_stations).then(|| layout.taken.clone());
+        let mut moving: Vec<Rect> = Vec::new();
         let mut label = |sprite: &mut Sprite| {
             let (plain, cargo) = (sprite.clone(), self.cargo_of(sprite));
-            let Some(taken) = &mut taken else { return *sprite = plain.labelled(cargo) };
+            let Some(taken) = &mut taken else {
+                // A moving label cannot step aside, so it is only a shape while it passes another.
+                let labelled = plain.labelled(cargo);
+                if !moving.iter().any(|it| it.overlaps(labelled.rect)) {
+                    moving.push(labelled.rect);
+                    *sprite = labelled;
+                }
+                return;
+            };
             // Without room for its value it shows its kind, or else only its shape.
             let shape = Sprite { rect: plain.rect.grown(plain.size(1)), ..plain.clone() };
             let kind = Sprite { is_delayed: false, ..plain.clone() }.labelled(None);

@@ -1,7 +1,7 @@
 //! Nothing on the ring or the stage is covered, cut or left out. The tests of lessons, challenges and
 //! figures call [`misdrawn`] for each of their steps.
 
-use super::{AIRPORTS, STALE_READ, play, played};
+use super::{AIRPORTS, STALE_READ, play, played, watch};
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
 use crate::drawing::picture::{FONT, Ink, width_of};
@@ -177,6 +177,25 @@ fn nothing_is_covered_during_a_write_in_clusters_of_any_size() {
             }
         }
     }
+}
+
+#[test]
+fn the_labels_of_moving_messages_do_not_cover_each_other() {
+    let mut session = played(AIRPORTS);
+    session.act("put Airports SEA '{\"runways\":4}'").unwrap();
+    session.set_playing(true);
+    let mut most = 0;
+    watch(&mut session, |session| {
+        let layout = Layout::of(&Scene::of(session), LAPTOP, &[]);
+        let traffic = Traffic { cargo: cargo(session), is_moving: true, ..Traffic::default() };
+        let sprites = traffic.sprites(&mut flights(session), &Look::of(session, &layout), &layout);
+        let labels: Vec<_> = sprites.iter().filter(|it| it.label.is_some()).collect();
+        for (at, one) in labels.iter().enumerate() {
+            assert!(labels[..at].iter().all(|other| !other.rect.overlaps(one.rect)));
+        }
+        most = most.max(labels.len());
+    });
+    assert!(most >= 2);
 }
 
 #[test]
