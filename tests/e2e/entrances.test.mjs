@@ -247,7 +247,7 @@ test("the page in one file shows a lesson's first step too, and requests nothing
   page.on("request", (request) => requests.push(request.url()));
   await page.addInitScript(() => {
     new MutationObserver(() => {
-      window.earlyTitle ??= document.querySelector(".task-head:has(+ .entrance) h1")?.textContent;
+      window.earlyTitle ||= document.querySelector(".task-head:has(+ .entrance) h1")?.textContent;
     }).observe(document, { childList: true, subtree: true });
   });
   await page.goto(address("ringscope.html?lesson=01-ring&lang=de"));

@@ -173,8 +173,11 @@ test("a lecturer's lesson is loaded from a URL, and HTML in it is shown as text"
   await open(page, "?lesson=course/sets.md&show=console");
   await page.waitForSelector("#lesson-step");
   assert.match(await text(page, "#lesson-step"), /A <script> is text here/);
+  await page.click("#more > summary");
+  await page.waitForSelector("#more .source");
   const links = await page.locator("#more .source a").evaluateAll((all) => all.map((a) => [a.href, a.target, a.rel]));
   assert.deepEqual(links, [["https://example.org/week3", "_blank", "noopener noreferrer"]]);
+  await page.keyboard.press("Escape");
   await until(page, "#try-1");
   await page.click("#try-1 li button");
   await until(page, "#goal-1");

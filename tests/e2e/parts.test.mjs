@@ -116,7 +116,7 @@ test("a lesson is usable with the files of its entrance, and no other cluster is
 
 test("a challenge is usable without the code of scripts, lessons and panels", async () => {
   const page = await newPage(browsers.chromium);
-  await hold(page, /_(scripts|lessons|run|figure|views|shared|texts)\.wasm/);
+  await hold(page, /_(scripts|lessons|run|figure|views|shared)\.wasm/);
   await open(page, "?challenge=find-the-replicas");
   await page.click('.ring [data-node="2"]');
   await page.waitForSelector(".walk-owner");

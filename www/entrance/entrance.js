@@ -109,7 +109,7 @@ async function showLesson(name, query, frame) {
   const { ring, panel, title } = start?.needsPlayground ? drawFrame(query, false) : drawn;
   if (!start) return (panel ?? ring).append(element("p", "panel hint", translate("opening", { name })));
   if (title) title.append(start.title);
-  else start.article.prepend(element("div", "lesson-place", element("span", "link")), element("h3", "", start.title));
+  else start.article.prepend(element("div", "lesson-place"), element("h3", "", start.title));
   (panel ?? ring).append(element("h2", "aloud", translate("lessons")), start.article, element("div", "lesson-foot"));
 }
 

@@ -32,7 +32,7 @@ pub fn move_to(id: &str) {
     match id {
         STEP => {
             platform::focus_in_place(id);
-            platform::find(".lesson .lesson-steps").inspect(|it| platform::scroll_into_view(it));
+            platform::find(".lesson .lesson-steps").inspect(platform::scroll_into_view);
         }
         "step-next" => platform::focus_in_place(id),
         _ => platform::focus(id),
@@ -41,7 +41,7 @@ pub fn move_to(id: &str) {
 
 /// Scrolls the page to the picture, if that is out of view.
 pub fn reveal_picture() {
-    platform::find(".ring-pane").inspect(|it| platform::scroll_into_view(it));
+    platform::find(".ring-pane").inspect(platform::scroll_into_view);
 }
 
 /// Scrolls the step to what has appeared in it. The page itself does not scroll, so the picture stays in view.
