@@ -3,6 +3,7 @@
 
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
+import { inView } from "./in-view.mjs";
 import { doStep, fromMenu, offers, openInPlayground, predict, pressOnward, until } from "./lesson.mjs";
 import { chooseSpeed, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
@@ -312,6 +313,13 @@ async function walk(page) {
     return { reached: reached.size, cut };
   }, [cutOff, pressOnward].map(String));
 }
+
+test("at 200%, the page scrolls to a verdict, and the picture stays beside it", async () => {
+  const page = await newPage(browser, { viewport: { width: 683, height: 330 } });
+  await open(page, "?lesson=03-replication");
+  await until(page, ".why");
+  await inView(page, ".why > p", ".ring-room");
+});
 
 test("a phone scrolls to the first button of a long step", async () => {
   const page = await newPage(browser, { viewport: NARROW });

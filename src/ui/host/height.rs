@@ -15,8 +15,8 @@ const MOST_GROWTH: f64 = 1.2;
 
 /// Calls back with the height that the page needs, in CSS pixels: now, and after every change.
 ///
-/// It is `--frame-height` of the style sheet, or more for a long step of a lesson. It shrinks again only
-/// with another width or screen, so that the buttons do not jump from step to step.
+/// It is `--frame-height` of the style sheet, or more for a long step of a lesson that the reader has not
+/// clicked into: the mouse wheel cannot scroll it yet. It shrinks again only with another width or screen.
 pub fn watch(callback: impl Fn(f64) + 'static) {
     let Some(body) = platform::document().body() else { return };
     let last = Cell::new(([0.0; 2], 0.0));
@@ -48,5 +48,6 @@ fn preferred() -> Option<f64> {
 fn of_step() -> Option<f64> {
     let (step, app) = (platform::find(".is-lesson .lesson")?, platform::find("#app")?);
     let hidden = step.scroll_height() - step.client_height();
-    (hidden > 0).then(|| f64::from(app.client_height() + hidden))
+    (hidden > 0 && platform::is_root_marked("data-left"))
+        .then(|| f64::from(app.client_height() + hidden))
 }

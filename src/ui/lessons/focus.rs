@@ -44,7 +44,7 @@ pub fn reveal_picture() {
     platform::find(".ring-pane").inspect(platform::scroll_into_view);
 }
 
-/// Scrolls the step to what has appeared in it. The page itself does not scroll, so the picture stays in view.
+/// Scrolls the step to what has appeared in it. The picture stays in view.
 #[hook]
 pub fn use_news() {
     let last = use_mut_ref(|| (None::<Element>, None::<Element>));
@@ -67,8 +67,23 @@ fn newest() -> Option<Element> {
 fn reveal(element: &Element) {
     let Ok(Some(area)) = element.closest(".lesson") else { return };
     let (inner, outer) = (element.get_bounding_client_rect(), area.get_bounding_client_rect());
-    let way = (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - outer.top()).max(0.0);
-    area.set_scroll_top(area.scroll_top() + (way / platform::scale_of(&area)) as i32);
+    let (area, way) = match platform::document().document_element() {
+        // The page goes as far as it can, because the buttons follow the step's end.
+        Some(page) if is_picture_sticky() => (page, inner.top() - MARGIN),
+        _ => {
+            let way = (inner.bottom() + MARGIN - outer.bottom()).min(inner.top() - outer.top());
+            let scale = platform::scale_of(&area);
+            (area, way / scale)
+        }
+    };
+    area.set_scroll_top(area.scroll_top() + way.max(0.0) as i32);
+}
+
+/// Whether the page scrolls beside the picture: see `www/style/scrolling.css`.
+fn is_picture_sticky() -> bool {
+    let style = platform::find(".ring-pane")
+        .and_then(|it| platform::window().get_computed_style(&it).ok()?);
+    style.is_some_and(|it| it.get_property_value("position").is_ok_and(|it| it == "sticky"))
 }
 
 #[hook]
