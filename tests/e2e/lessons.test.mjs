@@ -318,7 +318,9 @@ test("at 200%, the page scrolls to a verdict, and the picture stays beside it", 
   const page = await newPage(browser, { viewport: { width: 683, height: 330 } });
   await open(page, "?lesson=03-replication");
   await until(page, ".why");
-  await inView(page, ".why > p", ".ring-room");
+  await inView(page, ".why > p");
+  const { y, height } = await page.locator(".ring-room").boundingBox();
+  assert.ok(y >= 0 && y + height <= 330, `${y} + ${height}`);
 });
 
 test("a phone scrolls to the first button of a long step", async () => {
