@@ -25,7 +25,7 @@ pub fn full_screen() -> Html {
         let document = platform::document();
         match document.fullscreen_element() {
             Some(_) => document.exit_fullscreen(),
-            // After a refusal, the frame stays as it is.
+            // If the browser refuses, the frame keeps its size.
             None => drop(document.document_element().map(|root| root.request_fullscreen())),
         }
     };

@@ -21,7 +21,7 @@ const HEADINGS: [&str; 2] = ["lesson-title", "lesson-list-title"];
 const STEP: &str = "lesson-step";
 /// The room below what is scrolled into view, in CSS pixels.
 const MARGIN: f64 = 10.0;
-/// What the reader should see next in a step: the first of these that is there.
+/// The selectors of new content in a step. The step scrolls to the first one that matches.
 const NEWS: [&str; 3] = [".why", ".tries :is(.is-next, .is-going)", ".goal .because"];
 
 /// Moves the focus to an element. A new step begins at its top.

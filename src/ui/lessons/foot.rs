@@ -13,7 +13,7 @@ use ringscope_page::text;
 /// The button that leads on. It keeps its element, and so the focus, when it changes.
 struct Onward {
     id: &'static str,
-    /// What it does, for the style sheet and for scripts.
+    /// The name of its action, which scripts read from `data-does`.
     does: &'static str,
     label: String,
     /// None while it is disabled.

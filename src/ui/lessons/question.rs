@@ -47,7 +47,7 @@ pub fn question(open: &LessonProgress, number: usize, terms: &Terms, driver: &Ha
     }
 }
 
-/// Shows an answer as it is stored: indexes of the question's choices, nodes, or a number.
+/// Returns the words for a stored answer, which has indexes of the question's choices, nodes, or a number.
 fn in_words(question: &Prediction, answer: &str) -> Html {
     let choice = |part: &str| Some(words(&question.answers.get(part.parse::<usize>().ok()?)?.0));
     match question.expected {
