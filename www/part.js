@@ -1,4 +1,6 @@
 
+import { XzReadableStream } from "xz-decompress";
+
 // Fetches a piece of the engine. The loader of wasm-split calls this instead of `fetch`: many hosts neither compress wasm
 // nor send its MIME type, and several pieces share one file, of which an address names the range of bytes:
 // "shared.wasm#270-566". xtask/src/page/parts.rs appends this file to that loader.
@@ -40,15 +42,16 @@ function partFile(file) {
 async function fetchWasm(file) {
   // The single-file version decompresses its files itself: www/single.js.
   const isInPage = globalThis.document?.documentElement.hasAttribute("data-one-file");
-  const name = typeof DecompressionStream === "function" ? `${file}.gz` : file;
   // A page with figures is in another folder than the engine.
-  const response = await fetch(isInPage ? file : new URL(name, import.meta.url));
+  const address = isInPage ? file : new URL(file, import.meta.url);
+  const packed = isInPage ? undefined : await fetch(`${address}.xz`);
+  // Some hosts serve only the types of files that they know.
+  const response = !packed || [403, 404].includes(packed.status) ? await fetch(address) : packed;
   if (!response.ok) throw new Error(`${file}: HTTP status ${response.status}`);
+  // The decoder takes one file at a time, so it gets only those that have arrived.
   let bytes = new Uint8Array(await response.arrayBuffer());
-  // A compressed file begins with the byte 0x1f. If the host sends `Content-Encoding: gzip`, the browser has decompressed it.
-  if (bytes[0] === 0x1f) {
-    const plain = new Response(bytes).body.pipeThrough(new DecompressionStream("gzip"));
-    bytes = new Uint8Array(await new Response(plain).arrayBuffer());
+  if (response === packed) {
+    bytes = new Uint8Array(await new Response(new XzReadableStream(new Response(bytes).body)).arrayBuffer());
   }
   // Some hosts answer a request for a missing file with a page.
   if (String.fromCharCode(...bytes.subarray(0, 4)) !== "\0asm") throw new Error(`${file} is not WebAssembly`);

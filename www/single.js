@@ -9,7 +9,9 @@
   /** Returns a response with the engine or one of its parts. `id`: the element that contains it. */
   const wasm = (id) => {
     const packed = Uint8Array.from(atob(textOf(id)), (character) => character.charCodeAt(0));
-    const bytes = new Blob([packed]).stream().pipeThrough(new DecompressionStream("gzip"));
+    const stream = new Blob([packed]).stream();
+    // The quick build has gzip, which begins with the byte 0x1f, and the published one xz.
+    const bytes = packed[0] === 0x1f ? stream.pipeThrough(new DecompressionStream("gzip")) : new DECODER(stream);
     return new Response(bytes, { headers: { "content-type": "application/wasm" } });
   };
 

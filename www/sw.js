@@ -34,9 +34,8 @@ async function install() {
 async function storeFiles() {
   // An older version's cache has the SDK if the reader has run code before.
   const sdk = SDK in CHECKSUMS && (await caches.match(SDK)) ? [SDK] : [];
-  // Each wasm file exists compressed and uncompressed. The page fetches only one of the two.
-  const unused = typeof DecompressionStream === "function" ? ".wasm" : ".wasm.gz";
-  const names = Object.keys(CHECKSUMS).filter((name) => !name.endsWith(unused) && !name.startsWith("sdk/") && name !== ESSAY);
+  // Each wasm file also exists compressed, and the page fetches that copy.
+  const names = Object.keys(CHECKSUMS).filter((name) => !name.endsWith(".wasm") && !name.startsWith("sdk/") && name !== ESSAY);
   const files = await Promise.all([...names, ...sdk].map(async (name) => [name, await fetchOwn(name)]));
   await fetchOwn(ESSAY).then((essay) => files.push([ESSAY, essay]), () => {});
   const cache = await caches.open(CACHE);
@@ -61,10 +60,7 @@ async function fetchOwn(name) {
 }
 
 async function isOwn(name, response) {
-  if (!response.ok) return false;
-  const checksum = crc32(new Uint8Array(await response.clone().arrayBuffer()));
-  // Some hosts send a .gz file with `Content-Encoding: gzip`. The browser has then decompressed it.
-  return checksum === CHECKSUMS[name] || checksum === CHECKSUMS[name.replace(/\.gz$/, "")];
+  return response.ok && crc32(new Uint8Array(await response.clone().arrayBuffer())) === CHECKSUMS[name];
 }
 
 const CRC_TABLE = Int32Array.from({ length: 256 }, (_, crc) => {

@@ -8,7 +8,7 @@ import { browser } from "./suite.mjs";
 import { NARROW, WIDE, address, fromXtask, newPage, open, ready, test } from "./support.mjs";
 
 const EMBED = { width: 800, height: 640 };
-const MAIN_FILE = /_bg\.wasm(\.gz)?$/;
+const MAIN_FILE = /_bg\.wasm(\.xz)?$/;
 const built = (name) => readFile(join(fromXtask("RINGSCOPE_DIST"), name), "utf8");
 
 /** Opens an address while the engine is held back. `page.deliver()` lets it load. */
@@ -195,7 +195,7 @@ test("each entrance requests its own parts before the engine has loaded", async 
   const html = (await built("index.html")).replace(/(?<=id="entrance-data">)[^<]*/, (json) =>
     JSON.stringify({ ...JSON.parse(json), parts }).replaceAll("<", "\\u003c"),
   );
-  const [lesson, run] = [["scripts.wasm.gz", "lessons.wasm.gz"], ["scripts.wasm.gz"]];
+  const [lesson, run] = [["scripts.wasm.xz", "lessons.wasm.xz"], ["scripts.wasm.xz"]];
   const live = html.replace("<head>", '<head><meta name="ringscope-live" content="live">');
   const saveWork = () => sessionStorage.setItem(`ringscope/tab${location.pathname}`, "work");
   for (const [rest, expected, { prepare, index = html } = {}] of [
@@ -205,12 +205,13 @@ test("each entrance requests its own parts before the engine has loaded", async 
     ["?scenario=crash+B", run],
     ["#panel=item&run=AQ", run],
     ["", run, { prepare: saveWork }],
+    ["", run, { prepare: () => localStorage.setItem("ringscope/cluster", "a/b") }],
     ["", run, { index: live }],
-    ["?scenario=crash+B", ["scripts.wasm"], { prepare: () => delete window.DecompressionStream }],
+    ["?scenario=crash+B", run, { prepare: () => delete window.DecompressionStream }],
   ]) {
     const page = await newPage(browser);
     if (prepare) await page.addInitScript(prepare);
-    await page.route(/\.wasm(\.gz)?$/, () => {});
+    await page.route(/\.wasm(\.xz)?$/, () => {});
     await page.route((url) => url.pathname.endsWith("/"), (route) => route.fulfill({ body: index, contentType: "text/html" }));
     const requested = Promise.all(expected.map((name) => page.waitForRequest(address(name))));
     await page.goto(address(rest), { waitUntil: "commit" });

@@ -189,6 +189,17 @@ test("the page works on a server without the MIME type of WebAssembly", async ()
   assert.deepEqual(page.complaints, []);
 });
 
+test("the page works on a host that refuses the compressed engine, and reports one that is cut off", async () => {
+  const page = await newPage(browser);
+  await page.route(/\.xz$/, (route) => route.fulfill({ status: 404 }));
+  await page.goto(fromXtask("RINGSCOPE_URL"));
+  await ready(page);
+  await opensFaults(page);
+  await page.route(/\.xz$/, async (route) => route.fulfill({ body: (await (await route.fetch()).body()).subarray(0, 100_000) }));
+  await page.reload();
+  await page.locator("#loading-words", { hasText: "could not be loaded" }).waitFor();
+});
+
 test("embedded in another site, the page explains that its snapshots are stored separately", async () => {
   const { address } = await host();
   const files = { "course.html": course(`src="${address}"`) };
@@ -265,7 +276,7 @@ test("the service worker stores nothing while the host sends a file of another v
     const cache = await caches.open((await caches.keys())[0]);
     return (await cache.keys()).map(({ url }) => url);
   });
-  assert.ok(stored.some((url) => url.endsWith("_bg.wasm.gz")));
+  assert.ok(stored.some((url) => url.endsWith("_bg.wasm.xz")));
   assert.deepEqual(stored.filter((url) => url.endsWith(".wasm")), [], "only the compressed copies are stored");
 });
 

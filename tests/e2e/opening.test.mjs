@@ -90,7 +90,7 @@ function differences(old, now, way = []) {
 async function withoutEngine(options) {
   const page = await newPage(browser, { isNew: true, ...options });
   const delivered = new Promise((resolve) => (page.deliver = resolve));
-  await page.route(/_bg\.wasm(\.gz)?$/, (route) => delivered.then(() => route.continue()));
+  await page.route(/_bg\.wasm(\.xz)?$/, (route) => delivered.then(() => route.continue()));
   await page.goto(address(), { waitUntil: "commit" });
   return page;
 }

@@ -20,7 +20,7 @@ export async function startSite(headers = {}) {
     const path = new URL(request.url, site.url).pathname.replace(/\/$/, "/index.html");
     const file = await readFile(join(folder, path)).catch(() => null);
     if (!file) return response.writeHead(404).end();
-    const [body, type] = [path.endsWith(".gz") ? file : gzipSync(file), TYPES[extname(path)] ?? "text/plain"];
+    const [body, type] = [gzipSync(file), TYPES[extname(path)] ?? "text/plain"];
     site.bytes += body.length;
     response.writeHead(200, { "content-type": `${type}; charset=utf-8`, "content-encoding": "gzip", ...headers }).end(body);
   });

@@ -114,7 +114,7 @@ async function shortSample() {
 }
 
 /** The engine's files beside its main one: src/ui/shell/parts.rs. */
-export const PARTS = /_(?!bg\.)\w+\.wasm(\.gz)?$/;
+export const PARTS = /_(?!bg\.)\w+\.wasm(\.xz)?$/;
 
 /** Delays each part by two to four seconds, so that they arrive one by one, as on a slow connection. */
 function delayParts(context) {
@@ -192,6 +192,7 @@ export async function sharedPage(browser) {
 async function emptySharedPage() {
   await shared.goto(address("icon.svg"));
   await shared.evaluate(() => [localStorage, sessionStorage].forEach((storage) => storage.clear()));
+  await shared.evaluate(() => new Promise((resolve) => (indexedDB.deleteDatabase("ringscope").onsuccess = () => resolve())));
   await shared.mouse.move(0, 0);
 }
 

@@ -51,8 +51,7 @@ function enter() {
  */
 function preloadParts(kinds) {
   const files = new Set(kinds.flatMap((kind) => build.parts[kind] ?? []));
-  const isPacked = typeof DecompressionStream === "function";
-  for (const name of files) preload(isPacked ? `${name}.gz` : name);
+  for (const name of files) preload(`${name}.xz`);
 }
 
 /**
@@ -65,8 +64,9 @@ function preload(href) {
   document.head.append(Object.assign(link, { rel: "preload", as: "fetch", crossOrigin: "anonymous", fetchPriority: "low", href }));
 }
 
-/** Whether the engine will restore the work of this tab, which is the same with and without a lesson. */
+/** Whether the engine will restore the reader's cluster, or the work of a tab of version 0.4: src/ui/saving. */
 function hasSavedWork() {
+  if (parent === window && isKept("ringscope/cluster")) return true;
   const others = location.search.slice(1).split("&").filter((parameter) => !/^((chapter|lesson|challenge|moves)(=|$)|$)/.test(parameter));
   return isSaved(`ringscope/tab${location.pathname}${others.length > 0 ? "?" : ""}${others.join("&")}`);
 }

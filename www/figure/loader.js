@@ -1,6 +1,8 @@
 // Loads the engine and the style sheets that all figures of a page share. The build replaces the names of their files:
 // see xtask/src/page/assets.rs.
 
+import { fetchMainFile } from "../engine-file.js";
+
 /**
  * See src/ui/figure/mod.rs.
  * @typedef {{ setSeen(isSeen: boolean): void, repaint(): void, remove(): void }} Mounted
@@ -38,9 +40,10 @@ async function startEngine(language) {
 
 /** @param {string} language */
 async function fetchEngine(language) {
+  const imported = import(new URL("./engine.js", FOLDER).href);
   const [bindings, wasm, css, catalogue] = await Promise.all([
-    import(new URL("./engine.js", FOLDER).href),
-    fetchWasm(),
+    imported,
+    fetchMainFile(imported, FOLDER),
     fetchText(new URL("./embedded.css", FOLDER)),
     language === "de" ? fetchText(new URL("text/de.po", FOLDER)) : "",
   ]);
@@ -54,14 +57,6 @@ export async function fetchText(url) {
   const response = await fetch(url);
   if (!response.ok) throw new Error(`${url}: HTTP ${response.status}`);
   return response.text();
-}
-
-async function fetchWasm() {
-  const file = await (await fetch(new URL("./engine.wasm.gz", FOLDER))).blob();
-  // If the host sends `Content-Encoding: gzip`, the browser has decompressed it.
-  const isPacked = (await file.slice(0, 1).text()) === "\x1f";
-  const bytes = isPacked ? file.stream().pipeThrough(new DecompressionStream("gzip")) : file;
-  return new Response(bytes, { headers: { "content-type": "application/wasm" } });
 }
 
 /**

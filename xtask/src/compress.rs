@@ -1,11 +1,10 @@
-//! Compresses with gzip, at three speeds.
+//! Compresses with gzip, at two speeds, and with xz.
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 use flate2::Compression;
 use flate2::write::GzEncoder;
+use lzma_rust2::{CheckType, XzOptions, XzWriter};
 use std::io::Write;
-use std::num::NonZeroU64;
-use zopfli::{Format, Options};
 
 /// For files that stay on this machine.
 pub fn fast_gzip(bytes: &[u8]) -> Result<Vec<u8>> {
@@ -23,13 +22,17 @@ fn at_level(bytes: &[u8], level: Compression) -> Result<Vec<u8>> {
     Ok(encoder.finish()?)
 }
 
-/// Like [`gzip`], but saves another 5% and takes seconds. For files that are stored compressed.
-pub fn small_gzip(bytes: &[u8]) -> Result<Vec<u8>> {
-    let iterations = NonZeroU64::new(5).context("no iterations")?;
-    let options = Options { iteration_count: iterations, ..Options::default() };
-    let mut compressed = Vec::new();
-    zopfli::compress(options, Format::Gzip, bytes, &mut compressed)?;
-    Ok(compressed)
+/// For the engine's files, which the page decompresses itself.
+pub fn xz(bytes: &[u8]) -> Result<Vec<u8>> {
+    let mut options = XzOptions::with_preset(6);
+    options.check_type = CheckType::Crc32;
+    // The browser allocates the whole dictionary, so it is no larger than the file needs.
+    options.lzma_options.dict_size = u32::try_from(bytes.len())?.max(4_096);
+    // Instructions of wasm are not aligned, so the position of a byte predicts nothing.
+    (options.lzma_options.pb, options.lzma_options.lc) = (0, 4);
+    let mut encoder = XzWriter::new(Vec::new(), options)?;
+    encoder.write_all(bytes)?;
+    Ok(encoder.finish()?)
 }
 
 #[cfg(test)]
@@ -37,9 +40,16 @@ mod tests {
     use super::*;
 
     #[test]
+    fn xz_finds_repetitions_that_are_too_far_apart_for_gzip() {
+        let bytes =
+            (0..20_000).map(|number| number.to_string()).collect::<String>().repeat(4).into_bytes();
+        assert!(xz(&bytes).unwrap().len() * 3 < gzip(&bytes).unwrap().len());
+    }
+
+    #[test]
     fn text_gets_smaller() {
         let bytes = "the quick brown fox ".repeat(100).into_bytes();
-        for compress in [fast_gzip, gzip, small_gzip] {
+        for compress in [fast_gzip, gzip] {
             assert!(compress(&bytes).unwrap().len() < 100);
         }
     }

@@ -48,7 +48,7 @@ fn sizes(project: &Project, folder: &Path, files: &[PathBuf]) -> Result<String> 
         let bytes = hosts::read(&folder.join(file))?;
         let size = [bytes.len(), gzip(&bytes)?.len(), brotli.parse()?];
         // Files that repeat the contents of others: a browser never loads both.
-        let is_packed_too = files.contains(&PathBuf::from(format!("{}.gz", file.display())));
+        let is_packed_too = files.contains(&PathBuf::from(format!("{}.xz", file.display())));
         if file != Path::new(hosts::SINGLE_FILE) && !is_packed_too {
             total.iter_mut().zip(size).for_each(|(sum, bytes)| *sum += bytes);
         }

@@ -1,5 +1,5 @@
 //! A static file server for this machine, as simple as a static host: `tower-http` serves one
-//! folder over `hyper`. Files are sent whole and as they are stored; a `.gz` file stays compressed.
+//! folder over `hyper`. Files are sent whole and as they are stored; an `.xz` file stays compressed.
 //!
 //! It can serve a folder below a path such as `/some/course/`. The end-to-end tests use that, so
 //! that an address that is not relative fails there and not for a user.
@@ -172,7 +172,7 @@ pub mod tests {
             ("index.html", "text/html; charset=utf-8"),
             ("a.js", "text/javascript; charset=utf-8"),
             ("a.css", "text/css; charset=utf-8"),
-            ("a.wasm.gz", "application/gzip"),
+            ("a.wasm.xz", "application/x-xz"),
             ("a.wasm", "application/wasm"),
             ("a.webmanifest", "application/manifest+json"),
         ] {

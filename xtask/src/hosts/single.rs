@@ -60,7 +60,7 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
             }
             let id = stem.map_or(&**name, |_| "engine");
             let attributes = format!(" type=\"text/plain\" id=\"{id}\"");
-            let beside = format!("{name}.gz");
+            let beside = format!("{name}.xz");
             let bytes = match files.iter().find(|(name, _)| *name == beside) {
                 Some((_, bytes)) => bytes.clone(),
                 None => fast_gzip(bytes)?,
@@ -74,6 +74,7 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
     let glue = glue.context("the built page has no engine")?;
     let start = read_text(&www.join("single.js"))?
         .replace("START", started_by(&glue)?)
+        .replace("DECODER", local_name(&glue, "XzReadableStream").unwrap_or("XzReadableStream"))
         .replace("MOUNT", local_name(&glue, "mountFigure").unwrap_or("mountFigure"));
     let texts = Value::from(texts).to_string().replace('<', "\\u003c");
     Ok(packed

@@ -13,7 +13,6 @@
 
 use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
-use crate::compress::gzip;
 use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
 use crate::project::{Project, copy, output};
 use anyhow::{Context, Result, anyhow, ensure};
@@ -48,11 +47,11 @@ const ENTRANCE_PARTS: &str = "engine_parts.json";
 /// The dictionary with which links to runs are compressed.
 const DICTIONARY: &str = "crates/page/src/share/dictionary.txt";
 
-/// Compresses with gzip.
+/// Compresses with xz.
 pub type Pack = fn(&[u8]) -> Result<Vec<u8>>;
 
-/// Writes the page into a folder that already holds the engine. `pack` compresses the files that an
-/// entrance waits for; without it, no file is compressed. `bundle` returns the text of a style sheet
+/// Writes the page into a folder that already holds the engine. `pack` compresses the engine's
+/// files; without it, no file is compressed. `bundle` returns the text of a style sheet
 /// or script, with all that it imports.
 pub fn write_page(
     project: &Project,
@@ -146,7 +145,7 @@ fn lesson_paths(lessons: &Path) -> Result<BTreeMap<String, Vec<String>>> {
 /// well, so the page unpacks this copy itself.
 fn write_packed(folder: &Path, name: &str, pack: Pack) -> Result<usize> {
     let packed = pack(&read(&folder.join(name))?)?;
-    fs::write(folder.join(format!("{name}.gz")), &packed)
+    fs::write(folder.join(format!("{name}.xz")), &packed)
         .with_context(|| format!("compressing {name}"))?;
     Ok(packed.len())
 }
@@ -199,28 +198,17 @@ impl Engine {
             let bytes = read(&folder.join(&main))?.len();
             return Ok(Self { stem, main, bytes, ..Self::default() });
         };
-        let is_awaited =
-            |file: &String| *file == main || needed.values().flatten().any(|it| it == file);
-        let (awaited, later): (Vec<_>, Vec<_>) = wasm_files.partition(|file| is_awaited(file));
-        let packed = thread::scope(|scope| -> Result<BTreeMap<_, _>> {
-            let start = |file: &String| {
-                let name = renamed(file);
-                scope.spawn(move || write_packed(folder, &name, pack))
-            };
-            let runs: Vec<_> = awaited.into_iter().map(|file| (file, start(file))).collect();
-            for file in later {
-                write_packed(folder, &renamed(file), gzip)?;
+        let bytes = thread::scope(|scope| -> Result<usize> {
+            let largest = scope.spawn(|| write_packed(folder, &renamed(&main), pack));
+            for part in wasm_files.filter(|file| **file != main) {
+                write_packed(folder, &renamed(part), pack)?;
             }
-            let ended = runs.into_iter().map(|(file, run)| {
-                Ok((file, run.join().map_err(|_| anyhow!("compressing {file} panicked"))??))
-            });
-            ended.collect()
+            largest.join().map_err(|_| anyhow!("compressing {main} panicked"))?
         })?;
-        let bytes = *packed.get(&main).context("the engine has no main file")?;
         let all_renamed = |files: &[String]| files.iter().map(|file| renamed(file)).collect();
         let parts =
             needed.iter().map(|(entrance, files)| (entrance.clone(), all_renamed(files))).collect();
-        Ok(Self { main: renamed(&main) + ".gz", stem, bytes, parts })
+        Ok(Self { main: renamed(&main) + ".xz", stem, bytes, parts })
     }
 
     /// Returns links that make the browser fetch the engine at once, before the page's scripts ask
@@ -236,7 +224,7 @@ impl Engine {
     fn put_into(&self, script: &str) -> String {
         script
             .replace("./engine.js", &format!("./{}.js", self.stem))
-            .replace("./engine.wasm.gz", &format!("./{}", self.main))
+            .replace("./engine.wasm.xz", &format!("./{}", self.main))
             .replace("./engine.wasm", &format!("./{}_bg.wasm", self.stem))
             .replace("ENGINE_BYTES", &self.bytes.to_string())
     }
@@ -379,10 +367,10 @@ mod tests {
             Engine::name(&folder, Some(|_| Ok(vec![0; 3]))).unwrap();
         let text = read_text(&folder.join(format!("{stem}.js"))).unwrap();
         assert_eq!(text, glue.replace("engine_panels", &format!("{stem}_panels")));
-        assert_eq!((main, bytes), (format!("{stem}_bg.wasm.gz"), 3));
+        assert_eq!((main, bytes), (format!("{stem}_bg.wasm.xz"), 3));
         assert_eq!(parts["run"], [format!("{stem}_scripts.wasm")]);
-        let packed = read(&folder.join(format!("{stem}_panels.wasm.gz"))).unwrap();
-        assert_eq!(packed, gzip(b"part").unwrap(), "no entrance waits for this part");
+        let packed = read(&folder.join(format!("{stem}_panels.wasm.xz"))).unwrap();
+        assert_eq!(packed, [0; 3]);
         assert_eq!(engine_files(&folder).unwrap(), [""; 0], "nothing keeps its first name");
         assert_eq!(read_text(&folder.join(format!("{stem}_panels.wasm"))).unwrap(), "part");
         fs::remove_dir_all(folder).unwrap();
@@ -390,12 +378,12 @@ mod tests {
 
     #[test]
     fn scripts_get_the_names_and_the_size_of_the_engine() {
-        let (stem, main) = ("ringscope-1".to_owned(), "ringscope-1_bg.wasm.gz".to_owned());
+        let (stem, main) = ("ringscope-1".to_owned(), "ringscope-1_bg.wasm.xz".to_owned());
         let engine = Engine { stem, main, bytes: 12, ..Engine::default() };
-        let script = "import a from \"./engine.js\"; b / ENGINE_BYTES; \"./engine.wasm.gz\"";
+        let script = "import a from \"./engine.js\"; b / ENGINE_BYTES; \"./engine.wasm.xz\"";
         assert_eq!(
             engine.put_into(script),
-            "import a from \"./ringscope-1.js\"; b / 12; \"./ringscope-1_bg.wasm.gz\""
+            "import a from \"./ringscope-1.js\"; b / 12; \"./ringscope-1_bg.wasm.xz\""
         );
     }
 }

@@ -16,7 +16,7 @@ mod parts;
 mod sdk;
 mod translation;
 
-use crate::compress::small_gzip;
+use crate::compress::xz;
 use crate::hosts;
 use crate::hosts::read_text;
 use crate::project::{Project, WASM_TARGET, copy, output, prepare, prepare_without};
@@ -108,7 +108,7 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
 
 /// Writes everything around the engine.
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
-    let pack = (how == Build::Release).then_some(small_gzip as assets::Pack);
+    let pack = (how == Build::Release).then_some(xz as assets::Pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
     write_editor(project, folder)?;
     sdk::write_into(project, &folder.join("sdk"))?;

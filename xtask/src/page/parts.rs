@@ -70,7 +70,8 @@ pub fn build_engine(project: &Project, folder: &Path) -> Result<Vec<Piece>> {
 fn write_main(pieces: &Path, folder: &Path) -> Result<()> {
     let (main, script) = (format!("{ENGINE}_bg.wasm"), pieces.join(format!("{ENGINE}.js")));
     let (wasm, text) = imports::shorten(&read(&pieces.join(&main))?, &read_text(&script)?)?;
-    write(&script, &text)?;
+    // `www/part.js` needs the decoder, so other scripts take it from here too.
+    write(&script, &(text + "\nexport { XzReadableStream } from \"xz-decompress\";"))?;
     fs::write(folder.join(&main), wasm).with_context(|| format!("writing {main}"))
 }
 
