@@ -90,8 +90,7 @@ impl Access {
     /// Updates the components with a later frame, for changes that come faster than frames.
     pub fn redraw_soon(&self) {
         self.0.revision.update(|revision| revision + 1);
-        self.0.frames.has_news.set(true);
-        self.0.request_frame();
+        self.0.update_soon();
     }
 
     /// Lets all features and the components follow a command that was run in the session itself.

@@ -43,7 +43,7 @@ pub(super) struct Frames {
     /// Whether that was after the last frame, so that the browser has yet to lay them out.
     is_updated: Cell<bool>,
     /// Whether something happened since the components were last updated.
-    pub has_news: Cell<bool>,
+    has_news: Cell<bool>,
     /// Time since the last step shown under reduced motion, in milliseconds.
     still_ms: Cell<f64>,
 }
@@ -82,6 +82,19 @@ impl Driver {
         let driver = Rc::clone(self);
         let frame = request_animation_frame(move |now_ms| driver.on_frame(now_ms));
         frames.requested.replace(Some(frame));
+    }
+
+    /// Updates the components with a later frame, or by a timer if nothing moves.
+    pub(super) fn update_soon(self: &Rc<Self>) {
+        self.request_frame();
+        if !self.frames.has_news.replace(true) && self.frames.requested.borrow().is_none() {
+            let driver = Rc::clone(self);
+            platform::after(0, move || {
+                if driver.frames.has_news.get() && driver.frames.requested.borrow().is_none() {
+                    driver.show_view();
+                }
+            });
+        }
     }
 
     fn on_frame(self: &Rc<Self>, now_ms: f64) {
