@@ -17,6 +17,7 @@
 //! | [`side_by_side`] | a dialog that plays two runs of a comparison |
 //! | [`figure`] | one picture in another page |
 //! | [`files`], [`share`] | import and export; links, and the run that the page opens with |
+//! | [`saving`] | the reader's clusters in the browser's database |
 //! | [`host`], [`live`] | the page in a frame; the page of `ringscope serve` |
 //! | [`widgets`] | small components that several features use |
 //! | [`driver`] | animation frames, and the way from components to the session |
@@ -37,6 +38,7 @@ pub mod live;
 pub mod load;
 pub mod platform;
 pub mod ring;
+pub mod saving;
 pub mod share;
 pub mod shell;
 pub mod side_by_side;

@@ -11,6 +11,7 @@ import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import { address, closePages, launch, newPage, open, test } from "./support.mjs";
 import { command, newest, show as showTab } from "./page.mjs";
+import { has, store, usable } from "./saving.mjs";
 
 const kept = (name, encoding) => readFile(new URL(`../compatibility/${name}`, import.meta.url), encoding);
 
@@ -360,4 +361,14 @@ test.main("a place of format 1 continues its lesson, with its answer and its run
   assert.match(await page.textContent(".said"), /The write waits until C is back/);
   assert.match(await page.getAttribute('.ring [data-node="0"]', "aria-label"), /hills 8/);
   assert.deepEqual([await page.locator("#lesson-lost").count(), page.complaints], [0, []]);
+});
+
+test.main("a saved cluster of format 1 opens with the items of its checkpoint and of its log", async () => {
+  const page = await newPage(browser);
+  await page.goto(address("icon.svg"));
+  await store(page, JSON.parse(await kept("cluster-1/database.json", "utf8")));
+  await open(page);
+  await usable(page);
+  assert.deepEqual([await has(page, "Ferries", "cora"), await has(page, "Ferries", "baltic"), await has(page, "Ports", "kiel")], [true, false, true]);
+  assert.deepEqual(page.complaints, []);
 });

@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
 import { closePages, launch, launchFirefox, newPage, open, ready, test } from "./support.mjs";
 import { command, digests, endsWith, newest, owners, put, rests, says, show } from "./page.mjs";
+import { has, isSaved, usable, write } from "./saving.mjs";
 
 let firefox;
 before(async () => {
@@ -69,3 +70,12 @@ async function aRun(browser) {
   }
   return digests(page);
 }
+
+test("in Firefox the cluster is saved", async () => {
+  const page = await newPage(firefox);
+  await open(page);
+  await write(await usable(page), "Mine", "first");
+  await isSaved(page);
+  await page.reload();
+  assert.ok(await has(await usable(page), "Mine", "first"));
+});

@@ -41,7 +41,7 @@ test("in WebKit the door crashes a node, and leads to the playground", async () 
   assert.deepEqual(await complaints(), []);
 });
 
-test("in WebKit the page loads with its parts, writes, and reads with a crashed replica", async () => {
+test("in WebKit the page loads with its parts, writes, reads with a crashed replica, and saves that", async () => {
   await open("?speed=16");
   await says("Write succeeded");
   await webkit.click('.steps [data-step="c"]');
@@ -56,6 +56,11 @@ test("in WebKit the page loads with its parts, writes, and reads with a crashed 
   assert.equal(await webkit.evaluate(() => document.querySelectorAll(".ring [aria-label*=', down']").length), 1);
   assert.equal(await webkit.evaluate(() => document.querySelector(".too-old")), null);
   assert.deepEqual(await complaints(), []);
+
+  await textOf('#saved[data-state="saved"]');
+  await open();
+  await textOf(".ring [aria-label*=', down']");
+  await webkit.evaluate(() => document.getElementById("reset").click());
 });
 
 test("in WebKit no part compiles in the background, from where it could reach the next page", async () => {

@@ -24,6 +24,7 @@
 //! | [`history`] | the place History: the run and its branches, snapshots |
 //! | [`files`] | previews of imported files, and recordings |
 //! | [`share`] | a run as a link, and a link as a run |
+//! | [`saving`] | the reader's work as bytes, after each change, and these bytes as a session |
 //! | [`figure`] | one picture in another page, with its script and its controls |
 //! | [`host`] | messages to and from a page that embeds this one |
 //!
@@ -60,6 +61,7 @@ pub mod item_loader;
 pub mod lessons;
 pub mod load;
 pub mod ring;
+pub mod saving;
 pub mod session;
 pub mod share;
 pub mod shell;

@@ -54,7 +54,7 @@ pub struct ChallengeState {
     pub problem: Option<String>,
     pub storage: Box<dyn TextStorage>,
     /// The branch of the player's own cluster.
-    own: Option<share::OwnCluster>,
+    own: Option<share::LeftCluster>,
 }
 
 pub struct Open {
@@ -257,7 +257,7 @@ impl Challenges {
     fn show(&self, state: &mut ChallengeState) {
         let Some(Open { playing, .. }) = &state.open else { return };
         if self.driver.session().board().is_none() {
-            state.own = Some(share::OwnCluster::leave(&self.driver));
+            state.own = Some(share::LeftCluster::leave(&self.driver));
             share::reset_speed(&mut self.driver.session_mut());
         }
         if let Err(error) = playing.show(&mut self.driver.session_mut()) {

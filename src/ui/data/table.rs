@@ -6,9 +6,9 @@ use super::controls::{Shared, button, input, offer, select, types};
 use super::sample;
 use crate::base::{Error, Result};
 use crate::browser::driver::Handle;
-use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::problem;
+use crate::browser::{platform, saving};
 use crate::data::{KeyAttribute, KeyKind, TableName};
 use crate::scenario::Line;
 use ringscope_page::address::Destination;
@@ -104,6 +104,9 @@ fn new_table(form: &Shared<NewTable>, props: &PanelProps) -> Html {
                 { key(0, "table-partition", text!("Partition key"), text!("such as artist")) }
                 { key(1, "table-sort", text!("Sort key (optional)"), text!("such as title")) }
                 <p class="hint">{ text!("The partition key decides which nodes store an item. The sort key orders the items that share it.") }</p>
+                if saving::is_embedded() && props.view.live.is_none() {
+                    <p class="notice" id="frame-unsaved">{ text!("This embedded cluster is not saved. To keep a table, take a snapshot under History.") }</p>
+                }
                 <div class="buttons pinned">
                     { problem("table-problem", state.error.as_ref()) }
                     <button id="create-table" type="submit" class="primary">{ text!("Create table") }</button>

@@ -7,6 +7,7 @@ use super::Driver;
 use crate::base::{ClientId, Error, Result};
 use crate::scenario::Line;
 use ringscope_page::address::Place;
+use ringscope_page::lessons;
 use ringscope_page::session::FollowUp;
 use ringscope_page::session::on_demand::{Code, not_loaded};
 
@@ -111,6 +112,12 @@ impl Driver {
     pub fn begun_in(&self, place: Place) -> Option<u64> {
         let (started_in, number) = self.started.command.get()?;
         (started_in.id == place.id).then_some(number)
+    }
+
+    /// Whether the open place shows a lesson.
+    pub(super) fn is_in_lesson(&self) -> bool {
+        let is_in_learn = self.started.place.get().is_none_or(|place| place == lessons::PLACE);
+        is_in_learn && self.open_in(lessons::LESSONS).is_some()
     }
 
     /// Notes which place is open.

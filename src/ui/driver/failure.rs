@@ -12,6 +12,9 @@ use crate::travel::BranchId;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
 
+/// The key in the storage of the tab that tells the next load of the page about a panic.
+const NOTE: &str = "ringscope/failed";
+
 struct Mirror {
     branch: BranchId,
     head: String,
@@ -52,8 +55,20 @@ pub fn install() {
             return;
         }
         web_sys::console::error_1(&info.to_string().into());
+        let _ = platform::tab_entry(NOTE, "").map(|(storage, key)| storage.set_item(&key, ""));
         show(&info.to_string());
     }));
+}
+
+/// Whether there was a panic. The session must then be left alone.
+pub fn is_shown() -> bool {
+    SHOWN.get()
+}
+
+/// Whether the previous load of the page in this tab has ended in a panic.
+pub fn take_note() -> bool {
+    let Some((storage, key)) = platform::tab_entry(NOTE, "") else { return false };
+    matches!(storage.get_item(&key), Ok(Some(_))) && storage.remove_item(&key).is_ok()
 }
 
 /// Panics, to test the failure page. Call `wasmBindings.fail_on_purpose()` in the browser's

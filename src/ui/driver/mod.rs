@@ -66,7 +66,8 @@ impl std::ops::Deref for Handle {
 }
 
 impl Handle {
-    pub fn new(session: PageSession) -> Self {
+    pub fn new(mut session: PageSession) -> Self {
+        session.mark_as_given();
         failure::mirror(&session);
         Self(Rc::new(Driver {
             session: RefCell::new(session),
@@ -191,6 +192,8 @@ impl Driver {
     /// The root component paints once it has drawn the view.
     fn show_view(&self) {
         failure::mirror(&self.session.borrow());
+        let is_in_lesson = self.is_in_lesson();
+        self.session.borrow_mut().track_work(is_in_lesson);
         self.features().iter().for_each(|feature| feature.before_view());
         // No client waits for the remaining responses: the command history shows them.
         self.session.borrow_mut().take_responses();

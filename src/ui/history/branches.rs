@@ -3,6 +3,7 @@
 use yew::prelude::*;
 
 use crate::browser::driver::Handle;
+use crate::browser::saving;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::typed;
 use crate::browser::widgets::hooks::use_text;
@@ -37,6 +38,7 @@ pub fn BranchesPanel(props: &PanelProps) -> Html {
             <section class="details" id="branches">
                 { for view.history_bar.branches.iter().map(|branch| row(branch, &view.history_bar.name, driver)) }
             </section>
+            { saving::earlier(driver) }
             <form class="row" onsubmit={rename}>
                 <input id="run-name" aria-label={text!("New name of this branch")} value={(*name).clone()}
                     oninput={typed(&name)} placeholder={text!("e.g. without crash")} />

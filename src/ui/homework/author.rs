@@ -14,6 +14,7 @@ use crate::browser::lessons::course::Index;
 use crate::browser::lessons::{Handover, Lessons};
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::draft as stored;
 use crate::browser::widgets::fields::{checkbox, typed_value};
 use ringscope_page::address::Destination;
 use ringscope_page::course::{Chapter, Course};
@@ -40,6 +41,13 @@ pub fn Author(props: &PanelProps) -> Html {
             });
         }
     });
+    let follow = props.driver.on(|driver, text: Option<String>| {
+        if let Some(draft) = text.and_then(|it| Assignment::parse(&it).ok()) {
+            Homework::of(driver).state.borrow_mut().draft = draft;
+            driver.redraw();
+        }
+    });
+    stored::use_other_tabs(DRAFT_KEY.to_owned(), follow);
     if props.is_hidden {
         return Html::default();
     }
@@ -60,6 +68,7 @@ pub fn Author(props: &PanelProps) -> Html {
             <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
             { additions(&options, &homework) }
             { problem(&homework) }
+            { stored::warning("assignment-unsaved", DRAFT_KEY, "assignment.json".to_owned()) }
             { checkbox("any-answer", draft.any_answer, text!("Give the point for any prediction, right or wrong"), set_any_answer) }
             if !draft.tasks.is_empty() { { outputs(&homework) } }
         </div>
@@ -184,8 +193,7 @@ impl Homework {
     fn restore_draft(&self) {
         let draft = &mut self.state.borrow_mut().draft;
         if *draft == Assignment::default() {
-            *draft = platform::text_storage()
-                .read(DRAFT_KEY)
+            *draft = stored::read(DRAFT_KEY)
                 .and_then(|it| Assignment::parse(&it).ok())
                 .unwrap_or_default();
         }
@@ -194,7 +202,7 @@ impl Homework {
     fn change_draft<T>(&self, change: impl FnOnce(&mut Assignment) -> T) -> T {
         let draft = &mut self.state.borrow_mut().draft;
         let result = change(draft);
-        platform::keep(DRAFT_KEY, &draft.to_text());
+        stored::keep(DRAFT_KEY, Some(&draft.to_text()));
         result
     }
 

@@ -7,6 +7,7 @@ use super::state::Lessons;
 use crate::browser::driver::Feature;
 use crate::browser::platform;
 use crate::browser::platform::parts::part;
+use crate::browser::widgets::draft;
 use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
@@ -15,14 +16,13 @@ use ringscope_page::lessons::prose::RingPlace;
 use ringscope_page::lessons::{self, Check, LessonProgress, Origin};
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
-use ringscope_page::storage::TextStorage;
 
 part!(CHECK: fn(&Lesson) -> Check = Check::of, in editor);
 
 /// The file name of a draft.
 pub(super) const DRAFT: &str = "draft.md";
 /// Storage key of the draft.
-const DRAFT_KEY: &str = "ringscope/lesson-draft";
+pub(super) const DRAFT_KEY: &str = "ringscope/lesson-draft";
 
 impl Lessons {
     /// Opens the editor with the text of the lesson opened last, or with the user's draft.
@@ -33,15 +33,7 @@ impl Lessons {
 
     /// Returns the reader's draft, if there is one.
     pub fn draft(&self) -> Option<String> {
-        let unsaved = self.state(|lessons| lessons.unsaved_draft.clone());
-        unsaved.or_else(|| platform::text_storage().read(DRAFT_KEY))
-    }
-
-    /// Stores the draft. If the storage is full or denied, it is kept until the page is closed.
-    pub fn keep_draft(&self, text: &str) {
-        let stored = platform::local_storage().map(|mut storage| storage.write(DRAFT_KEY, text));
-        let is_stored = matches!(stored, Some(Ok(())));
-        self.state.borrow_mut().unsaved_draft = (!is_stored).then(|| text.to_owned());
+        draft::read(DRAFT_KEY)
     }
 
     /// Opens a draft as its readers will see it.

@@ -5,16 +5,17 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::Handover;
+use super::authoring::DRAFT_KEY;
 use super::claims::Claims;
 use super::on;
 use super::preview::preview;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Lessons;
 use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::code_field::CodeField;
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_text};
+use crate::browser::widgets::{PanelProps, draft as stored};
 use crate::lesson::{Lesson, Mistake};
 use ringscope_page::homework::Task;
 use ringscope_page::lessons::draft::EXAMPLE;
@@ -40,13 +41,11 @@ fn initial_texts(lessons: &Lessons) -> (String, Option<String>) {
 pub fn LessonEditor(props: &PanelProps) -> Html {
     let initial = use_memo((), |()| initial_texts(&Lessons::of(&props.driver)));
     let (text, own_draft) = (use_text(&initial.0), use_state(|| initial.1.clone()));
-    let on_change = {
-        let (text, lessons) = (text.clone(), Lessons::of(&props.driver));
-        Callback::from(move |typed: String| {
-            lessons.keep_draft(&typed);
-            text.set(typed);
-        })
-    };
+    let on_change = edit(&text, |text, typed: String| {
+        stored::keep(DRAFT_KEY, Some(&typed));
+        *text = typed;
+    });
+    stored::use_other_tabs(DRAFT_KEY.to_owned(), stored::in_field(EDITOR, EXAMPLE));
     let draft = use_memo((*text).clone(), |text| Draft::read(text));
     let check = use_check(&text, &draft);
     let shows_events = use_flag(false);
@@ -57,7 +56,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
     });
     html! {
         <div class="lesson-editor" id="lesson-editor">
-            { unsaved(&text, &draft, &props.driver) }
+            { stored::warning("draft-unsaved", DRAFT_KEY, file_name(&draft)) }
             <div class="lesson-draft column">
                 if own_draft.is_some() {
                     <p class="notice">
@@ -94,29 +93,16 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
     }
 }
 
-/// The warning that the storage has refused the draft.
-fn unsaved(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) -> Html {
-    if Lessons::of(driver).state(|lessons| lessons.unsaved_draft.is_none()) {
-        return Html::default();
-    }
-    html! {
-        <div class="notice" role="alert" id="draft-unsaved">
-            <p>
-                { text!("Draft not saved: the browser's storage is full or blocked. The draft is lost when you \
-                   close or reload this page.") }
-            </p>
-            <button type="button" onclick={save(text, draft)}>{ text!("Save as a file") }</button>
-        </div>
-    }
+fn file_name(draft: &Draft) -> String {
+    platform::file_name(draft.title().unwrap_or("lesson"), "md")
 }
 
 /// Returns the handler that saves the text as a file.
 fn save(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Callback<MouseEvent> {
     let (draft, text) = (Rc::clone(draft), text.clone());
     Callback::from(move |_| {
-        let title = draft.title().unwrap_or("lesson");
         // A browser that refuses to save a file reports that itself.
-        let _ = platform::save_file(&platform::file_name(title, "md"), text.as_bytes());
+        let _ = platform::save_file(&file_name(&draft), text.as_bytes());
     })
 }
 

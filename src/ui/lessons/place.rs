@@ -88,7 +88,7 @@ impl Lessons {
         }
     }
 
-    /// Saves the place in the open lesson, and the reader's own cluster if the page shows that.
+    /// Saves the place in the open lesson.
     pub(super) fn save_place(&self) {
         let mut lessons = self.state.borrow_mut();
         let text = lessons.open_text.clone();
@@ -96,14 +96,11 @@ impl Lessons {
         let Some(open) = lessons.open.as_mut().filter(|open| !open.origin.is_task()) else {
             return;
         };
-        let work = share::RUNS.get();
-        let record = |session: &PageSession| (work.ok_or_else(not_loaded)?.record)(session);
+        let runs = share::RUNS.get();
+        let record = |session: &PageSession| (runs.ok_or_else(not_loaded)?.record)(session);
         let mut place = open.save(&mut self.driver.session_mut(), &record);
         if let Origin::File(_) = open.origin {
             place.file = text.as_deref().map(str::to_owned);
-        }
-        if let Some(work) = work.filter(|_| !place.was_here) {
-            (work.keep)(&self.driver);
         }
         let stored = place.write(&mut **self.storage.borrow_mut(), open.origin.name());
         store(open.origin.name(), place);
@@ -202,11 +199,11 @@ impl Lessons {
         Ok(())
     }
 
-    /// Notes and saves the reader's own cluster, before a lesson replaces it and begins at its own speed.
+    /// Notes the reader's own cluster, before a lesson replaces it and begins at its own speed.
     pub(super) fn leave_own_cluster(&self) {
         let cluster = self.driver.session().cluster();
         if self.state(|lessons| !lessons.clusters.contains(&cluster)) {
-            self.state.borrow_mut().own = Some(share::OwnCluster::leave(&self.driver));
+            self.state.borrow_mut().own = Some(share::LeftCluster::leave(&self.driver));
         }
         share::reset_speed(&mut self.driver.session_mut());
     }

@@ -141,7 +141,7 @@ pub struct LessonsState {
     /// Whether the storage has refused the progress.
     pub(super) is_storage_full: Cell<bool>,
     /// The reader's own cluster, which lessons have replaced: its branch.
-    pub(super) own: Option<share::OwnCluster>,
+    pub(super) own: Option<share::LeftCluster>,
     /// The numbers of the clusters of lessons.
     pub(super) clusters: Vec<u64>,
     /// The text of the open lesson.
@@ -152,8 +152,6 @@ pub struct LessonsState {
     pub(super) entry: Option<String>,
     /// Why the run of the open lesson could not be restored.
     pub lost: Option<String>,
-    /// The draft in the editor, if the storage has refused it.
-    pub(super) unsaved_draft: Option<String>,
     /// Incremented with every visible change.
     pub revision: u32,
     /// The element that should receive the focus, because the focused one is no longer there.

@@ -33,9 +33,13 @@ pub fn load_editor() {
 /// Replaces the text of the field with this id. The user can undo it.
 pub fn replace_text(id: &str, text: &str) {
     super::select_text(id);
-    if type_text(text) {
-        return;
+    if !type_text(text) {
+        set_text(id, text);
     }
+}
+
+/// As [`replace_text`], but leaves the focus where it is, and cannot be undone.
+pub fn set_text(id: &str, text: &str) {
     if let Some(field) = element::<HtmlTextAreaElement>(id) {
         field.set_value(text);
         let init = web_sys::EventInit::new();

@@ -2,6 +2,7 @@
 
 pub mod background;
 mod blobs;
+mod closing;
 mod editor;
 pub mod parts;
 mod storage;
@@ -25,7 +26,8 @@ use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
 pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
-pub use editor::{load_editor, replace_text, select_line, type_text};
+pub use closing::{Unsaved, ask_before_closing};
+pub use editor::{load_editor, replace_text, select_line, set_text, type_text};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
 pub use timers::{after, breathe, pause, slice, when_idle};
 pub use workers::PageWorker;
@@ -206,6 +208,16 @@ pub fn page_address() -> String {
 pub fn reload() {
     // Some frames may not reload. The page then stays open.
     let _ = window().location().reload();
+}
+
+/// Loads the page with this query and fragment, even if it has that query now.
+pub fn load(new_query: &str, new_fragment: &str) {
+    if new_query != query() {
+        return visit(&format!("{}{new_query}{new_fragment}", page_address()));
+    }
+    push_entry(new_query, None);
+    set_fragment(|_| new_fragment.to_owned());
+    reload();
 }
 
 /// Notifies other scripts of the page, by an event of the window.

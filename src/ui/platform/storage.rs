@@ -96,7 +96,7 @@ pub struct LocalStorage {
 
 impl LocalStorage {
     /// Whether there is room for this many units of a snapshot's text, with its key.
-    fn fits(&self, units: usize) -> bool {
+    pub fn fits(&self, units: usize) -> bool {
         // Like the characters of a snapshot, this one takes two bytes in UTF-16 and three in UTF-8.
         let text = JsString::from("\u{4e00}").repeat(units.saturating_sub(TRIAL.len()) as i32);
         let fits = self.texts.unchecked_ref::<Texts>().set_text(TRIAL, &text).is_ok();

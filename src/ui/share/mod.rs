@@ -1,18 +1,16 @@
-//! Runs in addresses: the dialog that makes links, the run that the page opens with, and the work that
-//! survives a reload.
+//! Runs in addresses: the dialog that makes links, and the run that the page opens with.
 
 mod dialog;
 mod figure;
 mod opening;
-mod tab_work;
 
 use opening::load_for;
 use yew::prelude::*;
 
 pub use dialog::CopyBlock;
-pub use opening::{InitialRun, LinkRemark};
+pub use opening::{InitialRun, LinkRemark, SLICE_MS, replay};
 
-use super::driver::{Access, Handle};
+use super::driver::Access;
 use super::platform;
 use super::platform::parts::part;
 use super::widgets::Draw;
@@ -26,10 +24,6 @@ use ringscope_page::share::{Run, record_exactly, replay_on};
 
 part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
 part!(pub FIGURE_DIALOG: Draw = |props| html! { <figure::FigurePanel ..props.clone() /> }, in embed);
-part!(
-    /// Saves the work of this tab.
-    pub KEEP_WORK: fn(&Handle) = tab_work::keep_at_close, in run
-);
 part!(pub RUNS: Runs = Runs::ALL, in run);
 
 /// Replays a run in a new cluster of the session.
@@ -37,8 +31,6 @@ pub type Replayer = Box<dyn Fn(&mut PageSession) -> Result<()>>;
 
 #[derive(Clone, Copy)]
 pub struct Runs {
-    /// Saves the current branch as the work of this tab.
-    pub keep: fn(&Handle),
     /// Writes the current branch as a text.
     pub record: fn(&PageSession) -> Result<String>,
     /// Fetches all that the replay of such a text needs.
@@ -47,7 +39,6 @@ pub struct Runs {
 
 impl Runs {
     const ALL: Self = Self {
-        keep: tab_work::keep,
         record: |session| record_exactly(session)?.to_text(),
         prepare: |text| Box::pin(prepare(text)),
     };
@@ -59,18 +50,17 @@ async fn prepare(text: String) -> Result<Replayer> {
     Ok(Box::new(move |session| replay_on(session, run.clone(), sample.clone())))
 }
 
-/// The reader's own cluster, while a lesson or a challenge takes its place.
+/// The playground's cluster, while a lesson or a challenge takes its place.
 #[derive(Clone, Copy)]
-pub struct OwnCluster {
+pub struct LeftCluster {
     branch: BranchId,
     was_playing: bool,
     speed: Speed,
 }
 
-impl OwnCluster {
-    /// Notes the cluster that is shown, and saves it for a reload.
+impl LeftCluster {
+    /// Notes the cluster that is shown.
     pub fn leave(driver: &Access) -> Self {
-        RUNS.get().into_iter().for_each(|work| (work.keep)(driver));
         let session = driver.session();
         Self {
             branch: session.history().branch().id,

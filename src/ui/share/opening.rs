@@ -1,11 +1,9 @@
-//! The run that the page opens with: the default run, the run that the address names, or the
-//! earlier work of this tab.
+//! The run that the page opens with: the default run, or the run that the address names.
 //!
 //! Opening a run may take a few seconds. The page then shows its progress: see www/entrance.
 
 use std::cell::RefCell;
 
-use super::tab_work;
 use crate::base::{Error, Result};
 use crate::browser::driver::{Access, Driver, Feature, Handle};
 use crate::browser::platform::parts::{Later, part};
@@ -18,11 +16,11 @@ use ringscope_page::item_loader::SAMPLE;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;
 use ringscope_page::session::{PageSession, opening};
-use ringscope_page::share::{Replay, Run};
+use ringscope_page::share::{Replay, Run, Shown};
 use ringscope_page::text;
 
 /// Longest time that the page works before the browser can paint, in milliseconds.
-const SLICE_MS: f64 = 30.0;
+pub const SLICE_MS: f64 = 30.0;
 /// Largest script from an address, in bytes.
 const MAX_SCRIPT_BYTES: usize = 1 << 20;
 
@@ -35,7 +33,7 @@ pub struct InitialRun {
     pub messages: Vec<String>,
 }
 
-/// The remark on the link that the page was opened with, until it has been shown.
+/// The remark on the run that the page was opened with, until it has been shown.
 pub struct LinkRemark(pub RefCell<Option<String>>);
 
 impl Feature for LinkRemark {
@@ -45,12 +43,11 @@ impl Feature for LinkRemark {
 }
 
 impl InitialRun {
-    /// Opens the run that the address names, or this tab's earlier work, or the default page.
+    /// Opens the run that the address names, or the default page.
     pub async fn of_address() -> Self {
         let options = Address::of_query(&platform::query()).run_options;
         let is_usual = run_of_fragment(&platform::fragment()).is_none()
             && options.scenario.is_none()
-            && !tab_work::is_kept()
             && platform::feed().is_none();
         let mut messages = Vec::new();
         if !is_usual {
@@ -59,8 +56,11 @@ impl InitialRun {
                 Err(error) => messages.push(cannot_open(&error)),
             }
         }
-        let session = default_stage(&options, &mut messages);
-        Self::with_playback(session, messages, &options, false)
+        let mut session = default_stage(&options, &mut messages);
+        if is_usual && options.is_any_cluster() {
+            session.mark_as_own();
+        }
+        Self::with_playback(session, messages)
     }
 
     /// Opens the run that the address asks for. If that fails, reports the error and opens the
@@ -86,35 +86,26 @@ impl InitialRun {
             (None, Some(scenario)) => Some(open_scenario(scenario, &mut messages).await),
             (None, None) => None,
         };
-        let is_free = opened.is_none() && options.is_any_cluster();
-        if is_free && let Some(mut session) = open_kept(&mut messages).await {
-            let plays = options.autoplay.unwrap_or(true) && session.history().is_at_end();
-            session.set_playback(plays);
-            return Self { driver: Handle::new(session), messages };
-        }
-        let is_from_address = matches!(opened, Some(Ok(_)));
         let session = match opened {
-            Some(Ok(session)) => session,
+            Some(Ok(mut session)) => {
+                session.set_playback(false);
+                session
+            }
             Some(Err(error)) => {
                 messages.push(cannot_open(&error));
                 default_stage(&options, &mut messages)
             }
             None => default_stage(&options, &mut messages),
         };
-        let run = Self::with_playback(session, messages, &options, is_from_address);
+        let run = Self::with_playback(session, messages);
         LinkRemark::of(&run.driver).0.replace(remark);
         run
     }
 
-    /// Applies the playback options of the address. Without them, a run from the address starts
-    /// paused.
-    fn with_playback(
-        mut session: PageSession,
-        messages: Vec<String>,
-        options: &RunOptions,
-        is_from_address: bool,
-    ) -> Self {
-        if let Some(plays) = options.autoplay.or(is_from_address.then_some(false)) {
+    /// Applies the playback options of the address.
+    pub fn with_playback(mut session: PageSession, messages: Vec<String>) -> Self {
+        let options = Address::of_query(&platform::query()).run_options;
+        if let Some(plays) = options.autoplay {
             session.set_playback(plays);
         }
         if let Some(speed) = options.speed {
@@ -140,20 +131,6 @@ fn default_stage(options: &RunOptions, messages: &mut Vec<String>) -> PageSessio
     opening::session_of(config)
 }
 
-/// Opens this tab's earlier work after a reload.
-async fn open_kept(messages: &mut Vec<String>) -> Option<PageSession> {
-    let opened = match tab_work::take()? {
-        Ok(run) => open_run(&run, messages, &mut None).await.map_err(|error| error.message),
-        Err(why) => Err(why),
-    };
-    opened
-        .map_err(|why| {
-            messages
-                .push(text!("Your previous work in this tab could not be restored: {why}.", why));
-        })
-        .ok()
-}
-
 /// Fetches the code that the replay of a run needs, and returns its sample data.
 pub(super) async fn load_for(run: &Run) -> Result<Option<String>> {
     let sample = match run.has_sample() {
@@ -164,19 +141,23 @@ pub(super) async fn load_for(run: &Run) -> Result<Option<String>> {
     Ok(sample)
 }
 
-async fn open_run(
-    text: &str,
-    messages: &mut Vec<String>,
-    remark: &mut Option<String>,
-) -> Result<PageSession> {
-    let run = Run::parse(text)?;
+/// Replays a run in a session of its own, and shows the progress.
+pub async fn replay(run: Run) -> Result<Shown> {
     let sample = load_for(&run).await?;
     let mut replay = Driver::with_protocol(|| Replay::new(run.clone(), sample.clone())).await?;
     while !replay.go_on(&mut platform::slice(SLICE_MS))? {
         platform::show_loading(text!("Loading the simulation…"), replay.progress());
         platform::breathe().await;
     }
-    let shown = replay.end();
+    Ok(replay.end())
+}
+
+async fn open_run(
+    text: &str,
+    messages: &mut Vec<String>,
+    remark: &mut Option<String>,
+) -> Result<PageSession> {
+    let shown = replay(Run::parse(text)?).await?;
     messages.extend(shown.difference);
     *remark = shown.remark;
     Ok(shown.stage)

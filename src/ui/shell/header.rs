@@ -12,20 +12,21 @@ use crate::browser::host::controls;
 use crate::browser::platform::parts::Part;
 use crate::browser::widgets::Slot;
 use crate::browser::widgets::links::logo;
-use crate::browser::{cluster, widgets};
+use crate::browser::{cluster, saving, widgets};
 use crate::protocol::Capability;
 use ringscope_page::address::Destination;
 use ringscope_page::address::Panel;
 use ringscope_page::cluster::network_name;
 use ringscope_page::lessons::LESSONS;
 use ringscope_page::session::{Action, Live};
-use ringscope_page::text;
+use ringscope_page::{data, text};
 
 pub fn header(page: &Page) -> Html {
     html! {
         <header class="head">
             <h1>{ logo(&page.driver) }</h1>
             { cluster_chip(page) }
+            { saving::status(&page.driver) }
             <span class="grow"></span>
             { to_lesson(page) }
             if let Some(live) = page.view.live {
@@ -63,6 +64,9 @@ pub fn task_header(page: &Page) -> Html {
             if page.layout.is_course() {
                 <h1>{ text!("Course") }</h1>
                 <span class="grow"></span>
+                if saving::has_work(&page.driver) {
+                    <button type="button" class="ghost is-roomy" onclick={page.driver.on_click(to_own)}>{ text!("Back to my cluster") }</button>
+                }
                 <button type="button" class="ghost" id="open-glossary" onclick={page.layout.opens(Overlay::Glossary)}>{ text!("Glossary") }</button>
             }
             if *page.layout.presents {
@@ -74,6 +78,11 @@ pub fn task_header(page: &Page) -> Html {
             }
         </header>
     }
+}
+
+fn to_own(driver: &Handle) {
+    driver.perform(Action::ReturnToOwn);
+    driver.open(Destination::Tab(data::ITEM));
 }
 
 /// Whether the page shows the present of the cluster that serves it, and the way back there.

@@ -11,13 +11,13 @@ use yew_autoprops::autoprops;
 
 use super::app::Page;
 use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
 use crate::browser::share::LinkRemark;
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_window_event};
+use crate::browser::{platform, saving};
 use crate::travel::BranchId;
 use ringscope_page::history::fork::newest_fork;
-use ringscope_page::session::Action;
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
 /// How long a toast stays, in seconds.
@@ -28,6 +28,7 @@ pub fn notices(page: &Page) -> Html {
     html! {
         <div class="notices">
             { mistakes(page) }
+            { saving::warning(&page.driver) }
             <div role="status">{ for toast }</div>
             <NewVersion />
             <p class="aloud" aria-live="polite" id="announcement">{ page.view.announcement.clone() }</p>
@@ -53,11 +54,27 @@ fn mistakes(page: &Page) -> Html {
 /// The offer to undo a change of cluster.
 fn undo(page: &Page) -> Option<Html> {
     let driver = page.view.offers_undo.then(|| page.driver.clone())?;
-    let back = driver.performs(Action::BringBack);
+    let (words, label, action) = match driver.ask(PageSession::has_replaced_own) {
+        true => (
+            text!("This example has its own cluster."),
+            text!("Back to my cluster"),
+            Action::ReturnToOwn,
+        ),
+        false if saving::has_work(&driver) => (
+            text!("This is a new cluster. Your work is under Saved clusters."),
+            text!("Undo"),
+            Action::BringBack,
+        ),
+        false => (
+            text!("This is a new cluster. The previous one is kept in History."),
+            text!("Undo"),
+            Action::BringBack,
+        ),
+    };
     Some(toast(
         "new-cluster-notice",
-        text!("This is a new cluster. The previous one is kept in History.").to_owned(),
-        Some(("bring-back", text!("Undo").to_owned(), back)),
+        words.to_owned(),
+        Some(("bring-back", label.to_owned(), driver.performs(action))),
         Callback::from(move |()| driver.perform(Action::OfferUndo(false))),
     ))
 }
@@ -94,7 +111,7 @@ fn fork(page: &Page) -> Option<Html> {
     ))
 }
 
-/// The remark that an earlier version made the link.
+/// The remark on the run that the page has opened with.
 fn remark(page: &Page) -> Option<Html> {
     let (remark, driver) = (LinkRemark::of(&page.driver), page.driver.clone());
     let words = remark.0.borrow().clone()?;

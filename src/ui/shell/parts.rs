@@ -12,7 +12,7 @@ use crate::browser::views::{self, Views};
 use crate::browser::widgets::{self, Draw, PlacePanels, TabPanel};
 use crate::browser::{
     challenges, cluster, data, files, history, homework, inspector, lessons, load, platform, ring,
-    share,
+    saving, share,
 };
 use ringscope_page::address::Tab;
 use ringscope_page::lessons::{ASSIGN, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS};
@@ -128,14 +128,18 @@ pub fn use_preload(driver: &Handle, patience: Option<i32>) {
         Some(ms) => platform::after(ms, move || preload(&handle)),
     });
     // The service worker, and scripts that drive the page, wait for this attribute.
-    let are_loaded = MENU.get().is_some() && preloaded().all(|panel| panel.get().is_some());
+    let are_loaded = MENU.get().is_some()
+        && saving::CODE.get().is_some()
+        && preloaded().all(|panel| panel.get().is_some());
     use_effect_with(are_loaded, |&are_loaded| {
         platform::set_root("data-parts", if are_loaded { "loaded" } else { "loading" });
     });
 }
 
 fn preload(driver: &Handle) {
-    fetch_once(&share::KEEP_WORK, driver);
+    fetch_once(&saving::CODE, driver);
+    // A lesson saves its run when the page closes, and cannot wait then.
+    fetch_once(&share::RUNS, driver);
     fetch_once(&MENU, driver);
     fetch_once(&ring::MESSAGE_MENU, driver);
     // A stored snapshot may have leaders, and is restored without waiting.

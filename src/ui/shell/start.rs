@@ -9,9 +9,9 @@ use super::door::{self, DoorScreen};
 use super::languages::{self, speak};
 use crate::browser::driver::{Feature, Handle, failure};
 use crate::browser::host::controls::FirstCluster;
-use crate::browser::share::{InitialRun, KEEP_WORK};
+use crate::browser::share::InitialRun;
 use crate::browser::widgets::popovers::use_popovers;
-use crate::browser::{challenges, lessons, platform};
+use crate::browser::{challenges, lessons, platform, saving};
 use ringscope_page::address::{Address, challenge_of_query, lesson_of_query, run_of_fragment};
 use ringscope_page::text;
 use ringscope_page::text::language::Language;
@@ -24,7 +24,7 @@ pub fn mount() {
     };
     wasm_bindgen_futures::spawn_local(async move {
         languages::begin().await;
-        let InitialRun { driver, messages } = InitialRun::of_address().await;
+        let InitialRun { driver, messages } = saving::initial_run().await;
         if Address::of_query(&platform::query()).embed {
             FirstCluster::of(&driver);
         }
@@ -33,20 +33,16 @@ pub fn mount() {
         } else if challenge_of_query(&platform::query()).is_some() {
             challenges::enter(&driver).await;
         }
-        listen(driver.clone());
+        follow_links();
         root.set_inner_html("");
         yew::Renderer::<LocalizedApp>::with_root_and_props(root, AppProps { driver, messages })
             .render();
     });
 }
 
-/// Saves the reader's work when the tab closes, and opens a shared link in a page that is already open.
-fn listen(driver: Handle) {
+/// Opens a shared link in a page that is already open.
+fn follow_links() {
     let (window, run) = (platform::window(), run_of_fragment(&platform::fragment()));
-    EventListener::new(&window, "pagehide", move |_| {
-        KEEP_WORK.get().into_iter().for_each(|keep| keep(&driver));
-    })
-    .forget();
     EventListener::new(&window, "hashchange", move |_| {
         let new_run = run_of_fragment(&platform::fragment());
         if new_run.is_some() && new_run != run {

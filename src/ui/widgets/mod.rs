@@ -1,6 +1,7 @@
 //! Small components and hooks that several features use.
 
 pub mod code_field;
+pub mod draft;
 pub mod drawing;
 pub mod fields;
 pub mod hooks;

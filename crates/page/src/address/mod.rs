@@ -158,6 +158,19 @@ pub fn without_embed(query: &str) -> String {
     with_parameters(query, &["embed"], &[])
 }
 
+/// Whether an address brings a cluster of its own: by a link, a script or settings.
+pub fn names_cluster(query: &str, fragment: &str) -> bool {
+    let options = Address::of_query(query).run_options;
+    run_of_fragment(fragment).is_some() || options.scenario.is_some() || !options.is_any_cluster()
+}
+
+/// Returns the query of the playground with the reader's own cluster.
+pub fn without_cluster(query: &str) -> String {
+    let removed =
+        ["scenario", "nodes", "n", "r", "w", "seed", "show", "hide", "view", "autoplay", "speed"];
+    with_parameters(&with_lesson(query, None), &removed, &[])
+}
+
 /// The lesson in a query, by name or address.
 pub fn lesson_of_query(query: &str) -> Option<String> {
     value_of(query, "lesson")

@@ -44,6 +44,8 @@ pub enum Action {
     OfferUndo(bool),
     /// Returns to the cluster that was replaced last.
     BringBack,
+    /// Returns from a guest to the reader's own cluster.
+    ReturnToOwn,
     StopLoading,
     /// Passes the id of one of the board's choices to its game.
     Choose(String),
@@ -106,6 +108,7 @@ impl PageSession {
                 self.offers_undo = false;
                 self.bring_back();
             }
+            Action::ReturnToOwn => self.return_to_own(),
             Action::StopLoading => self.stop_loading(),
         }
     }

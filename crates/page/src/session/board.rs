@@ -131,6 +131,7 @@ impl PageSession {
         } else {
             self.replace(World::new(*run.initial_config())?);
             self.clear_board();
+            self.mark_as_given();
             // If the name is taken, the branch keeps the one that it has.
             let _ = self.rename_branch("challenge");
         }

@@ -67,6 +67,7 @@ impl PageSession {
         history.unfollow();
         self.replaced = Some(self.history.branch().id);
         self.history.adopt(history);
+        self.mark_as_given();
         self.change_over();
         self.arrive();
         // All requests of the run are news here.

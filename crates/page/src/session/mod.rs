@@ -17,6 +17,7 @@
 //! | `loading` | the loader of sample data or of a file |
 //! | `following` | the connection with the cluster of a server |
 //! | `ownership` | the progress of a change of ownership |
+//! | `work` | the reader's own clusters, and the branches with their work |
 //! | [`motion`] | messages that are lost, delayed or redirected |
 //!
 //! Must not depend on: any feature. Features read the session through a [`Query`].
@@ -49,6 +50,7 @@ mod tempo;
 pub mod transcript;
 mod travel;
 mod waiting;
+mod work;
 
 use std::rc::Rc;
 
@@ -91,6 +93,7 @@ pub struct PageSession {
     replaced: Option<BranchId>,
     /// Whether the page offers to return to that branch.
     offers_undo: bool,
+    work: work::Work,
     following: following::Following,
     /// Virtual time shown on the page, in microseconds. Never before the time of the simulation.
     cursor_us: f64,
@@ -152,6 +155,7 @@ impl PageSession {
             pace: Pace::new(world.network()),
             replaced: None,
             offers_undo: false,
+            work: work::Work::default(),
             following: following::Following::default(),
             logged_until: SortedMap::default(),
             history: History::new(world, Keep::PAGE),

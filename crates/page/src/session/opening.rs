@@ -28,8 +28,14 @@ pub fn session_of(config: ClusterConfig) -> PageSession {
 
 /// Replaces the cluster in the session with the one that the page opens with.
 pub fn begin_again(session: &mut PageSession) {
+    let is_guest = session.is_guest();
     session.replace(World::new(cluster()).expect("the opening cluster makes sense"));
     write_first(session);
+    if is_guest {
+        session.mark_as_given()
+    } else {
+        session.mark_as_own()
+    }
     session.set_playing(true);
 }
 

@@ -70,6 +70,15 @@ impl PageSession {
                 || (!waits() && world.next_motion_at().is_none() && !world.scheduled().is_empty()))
     }
 
+    /// Whether requests of the reader, of their code or of the loader are in progress.
+    pub(crate) fn awaits_responses(&self) -> bool {
+        let is_waiting = match self.world().has_workload() {
+            true => self.stories().any(|story| story.answer.is_none() && !story.is_over()),
+            false => self.world().outstanding_count() > 0,
+        };
+        is_waiting || self.loads()
+    }
+
     /// Advances virtual time for one frame of `elapsed_ms`. Returns true if something happened.
     ///
     /// `time_left` is called now and then, and bounds the work of one frame.

@@ -1,8 +1,9 @@
-//! Steps from which the replay of a link is made. Each works in slices.
+//! Steps from which the replay of a link or a saved cluster is made. Each works in slices.
 
 use super::PageSession;
 use crate::item_loader::Loader;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::{Result, VirtualTime};
+use ringscope_engine::sim::Command;
 use ringscope_engine::travel::Target;
 
 /// The point at which a replay stops.
@@ -12,6 +13,8 @@ pub enum Until {
     Instant(VirtualTime),
     /// After this many simulation steps since the run's origin.
     Happenings(u64),
+    /// When nothing is left to play but a workload.
+    Rest,
 }
 
 impl PageSession {
@@ -25,6 +28,9 @@ impl PageSession {
         while !is_reached && time_left() {
             is_reached = (0..Self::AT_ONCE).any(|_| match until {
                 Until::Instant(at) => !(self.history.next_at() <= Some(at) && self.history.step()),
+                Until::Rest => {
+                    self.world().has_workload() || self.is_at_rest() || !self.history.step()
+                }
                 Until::Happenings(count) => {
                     self.world().happenings() >= count || !self.history.step()
                 }
@@ -35,6 +41,15 @@ impl PageSession {
         }
         self.catch_up_with_world();
         is_reached
+    }
+
+    /// Carries out a recorded command. One that the reader has entered joins the command history as `line`.
+    pub(crate) fn repeat(&mut self, command: Command, line: Option<String>) -> Result<()> {
+        let Some(line) = line else { return self.history.apply(command).map(drop) };
+        let (_, output, request) = self.apply_or_send(vec![command])?;
+        self.transcript.enter(&line, output, request, self.history.branch().id);
+        self.catch_up_with_events();
+        Ok(())
     }
 
     /// Replays `turns` turns of the loader while there is time left. Returns how many are still to

@@ -7,8 +7,8 @@ use super::selection::selection;
 use crate::story::Story;
 use crate::text;
 use ringscope_engine::base::{EventSeq, Result, VirtualTime, heap_sort};
-use ringscope_engine::sim::{RunStep, World};
-use ringscope_engine::travel::{BranchId, Target};
+use ringscope_engine::sim::{Command, RunStep, World};
+use ringscope_engine::travel::{BranchId, History, Target};
 use ringscope_scenario::{self as scenario, Line};
 
 /// Largest number of simulation steps that one step on the page passes over to reach an event worth
@@ -173,12 +173,24 @@ impl PageSession {
         self.name_of(self.replaced?)
     }
 
-    fn name_of(&self, branch: BranchId) -> Option<String> {
+    pub(super) fn name_of(&self, branch: BranchId) -> Option<String> {
         self.history.branches().iter().find(|it| it.id == branch).map(|it| it.name.clone())
     }
 
+    /// Reads the history with its cursor on a branch, without showing that. None if it no longer exists.
+    pub(crate) fn read_branch<T>(
+        &mut self,
+        branch: BranchId,
+        read: impl FnOnce(&History) -> T,
+    ) -> Option<T> {
+        let shown = self.history.branch().name.clone();
+        self.history.change_over(&self.name_of(branch)?).ok()?;
+        let result = read(&self.history);
+        self.history.change_over(&shown).ok().map(|()| result)
+    }
+
     /// Deletes a branch, unless the cursor is on it.
-    pub(super) fn discard(&mut self, branch: BranchId) {
+    pub fn discard(&mut self, branch: BranchId) {
         if let Some(name) = self.name_of(branch) {
             let _ = self.history.discard(&name);
         }
@@ -202,6 +214,11 @@ impl PageSession {
         self.checked = None;
         self.requests.key.take_if(|key| self.history.world().table(key.table()).is_none());
         self.requests.selected = None;
+        let last_used = self.history.branch().lines().rev().find_map(|line| match line.command {
+            Command::DefineTable(table) => Some(table.name),
+            other => other.request().map(|request| request.key.table().clone()),
+        });
+        self.requests.table = last_used.or(self.requests.table.take());
     }
 
     /// Updates the page after the cursor moved. Requests are rebuilt from the events before it.

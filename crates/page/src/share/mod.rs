@@ -26,8 +26,8 @@
 //! empty. If that is too long for a link, the user exports a file instead.
 //!
 //! That is format 4. Formats 1 to 3 have the engine's digests of trace and state instead, which change
-//! with the version, and only format 3 has a snapshot. The work of a tab is saved in these, since their
-//! digests take no time to compute.
+//! with the version, and only format 3 has a snapshot. Saved clusters and places in lessons use these,
+//! since their digests need no replay.
 //!
 //! Must not depend on: DOM elements, the clipboard.
 
@@ -39,12 +39,12 @@ mod results;
 
 pub use copies::escaped;
 pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
-pub(crate) use record::{line, record_since};
+pub(crate) use record::{line, record_since, record_start};
 pub use record::{record, record_exactly};
 pub(crate) use replay::continue_on;
 pub use replay::{Replay, Shown, replay_on};
 
-use crate::session::{PageSession, opening};
+use crate::session::PageSession;
 use ringscope_engine::base::{Digest, Result};
 use ringscope_engine::travel::History;
 use ringscope_scenario::session_log;
@@ -171,12 +171,4 @@ pub fn link_text(session: &PageSession) -> Result<String> {
 /// The commands up to the cursor, as a script that replays them.
 pub fn script(session: &PageSession) -> String {
     session_log(session.world())
-}
-
-/// The run in the format of a link, if a reload would lose any work. A server's cluster needs no saving.
-pub fn tab_work(session: &PageSession) -> Option<Result<String>> {
-    // The first command is the page's own write.
-    let is_untouched = session.history().branch().run().len() < 2
-        && *session.world().config() == opening::cluster();
-    (session.live().is_none() && !is_untouched).then(|| record_exactly(session)?.to_text())
 }

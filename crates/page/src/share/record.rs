@@ -26,6 +26,17 @@ pub fn record_exactly(session: &PageSession) -> Result<Run> {
     record_with(session, Digests::exact)
 }
 
+/// Records only the new cluster with which the current branch begins. None if it begins with a snapshot.
+pub(crate) fn record_start(history: &History) -> Option<Run> {
+    (history.world().origin() == sim::Origin::Fresh).then(|| Run {
+        version: env!("CARGO_PKG_VERSION").to_owned(),
+        // A replay compares digests at the cursor, and this run has none.
+        digests: Digests::Results(Default::default()),
+        origin: Origin::Cluster(log_head(history.world())),
+        steps: Vec::new(),
+    })
+}
+
 /// Records the run after a position only, for [`super::continue_on`]. It has no origin of its own.
 pub(crate) fn record_since(session: &PageSession, start: Moment) -> Result<Run> {
     let (cursor, run) = (Moment::of(session.world()), session.history().branch().run());

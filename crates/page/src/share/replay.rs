@@ -99,6 +99,7 @@ pub fn replay_on(session: &mut PageSession, run: Run, sample: Option<String>) ->
     session.replace(world);
     player.go_on(session, &mut || true).inspect_err(|_| session.bring_back())?;
     go_to_cursor(session);
+    session.mark_as_given();
     Ok(())
 }
 

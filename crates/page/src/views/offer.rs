@@ -68,6 +68,7 @@ impl Offer {
         let Some((played, first)) = self.commands.split_last() else { return Ok(()) };
         first.iter().try_for_each(|command| session.act_and_wait(command))?;
         if first.first().is_some_and(|it| it.starts_with("cluster ")) {
+            session.mark_as_given();
             session.perform(Action::OfferUndo(true));
             // An earlier workload may have raised the speed.
             if session.pace.speed != Speed::Max {

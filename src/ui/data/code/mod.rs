@@ -18,10 +18,10 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::code_field::CodeField;
 use crate::browser::widgets::fields::{check, chosen_value, edit, options};
 use crate::browser::widgets::hooks::use_flag;
+use crate::browser::widgets::{PanelProps, draft};
 use drafts::Drafts;
 use ringscope_page::text;
 use run::{CodeRun, Denied, OutputLine, Run, Runs};
@@ -32,6 +32,8 @@ const EDITOR: &str = "code-text";
 pub fn CodePanel(props: &PanelProps) -> Html {
     let drafts = use_mut_ref(Drafts::open);
     let code = use_state(|| drafts.borrow().text());
+    let chosen = drafts.borrow().chosen();
+    draft::use_other_tabs(drafts::key(chosen), draft::in_field(EDITOR, drafts::original(chosen)));
     let update = use_force_update();
     let run = use_mut_ref(Run::default);
     let indents = use_flag(false);
@@ -70,7 +72,15 @@ pub fn CodePanel(props: &PanelProps) -> Html {
                     on_run={start} indents={*indents} is_hidden={props.is_hidden} />
             </form>
             <div class="code-results">
-                if drafts.borrow().is_unsaved() { { unsaved(&code) } }
+                { draft::warning("code-unsaved", &drafts::key(chosen), "code.js".to_owned()) }
+                if let Some(own) = drafts.borrow().replaced() {
+                    <p class="notice" role="status">
+                        { text!("Another tab has edited this code.") }{ " " }
+                        <button type="button" class="link" id="own-code" onclick={move |_| platform::replace_text(EDITOR, &own)}>
+                            { text!("Back to my draft") }
+                        </button>
+                    </p>
+                }
                 { state(&run.state, !props.view.playing) }
                 <Output output={run.output.clone()} />
                 { check("code-tab", &indents, text!("Use Tab to indent")) }
@@ -103,21 +113,6 @@ fn programs(drafts: &Rc<RefCell<Drafts>>) -> Html {
                     onclick={move |_| platform::replace_text(EDITOR, sample)}>{ text!("Revert") }</button>
             }
         </>
-    }
-}
-
-fn unsaved(code: &str) -> Html {
-    let code = code.to_owned();
-    // A browser that refuses the download says so itself.
-    let save = move |_| drop(platform::save_file("code.js", code.as_bytes()));
-    html! {
-        <div class="problem" role="alert" id="code-unsaved">
-            <p>
-                { text!("Draft not saved: the browser's storage is full or blocked. The draft is lost when you \
-                   close or reload this page.") }
-            </p>
-            <button type="button" onclick={save}>{ text!("Save as a file") }</button>
-        </div>
     }
 }
 

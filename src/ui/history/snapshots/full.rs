@@ -45,6 +45,15 @@ pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, driver: &Handle, report
             saved
         ))
     });
+    let restore = doing(|driver, entry, _| {
+        let notice =
+            Snapshots::of(driver).restore_snapshot(entry).map_err(|error| error.message)?;
+        Ok(text!(
+            "Snapshot “{name}” restored. {exact}",
+            name = entry.name,
+            exact = notice.unwrap_or_default()
+        ))
+    });
     let let_go = doing(|driver, _, _| {
         Snapshots::of(driver).let_go();
         Ok(String::new())
@@ -63,6 +72,7 @@ pub fn Full(homeless: &UnsavedSnapshot, listed: &Listed, driver: &Handle, report
                     } }
                 </button>
                 <button id="save-instead" onclick={save}>{ text!("Export to a file instead") }</button>
+                <button id="restore-waiting" onclick={restore}>{ text!("Restore") }</button>
                 <button id="let-go" onclick={let_go}>{ text!("Discard snapshot") }</button>
             </div>
             if freed < lacks && !listed.entries.is_empty() {

@@ -140,6 +140,7 @@ impl Snapshots {
         let is_there = |id: &String| listed.entries.iter().any(|entry| entry.id == *id);
         self.scheduled.borrow_mut().retain(is_there);
         let waiting = self.waiting.borrow();
+        platform::ask_before_closing(platform::Unsaved::Snapshot, !waiting.is_empty());
         let first = waiting.first().map(|((entry, bytes), why)| UnsavedSnapshot {
             entry: entry.clone(),
             why: why.clone(),
@@ -204,8 +205,8 @@ impl Snapshots {
         self.look_into_store();
         result.map(|()| entry).map_err(|error| {
             Error::refused(text!(
-                "{error}. The new snapshot stays in memory until you close this tab: free up space \
-                 under History → Snapshots, or save the snapshot to a file",
+                "{error}. The new snapshot stays in memory until you close this tab: under History → \
+                 Snapshots, restore it, free up space, or save it to a file",
                 error = error.message
             ))
         })
@@ -219,9 +220,13 @@ impl Snapshots {
         self.keep(self.capture(name))
     }
 
-    /// Returns the bytes of a stored snapshot. On an error, the list is read again, since another
-    /// tab may have deleted it.
+    /// Returns the bytes of a stored or a waiting snapshot. On an error, the list is read again, since
+    /// another tab may have deleted it.
     fn kept_bytes(self: &Rc<Self>, id: &str) -> Result<Vec<u8>> {
+        if let Some(((_, bytes), _)) = self.waiting.borrow().iter().find(|((it, _), _)| it.id == id)
+        {
+            return Ok(bytes.clone());
+        }
         let bytes = self.store.borrow().get(id);
         bytes.inspect_err(|_| self.look_into_store())
     }
@@ -349,12 +354,7 @@ impl Snapshots {
     /// # Errors
     /// If the snapshot is gone, or the browser refuses to save.
     pub fn export_snapshot(self: &Rc<Self>, entry: &SnapshotEntry) -> Result<String> {
-        let bytes = {
-            let waiting = self.waiting.borrow();
-            let waiting = waiting.iter().find(|((waits, _), _)| waits.id == entry.id);
-            waiting.map(|((_, bytes), _)| bytes.clone())
-        };
-        let bytes = bytes.map_or_else(|| self.kept_bytes(&entry.id), Ok)?;
+        let bytes = self.kept_bytes(&entry.id)?;
         let plain = |c: char| if c.is_alphanumeric() { c } else { '-' };
         let name: String = entry.name.chars().map(plain).collect();
         let name = format!("{name}.ringscope");

@@ -436,6 +436,7 @@ pub(crate) fn set_up(lesson: &Lesson, session: &mut PageSession) -> Result<Vec<S
         }
         session.finish_line();
     }
+    session.mark_as_given();
     let solutions: Result<_> = lesson.questions().map(|it| it.solution(session.world())).collect();
     solutions.inspect_err(|_| session.bring_back())
 }

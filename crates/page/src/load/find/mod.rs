@@ -79,7 +79,9 @@ pub fn show(session: &mut PageSession, finding: &Finding, name: &str) -> Result<
     session.replace(World::new(config)?);
     // If the name is taken, the branch keeps the one that it has.
     let _ = session.rename_branch(name);
-    lines.try_for_each(|line| session.act_and_wait(line))?;
+    let result = lines.try_for_each(|line| session.act_and_wait(line));
+    session.mark_as_given();
+    result?;
     session.set_playback(false);
     let request = match finding.incident {
         Incident::StaleRead { read, .. } | Incident::OlderRead { read, .. } => Some(read),
