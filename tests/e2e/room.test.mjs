@@ -31,8 +31,11 @@ test.main("a wide table shows ten rows with whole keys, unfolds its maps, and le
   assert.deepEqual(await row.locator("th, .is-key").allTextContents(), keyOf(59));
   await page.getByRole("button", { name: "address" }).click();
   assert.deepEqual(await titles(page, "#item-rows"), ["PK", "SK", "total", "address", "address.city", "address.geo", "lines"]);
+  await page.locator('html[data-parts="loaded"]').waitFor({ state: "attached" });
   await row.locator(".item-replicas button").click();
   await page.locator("#inspector h3", { hasText: keyOf(59)[1] }).waitFor();
+  await page.waitForSelector("#replica-search[open]");
+  await inView(page, "#replica-search .hint");
   await page.click("#close-drawer");
 
   assert.match(await findItems(page, ["address.city", "=", "Lyon"]), /^30 items · Scan/);

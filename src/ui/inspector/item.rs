@@ -197,7 +197,7 @@ fn ring_position(scene: &Scene, focus: &Focus, driver: &Handle) -> Html {
                 <dd><code class="whole">{ focus.key.position.to_string() }</code></dd>
             </dl>
             { check(focus) }
-            <details class="more">
+            <details class="more" id="replica-search">
                 <summary>{ text!("How the replicas were chosen (vnodes visited: {count})", count = focus.walk.len()) }</summary>
                 <p class="hint">
                     { text!("Clockwise from the item\u{2019}s position, each vnode adds its node \

@@ -95,8 +95,10 @@ fn attribute(context: &Context, at: usize, row: &Attribute) -> Html {
     };
     let delete = edit_rows(context, move |rows, _| drop(rows.remove(at)));
     let name = text!("Attribute {number}", number);
+    let is_nested =
+        matches!(row.kind(&context.schema), "M" | "L") || row.text.starts_with(['{', '[']);
     html! {
-        <div class="field-row">
+        <div class={classes!("field-row", is_nested.then_some("is-nested"))}>
             { input(&id("name"), [&name, text!("name")], &row.name, Some(ATTRIBUTES), set(|row, name| row.name = name)) }
             { input(&id("value"), [&text!("Value {number}", number), text!("value")], &row.text, None, set(|row, text| row.text = text)) }
             { select(&id("type"), &text!("Type of {name}", name), row.kind(&context.schema), &types(),

@@ -17,6 +17,7 @@ use super::{no_tables, use_attributes};
 use crate::browser::driver::Handle;
 use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::hooks::disclose;
 use crate::browser::widgets::hooks::reveal;
 use crate::data::{TableName, TableSchema};
 use crate::storage::ItemKey;
@@ -112,7 +113,10 @@ impl Context {
     ) -> Html {
         let focus = self.view.scene.focus.as_ref().map(|focus| focus.key.in_region(None));
         let on_edit = self.on(|context, key| context.edit(&key));
-        let on_inspect = self.driver.on(|driver, key| driver.select(Some(Selection::Item(key))));
+        let on_inspect = self.driver.on(|driver, key| {
+            driver.select(Some(Selection::Item(key)));
+            disclose("#replica-search");
+        });
         let key = format!("{id} {}", self.schema.name);
         html! { <grid::ItemGrid {key} {id} {grid} {focus} {nothing} {on_scroll} {on_toggle} {on_edit} {on_inspect} /> }
     }
