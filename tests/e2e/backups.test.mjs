@@ -50,10 +50,10 @@ test.long("a table's past can be previewed without changes, and a faulty deploym
   await showBackups(page);
   await page.focus("#pitr-slider");
   await page.keyboard.press("ArrowLeft");
-  assert.match(await textOf(page, "pitr-words"), /3,375 items\. Now: 3,376\. 1 created since/);
+  assert.match(await textOf(page, "pitr-words"), /3,375 items\. Now: 3,376 items\. 1 created since/);
   await page.keyboard.press("ArrowLeft");
   await page.click("#pitr-before");
-  assert.match(await textOf(page, "pitr-words"), /3,376 items\. Now: 3,376\. 1 deleted since, 1 created since, 1 changed since/);
+  assert.match(await textOf(page, "pitr-words"), /3,376 items\. Now: 3,376 items\. 1 deleted since, 1 created since, 1 changed since/);
   const rows = await page.locator("#pitr-rows li").allTextContents();
   assert.equal(rows.length, 3);
   assert.ok(rows.some((row) => /^JFK.*"New York".*now.*no item/.test(row)), rows.join("\n"));
@@ -155,4 +155,14 @@ test("point-in-time recovery is unavailable for a table that keeps siblings, and
   await page.click("#pitr-off");
   await page.waitForSelector("#pitr-on");
   assert.deepEqual(page.complaints, []);
+});
+
+test("the tab and the view Table history have one cursor", async () => {
+  const page = await loaded();
+  await story(page);
+  await page.selectOption("#choose-view", "history");
+  await page.click("#pitr-before");
+  await page.locator("#view-history figcaption", { hasText: /Music at .*: 2 items/ }).waitFor();
+  await page.locator("#view-cursor").press("End");
+  await page.locator("#pitr-words", { hasText: "No changes" }).waitFor();
 });

@@ -152,3 +152,12 @@ test("the page in one file has the door, and the essay with its figures", async 
   await choose(page, "05-stale-read");
   assert.deepEqual(page.complaints, []);
 });
+
+test("a click on a node of the door crashes it, and the next one restarts it", async () => {
+  const page = await newPage(browser, { isNew: true });
+  await open(page);
+  for (const caption of ["A is down, but has no copy", "Nodes keep their copies"]) {
+    await page.click('.door [data-node="0"]', { force: true });
+    await page.locator("#door-caption", { hasText: caption }).waitFor();
+  }
+});

@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { openPaused } from "./moments.mjs";
-import { command, editItem, endsWith, inspect, owners, put, says, show } from "./page.mjs";
+import { command, editItem, endsWith, inspect, owners, put, rests, says, show } from "./page.mjs";
 import { browser, loaded } from "./suite.mjs";
 import { NARROW, address, newPage, open, ready, sharedPage, test } from "./support.mjs";
 
@@ -235,4 +235,19 @@ test("popovers close by Escape and by a click outside, and each panel opens at i
   await show(page, "nodes");
   assert.equal(await scrolled(), 0);
   assert.deepEqual(page.complaints, []);
+});
+
+test("at rest, the playground leads on: to the course, to a stale read after a crash, and to leaders", async () => {
+  const page = await loaded(undefined, "#panel=nodes");
+  assert.match(await page.textContent("#share-and-items"), /A is replica 1 for 9\.5% of the ring, but stores copies for \d\d/);
+  await show(page, "lessons");
+  await page.waitForSelector(".chapter");
+  for (const step of ["w", "c", "w", "s"]) {
+    await page.click(`.steps [data-step="${step}"]`);
+    await rests(page);
+  }
+  assert.match(await page.textContent("#status"), /Stale read/);
+  await show(page, "settings");
+  await page.click("#other-protocol");
+  await page.locator("#cluster-chip > summary", { hasText: "Leaders" }).waitFor();
 });

@@ -4,7 +4,7 @@ use std::str::FromStr;
 
 use yew::prelude::*;
 
-use super::settings::quorum;
+use super::settings::{protocol_name, quorum};
 use crate::base::{Error, Result};
 use crate::browser::widgets::fields::{
     attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
@@ -88,9 +88,7 @@ pub fn ClusterMenu(props: &PanelProps) -> Html {
 }
 
 fn protocol_choice(replication: &UseStateHandle<String>) -> Html {
-    let names =
-        [text!("Dynamo (2007): no leader"), text!("DynamoDB (2022): a leader for each partition")];
-    let choices = ReplicationMode::ALL.iter().map(ToString::to_string).zip(names);
+    let choices = ReplicationMode::ALL.iter().map(|it| (it.to_string(), protocol_name(*it)));
     list("new-replication", text!("Replication"), replication, choices, chosen(replication))
 }
 

@@ -35,6 +35,7 @@ pub fn NodesPanel(props: &PanelProps) -> Html {
                     { text!("Partition network") }
                 </button>
             </ElasticSection>
+            { for why_items_differ(view) }
             <details class="more" id="more-of-nodes">
                 <summary>{ text!("Token ranges, hints and failure detector") }</summary>
                 <div>
@@ -45,6 +46,22 @@ pub fn NodesPanel(props: &PanelProps) -> Html {
             </details>
         </>
     }
+}
+
+/// Explains why a node's items do not follow its ring share, by the node with the smallest one.
+fn why_items_differ(view: &View) -> Option<Html> {
+    let shares = view.scene.lists.shares();
+    let owners =
+        view.scene.seated().filter_map(|it| Some((it.node, *shares.first.get(it.node.index())?)));
+    let (node, first) = owners.filter(|it| it.1 > 0.0).min_by(|a, b| a.1.total_cmp(&b.1))?;
+    let [first, all] =
+        [first, shares.all_of(node)].map(|share| number(tenths(share * 100.0) + "%"));
+    (view.config.n > 1).then(|| html! {
+        <p class="hint" id="share-and-items">
+            { text!("Ring share counts only replica 1, and Items counts all copies. {node} is replica 1 for \
+               {first} of the ring, but stores copies for {all}. With few items, chance matters too.", node, first, all) }
+        </p>
+    })
 }
 
 /// Shows all nodes in a table, with the same data as the ring.
@@ -67,7 +84,9 @@ fn nodes(view: &View, driver: &Handle) -> Html {
                 <th scope="row">{ node_link(driver, status.node) }</th>
                 <td>{ state_words(status) }{ for remarks(status, &view.scene).into_iter().chain(suspicion)
                     .map(|aside| html! { <small>{ aside }</small> }) }</td>
-                <td class="number" title={replica_share}>{ number(first) }</td>
+                <td class="number" title={replica_share}>
+                    { number(first) }<small>{ number(percent(shares.all_of(status.node))) }</small>
+                </td>
                 <td class="number filled" style={format!("--part:{}", tenths(part))}>
                     <span>{ number(grouped(stored.items)) }</span>
                     if has_entries {
@@ -85,7 +104,7 @@ fn nodes(view: &View, driver: &Handle) -> Html {
                         <tr>
                             <th>{ text!("Node") }</th><th>{ text!("State") }</th>
                             <th class="number" title={text!("Share of the ring for which the node is replica 1")}>{ text!("Ring \
-                               share") }</th>
+                               share") }<small>{ text!("all copies") }</small></th>
                             <th class="number">{ text!("Items") }
                                 if has_entries { <small title={text!("Index entries")}>{ text!("Index") }</small> }
                             </th>

@@ -6,9 +6,10 @@ use super::modes::modes;
 use crate::browser::driver::Handle;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_value, options, unlabelled};
-use crate::protocol::{Capability, Coordinators};
+use crate::protocol::{Capability, Coordinators, ReplicationMode};
+use crate::scenario::parse;
 use crate::sim::{ClusterConfig, NetworkPreset, Routing};
-use ringscope_page::session::lines;
+use ringscope_page::session::{Action, lines};
 use ringscope_page::text;
 
 pub fn settings(props: &PanelProps) -> Html {
@@ -21,6 +22,7 @@ pub fn settings(props: &PanelProps) -> Html {
     );
     html! {
         <form class="settings">
+            { replication(props) }
             { quorum(&view.config, view.network, driver, "set") }
             { setting("set", (text!("Routing"), "routing", ""), &routing, routings, driver) }
             if view.config.modes.has(Capability::Quorums) {
@@ -29,6 +31,34 @@ pub fn settings(props: &PanelProps) -> Html {
             { modes(&view.config.modes, driver) }
         </form>
     }
+}
+
+pub fn protocol_name(protocol: ReplicationMode) -> &'static str {
+    match protocol.has(Capability::Log) {
+        true => text!("DynamoDB (2022): a leader for each partition"),
+        false => text!("Dynamo (2007): no leader"),
+    }
+}
+
+/// Names the protocol, and offers a new cluster with the other one. That of a server is not replaced.
+fn replication(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+    let protocol = view.config.modes.replication;
+    let offer = |other: &ReplicationMode| {
+        let (line, _) = parse(&format!("cluster replication={other} data=airports")).ok()?;
+        let onclick = driver.on_click(move |driver| {
+            driver.begin(&line);
+            driver.perform(Action::OfferUndo(true));
+        });
+        let label = match other.has(Capability::Log) {
+            true => text!("Create a cluster with leaders"),
+            false => text!("Create a cluster without leaders"),
+        };
+        Some(
+            html! { <button type="button" class="link" id="other-protocol" {onclick}>{ label }</button> },
+        )
+    };
+    let others = ReplicationMode::ALL.iter().filter(|it| **it != protocol && view.live.is_none());
+    html! { <p><b>{ protocol_name(protocol) }</b><br />{ for others.filter_map(offer) }</p> }
 }
 
 /// Fields for R, W and the network. `id` is the prefix of their ids.

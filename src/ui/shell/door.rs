@@ -12,13 +12,14 @@ use yew::prelude::*;
 use super::header::more;
 use super::notices::NewVersion;
 use super::parts::{DOOR_MENU, PATIENCE_MS, use_preload};
+use crate::base::NodeId;
 use crate::browser::driver::{Access, Feature, Handle};
 use crate::browser::figure::ring::{Ring, use_own_driver};
 use crate::browser::files::files_of;
 use crate::browser::platform;
 use gloo::events::EventListener;
 use ringscope_page::address::with_lesson;
-use ringscope_page::shell::door::Door;
+use ringscope_page::shell::door::{Door, Step};
 use ringscope_page::text;
 
 const FRAGMENT: &str = "#door";
@@ -51,10 +52,29 @@ impl Feature for Actions {
 }
 
 impl Actions {
+    /// Chooses the step only now, because a second click can come before the buttons are drawn again.
     fn press(&self, button: usize) {
+        self.take(self.door.get().steps(&self.driver.view().scene)[button]);
+    }
+
+    /// The picture is inert, so the node under the pointer is found by its place.
+    fn click(&self, event: &MouseEvent) {
+        let (x, y, scene) =
+            (f64::from(event.client_x()), f64::from(event.client_y()), &self.driver.view().scene);
+        let is_hit = |node: &NodeId| {
+            let area = platform::find(&format!(".door [data-node='{}']", node.0))
+                .map(|it| it.get_bounding_client_rect());
+            area.is_some_and(|it| {
+                (it.left()..it.right()).contains(&x) && (it.top()..it.bottom()).contains(&y)
+            })
+        };
+        if let Some(node) = scene.nodes.iter().map(|it| it.node).find(is_hit) {
+            self.take(Step::of_node(node, scene));
+        }
+    }
+
+    fn take(&self, step: Step) {
         let mut door = self.door.get();
-        // A second click can come before the buttons are drawn again.
-        let step = door.steps(&self.driver.view().scene)[button];
         door.take(step, &mut self.driver.session_mut());
         self.door.set(door);
         self.driver.redraw();
@@ -106,7 +126,7 @@ pub fn DoorScreen() -> Html {
                     <h1>{ text!("Watch a database survive") }</h1>
                     <p>{ text!("Simulated servers, called nodes, keep three copies of each item, as in Amazon’s Dynamo.") }</p>
                 </header>
-                <div class="card">
+                <div class="card" onclick={driver.on(|driver, event| Actions::of(driver).click(&event))}>
                     <Ring scene={Rc::clone(&view.scene)} driver={(*driver).clone()}
                         label={text!("Nodes around a ring. Three of them store the gate of a flight.")} />
                     <p id="door-caption" role="status">{ door.caption(&view.scene) }</p>

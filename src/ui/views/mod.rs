@@ -55,12 +55,19 @@ pub struct Views {
     diagram: NodeRef,
     /// Until the user, the address or a lesson has chosen a view, it follows what happens.
     chosen: Cell<Option<Kind>>,
+    /// The cursor in a table's past, with the number of its cluster.
+    instant: Cell<Option<(u64, VirtualTime)>>,
 }
 
 impl Feature for Views {
     fn new(driver: Access) -> Self {
         let chosen = Kind::of_query(&platform::query()).and_then(Result::ok);
-        Self { driver, diagram: NodeRef::default(), chosen: Cell::new(chosen) }
+        Self {
+            driver,
+            diagram: NodeRef::default(),
+            chosen: Cell::new(chosen),
+            instant: Cell::new(None),
+        }
     }
 
     fn before_view(&self) {
@@ -82,6 +89,17 @@ impl Views {
 
     pub fn chosen(&self) -> Option<Kind> {
         self.chosen.get()
+    }
+
+    /// The cursor that the view Table history shares with the tab Backups. None at the present.
+    pub fn instant(&self) -> Option<VirtualTime> {
+        let (cluster, at) = self.instant.get()?;
+        (cluster == self.driver.session().cluster()).then_some(at)
+    }
+
+    pub fn choose_instant(&self, at: Option<VirtualTime>) {
+        self.instant.set(at.map(|at| (self.driver.session().cluster(), at)));
+        self.driver.redraw();
     }
 
     /// Shows a view. With none, the view follows what happens again.

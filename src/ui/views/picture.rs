@@ -6,7 +6,7 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
 use super::Views;
-use crate::base::{NodeId, Result, VirtualTime, tenths};
+use crate::base::{NodeId, Result, tenths};
 use crate::browser::driver::{Driver, Feature, Handle};
 use crate::browser::live;
 use crate::browser::platform::parts::{Later, part};
@@ -49,7 +49,7 @@ type Problem = UseStateHandle<Option<String>>;
 /// The controls of a view. They are passed in, so that their code stays out of the main file.
 #[derive(Clone, Copy)]
 struct Controls {
-    slider: fn(&Slider, UseStateHandle<Option<VirtualTime>>) -> Html,
+    slider: fn(&Slider, Rc<Views>) -> Html,
     offer: fn(&Offer, Kind, &Handle, &UseStateHandle<bool>, &Problem) -> Html,
 }
 
@@ -76,10 +76,10 @@ impl PartialEq for FigureProps {
 fn Figure(props: &FigureProps) -> Html {
     let (PanelProps { driver, .. }, kind, room) = (&props.panel, props.kind, use_node_ref());
     let (shows_facts, is_busy, problem) = (use_flag(false), use_flag(false), use_message());
-    let instant = use_state_eq(|| None::<VirtualTime>);
+    let views = Views::of(driver);
     let measured = use_size(&room);
     let size = [0, 1].map(|side| f64::from(measured[side].max(SMALLEST[side])));
-    let frame = Frame { scene: &props.panel.view.scene, size, instant: *instant };
+    let frame = Frame { scene: &props.panel.view.scene, size, instant: views.instant() };
     let picture = Rc::new(driver.ask(Drawn(props.draw, frame)));
     let saved = Rc::clone(&picture);
     let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], size[0]));
@@ -110,7 +110,7 @@ fn Figure(props: &FigureProps) -> Html {
                 } else if measured[0] > 0 && !picture.is_empty() {
                     <div class="figure-drawing">
                         { shapes(&picture, size[0], driver, props.on_node.as_ref()) }
-                        { props.controls.zip(picture.slider.as_ref()).map(|(it, slider)| (it.slider)(slider, instant)) }
+                        { props.controls.zip(picture.slider.as_ref()).map(|(it, slider)| (it.slider)(slider, views)) }
                     </div>
                 }
             </div>
@@ -171,7 +171,7 @@ fn spot(
 
 /// An unseen range input over the picture, for pointer, touch and keyboard. At its end, the cursor follows
 /// the present.
-fn slider(slider: &Slider, instant: UseStateHandle<Option<VirtualTime>>) -> Html {
+fn slider(slider: &Slider, views: Rc<Views>) -> Html {
     let Slider { area: [from, to], stops, position, words } = slider.clone();
     let last = stops.len() - 1;
     let oninput = move |event: InputEvent| {
@@ -180,7 +180,7 @@ fn slider(slider: &Slider, instant: UseStateHandle<Option<VirtualTime>>) -> Html
         // Several stops can have the same date, and a step back must leave it.
         let earlier =
             stops[..=wanted].iter().rfind(|it| wanted >= position || **it < stops[position]);
-        instant.set(earlier.or(stops.first()).copied().filter(|_| wanted < last));
+        views.choose_instant(earlier.or(stops.first()).copied().filter(|_| wanted < last));
     };
     let [left, width, height] = [from.x - THUMB / 2.0, to.x - from.x + THUMB, to.y].map(tenths);
     html! {

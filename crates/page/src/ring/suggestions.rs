@@ -177,7 +177,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     if scene.is_live {
         return read_only().into_iter().chain([fault]).collect();
     }
-    let differ = scene.focus.iter().flat_map(|focus| &focus.replicas).any(|replica| replica.stale);
+    let differ = scene.focus.iter().flat_map(|focus| &focus.replicas).any(|it| it.stale && it.up);
     let is_writing = scene.story.as_ref().is_some_and(|story| story.is_write() && !story.is_over());
     let third = expire(scene).or_else(|| stale(&target).filter(|_| !differ || is_writing));
     vec![write(scene), fault, third.unwrap_or_else(|| read(&target))]

@@ -37,8 +37,10 @@ const NODES: usize = 5;
 pub enum Step {
     /// With the number of the flight's new gate.
     Write(u8),
-    Crash,
-    Restart,
+    /// Crashes this node, or the last replica that is up. Replica 1 then stays to count the votes.
+    Crash(Option<NodeId>),
+    /// Restarts one node, or all that are down.
+    Restart(Option<NodeId>),
     Add,
     /// A join waits for the nodes that are down, so they restart first.
     RestartAndAdd,
@@ -53,11 +55,20 @@ pub struct Door {
 }
 
 impl Step {
+    /// The action of a click on a node.
+    pub fn of_node(node: NodeId, scene: &Scene) -> Self {
+        if down(scene).contains(&node) {
+            Self::Restart(Some(node))
+        } else {
+            Self::Crash(Some(node))
+        }
+    }
+
     pub fn label(self) -> &'static str {
         match self {
             Self::Write(_) => text!("Write an item"),
-            Self::Crash => text!("Crash a node"),
-            Self::Restart => text!("Restart nodes"),
+            Self::Crash(_) => text!("Crash a node"),
+            Self::Restart(_) => text!("Restart nodes"),
             Self::Add => text!("Add a node"),
             Self::RestartAndAdd => text!("Restart, add node"),
             Self::Reset => text!("Reset"),
@@ -95,13 +106,14 @@ impl Door {
 
     /// Returns the actions of the three buttons.
     pub fn steps(self, scene: &Scene) -> [Step; 3] {
-        let down = down(scene).len();
-        let grow = match down {
+        let grow = match down(scene).len() {
             _ if scene.nodes.len() == NODES + HALVED.len() => Step::Reset,
             0 => Step::Add,
             _ => Step::RestartAndAdd,
         };
-        [Step::Write(self.gate % 99 + 1), if down < 2 { Step::Crash } else { Step::Restart }, grow]
+        let fault =
+            if replicas(scene, true).len() > 1 { Step::Crash(None) } else { Step::Restart(None) };
+        [Step::Write(self.gate % 99 + 1), fault, grow]
     }
 
     /// Begins one of [`Door::steps`]. The previous action ends at once, so that their messages do not mix.
@@ -109,7 +121,7 @@ impl Door {
         run(session, &lines::run());
         let scene = Scene::of(session);
         self.last = step;
-        if matches!(step, Step::Restart | Step::RestartAndAdd) {
+        if matches!(step, Step::Restart(None) | Step::RestartAndAdd) {
             run(session, &lines::restart(&down(&scene)));
             run(session, &lines::run());
         }
@@ -118,13 +130,10 @@ impl Door {
                 self.gate = gate;
                 run(session, &lines::put(TABLE, KEY, &format!("{{\"gate\":{gate}}}"), None));
             }
-            Step::Crash => {
-                let table = TableName::new(TABLE).expect("a table can have this name");
-                let key = ItemKey::new(table, Key::from_text(KEY).expect("a short key"));
-                // Replica 3, and then replica 2. Replica 1 stays up, and counts the votes.
-                let node = scene.lists.at(key.position)[2 - down(&scene).len()];
-                run(session, &lines::crash(&[node]));
-                session.focus(key);
+            Step::Crash(node) => {
+                let node = node.or(replicas(&scene, true).pop());
+                run(session, &lines::crash(node.as_slice()));
+                session.focus(flight());
             }
             Step::Add | Step::RestartAndAdd => {
                 // With equal ranges, a new node takes a whole range from the node that has two.
@@ -136,7 +145,11 @@ impl Door {
                 run(session, &lines::run());
                 run(session, &Line::Add { node: None, weight: None });
             }
-            Step::Restart => {}
+            Step::Restart(Some(node)) => {
+                run(session, &lines::restart(&[node]));
+                run(session, &lines::run());
+            }
+            Step::Restart(None) => {}
             Step::Reset => (*self, *session) = Self::open(),
         }
     }
@@ -144,7 +157,13 @@ impl Door {
     /// Explains the last action. It stays while the action plays, so that there is time to read it.
     pub fn caption(self, scene: &Scene) -> String {
         let node = NodeId(scene.nodes.len() as u16 - 1);
-        match (self.last, &down(scene)[..]) {
+        match (self.last, &replicas(scene, false)[..]) {
+            (Step::Crash(Some(node)), down) if !down.contains(&node) => {
+                text!("{node} is down, but has no copy of this flight. A click restarts it.", node)
+            }
+            (Step::Write(_) | Step::Crash(_), [_, _, _]) => {
+                text!("No copy is left, so a write fails. Restart the nodes.").into()
+            }
             (Step::Write(_) | Step::Reset, []) => text!(
                 "You change a flight’s gate. Each saved copy is a vote ✓. Two votes are enough."
             )
@@ -155,11 +174,11 @@ impl Door {
             (Step::Write(_) | Step::Reset, _) => {
                 text!("One vote is not enough, so the write fails. Restart the nodes.").into()
             }
-            (Step::Crash, [node]) => {
+            (Step::Crash(_), [node]) => {
                 text!("{node} is down, but two copies are left. Can you still write?", node)
             }
-            (Step::Crash, _) => text!("Only one copy is left. Can you still write?").into(),
-            (Step::Restart, _) => text!(
+            (Step::Crash(_), _) => text!("Only one copy is left. Can you still write?").into(),
+            (Step::Restart(_), _) => text!(
                 "Nodes keep their copies, even from a failed write. The next write updates them."
             )
             .into(),
@@ -172,6 +191,17 @@ impl Door {
             ),
         }
     }
+}
+
+fn flight() -> ItemKey {
+    let table = TableName::new(TABLE).expect("a table can have this name");
+    ItemKey::new(table, Key::from_text(KEY).expect("a short key"))
+}
+
+/// The flight's replicas that are up, or those that are down.
+fn replicas(scene: &Scene, is_up: bool) -> Vec<NodeId> {
+    let all = scene.lists.at(flight().position).iter().copied();
+    all.filter(|node| scene.nodes[node.index()].up == is_up).collect()
 }
 
 fn down(scene: &Scene) -> Vec<NodeId> {
@@ -218,8 +248,8 @@ mod tests {
                     let (answer, _) = scene.story.as_ref().unwrap().answer.as_ref().unwrap();
                     matches!(answer, Answer::Failed(_)) == caption.contains("fails")
                 }
-                Step::Crash => caption.contains(["one copy", "two copies"][copies - 1]),
-                Step::Restart => copies == 3,
+                Step::Crash(_) => caption.contains(["one copy", "two copies"][copies - 1]),
+                Step::Restart(_) => copies == 3,
                 Step::Add | Step::RestartAndAdd => {
                     scene.item_counts[scene.newcomer.unwrap().index()] > 0
                 }
@@ -229,6 +259,29 @@ mod tests {
                 assert!(
                     node.stem.is_some() && !node.role.contains("replica"),
                     "{buttons:?}: {node:?}"
+                );
+            }
+        }
+    }
+
+    #[test]
+    fn a_click_crashes_any_node_and_the_next_one_restarts_it() {
+        for set in 1..32 {
+            let (mut door, mut session) = Door::open();
+            let nodes: Vec<_> = (0..5).filter(|at| set >> at & 1 == 1).map(NodeId).collect();
+            for expected in [nodes.clone(), Vec::new()] {
+                for node in &nodes {
+                    door.take(Step::of_node(*node, &Scene::of(&session)), &mut session);
+                }
+                door.take(Step::Write(1), &mut session);
+                run(&mut session, &lines::run());
+                let scene = Scene::of(&session);
+                let (answer, _) = scene.story.as_ref().unwrap().answer.as_ref().unwrap();
+                assert_eq!(down(&scene), expected);
+                assert_eq!(
+                    matches!(answer, Answer::Failed(_)),
+                    door.caption(&scene).contains("fails"),
+                    "{nodes:?}"
                 );
             }
         }

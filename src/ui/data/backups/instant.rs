@@ -8,14 +8,17 @@ use yew::prelude::*;
 use super::slider::{Chosen, slider};
 use super::{Restore, grouped, pitr, problem};
 use crate::base::{Duration, VirtualTime};
-use crate::browser::driver::Handle;
+use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
-use crate::browser::widgets::fields::{attempt, edit};
+use crate::browser::views::Views;
+use crate::browser::widgets::fields::attempt;
 use crate::browser::widgets::hooks::use_message;
 use crate::data::TableSchema;
 use crate::sim::TableHistory;
+use crate::travel::{BranchId, Moment};
 use ringscope_page::data::backups::PastOf;
 use ringscope_page::data::recovery::{Fate, Preview, Row, free_name};
+use ringscope_page::session::PageSession;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts;
@@ -36,7 +39,7 @@ pub struct InstantProps {
 /// The table's past, with the time at which it was read.
 struct CachedPast {
     schema: TableSchema,
-    view: Rc<View>,
+    position: (BranchId, Moment),
     at_ms: f64,
     past: Rc<TableHistory>,
 }
@@ -46,8 +49,12 @@ impl CachedPast {
         let is_young = || platform::clock_ms() - self.at_ms < READ_EVERY_MS;
         // A moving view is drawn again soon, so slightly old data is good enough.
         self.schema == props.schema
-            && (Rc::ptr_eq(&self.view, &props.view) || (props.view.moves && is_young()))
+            && (self.position == props.driver.ask(position) || (props.view.moves && is_young()))
     }
+}
+
+fn position(session: &PageSession) -> (BranchId, Moment) {
+    (session.history().branch().id, session.history().moment())
 }
 
 fn read(last: &RefCell<Option<CachedPast>>, props: &InstantProps) -> Option<Rc<TableHistory>> {
@@ -56,23 +63,24 @@ fn read(last: &RefCell<Option<CachedPast>>, props: &InstantProps) -> Option<Rc<T
         return Some(Rc::clone(&last.past));
     }
     let past = Rc::new(props.driver.ask(PastOf(&props.schema))?);
-    let (schema, view) = (props.schema.clone(), Rc::clone(&props.view));
-    *last = Some(CachedPast { schema, view, at_ms: platform::clock_ms(), past: Rc::clone(&past) });
+    let (schema, position) = (props.schema.clone(), props.driver.ask(position));
+    *last =
+        Some(CachedPast { schema, position, at_ms: platform::clock_ms(), past: Rc::clone(&past) });
     Some(past)
 }
 
 #[component]
 pub fn Instant(props: &InstantProps) -> Html {
     let InstantProps { view, driver, schema, restored } = props;
-    let chosen = use_state(|| None::<VirtualTime>);
+    let views = Views::of(driver);
     let last = use_mut_ref(|| None::<CachedPast>);
     let error = use_message();
     let Some(past) = read(&last, props) else { return enable_form(driver, schema, &error) };
     let latest = view.now.max(past.earliest);
-    let at = chosen.unwrap_or(latest).clamp(past.earliest, latest);
+    let at = views.instant().unwrap_or(latest).clamp(past.earliest, latest);
     let preview = Preview::of(&past, at, MAX_LISTED);
     let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
-    let choose = edit(&chosen, |chosen, at| *chosen = Some(at));
+    let choose = Callback::from(move |at| views.choose_instant(Some(at).filter(|at| *at < latest)));
     let changes = past.changes();
     let slide = Chosen { changes: &changes, earliest: past.earliest, latest, at, choose };
     html! {
@@ -134,7 +142,7 @@ fn summary(preview: &Preview, at: VirtualTime) -> String {
         "At {at}: {items}. Now: {items_now}. {counts}.",
         at,
         items = counts::items(preview.items),
-        items_now = grouped(preview.items_now),
+        items_now = counts::items(preview.items_now),
         counts = counts.join(", ")
     )
 }
