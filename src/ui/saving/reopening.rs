@@ -14,7 +14,7 @@ use ringscope_page::text;
 /// Returns none if nothing is saved.
 pub async fn reopen() -> Result<Option<InitialRun>> {
     if let Some(link) = former::read() {
-        return reopen_former(link).await.map(Some).inspect_err(|_| former::forget());
+        return reopen_former(link).await.map(Some);
     }
     let id = own::id().unwrap_or_default();
     let Some((listed, bytes)) = Database::open().await?.read(&id).await? else { return Ok(None) };

@@ -58,6 +58,8 @@ impl Feature for Saving {
         let handle = driver.clone();
         EventListener::new(&platform::document(), "visibilitychange", move |_| {
             let this = Self::of(&handle);
+            // The browser's Back can show this page again without loading it.
+            this.is_leaving.update(|it| it && platform::document().hidden());
             this.save(Occasion::Progress);
             // Other tabs may have saved clusters meanwhile.
             spawn_local(async move { _ = this.refresh().await });
@@ -104,9 +106,7 @@ impl Feature for Saving {
         } else {
             Occasion::Progress
         });
-        let rest =
-            move || this.save(if this.is_playing() { Occasion::Progress } else { Occasion::Rest });
-        self.rest.set(Some(Timeout::new(REST_MS, rest)));
+        self.rest.set(Some(Timeout::new(REST_MS, move || this.save(Occasion::Rest))));
     }
 }
 
@@ -192,6 +192,9 @@ impl Saving {
             return;
         }
         platform::ask_before_closing(Unsaved::Cluster, !self.unsaved().is_empty());
+        if self.own.get() != self.driver.session().own_branch() {
+            self.note_own();
+        }
         self.due.set(self.due.get().max(Some(occasion)));
         if !self.is_busy.replace(true) {
             spawn_local(Rc::clone(self).save_while_due());
@@ -207,9 +210,6 @@ impl Saving {
                 self.progress_ms.set(platform::clock_ms());
             }
             self.saver.borrow_mut().follow(&mut self.driver.session_mut(), occasion);
-            if self.own.get() != self.driver.session().own_branch() {
-                self.note_own();
-            }
             let Some(result) = self.write_changes().await else { continue };
             self.report(result.err());
             if result.is_err() {

@@ -28,6 +28,8 @@ pub struct Reopening {
 /// The state with which a [`super::Saver`] continues a cluster.
 pub struct Reopened {
     pub(super) original: Listed,
+    /// Whether all of the original could be read.
+    pub(super) is_whole: bool,
     pub(super) recorder: Recorder,
     /// A message for the reader, if a part of the cluster could not be restored.
     pub notice: Option<&'static str>,
@@ -122,6 +124,6 @@ impl Reopening {
         original.summary.show(&mut session, exact.is_some());
         session.mark_as_own();
         session.mark_as_work();
-        (session, Reopened { original, recorder, notice })
+        (session, Reopened { original, is_whole: !contents.is_cut, recorder, notice })
     }
 }

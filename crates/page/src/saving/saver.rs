@@ -62,18 +62,21 @@ impl Saver {
     }
 
     /// Continues a cluster that was just opened in the session. It is written again once it changes.
-    pub fn resume(&mut self, session: &PageSession, Reopened { original, recorder, .. }: Reopened) {
-        let id = format!("{}/{}", family(&original.id), self.page);
+    pub fn resume(&mut self, session: &PageSession, reopened: Reopened) {
+        let Reopened { original, is_whole, recorder, .. } = reopened;
+        // A later version may read what this one cannot, so such an original stays apart.
+        let id =
+            format!("{}/{}", if is_whole { family(&original.id) } else { &self.page }, self.page);
         let mut summary = original.summary.clone();
         summary.describe_shown(session);
         self.saved.push(Saved {
             branch: session.history().branch().id,
             listed: Listed { id, summary },
-            original: Some(original),
+            original: is_whole.then_some(original),
             stored_bytes: 0,
             stored_commands: Some(recorder.end.commands),
             recorder,
-            is_changed: false,
+            is_changed: !is_whole,
         });
     }
 

@@ -187,6 +187,15 @@ fn another_version_gets_all_items() {
 }
 
 #[test]
+fn playback_continues_at_the_time_of_a_checkpoint_without_history() {
+    let (mut tab, mut database) = (Tab::new(), Database::new());
+    tab.act("put T a '{}'; run 2s").save(&mut database, Occasion::Rest);
+    let (listed, bytes) = database[tab.id()].clone();
+    let (session, _) = Reopening::new(&bytes).unwrap().end(listed, bytes);
+    assert_eq!(session.cursor_us() as u64, tab.session.world().now().0);
+}
+
+#[test]
 fn two_tabs_with_one_cluster_keep_both_versions() {
     for order in [[0, 1], [1, 0]] {
         let (mut first, mut database) = (Tab::new(), Database::new());
@@ -248,6 +257,8 @@ fn damage_is_reported_and_the_log_before_it_opens() {
             .iter()
             .all(|at| open(*at).is_err_and(|it| it.contains("damaged")))
     );
-    let cut = open(whole + 9).unwrap();
+    let mut cut = open(whole + 9).unwrap();
     assert!(cut.items().len() == 2 && cut.notice.is_some_and(|it| it.contains("partly damaged")));
+    cut.act("put T d '{}'").save(&mut database, Occasion::Rest);
+    assert_eq!(database.len(), 2, "the original stays");
 }
