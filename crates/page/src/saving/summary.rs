@@ -21,7 +21,8 @@ pub struct Summary {
     /// The time of the last write, in milliseconds since 1970. Each write has a later one.
     pub saved_ms: u64,
     pub tables: Vec<String>,
-    has_leaders: bool,
+    #[serde(rename = "has_leaders")]
+    has_log: bool,
     /// Whether it began as a guest.
     pub(super) is_copy: bool,
     /// The checksum of the address that has brought that guest, if one has.
@@ -45,7 +46,7 @@ impl Summary {
         let branch = history.branch();
         if history.is_at_end() || self.tables.is_empty() {
             self.tables = history.world().tables().map(|it| it.name.to_string()).collect();
-            self.has_leaders = history.world().config().modes.has(Capability::Log);
+            self.has_log = history.world().config().modes.has(Capability::Log);
         }
         if let Some(last) = branch.lines().next_back() {
             self.last_command = readable(&last.command).chars().take(LONGEST_COMMAND).collect();
@@ -113,7 +114,7 @@ impl Summary {
             None => text!("from a lesson or an example"),
         };
         let all = [
-            (self.has_leaders, text!("with leaders")),
+            (self.has_log, text!("with leaders")),
             (self.is_copy, source),
             (self.is_fork, text!("branched in the past")),
         ];
