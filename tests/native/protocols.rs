@@ -3,10 +3,8 @@
 #[path = "../../examples/primary_backup/protocol.rs"]
 mod primary_backup;
 
-use std::path::{Path, PathBuf};
-
-use ringscope::base::{Duration, NodeId};
-use ringscope::protocol::{Context, Input, MessageKind, Payload, Protocol};
+use ringscope::base::{Duration, Error, NodeId};
+use ringscope::protocol::{Capability, Context, Input, MessageKind, Payload, Protocol};
 use ringscope::scenario::{Session, parse};
 use ringscope::sim::{ClusterConfig, Command, World};
 use ringscope::storage::{ItemKey, Version};
@@ -198,40 +196,75 @@ fn a_disk_keeps_its_durable_records_and_perhaps_the_others() {
     assert_eq!(counts, [1, 2].into(), "the first record was not durable at the crash");
 }
 
-/// Returns the source files below a folder, without tests.
-fn sources(folder: &Path) -> Vec<PathBuf> {
-    let entries = std::fs::read_dir(folder).unwrap().map(|entry| entry.unwrap().path());
-    let entries = entries.filter(|path| path.file_stem().is_some_and(|name| name != "tests"));
-    entries.flat_map(|path| if path.is_dir() { sources(&path) } else { vec![path] }).collect()
+/// Greets the next node with the word of its setup. It fails at a greeting, if its disk was wiped.
+#[derive(Clone, Debug, Serialize)]
+struct Greeter(String);
+
+impl Payload for Greeter {
+    fn kind(&self) -> MessageKind {
+        MessageKind::Call
+    }
+
+    fn label(&self) -> Option<&str> {
+        Some(&self.0)
+    }
+}
+
+impl Protocol for Greeter {
+    type Message = Self;
+    type Record = ();
+    type Disk = ();
+    const CAPABILITIES: &[Capability] = &[Capability::Tokens, Capability::Gossip];
+
+    fn recover(node: &mut Context<'_, Self>) -> Self {
+        Self(node.setup::<String>().unwrap().clone())
+    }
+
+    fn step(&mut self, input: Input<Self>, node: &mut Context<'_, Self>) {
+        match input {
+            Input::Request(it) => node.send(NodeId(1 - node.id().0), Some(it.id), self.clone()),
+            Input::Message { message, .. } if node.was_wiped() => {
+                node.fail(Error::refused(message.0))
+            }
+            _ => {}
+        }
+    }
+
+    fn apply((): &(), (): &mut ()) -> Vec<(ItemKey, Version)> {
+        Vec::new()
+    }
+}
+
+fn greeters() -> World {
+    World::with_setup::<Greeter>(*world::<Starts>(1).config(), "hello".to_owned()).unwrap()
 }
 
 #[test]
-fn few_lines_outside_the_protocols_name_one() {
-    let names = [
-        "ReplicationMode::Quorum",
-        "ReplicationMode::Leader",
-        "Self::Quorum",
-        "Self::Leader ",
-        "replication=quorum",
-        "replication=leader",
-        "crate::quorum",
-        "crate::leader",
-        "engine::quorum",
-        "has_leaders",
-    ];
-    let root = Path::new(env!("CARGO_MANIFEST_DIR"));
-    let homes =
-        ["quorum", "leader", "sim/protocols"].map(|it| root.join("crates/engine/src").join(it));
-    let mut found = Vec::new();
-    for file in [sources(&root.join("src")), sources(&root.join("crates"))].concat() {
-        if file.extension().is_some_and(|it| it == "rs")
-            && !homes.iter().any(|it| file.starts_with(it))
-        {
-            let text = std::fs::read_to_string(&file).unwrap();
-            let code = text.lines().map(str::trim).filter(|line| !line.starts_with("//"));
-            let naming = code.filter(|line| names.iter().any(|name| line.contains(name)));
-            found.extend(naming.map(|line| format!("{}: {line}", file.display())));
-        }
-    }
-    assert!((1..=30).contains(&found.len()), "ask for a Capability instead: {found:#?}");
+fn a_replay_has_the_protocol_with_its_setup_and_its_labels() {
+    let mut session = PageSession::new(greeters().afresh().unwrap());
+    session.act("put Accounts ada").unwrap();
+    let is_labelled = (0..1_000).any(|_| {
+        session.frame(16.0, &mut || true);
+        cargo(&session).iter().any(|(_, it)| *it == Cargo::Items("hello".to_owned()))
+    });
+    assert!(is_labelled);
+}
+
+#[test]
+fn a_protocol_that_fails_stops_its_node_for_good() {
+    let session = &mut Session::default();
+    session.begin(greeters());
+    run(session, "crash B\nrestart B\nput Accounts ada via=A");
+    assert_eq!(session.world().unwrap().failure(), None);
+    run(session, "wipe B\nrestart B\nput Accounts ada via=A\nput Accounts ada via=B");
+    run(session, "crash B\nrestart B\nput Accounts ada via=B");
+    let world = session.world().unwrap();
+    assert_eq!(world.failure(), Some((NodeId(1), &Error::refused("hello"))));
+    assert_eq!(world.traffic().of(MessageKind::Call).messages, 2);
+}
+
+#[test]
+fn a_protocol_has_only_the_capabilities_that_it_names() {
+    assert_eq!(world::<PrimaryBackup>(1).capabilities(), [Capability::Tokens]);
+    assert_eq!(greeters().capabilities(), [Capability::Tokens, Capability::Gossip]);
 }

@@ -83,6 +83,7 @@ pub fn gist(flight: &Flight) -> &'static str {
         MessageKind::Accepted => text!("Accepted and written to disk"),
         MessageKind::Chosen => text!("This version is chosen"),
         MessageKind::Round | MessageKind::RoundVote => text!("Consensus in the background"),
+        MessageKind::Call | MessageKind::Return => text!("Message of another protocol"),
         MessageKind::Preempted => text!("Rejected: a higher ballot was promised"),
         MessageKind::NeedsConsensus => {
             text!("Rejected: conditional writes to this item require consensus")

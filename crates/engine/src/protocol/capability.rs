@@ -30,13 +30,18 @@ pub enum Capability {
 }
 
 impl ReplicationMode {
-    #[doc(hidden)]
-    pub fn has(self, capability: Capability) -> bool {
+    pub(crate) fn capabilities(self) -> &'static [Capability] {
         use Capability::{Gossip, Log, Partitions, Quorums, Tokens};
         match self {
-            Self::Quorum => matches!(capability, Tokens | Quorums | Gossip),
-            Self::Leader => matches!(capability, Partitions | Log),
+            Self::Quorum => &[Tokens, Quorums, Gossip],
+            Self::Leader => &[Partitions, Log],
         }
+    }
+
+    #[doc(hidden)]
+    #[inline]
+    pub fn has(self, capability: Capability) -> bool {
+        self.capabilities().contains(&capability)
     }
 
     /// Returns the error for a setting or a command that only the other protocol has.

@@ -38,16 +38,14 @@ mod settings;
 mod stamps;
 mod step;
 
-#[doc(hidden)]
-pub use capability::Capability;
-pub use capability::ReplicationMode;
+pub use capability::{Capability, ReplicationMode};
 pub(crate) use client::WriteOutcome;
 pub use client::{
     Action, Answer, BeforeAndAfter, Change, ClientRequest, Condition, Failure, Freshness, Guard,
     LocalOrder, Overrides, Page, PageRequest, Part, Shortfall, SortRange, Span, Token, Transacted,
     Transaction, Verdict, Write,
 };
-pub(crate) use custom::CustomNode;
+pub(crate) use custom::CustomProtocol;
 pub use custom::{Context, Data, Input, Protocol, Request};
 pub use liveness::{Heartbeat, Phi, THRESHOLD};
 pub(crate) use message::SharedPast;

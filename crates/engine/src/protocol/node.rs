@@ -8,7 +8,7 @@ use std::fmt;
 use std::panic::{RefUnwindSafe, UnwindSafe};
 
 use super::{Effects, NodeInput, NodeSettings, Reading};
-use crate::base::{Incarnation, NodeId, VirtualTime};
+use crate::base::{Error, Incarnation, NodeId, VirtualTime};
 use crate::data::TableName;
 use crate::partition::{Directory, PartitionId, ReplicaStatus};
 use crate::ring::Epoch;
@@ -61,6 +61,11 @@ pub(crate) trait Node: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
     /// Returns about how many bytes a copy of its state takes beside an earlier one, without the store.
     fn weight_beside(&self, _earlier: Option<&dyn Node>) -> usize {
         0
+    }
+
+    /// Returns the error that has stopped its protocol.
+    fn failure(&self) -> Option<&Error> {
+        None
     }
 
     /// Returns the records for its store that are not durable yet, oldest first.

@@ -150,6 +150,8 @@ pub enum Note {
     Decides { key: ItemKey, ballot: Stamp },
     /// Such a round proposes the version that it has found again.
     ProposesAgain { key: ItemKey, ballot: Stamp, found: Stamp },
+    /// A note of another protocol, in its own words.
+    Remark { request: Option<RequestId>, text: String },
 }
 
 /// How a coordinator counts the response of a replica, or its absence.
@@ -221,6 +223,7 @@ impl Note {
             | Note::TurnsToRound { request, .. } => Some(*request),
             Note::Applied { request, .. }
             | Note::Accepted { request, .. }
+            | Note::Remark { request, .. }
             | Note::KeepsHint { request, .. } => *request,
             _ => None,
         }

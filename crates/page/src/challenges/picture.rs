@@ -10,7 +10,6 @@ use crate::ring::scene::Scene;
 use crate::ring::sprites::{Look, Sprite, Traffic};
 use crate::session::{Board, PageSession, Query};
 use ringscope_engine::base::Result;
-use ringscope_engine::sim::World;
 use ringscope_lab::challenge::Game;
 
 /// The messages on the board, where they are painted. There are none while they move.
@@ -43,7 +42,7 @@ pub struct Still {
 
 impl Still {
     pub(super) fn new(game: &Game, board: Board) -> Result<Self> {
-        let mut session = PageSession::new(World::new(*game.world().initial_config())?);
+        let mut session = PageSession::new(game.world().afresh()?);
         session.show_on_board(game.world(), Board { notes: notes(game), ..board })?;
         Ok(Self { session, sentence: game.goals().last().unwrap_or_default().0 })
     }

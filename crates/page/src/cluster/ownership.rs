@@ -190,7 +190,7 @@ impl Query for PlanOf<'_> {
         let change = commands
             .iter()
             .find_map(requested_change)
-            .filter(|_| session.world().config().modes.has(Capability::Tokens));
+            .filter(|_| session.world().has(Capability::Tokens));
         change.map(|change| Ok(Plan::in_world(session.world(), change)?.0)).transpose()
     }
 }

@@ -161,6 +161,7 @@ pub fn meaning(kind: MessageKind) -> &'static str {
             "Consensus in the background: the replicas finish an undecided write, or delete an \
              expired item."
         ),
+        MessageKind::Call | MessageKind::Return => text!("Message of another protocol"),
         MessageKind::Preempted => {
             text!("Not counted towards the quorum: this replica has promised a higher ballot.")
         }

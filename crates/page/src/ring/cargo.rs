@@ -17,7 +17,7 @@ const MOST_MESSAGES: usize = 60;
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Cargo {
     Value(String, Tone),
-    /// The name of the first item, and the number of the others.
+    /// The name of the first item, and the number of the others. Or a protocol's own label.
     Items(String),
 }
 
@@ -82,6 +82,9 @@ fn sign_of(body: &Body) -> Option<Cargo> {
 }
 
 fn names_in(body: &Body) -> Option<Cargo> {
+    if let Body::Parcel(parcel) = body {
+        return parcel.payload().label().map(|label| Cargo::Items(shortened(label, 12)));
+    }
     let first = shortened(&items_in(body).next()?.0.in_table(), 8);
     Some(Cargo::Items(match items_in(body).count() - 1 {
         0 => first,

@@ -21,7 +21,7 @@ use ringscope_engine::base::{ClientId, NodeId, RequestId, WorkloadId};
 use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
-use ringscope_engine::protocol::{Answer, Capability, Note, ReplicationMode};
+use ringscope_engine::protocol::{Answer, Capability, Note};
 use ringscope_engine::ring::{
     Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
 };
@@ -68,7 +68,7 @@ impl Focus {
                 vnode: Vnode { token: it.range.last, node: it.nodes[0] },
                 verdict: Verdict::Owner { place: 0 },
             }],
-            None if !world.config().modes.has(Capability::Tokens) => Vec::new(),
+            None if !world.has(Capability::Tokens) => Vec::new(),
             None => without_leftovers(world.walk(key), world.preference_lists().ring()),
         };
         let partition = partition.map(|it| (it.id, it.leader));
@@ -118,7 +118,7 @@ fn entries(world: &World, key: &ItemKey, replicas: &[Replica]) -> Vec<EntryMark>
 pub struct Scene {
     /// The number of the cluster on this page. A change redraws the whole ring.
     pub cluster: u64,
-    pub protocol: ReplicationMode,
+    pub capabilities: &'static [Capability],
     pub nodes: Vec<NodeStatus>,
     pub trouble: Faults,
     /// The node that stores the hints, the replica that they are for, and their number.
@@ -250,7 +250,7 @@ impl Scene {
             cluster: session.cluster(),
             lists: session.ranges(),
             partitions: session.partitions(),
-            protocol: world.config().modes.replication,
+            capabilities: world.capabilities(),
             nodes,
             trouble: Faults::of(world),
             hints: hints(world),
@@ -264,7 +264,7 @@ impl Scene {
             story: story.cloned().map(Rc::new),
             selected: session.selected().cloned(),
             elastic: OwnershipChanges::of(world)
-                .filter(|_| world.config().modes.has(Capability::Tokens))
+                .filter(|_| world.has(Capability::Tokens))
                 .map(Rc::new),
         }
     }
@@ -275,7 +275,7 @@ impl Scene {
     }
 
     pub fn has(&self, capability: Capability) -> bool {
-        self.protocol.has(capability)
+        self.capabilities.contains(&capability)
     }
 
     /// Whether the band has any ranges. With leaders it needs a table, whose last partition ends the ring.
@@ -373,7 +373,7 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
         },
     };
     let Change::Add { node, .. } = change else { return None };
-    world.config().modes.has(Capability::Tokens).then_some(*node)
+    world.has(Capability::Tokens).then_some(*node)
 }
 
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest

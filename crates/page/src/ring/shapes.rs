@@ -57,6 +57,8 @@ impl Shape {
             | MessageKind::Page
             | MessageKind::ReadStamp
             | MessageKind::StampResult
+            | MessageKind::Call
+            | MessageKind::Return
             | MessageKind::Rebuilding => Self::Circle,
             MessageKind::Repair | MessageKind::RepairAck => Self::Plus,
             MessageKind::Handoff

@@ -107,9 +107,7 @@ impl Query for Touch {
         let ring = lists.ring();
         let owner = |token: Token| ring.vnodes()[ring.successor(token)].node;
         match self {
-            _ if world.config().modes.has(Capability::Partitions)
-                && session.partition().is_none() =>
-            {
+            _ if world.has(Capability::Partitions) && session.partition().is_none() => {
                 Highlight::default()
             }
             Self::Node(node) => of_node(world, &lists, node),

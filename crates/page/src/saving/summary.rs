@@ -46,7 +46,7 @@ impl Summary {
         let branch = history.branch();
         if history.is_at_end() || self.tables.is_empty() {
             self.tables = history.world().tables().map(|it| it.name.to_string()).collect();
-            self.has_log = history.world().config().modes.has(Capability::Log);
+            self.has_log = history.world().has(Capability::Log);
         }
         if let Some(last) = branch.lines().next_back() {
             self.last_command = readable(&last.command).chars().take(LONGEST_COMMAND).collect();

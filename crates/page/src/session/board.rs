@@ -129,7 +129,7 @@ impl PageSession {
         if continues {
             self.history.go(&Target::End)?;
         } else {
-            self.replace(World::new(*run.initial_config())?);
+            self.replace(run.afresh()?);
             self.clear_board();
             self.mark_as_given();
             // If the name is taken, the branch keeps the one that it has.

@@ -62,7 +62,7 @@ impl PageSession {
         }
         let mut story = Story::begin(event)?;
         let table = self.world().table(client_request.key.table());
-        story.has_log = self.world().config().modes.has(Capability::Log);
+        story.has_log = self.world().has(Capability::Log);
         story.keeps_siblings = table.is_some_and(|table| table.resolution == Resolution::Siblings);
         Some(story)
     }

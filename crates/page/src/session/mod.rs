@@ -280,7 +280,7 @@ impl PageSession {
     /// Returns the partition of the item in focus, or else that of the most requested item, or any.
     pub(crate) fn partition(&self) -> Option<&Partition> {
         let (world, directory) = (self.world(), self.world().directory());
-        if !world.config().modes.has(Capability::Partitions) {
+        if !world.has(Capability::Partitions) {
             return None;
         }
         let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);

@@ -112,7 +112,7 @@ impl PageSession {
     /// Whether a message takes items to their new replica.
     pub(super) fn are_items_moving(&self) -> bool {
         let is_part = |flight: &Flight| flight.kind == MessageKind::StreamPart;
-        if self.world().config().modes.has(Capability::Partitions) {
+        if self.world().has(Capability::Partitions) {
             return self.world().flights().any(|flight| flight.kind == MessageKind::Copy);
         }
         self.world().is_changing()

@@ -63,6 +63,8 @@ const NAMES: [&str; MessageKind::COUNT] = [
     later!("chosen"),
     later!("round"),
     later!("round vote"),
+    later!("call"),
+    later!("return"),
 ];
 
 pub fn message_name(kind: MessageKind) -> &'static str {

@@ -167,10 +167,11 @@ impl Kind {
 
     /// Returns the view that takes its place if the cluster lacks its mechanism.
     pub fn in_protocol(self, scene: &Scene) -> Self {
+        let other = if scene.has(Capability::Log) { Self::Log } else { Self::Item };
         match self {
             Self::Movement if !scene.has(Capability::Tokens) => Self::Load,
-            Self::Merkle | Self::Gossip if !scene.has(Capability::Gossip) => Self::Log,
-            Self::Versions | Self::Consensus if !scene.has(Capability::Quorums) => Self::Log,
+            Self::Merkle | Self::Gossip if !scene.has(Capability::Gossip) => other,
+            Self::Versions | Self::Consensus if !scene.has(Capability::Quorums) => other,
             kind => kind,
         }
     }

@@ -10,7 +10,7 @@ use ringscope_engine::storage::{Held, ItemKey};
 /// Reports what every owner stores for an item, one per line.
 pub fn replicas(world: &World, key: &ItemKey) -> String {
     let mut text = String::new();
-    let has_log = world.config().modes.has(Capability::Log);
+    let has_log = world.has(Capability::Log);
     for replica in world.replicas(key) {
         let place = match replica.place {
             Some(0) if has_log => "leader".to_owned(),

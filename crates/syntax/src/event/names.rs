@@ -125,6 +125,7 @@ names! {
     AwaitsDecision "awaitsDecision"
     Decides "roundStarted"
     ProposesAgain "proposedAgain"
+    Remark "remark"
 }
 
 names! {

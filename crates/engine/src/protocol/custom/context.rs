@@ -1,9 +1,10 @@
 //! A protocol's access to the clock, the network and the disk during a step.
 
+use std::any::Any;
 use std::sync::Arc;
 
 use super::host::{Appended, Host};
-use crate::base::{Duration, NodeId, RandomStream, RequestId};
+use crate::base::{Duration, Error, NodeId, RandomStream, RequestId, VirtualTime};
 use crate::causality::HybridTime;
 use crate::data::{TableName, TableSchema};
 use crate::protocol::{
@@ -27,6 +28,28 @@ impl<'a, P: Protocol> Context<'a, P> {
 
     pub fn id(&self) -> NodeId {
         self.host.id
+    }
+
+    /// Returns the value that [`World::with_setup`](crate::sim::World::with_setup) was given, if it has this type.
+    pub fn setup<T: Any>(&self) -> Option<&T> {
+        let setup: &dyn Any = &*self.host.setup.0;
+        setup.downcast_ref()
+    }
+
+    /// Stops this node for good after the step, for an error of the protocol itself.
+    /// [`World::failure`](crate::sim::World::failure) then returns the error.
+    pub fn fail(&mut self, error: Error) {
+        self.host.failure.get_or_insert(error);
+    }
+
+    /// Returns the virtual time, for deadlines. It passes at the same rate on all nodes.
+    pub fn now(&self) -> VirtualTime {
+        self.time.now
+    }
+
+    /// Whether this disk has replaced one that was wiped.
+    pub fn was_wiped(&self) -> bool {
+        self.host.was_wiped
     }
 
     /// Returns the members of the cluster, and the nodes that the ring gives each item.

@@ -1,22 +1,54 @@
 //! A [`Protocol`] as a node: its disk, its log, and the types of its inputs.
 
+use std::any::Any;
 use std::collections::VecDeque;
 use std::mem::take;
+use std::panic::RefUnwindSafe;
 use std::sync::Arc;
 
 use serde::Serialize;
 
-use crate::base::{Incarnation, NodeId, RandomStream, RequestId};
+use crate::base::{Error, Incarnation, NodeId, RandomStream, RequestId};
 use crate::data::TableName;
 use crate::partition::Directory;
 use crate::protocol::{
-    Address, Body, Cause, Context, Effects, Input, Message, Node, NodeInput, NodeSettings, Note,
-    Protocol, Reading, Request, Stamps, Tables,
+    Address, Body, Capability, Cause, Context, Effects, Input, Message, Node, NodeInput,
+    NodeSettings, Note, Protocol, Reading, Request, Stamps, Tables,
 };
 use crate::storage::Store;
 
+/// The value that all nodes of a cluster share.
+#[derive(Clone)]
+pub(super) struct Setup(pub Arc<dyn Any + Send + Sync + RefUnwindSafe>);
+
+/// A [`Protocol`] and its setup, without their types.
 #[derive(Clone, Debug)]
-pub(crate) struct CustomNode<P: Protocol> {
+pub(crate) struct CustomProtocol {
+    pub capabilities: &'static [Capability],
+    setup: Setup,
+    new_node: fn(Store, Setup) -> Box<dyn Node>,
+}
+
+impl std::fmt::Debug for Setup {
+    fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
+        f.write_str("Setup")
+    }
+}
+
+impl CustomProtocol {
+    pub fn new<P: Protocol>(setup: impl Any + Send + Sync + RefUnwindSafe) -> Self {
+        let setup = Setup(Arc::new(setup));
+        Self { capabilities: P::CAPABILITIES, setup, new_node: CustomNode::<P>::down }
+    }
+
+    /// Returns a node that has never run.
+    pub fn node(&self, store: Store) -> Box<dyn Node> {
+        (self.new_node)(store, self.setup.clone())
+    }
+}
+
+#[derive(Clone, Debug)]
+struct CustomNode<P: Protocol> {
     /// `None` while the node is down.
     memory: Option<P>,
     host: Host<P>,
@@ -32,6 +64,9 @@ pub(super) struct Host<P: Protocol> {
     pub store: Store,
     pub disk: P::Disk,
     pub appended: VecDeque<Appended<P::Record>>,
+    pub setup: Setup,
+    pub was_wiped: bool,
+    pub failure: Option<Error>,
 }
 
 /// A record that is not durable yet.
@@ -44,7 +79,7 @@ pub(super) struct Appended<R> {
 }
 
 impl<P: Protocol> CustomNode<P> {
-    pub fn down(store: Store) -> Box<dyn Node> {
+    fn down(store: Store, setup: Setup) -> Box<dyn Node> {
         let host = Host {
             id: NodeId(0),
             tables: Arc::default(),
@@ -53,12 +88,22 @@ impl<P: Protocol> CustomNode<P> {
             store,
             disk: P::Disk::default(),
             appended: VecDeque::new(),
+            setup,
+            was_wiped: false,
+            failure: None,
         };
         Box::new(Self { memory: None, host })
     }
 }
 
 impl<P: Protocol> Host<P> {
+    /// Passes an input to the protocol, unless that has failed.
+    fn pass(&mut self, input: Input<P>, memory: &mut P, now: Reading, effects: &mut Effects) {
+        if self.failure.is_none() {
+            memory.step(input, &mut Context::new(self, now, effects));
+        }
+    }
+
     /// Applies the oldest record that was not durable.
     fn make_durable(&mut self, effects: &mut Effects) -> P::Record {
         let Appended { record, request, dropped } =
@@ -98,10 +143,14 @@ impl<P: Protocol> Node for CustomNode<P> {
     fn recover(
         &mut self,
         now: Reading,
-        (_, seed): (bool, u64),
+        (is_whole, seed): (bool, u64),
         _: &mut Directory,
         effects: &mut Effects,
     ) {
+        if self.host.failure.is_some() {
+            return;
+        }
+        self.host.was_wiped = !is_whole;
         let name = format!("{} {}", self.host.id, self.host.stamps.incarnation().0);
         self.host.random = RandomStream::new(seed, &name);
         self.memory = Some(P::recover(&mut Context::new(&mut self.host, now, effects)));
@@ -120,7 +169,7 @@ impl<P: Protocol> Node for CustomNode<P> {
             NodeInput::Durable { records } => {
                 for _ in 0..records {
                     let record = host.make_durable(effects);
-                    memory.step(Input::Durable(record), &mut Context::new(host, now, effects));
+                    host.pass(Input::Durable(record), memory, now, effects);
                 }
                 return;
             }
@@ -134,7 +183,7 @@ impl<P: Protocol> Node for CustomNode<P> {
                 unreachable!("clients are never down, and the topology is fixed")
             }
         };
-        memory.step(input, &mut Context::new(host, now, effects));
+        host.pass(input, memory, now, effects);
     }
 
     fn crash(&mut self, survived: usize) {
@@ -159,6 +208,10 @@ impl<P: Protocol> Node for CustomNode<P> {
 
     fn store(&self) -> &Store {
         &self.host.store
+    }
+
+    fn failure(&self) -> Option<&Error> {
+        self.host.failure.as_ref()
     }
 
     fn boxed_clone(&self) -> Box<dyn Node> {

@@ -8,7 +8,7 @@ mod context;
 mod host;
 
 pub use context::Context;
-pub(crate) use host::CustomNode;
+pub(crate) use host::CustomProtocol;
 
 use std::fmt::Debug;
 use std::panic::{RefUnwindSafe, UnwindSafe};
@@ -16,7 +16,7 @@ use std::sync::Arc;
 
 use serde::Serialize;
 
-use super::{ClientRequest, MessageKind, Payload};
+use super::{Capability, ClientRequest, MessageKind, Payload};
 use crate::base::{NodeId, RequestId};
 use crate::data::TableName;
 use crate::storage::{ItemKey, Version};
@@ -38,6 +38,9 @@ pub trait Protocol: Data {
     type Record: Data;
     /// The state that the durable records build, apart from items: a term or a vote, for example.
     type Disk: Data + Default;
+
+    /// The mechanisms that it has. The page offers no views and actions for the others.
+    const CAPABILITIES: &[Capability] = &[Capability::Tokens];
 
     /// Starts a node from its disk: at first, and after each crash.
     fn recover(context: &mut Context<'_, Self>) -> Self;

@@ -109,6 +109,9 @@ message_kinds! {
     Chosen         "chosen"          Question,
     Round          "round"           Background,
     RoundVote      "round vote"      BackgroundAnswer,
+    // Other protocols, whose messages have their own names: `Payload::label`.
+    Call           "call"            Question,
+    Return         "return"          Answer,
 }
 
 written_by_name!(MessageKind);

@@ -12,9 +12,14 @@ use crate::storage::{ItemKey, Version};
 
 /// Describes a message to the trace, the ring and the timeline.
 pub trait Payload: Any + Debug + Send + Sync + RefUnwindSafe {
-    /// Returns its label and its purpose: a question, a vote, or background work. A request, a forward
+    /// Returns its name in the trace, and its purpose: a question, a vote, or background work. A request, a forward
     /// and a reply are never duplicated.
     fn kind(&self) -> MessageKind;
+
+    /// Returns the protocol's own name for it, which the ring shows on it.
+    fn label(&self) -> Option<&str> {
+        None
+    }
 
     /// Returns the item that it is about. The message is lost if that table is dropped.
     fn key(&self) -> Option<&ItemKey> {

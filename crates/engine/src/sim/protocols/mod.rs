@@ -5,6 +5,7 @@
 //! only through [`ProtocolCode`], which the page installs once that file has loaded. Without the feature
 //! `parts`, it is there from the start.
 
+mod custom;
 mod partitions;
 
 use std::sync::atomic::{AtomicBool, Ordering};
@@ -12,22 +13,22 @@ use std::sync::{Arc, OnceLock};
 
 use serde::{Deserialize, Serialize};
 
-use super::{ClusterConfig, Command, Origin, TraceMode, World};
-use crate::base::{Error, Incarnation, NodeId, RequestId, Result, VirtualTime};
-use crate::data::{Resolution, TableName};
+use super::{Command, World};
+use crate::base::{Error, Incarnation, NodeId, RequestId, Result};
+use crate::data::TableName;
 use crate::leader;
 use crate::partition::Directory;
 use crate::protocol::load::Balancing;
 use crate::protocol::{
-    self, Action, Address, Capability, ClientRequest, CustomNode, Modes, NodeSettings,
-    OpaqueMessage, Protocol, ReplicationMode, Tables,
+    self, Address, Capability, ClientRequest, Modes, NodeSettings, OpaqueMessage, ReplicationMode,
+    Tables,
 };
 use crate::quorum::anti_entropy::MerkleTree;
 use crate::quorum::{self, Process};
 use crate::ring::{PreferenceLists, Token};
 use crate::storage::{Record, Store};
 
-pub(super) type NewNode = fn(NodeId, Store, &NodeSettings) -> Box<dyn protocol::Node>;
+type NewNode = fn(NodeId, Store, &NodeSettings) -> Box<dyn protocol::Node>;
 type Possible<'a> = &'a dyn Fn(&ClientRequest) -> bool;
 /// A node from a snapshot, whether it is up, and the number of its records that are not durable.
 type Resumed = (Box<dyn protocol::Node>, bool, usize);
@@ -168,25 +169,23 @@ impl SavedMemory {
 }
 
 impl World {
-    /// Creates a cluster whose nodes run another protocol. Its configuration does not name that, so its
-    /// origin is [`Origin::Unrecorded`], and its snapshots open with their data alone.
-    ///
-    /// # Errors
-    /// If the configuration cannot work.
-    pub fn with_protocol<P: Protocol>(config: ClusterConfig) -> Result<Self> {
-        config.modes.require(Capability::Tokens, "another protocol")?;
-        let node: NewNode = |_, store, _| CustomNode::<P>::down(store);
-        let mut world = Self::of_nodes(node, VirtualTime::ZERO, config, TraceMode::Full)?;
-        (world.is_built_in, world.origin) = (false, Origin::Unrecorded);
-        Ok(world)
+    /// Returns the mechanisms of the cluster's protocol.
+    pub fn capabilities(&self) -> &'static [Capability] {
+        let built_in = self.config.modes.replication.capabilities();
+        self.custom.as_ref().map_or(built_in, |custom| custom.capabilities)
+    }
+
+    #[doc(hidden)]
+    pub fn has(&self, capability: Capability) -> bool {
+        self.capabilities().contains(&capability)
     }
 
     /// Refuses a command that the cluster's protocol cannot carry out.
     pub(super) fn check_in_protocol(&self, command: &Command) -> Result<()> {
         match ProtocolCode::of(&self.config.modes) {
             Some(code) => (code.check)(self, command),
-            None if self.is_built_in => Ok(()),
-            None => check_for_custom(command),
+            None if self.custom.is_none() => Ok(()),
+            None => custom::check(command),
         }
     }
 
@@ -229,18 +228,4 @@ impl World {
         let range = lists.ring().successor(position) as u32;
         quorum::build_trees(node, lists, self.store(node)?).tree(range).cloned()
     }
-}
-
-/// Refuses what a [`Protocol`] cannot do.
-fn check_for_custom(command: &Command) -> Result<()> {
-    let feature = match (command, command.request().map(|request| &request.action)) {
-        (Command::ChangeTopology(_), _) => "changes of the topology",
-        (Command::DefineTable(schema), _) if schema.resolution == Resolution::Siblings => {
-            "siblings"
-        }
-        (_, Some(Action::Page(page))) if page.freshness.is_history() => "streams",
-        (_, Some(Action::Page(page))) if page.search().is_some() => "vector searches",
-        _ => return Ok(()),
-    };
-    Err(Error::refused(format!("only the quorum protocol has {feature}")))
 }

@@ -307,6 +307,7 @@ fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Res
         Note::GraceEnded { key, stamp } => {
             write!(f, "{node} removes the tombstone {stamp} of {key}: its grace period is over")
         }
+        Note::Remark { text, .. } => write!(f, "{}{node} {text}", of(note.request())),
 
         // Partitions with leaders.
         Note::Partition { partition, news } => {

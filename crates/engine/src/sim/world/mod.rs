@@ -24,7 +24,7 @@ use super::catalog::Catalog;
 use super::clients::Clients;
 use super::machines::{Machine, Machines};
 use super::network::Transport;
-use super::protocols::{NewNode, new_node, require_code};
+use super::protocols::{new_node, require_code};
 use super::sample::stocked;
 use super::services::{GlobalTables, Transactions};
 use super::snapshot::Results;
@@ -40,7 +40,7 @@ use crate::base::{
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
 use crate::partition::Directory;
-use crate::protocol::{Effects, Tables};
+use crate::protocol::{CustomProtocol, Effects, Tables};
 use crate::ring::{ChangeId, OperatorRequest, PreferenceLists, Topology};
 use crate::stream::Log;
 use crate::transaction::{Job, ledger};
@@ -70,8 +70,8 @@ pub struct World {
     pub(super) tables: Catalog,
     pub(super) machines: Machines,
     pub(super) directory: Directory,
-    /// Whether the nodes run one of the engine's own protocols.
-    pub(super) is_built_in: bool,
+    /// The protocol of the nodes, unless the configuration names it.
+    pub(super) custom: Option<CustomProtocol>,
     /// The topology changes that the operator has requested so far.
     pub(super) operator_requests: Vec<(ChangeId, OperatorRequest)>,
     /// The network by whose zones the nodes were placed.
@@ -125,11 +125,11 @@ impl World {
     /// # Errors
     /// If the configuration cannot work.
     pub fn begun_at(now: VirtualTime, config: ClusterConfig, mode: TraceMode) -> Result<Self> {
-        Self::of_nodes(new_node, now, config, mode)
+        Self::of_nodes(None, now, config, mode)
     }
 
     pub(super) fn of_nodes(
-        new_node: NewNode,
+        custom: Option<CustomProtocol>,
         now: VirtualTime,
         config: ClusterConfig,
         mode: TraceMode,
@@ -141,13 +141,19 @@ impl World {
         let tables = Arc::new(tables);
         let machine = |(number, store)| {
             let (id, settings) = (NodeId(number), config.node_settings(&tables));
-            Machine::started(id, new_node(id, store, &settings), settings)
+            let node = match &custom {
+                Some(custom) => custom.node(store),
+                None => new_node(id, store, &settings),
+            };
+            Machine::started(id, node, settings)
         };
         let machines = (0..).zip(stores).map(machine).collect();
-        let origin = if now == VirtualTime::ZERO { Origin::Fresh } else { Origin::Unrecorded };
+        let is_fresh = now == VirtualTime::ZERO && custom.is_none();
+        let origin = if is_fresh { Origin::Fresh } else { Origin::Unrecorded };
         let mut world = Self {
             now,
             directory,
+            custom,
             trace: Trace::new(mode),
             ..Self::of_machines(origin, config, lists, tables, machines)
         };
@@ -201,7 +207,7 @@ impl World {
             trace: Trace::new(TraceMode::Full),
             run: Arc::default(),
             happenings: 0,
-            is_built_in: true,
+            custom: None,
             results: None,
             effects: Effects::default(),
         }

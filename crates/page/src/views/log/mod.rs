@@ -63,7 +63,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
 
 fn without_partitions(session: &PageSession) -> Picture {
     let world = session.world();
-    let (cluster, title) = match world.config().modes.has(Capability::Log) {
+    let (cluster, title) = match world.has(Capability::Log) {
         true => ("", text!("Create a table with an item")),
         false => ("cluster replication=leader", text!("Create a cluster with leaders")),
     };

@@ -81,6 +81,8 @@ impl Topic {
             MessageKind::Request
             | MessageKind::Forward
             | MessageKind::Elsewhere
+            | MessageKind::Call
+            | MessageKind::Return
             | MessageKind::Reply => request,
             MessageKind::Write
             | MessageKind::ReadStamp
@@ -187,6 +189,7 @@ impl Topic {
             | Note::Rebuilt
             | Note::DriftExceeded { .. }
             | Note::LearnsPromises { .. } => Topic::Faults,
+            Note::Remark { .. } => request,
             Note::Partition { news, .. } => match news {
                 News::Holds { .. } => request,
                 News::Sleeps => Topic::Gossip,
