@@ -31,7 +31,7 @@ pub struct Find {
     /// Search only runs in which the adversary makes no move
     #[arg(long, conflicts_with_all = ["moves", "max_moves", "max_wipes", "delay"])]
     no_faults: bool,
-    /// Allow only these moves: delay, drop, crash, partition, pause, clock, wipe
+    /// Allow only these moves: delay, drop, crash, partition, pause, clock, wipe, duplicate, reboot
     #[arg(long, value_name = "MOVE,…", value_delimiter = ',')]
     moves: Option<Vec<MoveKind>>,
     /// The largest number of moves in a run
@@ -60,7 +60,7 @@ pub fn run(options: &Find) -> Result<ExitCode, Error> {
     let has_faults = !no_faults && options.max_moves > 0;
     let search = Search { anomaly: *anomaly, config, seeds: seeds.clone(), has_faults };
     let rules = search.within(Rules {
-        kinds: options.moves.clone().unwrap_or_else(|| MoveKind::ALL.into()),
+        kinds: options.moves.clone().unwrap_or_else(|| MoveKind::USUAL.into()),
         moves: options.max_moves,
         wipes: options.max_wipes,
         delay: options.delay,

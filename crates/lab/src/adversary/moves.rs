@@ -27,7 +27,11 @@ pub struct Hop {
 pub enum Move {
     Delay(Hop),
     Drop(Hop),
+    /// The message arrives on time, and again after a delay.
+    Duplicate(Hop),
     Heal,
+    /// A crash and a restart at once.
+    Reboot(NodeId),
     Crash(NodeId),
     /// Partitions the network between this node and all others.
     Isolate(NodeId),
@@ -56,7 +60,47 @@ pub enum Point {
 /// The moves of a run, in their order.
 pub type Attack = Vec<(Point, Move)>;
 
+/// Makes a move on a node, or on a message.
+type MoveOn<T> = fn(T) -> Move;
+
 impl Move {
+    /// The moves on a node, with their verbs in files and links.
+    #[doc(hidden)]
+    pub const ON_NODES: [(&str, MoveOn<NodeId>); 9] = [
+        ("crash", Self::Crash),
+        ("restart", Self::Restart),
+        ("reboot", Self::Reboot),
+        ("isolate", Self::Isolate),
+        ("pause", Self::Pause),
+        ("resume", Self::Resume),
+        ("ahead", Self::ClockAhead),
+        ("behind", Self::ClockBehind),
+        ("wipe", Self::Wipe),
+    ];
+    #[doc(hidden)]
+    pub const ON_MESSAGES: [(&str, MoveOn<Hop>); 3] =
+        [("delay", Self::Delay), ("drop", Self::Drop), ("duplicate", Self::Duplicate)];
+
+    #[doc(hidden)]
+    pub fn verb(self) -> &'static str {
+        let on_node = Self::ON_NODES.iter().find(|(_, on)| self.node().map(on) == Some(self));
+        on_node.map_or(if self == Self::Heal { "heal" } else { self.kind().name() }, |it| it.0)
+    }
+
+    /// Returns the same move on another message. A move on a node stays.
+    #[doc(hidden)]
+    pub fn on_message(self, hop: Hop) -> Self {
+        let found = Self::ON_MESSAGES.iter().find(|(verb, _)| *verb == self.verb());
+        found.map_or(self, |(_, on)| on(hop))
+    }
+
+    /// Returns the same move on another node. A move on a message stays.
+    #[doc(hidden)]
+    pub fn on_node(self, node: NodeId) -> Self {
+        let found = Self::ON_NODES.iter().find(|(verb, _)| *verb == self.verb());
+        found.map_or(self, |(_, on)| on(node))
+    }
+
     pub fn kind(self) -> MoveKind {
         match self {
             Self::Delay(_) => MoveKind::Delay,
@@ -66,22 +110,24 @@ impl Move {
             Self::Pause(_) | Self::Resume(_) => MoveKind::Pause,
             Self::ClockAhead(_) | Self::ClockBehind(_) => MoveKind::Clock,
             Self::Wipe(_) => MoveKind::Wipe,
+            Self::Duplicate(_) => MoveKind::Duplicate,
+            Self::Reboot(_) => MoveKind::Reboot,
         }
     }
 
     pub fn hop(self) -> Option<Hop> {
         match self {
-            Self::Delay(hop) | Self::Drop(hop) => Some(hop),
+            Self::Delay(hop) | Self::Drop(hop) | Self::Duplicate(hop) => Some(hop),
             _ => None,
         }
     }
 
     pub fn node(self) -> Option<NodeId> {
-        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Restart, Resume, Wipe};
+        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Reboot, Restart, Resume, Wipe};
         match self {
             Crash(node) | Isolate(node) | Pause(node) | ClockAhead(node) | ClockBehind(node)
-            | Wipe(node) | Restart(node) | Resume(node) => Some(node),
-            Self::Delay(_) | Self::Drop(_) | Self::Heal => None,
+            | Wipe(node) | Reboot(node) | Restart(node) | Resume(node) => Some(node),
+            Self::Delay(_) | Self::Drop(_) | Self::Duplicate(_) | Self::Heal => None,
         }
     }
 
@@ -90,14 +136,15 @@ impl Move {
         matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal)
     }
 
-    /// `message` is the number of its message, if it has one.
+    /// Returns its first command. `message` is the number of its message, if it has one.
     pub(super) fn command(self, message: MessageId, delay: Duration) -> Command {
         let clock = |node, us| Command::SetClock { node, skew: Some(Skew(us)), drift_ppm: None };
         match self {
             Self::Delay(_) => Command::Delay { message, by: delay },
             Self::Drop(_) => Command::Drop(message),
             Self::Heal => Command::Heal,
-            Self::Crash(node) => Command::Crash(node),
+            Self::Duplicate(_) => Command::Duplicate(message),
+            Self::Crash(node) | Self::Reboot(node) => Command::Crash(node),
             Self::Isolate(node) => {
                 Command::Split(Split { nodes: vec![node], from: Vec::new(), oneway: false })
             }
@@ -116,17 +163,19 @@ impl Point {
     ///
     /// Within a request, a pause or a partition would only repeat what delays and drops do.
     pub(super) fn moves(self, world: &World, nodes: &[NodeId]) -> Vec<Move> {
-        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Wipe};
+        use Move::{ClockAhead, ClockBehind, Crash, Isolate, Pause, Reboot, Wipe};
         let mut moves = recoveries(world);
         match self {
             Self::Before(_) | Self::Rest | Self::Turn(_) => {
-                for fault in [Crash, Isolate, Pause, ClockAhead, ClockBehind, Wipe] {
+                for fault in [Crash, Isolate, Pause, ClockAhead, ClockBehind, Wipe, Reboot] {
                     moves.extend(nodes.iter().copied().map(fault));
                 }
             }
             Self::Sent { hop, .. } => {
                 match (hop.from, hop.to) {
-                    (Address::Node(sender), _) => moves.extend([Crash(sender), Wipe(sender)]),
+                    (Address::Node(sender), _) => {
+                        moves.extend([Crash, Wipe, Reboot].map(|fault| fault(sender)))
+                    }
                     // A node without the data may still give a write its timestamp.
                     (_, Address::Node(entry)) if !nodes.contains(&entry) => {
                         moves.extend([ClockAhead(entry), ClockBehind(entry)]);

@@ -45,7 +45,7 @@ struct Priorities {
 impl Priorities {
     fn draw(stream: &mut RandomStream, rules: &Rules) -> Self {
         let (of_messages, of_nodes): (Vec<MoveKind>, Vec<MoveKind>) =
-            rules.kinds.iter().partition(|kind| **kind <= MoveKind::Drop);
+            rules.kinds.iter().partition(|kind| kind.is_on_message());
         // Few kinds at a time: all together make most requests fail.
         let counts = [[1, 0], [1, 0], [2, 0], [1, 1], [1, 1], [1, 2], [0, 1], [0, 2]]
             [stream.below(8) as usize];
@@ -84,8 +84,8 @@ impl Priorities {
             (Point::Turn(_), _) if option.is_recovery() => 200,
             _ if option.is_recovery() => 30,
             _ if !self.kinds.contains(&option.kind()) => 0,
-            (_, Move::Delay(hop) | Move::Drop(hop)) if self.holds(run, hop) => self.holding,
-            (_, Move::Delay(_) | Move::Drop(_)) => 40,
+            _ if option.hop().is_some_and(|hop| self.holds(run, hop)) => self.holding,
+            _ if option.hop().is_some() => 40,
             _ if run.requests.len() < self.faults_from => 0,
             // Just after a response, a fault does not keep its request from succeeding.
             (Point::Sent { hop: Hop { to: Address::Client(_), .. }, .. }, _) => 400,

@@ -8,8 +8,7 @@ use ringscope_engine::base::{Duration, named};
 use ringscope_engine::sim::ClusterConfig;
 
 named! {
-    /// A kind of move, from the mildest to the most severe. The end of a fault has the fault's
-    /// kind.
+    /// A kind of move. The end of a fault has the fault's kind.
     #[derive(PartialOrd, Ord)]
     MoveKind:
     Delay = "delay",
@@ -18,7 +17,39 @@ named! {
     Partition = "partition",
     Pause = "pause",
     Clock = "clock",
-    Wipe = "wipe"
+    Wipe = "wipe",
+    Duplicate = "duplicate",
+    Reboot = "reboot"
+}
+
+impl MoveKind {
+    /// The kinds that rules allow by default.
+    pub const USUAL: [Self; 7] = [
+        Self::Delay,
+        Self::Drop,
+        Self::Crash,
+        Self::Partition,
+        Self::Pause,
+        Self::Clock,
+        Self::Wipe,
+    ];
+
+    pub(super) fn is_on_message(self) -> bool {
+        matches!(self, Self::Delay | Self::Drop | Self::Duplicate)
+    }
+
+    /// A run with milder moves is easier to believe.
+    pub(super) fn severity(self) -> usize {
+        match self {
+            Self::Delay => 0,
+            Self::Drop | Self::Duplicate => 1,
+            Self::Crash | Self::Reboot => 2,
+            Self::Partition => 3,
+            Self::Pause => 4,
+            Self::Clock => 5,
+            Self::Wipe => 6,
+        }
+    }
 }
 
 /// The moves that the adversary may make in one run.
@@ -44,7 +75,7 @@ impl FromStr for MoveKind {
 
 impl Default for Rules {
     fn default() -> Self {
-        Self { kinds: MoveKind::ALL.into(), moves: Self::MOVES, wipes: 1, delay: None }
+        Self { kinds: MoveKind::USUAL.into(), moves: Self::MOVES, wipes: 1, delay: None }
     }
 }
 

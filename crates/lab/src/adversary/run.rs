@@ -1,8 +1,12 @@
 //! One run: the clients send their requests, and at each point the adversary may move.
 
+use std::ops::Range;
+
 use super::Rules;
 use super::moves::{Attack, Hop, Move, Point, recoveries};
-use ringscope_engine::base::{Duration, MessageId, NodeId, RequestId, VirtualTime, heap_sort};
+use ringscope_engine::base::{
+    Duration, EventSeq, MessageId, NodeId, RequestId, SortedMap, VirtualTime, heap_sort,
+};
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::sim::{Command, Flight, World};
 
@@ -15,6 +19,8 @@ pub trait Target: Clone {
     const IN_TURNS: bool = false;
     /// The number of [variants](Target::variant) that are worth trying.
     const VARIANTS: usize = 1;
+    /// Whether a node restarts in the move that wipes its disk.
+    const RESTARTS_AFTER_WIPE: bool = false;
 
     /// Returns the cluster before the first request.
     fn start(&self) -> World;
@@ -32,6 +38,21 @@ pub trait Target: Clone {
         Vec::new()
     }
 
+    /// Returns the moves for this target, from those for the target that it is simpler than.
+    fn adapt(&self, attack: &Attack) -> Attack {
+        attack.clone()
+    }
+
+    /// Measures how long a run is to tell, apart from its requests and moves.
+    fn detail(&self, run: &Run) -> usize {
+        run.lines()
+    }
+
+    /// Whether [`by_rounds`](super::by_rounds) may make a move that the rules allow.
+    fn allows(&self, _run: &Run, _move: Move) -> bool {
+        true
+    }
+
     /// Returns the same target with other latencies; for 0, with the same.
     fn variant(&self, _number: u64) -> Self {
         self.clone()
@@ -46,6 +67,8 @@ pub enum Next {
     WaitUntil(VirtualTime),
     /// All nodes run and reach each other again, and time passes undisturbed until then.
     Rest(VirtualTime),
+    /// One of several rests, which has a label as a request does.
+    RestAs(Label, VirtualTime),
     End,
 }
 
@@ -74,18 +97,24 @@ pub struct Run {
     pub attack: Attack,
     pub log: Vec<Entry>,
     pub has_rested: bool,
+    /// The events of each rest with a label, and the time at its end.
+    pub rests: Vec<(Range<EventSeq>, VirtualTime)>,
     /// The messages that can be moved at the current point.
     pub movable: Vec<(Hop, MessageId)>,
     turn: u16,
     pub(super) nodes: Vec<NodeId>,
     delay: Duration,
-    /// The messages so far, and the number of the last.
-    sent: Vec<(Option<Label>, Hop)>,
+    restarts_after_wipe: bool,
+    /// How often each message was sent so far, and the number of the last one.
+    sent: SortedMap<(Option<Label>, Hop), usize>,
     message: Option<MessageId>,
+    /// The copies that the adversary has made. It moves none of them.
+    copies: Vec<MessageId>,
 }
 
 impl Run {
-    pub(crate) fn new(target: &impl Target, rules: &Rules) -> Self {
+    #[doc(hidden)]
+    pub fn new<T: Target>(target: &T, rules: &Rules) -> Self {
         let world = target.start();
         let (nodes, delay) = (target.nodes(&world), rules.delay_in(world.config()));
         let (requests, attack, log, sent, movable, turn) = Default::default();
@@ -101,12 +130,16 @@ impl Run {
             delay,
             sent,
             message: None,
+            rests: Vec::new(),
+            restarts_after_wipe: T::RESTARTS_AFTER_WIPE,
+            copies: Vec::new(),
         }
     }
 
     /// Runs the clients to their end, and calls the adversary at each point. Returns the run if the
     /// promise is broken.
-    pub(crate) fn play(
+    #[doc(hidden)]
+    pub fn play(
         mut self,
         target: &impl Target,
         adversary: &mut dyn FnMut(&mut Self, Point),
@@ -116,7 +149,8 @@ impl Run {
     }
 
     /// Sends a request, takes a turn, or simulates a step. Returns false once the clients have ended.
-    pub(crate) fn advance<T: Target>(
+    #[doc(hidden)]
+    pub fn advance<T: Target>(
         &mut self,
         target: &T,
         adversary: &mut dyn FnMut(&mut Self, Point),
@@ -135,6 +169,14 @@ impl Run {
                 self.recover();
                 while self.world.now() < until && self.world.step() {}
                 self.has_rested = true;
+            }
+            Next::RestAs(label, until) => {
+                self.movable.clear();
+                adversary(self, Point::Before(label));
+                let first = self.world.trace().end();
+                self.recover();
+                self.world.run_until(until);
+                self.rests.push((first..self.world.trace().end(), until));
             }
             Next::WaitUntil(at) if self.world.next_at().is_none_or(|next| at < next) => {
                 self.world.run_until(at);
@@ -171,7 +213,11 @@ impl Run {
             MessageKind::Chosen => false,
             kind => !kind.is_background(),
         };
-        self.world.flights().filter(move |it| Some(it.message) > self.message && matters(it.kind))
+        self.world.flights().filter(move |it| {
+            Some(it.message) > self.message
+                && matters(it.kind)
+                && !self.copies.contains(&it.message)
+        })
     }
 
     /// Makes the oldest unseen message movable. Returns it with its request.
@@ -190,9 +236,9 @@ impl Run {
         self.movable.clear();
         let (request, hop) = self.see_message()?;
         let request = self.requests.iter().find(|it| Some(it.id) == request).map(|it| it.label);
-        let repeat = self.sent.iter().filter(|it| **it == (request, hop)).count();
-        self.sent.push((request, hop));
-        Some(Point::Sent { request, hop, repeat })
+        let count = self.sent.get_or_default((request, hop));
+        *count += 1;
+        Some(Point::Sent { request, hop, repeat: *count - 1 })
     }
 
     /// Begins a turn if an unseen message would arrive next. Time stops half way, where it can be seen.
@@ -216,25 +262,34 @@ impl Run {
         if self.attack.len() >= rules.moves.into() {
             return Vec::new();
         }
-        let count = |kind| self.attack.iter().filter(|(_, it)| it.kind() == kind).count();
         let on_messages =
-            self.movable.iter().flat_map(|(hop, _)| [Move::Delay(*hop), Move::Drop(*hop)]);
+            self.movable.iter().flat_map(|(hop, _)| Move::ON_MESSAGES.map(|(_, on)| on(*hop)));
         let mut moves: Vec<Move> =
             on_messages.chain(point.moves(&self.world, &self.nodes)).collect();
-        moves.retain(|it| it.is_recovery() || count(it.kind()) < rules.most(it.kind()).into());
+        moves.retain(|it| self.has_left(*it, rules));
         heap_sort(&mut moves, Ord::cmp);
         moves
     }
 
+    /// Whether the rules allow one more such move.
+    #[doc(hidden)]
+    pub fn has_left(&self, next: Move, rules: &Rules) -> bool {
+        let alike = self.attack.iter().filter(|(_, it)| it.kind() == next.kind());
+        self.attack.len() < rules.moves.into()
+            && (next.is_recovery() || alike.count() < rules.most(next.kind()).into())
+    }
+
     /// Makes a move at the current point, unless the engine refuses it.
-    pub(crate) fn make(&mut self, point: Point, made: Move) {
+    #[doc(hidden)]
+    pub fn make(&mut self, point: Point, made: Move) {
         if self.apply(made) {
             self.attack.push((point, made));
         }
     }
 
     /// Makes those moves of an attack that belong to the current point.
-    pub(crate) fn follow(&mut self, point: Point, attack: &Attack) {
+    #[doc(hidden)]
+    pub fn follow(&mut self, point: Point, attack: &Attack) {
         attack.iter().filter(|(at, _)| *at == point).for_each(|(_, made)| self.make(point, *made));
     }
 
@@ -268,7 +323,25 @@ impl Run {
     }
 
     fn apply(&mut self, made: Move) -> bool {
-        let Some(command) = self.command(made) else { return false };
+        let Some(command) = self.command(made).filter(|it| self.perform(it.clone(), made)) else {
+            return false;
+        };
+        match (made, command) {
+            (Move::Reboot(node), _) => self.perform(Command::Restart(node), made),
+            (Move::Wipe(node), _) if self.restarts_after_wipe => {
+                self.perform(Command::Restart(node), made)
+            }
+            (_, Command::Duplicate(message)) => {
+                self.copies.extend(self.world.flights().map(|it| it.message).max());
+                self.perform(Command::Delay { message, by: self.delay }, made);
+                true
+            }
+            _ => true,
+        }
+    }
+
+    /// Applies and logs a command of a move, unless the engine refuses it.
+    fn perform(&mut self, command: Command, made: Move) -> bool {
         let is_possible = self.world.apply(command.clone()).is_ok();
         if is_possible {
             self.log.push(Entry { step: self.world.happenings(), command, made: Some(made) });

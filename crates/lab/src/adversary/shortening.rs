@@ -16,7 +16,10 @@ pub struct Shortening<T> {
 
 impl<T: Target> Shortening<T> {
     pub fn new(target: T, run: Run, rules: Rules) -> Self {
-        let simpler = target.simpler().into_iter().map(|it| (it, run.attack.clone()));
+        let simpler = target.simpler().into_iter().map(|it| {
+            let attack = it.adapt(&run.attack);
+            (it, attack)
+        });
         let weaker = weaker(&run.attack, &rules).into_iter().map(|it| (target.clone(), it));
         let candidates = simpler.chain(weaker).collect();
         Self { target, run, rules, candidates, tried: 0 }
@@ -33,7 +36,7 @@ impl<T: Target> Shortening<T> {
         self.tried += 1;
         let start = Run::new(&target, &self.rules);
         let run = start.play(&target, &mut |run, point| run.follow(point, attack));
-        if let Some(run) = run.filter(|run| length(run) < self.length()) {
+        if let Some(run) = run.filter(|run| length(&target, run) < self.length()) {
             *self = Self::new(target, run, self.rules.clone());
         }
         true
@@ -41,15 +44,15 @@ impl<T: Target> Shortening<T> {
 
     /// The measure that is made small.
     pub fn length(&self) -> [usize; 5] {
-        length(&self.run)
+        length(&self.target, &self.run)
     }
 }
 
-fn length(run: &Run) -> [usize; 5] {
-    let severity = run.attack.iter().map(|(_, made)| made.kind() as usize).sum();
+fn length(target: &impl Target, run: &Run) -> [usize; 5] {
+    let severity = run.attack.iter().map(|(_, made)| made.kind().severity()).sum();
     // A lost disk would distract from any other cause, so it goes even at the price of a longer run.
     let wipes = run.attack.iter().filter(|(_, made)| made.kind() == MoveKind::Wipe).count();
-    [wipes, run.requests.len(), run.attack.len(), severity, run.lines()]
+    [wipes, run.requests.len(), run.attack.len(), severity, target.detail(run)]
 }
 
 /// Returns the attack without a move, with delays instead of drops, and as it is. The end of a

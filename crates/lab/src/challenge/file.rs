@@ -64,7 +64,8 @@ impl File {
 }
 
 impl Texts {
-    fn read(&mut self, line: &str, is_story: bool) {
+    /// Reads a line of prose.
+    pub fn read(&mut self, line: &str, is_story: bool) {
         match (line.strip_prefix("# "), field(line)) {
             (Some(title), _) => title.trim().clone_into(&mut self.title),
             (_, (name, lesson)) if name == "lesson" => self.lesson = Some(lesson.to_owned()),
@@ -74,7 +75,7 @@ impl Texts {
     }
 }
 
-fn has_block(text: &str, kind: &str) -> bool {
+pub fn has_block(text: &str, kind: &str) -> bool {
     let mut kinds = text.lines().filter_map(|line| line.trim().strip_prefix("```"));
     kinds.any(|it| it.trim().eq_ignore_ascii_case(kind))
 }
@@ -111,13 +112,13 @@ pub(super) fn missing(parts: &[(bool, &str)]) -> Vec<String> {
 }
 
 /// Divides `name: value`, with the name in lower case. Without a colon, the name is empty.
-pub(super) fn field(line: &str) -> (String, &str) {
+pub fn field(line: &str) -> (String, &str) {
     let (name, value) = line.split_once(':').unwrap_or(("", line));
     (name.to_ascii_lowercase(), value.trim())
 }
 
 /// Divides `words => meaning`.
-pub(super) fn arrow(line: &str) -> Option<(&str, &str)> {
+pub fn arrow(line: &str) -> Option<(&str, &str)> {
     let (words, meaning) = line.split_once("=>").or(line.split_once('⇒'))?;
     Some((words.trim(), meaning.trim()))
 }

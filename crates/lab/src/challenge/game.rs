@@ -154,12 +154,7 @@ impl Game {
                     (is_other_step, is_other_kind, distance, *hop != model)
                 });
             let Some((at, hop)) = likest else { continue };
-            let made = match made {
-                Move::Delay(_) => Move::Delay(hop),
-                Move::Drop(_) => Move::Drop(hop),
-                on_node => *on_node,
-            };
-            attack.push((Point::Turn(at as u16 + 1), made));
+            attack.push((Point::Turn(at as u16 + 1), made.on_message(hop)));
             heap_sort(&mut attack, Ord::cmp);
             previous = [own, at];
         }

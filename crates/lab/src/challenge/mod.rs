@@ -33,7 +33,7 @@ mod tests;
 pub use arena::Arena;
 pub use condition::{Condition, Outcome};
 pub use defence::{Defence, Verdict};
-pub use file::{File, Texts};
+pub use file::{File, Texts, arrow, field, has_block};
 pub use game::{Game, Miss, StepState, Turn};
 pub use notation::{attack_of, name_of, notation};
 pub use program::Program;

@@ -1,21 +1,8 @@
 //! Moves as text, in files and links: `2 delay write A C, 3 crash B`. The number is the turn.
 
 use crate::adversary::{Attack, Hop, Move, Point};
-use ringscope_engine::base::{ClientId, Error, NodeId, Result, heap_sort};
+use ringscope_engine::base::{ClientId, Error, Result, heap_sort};
 use ringscope_engine::protocol::{Address, MessageKind};
-
-type OnNode = fn(NodeId) -> Move;
-
-const ON_NODES: [(&str, OnNode); 8] = [
-    ("crash", Move::Crash),
-    ("restart", Move::Restart),
-    ("isolate", Move::Isolate),
-    ("pause", Move::Pause),
-    ("resume", Move::Resume),
-    ("ahead", Move::ClockAhead),
-    ("behind", Move::ClockBehind),
-    ("wipe", Move::Wipe),
-];
 
 /// `clients` has the names of the clients, whose numbers begin at 1.
 pub fn name_of(address: Address, clients: &[String]) -> String {
@@ -32,10 +19,7 @@ pub fn notation(attack: &Attack, clients: &[String]) -> String {
             let twin = if twin > 0 { format!(" {}", twin + 1) } else { String::new() };
             format!("{} {} {} {}{twin}", made.kind().name(), word(kind), name(from), name(to))
         }
-        (_, Some(node)) => {
-            let verb = ON_NODES.iter().find(|(_, on)| on(node) == made).expect("all are listed").0;
-            format!("{verb} {node}")
-        }
+        (_, Some(node)) => format!("{} {node}", made.verb()),
         _ => "heal".to_owned(),
     };
     let moves = attack.iter().filter_map(|(point, made)| match point {
@@ -73,12 +57,12 @@ fn move_of(words: &[&str], clients: &[String]) -> Option<(Point, Move)> {
     };
     let made = match (verb.to_ascii_lowercase().as_str(), rest) {
         ("heal", []) => Move::Heal,
-        (verb, [node]) => ON_NODES.iter().find(|it| it.0 == verb)?.1(node.parse().ok()?),
-        (verb @ ("delay" | "drop"), [kind, from, to, twin @ ..]) if twin.len() <= 1 => {
+        (verb, [node]) => Move::ON_NODES.iter().find(|it| it.0 == verb)?.1(node.parse().ok()?),
+        (verb, [kind, from, to, twin @ ..]) if twin.len() <= 1 => {
             let kind = MessageKind::all().find(|it| word(*it).eq_ignore_ascii_case(kind))?;
             let twin = twin.first().map_or(Some(1_u8), |it| it.parse().ok())?.checked_sub(1)?;
             let hop = Hop { kind, from: address(from)?, to: address(to)?, twin };
-            if verb == "delay" { Move::Delay(hop) } else { Move::Drop(hop) }
+            Move::ON_MESSAGES.iter().find(|it| it.0 == verb)?.1(hop)
         }
         _ => return None,
     };

@@ -106,7 +106,9 @@ pub fn script(trial: &Trial, run: &Run, evidence: &Evidence) -> String {
         step = response.unwrap_or(entry.step);
         let line = line(trial, &entry.command);
         lines.push(match entry.made {
-            Some(Move::Delay(hop) | Move::Drop(hop)) => format!("{line} # {hop}"),
+            Some(Move::Delay(hop) | Move::Drop(hop) | Move::Duplicate(hop)) => {
+                format!("{line} # {hop}")
+            }
             None if response.is_none() => line + " wait=false",
             _ => line,
         });

@@ -31,6 +31,7 @@ pub(super) fn in_flight(game: &Game, hop: Hop, delay: Duration) -> String {
         |made| game.attack().iter().filter(|it| **it == (Point::Turn(game.turn), made)).count();
     let message = message(hop, &game.arena.program().clients);
     match (count(Move::Drop(hop)), count(Move::Delay(hop))) {
+        (0, 0) if count(Move::Duplicate(hop)) > 0 => text!("Duplicated: {message}", message),
         (0, 0) => message,
         (0, times) => text!(
             "Delayed by {span}: {message}",
@@ -54,6 +55,8 @@ pub(super) fn verb(made: Move, delay: Duration) -> String {
         Move::Resume(_) => text!("Resume"),
         Move::ClockAhead(_) => text!("Clock +5 s"),
         Move::ClockBehind(_) => text!("Clock −5 s"),
+        Move::Duplicate(_) => text!("Duplicate"),
+        Move::Reboot(_) => text!("Reboot"),
         Move::Wipe(_) => text!("Wipe disk"),
     })
 }
@@ -71,6 +74,8 @@ pub fn fault(made: Move, clients: &[String]) -> String {
         Move::Resume(node) => text!("{node} resumes", node),
         Move::ClockAhead(node) => text!("The clock of {node} is ahead", node),
         Move::ClockBehind(node) => text!("The clock of {node} is behind", node),
+        Move::Duplicate(hop) => text!("Duplicated: {message}", message = message(hop, clients)),
+        Move::Reboot(node) => text!("{node} reboots", node),
         Move::Wipe(node) => text!("{node} loses its disk", node),
     }
 }
@@ -125,6 +130,8 @@ pub fn allowed(kinds: &[MoveKind]) -> String {
         MoveKind::Partition => text!("isolate a node"),
         MoveKind::Pause => text!("pause a node"),
         MoveKind::Clock => text!("change a node’s clock"),
+        MoveKind::Duplicate => text!("duplicate a message"),
+        MoveKind::Reboot => text!("reboot a node"),
         MoveKind::Wipe => text!("wipe a disk"),
     });
     text!("Allowed moves: {moves}", moves = joined(words, " · "))
