@@ -16,8 +16,17 @@ use std::{env, fs};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// Everything that the page is made of.
-const SOURCES: [&str; 8] =
-    ["src", "crates", "www", "lessons", "xtask", "index.html", "Cargo.toml", "Cargo.lock"];
+const SOURCES: [&str; 9] = [
+    "src",
+    "crates",
+    "www",
+    "lessons",
+    "xtask",
+    "index.html",
+    "Cargo.toml",
+    "Cargo.lock",
+    "package-lock.json",
+];
 /// Settings of this build that are not meant for the page's.
 const OWN: [&str; 5] = [
     "CARGO_BUILD_RUSTFLAGS",

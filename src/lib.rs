@@ -23,6 +23,7 @@
 //! | `ringscope-syntax`, `ringscope-scenario` | [`scenario`], [`lesson`] | the command language; lessons |
 //! | `ringscope-linearizability` | [`linearizability`] | the verdict on a history of concurrent operations |
 //! | `ringscope-lab` | [`lab`] | campaigns of seeded runs with faults, and their checks |
+//! | `ringscope-judge` | | Build: a student's program as a protocol, and the search for a run that breaks it |
 //! | `ringscope-js` | [`js`] | the JavaScript API |
 //! | `ringscope-page` | | the page without a browser |
 //! | `ringscope` | `cli` | the browser half of the page; the command line and DynamoDB's protocol over HTTP (native only) |
@@ -35,7 +36,7 @@
 //! |---|---|
 //! | a first visit | `for-students.md`, `for-lecturers.md`, `for-developers.md` |
 //! | applications and their tests | `endpoint.md`, `faults.md`, `dynamodb.md`, `javascript.md` |
-//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `homework.md` |
+//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `build.md`, `homework.md` |
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 

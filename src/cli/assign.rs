@@ -1,13 +1,12 @@
 //! `ringscope assign`: makes an assignment of lessons and challenges.
 
-use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use percent_encoding::percent_decode_str;
 
 use super::files::save;
 use super::reading::read_text;
-use super::serve::page;
+use super::serve::page::{self, Bundled, files_in};
 use crate::base::{Error, Result};
 use ringscope_page::course::Course;
 use ringscope_page::homework::{Assignment, Task, package};
@@ -55,9 +54,6 @@ pub fn run(options: &Options) -> Result<()> {
     Ok(())
 }
 
-/// The files that the page contains, by their paths.
-type Bundled = BTreeMap<String, String>;
-
 /// Returns the names of the tasks of a chapter, or else the argument itself.
 fn tasks_of(argument: &Path, bundled: Option<&Bundled>) -> Vec<PathBuf> {
     let of_chapter = || {
@@ -99,10 +95,4 @@ fn task(file: &Path, bundled: Option<&Bundled>) -> Result<Task> {
         }
     }
     Ok(task)
-}
-
-/// Reads the files of the page in one file: `xtask/src/hosts/single.rs`.
-fn files_in(page: &str) -> Option<Bundled> {
-    let (files, _) = page.split_once(r#"id="files">"#)?.1.split_once("</script>")?;
-    serde_json::from_str(files).ok()
 }

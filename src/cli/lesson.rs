@@ -1,4 +1,4 @@
-//! `ringscope lesson`: checks lessons and challenges, and runs their solutions.
+//! `ringscope lesson`: checks lessons, challenges and levels, and runs their solutions.
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -6,6 +6,7 @@ use std::process::ExitCode;
 use super::reading::{advice, read_text};
 use crate::lab::challenge::{File, review};
 use crate::lesson::{Lesson, rehearse};
+use ringscope_judge::LevelFile;
 use ringscope_page::lessons::slips;
 
 /// The number of runs against each fix of a challenge.
@@ -13,24 +14,27 @@ const RUNS: u64 = 20_000;
 
 #[derive(clap::Args)]
 pub struct Options {
-    /// Text files with lessons or challenges.
+    /// Text files with lessons, challenges or levels.
     #[arg(required = true)]
     files: Vec<PathBuf>,
     /// Also print the output of the solutions.
     #[arg(long)]
     trace: bool,
+    /// For levels: the page in one file, if the program does not contain it.
+    #[arg(long, value_name = "FILE")]
+    page: Option<PathBuf>,
 }
 
 /// Checks each file, and prints the results.
 pub fn lesson(options: &Options) -> ExitCode {
-    let checked: Vec<bool> = options.files.iter().map(|file| check(file, options.trace)).collect();
+    let checked: Vec<bool> = options.files.iter().map(|file| check(file, options)).collect();
     match checked.into_iter().all(|is_fine| is_fine) {
         true => ExitCode::SUCCESS,
         false => ExitCode::FAILURE,
     }
 }
 
-fn check(file: &Path, trace: bool) -> bool {
+fn check(file: &Path, options: &Options) -> bool {
     let name = file.display();
     let text = match read_text(file) {
         Ok(text) => text,
@@ -39,6 +43,9 @@ fn check(file: &Path, trace: bool) -> bool {
             return false;
         }
     };
+    if LevelFile::is_in(&text) {
+        return check_level(file, &text, options.page.as_deref());
+    }
     warn(file, &text);
     if File::is_in(&text) {
         return check_challenge(file, &text);
@@ -55,7 +62,7 @@ fn check(file: &Path, trace: bool) -> bool {
     };
     match rehearse(&lesson, lesson.solution.iter().map(String::as_str)) {
         Ok(rehearsal) => {
-            if trace {
+            if options.trace {
                 out!("{}", rehearsal.output);
             }
             outln!("{name}: {}", lesson.title);
@@ -91,4 +98,14 @@ fn check_challenge(file: &Path, text: &str) -> bool {
         is_right &= is_true;
     }
     is_right
+}
+
+fn check_level(file: &Path, text: &str, page: Option<&Path>) -> bool {
+    let name = file.display();
+    let level = LevelFile::parse(text);
+    let level = level.inspect_err(|all| all.iter().for_each(|it| eprintln!("{name}, {it}")));
+    level.is_ok_and(|level| {
+        outln!("{name}: {}", level.texts.title);
+        super::attack::review(text, &level, page).inspect_err(|it| notice!("{it}")).unwrap_or(false)
+    })
 }

@@ -6,6 +6,7 @@
 mod output;
 
 mod assign;
+mod attack;
 mod campaign;
 mod check;
 mod compare;
@@ -61,8 +62,9 @@ enum Command {
     Compare(compare::Options),
     Staleness(staleness::Options),
     Check(check::Options),
-    /// Check lessons, and run their solutions.
+    /// Check lessons, challenges and levels, and run their solutions.
     Lesson(lesson::Options),
+    Attack(attack::Options),
     Assign(assign::Options),
     Grade(grade::Options),
     Play(play::Play),
@@ -87,6 +89,7 @@ pub fn main() -> ExitCode {
         Command::Staleness(options) => exit(staleness::run(&options), 2),
         Command::Check(options) => check::run(&options),
         Command::Lesson(options) => lesson::lesson(&options),
+        Command::Attack(options) => exit(attack::run(&options), 2),
         Command::Assign(options) => exit(assign::run(&options), 1),
         Command::Grade(options) => exit(grade::run(&options), 1),
         Command::Play(options) => exit(play::run(&options), 1),

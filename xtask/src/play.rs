@@ -59,7 +59,8 @@ mod tests {
     #[test]
     fn other_builds_leave_the_served_files_alone() {
         let root = std::env::temp_dir().join(format!("ringscope-play-{}", std::process::id()));
-        let project = Project { cache: root.join("cache"), root };
+        let project =
+            Project { cache: root.join("cache"), packages: root.join("node_modules"), root };
         let play = |text: &str| {
             let build = |folder: &Path| Ok(fs::write(folder.join("index.html"), text)?);
             let (server, lock) = prepare(&project, 0, build).unwrap();

@@ -16,9 +16,12 @@ use std::process::{Command, ExitStatus, Stdio};
 pub const WASM_TARGET: &str = "wasm32-unknown-unknown";
 
 /// The repository and the user's cache folder.
+#[derive(Clone)]
 pub struct Project {
     pub root: PathBuf,
     pub cache: PathBuf,
+    /// The folder with npm's packages.
+    pub packages: PathBuf,
 }
 
 impl Project {
@@ -29,7 +32,8 @@ impl Project {
         let member = env::var_os("CARGO_MANIFEST_DIR")
             .context("CARGO_MANIFEST_DIR is not set: start this program with `cargo xtask`")?;
         let root = Path::new(&member).parent().context("xtask has no parent folder")?.to_owned();
-        Ok(Project { root, cache: cache_folder(|name| env::var_os(name))? })
+        let packages = root.join("node_modules");
+        Ok(Project { root, packages, cache: cache_folder(|name| env::var_os(name))? })
     }
 
     /// The folder that `cargo install --root` fills.
@@ -59,7 +63,7 @@ impl Project {
 
     /// Returns a command that runs in the repository and prefers our tools to the system's.
     pub fn command(&self, program: impl AsRef<OsStr>) -> Command {
-        let ours = [self.tools().join("bin"), self.at("node_modules/.bin")];
+        let ours = [self.tools().join("bin"), self.packages.join(".bin")];
         let inherited = env::var_os("PATH").unwrap_or_default();
         let path = env::join_paths(ours.into_iter().chain(env::split_paths(&inherited)));
         // `Command` looks only for `npm.exe`, not for `npm.cmd`.
@@ -71,6 +75,13 @@ impl Project {
         if let Ok(path) = path {
             command.env("PATH", path);
         }
+        command
+    }
+
+    /// Returns such a command for the bundler, which finds the packages outside the repository too.
+    pub fn esbuild(&self) -> Command {
+        let mut command = self.command("esbuild");
+        command.env("NODE_PATH", &self.packages);
         command
     }
 

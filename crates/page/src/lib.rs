@@ -17,6 +17,7 @@
 //! | [`course`] | the place Learn: its chapters, and what the reader has finished |
 //! | [`lessons`] | also in Learn: a lesson, and the reader's progress in it |
 //! | [`challenges`] | also in Learn: the turns of a challenge, and the stars |
+//! | [`build`] | also in Learn: a student's own node, and the run that breaks it |
 //! | [`homework`] | also in Learn: assignments, submissions and grades |
 //! | [`data`] | the place Data: requests to tables, SDK code, backups |
 //! | [`cluster`] | the place Cluster: faults, hints, suspicions, changes of ownership |
@@ -41,9 +42,10 @@
 //!
 //! [`shell`] is above the features: it lists the places, and assembles the view.
 //!
-//! This crate serves `src/ui` and two subcommands, and changes with them. Must not depend on: the browser.
+//! This crate serves `src/ui` and some subcommands, and changes with them. Must not depend on: the browser.
 
 pub mod address;
+pub mod build;
 pub mod challenges;
 pub mod cluster;
 mod compat;

@@ -3,6 +3,7 @@
 //! It is the page in one file. An installed program contains it (`build.rs`). Otherwise it is read
 //! from the file that `--page` names, or from `ringscope.html` beside the program.
 
+use std::collections::BTreeMap;
 use std::path::{Path, PathBuf};
 
 use super::clusters::Scope;
@@ -54,6 +55,19 @@ pub fn find(chosen: Option<&Path>) -> Result<Option<String>> {
         )));
     }
     Ok(Some(text))
+}
+
+/// The text files that the page contains, by their paths.
+pub type Bundled = BTreeMap<String, String>;
+
+/// Reads the files of the page: `xtask/src/hosts/single.rs`.
+pub fn files_in(page: &str) -> Option<Bundled> {
+    serde_json::from_str(element_in(page, "files")?).ok()
+}
+
+/// Returns the text of a script element, such as a module of WebAssembly in base64.
+pub fn element_in<'a>(page: &'a str, id: &str) -> Option<&'a str> {
+    Some(page.split_once(&format!("id=\"{id}\">"))?.1.split_once("</script>")?.0)
 }
 
 /// Returns the page for the cluster of a region or an access key.

@@ -59,9 +59,6 @@ pub fn files(folder: &Path) -> Result<Vec<PathBuf>> {
     Ok(found)
 }
 
-/// Folder of the AWS SDK and its licences. The page fetches them only when a reader runs code.
-const SDK: &str = "sdk/";
-
 /// Returns the page's files, with their names relative to the page and their contents. The
 /// JavaScript API and the preview are not part of the page.
 fn files_of_page(folder: &Path) -> Result<Vec<(String, Vec<u8>)>> {

@@ -3,10 +3,10 @@
 //!
 //! It is made from the built page. Style sheets and scripts become inline. The engine and its parts
 //! are compressed with gzip and encoded in base64. Other files that the page fetches while it runs
-//! (sample data, lessons, the essay) are included as text. `www/single.js` answers the page's requests for all
+//! (sample data, lessons, the essay, the AWS SDK, the judge) are included as text. `www/single.js` answers the page's requests for all
 //! of them.
 
-use super::{SDK, files_of_page, markup, read, read_text, write};
+use super::{files_of_page, markup, read, read_text, write};
 use crate::compress::fast_gzip;
 use anyhow::{Context, Result, ensure};
 use base64::Engine;
@@ -52,7 +52,7 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
     let around = ["page/before", "page/after"].map(String::from).into_iter().zip(around);
     let mut texts: Map<_, _> = around.map(|(name, text)| (name, Value::from(text))).collect();
     let files = files_of_page(folder)?;
-    for (name, bytes) in files.iter().filter(|(name, _)| !name.starts_with(SDK)) {
+    for (name, bytes) in &files {
         if name.ends_with(".wasm") {
             let stem = name.strip_suffix("_bg.wasm");
             if let Some(stem) = stem {
@@ -66,7 +66,7 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
                 None => fast_gzip(bytes)?,
             };
             packed += &element(&attributes, &BASE64_STANDARD.encode(bytes));
-        } else if name.contains('/') && !name.ends_with("README.md") || is_for_figures(name) {
+        } else if name.contains('/') && !name.ends_with("README.md") || is_loaded_later(name) {
             let text = str::from_utf8(bytes).with_context(|| format!("{name} is not text"))?;
             texts.insert(name.clone(), Value::from(text));
         }
@@ -97,8 +97,8 @@ fn local_name<'a>(glue: &'a str, exported: &str) -> Option<&'a str> {
     glue.rsplit_once(&format!(" as {exported}"))?.0.rsplit([' ', ',', '{']).next()
 }
 
-fn is_for_figures(name: &str) -> bool {
-    name == "ring-figure.js" || name.starts_with("embedded-")
+fn is_loaded_later(name: &str) -> bool {
+    name == "ring-figure.js" || name.starts_with("embedded-") || name.starts_with("editor.")
 }
 
 /// Returns a script element. `</script` in its text is escaped, because it would end the element.

@@ -134,8 +134,10 @@ fn lesson_paths(lessons: &Path) -> Result<BTreeMap<String, Vec<String>>> {
         let language = index.parent().and_then(Path::to_str).filter(|name| !name.is_empty());
         let text = read_text(&lessons.join(index))?;
         let listed = text.lines().filter_map(|line| Some(line.split_once('\t')?.0.to_owned()));
-        let lessons =
-            listed.filter(|path| path.ends_with(".md") && !path.starts_with("challenges/"));
+        let lessons = listed.filter(|path| {
+            path.ends_with(".md")
+                && !["challenges/", "levels/"].iter().any(|it| path.starts_with(it))
+        });
         paths.insert(language.unwrap_or("en").to_owned(), lessons.collect());
     }
     Ok(paths)
@@ -143,7 +145,7 @@ fn lesson_paths(lessons: &Path) -> Result<BTreeMap<String, Vec<String>>> {
 
 /// Writes a compressed copy of a wasm file, and returns its size. Many hosts do not compress wasm, or not
 /// well, so the page unpacks this copy itself.
-fn write_packed(folder: &Path, name: &str, pack: Pack) -> Result<usize> {
+pub fn write_packed(folder: &Path, name: &str, pack: Pack) -> Result<usize> {
     let packed = pack(&read(&folder.join(name))?)?;
     fs::write(folder.join(format!("{name}.xz")), &packed)
         .with_context(|| format!("compressing {name}"))?;
@@ -232,7 +234,7 @@ impl Engine {
 
 /// Bundles a style sheet or script.
 pub fn bundled(project: &Project, how: Build, source: &str) -> Result<String> {
-    let mut esbuild = project.command("esbuild");
+    let mut esbuild = project.esbuild();
     esbuild.args([source, "--bundle", "--format=esm", "--charset=utf8", "--log-level=warning"]);
     esbuild.arg("--external:./engine.js");
     if how == Build::Release {

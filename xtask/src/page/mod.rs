@@ -4,6 +4,7 @@
 //!   cargo ──▶ parts, wasm-bindgen, Binaryen ──▶ engine   ┐
 //!   index.html, www ──▶ esbuild ──▶ assets               ├──▶ dist
 //!   AWS's SDK, code editor ──▶ esbuild ──▶ sdk, editor   │
+//!   crates/judge, QuickJS ──▶ judge                      │
 //!   service worker, the page in one file ──▶ hosts       ┘
 //! ```
 //!
@@ -12,6 +13,7 @@
 mod assets;
 mod groups;
 mod imports;
+mod judge;
 mod parts;
 mod sdk;
 mod translation;
@@ -39,10 +41,11 @@ const MESSAGES: &str = "--message-format=json-render-diagnostics";
 
 /// Cargo's options for code in wasm32. The packages and the test decide the features of the
 /// dependencies, so page, JavaScript API and test all name them, and share one build of those.
-pub const IN_WASM: [&str; 5] = [
+pub const IN_WASM: [&str; 6] = [
     "--target=wasm32-unknown-unknown",
     "--package=ringscope",
     "--package=ringscope-js",
+    "--package=ringscope-judge",
     "--package=ringscope-scenario",
     "--test=determinism",
 ];
@@ -98,10 +101,20 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
-            optimise(project, folder, Goal::Small)?;
+            let apart = project.at("target/judge");
+            // Each of the two keeps one core busy.
+            thread::scope(|scope| {
+                let judge = scope.spawn(|| judge::compile_small(project, &apart));
+                optimise(project, folder, Goal::Small)?;
+                judge.join().map_err(|_| anyhow!("building the judge panicked"))?
+            })?;
+            copy(&apart, &folder.join(judge::COMPILED))?;
             groups::join(folder, &pieces)?;
         }
-        Build::Quick => build_quickly(project, "ringscope", folder)?,
+        Build::Quick => {
+            build_quickly(project, "ringscope", folder)?;
+            build_quickly(project, judge::PROGRAM, &folder.join(judge::COMPILED))?;
+        }
     }
     write_around(project, how, folder)
 }
@@ -110,16 +123,25 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
     let pack = (how == Build::Release).then_some(xz as assets::Pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
-    write_editor(project, folder)?;
-    sdk::write_into(project, &folder.join("sdk"))?;
+    write_from_packages(project, how, folder)?;
     hosts::finish(project, folder)
 }
 
-/// Builds the page for programs that contain it, with no tool but cargo. Only the page in one file
-/// is complete: the other files have neither the code editor nor the AWS SDK beside them.
-pub fn build_included(project: &Project, folder: &Path) -> Result<()> {
+/// Writes the files that contain npm's packages.
+fn write_from_packages(project: &Project, how: Build, folder: &Path) -> Result<()> {
+    write_editor(project, folder)?;
+    sdk::write_into(project, &folder.join("sdk"))?;
+    judge::write_into(project, how == Build::Release, folder)
+}
+
+/// Builds the page for programs that contain it. Without npm's packages, this needs no tool but cargo.
+pub fn build_included(project: &Project, has_packages: bool, folder: &Path) -> Result<()> {
     build_module(project, ["--profile=quick", "--package=ringscope", "--bin=ringscope"], folder)?;
     assets::write_page(project, folder, None, |source| assets::joined(&project.at(source)))?;
+    if has_packages {
+        judge::compile(project, &["--profile=quick"], &folder.join(judge::COMPILED))?;
+        write_from_packages(project, Build::Quick, folder)?;
+    }
     hosts::finish(project, folder)
 }
 
@@ -225,8 +247,8 @@ const ENGINE_PAGE: &str = r#"<!doctype html>
 
 /// Bundles the script and the style sheet of the code editor.
 fn write_editor(project: &Project, folder: &Path) -> Result<()> {
-    let licence = read_text(&project.at("node_modules/prism-code-editor/LICENSE"))?;
-    let mut esbuild = project.command("esbuild");
+    let licence = read_text(&project.packages.join("prism-code-editor/LICENSE"))?;
+    let mut esbuild = project.esbuild();
     esbuild.args(["www/editor/editor.js", "www/editor/editor.css"]).args(STANDALONE);
     esbuild.arg(format!("--outdir={}", folder.display()));
     prepare(&mut esbuild).context("esbuild failed on the code editor")?;
@@ -241,6 +263,8 @@ enum Goal {
     Small,
     /// For the JavaScript API, whose speed matters more than its size.
     Fast,
+    /// The same for the judge. Each goal keeps the results of its last build.
+    Judge,
 }
 
 /// Optimises all of the engine's wasm files in place.

@@ -56,7 +56,7 @@ pub fn build_engine(project: &Project, folder: &Path) -> Result<Vec<Piece>> {
     }
     write_main(&pieces, folder)?;
     write(&pieces.join(LOADER), &(loader + &read_text(&project.at("www/part.js"))?))?;
-    let mut join = project.command("esbuild");
+    let mut join = project.esbuild();
     join.arg(pieces.join(format!("{ENGINE}.js"))).args(["--bundle", "--format=esm", "--minify"]);
     join.args(["--charset=utf8", "--log-level=warning"]);
     // wasm-bindgen lists the loader once for each function that it imports from there.

@@ -19,7 +19,7 @@ pub fn write_into(project: &Project, folder: &Path) -> Result<()> {
     // esbuild's list of the files in the bundle; not published.
     let contents = folder.join("contents.json");
     let option = |name: &str, file: &Path| format!("--{name}={}", file.display());
-    let mut esbuild = project.command("esbuild");
+    let mut esbuild = project.esbuild();
     esbuild.arg("www/sdk/code.js").args(super::STANDALONE);
     esbuild.arg(option("outfile", &folder.join("code.js"))).arg(option("metafile", &contents));
     prepare(&mut esbuild).context("esbuild failed on the AWS SDK")?;

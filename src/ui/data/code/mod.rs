@@ -24,7 +24,7 @@ use crate::browser::widgets::hooks::use_flag;
 use crate::browser::widgets::{PanelProps, draft};
 use drafts::Drafts;
 use ringscope_page::text;
-use run::{CodeRun, Denied, OutputLine, Run, Runs};
+use run::{CodeRun, OutputLine, Run, Runs};
 
 const EDITOR: &str = "code-text";
 
@@ -118,17 +118,7 @@ fn programs(drafts: &Rc<RefCell<Drafts>>) -> Html {
 
 fn state(state: &CodeRun, stands: bool) -> Html {
     let class = if matches!(state, CodeRun::Denied(_)) { "problem" } else { "hint" };
-    // There is a full version beside the single file if a host serves it under its own name.
-    let address = platform::page_address();
-    let beside = address.starts_with("http") && !address.ends_with('/');
-    html! {
-        <p id="code-state" role="status" {class}>
-            { state.words(stands) }
-            if *state == CodeRun::Denied(Denied::OneFile) && beside {
-                { " " }<a href="./#panel=code">{ text!("Open the full version") }</a>
-            }
-        </p>
-    }
+    html! { <p id="code-state" role="status" {class}>{ state.words(stands) }</p> }
 }
 
 /// Shows the output of the code, oldest first, and scrolls to the newest line.

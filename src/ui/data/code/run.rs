@@ -34,8 +34,8 @@ pub enum CodeRun {
 /// Why the page cannot run code.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Denied {
-    /// The single-file version of the page does not contain the SDK.
-    OneFile,
+    /// The program with this page was installed without npm.
+    NotBuilt,
     /// The SDK could not be loaded.
     Away,
     /// The content security policy of the page's host forbids the worker.
@@ -125,10 +125,8 @@ impl Runs {
         if let Some(sdk) = self.run.borrow().sdk.clone() {
             return Ok(sdk);
         }
-        if platform::is_one_file() {
-            return Err(Denied::OneFile);
-        }
-        let sdk: Rc<str> = platform::fetch_text(SDK).await.map_err(|_| Denied::Away)?.into();
+        let denied = if platform::is_one_file() { Denied::NotBuilt } else { Denied::Away };
+        let sdk: Rc<str> = platform::fetch_text(SDK).await.map_err(|_| denied)?.into();
         self.run.borrow_mut().sdk = Some(Rc::clone(&sdk));
         Ok(sdk)
     }
@@ -220,10 +218,7 @@ impl CodeRun {
             Self::Ended => text!("Finished."),
             Self::Stopped => text!("Stopped."),
             Self::Failed => text!("Failed. See the error in the output."),
-            Self::Denied(Denied::OneFile) => text!(
-                "This single-file version does not include the AWS SDK. To run code, use the full \
-                 version of Ringscope."
-            ),
+            Self::Denied(Denied::NotBuilt) => code::without_packages(),
             Self::Denied(Denied::Away) => text!(
                 "Could not load the AWS SDK (sdk/code.js). Check your connection, then run the \
                  code again."

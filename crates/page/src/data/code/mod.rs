@@ -14,10 +14,18 @@
 //!
 //! Must not depend on: web workers, DOM elements.
 
-use crate::later;
+use crate::{later, text};
 
 /// The file with the SDK, relative to the page.
 pub const SDK: &str = "sdk/code.js";
+
+/// Says how to get the SDK and the interpreter, in a page that was built without them.
+pub fn without_packages() -> &'static str {
+    text!(
+        "This Ringscope was installed without npm, so it cannot run code. Install Node with npm, and \
+         then Ringscope again. Or use the file ringscope.html of a release."
+    )
+}
 
 /// A worker that only checks the syntax of the reader's code, for browsers that do not say what is
 /// wrong with a worker's script. It receives the code as a message and replies in the format of

@@ -1,0 +1,69 @@
+//! A program's values and messages, as short text in the style of JavaScript.
+
+use crate::drawing::labels::shortened;
+use ringscope_judge::program::Call;
+
+const LONGEST: usize = 160;
+
+/// Writes JSON without the quotes around plain names, and with three decimals of a long fraction.
+pub fn value(json: Option<&str>) -> String {
+    let Some(json) = json else { return "undefined".to_owned() };
+    let (mut text, mut tokens) = (String::new(), tokens(json).take(LONGEST + 1).peekable());
+    while let Some(token) = tokens.next() {
+        let inner = token.trim_matches('"');
+        let is_name =
+            !inner.is_empty() && inner.chars().all(|it| it.is_alphanumeric() || it == '_');
+        let fraction =
+            token.find('.').filter(|at| token.len() > at + 7 && !token.contains(['"', 'e']));
+        match (token, fraction) {
+            ("," | ":", _) => text.extend([token, " "]),
+            (_, Some(point)) => text.extend([&token[..token.floor_char_boundary(point + 4)], "…"]),
+            _ if is_name && tokens.peek() == Some(&":") => text += inner,
+            _ => text += token,
+        }
+    }
+    shortened(&text, LONGEST)
+}
+
+pub fn call(Call { name, args }: &Call) -> String {
+    let given = args.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
+    let args: Vec<String> = args[..given].iter().map(|it| value(it.as_deref())).collect();
+    format!("{}({})", shortened(name, 40), shortened(&args.join(", "), LONGEST))
+}
+
+/// Divides JSON without spaces into strings, signs, and the words between them.
+pub(super) fn tokens(mut json: &str) -> impl Iterator<Item = &str> {
+    const SIGNS: [char; 6] = ['{', '}', '[', ']', ',', ':'];
+    std::iter::from_fn(move || {
+        let length = if json.chars().next()? == '"' {
+            let mut is_escaped = true;
+            let ends = |it| {
+                let was_escaped = is_escaped;
+                is_escaped = !was_escaped && it == '\\';
+                !was_escaped && it == '"'
+            };
+            json.find(ends).map(|at| at + 1)
+        } else {
+            json.find(SIGNS).map(|at| at.max(1))
+        };
+        let token;
+        (token, json) = json.split_at(length.unwrap_or(json.len()));
+        Some(token)
+    })
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn strings_keep_their_signs_and_digits() {
+        let json = r#"{"a b":"x\":,0.123456789","id":[0.123456789,1.5,1.234567891e-7]}"#;
+        assert_eq!(
+            value(Some(json)),
+            r#"{"a b": "x\":,0.123456789", id: [0.123…, 1.5, 1.234567891e-7]}"#
+        );
+        let args = vec![None, Some("null".to_owned()), None];
+        assert_eq!(call(&Call { name: "f".to_owned(), args }), "f(undefined, null)");
+    }
+}

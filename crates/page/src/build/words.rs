@@ -1,0 +1,234 @@
+//! A verdict in words: what is broken, and what the likely mistake is.
+
+use super::values::value;
+use crate::drawing::labels::shortened;
+use crate::text;
+use crate::text::counts::{all, grouped};
+use ringscope_judge::program::{Advice, Content, Line, Remark, Stop};
+use ringscope_judge::replay::{Event, Message};
+use ringscope_judge::{Breach, Level, Operation, Replay, Response, Verdict, siblings};
+
+const MOST_ADVICE: usize = 3;
+
+/// Returns a verdict's title and its details.
+pub fn verdict(verdict: &Verdict, level: &Level, code: &str) -> [String; 2] {
+    match verdict {
+        Verdict::Passed { runs } => [
+            text!("Your code survived {count} attacks", count = grouped(*runs as usize)),
+            text!("That is strong evidence, but no proof.").to_owned(),
+        ],
+        Verdict::Run(replay) => run(replay, level),
+        Verdict::SyntaxError { message, line } => {
+            [text!("Syntax error in line {line}", line), syntax_error(message, *line, code)]
+        }
+        Verdict::Undecided => [
+            text!("Undecided").to_owned(),
+            text!("The attack took too long. Look for a loop or a timer that does much work.")
+                .to_owned(),
+        ],
+    }
+}
+
+pub fn run(replay: &Replay, level: &Level) -> [String; 2] {
+    let Some(found) = &replay.breach else {
+        let detail = text!("An attack tries thousands of other runs.");
+        return [text!("This run keeps all promises"), detail].map(str::to_owned);
+    };
+    let title = match replay.moves {
+        0 => text!("Broken without a fault").to_owned(),
+        1 => text!("Broken in 1 move").to_owned(),
+        count => text!("Broken in {count} moves", count),
+    };
+    [title, breach(found, &replay.operations, level)]
+}
+
+/// Returns what a get has read; of siblings, only the values.
+pub fn read_by(get: &Operation, level: &Level) -> String {
+    match siblings(get.value()).filter(|_| level.has_siblings()) {
+        Some((values, _)) => value(Some(&format!("[{}]", values.join(",")))),
+        None => value(get.value()),
+    }
+}
+
+fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
+    let client = |at: usize| &level.clients[operations[at].request.client];
+    let read = |at: usize| read_by(&operations[at], level);
+    let written =
+        |at: usize| operations[at].request.value.map(|it| format!("\"{}\"", level.values[it]));
+    let put_of = |at: usize| written(at).unwrap_or_default();
+    match *breach {
+        Breach::Unavailable { request } => unavailable(&operations[request], client(request)),
+        Breach::Invented { get } => text!(
+            "{client} read {read}, but no client has put that under this key.",
+            client = client(get),
+            read = read(get)
+        ),
+        Breach::Stale { get, write: put } | Breach::Lost { get, put } => {
+            let (client, read) = (client(get), read(get));
+            match written(put) {
+                Some(value) => {
+                    text!("{client} read {read} after {value} was saved.", client, read, value)
+                }
+                None => text!("{client} read {read} after it was removed.", client, read),
+            }
+        }
+        Breach::Disagreement { get, other } => text!(
+            "One get returned {first} and another one {second}, although all puts had ended.",
+            first = read(other),
+            second = read(get)
+        ),
+        Breach::Reordered { get, other } => text!(
+            "A get returned {first}, and a later one went back to {second}.",
+            first = read(other),
+            second = read(get)
+        ),
+        Breach::Malformed { get } => text!(
+            "get returned {read}. In this level, it must return { values: […], context }.",
+            read = read(get)
+        ),
+        Breach::Unreplaced { get, old, new } => text!(
+            "{client} read {old} beside {new}, which had replaced it.",
+            client = client(get),
+            old = put_of(old),
+            new = put_of(new)
+        ),
+        Breach::TooManyCopies { put, ref nodes } => {
+            text!(
+                "{value} was written to the disks of {nodes}.",
+                value = put_of(put),
+                nodes = all(nodes)
+            )
+        }
+        Breach::TooFewCopies { put, ref nodes } if nodes.is_empty() => {
+            text!("{value} was saved, but is on no disk.", value = put_of(put))
+        }
+        Breach::TooFewCopies { put, ref nodes } => {
+            text!(
+                "{value} was saved, but is only on {nodes}.",
+                value = put_of(put),
+                nodes = all(nodes)
+            )
+        }
+        Breach::Stopped { node, ref stop, .. } => {
+            text!("{node} has stopped. {why}", node, why = stopped(stop))
+        }
+    }
+}
+
+fn unavailable(operation: &Operation, client: &str) -> String {
+    let verb = operation.request.verb.name();
+    let failure = match operation.response {
+        Response::None => text!("{client}’s {verb} got no answer within a second.", client, verb),
+        _ => text!("{client}’s {verb} failed.", client, verb),
+    };
+    let trouble = match operation.troubled[..] {
+        [] => text!("No node was troubled.").to_owned(),
+        [node] => text!("Only {node} was troubled.", node),
+        ref nodes => text!("Only {nodes} were troubled.", nodes = all(nodes)),
+    };
+    format!("{failure} {trouble}")
+}
+
+fn stopped(stop: &Stop) -> String {
+    let words = match stop {
+        Stop::Syntax(error) | Stop::Threw(error) => return error.clone(),
+        Stop::Steps => text!("It took a million steps without waiting. Is there an endless loop?"),
+        Stop::Memory => text!("It needed more than 12 MB of memory."),
+        Stop::Recursion => {
+            text!("Its calls are nested too deeply. Does a function call itself without end?")
+        }
+        Stop::Waits => text!(
+            "It waited for more than 200 asks and sleeps at once. Do its asks cause new ones without end?"
+        ),
+        Stop::Flood => text!(
+            "It made more than 20,000 messages, writes, sleeps and logs, or more than 8 MB of them."
+        ),
+        Stop::Size => text!("A message, a value on its disk or a log had more than 100 kB."),
+    };
+    words.to_owned()
+}
+
+fn syntax_error(message: &str, line: Line, code: &str) -> String {
+    let text = code.lines().nth((line as usize).saturating_sub(1)).unwrap_or_default();
+    let has = |word| text.split(|it: char| !it.is_alphanumeric()).any(|it| it == word);
+    let is_open =
+        |[open, close]: [char; 2]| code.matches(open).count() != code.matches(close).count();
+    let advice = if has("import") || has("export") {
+        text!("A program is a plain script: write its functions without import and export.")
+    } else if text.contains(['“', '”', '„', '‘', '’']) {
+        text!("Replace the curly quotes by straight ones.")
+    } else if [['{', '}'], ['(', ')'], ['[', ']']].into_iter().any(is_open) {
+        text!("A bracket has no partner, here or further up.")
+    } else if has("await") {
+        text!("await works only inside a function that begins with async.")
+    } else {
+        text!("Check this line, and the end of the one before it.")
+    };
+    format!("{advice} ({message})")
+}
+
+/// Returns the likely mistakes in a broken run, each once, with its line.
+pub fn advice(replay: &Replay) -> Vec<(Line, String)> {
+    let mut all: Vec<(Line, String)> = Vec::new();
+    if let Some(Breach::Stopped { line: line @ 1.., .. }) = replay.breach {
+        all.push((line, text!("The program stopped here.").to_owned()));
+    }
+    for (_, event) in replay.events.iter().filter(|_| replay.breach.is_some()) {
+        let (line, words) = match event {
+            Event::Remark(_, Remark::Advised(advice), line) => (*line, advised(advice)),
+            Event::Remark(_, Remark::Uncaught(error), line) => (*line, exception(error)),
+            Event::Sent(message) => match &replay.messages[*message] {
+                // JavaScript's own errors have a name. The program may throw others on purpose.
+                Message { content: Content::Return(_, Err(error)), line, .. }
+                    if error.contains("Error: ") =>
+                {
+                    (*line, exception(error))
+                }
+                _ => continue,
+            },
+            _ => continue,
+        };
+        if all.len() < MOST_ADVICE && all.iter().all(|(_, other)| *other != words) {
+            all.push((line, words));
+        }
+    }
+    all
+}
+
+fn exception(error: &str) -> String {
+    if error.contains("call stack size") {
+        stopped(&Stop::Recursion)
+    } else {
+        shortened(error, 200)
+    }
+}
+
+fn advised(advice: &Advice) -> String {
+    match advice {
+        Advice::UnknownFunction(name) => text!(
+            "There is no function {name}. Check the spelling, and define it outside of all other functions.",
+            name = shortened(name, 40)
+        ),
+        Advice::UnknownNode(name) => {
+            text!("ask needs the name of one node, but got {name}.", name = shortened(name, 40))
+        }
+        Advice::PromiseAsValue => {
+            text!("A promise is used in the place of its result. Is an await missing?").to_owned()
+        }
+        Advice::NotAwaited(name) => {
+            text!(
+                "The request ends without waiting for {name}. Is an await missing?",
+                name = shortened(name, 40)
+            )
+        }
+    }
+}
+
+/// Defines a word of the promises.
+pub fn troubled() -> &'static str {
+    text!(
+        "A node is troubled during a request if it is down or isolated, or if one of its messages is dropped. \
+         A drop does not trouble the node that the client asks. While that node is untroubled, a request has \
+         one second to succeed."
+    )
+}

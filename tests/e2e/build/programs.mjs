@@ -1,0 +1,59 @@
+// Programs for the levels of Build, and the command that attacks them.
+
+import assert from "node:assert/strict";
+import { execFile } from "node:child_process";
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { join } from "node:path";
+import { fromXtask } from "../support.mjs";
+import { RIGHT, WRONG } from "./edits.mjs";
+
+export const LEVELS = ["disk", "ring", "copies", "versions", "clocks", "repair", "remove", "wipe", "carts", "hints"];
+
+export const levelText = (level) => readFileSync(new URL(`../../../lessons/levels/build-${level}.md`, import.meta.url), "utf8");
+const block = (level, kind) => levelText(level).split(`\`\`\`js ${kind}\n`)[1].split("```")[0];
+export const solution = (level) => block(level, "solution");
+export const start = (level) => block(level, "start");
+
+function edited([name, edits]) {
+  const [level] = name.split("/");
+  const apply = (code, [old, text]) => {
+    assert.ok(code.includes(old), `the solution for ${name} has no ${old}`);
+    return code.replace(old, () => text);
+  };
+  return { name, level, code: edits.reduce(apply, solution(level)) };
+}
+
+const ofLevels = (code) => LEVELS.map((level) => ({ name: `${level}/${code.name}`, level, code: code(level) }));
+export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited)];
+export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
+
+/** The same mistakes in programs that have other names, and another order of replicas or an extra round. */
+export const REWRITINGS = {
+  reversed: (code) => renamed(code).replaceAll("replicas(key).map", "replicas(key).reverse().map").replaceAll("sleep(500)", "sleep(730)"),
+  longer: (code) => `${renamed(code).replace(/async function put.*\n/, '$&  await majority("ping", key);\n')}function ping() {}\n`,
+};
+
+function renamed(code) {
+  const names = { store: "keep", load: "fetchCopy", quorum: "majority", version: "stamp", newest: "latest" };
+  return code.replace(/\b(store|load|quorum|version|newest)\b/g, (name) => names[name]);
+}
+
+/** Runs the program in a new folder with these files. */
+export async function ringscope(args, files = {}, env = process.env) {
+  const cwd = mkdtempSync(join(tmpdir(), "ringscope-build-"));
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(cwd, name), text);
+  const page = ["--page", join(fromXtask("RINGSCOPE_DIST"), "ringscope.html")];
+  const result = await new Promise((resolve) => {
+    const all = args.includes("--page") ? args : [...args, ...page];
+    execFile(fromXtask("RINGSCOPE"), all, { cwd, env, maxBuffer: 1 << 26 }, (error, out, err) => resolve({ status: error?.code ?? 0, out, err }));
+  });
+  rmSync(cwd, { recursive: true });
+  return result;
+}
+
+/** Returns the verdict as JSON, with the exit status. */
+export async function attack({ level, code }, ...options) {
+  const { status, out } = await ringscope(["attack", "node.js", "--level", level, "--json", ...options], { "node.js": code });
+  return { status, ...JSON.parse(out) };
+}

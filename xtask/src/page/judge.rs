@@ -1,0 +1,57 @@
+//! Builds the judge of Build, which a worker of the page and Node both run.
+//!
+//! | file | contents |
+//! |---|---|
+//! | `judge.wasm` | `crates/judge`, with its own copy of the engine: it needs none of the page's parts |
+//! | `quickjs.wasm` | the interpreter, from npm |
+//! | `judge/worker.js`, `judge/terminal.js` | the scripts of `www/judge` |
+
+use super::assets::write_packed;
+use super::{ENGINE, Goal, MESSAGES, NAMES, STANDALONE, bind, optimise, run_cargo};
+use crate::compress::xz;
+use crate::hosts::{read_text, write};
+use crate::project::{Project, WASM_TARGET, copy, prepare};
+use anyhow::{Context, Result};
+use std::fs;
+use std::path::Path;
+use wasm_bindgen_cli_support::Bindgen;
+
+pub const PROGRAM: &str = "ringscope-judge";
+/// Holds the compiled module until [`write_into`] has taken it.
+pub const COMPILED: &str = "compiled-judge";
+const MODULES: [&str; 2] = ["judge.wasm", "quickjs.wasm"];
+
+/// Compiles the module. With the page's package and `options`, it reuses the page's build of the engine.
+pub fn compile(project: &Project, options: &[&str], folder: &Path) -> Result<()> {
+    let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET, NAMES]);
+    cargo.args(["--package=ringscope", "--package", PROGRAM, "--bin", PROGRAM]).args(options);
+    bind(&mut Bindgen::new(), &run_cargo(&mut cargo, PROGRAM)?, folder)
+}
+
+pub fn compile_small(project: &Project, folder: &Path) -> Result<()> {
+    compile(project, &["--profile=page", "--features=ringscope/parts"], folder)?;
+    optimise(project, folder, Goal::Judge)
+}
+
+pub fn write_into(project: &Project, is_packed: bool, folder: &Path) -> Result<()> {
+    let (compiled, scripts) = (folder.join(COMPILED), folder.join("judge"));
+    let quickjs = project.packages.join("quickjs-wasi");
+    let modules = [compiled.join(format!("{ENGINE}_bg.wasm")), quickjs.join("quickjs.wasm")];
+    for (from, name) in modules.iter().zip(MODULES) {
+        copy(from, &folder.join(name))?;
+        is_packed.then(|| write_packed(folder, name, xz)).transpose()?;
+    }
+    let mut esbuild = project.esbuild();
+    esbuild.args(["www/judge/worker.js", "www/judge/terminal.js"]).args(STANDALONE);
+    let bindings = compiled.join(format!("{ENGINE}.js"));
+    esbuild.arg(format!("--alias:judge-bindings={}", bindings.display()));
+    esbuild.args(["--external:node:*", "--log-override:empty-import-meta=silent"]);
+    prepare(esbuild.arg(format!("--outdir={}", scripts.display())))
+        .context("esbuild failed on the judge")?;
+    copy(&project.at("www/judge/build.d.ts"), &scripts.join("build.d.ts"))?;
+    let licence = read_text(&quickjs.join("LICENSE"))?;
+    let credit = "quickjs.wasm is from the package quickjs-wasi. It contains QuickJS-NG (MIT) by \
+                  Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé.";
+    write(&scripts.join("LICENCES.txt"), &format!("{credit}\n\n{licence}"))?;
+    fs::remove_dir_all(&compiled).with_context(|| format!("removing {compiled:?}"))
+}
