@@ -63,12 +63,19 @@ const EXEMPT_TESTS = [
   "tests/packages/site.mjs",
 ];
 
+const BUILD_API = ["ask", "atLeast", "disk", "me", "nodes", "now", "replicas", "ring", "sleep"];
+
 export default [
   { ignores: [...types.exclude.filter((path) => path !== "tests"), ...EXEMPT_TESTS] },
   js.configs.recommended,
   { files: ["www/**", "src/**", "crates/**"], languageOptions: { globals: globals.browser } },
   { files: ["xtask/**"], languageOptions: { globals: globals.nodeBuiltin } },
   { files: ["packages/npm/**", "src/cli/shake/hooks/**"], languageOptions: { globals: globals.node } },
+  // Programs for Build are scripts with its API.
+  {
+    files: ["tests/e2e/build/styles/**"],
+    languageOptions: { sourceType: "script", globals: Object.fromEntries(BUILD_API.map((name) => [name, "readonly"])) },
+  },
   // Tests run in Node, and pass callbacks to a browser.
   { files: ["tests/**"], languageOptions: { globals: { ...globals.nodeBuiltin, ...globals.browser } } },
 ];

@@ -11,7 +11,7 @@
  *
  * Attributes, all optional. Changing one reloads the cluster:
  *
- *   scenario chapter lesson challenge assignment seed nodes n r w show hide view theme motion lang autoplay speed projector
+ *   scenario chapter lesson challenge build assignment seed nodes n r w show hide view theme motion lang autoplay speed projector
  *              the same as the page's query parameters. A relative address names a file beside the host
  *              page, or else one beside this script
  *   data-autoplay   the same as `autoplay`, whose value minifiers remove
@@ -49,7 +49,7 @@
   // A bundle has no such script element. There, api/element-page.js names the page.
   const PAGE = globalThis[Symbol.for("ringscope.page")] ?? new URL("./", script.src);
   const IN_QUERY = [
-    "scenario", "chapter", "lesson", "challenge", "assignment", "seed", "nodes", "n", "r", "w",
+    "scenario", "chapter", "lesson", "challenge", "build", "assignment", "seed", "nodes", "n", "r", "w",
     "show", "hide", "view", "theme", "motion", "lang", "autoplay", "speed", "projector",
   ];
   const IN_FRAGMENT = ["run", "panel"];
@@ -57,7 +57,7 @@
   const EVENTS = ["ready", "state", "goal", "resize"];
   /** The keys of a clicker, with the codes that reveal.js reads. */
   const KEY_CODES = new Map([["PageUp", 33], ["PageDown", 34]]);
-  const FILES = ["scenario", "lesson", "challenge", "assignment"];
+  const FILES = ["scenario", "lesson", "challenge", "build", "assignment"];
 
   /** Whether a value is a relative address: no command, no name of a bundled file, and no full address. */
   const isRelative = (name, value) => /^[^\s:]+$/.test(value) && (name === "scenario" || /[/.]/.test(value));

@@ -11,10 +11,10 @@ use crate::base::{Error, Result};
 use ringscope_page::course::Course;
 use ringscope_page::homework::{Assignment, Task, package};
 
-/// Make homework of lessons and challenges, and print its file.
+/// Make homework of lessons, challenges and levels, and print its file.
 #[derive(clap::Args)]
 pub struct Options {
-    /// Text files with lessons or challenges, or names of bundled ones and of chapters: 05-stale-read, missing-eggs, de/cap, quorums.
+    /// Text files with lessons, challenges or levels, or names of bundled ones and of chapters: 05-stale-read, missing-eggs, build-ring, de/cap, quorums.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// The title that students see.
@@ -76,7 +76,8 @@ fn task(file: &Path, bundled: Option<&Bundled>) -> Result<Task> {
         false => {
             let files = bundled.ok_or_else(|| Error::refused(page::MISSING))?;
             let in_folder = |folder| files.get(&format!("{folder}/{}.md", file.display())).cloned();
-            let found = ["lessons", "lessons/challenges"].into_iter().find_map(in_folder);
+            let found =
+                ["lessons", "lessons/challenges", "lessons/levels"].into_iter().find_map(in_folder);
             found.ok_or_else(|| Error::not_found("there is no such file, lesson or challenge"))?
         }
     };

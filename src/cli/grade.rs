@@ -2,10 +2,12 @@
 
 use std::path::{Path, PathBuf};
 
+use super::attack::{Judge, Page};
 use super::output::printable;
 use super::reading::read_text;
 use crate::base::{Error, Result};
-use ringscope_page::homework::{Assignment, Gradebook, Submission, WrongAnswer};
+use ringscope_judge::LONGEST_GRADING_S;
+use ringscope_page::homework::{Assignment, Gradebook, Submission, Task, WrongAnswer};
 
 /// The width to which a column is filled up at most.
 const WIDEST: usize = 60;
@@ -21,6 +23,9 @@ pub struct Options {
     /// Print the table as CSV.
     #[arg(long)]
     csv: bool,
+    /// For levels: the page in one file, if the program does not contain it.
+    #[arg(long, value_name = "FILE")]
+    page: Option<PathBuf>,
 }
 
 pub fn run(options: &Options) -> Result<()> {
@@ -31,7 +36,10 @@ pub fn run(options: &Options) -> Result<()> {
     let assignment = read_text(&options.assignment).and_then(|text| Assignment::parse(&text));
     let mut book =
         Gradebook::new(assignment.map_err(|error| error.about(options.assignment.display()))?);
-    options.files.iter().for_each(|file| add(file, &mut book));
+    let has_levels = book.assignment.tasks.iter().any(Task::is_level);
+    let judge =
+        has_levels.then(|| Judge::new(&Page::open(options.page.as_deref())?)).transpose()?;
+    options.files.iter().for_each(|file| add(file, &mut book, judge.as_ref()));
     match options.csv {
         true => out!("{}", book.to_csv()),
         false => print(&book),
@@ -45,7 +53,7 @@ pub fn run(options: &Options) -> Result<()> {
     }
 }
 
-fn add(path: &Path, book: &mut Gradebook) {
+fn add(path: &Path, book: &mut Gradebook, judge: Option<&Judge>) {
     let Ok(entries) = path.read_dir() else {
         let all = match read_text(path) {
             Ok(text) if Assignment::parse(&text).is_ok_and(|it| it == book.assignment) => {
@@ -57,9 +65,11 @@ fn add(path: &Path, book: &mut Gradebook) {
             Ok(text) => Submission::all_in(&text),
             Err(error) => vec![Err(error)],
         };
-        return all
-            .into_iter()
-            .for_each(|submission| book.add(&path.to_string_lossy(), submission));
+        return all.into_iter().for_each(|submission| {
+            let attacked = submission
+                .and_then(|it| judge.map_or(Ok(()), |judge| attack(&it, book, judge)).map(|()| it));
+            book.add(&path.to_string_lossy(), attacked);
+        });
     };
     let visible =
         entries.flatten().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
@@ -71,9 +81,18 @@ fn add(path: &Path, book: &mut Gradebook) {
                 &path.to_string_lossy(),
                 Err(Error::refused("links to folders are not followed")),
             ),
-            false => add(&path, book),
+            false => add(&path, book, judge),
         }
     }
+}
+
+/// If Node fails, the submission stays without a grade.
+fn attack(submission: &Submission, book: &mut Gradebook, judge: &Judge) -> Result<()> {
+    while let Some((task, job)) = book.attacks.due(&book.assignment, submission) {
+        eprintln!("{}", printable(&format!("Attacking {task} of {}", submission.student)));
+        book.attacks.record(&job, &judge.run(&job, LONGEST_GRADING_S)?);
+    }
+    Ok(())
 }
 
 fn print(book: &Gradebook) {

@@ -13,7 +13,7 @@
 //! | [`shell`] | the start, the door, the layout, the header and the playback row; lists the features |
 //! | [`ring`], [`views`], [`inspector`] | the pictures, and the details of the selection |
 //! | [`lessons`], [`data`], [`cluster`], [`load`], [`history`] | the five places, each with its tabs |
-//! | [`challenges`], [`homework`] | more tabs of Learn |
+//! | [`challenges`], [`build`], [`homework`] | more tabs of Learn |
 //! | [`side_by_side`] | a dialog that plays two runs of a comparison |
 //! | [`figure`] | one picture in another page |
 //! | [`files`], [`share`] | import and export; links, and the run that the page opens with |
@@ -23,6 +23,7 @@
 //! | [`driver`] | animation frames, and the way from components to the session |
 //! | [`platform`] | the browser's APIs, and code that loads later |
 
+pub mod build;
 pub mod challenges;
 pub mod cluster;
 pub mod data;

@@ -55,7 +55,7 @@ test.long("hard mistakes are caught under other names, and in another order", as
 
 test("each limit ends a program with a message and its line", async () => {
   for (const [text, message] of [
-    ["while (true) try { for (;;); } catch {}", /million steps/],
+    ["while (now()) try { for (;;); } catch {}", /million steps/],
     ["while (true) await 0;", /million steps/],
     ["await new Promise(() => { for (;;); });", /million steps/],
     ["for (const all = []; ; ) all.push('x'.repeat(1e5) + all.length);", /12 MB of memory/],
@@ -80,6 +80,7 @@ test("a beginner's mistakes get advice", async () => {
     ["await ask('A', 'stroe');", /no function stroe/],
     ["await ask(replicas(key), 'store');", /name of one node/],
     ["value = ask('A', 'load', key).value;", /await missing/],
+    ["return (disk[key] = value);", /call disk\.set/],
     ["disk.put(key, value);", /TypeError/],
   ]) {
     const report = await attack(inPut(text));

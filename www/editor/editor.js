@@ -9,13 +9,15 @@ import { createEditor } from "prism-code-editor";
 import { defaultKeymap, editorCommands, setIgnoreTab } from "prism-code-editor/commands";
 import "prism-code-editor/languages/clike";
 import "prism-code-editor/prism/languages/javascript";
+import { complete } from "./completion.js";
 import "./lesson.js";
+import { mark } from "./marks.js";
 
+// In the page in one file, this script has no address, and only `fetch` reaches the other files.
 const { src } = document.currentScript;
-const style = document.createElement("link");
-style.rel = "stylesheet";
-style.href = src.replace(/\.js$/, ".css");
-document.head.append(style);
+const style = document.createElement(src ? "link" : "style");
+if (src) document.head.append(Object.assign(style, { rel: "stylesheet", href: src.replace(/\.js$/, ".css") }));
+else fetch("editor.css").then(async (file) => document.head.append(Object.assign(style, { textContent: await file.text() })));
 
 // The page handles Tab and Ctrl+Enter itself: src/ui/widgets/code_field.rs. By default, Tab moves the focus instead of
 // indenting, so that keyboard users can leave the editor.
@@ -23,6 +25,12 @@ setIgnoreTab(true);
 const keys = Object.fromEntries(Object.entries(defaultKeymap).filter(([key]) => !/tab|^mod\+enter$|\+m$/i.test(key)));
 
 class CodeEditor extends HTMLElement {
+  static observedAttributes = ["data-marks"];
+
+  attributeChangedCallback() {
+    if (this.editor) mark(this.editor, this.dataset.marks);
+  }
+
   connectedCallback() {
     // The text area may be added to the document right after this element.
     queueMicrotask(() => this.replaceField());
@@ -41,6 +49,8 @@ class CodeEditor extends HTMLElement {
     field.removeAttribute("id");
     textarea.id = id;
     this.append(container);
+    if (this.dataset.completions) complete(this.editor);
+    mark(this.editor, this.dataset.marks);
     this.editor.on("selectionChange", () => {
       // The page's buttons can select a line that is out of view.
       if (this.editor.focused) lines[this.editor.activeLine]?.scrollIntoView({ block: "nearest" });

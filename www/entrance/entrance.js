@@ -67,7 +67,7 @@ function preload(href) {
 /** Whether the engine will restore the reader's cluster, or the work of a tab of version 0.4: src/ui/saving. */
 function hasSavedWork() {
   if (parent === window && isKept("ringscope/cluster")) return true;
-  const others = location.search.slice(1).split("&").filter((parameter) => !/^((chapter|lesson|challenge|moves)(=|$)|$)/.test(parameter));
+  const others = location.search.slice(1).split("&").filter((parameter) => !/^((chapter|lesson|challenge|moves|build)(=|$)|$)/.test(parameter));
   return isSaved(`ringscope/tab${location.pathname}${others.length > 0 ? "?" : ""}${others.join("&")}`);
 }
 

@@ -1,5 +1,7 @@
 // The API of a node in Ringscope's Build. For an editor, begin your program with:
 // /// <reference path="build.d.ts" />
+//
+// `console.log`, `Date`, `Math.random`, `setTimeout` and `setInterval` work too, and are simulated.
 
 /** The name of this node, such as "A". */
 declare const me: string;

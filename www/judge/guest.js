@@ -162,6 +162,14 @@ export function guest(ringOf) {
     act({ Write: { key, value } });
   }
 
+  /** @type {typeof disk} */
+  const ownDisk = {
+    get: (key) => unpack(stored.get(textOf(key))),
+    set: write,
+    delete: (key) => write(key, undefined),
+    keys: () => [...stored.keys()].sort(),
+  };
+
   /**
    * Returns a generator of the kind sfc32, which gives 53 bits at a time.
    * @param {[number, number]} seed
@@ -202,12 +210,7 @@ export function guest(ringOf) {
     now: Date.now,
     ring: (/** @type {string} */ key) => ringOf(textOf(key)).split(""),
     replicas: (/** @type {string} */ key) => ringOf(textOf(key)).split("", 3),
-    disk: /** @type {typeof disk} */ ({
-      get: (key) => unpack(stored.get(textOf(key))),
-      set: write,
-      delete: (key) => write(key, undefined),
-      keys: () => [...stored.keys()].sort(),
-    }),
+    disk: ownDisk,
     console: { log, info: log, debug: log, warn: log, error: log },
     setTimeout: timer(false),
     setInterval: timer(true),
@@ -225,6 +228,7 @@ export function guest(ringOf) {
     },
   };
   Object.setPrototypeOf(Promise.prototype, new Proxy({}, watcher));
+  Object.setPrototypeOf(ownDisk, new Proxy({}, { set: (...access) => (act({ Advise: "PropertyOfDisk" }), Reflect.set(...access)) }));
 
   return {
     /** @param {string} json the node's number, and its input */

@@ -1,14 +1,19 @@
 // The judge in a worker, which needs neither an origin nor the network:
 //
-//   page ── [judge.wasm, quickjs.wasm] ──▶ worker      once
+//   page ── [judge.wasm, quickjs.wasm] ──▶ worker ── a first report of progress ──▶ page
 //   page ── a job ──▶ worker ── reports ──▶ page
 
 import { errorReport, openJudge } from "./judge.js";
 
-/** @type {ReturnType<typeof openJudge>} */
-let opened;
+/** @type {Awaited<ReturnType<typeof openJudge>>} */
+let work;
 
-onmessage = ({ data }) => {
-  if (typeof data !== "string") opened = openJudge(data);
-  else opened.then((work) => work(data, (json) => postMessage(json))).catch((error) => postMessage(errorReport(error)));
+onmessage = async ({ data }) => {
+  try {
+    if (typeof data === "string") return work(data, (json) => postMessage(json));
+    work = await openJudge(data);
+    postMessage(JSON.stringify({ Progress: { done: 0, all: 0 } }));
+  } catch (error) {
+    postMessage(errorReport(error));
+  }
 };

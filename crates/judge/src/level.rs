@@ -23,7 +23,7 @@ named! {
     Remove = "remove"
 }
 
-#[derive(Clone, Debug)]
+#[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Level {
     pub nodes: u16,
     pub clients: Vec<String>,

@@ -42,4 +42,6 @@ pub use level::{DELAY, Level, Promise, REST, Verb, ring};
 pub use program::Interpreter;
 pub use promises::{Breach, siblings};
 pub use replay::Replay;
-pub use search::{Job, RUNS, Report, Search, Task, Verdict};
+pub use search::{
+    Job, LONGEST_ATTACK_S, LONGEST_GRADING_S, LONGEST_RUN_S, RUNS, Report, Search, Task, Verdict,
+};

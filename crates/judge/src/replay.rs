@@ -6,7 +6,7 @@ use serde::{Deserialize, Serialize};
 
 use crate::case::Case;
 use crate::history::{History, Operation};
-use crate::level::REST;
+use crate::level::{REST, Verb};
 use crate::program::requests::call_of;
 use crate::program::{Content, Detail, Line, Remark};
 use crate::promises::{Breach, Check};
@@ -63,6 +63,19 @@ pub enum Event {
 }
 
 impl Replay {
+    /// Returns the mean number of messages between nodes for a put, and for a get, in a run without rests.
+    pub fn messages_per_request(&self) -> [f64; 2] {
+        [Verb::Put, Verb::Get].map(|verb| {
+            let is_it = |it: &&Operation| it.request.verb == verb;
+            let causes = self.messages.iter().filter_map(|it| match it.point? {
+                Point::Sent { request, .. } => self.operations.get(usize::from(request?)),
+                _ => None,
+            });
+            causes.filter(is_it).count() as f64
+                / self.operations.iter().filter(is_it).count().max(1) as f64
+        })
+    }
+
     pub(crate) fn of(trial: &Trial, detail: Detail) -> Self {
         let (trial, level) = (&Trial { detail, ..trial.clone() }, &*trial.level);
         let (mut run, mut recorder) = (Run::new(trial, &level.rules), Recorder::default());
@@ -72,8 +85,15 @@ impl Replay {
         }) {}
         let history = History::of(&trial.case, &run);
         let (breach, promise) = Check { level, history: &history }.breach().unzip();
-        let most = if run.world.failure().is_some() { MOST_EVENTS_BEFORE_STOP } else { usize::MAX };
-        recorder.read(&run, &history, most);
+        let events = run.world.trace().events();
+        let count = match breach {
+            Some(Breach::Stopped { .. }) => events.len().min(MOST_EVENTS_BEFORE_STOP),
+            Some(Breach::TooFewCopies { event, .. }) => {
+                events.partition_point(|it| it.seq.0 <= event)
+            }
+            _ => events.len(),
+        };
+        recorder.read(&run, &history, count);
         Self {
             moves: run.attack.len(),
             case: Case { attack: run.attack, ..trial.case.clone() }.notation(level),

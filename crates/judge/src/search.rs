@@ -17,6 +17,11 @@ use ringscope_lab::adversary::{Run, Shortening, by_rounds};
 
 /// The number of random runs that a program has to survive.
 pub const RUNS: u32 = 2_000;
+/// The limits for a caller's watchdog, in real seconds. A loop around a slow built-in function takes few
+/// steps, but much time. Grading is more patient, because its computer may be slower than the student's.
+pub const LONGEST_RUN_S: u32 = 30;
+pub const LONGEST_ATTACK_S: u32 = 600;
+pub const LONGEST_GRADING_S: u32 = 3 * LONGEST_ATTACK_S;
 const MOST_CODE_BYTES: usize = 64_000;
 const RUNS_WITHOUT_FAULTS: u64 = 60;
 /// A counterexample with more moves is hard to follow, so the search goes on for a shorter one.

@@ -12,14 +12,10 @@ use indicatif::ProgressBar;
 use crate::base::{Error, Result};
 use crate::cli::output::cannot;
 use crate::cli::serve::page;
-use ringscope_judge::{Job, Report, Verdict};
+use ringscope_judge::{Job, LONGEST_RUN_S, Report, Verdict};
 use ringscope_page::data::code::without_packages;
 
 const OLDEST_NODE: u32 = 20;
-/// The default limit for an attack, in seconds.
-pub const TIMEOUT_S: u64 = 600;
-/// The limit for one of its runs. A loop around a slow built-in function takes few steps, but much time.
-const SILENCE: Duration = Duration::from_secs(30);
 
 /// The page in one file, which has the levels and the judge.
 pub struct Page {
@@ -82,7 +78,7 @@ impl Judge {
     ///
     /// # Errors
     /// If the job is not valid, or Node fails.
-    pub fn run(&self, job: &Job, timeout_s: u64) -> Result<Verdict> {
+    pub fn run(&self, job: &Job, timeout_s: u32) -> Result<Verdict> {
         let mut node = Command::new("node");
         node.arg(&self.script).stdin(Stdio::piped()).stdout(Stdio::piped());
         let mut node = node.spawn().map_err(|error| cannot("start", Path::new("node"), error))?;
@@ -90,7 +86,7 @@ impl Judge {
         // If Node has ended, the missing verdict says so.
         let _ = writeln!(node.stdin.take().expect("it is piped"), "{}{job}", self.modules);
         let bar = ProgressBar::no_length();
-        let verdict = await_verdict(&mut node, &bar, Duration::from_secs(timeout_s));
+        let verdict = await_verdict(&mut node, &bar, Duration::from_secs(timeout_s.into()));
         bar.finish_and_clear();
         let _ = (node.kill(), node.wait());
         verdict
@@ -104,7 +100,7 @@ fn await_verdict(node: &mut Child, bar: &ProgressBar, timeout: Duration) -> Resu
         output.lines().map_while(|it| it.ok()).try_for_each(|it| sender.send(it))
     });
     while let Some(left) = timeout.checked_sub(bar.elapsed()) {
-        let line = match lines.recv_timeout(left.min(SILENCE)) {
+        let line = match lines.recv_timeout(left.min(Duration::from_secs(LONGEST_RUN_S.into()))) {
             Ok(line) => line,
             Err(RecvTimeoutError::Timeout) => break,
             Err(RecvTimeoutError::Disconnected) => {

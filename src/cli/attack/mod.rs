@@ -3,7 +3,7 @@
 mod judge;
 mod report;
 
-pub(super) use judge::{Judge, Page, TIMEOUT_S};
+pub(super) use judge::{Judge, Page};
 
 use std::path::{Path, PathBuf};
 use std::process::ExitCode;
@@ -11,7 +11,7 @@ use std::process::ExitCode;
 use super::output::cannot;
 use super::reading::read_text;
 use crate::base::{Error, Result};
-use ringscope_judge::{Case, Job, LevelFile, RUNS, Task, Verdict};
+use ringscope_judge::{Case, Job, LONGEST_ATTACK_S, LevelFile, RUNS, Task, Verdict};
 
 /// Attack your own node, written in JavaScript, and print the run that breaks it.
 ///
@@ -34,8 +34,8 @@ pub struct Options {
     #[arg(long, value_name = "FILE")]
     first: Vec<PathBuf>,
     /// End as undecided after this time.
-    #[arg(long, value_name = "SECONDS", default_value_t = TIMEOUT_S)]
-    timeout: u64,
+    #[arg(long, value_name = "SECONDS", default_value_t = LONGEST_ATTACK_S)]
+    timeout: u32,
     /// Print this instead of attacking.
     #[arg(long, conflicts_with_all = ["program", "json"])]
     print: Option<Print>,
@@ -133,7 +133,7 @@ pub(super) fn review(text: &str, file: &LevelFile, page: Option<&Path>) -> Resul
         (&file.start, "the adversary breaks the first program", false),
         (&file.solution, "the solution passes", true),
     ] {
-        let verdict = judge.run(&Job::new(text, code, Task::FULL)?, TIMEOUT_S)?;
+        let verdict = judge.run(&Job::new(text, code, Task::FULL)?, LONGEST_ATTACK_S)?;
         if matches!((&verdict, passes), (Verdict::Passed { .. }, true) | (Verdict::Run(_), false)) {
             outln!("ok    {claim}");
         } else {

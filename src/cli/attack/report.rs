@@ -6,7 +6,6 @@ use crate::cli::output::printable;
 use ringscope_judge::program::Line;
 use ringscope_judge::{Level, LevelFile, Verdict};
 use ringscope_page::build::{story, words};
-use ringscope_page::challenges::words::allowed;
 
 /// Of a longer story, the terminal shows this many turns at each end.
 const TURNS: usize = 40;
@@ -14,7 +13,7 @@ const TURNS: usize = 40;
 pub fn task(LevelFile { texts, level, .. }: &LevelFile) -> String {
     let promises: String =
         level.promises.iter().flat_map(|(words, _)| ["- ", words, "\n"]).collect();
-    let (title, story, moves) = (&texts.title, texts.story.trim(), allowed(&level.rules.kinds));
+    let (title, story, moves) = (&texts.title, texts.story.trim(), words::faults(level));
     format!("# {title}\n\n{story}\n\n{promises}\n{moves}\n\n{}\n", words::troubled())
 }
 

@@ -19,6 +19,7 @@ use super::driver::{Feature, Handle};
 use super::lessons::Handover;
 use super::platform;
 use super::platform::parts::{Later, part};
+use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
 use super::widgets::{Draw, Fill, PanelProps, Slot};
 use ringscope_page::address::Destination;
@@ -109,17 +110,6 @@ fn Panel(props: &PanelProps) -> Html {
 /// Returns the click handler of a button.
 fn on(driver: &Handle, act: impl Fn(&std::rc::Rc<Challenges>) + 'static) -> Callback<MouseEvent> {
     driver.on_click(move |driver| act(&Challenges::of(driver)))
-}
-
-/// `is_judged`: whether a goal that does not hold is missed.
-fn goal(words: &str, holds: bool, is_judged: bool) -> Html {
-    html! {
-        <li class={if holds { "is-reached" } else if is_judged { "is-missed" } else { "" }}>
-            <span aria-hidden="true">{ if holds { "✓" } else if is_judged { "✗" } else { "" } }</span>
-            { words.to_owned() }
-            if holds { <span class="aloud">{ text!("done") }</span> }
-        </li>
-    }
 }
 
 fn problem(state: &ChallengeState) -> Html {

@@ -49,6 +49,9 @@ pub fn Grades(props: &PanelProps) -> Html {
             </div>
             { problem(&homework) }
             if graded < count { <p role="status">{ text!("Submissions waiting: {count}", count = count - graded) }</p> }
+            if let Some((words, [done, all])) = &state.attack {
+                <label id="graded-attack">{ words }<progress max={all.to_string()} value={done.to_string()} /></label>
+            }
             { (*results).clone() }
         </div>
     }
@@ -116,7 +119,7 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
             let label = exercise.label(*point);
             match (*point, mark, submission.given(&task.name, *point).and_then(|it| exercise.words(*point, it))) {
                 (_, _, Some(words)) => html! { <span {class} title={format!("{label}: {words}")}>{ sign }</span> },
-                (Point::Proof(goal), Mark::Earned | Mark::Wrong, _) => {
+                (Point::Proof(goal), Mark::Earned | Mark::Wrong | Mark::Invalid(_), _) if task.is_level() || !matches!(mark, Mark::Invalid(_)) => {
                     let onclick = on(homework, async move |it| it.show_run(at, number, goal).await);
                     html! { <button type="button" {class} title={label} {onclick}>{ sign }{ "▸" }</button> }
                 }

@@ -4,18 +4,30 @@ use yew::Callback;
 
 use super::state::{Homework, HomeworkState};
 use crate::base::Result;
+use crate::browser::build::judge::Judge;
+use crate::browser::build::{self, Assigned};
 use crate::browser::challenges::Challenges;
 use crate::browser::driver::{Driver, Feature};
 use crate::browser::lessons::OpenTask;
 use crate::browser::platform;
-use ringscope_page::homework::{Exercise, Point, Submission, proof_of_run};
+use ringscope_judge::{Job, LONGEST_GRADING_S};
+use ringscope_page::homework::{Exercise, Point, Submission, code_in, proof_of_run};
 use ringscope_page::lessons::{GRADE, Origin};
 use ringscope_page::session::on_demand::{Code, not_loaded};
+use ringscope_page::text;
 
 /// How long the page grades before it draws its progress, in milliseconds.
 const SLICE_MS: f64 = 100.0;
 
 impl HomeworkState {
+    /// Returns a job whose verdict the next submission needs, with a sentence about it.
+    fn due(&self) -> Option<(String, Job)> {
+        let (book, submission) =
+            (self.book.as_ref()?, self.submissions.get(self.graded)?.1.as_ref().ok()?);
+        let (task, job) = book.attacks.due(&book.assignment, submission)?;
+        Some((text!("Attacking {task} of {student}", task, student = submission.student), job))
+    }
+
     /// Returns false if no submission waits.
     fn grade_next(&mut self) -> bool {
         let Some((book, (name, submission))) =
@@ -41,12 +53,39 @@ impl Homework {
         Driver::fetch_code(&[Code::Api, Code::Protocols]).await;
         Code::Api.is_installed().then_some(()).ok_or_else(not_loaded)?;
         let mut began_ms = platform::clock_ms();
-        while self.state.borrow_mut().grade_next() {
+        // An earlier call that waits for the judge grades the new submissions too.
+        while self.state.borrow().attack.is_none() {
+            let due = self.state.borrow().due();
+            if let Some((words, job)) = due {
+                self.state.borrow_mut().attack = Some((words, [0, 1]));
+                let result = self.attack(&job).await;
+                self.state.borrow_mut().attack = None;
+                result?;
+            } else if !self.state.borrow_mut().grade_next() {
+                break;
+            }
             if platform::clock_ms() - began_ms > SLICE_MS {
                 self.driver.redraw();
                 platform::breathe().await;
                 began_ms = platform::clock_ms();
             }
+        }
+        Ok(())
+    }
+
+    /// Each program gets a worker of its own, so that one that hangs costs only its own task.
+    async fn attack(&self, job: &Job) -> Result<()> {
+        let on_progress = |runs| {
+            self.state.borrow_mut().attack.iter_mut().for_each(|it| it.1 = runs);
+            self.driver.redraw();
+        };
+        on_progress([0, 1]);
+        let verdict = Judge::start().await?.run(job, LONGEST_GRADING_S, &on_progress).await;
+        let state = &mut *self.state.borrow_mut();
+        match verdict {
+            Ok(verdict) => state.book.iter_mut().for_each(|it| it.attacks.record(job, &verdict)),
+            // The gradebook refuses a submission that lacks a verdict.
+            Err(_) => _ = state.grade_next(),
         }
         Ok(())
     }
@@ -66,8 +105,14 @@ impl Homework {
             return Exercise::replay(&lesson, goal, &proof, &mut self.driver.session_mut())
                 .map(drop);
         }
+        let origin = Origin::Task { name: submission.student, address: String::new() };
+        if task.is_level() {
+            let code = Some(code_in(&proof).unwrap_or_default().1.to_owned());
+            let graded = Assigned { origin, text: task.with_images(&text), code, student: None };
+            return build::OPEN_TASK.load().await?(&self.driver, graded).await;
+        }
         let watched = OpenTask {
-            origin: Origin::Task { name: submission.student, address: String::new() },
+            origin,
             home: GRADE,
             progress: Box::new(Default::default),
             recorder: proof_of_run,

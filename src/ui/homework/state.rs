@@ -41,6 +41,8 @@ pub struct HomeworkState {
     pub submissions: Vec<(String, Result<Submission>)>,
     pub graded: usize,
     pub book: Option<Gradebook>,
+    /// A sentence about the code that the judge attacks, and its runs that are done and planned.
+    pub attack: Option<(String, [u32; 2])>,
     /// Why the last action has failed.
     pub problem: Option<String>,
 }

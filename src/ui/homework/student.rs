@@ -9,6 +9,7 @@ use super::scorm::find_api;
 use super::state::Homework;
 use super::{EMBEDDED, UNDER_WAY};
 use crate::base::{Error, Result};
+use crate::browser::build::{self, Assigned};
 use crate::browser::challenges::Challenges;
 use crate::browser::driver::Feature;
 use crate::browser::lessons::{Lessons, OpenTask};
@@ -16,7 +17,7 @@ use crate::browser::platform;
 use crate::lab::challenge::File;
 use ringscope_page::address::Destination;
 use ringscope_page::homework::{
-    Assignment, CourseSystem, Point, Student, Submission, proof_of_run,
+    Assignment, CourseSystem, Point, Student, Submission, proof_of_code, proof_of_run,
 };
 use ringscope_page::lessons::{CHALLENGES, HOMEWORK, LESSONS, Origin};
 use ringscope_page::text;
@@ -103,6 +104,7 @@ impl Homework {
         let assignment = self.assignment()?;
         let (task, this) = (&assignment.tasks[at], Rc::clone(self));
         let text = task.with_images(&task.text_for(&name)?);
+        let level = self.state.borrow().student.as_ref().and_then(|it| it.level(at));
         let give = self.receiver(name, Rc::clone(&assignment), at);
         let place =
             text!("Task {number} of {count}", number = at + 1, count = assignment.tasks.len());
@@ -120,7 +122,12 @@ impl Homework {
             on_answer: give.reform(|(question, answer)| (Point::Question(question), Ok(answer))),
             on_proof: give.reform(|(goal, proof)| (Point::Proof(goal), proof)),
         };
-        if File::is_in(&text) {
+        if let Some((name, code)) = level {
+            let on_pass = task.on_proof.reform(|code: String| (0, Ok(proof_of_code(&code))));
+            let level =
+                Assigned { origin: task.origin, text, code, student: Some((name, on_pass)) };
+            build::OPEN_TASK.load().await?(&self.driver, level).await?;
+        } else if File::is_in(&text) {
             Challenges::of(&self.driver).open_task(task, text, None).await?;
         } else {
             Lessons::of(&self.driver).open_task(task, &text).await;

@@ -94,10 +94,10 @@ fn list(student: &Student, homework: &Rc<Homework>) -> Html {
     let (score, most) = (student.submission.score, student.marks().count());
     let rules = match student.assignment.any_answer {
         true => text!(
-            "Each question, goal and star is one point. Any answer earns it, right or wrong. Goals and stars can be tried again."
+            "Each question, goal, star and level is one point. Any answer earns it, right or wrong. Goals and stars can be tried again."
         ),
         false => text!(
-            "Each question, goal and star is one point. Your first answer counts. Goals and stars can be tried again."
+            "Each question, goal, star and level is one point. Your first answer counts. Goals and stars can be tried again."
         ),
     };
     html! {

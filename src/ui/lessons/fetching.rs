@@ -12,6 +12,7 @@ use crate::browser::lessons::course::Index;
 use crate::browser::platform;
 use crate::files::text_of;
 use crate::lab::challenge;
+use ringscope_judge::LevelFile;
 use ringscope_page::course::progress::note_opened;
 use ringscope_page::lessons::{LessonError, Origin, origin};
 use ringscope_page::text;
@@ -95,6 +96,9 @@ impl Lessons {
         };
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
         match bytes.and_then(|bytes| text_of(&bytes).ok()) {
+            Some(text) if LevelFile::is_in(&text) => {
+                Handover::of(&self.driver).build(&name, Some(text))
+            }
             Some(text) if challenge::File::is_in(&text) => {
                 Handover::of(&self.driver).play(&name, &text)
             }

@@ -1,11 +1,11 @@
-//! Texts on their way between the lessons, the challenges, homework and the editor. This is a feature of its
+//! Texts on their way between the lessons, the challenges, Build, homework and the editor. This is a feature of its
 //! own, so that a challenge loads no code of lessons.
 
 use std::cell::RefCell;
 
 use crate::browser::driver::{Access, Feature};
 use ringscope_page::address::Destination;
-use ringscope_page::lessons::{ASSIGN, CHALLENGES, Origin};
+use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, Origin};
 
 pub struct Handover {
     driver: Access,
@@ -15,14 +15,16 @@ pub struct Handover {
     pub challenge: RefCell<Option<(Origin, String)>>,
     /// The name of a challenge that the course opens.
     pub of_course: RefCell<Option<String>>,
+    /// The name of a level that the course opens, or that of a file with its text.
+    pub level: RefCell<Option<(String, Option<String>)>>,
     /// The name of a chapter that is to be added to the assignment.
     pub to_assign: RefCell<Option<String>>,
 }
 
 impl Feature for Handover {
     fn new(driver: Access) -> Self {
-        let (to_edit, challenge, of_course, to_assign) = Default::default();
-        Self { driver, to_edit, challenge, of_course, to_assign }
+        let (to_edit, challenge, of_course, level, to_assign) = Default::default();
+        Self { driver, to_edit, challenge, of_course, level, to_assign }
     }
 }
 
@@ -37,6 +39,13 @@ impl Handover {
     pub fn assign(&self, chapter: &str) {
         self.to_assign.replace(Some(chapter.to_owned()));
         self.driver.open(Destination::Tab(ASSIGN));
+    }
+
+    /// Opens Build, which takes the level once its code has loaded.
+    pub fn build(&self, name: &str, text: Option<String>) {
+        self.level.replace(Some((name.to_owned(), text)));
+        self.driver.open(Destination::Tab(BUILD));
+        self.driver.redraw();
     }
 
     /// Opens the tab of challenges, which takes the file once its code has loaded.

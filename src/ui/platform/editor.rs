@@ -1,9 +1,10 @@
 //! Text areas with code. Inserted text can be undone like typed text.
 
 use wasm_bindgen::prelude::wasm_bindgen;
+use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 
-use super::{document, element, focus, is_one_file};
+use super::{document, element, fetch_text, focus, is_one_file};
 
 #[wasm_bindgen]
 extern "C" {
@@ -16,17 +17,24 @@ extern "C" {
 /// The script that turns text areas into code editors.
 const SCRIPT: &str = "editor.js";
 
-/// Loads the code editor, once. The single-file page has none, and its text areas stay plain.
+/// Loads the code editor, once. Without it, text areas stay plain.
 pub fn load_editor() {
     let document = document();
-    if is_one_file() || document.get_element_by_id("editor-script").is_some() {
+    if document.get_element_by_id("editor-script").is_some() {
         return;
     }
-    if let (Ok(script), Some(head)) = (document.create_element("script"), document.head()) {
-        let attributes = [("id", "editor-script"), ("src", SCRIPT)];
-        // Only an invalid name could fail, and all names are constants.
-        attributes.iter().for_each(|(name, value)| drop(script.set_attribute(name, value)));
-        let _ = head.append_child(&script);
+    let (Ok(script), Some(head)) = (document.create_element("script"), document.head()) else {
+        return;
+    };
+    script.set_id("editor-script");
+    // An empty script runs once it gets an address or a text. Neither call can fail with these constants.
+    let _ = head.append_child(&script);
+    if is_one_file() {
+        spawn_local(
+            async move { script.set_text_content(fetch_text(SCRIPT).await.ok().as_deref()) },
+        );
+    } else {
+        let _ = script.set_attribute("src", SCRIPT);
     }
 }
 

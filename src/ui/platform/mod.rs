@@ -30,7 +30,7 @@ pub use closing::{Unsaved, ask_before_closing};
 pub use editor::{load_editor, replace_text, select_line, set_text, type_text};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
 pub use timers::{after, breathe, pause, slice, when_idle};
-pub use workers::PageWorker;
+pub use workers::{PageWorker, worker_without_origin};
 
 pub fn window() -> web_sys::Window {
     web_sys::window().expect("the page runs in a window")
@@ -82,12 +82,23 @@ pub fn feed() -> Option<String> {
 /// # Errors
 /// If the address cannot be reached or does not respond with success.
 pub async fn fetch_text(address: &str) -> Result<String> {
-    fetch_or_status(address).await.map_err(|_| {
-        Error::refused(text!(
-            "{address} could not be loaded: check your connection and try again",
-            address
-        ))
-    })
+    fetch_or_status(address).await.map_err(|_| not_loaded(address))
+}
+
+/// The same for a file of any kind.
+///
+/// # Errors
+/// As [`fetch_text`].
+pub async fn fetch_bytes(address: &str) -> Result<js_sys::Uint8Array> {
+    let body = fetch_body(address, Response::array_buffer).await;
+    body.map(|it| js_sys::Uint8Array::new(&it)).map_err(|_| not_loaded(address))
+}
+
+fn not_loaded(address: &str) -> Error {
+    Error::refused(text!(
+        "{address} could not be loaded: check your connection and try again",
+        address
+    ))
 }
 
 /// Fetches a text from any address.
@@ -95,13 +106,19 @@ pub async fn fetch_text(address: &str) -> Result<String> {
 /// # Errors
 /// The status of the response, or none if there was no readable response.
 pub async fn fetch_or_status(address: &str) -> std::result::Result<String, Option<u16>> {
+    fetch_body(address, Response::text).await?.as_string().ok_or(None)
+}
+
+async fn fetch_body(
+    address: &str,
+    read: fn(&Response) -> std::result::Result<js_sys::Promise, JsValue>,
+) -> std::result::Result<JsValue, Option<u16>> {
     let response = JsFuture::from(window().fetch_with_str(address)).await.map_err(|_| None)?;
     let response: Response = response.dyn_into().map_err(|_| None)?;
     if !response.ok() {
         return Err(Some(response.status()));
     }
-    let text = JsFuture::from(response.text().map_err(|_| None)?).await.map_err(|_| None)?;
-    text.as_string().ok_or(None)
+    JsFuture::from(read(&response).map_err(|_| None)?).await.map_err(|_| None)
 }
 
 /// Copies text to the clipboard, and calls back with whether that worked. It fails in a frame without

@@ -7,6 +7,16 @@ use web_sys::{MessageEvent, Worker, WorkerOptions, WorkerType};
 
 use super::document;
 
+/// Starts a script from a `data:` URL. Such a worker cannot read what the browser stores, and also starts
+/// in a page from a disk.
+///
+/// # Errors
+/// If the browser does not allow it.
+pub fn worker_without_origin(script: &str) -> Result<Worker, JsValue> {
+    let script = String::from(js_sys::encode_uri_component(script));
+    Worker::new(&format!("data:text/javascript;charset=utf-8,{script}"))
+}
+
 /// A worker and its event listeners. Dropping it ends the worker.
 pub struct PageWorker {
     worker: Worker,

@@ -23,7 +23,7 @@ pub fn status(view: &View, switch: Html) -> Html {
     }
 }
 
-fn sign(tone: Tone) -> &'static str {
+pub fn sign(tone: Tone) -> &'static str {
     match tone {
         Tone::Plain => "…",
         Tone::Good => "✓",

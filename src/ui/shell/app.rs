@@ -23,9 +23,9 @@ use crate::browser::ring::suggestions::{next_steps, present_steps};
 use crate::browser::ring::{RingCanvas, RingPicture, picture};
 use crate::browser::views::timeline;
 use crate::browser::widgets::{PanelProps, Slot};
-use crate::browser::{challenges, lessons, platform};
+use crate::browser::{build, challenges, lessons, platform};
 use ringscope_page::address::Panel;
-use ringscope_page::lessons::{CHALLENGES, LESSONS};
+use ringscope_page::lessons::{BUILD, CHALLENGES, LESSONS};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
 use ringscope_page::shell::view::View;
@@ -66,7 +66,8 @@ pub fn App(props: &AppProps) -> Html {
         is_task.then_some("task"),
         page.layout.is_lesson().then_some("is-lesson"),
         page.layout.is_game().then_some("game"),
-        (is_task && page.layout.open_feature().is_none()).then_some("is-map"),
+        (is_task && page.layout.open_feature().is_none() || page.layout.is_build())
+            .then_some("is-map"),
         (!page.layout.has_side()).then_some("without-side"),
         (!has_timeline).then_some("without-timeline"),
         page.layout.has_wide_tab().then_some("has-wide-side"),
@@ -191,11 +192,12 @@ impl Page {
         PanelProps { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
     }
 
-    /// Lets the lesson or challenge of the open tab fill a slot.
+    /// Lets the lesson, challenge or level of the open tab fill a slot.
     pub fn fill(&self, slot: Slot) -> Html {
         match self.layout.tab() {
             Some(LESSONS) => lessons::draw(slot, &self.panel(false)),
             Some(CHALLENGES) => challenges::draw(slot, &self.panel(false)),
+            Some(BUILD) => build::draw(slot, &self.panel(false)),
             _ => Html::default(),
         }
     }

@@ -117,6 +117,11 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
     };
     // Errors are shown in the command history.
     match event.key().as_str() {
+        key @ ("," | ".") if layout.is_build() && layout.open_feature().is_some() => {
+            follow(if key == "." { Cue::Next } else { Cue::Back }, driver, layout)
+        }
+        " " | "k" if layout.is_build() => platform::click("play-run"),
+        _ if layout.is_build() => return false,
         " " | "k" | "." | "u" if layout.is_course() => return false,
         "," | "[" | "]" | "m" if layout.is_task() => return false,
         "." | "u" if layout.is_lesson() => return false,

@@ -12,10 +12,10 @@ use super::width::{PanelWidth, use_panel_width};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::load::WantedAnomaly;
 use crate::browser::widgets::hooks::use_flag;
-use crate::browser::{challenges, homework, platform};
+use crate::browser::{build, challenges, homework, platform};
 use ringscope_page::address::{
     Address, Destination, Panel, Place, Tab, challenge_of_query, chapter_of_query, lesson_of_query,
-    with_tab,
+    level_of_query, with_tab,
 };
 use ringscope_page::shell::places::{PLACES, opens_of_fragment, place_of};
 use ringscope_page::shell::view::View;
@@ -116,6 +116,11 @@ impl Layout {
             && self.open_feature().is_none_or(|it| it.has_own_screen())
     }
 
+    /// Whether a level, or their map, has the page to itself.
+    pub fn is_build(&self) -> bool {
+        self.tab() == Some(lessons::BUILD) && !build::PANEL.has_failed()
+    }
+
     /// Whether a lesson has the page to itself.
     pub fn is_lesson(&self) -> bool {
         self.tab() == Some(lessons::LESSONS)
@@ -127,9 +132,9 @@ impl Layout {
         self.tab() == Some(lessons::COURSE)
     }
 
-    /// Whether the page is the screen of the course, a lesson or a game, and not the playground.
+    /// Whether the page is the screen of the course, a lesson, a game or Build, and not the playground.
     pub fn is_task(&self) -> bool {
-        self.is_course() || self.is_lesson() || self.is_game()
+        self.is_course() || self.is_lesson() || self.is_game() || self.is_build()
     }
 
     /// The tab that opens with a place: the one that was open there last.
@@ -244,6 +249,7 @@ fn first_tab(
         Some(Ok(Destination::Find(_))) => load::FIND,
         _ if lesson_of_query(&platform::query()).is_some() => lessons::LESSONS,
         _ if challenge_of_query(&platform::query()).is_some() => lessons::CHALLENGES,
+        _ if level_of_query(&platform::query()).is_some() => lessons::BUILD,
         _ if chapter_of_query(&platform::query()).is_some() => lessons::COURSE,
         _ if homework::is_awaited() => lessons::HOMEWORK,
         _ if address.embed || is_serving => data::ITEM,

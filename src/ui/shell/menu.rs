@@ -30,6 +30,9 @@ pub fn page_menu(page: &Page) -> Html {
         };
         html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
     };
+    if layout.is_build() {
+        return html! { <>{ page.fill(Slot::Menu) }{ appearance() }</> };
+    }
     let opening = layout.clone();
     let commands = Callback::from(move |_: MouseEvent| opening.open_commands());
     let chip = Callback::from(|_: MouseEvent| popovers::open_by_id("cluster-chip"));

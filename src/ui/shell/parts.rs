@@ -11,11 +11,11 @@ use crate::browser::platform::parts::{Part, part};
 use crate::browser::views::{self, Views};
 use crate::browser::widgets::{self, Draw, PlacePanels, TabPanel};
 use crate::browser::{
-    challenges, cluster, data, files, history, homework, inspector, lessons, load, platform, ring,
-    saving, share,
+    build, challenges, cluster, data, files, history, homework, inspector, lessons, load, platform,
+    ring, saving, share,
 };
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::{ASSIGN, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS};
+use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::shell::places::place_of;
 use ringscope_page::shell::view::View;
@@ -33,6 +33,7 @@ static LEARN: PlacePanels = PlacePanels {
         TabPanel::new(ASSIGN, &homework::AUTHOR).on_demand(),
         TabPanel::new(GRADE, &homework::GRADES).on_demand(),
         TabPanel::new(COURSE, &lessons::course::PANEL),
+        TabPanel::new(BUILD, &build::PANEL).on_demand(),
     ],
     // A lesson has its own strip.
     result: |_| Html::default(),

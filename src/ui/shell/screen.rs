@@ -13,6 +13,7 @@ pub fn use_title(layout: &Layout) {
         Some(title) => title,
         None if layout.is_course() => text!("Course").to_owned(),
         None if layout.is_game() => text!("Challenges").to_owned(),
+        None if layout.is_build() => text!("Build").to_owned(),
         None => text!("Playground").to_owned(),
     };
     use_effect_with(screen, |screen| {

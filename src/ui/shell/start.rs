@@ -11,8 +11,10 @@ use crate::browser::driver::{Feature, Handle, failure};
 use crate::browser::host::controls::FirstCluster;
 use crate::browser::share::InitialRun;
 use crate::browser::widgets::popovers::use_popovers;
-use crate::browser::{challenges, lessons, platform, saving};
-use ringscope_page::address::{Address, challenge_of_query, lesson_of_query, run_of_fragment};
+use crate::browser::{build, challenges, lessons, platform, saving};
+use ringscope_page::address::{
+    Address, challenge_of_query, lesson_of_query, level_of_query, run_of_fragment,
+};
 use ringscope_page::text;
 use ringscope_page::text::language::Language;
 
@@ -32,6 +34,8 @@ pub fn mount() {
             lessons::enter(&driver).await;
         } else if challenge_of_query(&platform::query()).is_some() {
             challenges::enter(&driver).await;
+        } else if level_of_query(&platform::query()).is_some() {
+            build::enter(&driver).await;
         }
         follow_links();
         root.set_inner_html("");

@@ -26,6 +26,10 @@ pub fn CodeField(
     /// Whether the Tab key indents instead of moving the focus.
     #[prop_or_default]
     indents: bool,
+    /// The lines to mark, and the names to complete: see `www/editor`.
+    #[prop_or_default]
+    marks: &Option<String>,
+    #[prop_or_default] completions: Option<&'static str>,
 ) -> Html {
     use_effect_with(is_hidden, |is_hidden| {
         if !is_hidden {
@@ -50,7 +54,8 @@ pub fn CodeField(
     html! {
         <div class="code-field column">
             <label for={id}>{ label }</label>
-            <code-editor data-language={language} data-indents={indents.then_some("")} {oninput} {onkeydown}>
+            <code-editor data-language={language} data-indents={indents.then_some("")} {oninput} {onkeydown}
+                data-marks={marks.clone()} data-completions={completions}>
                 <textarea {id} class="code" rows="13" spellcheck="false" autocapitalize="off" autocomplete="off"
                     value={code.clone()} />
             </code-editor>

@@ -23,6 +23,10 @@ pub fn read(key: &str) -> Option<String> {
     unsaved(key).or_else(|| platform::local_storage()?.read(key))
 }
 
+pub fn is_stored(key: &str) -> bool {
+    unsaved(key).is_none() && read(key).is_some()
+}
+
 /// Stores a draft, or removes it. One that the storage refuses lasts until the page closes.
 pub fn keep(key: &str, text: Option<&str>) {
     let mut storage = platform::local_storage();

@@ -4,6 +4,7 @@ pub mod code_field;
 pub mod draft;
 pub mod drawing;
 pub mod fields;
+pub mod goals;
 pub mod hooks;
 pub mod links;
 mod panel;

@@ -286,6 +286,10 @@ async function handOff(key) {
       "",
     ],
   ],
+  // Hands off only in its first seconds.
+  "hints/gives-up": [
+    ["while (true)", "for (let round = 0; round < 10; round++)"],
+  ],
   // Counts one stand-in twice.
   "hints/same-spare": [
     [

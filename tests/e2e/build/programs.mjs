@@ -2,7 +2,7 @@
 
 import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { mkdtempSync, readFileSync, readdirSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { fromXtask } from "../support.mjs";
@@ -25,7 +25,9 @@ function edited([name, edits]) {
 }
 
 const ofLevels = (code) => LEVELS.map((level) => ({ name: `${level}/${code.name}`, level, code: code(level) }));
-export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited)];
+const STYLES = new URL("styles/", import.meta.url);
+const inOtherStyle = (file) => ({ name: `styles/${file}`, level: file.split(".")[0], code: readFileSync(new URL(file, STYLES), "utf8") });
+export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited), ...readdirSync(STYLES).map(inOtherStyle)];
 export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
 
 /** The same mistakes in programs that have other names, and another order of replicas or an extra round. */

@@ -11,6 +11,7 @@ export async function judgeInBrowser(browser) {
     const bytes = async (name) => new Uint8Array(await (await fetch(name)).arrayBuffer());
     window.judge = new Worker("judge/worker.js");
     window.judge.postMessage([await bytes("judge.wasm"), await bytes("quickjs.wasm")]);
+    await new Promise((resolve) => (window.judge.onmessage = resolve));
   });
   const work = (job) =>
     new Promise((resolve, reject) => {

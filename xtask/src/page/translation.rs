@@ -24,7 +24,7 @@ impl Piece<'_> {
         let begins = |words: &[&str]| words.iter().any(|word| line.starts_with(word));
         match self.kind() {
             "" => begins(&["Source:", "Lesson:"]),
-            "solution" | "rules" | "options" => true,
+            "solution" | "rules" | "options" | "attack" | "js" => true,
             "setup" => !begins(&["#"]),
             "try" => !begins(&["button:", "turn:"]),
             "goal" => begins(&["see ", "spoil ", "hold ", "lack "]),

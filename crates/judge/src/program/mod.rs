@@ -87,6 +87,8 @@ pub enum Advice {
     UnknownNode(String),
     /// A promise was used as if it were its result.
     PromiseAsValue,
+    /// As in `disk[key] = value`.
+    PropertyOfDisk,
     /// A request has ended in the same turn in which it asked for this function.
     NotAwaited(String),
 }

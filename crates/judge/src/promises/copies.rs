@@ -58,7 +58,11 @@ impl<'a> Check<'a> {
                 {
                     let nodes = distinct(places.iter().map(|it| it.0));
                     if nodes.len() < least {
-                        return Some(Breach::TooFewCopies { put, nodes });
+                        return Some(Breach::TooFewCopies {
+                            put,
+                            nodes,
+                            event: operation.ended.max(*time),
+                        });
                     }
                 }
             }

@@ -53,15 +53,34 @@ pub enum Breach {
         put: usize,
         nodes: Vec<NodeId>,
     },
+    /// Its replay ends with this event, because the copies may return later.
     TooFewCopies {
         put: usize,
         nodes: Vec<NodeId>,
+        event: u64,
     },
     Stopped {
         node: NodeId,
         stop: Stop,
         line: Line,
     },
+}
+
+impl Breach {
+    /// Returns the operation whose result is wrong.
+    pub fn operation(&self) -> Option<usize> {
+        match *self {
+            Self::Unavailable { request: get }
+            | Self::Invented { get }
+            | Self::Stale { get, .. }
+            | Self::Disagreement { get, .. }
+            | Self::Reordered { get, .. }
+            | Self::Malformed { get }
+            | Self::Lost { get, .. }
+            | Self::Unreplaced { get, .. } => Some(get),
+            Self::TooManyCopies { .. } | Self::TooFewCopies { .. } | Self::Stopped { .. } => None,
+        }
+    }
 }
 
 /// A history, with the level that gives its numbers their meaning.

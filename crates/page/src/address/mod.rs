@@ -11,6 +11,7 @@
 //!   ?chapter=quorums       opens the course at a chapter
 //!   ?lesson=05-stale-read  opens a lesson, by its name or address
 //!   ?challenge=one-copy    the same for a challenge; &moves= plays a solution
+//!   ?build=versions        the same for a level; #code=… has a program and its run
 //!   ?assignment=week.json  opens homework
 //! ```
 //!
@@ -131,9 +132,9 @@ impl Address {
             };
             mistakes.extend(result.err().map(|advice| ignored(name, &value, &advice)));
         }
-        if pairs(query)
-            .any(|(name, _)| matches!(name, "chapter" | "lesson" | "assignment" | "challenge"))
-        {
+        if pairs(query).any(|(name, _)| {
+            matches!(name, "chapter" | "lesson" | "assignment" | "challenge" | "build")
+        }) {
             // A lesson in the address needs the panel for lessons, even if `show` or `hide` removes
             // it.
             let shown = std::mem::replace(&mut panels, Panel::ALL.to_vec());
@@ -192,7 +193,17 @@ pub fn challenge_of_query(query: &str) -> Option<(String, Option<String>)> {
     Some((value_of(query, "challenge")?, moves))
 }
 
-/// Returns the query with another lesson, or with none, and without a chapter or a challenge. Its other
+/// The level in a query, by name or address.
+pub fn level_of_query(query: &str) -> Option<String> {
+    value_of(query, "build")
+}
+
+/// The program in a fragment, still encoded.
+pub fn code_of_fragment(fragment: &str) -> Option<String> {
+    value_of(fragment, "code")
+}
+
+/// Returns the query with another lesson, or with none, and without a chapter, challenge or level. Its other
 /// parameters stay.
 pub fn with_lesson(query: &str, lesson: Option<&str>) -> String {
     with_learning(query, &[("lesson", lesson)])
@@ -204,8 +215,13 @@ pub fn with_challenge(query: &str, challenge: Option<&str>, moves: Option<&str>)
     with_learning(query, &[("challenge", challenge), ("moves", moves.as_deref())])
 }
 
+/// The same for a level.
+pub fn with_level(query: &str, level: Option<&str>) -> String {
+    with_learning(query, &[("build", level)])
+}
+
 fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
-    with_parameters(query, &["chapter", "lesson", "challenge", "moves"], parameters)
+    with_parameters(query, &["chapter", "lesson", "challenge", "moves", "build"], parameters)
 }
 
 fn with_parameters(query: &str, removed: &[&str], parameters: &[(&str, Option<&str>)]) -> String {

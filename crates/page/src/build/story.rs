@@ -7,11 +7,11 @@ use crate::drawing::labels::shortened;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts::{all, span};
-use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort};
+use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime, heap_sort, joined};
 use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Call, Content, Line, Remark};
 use ringscope_judge::replay::{Event, Message};
-use ringscope_judge::{DELAY, Level, Operation, Replay, Response, Verb};
+use ringscope_judge::{Breach, DELAY, Level, Operation, Replay, Response, Verb};
 use ringscope_lab::Move;
 
 /// Events that are closer differ only by syncs of disks. A message takes twice as long.
@@ -31,6 +31,10 @@ pub struct Sentence {
     pub text: String,
     pub line: Line,
     pub tone: Tone,
+    /// The nodes that run the line.
+    pub actors: String,
+    /// Whether it belongs into an outline of the run: a request, a result, a fault, a log or an error.
+    pub is_main: bool,
 }
 
 /// A sentence without its list of nodes.
@@ -40,6 +44,8 @@ enum Fact<'a> {
     Returns(&'a str, &'a Result<Option<String>, String>),
     Hears(NodeId),
     Writes(&'a str, Option<&'a str>),
+    /// A write of the value that the disk has already.
+    Rewrites(&'a str),
     Misses(NodeId, &'a str),
     Cut(NodeId),
     Down,
@@ -47,7 +53,13 @@ enum Fact<'a> {
 }
 
 pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
-    let mut teller = Teller { replay, level, facts: Vec::new(), late: Vec::new() };
+    let mut teller = Teller {
+        replay,
+        level,
+        facts: Vec::new(),
+        late: Vec::new(),
+        written: SortedMap::default(),
+    };
     let (mut turns, mut began): (Vec<Turn>, _) = (Vec::new(), VirtualTime::ZERO);
     for (place, (at, event)) in replay.events.iter().enumerate() {
         if teller.facts.is_empty() {
@@ -59,6 +71,8 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
                 && !matches!(next, Event::Began(_) | Event::Rest | Event::Moved(_, None))
         });
         if !goes_on && !teller.facts.is_empty() {
+            // A function that asks itself without end would fill the screen.
+            teller.facts.dedup_by(|next, fact| matches!(fact.0, Fact::Asks(..)) && next == fact);
             let sentences = teller.facts.drain(..).map(sentence).collect();
             turns.push(Turn { at: began, end: place + 1, sentences });
         }
@@ -73,6 +87,8 @@ struct Teller<'a> {
     facts: Vec<(Fact<'a>, Line, Vec<NodeId>)>,
     /// The messages that were delayed.
     late: Vec<usize>,
+    /// The last value of each key that a node has written since its start.
+    written: SortedMap<(NodeId, &'a str), Option<&'a str>>,
 }
 
 impl<'a> Teller<'a> {
@@ -96,7 +112,7 @@ impl<'a> Teller<'a> {
         match *event {
             Event::Began(_) => {}
             Event::Ended(at) => {
-                let tone = if operations[at].has_succeeded() { Tone::Good } else { Tone::Bad };
+                let tone = tone_of(at, self.replay);
                 self.say(ended(&operations[at], self.level), 0, tone);
             }
             Event::Sent(at) => self.sent(&messages[at]),
@@ -180,7 +196,12 @@ impl<'a> Teller<'a> {
 
     fn remark(&mut self, node: NodeId, remark: &'a Remark, line: Line) {
         match remark {
-            Remark::Wrote(key, json) => self.add(Fact::Writes(key, json.as_deref()), line, node),
+            Remark::Wrote(key, json) => match self.written.insert((node, key), json.as_deref()) {
+                Some(before) if before == json.as_deref() => {
+                    self.add(Fact::Rewrites(key), line, node)
+                }
+                _ => self.add(Fact::Writes(key, json.as_deref()), line, node),
+            },
             Remark::TimedOut(asked, name) => self.add(Fact::Misses(node, name), line, *asked),
             Remark::Logged(log) => self.say(
                 text!("{node} logs: {log}", node, log = shortened(log, 400)),
@@ -197,13 +218,41 @@ impl<'a> Teller<'a> {
             Remark::Stopped(_) => {
                 self.say(text!("The program stops on {node}.", node), line, Tone::Bad)
             }
-            Remark::Started(_) | Remark::Sends(..) | Remark::Advised(_) => {}
+            Remark::Started(_) => self.written.retain(|(other, _), _| *other != node),
+            Remark::Sends(..) | Remark::Advised(_) => {}
         }
     }
 }
 
+/// Returns the tone of an operation's result. A failure that the promises allow is only a warning.
+pub(super) fn tone_of(operation: usize, replay: &Replay) -> Tone {
+    match replay.operations[operation].has_succeeded() {
+        _ if replay.breach.as_ref().and_then(Breach::operation) == Some(operation) => Tone::Bad,
+        true => Tone::Good,
+        false => Tone::Warn,
+    }
+}
+
+/// Describes a message with its whole content.
+pub fn in_full(Message { from, to, content, .. }: &Message, level: &Level) -> String {
+    let name = |address| match address {
+        Address::Node(node) => node.to_string(),
+        Address::Client(client) => level.clients[usize::from(client.0)].clone(),
+    };
+    let content = match content {
+        Content::Call(it) => call(it),
+        Content::Return(name, Ok(json)) => {
+            text!("{name} returns {value}", name, value = value(json.as_deref()))
+        }
+        Content::Return(name, Err(error)) => {
+            text!("{name} throws: {error}", name, error = shortened(error, 200))
+        }
+    };
+    format!("{} → {}: {content}", name(*from), name(*to))
+}
+
 /// Names a message between nodes.
-pub fn name(Message { from, to, content, .. }: &Message) -> String {
+fn name(Message { from, to, content, .. }: &Message) -> String {
     match content {
         Content::Call(Call { name, .. }) => text!("{name} from {from} to {to}", name, from, to),
         Content::Return(..) => text!("the answer from {from} to {to}", from, to),
@@ -235,6 +284,10 @@ fn ended(operation: &Operation, level: &Level) -> String {
 
 fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence {
     heap_sort(&mut nodes, Ord::cmp);
+    let actors = match fact {
+        Fact::Asks(node, _) | Fact::Misses(node, _) => node.to_string(),
+        _ => joined(&nodes, " "),
+    };
     let nodes = all(&nodes);
     let tone = match fact {
         Fact::Other(_, tone) => tone,
@@ -242,6 +295,7 @@ fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence 
         Fact::Cut(_) | Fact::Down => Tone::Warn,
         _ => Tone::Plain,
     };
+    let is_main = tone != Tone::Plain || matches!(fact, Fact::Other(..));
     let text = match fact {
         Fact::Asks(node, it) => text!("{node} asks {nodes}: {call}.", node, nodes, call = call(it)),
         Fact::Returns(name, Ok(None)) => {
@@ -259,6 +313,9 @@ fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence 
             text!("On {nodes}, {name} throws: {error}.", nodes, name, error = shortened(error, 200))
         }
         Fact::Hears(node) => text!("{node} hears from {nodes}.", node, nodes),
+        Fact::Rewrites(key) => {
+            text!("Disk of {nodes}: {key} stays the same.", nodes, key = shortened(key, 40))
+        }
         Fact::Writes(key, None) => {
             text!("Disk of {nodes}: {key} is deleted.", nodes, key = shortened(key, 40))
         }
@@ -277,5 +334,5 @@ fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence 
         Fact::Down => text!("A message is lost, since its receiver is down: {nodes}.", nodes),
         Fact::Other(text, _) => text,
     };
-    Sentence { text, line, tone }
+    Sentence { text, line, tone, actors, is_main }
 }

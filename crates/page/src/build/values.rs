@@ -4,6 +4,7 @@ use crate::drawing::labels::shortened;
 use ringscope_judge::program::Call;
 
 const LONGEST: usize = 160;
+const SIGNS: [char; 6] = ['{', '}', '[', ']', ',', ':'];
 
 /// Writes JSON without the quotes around plain names, and with three decimals of a long fraction.
 pub fn value(json: Option<&str>) -> String {
@@ -31,9 +32,53 @@ pub fn call(Call { name, args }: &Call) -> String {
     format!("{}({})", shortened(name, 40), shortened(&args.join(", "), LONGEST))
 }
 
+/// Removes the quotes of strings, where a picture has little room.
+pub(super) fn plain(text: &str) -> String {
+    text.replace('"', "")
+}
+
+/// A value of any structure, with the clients' values in front.
+pub struct Gist {
+    /// The values of the level that it contains.
+    pub values: Vec<String>,
+    /// These values, or else the whole.
+    pub main: String,
+    /// Its other fields.
+    pub rest: String,
+    /// The same for a message: `{$7, 2, …}`.
+    pub short: String,
+}
+
+impl Gist {
+    pub fn of(json: &str, known: &[String]) -> Self {
+        let all: Vec<&str> = tokens(json).take(4 * LONGEST).collect();
+        let (mut values, mut others, mut fields) = (Vec::new(), Vec::new(), Vec::new());
+        for (at, token) in all.iter().enumerate() {
+            let text = plain(&value(Some(token)));
+            if known.contains(&text) {
+                values.extend((!values.contains(&text)).then_some(text));
+            } else if !token.starts_with(SIGNS) && all.get(at + 1) != Some(&":") {
+                if let [.., name, ":"] = all[..at] {
+                    fields.push(format!("{} {text}", plain(name)));
+                }
+                others.push(text);
+            }
+        }
+        let whole = plain(&value(Some(json)));
+        if values.is_empty() || all.len() == 1 {
+            return Self { values, short: whole.clone(), main: whole, rest: String::new() };
+        }
+        let mut shown = values.clone();
+        shown.extend(others.first().filter(|it| values.len() == 1 && !it.ends_with('…')).cloned());
+        shown.extend((shown.len() < values.len() + others.len()).then(|| "…".to_owned()));
+        let short =
+            format!("{}{}{}", all[0], shown.join(", "), if all[0] == "[" { ']' } else { '}' });
+        Self { main: values.join(", "), rest: fields.join(", "), short, values }
+    }
+}
+
 /// Divides JSON without spaces into strings, signs, and the words between them.
-pub(super) fn tokens(mut json: &str) -> impl Iterator<Item = &str> {
-    const SIGNS: [char; 6] = ['{', '}', '[', ']', ',', ':'];
+fn tokens(mut json: &str) -> impl Iterator<Item = &str> {
     std::iter::from_fn(move || {
         let length = if json.chars().next()? == '"' {
             let mut is_escaped = true;

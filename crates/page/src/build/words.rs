@@ -1,12 +1,16 @@
 //! A verdict in words: what is broken, and what the likely mistake is.
 
 use super::values::value;
+use crate::challenges::words::allowed;
 use crate::drawing::labels::shortened;
 use crate::text;
 use crate::text::counts::{all, grouped};
 use ringscope_judge::program::{Advice, Content, Line, Remark, Stop};
 use ringscope_judge::replay::{Event, Message};
-use ringscope_judge::{Breach, Level, Operation, Replay, Response, Verdict, siblings};
+use ringscope_judge::{
+    Breach, Level, Operation, Promise, Replay, Request, Response, Verdict, siblings,
+};
+use ringscope_lab::MoveKind;
 
 const MOST_ADVICE: usize = 3;
 
@@ -31,7 +35,7 @@ pub fn verdict(verdict: &Verdict, level: &Level, code: &str) -> [String; 2] {
 
 pub fn run(replay: &Replay, level: &Level) -> [String; 2] {
     let Some(found) = &replay.breach else {
-        let detail = text!("An attack tries thousands of other runs.");
+        let detail = text!("Select a node or a message in the picture to add a fault.");
         return [text!("This run keeps all promises"), detail].map(str::to_owned);
     };
     let title = match replay.moves {
@@ -57,7 +61,7 @@ fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
         |at: usize| operations[at].request.value.map(|it| format!("\"{}\"", level.values[it]));
     let put_of = |at: usize| written(at).unwrap_or_default();
     match *breach {
-        Breach::Unavailable { request } => unavailable(&operations[request], client(request)),
+        Breach::Unavailable { request } => unavailable(&operations[request], level),
         Breach::Invented { get } => text!(
             "{client} read {read}, but no client has put that under this key.",
             client = client(get),
@@ -99,10 +103,10 @@ fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
                 nodes = all(nodes)
             )
         }
-        Breach::TooFewCopies { put, ref nodes } if nodes.is_empty() => {
+        Breach::TooFewCopies { put, ref nodes, .. } if nodes.is_empty() => {
             text!("{value} was saved, but is on no disk.", value = put_of(put))
         }
-        Breach::TooFewCopies { put, ref nodes } => {
+        Breach::TooFewCopies { put, ref nodes, .. } => {
             text!(
                 "{value} was saved, but is only on {nodes}.",
                 value = put_of(put),
@@ -115,8 +119,9 @@ fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
     }
 }
 
-fn unavailable(operation: &Operation, client: &str) -> String {
-    let verb = operation.request.verb.name();
+fn unavailable(operation: &Operation, level: &Level) -> String {
+    let Request { client, verb, key, .. } = operation.request;
+    let (client, verb) = (&level.clients[client], verb.name());
     let failure = match operation.response {
         Response::None => text!("{client}’s {verb} got no answer within a second.", client, verb),
         _ => text!("{client}’s {verb} failed.", client, verb),
@@ -126,6 +131,10 @@ fn unavailable(operation: &Operation, client: &str) -> String {
         [node] => text!("Only {node} was troubled.", node),
         ref nodes => text!("Only {nodes} were troubled.", nodes = all(nodes)),
     };
+    if level.promises.iter().any(|it| it.1 == Promise::AvailableWithFirstReplica) {
+        let first = text!("Replica 1 of this key is {node}.", node = level.replicas(key)[0]);
+        return format!("{failure} {trouble} {first}");
+    }
     format!("{failure} {trouble}")
 }
 
@@ -171,7 +180,10 @@ fn syntax_error(message: &str, line: Line, code: &str) -> String {
 pub fn advice(replay: &Replay) -> Vec<(Line, String)> {
     let mut all: Vec<(Line, String)> = Vec::new();
     if let Some(Breach::Stopped { line: line @ 1.., .. }) = replay.breach {
-        all.push((line, text!("The program stopped here.").to_owned()));
+        all.push((
+            line,
+            text!("The program stopped in this line, or in a loop after it.").to_owned(),
+        ));
     }
     for (_, event) in replay.events.iter().filter(|_| replay.breach.is_some()) {
         let (line, words) = match event {
@@ -212,6 +224,10 @@ fn advised(advice: &Advice) -> String {
         Advice::UnknownNode(name) => {
             text!("ask needs the name of one node, but got {name}.", name = shortened(name, 40))
         }
+        Advice::PropertyOfDisk => {
+            text!("This sets a variable. To write to the disk, call disk.set(key, value).")
+                .to_owned()
+        }
         Advice::PromiseAsValue => {
             text!("A promise is used in the place of its result. Is an await missing?").to_owned()
         }
@@ -222,6 +238,13 @@ fn advised(advice: &Advice) -> String {
             )
         }
     }
+}
+
+/// Says what the adversary can do.
+pub fn faults(level: &Level) -> String {
+    let times = text!("A message takes 1 ms. Any number of them can be delayed, each by 50 ms.");
+    let has_delays = level.rules.kinds.contains(&MoveKind::Delay);
+    format!("{}. {}", allowed(&level.rules.kinds), if has_delays { times } else { "" })
 }
 
 /// Defines a word of the promises.

@@ -43,7 +43,7 @@ pub(super) fn in_flight(game: &Game, hop: Hop, delay: Duration) -> String {
 }
 
 /// The label of a move's button.
-pub(super) fn verb(made: Move, delay: Duration) -> String {
+pub fn verb(made: Move, delay: Duration) -> String {
     String::from(match made {
         Move::Delay(_) => return text!("Delay {span}", span = span(delay)),
         Move::Drop(_) => text!("Drop"),

@@ -3,6 +3,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::progress;
+use crate::build::stored::Programs;
 use crate::challenges::Record;
 use crate::lessons::{SavedPlace, StoredProgress, stored};
 use crate::storage::TextStorage;
@@ -34,6 +35,8 @@ struct Content {
     places: Vec<(String, String)>,
     sections: Vec<String>,
     last: Option<String>,
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    levels: Vec<Programs>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -68,6 +71,7 @@ pub fn write(storage: &dyn TextStorage) -> String {
         places: SavedPlace::all(storage).into_iter().map(|it| (it.0, it.1.to_text())).collect(),
         sections: progress::sections(storage),
         last: progress::last(storage),
+        levels: Programs::all(storage),
     };
     let file = File { kind: KIND.to_owned(), format: FORMAT, content };
     serde_json::to_string(&file).expect("all keys are names")
@@ -78,7 +82,7 @@ pub fn write(storage: &dyn TextStorage) -> String {
 /// # Errors
 /// If it is another file or a damaged one, or if the storage has no room.
 pub fn add_to(storage: &mut dyn TextStorage, text: &str) -> Result<()> {
-    let Content { lessons, challenges, places, sections, last } = read(text)?;
+    let Content { lessons, challenges, places, sections, last, levels } = read(text)?;
     let full = || Error::refused(text!("the browser's storage for this site is full"));
     for Lesson { name, revision, mut goals, answers } in lessons {
         let name = stored::revised(&name, revision);
@@ -97,6 +101,7 @@ pub fn add_to(storage: &mut dyn TextStorage, text: &str) -> Result<()> {
         let place = SavedPlace::parse(&text).ok_or_else(damaged)?;
         place.add_to(storage, &name).map_err(|_| full())?;
     }
+    levels.iter().try_for_each(|it| it.add_to(storage)).map_err(|_| full())?;
     sections.iter().try_for_each(|it| progress::add_section(storage, it)).map_err(|_| full())?;
     last.map_or(Ok(()), |it| progress::note_last(storage, &it)).map_err(|_| full())
 }
@@ -111,7 +116,13 @@ fn read(text: &str) -> Result<Content> {
         return Err(Error::invalid(text!("this needs a newer version of Ringscope")));
     }
     let it: Content = serde_json::from_str(file.content.get()).map_err(|_| damaged())?;
-    let counts = [it.lessons.len(), it.challenges.len(), it.places.len(), it.sections.len()];
+    let counts = [
+        it.lessons.len(),
+        it.challenges.len(),
+        it.places.len(),
+        it.sections.len(),
+        it.levels.len(),
+    ];
     let is_sound = |lesson: &Lesson| {
         lesson.revision > 0 && lesson.goals.len().max(lesson.answers.len()) <= MOST_VALUES
     };

@@ -1,4 +1,4 @@
-//! The course: the essay, the lessons and the challenges in one order, in chapters.
+//! The course: the essay, the lessons, the challenges and the levels in one order, in chapters.
 //!
 //! `lessons/index.txt` decides that order. Its fields are separated by tabs:
 //!
@@ -7,6 +7,7 @@
 //!   essay/chapter-quorums           Copies           A section of the essay …
 //!   05-stale-read.md                Stale reads      The first sentence of the lesson …
 //!   challenges/yesterdays-news.md   Yesterday’s news Make a read return the old value.   easy
+//!   levels/build-wipe.md            Wipe             A disk is replaced.                 optional
 //! ```
 //!
 //! Other languages have an index in their folder, which lists the English file where there is no
@@ -70,6 +71,10 @@ impl Course {
         self.entries().filter(|it| matches!(it.kind, Kind::Challenge(_)))
     }
 
+    pub fn levels(&self) -> impl Iterator<Item = &Listed> + Clone {
+        self.entries().filter(|it| matches!(it.kind, Kind::Level { .. }))
+    }
+
     /// Returns the chapter with this name, in any letter case.
     pub fn chapter(&self, name: &str) -> Option<&Chapter> {
         self.chapters.iter().find(|it| it.name.eq_ignore_ascii_case(name.trim()))
@@ -83,7 +88,7 @@ impl Course {
 }
 
 impl Chapter {
-    /// The lessons and challenges, which can be homework.
+    /// The lessons, challenges and levels, which can be homework.
     pub fn tasks(&self) -> impl Iterator<Item = &Listed> {
         self.entries.iter().filter(|it| it.kind != Kind::Section)
     }

@@ -1,5 +1,6 @@
 //! What the reader has finished in the course, and what comes next.
 
+use crate::build::stored::Programs;
 use crate::challenges::Record;
 use crate::lessons::index::{Kind, Listed};
 use crate::lessons::{StoredProgress, stored};
@@ -39,6 +40,10 @@ impl<'a> Progress<'a> {
         match entry.kind {
             Kind::Section => done_if(sections(self.storage).iter().any(|it| it == entry.name())),
             Kind::Challenge(_) => done_if(self.stars(entry).count() > 0),
+            Kind::Level { .. } => match Programs::read(self.storage, entry.name()) {
+                Programs { passed: None, draft: Some(_), .. } => Standing::Begun,
+                Programs { passed, .. } => done_if(passed.is_some()),
+            },
             Kind::Lesson => {
                 let revisions = self.lessons.iter().filter(|it| it.0 == entry.name());
                 revisions.map(|it| of_revision(&it.2)).max().unwrap_or(Standing::New)

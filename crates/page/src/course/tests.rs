@@ -12,6 +12,7 @@ use super::*;
 use crate::challenges::Record;
 use crate::lessons::StoredProgress;
 use crate::storage::{MemoryTexts, TextStorage};
+use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::File;
 use ringscope_scenario::lesson::{Block, Lesson};
 
@@ -64,6 +65,10 @@ fn line(english: &Listed, language: &str, own: &Course) -> String {
             let lesson = lesson.unwrap_or_else(|it| panic!("{}: {it:?}", entry.path));
             (entry.about, entry.title) = (about(&lesson), lesson.title);
         }
+        Kind::Level { is_optional } => {
+            entry.title = LevelFile::parse(&text_of(&entry)).unwrap().texts.title;
+            rest.extend(is_optional.then_some("\toptional"));
+        }
         Kind::Challenge(difficulty) => {
             entry.title.clone_from(&File::parse(&text_of(&entry)).unwrap().texts().title);
             rest = format!("\t{}", difficulty.label());
@@ -94,11 +99,15 @@ fn each_index_matches_its_files() {
 #[test]
 fn each_file_is_in_the_course_once_and_each_name_means_one_thing() {
     let course = course("");
-    let files = ["", "challenges/"].into_iter().flat_map(|parent| {
+    let files = ["", "challenges/", "levels/"].into_iter().flat_map(|parent| {
         let names = names_in(&folder().join(parent)).into_iter();
         names.filter(|name| name.ends_with(".md")).map(move |name| format!("{parent}{name}"))
     });
-    let listed = course.lessons().chain(course.challenges()).map(|it| it.path.clone());
+    let listed = course
+        .lessons()
+        .chain(course.challenges())
+        .chain(course.levels())
+        .map(|it| it.path.clone());
     assert_eq!(listed.collect::<BTreeSet<_>>(), files.collect());
     let chapters = course.chapters.iter().map(|it| &*it.name);
     let names: Vec<&str> = course.entries().map(Listed::name).chain(chapters).collect();

@@ -12,19 +12,21 @@ use crate::text;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::travel::Moment;
+use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::{Arena, Challenge, Defence, File, Remedy, Verdict};
 use ringscope_scenario::lesson::{Lesson, Watch};
 
 pub enum Exercise {
     Lesson(Box<Lesson>),
     Challenge(File),
+    Level(Box<LevelFile>),
 }
 
 /// A part of a task that is worth one point.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Point {
     Question(usize),
-    /// A goal of a lesson, or a star of a challenge.
+    /// A goal of a lesson, a star of a challenge, or the win of a level.
     Proof(usize),
 }
 
@@ -47,11 +49,22 @@ pub fn proof_of_fix(remedy: &Remedy) -> String {
     }
 }
 
+/// Returns the proof of a level: a line with the version in which the code has passed, and the code.
+pub fn proof_of_code(code: &str) -> String {
+    format!("{}\n{code}", env!("CARGO_PKG_VERSION"))
+}
+
+/// Returns the version and the code of such a proof.
+pub fn code_in(proof: &str) -> Option<(&str, &str)> {
+    proof.split_once('\n')
+}
+
 impl Exercise {
     /// # Errors
     /// The first mistake in the text.
     pub fn parse(text: &str) -> Result<Self> {
         let parsed = match File::is_in(text) {
+            _ if LevelFile::is_in(text) => LevelFile::parse(text).map(|it| Self::Level(it.into())),
             true => File::parse(text).map(Self::Challenge),
             false => Lesson::parse(text).map(|lesson| Self::Lesson(lesson.into())),
         };
@@ -62,6 +75,7 @@ impl Exercise {
         match self {
             Self::Lesson(lesson) => &lesson.title,
             Self::Challenge(file) => &file.texts().title,
+            Self::Level(file) => &file.texts.title,
         }
     }
 
@@ -69,6 +83,7 @@ impl Exercise {
         let (questions, proofs) = match self {
             Self::Lesson(lesson) => (lesson.questions().count(), lesson.goals.len()),
             Self::Challenge(_) => (0, 3),
+            Self::Level(_) => (0, 1),
         };
         (0..questions).map(Point::Question).chain((0..proofs).map(Point::Proof)).collect()
     }
@@ -78,6 +93,7 @@ impl Exercise {
             (Point::Question(at), _) => text!("Question {number}", number = at + 1),
             (Point::Proof(at), Self::Lesson(_)) => text!("Goal {number}", number = at + 1),
             (Point::Proof(at), Self::Challenge(_)) => text!("Star {number}", number = at + 1),
+            (Point::Proof(_), Self::Level(_)) => text!("Code").to_owned(),
         }
     }
 
@@ -98,7 +114,8 @@ impl Exercise {
         }
     }
 
-    /// Whether an answer is right, or a proof reaches its goal.
+    /// Whether an answer is right, or a proof reaches its goal. The code for a level has passed in the
+    /// student's page, and only a [`Gradebook`](super::Gradebook) lets the judge attack it again.
     ///
     /// # Errors
     /// If a proof cannot be replayed.
@@ -120,7 +137,8 @@ impl Exercise {
             (Point::Proof(star), Self::Challenge(file)) => {
                 Ok(Playing::new(file.clone())?.stars_for(given)?.stars()[star])
             }
-            (Point::Question(_), Self::Challenge(_)) => Ok(false),
+            (Point::Proof(_), Self::Level(_)) => Ok(true),
+            (Point::Question(_), Self::Challenge(_) | Self::Level(_)) => Ok(false),
         }
     }
 
@@ -144,10 +162,11 @@ impl Exercise {
         Ok(watch.is_over())
     }
 
-    /// Checks that the solution in the file works.
+    /// Checks that the solution in the file works. That of a level needs the judge: `ringscope lesson`.
     pub(super) fn check(&self) -> Result<()> {
         let problem = match self {
             Self::Lesson(lesson) => Check::of(lesson).problem(),
+            Self::Level(_) => None,
             Self::Challenge(file) => {
                 let is_won =
                     self.earns(Point::Proof(0), &Playing::new(file.clone())?.known_solution())?;

@@ -1,6 +1,6 @@
 //! The grades of all students, and their most frequent wrong answers.
 
-use super::{Assignment, Exercise, Grader, Mark, Marks, Point, Submission, score};
+use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Submission, score};
 use crate::text;
 use ringscope_engine::base::{Error, Result, SortedMap, heap_sort};
 use ringscope_files::write_for_spreadsheet;
@@ -14,6 +14,7 @@ pub struct Gradebook {
     pub rows: Vec<Row>,
     /// The files that could not be graded, each with the reason.
     pub refused: Vec<(String, String)>,
+    pub attacks: Attacks,
     grader: Grader,
     /// How often a wrong answer was given, by the numbers of its task and question.
     wrong: SortedMap<(usize, usize, String), usize>,
@@ -47,8 +48,9 @@ impl Row {
 
 impl Gradebook {
     pub fn new(assignment: Assignment) -> Self {
-        let (grader, (rows, refused, wrong)) = (Grader::new(&assignment), Default::default());
-        Self { assignment, rows, refused, grader, wrong }
+        let (grader, (rows, refused, attacks, wrong)) =
+            (Grader::new(&assignment), Default::default());
+        Self { assignment, rows, refused, attacks, grader, wrong }
     }
 
     /// Grades a submission, or notes why that is impossible. A second copy of one adds nothing.
@@ -71,7 +73,14 @@ impl Gradebook {
         if self.rows[first..end].iter().any(|row| row.submission == submission) {
             return Ok(());
         }
-        let tasks = self.assignment.tasks.iter().map(|task| self.grader.marks(task, &submission));
+        let tasks = self.assignment.tasks.iter().map(|task| {
+            let mut marks = self.grader.marks(task, &submission)?;
+            if let ([(_, mark @ Mark::Earned)], true) = (&mut marks[..], task.is_level()) {
+                let due = || Error::refused(text!("its code was not attacked"));
+                *mark = self.attacks.mark(task, &submission).ok_or_else(due)?;
+            }
+            Ok(marks)
+        });
         let mut row = Row {
             file: file.to_owned(),
             tasks: tasks.collect::<Result<_>>()?,

@@ -10,6 +10,7 @@ use super::Task;
 use crate::lessons::origin::LONGEST;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
+use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::File;
 
 /// The longest lesson with its images, in bytes. Base64 adds a third to an image.
@@ -50,7 +51,11 @@ impl Task {
             .ok_or_else(|| Error::invalid(text!("use PNG, JPEG, GIF, WebP, AVIF or SVG")))?;
         let data = format!("data:image/{kind};base64,{}", BASE64.encode(read()?));
         self.images.push((address.to_owned(), data));
-        let most = if File::is_in(&self.text) { LONGEST } else { LONGEST_WITH_IMAGES };
+        let most = if File::is_in(&self.text) || LevelFile::is_in(&self.text) {
+            LONGEST
+        } else {
+            LONGEST_WITH_IMAGES
+        };
         if self.variants()?.iter().any(|it| self.with_images(it).len() > most) {
             self.images.pop();
             return Err(Error::refused(text!(

@@ -8,12 +8,13 @@
 //!                              └────────────┴──▶ Grader ──▶ Gradebook ──▶ a table, or CSV
 //! ```
 //!
-//! A proof has only the student's own commands or moves. The cluster that they run on comes from the
+//! A proof has only the student's own commands, moves or code. The cluster that they run on comes from the
 //! assignment, so a submission cannot change it. The student's page counts points with the same grader.
 //!
 //! Must not depend on: DOM elements, the network.
 
 mod assignment;
+mod attacks;
 mod course;
 mod exercise;
 mod gradebook;
@@ -26,8 +27,9 @@ mod submission;
 mod tests;
 
 pub use assignment::{Assignment, Task};
+pub use attacks::Attacks;
 pub use course::{Api, CourseSystem};
-pub use exercise::{Exercise, Point, proof_of_fix, proof_of_run};
+pub use exercise::{Exercise, Point, code_in, proof_of_code, proof_of_fix, proof_of_run};
 pub use gradebook::{Gradebook, Row, WrongAnswer};
 pub use grader::{Grader, Mark, Marks, score};
 pub use images::image_type;

@@ -2,7 +2,7 @@
 
 use std::rc::Rc;
 
-use super::{Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Submission};
+use super::{Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Submission, code_in};
 use crate::storage::TextStorage;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -37,6 +37,17 @@ impl Student {
 
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {
         self.tasks.iter().flat_map(|(_, marks)| marks).map(|(_, mark)| mark)
+    }
+
+    /// If a task is a level, returns the name for its draft, and the student's code to begin with: that which
+    /// has passed this level, or else the nearest one before it.
+    pub fn level(&self, task: usize) -> Option<(String, Option<String>)> {
+        let tasks = &self.assignment.tasks[..=task];
+        let own = tasks.last().filter(|it| it.is_level())?;
+        let mut levels = tasks.iter().rev().filter(|it| it.is_level());
+        let code = levels.find_map(|it| code_in(self.submission.given(&it.name, Point::Proof(0))?));
+        let name = format!("{}/{}/{}", self.assignment.id(), self.submission.identity(), own.name);
+        Some((name, code.map(|(_, code)| code.to_owned())))
     }
 
     /// Adds an answer, or a proof that the lecturer's replay will accept. A review adds nothing.

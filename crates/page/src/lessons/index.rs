@@ -3,7 +3,7 @@
 
 use crate::text;
 
-/// A lesson, a challenge or a section of the essay.
+/// A lesson, a challenge, a level or a section of the essay.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Listed {
     /// Path below `lessons/`. That of a section is `essay/` and its id.
@@ -22,6 +22,7 @@ pub enum Kind {
     Section,
     Lesson,
     Challenge(Difficulty),
+    Level { is_optional: bool },
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -51,6 +52,9 @@ impl Listed {
             Some("easy") => Kind::Challenge(Difficulty::Easy),
             Some("medium") => Kind::Challenge(Difficulty::Medium),
             Some("hard") => Kind::Challenge(Difficulty::Hard),
+            last if path.starts_with("levels/") => {
+                Kind::Level { is_optional: last == Some("optional") }
+            }
             _ if path.starts_with("essay/") => Kind::Section,
             _ => Kind::Lesson,
         };
@@ -61,6 +65,12 @@ impl Listed {
     pub fn name(&self) -> &str {
         let file = self.path.rsplit('/').next().unwrap_or_default();
         file.trim_end_matches(".md")
+    }
+
+    /// Returns a level's name after `?build=`. Its full name tells it from the chapters.
+    #[doc(hidden)]
+    pub fn level(&self) -> &str {
+        self.name().trim_start_matches("build-")
     }
 
     /// Returns the language of its text. English texts are in no folder of their own.

@@ -1,12 +1,12 @@
 //! A worker that runs code, and its messages to the page: see `www/sdk/code.js`.
 
-use js_sys::{Array, encode_uri_component};
+use js_sys::Array;
 use wasm_bindgen::JsValue;
 use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
 use crate::browser::driver::{Clients, Feature, Handle};
-use crate::browser::platform::PageWorker;
+use crate::browser::platform::{PageWorker, worker_without_origin};
 use ringscope_page::data::code::SYNTAX_CHECKER;
 use ringscope_page::session::cursor;
 use ringscope_page::session::transcript::Outcome;
@@ -36,9 +36,7 @@ impl Program {
         driver: &Handle,
         on_message: Callback<WorkerMessage>,
     ) -> Result<Self, JsValue> {
-        // A URL of this kind has no origin, so the worker has none either.
-        let address = "data:text/javascript;charset=utf-8,".to_owned();
-        let worker = Worker::new(&(address + &String::from(encode_uri_component(script))))?;
+        let worker = worker_without_origin(script)?;
         let listener = {
             let (driver, worker, on_message) = (driver.clone(), worker.clone(), on_message.clone());
             move |event: MessageEvent| {

@@ -165,6 +165,8 @@ impl Map<'_> {
             Kind::Section if text::language() == "en" => ("read", text!("Essay").to_owned()),
             Kind::Section => ("read", text!("Essay · in English").to_owned()),
             Kind::Lesson => ("lesson", text!("Lesson").to_owned()),
+            Kind::Level { is_optional: false } => ("write", text!("Level").to_owned()),
+            Kind::Level { is_optional: true } => ("write", text!("Level · optional").to_owned()),
             Kind::Challenge(it) => {
                 ("solve", text!("Challenge · {difficulty}", difficulty = it.label()))
             }

@@ -90,6 +90,7 @@ pub fn open(entry: &Listed, driver: &Handle) {
                 Err(_) => driver.open(Destination::Tab(LESSONS)),
             }
         }),
+        Kind::Level { .. } => Handover::of(&driver).build(entry.level(), None),
         Kind::Challenge(_) => {
             Handover::of(&driver).of_course.replace(Some(name));
             driver.open(Destination::ChallengeOfCourse);

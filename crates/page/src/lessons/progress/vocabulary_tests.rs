@@ -156,6 +156,10 @@ fn no_term_is_used_before_it_is_explained_and_no_step_is_long() {
                     let lesson = Lesson::parse(&text_of(entry)).unwrap();
                     read_lesson(&mut reader, entry.name(), &lesson, folder.is_empty());
                 }
+                Kind::Level { .. } => {
+                    let level = ringscope_judge::LevelFile::parse(&text_of(entry)).unwrap();
+                    reader.read(entry.name(), &level.texts.story);
+                }
                 // A reader may skip a challenge, so no lesson relies on it.
                 Kind::Challenge(_) => {
                     let known = reader.known.clone();

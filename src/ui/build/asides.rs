@@ -1,0 +1,128 @@
+//! The texts that take the place of the run: the API, a solution, and the link to share.
+
+use yew::prelude::*;
+use yew_autoprops::autoprops;
+
+use super::head::query;
+use super::on_open;
+use super::state::{Aside, Open};
+use crate::browser::driver::Handle;
+use crate::browser::platform;
+use ringscope_page::build::link::Link;
+use ringscope_page::lessons::Origin;
+use ringscope_page::{later, text};
+
+/// The names that the editor completes, each with its parameters.
+pub const COMPLETIONS: &str = "ask(node, name, ...args);atLeast(count, promises);replicas(key);ring(key);nodes;\
+    disk.get(key);disk.set(key, value);disk.delete(key);disk.keys();now();sleep(ms);console.log(...values);Math.random()";
+
+const API: [(&str, &str); 9] = [
+    (
+        "put(key, value)\nget(key)\nremove(key)",
+        later!(
+            "You write these, and clients call them. Returning acknowledges the request, and throwing fails it."
+        ),
+    ),
+    (
+        "start(wiped)",
+        later!("Runs whenever the node starts, if you write it. A crash loses all variables."),
+    ),
+    (
+        "disk.get(key)\ndisk.set(key, value)\ndisk.delete(key)\ndisk.keys()",
+        later!(
+            "This node’s disk survives a crash, and needs no await. A missing key gives undefined."
+        ),
+    ),
+    (
+        "await ask(node, \"name\", ...args)",
+        later!(
+            "Calls your function on a node, and gives its result. Throws if that function throws, or after 200 ms."
+        ),
+    ),
+    (
+        "await atLeast(count, promises)",
+        later!("Gives an array with the first results. Throws once too many have failed."),
+    ),
+    ("me\nnodes", later!("The name of this node, and the names of all nodes.")),
+    (
+        "ring(key)\nreplicas(key)",
+        later!("All nodes in the order for this key, and the first three of them."),
+    ),
+    (
+        "now()\nawait sleep(ms)\nMath.random()",
+        later!(
+            "This node’s clock in milliseconds, a wait, and a random number. All are simulated."
+        ),
+    ),
+    ("console.log(...values)", later!("Shows values in the run, at their node and turn.")),
+];
+
+impl Aside {
+    pub fn title(self) -> &'static str {
+        match self {
+            Self::Api => text!("What a node can do"),
+            Self::Solution => text!("A solution"),
+            Self::Share => text!("Share"),
+        }
+    }
+}
+
+pub fn aside(aside: Aside, open: &Open, driver: &Handle) -> Html {
+    let close = on_open(driver, |open| {
+        open.aside = None;
+        platform::focus("build-title");
+    });
+    let content = match aside {
+        Aside::Api => html! {
+            <>
+                <p>{ text!("Each node runs your whole program, with its own variables. Messages and disks copy values as JSON.") }</p>
+                <dl class="build-api">
+                    { for API.map(|(code, words)| html! { <div><dt><code>{ code }</code></dt><dd>{ text::of(words) }</dd></div> }) }
+                </dl>
+            </>
+        },
+        Aside::Solution => {
+            html! { <pre class="listing" id="build-solution">{ open.file.solution.clone() }</pre> }
+        }
+        Aside::Share => html! { <Share link={link(open)} /> },
+    };
+    html! {
+        <>
+            <div class="time-head">
+                <h3 id="aside-title" tabindex="-1">{ aside.title() }</h3>
+                <button type="button" id="close-aside" onclick={close}>{ text!("Close") }</button>
+            </div>
+            <div class="build-aside" tabindex="0" role="group" aria-labelledby="aside-title"><div class="lesson">{ content }</div></div>
+        </>
+    }
+}
+
+fn link(open: &Open) -> String {
+    let case = open.results.shown().map(|it| it.replay.case.clone());
+    let level = matches!(open.origin, Origin::File(_)).then(|| open.text.clone());
+    platform::page_address()
+        + &query(open, "")
+        + &Link { code: open.code.clone(), case, level }.fragment()
+}
+
+#[autoprops]
+#[component]
+fn Share(link: &String) -> Html {
+    let copied = use_state(String::new);
+    let (text, setter) = (link.clone(), copied.setter());
+    let onclick = move |_| {
+        let (link, setter) = (text.clone(), setter.clone());
+        platform::copy(&text, move |is_done| {
+            if is_done { setter.set(link) } else { platform::select_text("build-link") }
+        });
+    };
+    html! {
+        <>
+            <label>{ text!("Link to your code and the shown run") }
+                <textarea id="build-link" readonly=true rows="5" value={link.clone()} onclick={|_| platform::select_text("build-link")} />
+            </label>
+            <p><button type="button" class="primary" {onclick}>{ text!("Copy") }</button>{ " " }<span role="status">if *copied == *link { { text!("Copied.") } }</span></p>
+            <p class="hint">{ text!("The code is in the link itself. It does not replace the code of a person who opens it.") }</p>
+        </>
+    }
+}

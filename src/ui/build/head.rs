@@ -1,0 +1,96 @@
+//! The header of the map and of a level, and its entries in the menu "More".
+
+use yew::prelude::*;
+
+use super::state::{Aside, Build, Open, State};
+use super::task::EDITOR;
+use super::{on, on_open};
+use crate::browser::driver::{Feature, Handle};
+use crate::browser::host::controls;
+use crate::browser::platform;
+use crate::browser::widgets::{PanelProps, Slot, popovers};
+use ringscope_page::address::with_level;
+use ringscope_page::lessons::{BUILD, GRADE, HOMEWORK, Origin};
+use ringscope_page::text;
+
+pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
+    let build = Build::of(driver);
+    let state = build.state.borrow();
+    match (slot, &state.open) {
+        (Slot::Header, None) => {
+            html! { <><h1 id="build-title" tabindex="-1">{ BUILD.label() }</h1><span class="grow"></span></> }
+        }
+        (Slot::Header, Some(open)) => header(open, &state, driver),
+        (Slot::Menu, Some(open)) => menu(open, driver),
+        (Slot::Menu, None) => controls::new_tab(&platform::query(), "button ghost"),
+        _ => Html::default(),
+    }
+}
+
+pub fn way_back(open: &Open) -> &'static str {
+    match open.home {
+        BUILD => text!("All levels"),
+        HOMEWORK => text!("All tasks"),
+        home => home.label(),
+    }
+}
+
+/// Returns a query that opens the level, as far as it has an address.
+pub fn query(open: &Open, base: &str) -> String {
+    let name =
+        matches!(open.origin, Origin::Own(_) | Origin::Address(_)).then(|| open.origin.name());
+    with_level(base, name)
+}
+
+fn header(open: &Open, state: &State, driver: &Handle) -> Html {
+    let (back, title, count) = (way_back(open), &open.file.texts.title, state.listed.len());
+    let numbered =
+        |at: usize| text!("Build {number} of {count}: {title}", number = at + 1, count, title);
+    html! {
+        <>
+            <button type="button" class="ghost" id="all-levels" aria-label={back} onclick={on(driver, Build::close)}>
+                { "← " }<span class="is-roomy">{ back }</span>
+            </button>
+            <h1 id="build-title" tabindex="-1">{ state.place(&open.origin).map_or(title.clone(), numbered) }</h1>
+            if open.home == GRADE { <bdi id="graded-student">{ open.origin.name() }</bdi> }
+            <span class="grow"></span>
+            { asides(open, "ghost is-roomy", driver) }
+        </>
+    }
+}
+
+fn asides(open: &Open, class: &'static str, driver: &Handle) -> Html {
+    let button = |aside: Aside| {
+        let onclick = on_open(driver, move |open| {
+            popovers::close_all();
+            open.show(aside);
+        });
+        html! { <button type="button" {class} {onclick}>{ aside.title() }</button> }
+    };
+    html! { <>{ button(Aside::Api) } if !open.origin.is_task() { { button(Aside::Share) } }</> }
+}
+
+fn menu(open: &Open, driver: &Handle) -> Html {
+    let (start, code) = (open.file.start.clone(), open.code.clone());
+    let reset = on(driver, move |build| {
+        popovers::close_all();
+        build.change(|open| open.shows_result = false);
+        let (build, start) = (build.clone(), start.clone());
+        // Only a field on the screen can be typed into, which lets Ctrl+Z undo this.
+        platform::after(0, move || {
+            let typed = build.read(|it| it.code.clone()).filter(|it| *it != start);
+            platform::replace_text(EDITOR, &start);
+            build.change(|open| open.replaced = typed.or(open.replaced.take()));
+        });
+    });
+    // A browser that refuses the download says so itself.
+    let save = move |_| drop(platform::save_file("node.js", code.as_bytes()));
+    html! {
+        <>
+            { asides(open, "ghost is-narrow-only", driver) }
+            <button type="button" class="ghost" id="reset-code" onclick={reset}>{ text!("Start from the level’s code") }</button>
+            <button type="button" class="ghost" id="save-code" onclick={save}>{ text!("Save as a file") }</button>
+            { controls::new_tab(&query(open, &platform::query()), "button ghost") }
+        </>
+    }
+}
