@@ -58,6 +58,7 @@ fn offered() -> BTreeSet<String> {
     let course = Course::read(&read("../../lessons/index.txt"));
     let chapters = course.chapters.iter().map(|it| format!("address ?chapter={}", it.name));
     let lessons = course.lessons().map(|it| format!("address ?lesson={}", it.name()));
+    let levels = course.levels().map(|it| format!("address ?build={}", it.level()));
     let challenges = course.challenges().map(|it| format!("address ?challenge={}", it.name()));
     // Logs contain the number of a region.
     let regions = Region::all().map(|region| format!("region {} {region}", u8::from(region)));
@@ -70,6 +71,7 @@ fn offered() -> BTreeSet<String> {
         .chain(chapters)
         .chain(lessons)
         .chain(challenges)
+        .chain(levels)
         .chain(regions)
         .collect()
 }

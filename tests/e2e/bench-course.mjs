@@ -38,7 +38,7 @@ async function readEssay() {
  * The proportional set size of the processes that render pages, after a garbage collection: its anonymous part, and all of
  * it, with the browser's own code and its buffers of pixels.
  */
-async function megabytesOf(browser, page) {
+export async function megabytesOf(browser, page) {
   await page.requestGC();
   await page.waitForTimeout(5_000);
   const { processInfo } = await (await browser.newBrowserCDPSession()).send("SystemInfo.getProcessInfo");

@@ -3,6 +3,7 @@
 
 import { createServer } from "node:http";
 import { gzipSync } from "node:zlib";
+import { ROWS_OF_BUILD, timeAttack } from "./bench-build.mjs";
 import { ROWS_OF_COURSES } from "./bench-course.mjs";
 import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
 import {
@@ -47,6 +48,16 @@ const ROWS = {
   ...Object.fromEntries(Object.keys(ENTRANCES).flatMap(rowsOfEntrance)),
   ...ROWS_OF_COURSES,
   ...ROWS_AT_FULL_SPEED,
+  ...ROWS_OF_BUILD,
+
+  // As for an entrance, until the first counterexample of level 1.
+  "build.bytes": async () => {
+    const sizes = await onSlowLine(async (page, address) => {
+      await Promise.all([page.waitForEvent("worker"), page.goto(`${address}?build=disk`, { waitUntil: "commit" })]);
+      return page.evaluate(kilobytesUntil, (await page.evaluate(timeAttack))[1]);
+    });
+    return summary(sizes, "kB");
+  },
 
   // Quorum puts in the engine alone, compiled as for the page: see benches/browser.rs. The address is that of
   // a page with nothing else.

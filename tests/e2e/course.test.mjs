@@ -22,7 +22,7 @@ test.main("Continue leads from the door through the essay and a lesson to a chal
   await open(page);
   await page.click("#door-learn");
   await nextIs(page, "Start: From one node to a ring");
-  assert.deepEqual([await page.locator(".chapter").count(), await page.locator(".chapter[open]").count()], [8, 1]);
+  assert.deepEqual([await page.locator(".chapter").count(), await page.locator(".chapter[open]").count()], [9, 1]);
   await page.click("#course-next");
   await page.waitForURL(/essay\/#chapter-ring$/);
   await page.locator(".onward a").first().click();
@@ -117,7 +117,7 @@ test("an unknown chapter is named, above the whole course", async () => {
   const page = await newPage(browser);
   await open(page, "?chapter=<b>nope");
   assert.equal(await page.textContent(".course .notice"), "There is no chapter “<b>nope”.");
-  assert.equal(await page.locator(".chapter").count(), 8);
+  assert.equal(await page.locator(".chapter").count(), 9);
 });
 
 test("the essay and its figures follow the theme that the reader has chosen", async () => {

@@ -34,6 +34,12 @@ export const STATES = {
     await open(page, "#door");
     await page.locator('.door[data-plays="false"]').waitFor();
   },
+  build: async (page) => {
+    await open(page, "?build=versions");
+    await page.click("#attack");
+    await page.locator("#build-story button", { hasText: "The network delays" }).click();
+    await page.locator(".build-chip", { hasText: "delayed" }).hover();
+  },
   // The playground's first motion: a write on its way to its replicas.
   start: async (page) => {
     await open(page);

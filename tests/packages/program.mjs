@@ -59,6 +59,12 @@ test("import turns a file into commands, which run carries out", () => {
   assert.match(type("ringscope run cities.txt"), /client: \{"city":"Seattle","id":"SEA"\}/);
 });
 
+test("attack finds a counterexample as the manual says, and passes a right program", () => {
+  assert.throws(() => type(example("build.md", "ringscope attack")), { status: 1, stdout: /Broken in 2 moves/ });
+  writeFileSync(join(folder, "node.js"), "const put = (key, value) => disk.set(key, value), get = (key) => disk.get(key);");
+  assert.match(type("ringscope attack node.js --level disk"), /survived/);
+});
+
 test("compare prints a column for each configuration", () => {
   const output = type("ringscope compare 'r=1 w=1' 'r=2 w=2' --line 'workload 1s rate=100'");
   assert.match(output, /r=1 w=1 +r=2 w=2\nReads +([1-9]\d*) +\1\n/);

@@ -228,7 +228,15 @@ export function guest(ringOf) {
     },
   };
   Object.setPrototypeOf(Promise.prototype, new Proxy({}, watcher));
-  Object.setPrototypeOf(ownDisk, new Proxy({}, { set: (...access) => (act({ Advise: "PropertyOfDisk" }), Reflect.set(...access)) }));
+  /** @type {ProxyHandler<any>} */
+  const diskWatcher = {
+    get(target, name) {
+      if (wantsLines && typeof name === "string" && name !== "toJSON" && !(name in target)) act({ Advise: { UnknownOfDisk: name } });
+      return target[name];
+    },
+    set: (...access) => (act({ Advise: "PropertyOfDisk" }), Reflect.set(...access)),
+  };
+  Object.setPrototypeOf(ownDisk, new Proxy({}, diskWatcher));
 
   return {
     /** @param {string} json the node's number, and its input */

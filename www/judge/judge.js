@@ -18,7 +18,8 @@ export async function openJudge(files) {
   return (job, report) => {
     const judge = new Judge(job);
     const runs = judge.begin(new Nodes(quickJs, JSON.parse(job).code, (key) => judge.ring(key)));
-    let [latest, reported] = ["", Date.now()];
+    let latest;
+    let reported = Date.now();
     while ((latest = runs.step()).startsWith('{"Progress"')) {
       if (Date.now() - reported < REPORT_MS) continue;
       report(latest);

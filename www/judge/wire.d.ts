@@ -15,6 +15,6 @@ export type Action =
   | { Write: { key: string; value: Value } }
   | { Log: string }
   | { Uncaught: string }
-  | { Advise: "PromiseAsValue" | "PropertyOfDisk" | { UnknownFunction: string } | { UnknownNode: string } };
+  | { Advise: "PromiseAsValue" | "PropertyOfDisk" | { UnknownFunction: string } | { UnknownNode: string } | { UnknownOfDisk: string } };
 
 export type Stop = "Steps" | "Memory" | "Recursion" | { Syntax: string } | { Threw: string };

@@ -74,7 +74,7 @@ impl Row {
 const NO_WORSE: &str = "no worse than 0.3.0";
 
 /// The goal for instructions or a size is the figure of version 0.3.0 plus 3%.
-const ROWS: [Row; 78] = [
+const ROWS: [Row; 82] = [
     row("work.put.script", "≤ 36,100", Work),
     row("work.put.page", "≤ 44,600", Work),
     row("work.put.engine", "≤ 26,700", Work),
@@ -146,6 +146,10 @@ const ROWS: [Row; 78] = [
     row("figures.bytes", "≤ 1,147", Page).beside("entrance.run.bytes"),
     row("figures.memory_mb", NO_WORSE, Page),
     row("figures.memory_mb.all", NO_WORSE, Page),
+    row("build.bytes", "≤ 2,000", Page),
+    row("build.counterexample_ms", "≤ 1,000", Page),
+    row("build.pass_ms", "≤ 15,000", Page),
+    row("build.memory_mb", "≤ 150", Page),
     row("homework.grade_ms", NO_WORSE, Page),
     row("page.frames", NO_WORSE, Page),
     row("page.frames.import", NO_WORSE, Page),

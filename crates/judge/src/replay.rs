@@ -17,7 +17,7 @@ use ringscope_engine::sim::{Command, EventKind, Loss};
 use ringscope_lab::adversary::{Move, Point, Run};
 
 /// A run that floods the cluster ends after this many events.
-const MOST_EVENTS_BEFORE_STOP: usize = 200;
+const MOST_EVENTS_BEFORE_STOP: u64 = 200;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Replay {
@@ -86,14 +86,23 @@ impl Replay {
         let history = History::of(&trial.case, &run);
         let (breach, promise) = Check { level, history: &history }.breach().unzip();
         let events = run.world.trace().events();
-        let count = match breach {
-            Some(Breach::Stopped { .. }) => events.len().min(MOST_EVENTS_BEFORE_STOP),
-            Some(Breach::TooFewCopies { event, .. }) => {
-                events.partition_point(|it| it.seq.0 <= event)
-            }
-            _ => events.len(),
-        };
+        // A broken run ends where it breaks: what the nodes do later would hide the cause.
+        let ended = |at: usize| history.operations[at].ended;
+        let last = breach.as_ref().and_then(|breach| match *breach {
+            Breach::Stopped { .. } => Some(MOST_EVENTS_BEFORE_STOP),
+            Breach::TooFewCopies { event, .. } => Some(event),
+            Breach::Disagreement { get, other } => Some(ended(get).max(ended(other))),
+            _ => breach.operation().map(ended),
+        });
+        let count = events.partition_point(|it| last.is_none_or(|last| it.seq.0 <= last));
         recorder.read(&run, &history, count);
+        if let (Some(Breach::Stopped { node, stop, line }), Some(end)) =
+            (&breach, events[count..].last())
+        {
+            recorder
+                .events
+                .push((end.at, Event::Remark(*node, Remark::Stopped(stop.clone()), *line)));
+        }
         Self {
             moves: run.attack.len(),
             case: Case { attack: run.attack, ..trial.case.clone() }.notation(level),

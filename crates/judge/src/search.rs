@@ -86,6 +86,8 @@ impl Job {
             )));
         }
         let code = code.replace("\r\n", "\n").replace('\r', "\n");
+        // A missing bracket is reported at the end, which should be a line with code.
+        let code = code.trim_end().to_owned();
         Ok(Self { level: level.to_owned(), code, task })
     }
 }
@@ -148,7 +150,8 @@ impl Search {
         } else {
             return Report::Verdict(self.verdict());
         }
-        Report::Progress { done: self.done, all: self.all }
+        let [done, all] = [self.done, self.all].map(|it| it.saturating_sub(self.earlier as u32));
+        Report::Progress { done, all }
     }
 
     fn attack(&mut self) {

@@ -68,10 +68,7 @@ impl Aside {
 }
 
 pub fn aside(aside: Aside, open: &Open, driver: &Handle) -> Html {
-    let close = on_open(driver, |open| {
-        open.aside = None;
-        platform::focus("build-title");
-    });
+    let close = on_open(driver, Open::close_aside);
     let content = match aside {
         Aside::Api => html! {
             <>

@@ -31,7 +31,7 @@ pub struct Assigned {
     pub origin: Origin,
     pub text: String,
     /// The code to begin with, in the place of the level's own.
-    pub code: Option<String>,
+    pub code: String,
     /// The name for the student's draft, and the receiver of code that has passed. `None` in grading.
     pub student: Option<(String, Callback<String>)>,
 }
@@ -230,8 +230,8 @@ impl Build {
     ) -> Result<()> {
         // Otherwise the panel would do this when it is first shown, and close the task.
         Rc::clone(&self).follow_address().await;
-        let open = Open::new(origin, text)?;
-        let code = code.unwrap_or_else(|| open.code.clone());
+        let mut open = Open::new(origin, text)?;
+        open.file.start.clone_from(&code);
         if let Some((name, on_pass)) = student {
             self.begin(Open {
                 name,
@@ -253,6 +253,12 @@ impl Build {
 
     fn begin(self: &Rc<Self>, mut open: Open) {
         open.code = draft::read(&draft_key(&open.name)).unwrap_or(open.code);
+        // Another person's level may have changed since it was passed.
+        if matches!(open.origin, Origin::Own(_))
+            && draft::read(&passed_key(&open.name)).as_ref() == Some(&open.code)
+        {
+            open.results.recall(&open.code);
+        }
         open.number = self.generation.get();
         let mut state = self.state.borrow_mut();
         (state.open, state.problem) = (Some(open), None);

@@ -6,7 +6,7 @@ use super::stage::Stage;
 use super::state::{Aside, Author, Build, Open, State};
 use super::story::Story;
 use super::{asides, head, on, on_open, on_run, problem};
-use crate::browser::driver::Handle;
+use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::markdown;
 use crate::browser::ring::status::sign;
 use crate::browser::widgets::tone_class;
@@ -22,8 +22,13 @@ use ringscope_page::text;
 pub fn card(open: &Open, state: &State, driver: &Handle) -> Html {
     let (results, level) = (&open.results, &open.file.level);
     let (run, has_timeline) = (results.shown(), open.shows_timeline && results.shown().is_some());
+    let onkeydown = driver.on(|driver, event: KeyboardEvent| {
+        if event.key() == "Escape" {
+            Build::of(driver).change(Open::close_aside);
+        }
+    });
     html! {
-        <section class="card build-result" aria-label={text!("Result")}>
+        <section class="card build-result" aria-label={text!("Result")} {onkeydown}>
             if let Some(aside) = open.aside {
                 { asides::aside(aside, open, driver) }
             } else {
@@ -48,13 +53,17 @@ pub fn card(open: &Open, state: &State, driver: &Handle) -> Html {
 
 fn status(results: &Results, driver: &Handle) -> Html {
     let (status, is_busy) = (results.status(), results.progress.is_some());
+    let stop = on(driver, |build| {
+        build.stop();
+        build.change(|open| open.results.stop());
+    });
     html! {
         <div class={classes!("status", tone_class(status.tone))} id="build-status" aria-busy={is_busy.to_string()}>
             <span class="sign" aria-hidden="true">{ sign(status.tone) }</span>
             <div class="told" aria-live={if is_busy { "off" } else { "polite" }}><b>{ status.title }</b><span>{ status.detail }</span></div>
             if let Some([done, all]) = results.progress {
                 <progress max={all.max(1).to_string()} value={done.to_string()} aria-label={text!("Attack my code")} />
-                <button type="button" id="stop-attack" onclick={on(driver, Build::stop)}>{ text!("Stop") }</button>
+                <button type="button" id="stop-attack" onclick={stop}>{ text!("Stop") }</button>
             }
         </div>
     }

@@ -18,6 +18,7 @@ use ringscope_page::build::scene::{Chip, Client, Fate, Row, Scene};
 use ringscope_page::build::story;
 use ringscope_page::challenges::words::verb;
 use ringscope_page::drawing::palette;
+use ringscope_page::story::Tone;
 use ringscope_page::text;
 
 #[autoprops]
@@ -118,7 +119,7 @@ impl Painter<'_> {
         let row = |Row { key, gist, tone }: &Row| {
             html! {
                 <span class={classes!("build-row", tone_class(*tone))}>
-                    <span>{ key.clone() }{ ": " }<b>{ gist.main.clone() }</b></span>
+                    <span>{ key.clone() }{ ": " }<b>{ gist.main.clone() }</b>if *tone == Tone::Warn { { " " }{ text!("(older)") } }</span>
                     if rows.len() == 1 { <small>{ gist.rest.clone() }</small> }
                 </span>
             }

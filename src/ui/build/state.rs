@@ -96,6 +96,12 @@ impl Open {
         platform::after(0, || platform::focus("aside-title"));
     }
 
+    pub fn close_aside(&mut self) {
+        if self.aside.take().is_some() {
+            platform::focus("build-title");
+        }
+    }
+
     /// Records that the attacked code has passed.
     pub fn win(&self) {
         draft::keep(&draft_key(&self.name), Some(&self.code));

@@ -32,16 +32,19 @@ pub fn card(open: &Open, driver: &Handle) -> Html {
                 <details open=true class="build-brief">
                     <summary>{ text!("Task") }</summary>
                     <div class="lesson">{ markdown(&open.file.texts.story, driver) }</div>
+                    if level.nodes > 1 {
+                        <details class="hint">
+                            <summary>{ text!("Faults, and when a node is troubled") }</summary>
+                            <p>{ words::faults(level) }</p>
+                            <p>{ words::troubled() }</p>
+                        </details>
+                    }
                 </details>
-                <ul class="challenge-goals unmarked" aria-label={text!("Promises")}>{ for promises }</ul>
-                if level.nodes > 1 {
-                    <details class="hint">
-                        <summary>{ text!("Faults, and when a node is troubled") }</summary>
-                        <p>{ words::faults(level) }</p>
-                        <p>{ words::troubled() }</p>
-                    </details>
-                }
                 { tips(open, driver) }
+            </div>
+            <div class="build-promises">
+                <b id="build-promises">{ text!("Promises") }</b>
+                <ul class="challenge-goals unmarked" aria-labelledby="build-promises">{ for promises }</ul>
             </div>
             { notices(open, driver) }
             <Editor storage_key={key.clone()} code={open.code.clone()} marks={marks(open, &advice)} driver={driver.clone()} />
@@ -52,7 +55,7 @@ pub fn card(open: &Open, driver: &Handle) -> Html {
                 <button type="button" id="run-calm" onclick={on(driver, |it| it.play(None))}>{ text!("Run without faults") }</button>
                 { next_tip(open, driver) }
                 <span class="grow"></span>
-                if draft::is_stored(&key) { <span class="hint" id="build-saved">{ "✓ " }{ text!("Saved") }</span> }
+                if draft::is_stored(&key) { <span class="hint is-roomy" id="build-saved">{ "✓ " }{ text!("Saved") }</span> }
             </div>
         </section>
     }

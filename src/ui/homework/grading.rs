@@ -107,7 +107,7 @@ impl Homework {
         }
         let origin = Origin::Task { name: submission.student, address: String::new() };
         if task.is_level() {
-            let code = Some(code_in(&proof).unwrap_or_default().1.to_owned());
+            let code = code_in(&proof).unwrap_or_default().1.to_owned();
             let graded = Assigned { origin, text: task.with_images(&text), code, student: None };
             return build::OPEN_TASK.load().await?(&self.driver, graded).await;
         }

@@ -50,8 +50,10 @@ pub fn write_into(project: &Project, is_packed: bool, folder: &Path) -> Result<(
         .context("esbuild failed on the judge")?;
     copy(&project.at("www/judge/build.d.ts"), &scripts.join("build.d.ts"))?;
     let licence = read_text(&quickjs.join("LICENSE"))?;
-    let credit = "quickjs.wasm is from the package quickjs-wasi. It contains QuickJS-NG (MIT) by \
-                  Fabrice Bellard, Charlie Gordon, Ben Noordhuis and Saúl Ibarra Corretgé.";
+    let credit = "quickjs.wasm is from the package quickjs-wasi. It contains QuickJS-NG, under the \
+                  same licence:\n© 2017-2026 Fabrice Bellard, © 2017-2024 Charlie Gordon, \
+                  © 2023-2026 Ben Noordhuis and Saúl Ibarra Corretgé.\nIts tables of characters are \
+                  © 1991-2026 Unicode, Inc., under the Unicode License v3.";
     write(&scripts.join("LICENCES.txt"), &format!("{credit}\n\n{licence}"))?;
     fs::remove_dir_all(&compiled).with_context(|| format!("removing {compiled:?}"))
 }

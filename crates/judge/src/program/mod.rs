@@ -89,6 +89,8 @@ pub enum Advice {
     PromiseAsValue,
     /// As in `disk[key] = value`.
     PropertyOfDisk,
+    /// As in `disk.put(key, value)`.
+    UnknownOfDisk(String),
     /// A request has ended in the same turn in which it asked for this function.
     NotAwaited(String),
 }

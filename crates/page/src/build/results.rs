@@ -39,16 +39,24 @@ pub struct Results {
     pub chosen: usize,
     /// The messages for a put and for a get: of this code, and of the level's solution.
     pub costs: Option<[[f64; 2]; 2]>,
+    /// Why there is no verdict.
+    lack: Option<Lack>,
     /// The counterexamples so far, the latest one first.
     earlier: Vec<String>,
     latest: Option<Playback>,
 }
 
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Lack {
+    Stopped,
+    PassedEarlier,
+}
+
 impl Role {
     pub fn label(self) -> &'static str {
         match self {
-            Self::Before => text!("Before your edit"),
-            Self::After => text!("After your edit"),
+            Self::Before => text!("Last attack, old code"),
+            Self::After => text!("Last attack, new code"),
             Self::Attack => text!("New attack"),
             Self::Own => text!("Your moves"),
             Self::Finale => text!("Your Dynamo"),
@@ -64,7 +72,20 @@ impl Results {
     /// Forgets all but the counterexamples.
     pub fn begin(&mut self, code: &str) {
         code.clone_into(&mut self.code);
-        (self.verdict, self.costs, self.runs) = (None, None, Vec::new());
+        (self.verdict, self.lack, self.costs, self.runs) = (None, None, None, Vec::new());
+    }
+
+    /// Begins with code that has passed on an earlier visit.
+    pub fn recall(&mut self, code: &str) {
+        self.begin(code);
+        self.lack = Some(Lack::PassedEarlier);
+    }
+
+    /// Forgets the runs of an unfinished attack, which could be taken for a pass.
+    pub fn stop(&mut self) {
+        if self.verdict.is_none() {
+            (self.lack, self.runs) = (Some(Lack::Stopped), Vec::new());
+        }
     }
 
     /// Returns the task that repeats the last counterexample, if that broke other code.
@@ -80,6 +101,7 @@ impl Results {
     /// Takes the judge's verdict, and shows its run. Returns whether the code is still unbroken.
     pub fn take(&mut self, role: Role, verdict: Verdict) -> bool {
         let Verdict::Run(replay) = verdict else {
+            self.latest.take_if(|_| matches!(verdict, Verdict::Passed { .. }));
             self.verdict = Some(verdict);
             return self.has_passed();
         };
@@ -127,6 +149,7 @@ impl Results {
 
     pub fn has_passed(&self) -> bool {
         matches!(self.verdict, Some(Verdict::Passed { .. }))
+            || self.lack == Some(Lack::PassedEarlier)
     }
 
     /// Whether the latest code keeps the promise at this place, if that is known.
@@ -171,10 +194,22 @@ impl Results {
                 (Tone::Plain, [text!("Running your code …").to_owned(), String::new()])
             }
             (None, None, None) => {
-                let detail = text!(
-                    "The adversary looks for a run that breaks a promise, and shows it here."
-                );
-                (Tone::Plain, [text!("Attack your code"), detail].map(str::to_owned))
+                let (tone, title, detail) = match self.lack {
+                    Some(Lack::Stopped) => (
+                        Tone::Warn,
+                        text!("Undecided"),
+                        text!("You stopped the attack before its end."),
+                    ),
+                    Some(Lack::PassedEarlier) => (Tone::Good, text!("You have won this level"), ""),
+                    None => (
+                        Tone::Plain,
+                        text!("Attack your code"),
+                        text!(
+                            "The adversary looks for a run that breaks a promise, and shows it here."
+                        ),
+                    ),
+                };
+                (tone, [title, detail].map(str::to_owned))
             }
         };
         Status { tone, title, detail }

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::values::{Gist, plain};
+use super::values::{Gist, plain, writers};
 use super::words::read_by;
 use crate::drawing::labels::shortened;
 use crate::story::Tone;
@@ -100,6 +100,9 @@ impl Scene {
                 _ => false,
             });
         }
+        for operation in &replay.operations {
+            scene.nodes[level.replicas(operation.request.key)[0].index()].is_involved = true;
+        }
         for (place, (_, event)) in replay.events[..turn.end].iter().enumerate() {
             if place <= turn.start {
                 scene.chips.retain(|it| !matches!(it.fate, Fate::Lost | Fate::Arrived));
@@ -108,8 +111,9 @@ impl Scene {
             scene.read(event, replay, level);
         }
         scene.chips.drain(..scene.chips.len().saturating_sub(MOST_CHIPS));
+        let writers = writers(replay, level);
         for chip in &mut scene.chips {
-            chip.label = label(&replay.messages[chip.message].content, replay, level);
+            chip.label = label(&replay.messages[chip.message].content, &writers, level);
         }
         scene
     }
@@ -118,7 +122,8 @@ impl Scene {
         match *event {
             Event::Began(at) => {
                 let request = replay.operations[at].request;
-                if request.verb != Verb::Get {
+                if request.verb != Verb::Get && replay.operations[at].response != Response::Refused
+                {
                     self.latest[request.key] = request.value;
                 }
                 let value = request.value.map_or("", |it| &level.values[it]);
@@ -262,14 +267,8 @@ fn told(at: usize, replay: &Replay, level: &Level) -> (String, Tone) {
     (note, super::story::tone_of(at, replay))
 }
 
-fn label(content: &Content, replay: &Replay, level: &Level) -> String {
+fn label(content: &Content, writers: &[&str], level: &Level) -> String {
     let gist = |json: &String| Gist::of(json, &level.values);
-    // A function that takes a client's value returns nothing but its success.
-    let stores = |name: &str| {
-        replay.messages.iter().any(|it| {
-            matches!(&it.content, Content::Call(it) if it.name == name && it.args.iter().flatten().any(|it| !gist(it).values.is_empty()))
-        })
-    };
     let label = match content {
         Content::Call(it) => format!(
             "{}({})",
@@ -278,7 +277,7 @@ fn label(content: &Content, replay: &Replay, level: &Level) -> String {
         ),
         Content::Return(name, Err(_)) => format!("{name} ✗"),
         Content::Return(name, Ok(Some(json))) => format!("{name}: {}", gist(json).short),
-        Content::Return(name, Ok(None)) if name == Verb::Remove.name() || stores(name) => {
+        Content::Return(name, Ok(None)) if writers.contains(&name.as_str()) => {
             format!("{name} ✓")
         }
         Content::Return(name, Ok(None)) => format!("{name}: undefined"),

@@ -1,6 +1,6 @@
 //! A run in sentences. What several nodes do alike in one turn is one sentence.
 
-use super::values::{call, value};
+use super::values::{call, carried_by, value, writers};
 use super::words::read_by;
 use crate::challenges::words::fault;
 use crate::drawing::labels::shortened;
@@ -33,7 +33,8 @@ pub struct Sentence {
     pub tone: Tone,
     /// The nodes that run the line.
     pub actors: String,
-    /// Whether it belongs into an outline of the run: a request, a result, a fault, a log or an error.
+    /// Whether it belongs into an outline of the run: a request, a result, a fault, a log, an error, what
+    /// becomes of a value, and the answers from which the wrong result is made.
     pub is_main: bool,
 }
 
@@ -42,13 +43,17 @@ pub struct Sentence {
 enum Fact<'a> {
     Asks(NodeId, &'a Call),
     Returns(&'a str, &'a Result<Option<String>, String>),
+    /// A function that has no result returns.
+    Ends(&'a str),
+    /// A call has brought a new value, and ends without a change of the disk.
+    Ignores(&'a Call),
     Hears(NodeId),
     Writes(&'a str, Option<&'a str>),
     /// A write of the value that the disk has already.
     Rewrites(&'a str),
     Misses(NodeId, &'a str),
     Cut(NodeId),
-    Down,
+    Down(NodeId),
     Other(String, Tone),
 }
 
@@ -58,6 +63,9 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         level,
         facts: Vec::new(),
         late: Vec::new(),
+        writers: writers(replay, level),
+        offered: Vec::new(),
+        is_decisive: false,
         written: SortedMap::default(),
     };
     let (mut turns, mut began): (Vec<Turn>, _) = (Vec::new(), VirtualTime::ZERO);
@@ -73,7 +81,8 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         if !goes_on && !teller.facts.is_empty() {
             // A function that asks itself without end would fill the screen.
             teller.facts.dedup_by(|next, fact| matches!(fact.0, Fact::Asks(..)) && next == fact);
-            let sentences = teller.facts.drain(..).map(sentence).collect();
+            let sentences =
+                teller.facts.drain(..).map(|it| sentence(it, teller.is_decisive)).collect();
             turns.push(Turn { at: began, end: place + 1, sentences });
         }
     }
@@ -87,7 +96,12 @@ struct Teller<'a> {
     facts: Vec<(Fact<'a>, Line, Vec<NodeId>)>,
     /// The messages that were delayed.
     late: Vec<usize>,
-    /// The last value of each key that a node has written since its start.
+    writers: Vec<&'a str>,
+    /// The running calls with a value that their node's disk lacks.
+    offered: Vec<(NodeId, &'a Call)>,
+    /// Whether the request that breaks a promise has begun.
+    is_decisive: bool,
+    /// What the disks have.
     written: SortedMap<(NodeId, &'a str), Option<&'a str>>,
 }
 
@@ -110,10 +124,13 @@ impl<'a> Teller<'a> {
     fn read(&mut self, event: &'a Event) {
         let Replay { messages, operations, .. } = self.replay;
         match *event {
-            Event::Began(_) => {}
+            Event::Began(at) => self.is_decisive |= tone_of(at, self.replay) == Tone::Bad,
             Event::Ended(at) => {
                 let tone = tone_of(at, self.replay);
                 self.say(ended(&operations[at], self.level), 0, tone);
+                if tone == Tone::Warn && !operations[at].troubled.is_empty() {
+                    self.say(excuse(&operations[at]), 0, Tone::Plain);
+                }
             }
             Event::Sent(at) => self.sent(&messages[at]),
             Event::Arrived(at) => self.arrived(at),
@@ -122,7 +139,7 @@ impl<'a> Teller<'a> {
                     (Address::Node(from), Address::Node(to), Event::Cut(_)) => {
                         self.add(Fact::Cut(from), 0, to)
                     }
-                    (_, Address::Node(to), _) => self.add(Fact::Down, 0, to),
+                    (_, Address::Node(to), _) => self.add(Fact::Down(to), 0, to),
                     _ => {}
                 }
             }
@@ -144,7 +161,7 @@ impl<'a> Teller<'a> {
                 self.say(text, 0, Tone::Warn);
             }
             Event::Rest => self.say(
-                text!("A rest begins: 3 seconds without faults.").to_owned(),
+                text!("The clients rest: 3 seconds pass without requests or faults.").to_owned(),
                 0,
                 Tone::Plain,
             ),
@@ -163,12 +180,28 @@ impl<'a> Teller<'a> {
                 );
             }
             (Address::Node(from), Address::Node(to), Content::Call(it)) => {
-                self.add(Fact::Asks(from, it), *line, to)
+                self.add(Fact::Asks(from, it), *line, to);
+                if from == to {
+                    self.offer(to, it);
+                }
             }
             (Address::Node(from), _, Content::Return(name, outcome)) => {
-                self.add(Fact::Returns(name, outcome), *line, from)
+                let offer = self.offered.iter().position(|it| (it.0, &it.1.name) == (from, name));
+                let fact = match (offer.map(|at| self.offered.remove(at).1), outcome) {
+                    (Some(call), Ok(None)) => Fact::Ignores(call),
+                    (_, Ok(None)) if self.writers.contains(&name.as_str()) => Fact::Ends(name),
+                    _ => Fact::Returns(name, outcome),
+                };
+                self.add(fact, *line, from);
             }
             _ => {}
+        }
+    }
+
+    fn offer(&mut self, node: NodeId, call: &'a Call) {
+        let disk = || self.written.iter().filter(|it| it.0.0 == node).filter_map(|it| *it.1);
+        if carried_by(call, self.level).iter().any(|value| !disk().any(|it| it.contains(value))) {
+            self.offered.push((node, call));
         }
     }
 
@@ -179,8 +212,11 @@ impl<'a> Teller<'a> {
         let mut since = self.facts.iter().skip_while(|it| it.0 != Fact::Hears(to));
         let has_gone_on = since.any(|(fact, _, nodes)| match fact {
             Fact::Asks(node, _) => *node == to,
-            fact => matches!(fact, Fact::Returns(..)) && nodes.contains(&to),
+            fact => matches!(fact, Fact::Returns(..) | Fact::Ends(_)) && nodes.contains(&to),
         });
+        if let Content::Call(it) = &message.content {
+            self.offer(to, it);
+        }
         match &message.content {
             Content::Call(it) if self.late.contains(&at) => {
                 self.say(
@@ -200,7 +236,10 @@ impl<'a> Teller<'a> {
                 Some(before) if before == json.as_deref() => {
                     self.add(Fact::Rewrites(key), line, node)
                 }
-                _ => self.add(Fact::Writes(key, json.as_deref()), line, node),
+                _ => {
+                    self.offered.retain(|it| it.0 != node);
+                    self.add(Fact::Writes(key, json.as_deref()), line, node);
+                }
             },
             Remark::TimedOut(asked, name) => self.add(Fact::Misses(node, name), line, *asked),
             Remark::Logged(log) => self.say(
@@ -218,7 +257,10 @@ impl<'a> Teller<'a> {
             Remark::Stopped(_) => {
                 self.say(text!("The program stops on {node}.", node), line, Tone::Bad)
             }
-            Remark::Started(_) => self.written.retain(|(other, _), _| *other != node),
+            Remark::Started(disk) => {
+                self.offered.retain(|it| it.0 != node);
+                self.written.retain(|(other, key), _| *other != node || disk.contains_key(*key));
+            }
             Remark::Sends(..) | Remark::Advised(_) => {}
         }
     }
@@ -282,7 +324,15 @@ fn ended(operation: &Operation, level: &Level) -> String {
     }
 }
 
-fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence {
+/// Explains a failure that the verdict is not about.
+fn excuse(Operation { request, troubled, .. }: &Operation) -> String {
+    match troubled.contains(&request.via) {
+        true => text!("That is allowed: {node} itself had a fault.", node = request.via),
+        false => text!("Troubled meanwhile: {nodes}.", nodes = all(troubled)),
+    }
+}
+
+fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>), is_decisive: bool) -> Sentence {
     heap_sort(&mut nodes, Ord::cmp);
     let actors = match fact {
         Fact::Asks(node, _) | Fact::Misses(node, _) => node.to_string(),
@@ -292,14 +342,20 @@ fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence 
     let tone = match fact {
         Fact::Other(_, tone) => tone,
         Fact::Returns(_, Err(_)) => Tone::Bad,
-        Fact::Cut(_) | Fact::Down => Tone::Warn,
+        Fact::Cut(_) | Fact::Down(_) => Tone::Warn,
         _ => Tone::Plain,
     };
-    let is_main = tone != Tone::Plain || matches!(fact, Fact::Other(..));
+    let is_main = match fact {
+        Fact::Other(..) | Fact::Writes(..) | Fact::Ignores(_) => true,
+        Fact::Returns(name, Ok(_)) => is_decisive && name != Verb::Get.name(),
+        Fact::Hears(_) | Fact::Misses(..) => is_decisive,
+        _ => tone != Tone::Plain,
+    };
     let text = match fact {
         Fact::Asks(node, it) => text!("{node} asks {nodes}: {call}.", node, nodes, call = call(it)),
-        Fact::Returns(name, Ok(None)) => {
-            text!("On {nodes}, {name} returns without a value.", nodes, name)
+        Fact::Ends(name) => text!("On {nodes}, {name} returns.", nodes, name),
+        Fact::Ignores(it) => {
+            text!("On {nodes}, {call} leaves the disk as it is.", nodes, call = call(it))
         }
         Fact::Returns(name, Ok(json)) => {
             text!(
@@ -331,7 +387,7 @@ fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>)) -> Sentence 
             text!("{node} stops waiting for {name} on {nodes}.", node, name, nodes)
         }
         Fact::Cut(node) => text!("{node} cannot reach {nodes}.", node, nodes),
-        Fact::Down => text!("A message is lost, since its receiver is down: {nodes}.", nodes),
+        Fact::Down(node) => text!("{node} is down, and misses a message.", node),
         Fact::Other(text, _) => text,
     };
     Sentence { text, line, tone, actors, is_main }

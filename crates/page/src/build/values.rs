@@ -1,7 +1,8 @@
 //! A program's values and messages, as short text in the style of JavaScript.
 
 use crate::drawing::labels::shortened;
-use ringscope_judge::program::Call;
+use ringscope_judge::program::{Call, Content};
+use ringscope_judge::{Level, Replay, Verb};
 
 const LONGEST: usize = 160;
 const SIGNS: [char; 6] = ['{', '}', '[', ']', ',', ':'];
@@ -30,6 +31,25 @@ pub fn call(Call { name, args }: &Call) -> String {
     let given = args.iter().rposition(Option::is_some).map_or(0, |last| last + 1);
     let args: Vec<String> = args[..given].iter().map(|it| value(it.as_deref())).collect();
     format!("{}({})", shortened(name, 40), shortened(&args.join(", "), LONGEST))
+}
+
+/// Returns the clients' values among the arguments.
+pub(super) fn carried_by(call: &Call, level: &Level) -> Vec<String> {
+    call.args.iter().flatten().flat_map(|it| Gist::of(it, &level.values).values).collect()
+}
+
+/// Returns the functions that take a client's value, or remove it. Their `undefined` only means success.
+pub(super) fn writers<'a>(replay: &'a Replay, level: &Level) -> Vec<&'a str> {
+    let mut names = vec![Verb::Remove.name()];
+    for message in &replay.messages {
+        if let Content::Call(it) = &message.content
+            && !names.contains(&it.name.as_str())
+            && !carried_by(it, level).is_empty()
+        {
+            names.push(&it.name);
+        }
+    }
+    names
 }
 
 /// Removes the quotes of strings, where a picture has little room.
@@ -69,7 +89,10 @@ impl Gist {
             return Self { values, short: whole.clone(), main: whole, rest: String::new() };
         }
         let mut shown = values.clone();
-        shown.extend(others.first().filter(|it| values.len() == 1 && !it.ends_with('…')).cloned());
+        // A random number says little.
+        shown.extend(
+            others.first().filter(|it| values.len() == 1 && !it.starts_with("0.")).cloned(),
+        );
         shown.extend((shown.len() < values.len() + others.len()).then(|| "…".to_owned()));
         let short =
             format!("{}{}{}", all[0], shown.join(", "), if all[0] == "[" { ']' } else { '}' });

@@ -5,6 +5,7 @@ use crate::challenges::words::allowed;
 use crate::drawing::labels::shortened;
 use crate::text;
 use crate::text::counts::{all, grouped};
+use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Advice, Content, Line, Remark, Stop};
 use ringscope_judge::replay::{Event, Message};
 use ringscope_judge::{
@@ -43,7 +44,7 @@ pub fn run(replay: &Replay, level: &Level) -> [String; 2] {
         1 => text!("Broken in 1 move").to_owned(),
         count => text!("Broken in {count} moves", count),
     };
-    [title, breach(found, &replay.operations, level)]
+    [title, breach(found, replay, level)]
 }
 
 /// Returns what a get has read; of siblings, only the values.
@@ -54,14 +55,15 @@ pub fn read_by(get: &Operation, level: &Level) -> String {
     }
 }
 
-fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
+fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
+    let operations = &replay.operations;
     let client = |at: usize| &level.clients[operations[at].request.client];
     let read = |at: usize| read_by(&operations[at], level);
     let written =
         |at: usize| operations[at].request.value.map(|it| format!("\"{}\"", level.values[it]));
     let put_of = |at: usize| written(at).unwrap_or_default();
     match *breach {
-        Breach::Unavailable { request } => unavailable(&operations[request], level),
+        Breach::Unavailable { request } => unavailable(&operations[request], replay, level),
         Breach::Invented { get } => text!(
             "{client} read {read}, but no client has put that under this key.",
             client = client(get),
@@ -119,14 +121,30 @@ fn breach(breach: &Breach, operations: &[Operation], level: &Level) -> String {
     }
 }
 
-fn unavailable(operation: &Operation, level: &Level) -> String {
+/// A broken run ends with this operation, so its answer is the last one to its client.
+fn unavailable(operation: &Operation, replay: &Replay, level: &Level) -> String {
     let Request { client, verb, key, .. } = operation.request;
+    let answer = replay
+        .messages
+        .iter()
+        .rfind(|it| matches!(it.to, Address::Client(to) if usize::from(to.0) == client));
     let (client, verb) = (&level.clients[client], verb.name());
-    let failure = match operation.response {
-        Response::None => text!("{client}’s {verb} got no answer within a second.", client, verb),
+    let failure = match (&operation.response, answer.map(|it| &it.content)) {
+        (Response::None, _) => {
+            text!("{client}’s {verb} got no answer within a second.", client, verb)
+        }
+        (Response::Threw, Some(Content::Return(_, Err(error)))) => {
+            text!(
+                "{client}’s {verb} failed: “{error}”.",
+                client,
+                verb,
+                error = shortened(error, 100)
+            )
+        }
         _ => text!("{client}’s {verb} failed.", client, verb),
     };
     let trouble = match operation.troubled[..] {
+        [] if replay.moves == 0 || level.nodes == 1 => return failure,
         [] => text!("No node was troubled.").to_owned(),
         [node] => text!("Only {node} was troubled.", node),
         ref nodes => text!("Only {nodes} were troubled.", nodes = all(nodes)),
@@ -147,7 +165,7 @@ fn stopped(stop: &Stop) -> String {
             text!("Its calls are nested too deeply. Does a function call itself without end?")
         }
         Stop::Waits => text!(
-            "It waited for more than 200 asks and sleeps at once. Do its asks cause new ones without end?"
+            "It waited for more than 200 asks and sleeps at once. Does a function ask for itself, such as put for “put”?"
         ),
         Stop::Flood => text!(
             "It made more than 20,000 messages, writes, sleeps and logs, or more than 8 MB of them."
@@ -228,6 +246,10 @@ fn advised(advice: &Advice) -> String {
             text!("This sets a variable. To write to the disk, call disk.set(key, value).")
                 .to_owned()
         }
+        Advice::UnknownOfDisk(name) => text!(
+            "The disk has no “{name}”. Its functions are get, set, delete and keys.",
+            name = shortened(name, 40)
+        ),
         Advice::PromiseAsValue => {
             text!("A promise is used in the place of its result. Is an await missing?").to_owned()
         }
@@ -250,8 +272,7 @@ pub fn faults(level: &Level) -> String {
 /// Defines a word of the promises.
 pub fn troubled() -> &'static str {
     text!(
-        "A node is troubled during a request if it is down or isolated, or if one of its messages is dropped. \
-         A drop does not trouble the node that the client asks. While that node is untroubled, a request has \
-         one second to succeed."
+        "A node is troubled if it is down, cut off from the others, or loses a message. A request has one \
+         second to succeed. It may always fail if the node that the client calls is itself down or cut off."
     )
 }

@@ -6,6 +6,7 @@ use super::{Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Subm
 use crate::storage::TextStorage;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
+use ringscope_judge::LevelFile;
 
 pub struct Student {
     pub assignment: Rc<Assignment>,
@@ -40,14 +41,18 @@ impl Student {
     }
 
     /// If a task is a level, returns the name for its draft, and the student's code to begin with: that which
-    /// has passed this level, or else the nearest one before it.
-    pub fn level(&self, task: usize) -> Option<(String, Option<String>)> {
+    /// has passed this level, or else the nearest one before it. Without any, it is the first program of the
+    /// assignment's first level, because that of a later level is the solution of an earlier one.
+    pub fn level(&self, task: usize) -> Option<(String, String)> {
         let tasks = &self.assignment.tasks[..=task];
         let own = tasks.last().filter(|it| it.is_level())?;
-        let mut levels = tasks.iter().rev().filter(|it| it.is_level());
-        let code = levels.find_map(|it| code_in(self.submission.given(&it.name, Point::Proof(0))?));
+        let levels = || tasks.iter().filter(|it| it.is_level());
+        let passed = levels()
+            .rev()
+            .find_map(|it| code_in(self.submission.given(&it.name, Point::Proof(0))?));
+        let first = || Some(LevelFile::parse(&levels().next()?.text).ok()?.start);
         let name = format!("{}/{}/{}", self.assignment.id(), self.submission.identity(), own.name);
-        Some((name, code.map(|(_, code)| code.to_owned())))
+        Some((name, passed.map(|(_, code)| code.to_owned()).or_else(first)?))
     }
 
     /// Adds an answer, or a proof that the lecturer's replay will accept. A review adds nothing.

@@ -1,4 +1,5 @@
 // Style: version vectors with exceptions (a bit mask per node), and counters on disk.
+/* exported put, get, store */
 const mask = (vector, node) => BigInt(vector[node] ?? 0);
 const join = (a, b) => Object.fromEntries(nodes.map(node => [node, String(mask(a, node) | mask(b, node))]));
 const covers = (a, b) => nodes.every(node => (mask(b, node) & ~mask(a, node)) === 0n);

@@ -1,4 +1,5 @@
 // Style: sequential asks with retries, and an append-only log on disk.
+/* exported put, get, append, scan */
 function append(key, value) {
   disk.set("log", [...(disk.get("log") ?? []), [key, value]]);
 }

@@ -1,4 +1,5 @@
 // Style: replicas pull from all nodes with setInterval, and no hints are recorded.
+/* exported put, get, start, cartsFor */
 function live(items) {
   const replaced = new Set(items.flatMap(item => item.past));
   return [...new Map(items.map(item => [item.id, item])).values()].filter(item => !replaced.has(item.id));

@@ -1,4 +1,5 @@
 // Style: a grow-only set of operations, with a per-key lock on the coordinator.
+/* exported put, get, remove, merge */
 const locks = new Map();
 
 function withLock(key, action) {

@@ -1,4 +1,5 @@
 // Style: classes and const arrows, majorities of all five nodes, and ids from a counter on disk.
+/* exported put, get, store */
 class Register {
   static compare = (a, b) => a.round - b.round || a.id.localeCompare(b.id);
   #key;

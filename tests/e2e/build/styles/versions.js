@@ -1,4 +1,5 @@
 // Style: .then chains, own vote counting, and timestamps packed into strings.
+/* exported put, get, store */
 var WIDTH = 16;
 
 function load(key) {
