@@ -60,7 +60,7 @@ test("each limit ends a program with a message and its line", async () => {
     ["await new Promise(() => { for (;;); });", /million steps/],
     ["for (const all = []; ; ) all.push('x'.repeat(1e5) + all.length);", /12 MB of memory/],
     ["(function deep() { deep(); })();", /nested too deeply/],
-    ["nodes.forEach((node) => ask(node, 'put', key, value));", /200 asks and sleeps/],
+    ["nodes.forEach((node) => ask(node, 'put', key, value));", /200 calls of ask/],
     ["for (let at = 0; at < 30000; at++) { console.log(at); if (at % 100 === 0) await sleep(1); }", /20,000 messages/],
     ["disk.set(key, 'x'.repeat(1e5));", /100 kB/],
   ]) {
@@ -81,7 +81,8 @@ test("a beginner's mistakes get advice", async () => {
     ["await ask(replicas(key), 'store');", /name of one node/],
     ["value = ask('A', 'load', key).value;", /await missing/],
     ["return (disk[key] = value);", /call disk\.set/],
-    ["disk.put(key, value);", /TypeError/],
+    ["disk.put(key, value);", /disk has no “put”/],
+    ["key.push(value);", /TypeError/],
   ]) {
     const report = await attack(inPut(text));
     assert.match(report.advice[0].text, advice);

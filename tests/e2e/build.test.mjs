@@ -94,7 +94,7 @@ test("the outline says which write a replica has ignored, and ends with the wron
   const page = await opened("?build=clocks", { reducedMotion: "reduce" });
   await attackWith(page, start("clocks"), /Broken/);
   const outline = await page.locator("#build-story button").allTextContents();
-  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*load returns .*hears from/);
+  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*load returns .*goes on before it hears/);
   assert.match(outline.at(-1), /reads/);
 });
 

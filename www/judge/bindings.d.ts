@@ -1,4 +1,4 @@
-// The module that wasm-bindgen writes for crates/judge/src/main.rs.
+// The module that wasm-bindgen writes for crates/js/src/bin/judge.rs.
 
 declare module "judge-bindings" {
   export function initSync(options: { module: BufferSource }): unknown;

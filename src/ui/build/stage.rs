@@ -119,7 +119,7 @@ impl Painter<'_> {
         let row = |Row { key, gist, tone }: &Row| {
             html! {
                 <span class={classes!("build-row", tone_class(*tone))}>
-                    <span>{ key.clone() }{ ": " }<b>{ gist.main.clone() }</b>if *tone == Tone::Warn { { " " }{ text!("(older)") } }</span>
+                    <span>{ key.clone() }{ ": " }<b>{ gist.main.clone() }</b>if *tone == Tone::Warn { <span class="is-roomy">{ " " }{ text!("(older)") }</span> }</span>
                     if rows.len() == 1 { <small>{ gist.rest.clone() }</small> }
                 </span>
             }

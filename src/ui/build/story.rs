@@ -11,6 +11,7 @@ use super::on_run;
 use super::stage::arrow_head;
 use crate::base::tenths;
 use crate::browser::driver::Handle;
+use crate::browser::widgets::hooks::use_size;
 use crate::browser::widgets::tone_class;
 use crate::protocol::Address;
 use ringscope_judge::Level;
@@ -24,8 +25,8 @@ const NEAR: usize = 100;
 #[component]
 pub fn Story(run: &Playback, level: &Rc<Level>, has_timeline: bool, driver: &Handle) -> Html {
     let list = use_node_ref();
-    let scrolled = list.clone();
-    use_effect_with((run.turn, has_timeline, Rc::as_ptr(&run.replay)), move |_| {
+    let (scrolled, size) = (list.clone(), use_size(&list));
+    use_effect_with((run.turn, has_timeline, Rc::as_ptr(&run.replay), size), move |_| {
         _ = show_current(&scrolled)
     });
     let listed = run.turn.saturating_sub(NEAR)..run.turns.len().min(run.turn + NEAR);

@@ -24,7 +24,7 @@ const MODULES: [&str; 2] = ["judge.wasm", "quickjs.wasm"];
 /// Compiles the module. With the page's package and `options`, it reuses the page's build of the engine.
 pub fn compile(project: &Project, options: &[&str], folder: &Path) -> Result<()> {
     let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET, NAMES]);
-    cargo.args(["--package=ringscope", "--package", PROGRAM, "--bin", PROGRAM]).args(options);
+    cargo.args(["--package=ringscope", "--package=ringscope-js", "--bin", PROGRAM]).args(options);
     bind(&mut Bindgen::new(), &run_cargo(&mut cargo, PROGRAM)?, folder)
 }
 

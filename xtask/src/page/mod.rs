@@ -41,11 +41,10 @@ const MESSAGES: &str = "--message-format=json-render-diagnostics";
 
 /// Cargo's options for code in wasm32. The packages and the test decide the features of the
 /// dependencies, so page, JavaScript API and test all name them, and share one build of those.
-pub const IN_WASM: [&str; 6] = [
+pub const IN_WASM: [&str; 5] = [
     "--target=wasm32-unknown-unknown",
     "--package=ringscope",
     "--package=ringscope-js",
-    "--package=ringscope-judge",
     "--package=ringscope-scenario",
     "--test=determinism",
 ];

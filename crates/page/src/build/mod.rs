@@ -11,7 +11,7 @@
 //! | [`results`] | the runs and the verdict for the latest code |
 //! | [`playback`] | one run, its current turn, and the moves that can be added there |
 //! | [`scene`], [`layout`] | what the stage shows in a turn, and where |
-//! | [`story`], [`words`], [`values`] | a run, a verdict and a value as text |
+//! | [`story`, `sentence`], [`words`], [`values`] | a run, a verdict and a value as text |
 //! | [`stored`], [`link`] | programs in the browser's storage, and in an address |
 //!
 //! Must not depend on: DOM elements, workers, the interpreter.
@@ -21,6 +21,7 @@ pub mod link;
 pub mod playback;
 pub mod results;
 pub mod scene;
+pub mod sentence;
 pub mod stored;
 pub mod story;
 #[cfg(test)]

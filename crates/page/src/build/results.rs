@@ -114,11 +114,18 @@ impl Results {
         holds
     }
 
-    /// Shows the run with other moves, at the same turn. `undo` has the cases before it.
+    /// Shows the run with other moves, at the turn in which it departs. `undo` has the cases before it.
     pub fn take_moved(&mut self, replay: Replay, undo: Vec<String>) {
         let Some(shown) = self.shown() else { return };
         let mut moved = Playback::new(replay, &self.level, &shown.code);
-        moved.go_to(shown.turn);
+        let same = shown
+            .replay
+            .events
+            .iter()
+            .zip(&moved.replay.events)
+            .take_while(|(old, new)| old == new)
+            .count();
+        moved.go_to(moved.turns.partition_point(|it| it.end <= same));
         moved.undo = undo;
         self.show(Role::Own, moved);
     }
@@ -189,7 +196,7 @@ impl Results {
                 let tone = if self.has_passed() { Tone::Good } else { Tone::Warn };
                 (tone, words::verdict(verdict, &self.level, &self.code))
             }
-            (.., Some(replay)) => (Tone::Plain, words::run(replay, &self.level)),
+            (None, _, Some(replay)) => (Tone::Good, words::run(replay, &self.level)),
             (Some(_), ..) => {
                 (Tone::Plain, [text!("Running your code …").to_owned(), String::new()])
             }

@@ -22,8 +22,8 @@ pub struct Scene {
     pub nodes: Vec<Node>,
     pub clients: Vec<Client>,
     pub chips: Vec<Chip>,
-    /// For each key of the level, the value of the latest write that has begun.
-    latest: Vec<Option<usize>>,
+    /// For each key of the level, the values of the latest write that has begun, and of those that it overlaps.
+    latest: Vec<Vec<usize>>,
     has_wiped_disk: bool,
 }
 
@@ -82,7 +82,7 @@ impl Scene {
             nodes: vec![Node { is_involved: true, ..Node::default() }; level.nodes.into()],
             clients: level.clients.iter().map(client).collect(),
             chips: Vec::new(),
-            latest: vec![None; level.keys.len()],
+            latest: vec![Vec::new(); level.keys.len()],
             has_wiped_disk: false,
         }
     }
@@ -124,7 +124,10 @@ impl Scene {
                 let request = replay.operations[at].request;
                 if request.verb != Verb::Get && replay.operations[at].response != Response::Refused
                 {
-                    self.latest[request.key] = request.value;
+                    let running = replay.operations[..=at].iter().filter(|it| {
+                        it.request.key == request.key && it.ended > replay.operations[at].began
+                    });
+                    self.latest[request.key] = running.filter_map(|it| it.request.value).collect();
                 }
                 let value = request.value.map_or("", |it| &level.values[it]);
                 let client = &mut self.clients[request.client];
@@ -222,12 +225,15 @@ impl Scene {
     pub fn rows(&self, node: NodeId, level: &Level) -> Vec<Row> {
         let row = |(key, json): (&String, &String)| {
             let gist = Gist::of(json, &level.values);
-            let is_latest =
-                self.latest.iter().flatten().any(|it| gist.values.contains(&level.values[*it]));
-            let tone = match is_latest {
+            let latest = self
+                .latest
+                .iter()
+                .find(|all| all.iter().any(|it| gist.values.contains(&level.values[*it])));
+            let tone = match latest.map(Vec::len) {
                 _ if gist.values.is_empty() || level.has_siblings() => Tone::Plain,
-                true => Tone::Good,
-                false => Tone::Warn,
+                Some(1) => Tone::Good,
+                Some(_) => Tone::Plain,
+                None => Tone::Warn,
             };
             Row { key: shortened(key, 16), gist, tone }
         };

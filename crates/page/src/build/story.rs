@@ -1,5 +1,6 @@
 //! A run in sentences. What several nodes do alike in one turn is one sentence.
 
+use super::sentence::{Fact, Sentence, sentence};
 use super::values::{call, carried_by, value, writers};
 use super::words::read_by;
 use crate::challenges::words::fault;
@@ -7,12 +8,12 @@ use crate::drawing::labels::shortened;
 use crate::story::Tone;
 use crate::text;
 use crate::text::counts::{all, span};
-use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime, heap_sort, joined};
+use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime};
 use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Call, Content, Line, Remark};
 use ringscope_judge::replay::{Event, Message};
 use ringscope_judge::{Breach, DELAY, Level, Operation, Replay, Response, Verb};
-use ringscope_lab::Move;
+use ringscope_lab::{Move, Point};
 
 /// Events that are closer differ only by syncs of disks. A message takes twice as long.
 const TURN: Duration = Duration(500);
@@ -26,37 +27,6 @@ pub struct Turn {
     pub sentences: Vec<Sentence>,
 }
 
-#[derive(Clone, Debug, PartialEq)]
-pub struct Sentence {
-    pub text: String,
-    pub line: Line,
-    pub tone: Tone,
-    /// The nodes that run the line.
-    pub actors: String,
-    /// Whether it belongs into an outline of the run: a request, a result, a fault, a log, an error, what
-    /// becomes of a value, and the answers from which the wrong result is made.
-    pub is_main: bool,
-}
-
-/// A sentence without its list of nodes.
-#[derive(PartialEq)]
-enum Fact<'a> {
-    Asks(NodeId, &'a Call),
-    Returns(&'a str, &'a Result<Option<String>, String>),
-    /// A function that has no result returns.
-    Ends(&'a str),
-    /// A call has brought a new value, and ends without a change of the disk.
-    Ignores(&'a Call),
-    Hears(NodeId),
-    Writes(&'a str, Option<&'a str>),
-    /// A write of the value that the disk has already.
-    Rewrites(&'a str),
-    Misses(NodeId, &'a str),
-    Cut(NodeId),
-    Down(NodeId),
-    Other(String, Tone),
-}
-
 pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
     let mut teller = Teller {
         replay,
@@ -66,12 +36,16 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         writers: writers(replay, level),
         offered: Vec::new(),
         is_decisive: false,
+        readers: SortedMap::default(),
         written: SortedMap::default(),
     };
     let (mut turns, mut began): (Vec<Turn>, _) = (Vec::new(), VirtualTime::ZERO);
     for (place, (at, event)) in replay.events.iter().enumerate() {
         if teller.facts.is_empty() {
             began = *at;
+        }
+        if replay.events[place.saturating_sub(1)].0 + TURN <= *at {
+            teller.readers = SortedMap::default();
         }
         teller.read(event);
         let goes_on = replay.events.get(place + 1).is_some_and(|(at, next)| {
@@ -101,6 +75,8 @@ struct Teller<'a> {
     offered: Vec<(NodeId, &'a Call)>,
     /// Whether the request that breaks a promise has begun.
     is_decisive: bool,
+    /// For each node, the client whose get has caused its last message in this turn.
+    readers: SortedMap<NodeId, Option<&'a str>>,
     /// What the disks have.
     written: SortedMap<(NodeId, &'a str), Option<&'a str>>,
 }
@@ -205,9 +181,17 @@ impl<'a> Teller<'a> {
         }
     }
 
+    fn reader_behind(&self, message: &Message) -> Option<&'a str> {
+        let Point::Sent { request, .. } = message.point? else { return None };
+        let request = self.replay.operations.get(usize::from(request?))?.request;
+        (request.verb == Verb::Get).then(|| self.level.clients[request.client].as_str())
+    }
+
     fn arrived(&mut self, at: usize) {
         let message = &self.replay.messages[at];
-        let (Address::Node(from), Address::Node(to)) = (message.from, message.to) else { return };
+        let Address::Node(to) = message.to else { return };
+        self.readers.insert(to, self.reader_behind(message));
+        let Address::Node(from) = message.from else { return };
         // An answer that comes after the node has gone on does not explain what the node did.
         let mut since = self.facts.iter().skip_while(|it| it.0 != Fact::Hears(to));
         let has_gone_on = since.any(|(fact, _, nodes)| match fact {
@@ -225,8 +209,9 @@ impl<'a> Teller<'a> {
                     Tone::Warn,
                 );
             }
-            Content::Return(..) if !has_gone_on => self.add(Fact::Hears(to), 0, from),
-            _ => {}
+            Content::Call(_) => {}
+            Content::Return(..) if has_gone_on => self.add(Fact::HearsLater(to), 0, from),
+            Content::Return(..) => self.add(Fact::Hears(to), 0, from),
         }
     }
 
@@ -238,7 +223,8 @@ impl<'a> Teller<'a> {
                 }
                 _ => {
                     self.offered.retain(|it| it.0 != node);
-                    self.add(Fact::Writes(key, json.as_deref()), line, node);
+                    let reader = self.readers.get(&node).copied().flatten();
+                    self.add(Fact::Writes(key, json.as_deref(), reader), line, node);
                 }
             },
             Remark::TimedOut(asked, name) => self.add(Fact::Misses(node, name), line, *asked),
@@ -327,68 +313,10 @@ fn ended(operation: &Operation, level: &Level) -> String {
 /// Explains a failure that the verdict is not about.
 fn excuse(Operation { request, troubled, .. }: &Operation) -> String {
     match troubled.contains(&request.via) {
-        true => text!("That is allowed: {node} itself had a fault.", node = request.via),
+        true => text!(
+            "That is allowed if the called node, here {node}, has a fault.",
+            node = request.via
+        ),
         false => text!("Troubled meanwhile: {nodes}.", nodes = all(troubled)),
     }
-}
-
-fn sentence((fact, line, mut nodes): (Fact<'_>, Line, Vec<NodeId>), is_decisive: bool) -> Sentence {
-    heap_sort(&mut nodes, Ord::cmp);
-    let actors = match fact {
-        Fact::Asks(node, _) | Fact::Misses(node, _) => node.to_string(),
-        _ => joined(&nodes, " "),
-    };
-    let nodes = all(&nodes);
-    let tone = match fact {
-        Fact::Other(_, tone) => tone,
-        Fact::Returns(_, Err(_)) => Tone::Bad,
-        Fact::Cut(_) | Fact::Down(_) => Tone::Warn,
-        _ => Tone::Plain,
-    };
-    let is_main = match fact {
-        Fact::Other(..) | Fact::Writes(..) | Fact::Ignores(_) => true,
-        Fact::Returns(name, Ok(_)) => is_decisive && name != Verb::Get.name(),
-        Fact::Hears(_) | Fact::Misses(..) => is_decisive,
-        _ => tone != Tone::Plain,
-    };
-    let text = match fact {
-        Fact::Asks(node, it) => text!("{node} asks {nodes}: {call}.", node, nodes, call = call(it)),
-        Fact::Ends(name) => text!("On {nodes}, {name} returns.", nodes, name),
-        Fact::Ignores(it) => {
-            text!("On {nodes}, {call} leaves the disk as it is.", nodes, call = call(it))
-        }
-        Fact::Returns(name, Ok(json)) => {
-            text!(
-                "On {nodes}, {name} returns {value}.",
-                nodes,
-                name,
-                value = value(json.as_deref())
-            )
-        }
-        Fact::Returns(name, Err(error)) => {
-            text!("On {nodes}, {name} throws: {error}.", nodes, name, error = shortened(error, 200))
-        }
-        Fact::Hears(node) => text!("{node} hears from {nodes}.", node, nodes),
-        Fact::Rewrites(key) => {
-            text!("Disk of {nodes}: {key} stays the same.", nodes, key = shortened(key, 40))
-        }
-        Fact::Writes(key, None) => {
-            text!("Disk of {nodes}: {key} is deleted.", nodes, key = shortened(key, 40))
-        }
-        Fact::Writes(key, json) => {
-            text!(
-                "Disk of {nodes}: {key} = {value}.",
-                nodes,
-                key = shortened(key, 40),
-                value = value(json)
-            )
-        }
-        Fact::Misses(node, name) => {
-            text!("{node} stops waiting for {name} on {nodes}.", node, name, nodes)
-        }
-        Fact::Cut(node) => text!("{node} cannot reach {nodes}.", node, nodes),
-        Fact::Down(node) => text!("{node} is down, and misses a message.", node),
-        Fact::Other(text, _) => text,
-    };
-    Sentence { text, line, tone, actors, is_main }
 }

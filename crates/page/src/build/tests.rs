@@ -136,6 +136,15 @@ fn an_edit_repeats_the_last_counterexample_beside_its_first_run() {
 }
 
 #[test]
+fn a_move_is_shown_at_once() {
+    let (mut results, calm) = (Results::new(file().level), "Ann put price $7 via D; wait 60ms");
+    results.take(Role::Own, verdict(&format!("{calm}; Bob get price via A")));
+    let moved = playback(&format!("{calm}; crash C; Bob get price via A"));
+    results.take_moved((*moved.replay).clone(), Vec::new());
+    assert!(results.shown().unwrap().scene(&file().level).nodes[2].is_down);
+}
+
+#[test]
 fn a_value_of_a_client_leads_whatever_surrounds_it() {
     let gist = Gist::of(r#"{"version":2,"id":0.123456789,"value":"$7"}"#, &file().level.values);
     assert_eq!([gist.main, gist.rest, gist.short], ["$7", "version 2, id 0.123…", "{$7, 2, …}"]);

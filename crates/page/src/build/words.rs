@@ -165,7 +165,7 @@ fn stopped(stop: &Stop) -> String {
             text!("Its calls are nested too deeply. Does a function call itself without end?")
         }
         Stop::Waits => text!(
-            "It waited for more than 200 asks and sleeps at once. Does a function ask for itself, such as put for “put”?"
+            "More than 200 calls of ask or sleep were open. Does a function ask a node to run that same function?"
         ),
         Stop::Flood => text!(
             "It made more than 20,000 messages, writes, sleeps and logs, or more than 8 MB of them."

@@ -39,6 +39,7 @@ fn solved(assignment: &Assignment, student: &str) -> Submission {
 
 fn solutions(exercise: Exercise) -> Vec<String> {
     let lesson = match exercise {
+        Exercise::Level(_) => panic!("the tests of Build have levels"),
         Exercise::Lesson(lesson) => Rc::from(lesson),
         Exercise::Challenge(file) => {
             let first = Playing::new(file.clone()).unwrap().known_solution();
