@@ -18,7 +18,7 @@ export class Nodes {
   #instances = [];
   /** @type {{ image: Image, bytecode: number[], api: Record<string, Handle> } | undefined} */
   #program;
-  #turn = { node: 0, clockMs: 0, interrupts: 0 };
+  #turn = { node: 0, clockMs: 0, interrupts: 0, stack: "" };
 
   /**
    * @param {WebAssembly.Module} module
@@ -33,6 +33,7 @@ export class Nodes {
       call: ring,
       onRejection: (promise, error, isHandled) => {
         const instance = this.#instances[this.#turn.node];
+        if (this.#turn.interrupts > MOST_INTERRUPTS) this.#turn.stack += instance.text(instance.property(error, "stack"));
         instance.free(instance.call(this.#prepared().api[isHandled ? "handled" : "rejected"], promise, error));
       },
     };
@@ -46,13 +47,13 @@ export class Nodes {
    * @param {string} input
    */
   turn(node, clockMs, input) {
-    this.#turn = { node, clockMs, interrupts: 0 };
+    this.#turn = { node, clockMs, interrupts: 0, stack: "" };
     try {
       return `{"Ok":${this.#actions(node, input)}}`;
     } catch (error) {
       // The interpreter may have been left in the middle of a function.
       delete this.#instances[node];
-      const line = error instanceof GuestError && /node\.js:(\d+)/.exec(error.stack ?? "")?.[1];
+      const line = error instanceof GuestError && /node\.js:(\d+)/.exec(error.stack + this.#turn.stack)?.[1];
       return JSON.stringify({ Err: [this.#stop(error), Number(line || 0)] });
     }
   }

@@ -138,6 +138,10 @@ impl Build {
             }
             (None, Some(name)) if !name.trim().is_empty() => self.fetch(&name).await?,
             _ => {
+                // Back may lead to another tab. Chromium has no event for that if the query changes too.
+                if self.read(|it| !it.origin.is_task()) == Some(true) {
+                    platform::tell("hashchange");
+                }
                 self.leave(None);
                 return Ok(());
             }

@@ -110,9 +110,9 @@ pub fn DoorScreen() -> Html {
     };
     let ways = [
         ["door-read", platform::essay(), text!("Read: How it works")],
-        ["door-play", "#panel=challenges", text!("Play: Break it, then fix it")],
-        ["door-learn", "#panel=course", text!("Learn: A course, step by step")],
-        ["door-build", "#panel=build", text!("Build: Write your own node")],
+        ["door-play", "#panel=challenges", text!("Play: Break and fix it")],
+        ["door-learn", "#panel=course", text!("Learn: A course")],
+        ["door-build", "#panel=build", text!("Build: Your own node")],
         ["door-explore", "#panel=item", text!("Explore: The whole simulator")],
     ];
     html! {

@@ -174,7 +174,7 @@ fn essay() -> impl Iterator<Item = (&'static str, (Player, PageSession))> {
 
 #[test]
 fn every_control_of_the_essay_works() {
-    assert_eq!(essay().count(), 18);
+    assert_eq!(essay().count(), 19);
     for (id, (mut player, mut session)) in essay() {
         let mut check = |act: &dyn Fn(&mut Player, &mut PageSession)| {
             act(&mut player, &mut session);
