@@ -195,6 +195,17 @@ test("Build loads only when it is opened, and then works offline", async () => {
   await attackWith(page, start("disk"), /Broken in 1 move/);
 });
 
+test("an attack waits for the judge that is already loading", async () => {
+  const [page, held] = [await newPage(browser), []];
+  await page.route(/judge\.wasm/, (route) => held.push(route));
+  await Promise.all([page.waitForRequest(/judge\.wasm/), open(page, "?build=disk")]);
+  await page.click("#attack");
+  await page.locator("#stop-attack").waitFor();
+  await held[0].continue();
+  await verdict(page, /Broken in 1 move/);
+  assert.equal(held.length, 1);
+});
+
 test("where workers are denied, Build says so", async () => {
   const page = await newPage(browser);
   await page.route(address("?build=disk"), async (route) => {

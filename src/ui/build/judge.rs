@@ -6,7 +6,9 @@ use std::rc::Rc;
 use std::task::{Poll, Waker};
 
 use gloo::timers::callback::Timeout;
-use js_sys::{Array, Uint8Array};
+use js_sys::{Array, Promise, Uint8Array};
+use wasm_bindgen::JsValue;
+use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::base::{Error, Result};
 use crate::browser::platform::{self, PageWorker};
@@ -55,8 +57,7 @@ impl Judge {
         let script = script.map_err(|it| {
             if platform::is_one_file() { Error::refused(without_packages()) } else { it }
         })?;
-        let modules =
-            Array::of2(&module("judge.wasm").await?.into(), &module("quickjs.wasm").await?.into());
+        let modules = modules().await?;
         let denied = text!(
             "Build runs your code in a web worker, which this browser or site does not allow. A site's content \
              security policy needs worker-src data:."
@@ -120,4 +121,23 @@ async fn module(name: &str) -> Result<Uint8Array> {
         return Ok(packed);
     }
     platform::fetch_bytes(name).await
+}
+
+/// Returns both modules. An attack that begins while they load waits for the same download.
+async fn modules() -> Result<JsValue> {
+    thread_local!(static LOADING: Cell<Option<Promise>> = const { Cell::new(None) });
+    let loading = LOADING.take().unwrap_or_else(|| {
+        future_to_promise(async {
+            let both = Array::new();
+            for name in ["judge.wasm", "quickjs.wasm"] {
+                both.push(&module(name).await.map_err(|it| it.message)?.into());
+            }
+            Ok(both.into())
+        })
+    });
+    LOADING.set(Some(loading.clone()));
+    JsFuture::from(loading).await.map_err(|message| {
+        LOADING.set(None);
+        Error::refused(message.as_string().unwrap_or_default())
+    })
 }
