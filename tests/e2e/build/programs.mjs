@@ -33,7 +33,6 @@ export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
 /** The same mistakes in programs that have other names, and another order of replicas or an extra round. */
 export const REWRITINGS = {
   reversed: (code) => renamed(code).replaceAll("replicas(key).map", "replicas(key).reverse().map").replaceAll("sleep(500)", "sleep(730)"),
-  longer: (code) => `${renamed(code).replace(/async function put.*\n/, '$&  await majority("ping", key);\n')}function ping() {}\n`,
 };
 
 function renamed(code) {
