@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { LEVELS, REWRITINGS, attack, levelText, right, ringscope, solution, start, wrong } from "./build/programs.mjs";
+import { LEVELS, attack, levelText, rewritten, right, ringscope, solution, start, wrong } from "./build/programs.mjs";
 import { judgeInBrowser } from "./build/worker.mjs";
 import { fromXtask, launch, test } from "./support.mjs";
 
@@ -49,7 +49,7 @@ const HARD = [
 
 test.long("hard mistakes are caught under other names, and in another order", async () => {
   for (const { name, level, code } of HARD.map(named)) {
-    assert.equal((await attack({ level, code: REWRITINGS.reversed(code) })).verdict, "broken", name);
+    assert.equal((await attack({ level, code: rewritten(code) })).verdict, "broken", name);
   }
 });
 

@@ -162,9 +162,17 @@ export function guest(ringOf) {
     act({ Write: { key, value } });
   }
 
+  /** @type {typeof disk.get} */
+  function read(name) {
+    const key = textOf(name);
+    // Only the story needs reads, and it has no room for those of a loop.
+    if (wantsLines && actions.length < 8) act({ Read: key });
+    return unpack(stored.get(key));
+  }
+
   /** @type {typeof disk} */
   const ownDisk = {
-    get: (key) => unpack(stored.get(textOf(key))),
+    get: read,
     set: write,
     delete: (key) => write(key, undefined),
     keys: () => [...stored.keys()].sort(),

@@ -30,14 +30,11 @@ const inOtherStyle = (file) => ({ name: `styles/${file}`, level: file.split(".")
 export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited), ...readdirSync(STYLES).map(inOtherStyle)];
 export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
 
-/** The same mistakes in programs that have other names, and another order of replicas or an extra round. */
-export const REWRITINGS = {
-  reversed: (code) => renamed(code).replaceAll("replicas(key).map", "replicas(key).reverse().map").replaceAll("sleep(500)", "sleep(730)"),
-};
-
-function renamed(code) {
+/** Returns a program with the same mistakes, but other names, another order of replicas and other times. */
+export function rewritten(code) {
   const names = { store: "keep", load: "fetchCopy", quorum: "majority", version: "stamp", newest: "latest" };
-  return code.replace(/\b(store|load|quorum|version|newest)\b/g, (name) => names[name]);
+  const renamed = code.replace(/\b(store|load|quorum|version|newest)\b/g, (name) => names[name]);
+  return renamed.replaceAll("replicas(key).map", "replicas(key).reverse().map").replaceAll("sleep(500)", "sleep(730)");
 }
 
 /** Runs the program in a new folder with these files. */

@@ -60,6 +60,8 @@ pub enum Action {
         id: u32,
         outcome: Outcome,
     },
+    /// The interpreter has a copy of the disk, so this is only for the story.
+    Read(String),
     /// Without a value, it deletes the key.
     Write {
         key: String,
@@ -125,6 +127,7 @@ pub enum Remark {
     Started(Disk),
     /// Its message follows in the trace, unless the node is its own receiver.
     Sends(Address, Content),
+    Read(String),
     Wrote(String, Value),
     /// An ask got no answer from this node, for this function.
     TimedOut(NodeId, String),
@@ -142,6 +145,7 @@ impl Action {
             Self::Return { outcome: Ok(value), .. } => of(value),
             Self::Write { key, value } => key.len() + of(value),
             Self::Return { outcome: Err(text), .. }
+            | Self::Read(text)
             | Self::Log(text)
             | Self::Uncaught(text)
             | Self::Advise(Advice::UnknownFunction(text) | Advice::UnknownNode(text)) => text.len(),

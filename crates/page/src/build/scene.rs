@@ -95,7 +95,7 @@ impl Scene {
                     .contains(&Address::Node(id)),
                 Event::Moved(made, _) => made.node() == Some(id),
                 Event::Remark(node, remark, _) => {
-                    *node == id && !matches!(remark, Remark::Started(_))
+                    *node == id && !matches!(remark, Remark::Started(_) | Remark::Read(_))
                 }
                 _ => false,
             });
@@ -158,7 +158,10 @@ impl Scene {
                     Remark::Logged(log) => *news = Some((log.clone(), Tone::Plain)),
                     Remark::Uncaught(error) => *news = Some((error.clone(), Tone::Bad)),
                     Remark::Stopped(_) => *news = Some((text!("Stopped.").to_owned(), Tone::Bad)),
-                    Remark::Sends(..) | Remark::TimedOut(..) | Remark::Advised(_) => {}
+                    Remark::Sends(..)
+                    | Remark::Read(_)
+                    | Remark::TimedOut(..)
+                    | Remark::Advised(_) => {}
                 }
             }
         }
@@ -267,7 +270,9 @@ fn told(at: usize, replay: &Replay, level: &Level) -> (String, Tone) {
         (Response::Returned(_), _) if operation.request.verb == Verb::Get => {
             text!("reads {value}", value = shortened(&plain(&read_by(operation, level)), 28))
         }
-        (Response::Returned(_), _) => text!("it is removed").to_owned(),
+        (Response::Returned(_), _) => {
+            text!("{key} is removed", key = level.keys[operation.request.key])
+        }
         _ => text!("{verb} has failed", verb = operation.request.verb.name()),
     };
     (note, super::story::tone_of(at, replay))

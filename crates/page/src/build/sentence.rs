@@ -32,6 +32,8 @@ pub(super) enum Fact<'a> {
     Ignores(&'a Call),
     Hears(NodeId),
     HearsLater(NodeId),
+    /// A coordinator reads a key from its own disk.
+    Reads(&'a str, Option<&'a str>),
     /// A key, its value, and the client whose get has caused the write.
     Writes(&'a str, Option<&'a str>, Option<&'a str>),
     /// A write of the value that the disk has already.
@@ -59,7 +61,7 @@ pub(super) fn sentence(
         _ => Tone::Plain,
     };
     let is_main = match fact {
-        Fact::Other(..) | Fact::Writes(..) | Fact::Ignores(_) => true,
+        Fact::Other(..) | Fact::Reads(..) | Fact::Writes(..) | Fact::Ignores(_) => true,
         Fact::Returns(name, Ok(_)) => is_decisive && name != Verb::Get.name(),
         Fact::Hears(_) | Fact::HearsLater(_) | Fact::Misses(..) => is_decisive,
         _ => tone != Tone::Plain,
@@ -85,6 +87,12 @@ pub(super) fn sentence(
         Fact::HearsLater(node) => {
             text!("{node} goes on before it hears from {nodes}.", node, nodes)
         }
+        Fact::Reads(key, json) => text!(
+            "On {nodes}, disk.get finds {key} = {value}.",
+            nodes,
+            key = shortened(key, 40),
+            value = value(json)
+        ),
         Fact::Rewrites(key) => {
             text!("Disk of {nodes}: {key} stays the same.", nodes, key = shortened(key, 40))
         }

@@ -35,6 +35,7 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         late: Vec::new(),
         writers: writers(replay, level),
         offered: Vec::new(),
+        running: Vec::new(),
         is_decisive: false,
         readers: SortedMap::default(),
         written: SortedMap::default(),
@@ -54,7 +55,9 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         });
         if !goes_on && !teller.facts.is_empty() {
             // A function that asks itself without end would fill the screen.
-            teller.facts.dedup_by(|next, fact| matches!(fact.0, Fact::Asks(..)) && next == fact);
+            teller.facts.dedup_by(|next, fact| {
+                matches!(fact.0, Fact::Asks(..) | Fact::Reads(..)) && next == fact
+            });
             let sentences =
                 teller.facts.drain(..).map(|it| sentence(it, teller.is_decisive)).collect();
             turns.push(Turn { at: began, end: place + 1, sentences });
@@ -73,6 +76,8 @@ struct Teller<'a> {
     writers: Vec<&'a str>,
     /// The running calls with a value that their node's disk lacks.
     offered: Vec<(NodeId, &'a Call)>,
+    /// The nodes and callers of the calls that have not returned yet.
+    running: Vec<(NodeId, Address)>,
     /// Whether the request that breaks a promise has begun.
     is_decisive: bool,
     /// For each node, the client whose get has caused its last message in this turn.
@@ -158,10 +163,13 @@ impl<'a> Teller<'a> {
             (Address::Node(from), Address::Node(to), Content::Call(it)) => {
                 self.add(Fact::Asks(from, it), *line, to);
                 if from == to {
-                    self.offer(to, it);
+                    self.begin(to, Address::Node(from), it);
                 }
             }
-            (Address::Node(from), _, Content::Return(name, outcome)) => {
+            (Address::Node(from), to, Content::Return(name, outcome)) => {
+                if let Some(at) = self.running.iter().rposition(|it| *it == (from, to)) {
+                    self.running.remove(at);
+                }
                 let offer = self.offered.iter().position(|it| (it.0, &it.1.name) == (from, name));
                 let fact = match (offer.map(|at| self.offered.remove(at).1), outcome) {
                     (Some(call), Ok(None)) => Fact::Ignores(call),
@@ -174,7 +182,8 @@ impl<'a> Teller<'a> {
         }
     }
 
-    fn offer(&mut self, node: NodeId, call: &'a Call) {
+    fn begin(&mut self, node: NodeId, caller: Address, call: &'a Call) {
+        self.running.push((node, caller));
         let disk = || self.written.iter().filter(|it| it.0.0 == node).filter_map(|it| *it.1);
         if carried_by(call, self.level).iter().any(|value| !disk().any(|it| it.contains(value))) {
             self.offered.push((node, call));
@@ -191,7 +200,9 @@ impl<'a> Teller<'a> {
         let message = &self.replay.messages[at];
         let Address::Node(to) = message.to else { return };
         self.readers.insert(to, self.reader_behind(message));
-        let Address::Node(from) = message.from else { return };
+        let Address::Node(from) = message.from else {
+            return self.running.push((to, message.from));
+        };
         // An answer that comes after the node has gone on does not explain what the node did.
         let mut since = self.facts.iter().skip_while(|it| it.0 != Fact::Hears(to));
         let has_gone_on = since.any(|(fact, _, nodes)| match fact {
@@ -199,7 +210,7 @@ impl<'a> Teller<'a> {
             fact => matches!(fact, Fact::Returns(..) | Fact::Ends(_)) && nodes.contains(&to),
         });
         if let Content::Call(it) = &message.content {
-            self.offer(to, it);
+            self.begin(to, message.from, it);
         }
         match &message.content {
             Content::Call(it) if self.late.contains(&at) => {
@@ -217,6 +228,14 @@ impl<'a> Teller<'a> {
 
     fn remark(&mut self, node: NodeId, remark: &'a Remark, line: Line) {
         match remark {
+            Remark::Read(key) => {
+                // What a replica reads shows in its answer.
+                if let Some((_, Address::Client(_))) = self.running.iter().rfind(|it| it.0 == node)
+                {
+                    let json = self.written.get(&(node, key.as_str())).copied().flatten();
+                    self.add(Fact::Reads(key, json), line, node);
+                }
+            }
             Remark::Wrote(key, json) => match self.written.insert((node, key), json.as_deref()) {
                 Some(before) if before == json.as_deref() => {
                     self.add(Fact::Rewrites(key), line, node)
@@ -244,8 +263,12 @@ impl<'a> Teller<'a> {
                 self.say(text!("The program stops on {node}.", node), line, Tone::Bad)
             }
             Remark::Started(disk) => {
+                self.running.retain(|it| it.0 != node);
                 self.offered.retain(|it| it.0 != node);
-                self.written.retain(|(other, key), _| *other != node || disk.contains_key(*key));
+                self.written.retain(|(other, _), _| *other != node);
+                for (key, json) in disk {
+                    self.written.insert((node, key), Some(json));
+                }
             }
             Remark::Sends(..) | Remark::Advised(_) => {}
         }

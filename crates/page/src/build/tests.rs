@@ -20,7 +20,7 @@ use ringscope_judge::{self as judge, Interpreter, LevelFile, Report, Search, Ver
 const DISK: &str = include_str!("../../../../lessons/levels/build-disk.md");
 const LEVEL: &str = include_str!("../../../../lessons/levels/build-versions.md");
 
-/// Sends each put to the replicas without waiting, in line 2. They store it in line 9. A get finds nothing.
+/// Sends each put to the replicas without waiting, in line 2. They store it in line 9. A get returns nothing.
 struct Careless;
 
 impl Interpreter for Careless {
@@ -35,6 +35,7 @@ impl Interpreter for Careless {
             "store" => vec![(Action::Write { key: "price".into(), value: args[1].clone() }, 9)],
             _ => Vec::new(),
         };
+        actions.extend((name != "put").then(|| (Action::Read("price".into()), 5)));
         actions.push((Action::Return { id: *id, outcome: Ok(None) }, 0));
         Ok(actions)
     }
@@ -148,6 +149,18 @@ fn a_move_is_shown_at_once() {
 fn a_value_of_a_client_leads_whatever_surrounds_it() {
     let gist = Gist::of(r#"{"version":2,"id":0.123456789,"value":"$7"}"#, &file().level.values);
     assert_eq!([gist.main, gist.rest, gist.short], ["$7", "version 2, id 0.123…", "{$7, 2, …}"]);
+    let gist = Gist::of(r#"{"value":null,"version":3}"#, &file().level.values);
+    assert_eq!([gist.main, gist.rest, gist.short], ["value null", "version 3", "{null, 3}"]);
+}
+
+#[test]
+fn the_story_has_what_a_coordinator_finds_on_its_disk() {
+    for (via, found) in [("C", "\"$7\""), ("E", "undefined")] {
+        let run = playback(&format!("Ann put price $7 via D; wait 60ms; Bob get price via {via}"));
+        let reads = run.turns.iter().flat_map(|it| &it.sentences).filter(|it| it.line == 5);
+        let reads: Vec<_> = reads.map(|it| it.text.clone()).collect();
+        assert_eq!(reads, [format!("On {via}, disk.get finds price = {found}.")]);
+    }
 }
 
 #[test]

@@ -61,7 +61,7 @@ pub(super) fn plain(text: &str) -> String {
 pub struct Gist {
     /// The values of the level that it contains.
     pub values: Vec<String>,
-    /// These values, or else the whole.
+    /// These values, or else its first field, or the whole.
     pub main: String,
     /// Its other fields.
     pub rest: String,
@@ -85,6 +85,11 @@ impl Gist {
             }
         }
         let whole = plain(&value(Some(json)));
+        // As in a tombstone, whose version the names would push out of the picture.
+        if values.is_empty() && fields.len() > 1 && all[0] == "{" {
+            let (main, short) = (fields.remove(0), format!("{{{}}}", others.join(", ")));
+            return Self { values, main, rest: fields.join(", "), short };
+        }
         if values.is_empty() || all.len() == 1 {
             return Self { values, short: whole.clone(), main: whole, rest: String::new() };
         }
