@@ -68,6 +68,15 @@ for (const level of LEVELS) {
   });
 }
 
+test("the story shows that each node counts by itself", async () => {
+  const page = await opened("?build=versions");
+  await attackWith(page, `let count = 0;\n${solution("versions").replace("now()", "++count")}`, /Broken/);
+  await turn(page, "variable count is now 1");
+  await page.locator(".build-stage", { hasText: "count = 1" }).waitFor();
+  await turn(page, /On . and .*leaves the disk as it is/);
+  await page.locator(".build-stage", { hasText: "disk unchanged" }).waitFor();
+});
+
 test("a turn shows its messages, disks, logs and lines, and users' text stays text", async () => {
   const page = await opened("?build=versions");
   await attackWith(page, start("versions").replace("disk.set(", 'console.log("<b>hi</b>"), disk.set('), /Broken in 1 move/);
@@ -94,7 +103,7 @@ test("the outline says which write a replica has ignored, and ends with the wron
   const page = await opened("?build=clocks", { reducedMotion: "reduce" });
   await attackWith(page, start("clocks"), /Broken/);
   const outline = await page.locator("#build-story button").allTextContents();
-  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*load returns .*goes on before it hears/);
+  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*atLeast gives \[.+\], from . and/);
   assert.match(outline.at(-1), /reads/);
 });
 

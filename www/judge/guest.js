@@ -24,6 +24,8 @@ export function guest(ringOf) {
   let names = [];
   /** The rejected promises of this turn that have no handler, with their errors. */
   const unhandled = new Map();
+  /** For the story: the node and the function of each ask's promise, and the last value of each top-level variable. */
+  const [asked, variables] = [new WeakMap(), new Map()];
   let [lastId, wantsLines] = [0, false];
 
   /** Networks fail, so this error is not reported if the program ignores it. */
@@ -55,19 +57,22 @@ export function guest(ringOf) {
   const lookups = new Map();
 
   /**
-   * Returns a top-level function of the program. One that `const` declares is no property of the global object.
+   * Returns a top-level value of the program. One that `let` or `const` declares is no property of the global object.
    * @param {string} name
    */
+  function lookUp(name) {
+    try {
+      if (!lookups.has(name)) lookups.set(name, evaluate(`() => ${name}`));
+      return lookups.get(name)?.();
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** @param {string} name that of a function */
   function find(name) {
     let found = /** @type {any} */ (globalThis)[name];
-    if ((!found || builtIns.has(found)) && /^[\p{ID_Continue}$]+$/u.test(name)) {
-      try {
-        if (!lookups.has(name)) lookups.set(name, evaluate(`() => ${name}`));
-        found = lookups.get(name)?.();
-      } catch {
-        return undefined;
-      }
-    }
+    if ((!found || builtIns.has(found)) && /^[\p{ID_Continue}$]+$/u.test(name)) found = lookUp(name);
     return typeof found === "function" && !builtIns.has(found) ? found : undefined;
   }
 
@@ -111,7 +116,35 @@ export function guest(ringOf) {
     const call = { name: textOf(typeof what === "function" ? what.name : what), args: args.map(pack) };
     if (wantsLines && !find(call.name)) act({ Advise: { UnknownFunction: call.name } });
     act({ Ask: { id: ++lastId, to, call } });
-    return wait();
+    const promise = wait();
+    if (wantsLines) asked.set(promise, { from: to, name: call.name });
+    return promise;
+  }
+
+  /**
+   * Shows the first answers to some asks, before the program gets them.
+   * @param {number} count
+   * @param {Promise<unknown>[]} all
+   */
+  function showGathered(count, all) {
+    /** @type {[number, Value][]} */
+    const answers = [];
+    const line = lineOf(new Error());
+    for (const promise of all) {
+      const { from, name } = asked.get(promise);
+      promise.then((it) => answers.push([from, pack(it)]) === count && act({ Show: { Gathered: [name, [...answers]] } }, line), () => {});
+    }
+  }
+
+  /** Shows the numbers and texts that have changed since the last turn, before the turn's messages. */
+  function showVariables() {
+    for (const [name, before] of variables) {
+      const value = lookUp(name);
+      const json = value === Object(value) || typeof value === "bigint" ? null : pack(value);
+      const place = actions.findLastIndex(([it]) => "Show" in it) + 1;
+      if (before !== undefined && json && json !== before) actions.splice(place, 0, [{ Show: { Variable: [name, json] } }, 0]);
+      variables.set(name, json);
+    }
   }
 
   /** @type {typeof globalThis.atLeast} */
@@ -121,6 +154,7 @@ export function guest(ringOf) {
     }
     const all = [...promises];
     if (all.length < count) return Promise.reject(new Error(`atLeast needs ${count} results, but has ${all.length} promises`));
+    if (wantsLines && all.every((it) => asked.has(Object(it)))) showGathered(count, /** @type {Promise<unknown>[]} */ (all));
     return new Promise((resolve, reject) => {
       /** @type {any[]} */
       const results = [];
@@ -166,7 +200,7 @@ export function guest(ringOf) {
   function read(name) {
     const key = textOf(name);
     // Only the story needs reads, and it has no room for those of a loop.
-    if (wantsLines && actions.length < 8) act({ Read: key });
+    if (wantsLines && actions.length < 8) act({ Show: { Read: key } });
     return unpack(stored.get(key));
   }
 
@@ -247,10 +281,11 @@ export function guest(ringOf) {
   Object.setPrototypeOf(ownDisk, new Proxy({}, diskWatcher));
 
   return {
-    /** @param {string} json the node's number, and its input */
+    /** @param {string} json the node's number, its input, and the variables to show */
     take(json) {
-      /** @type {{ node: number, input: Input }} */
-      const { node, input } = parse(json);
+      /** @type {{ node: number, input: Input, shown?: string[] }} */
+      const { node, input, shown } = parse(json);
+      shown?.forEach((name) => variables.set(name, undefined));
       if ("Call" in input) answer(input.Call.id, input.Call.call);
       else if ("Resume" in input) resume(input.Resume.id, input.Resume.outcome);
       else begin(input.Start, node);
@@ -260,6 +295,7 @@ export function guest(ringOf) {
     give() {
       if (unhandled.size > 0) unhandled.forEach((error) => act({ Uncaught: shown(error) }, lineOf(error)));
       unhandled.clear();
+      if (wantsLines) showVariables();
       const json = stringify(actions);
       actions = [];
       return json;

@@ -12,6 +12,8 @@ const LIMITS = { memoryBytes: 12_000_000, stackBytes: 128 * 1024 };
 /** A turn may take a million steps. */
 const MOST_INTERRUPTS = 100;
 const FILE = "node.js";
+/** The variables that the story shows. They decide no verdict. */
+const VARIABLES = /(?<=^(?:let|var) )[\w$]+/gm;
 
 export class Nodes {
   /** @type {QuickJs[]} */
@@ -78,8 +80,10 @@ export class Nodes {
     const starts = input.startsWith('{"Start"');
     while (starts && !this.#instances[node]?.restore(image)) this.#instances[node] = this.instantiate();
     const instance = this.#instances[node];
-    if (starts && JSON.parse(input).Start.lines) instance.reportRejections();
-    const text = instance.string(`{"node":${node},"input":${input}}`);
+    const isTold = starts && JSON.parse(input).Start.lines;
+    if (isTold) instance.reportRejections();
+    const shown = isTold ? `,"shown":${JSON.stringify(this.code.match(VARIABLES)?.slice(0, 8) ?? [])}` : "";
+    const text = instance.string(`{"node":${node},"input":${input}${shown}}`);
     instance.free(instance.call(api.take, text), text);
     if (starts) instance.free(instance.run(bytecode));
     do {

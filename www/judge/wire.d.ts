@@ -12,7 +12,7 @@ export type Action =
   | { Ask: { id: number; to: number; call: Call } }
   | { Sleep: { id: number; ms: number } }
   | { Return: { id: number; outcome: Outcome } }
-  | { Read: string }
+  | { Show: { Read: string } | { Gathered: [string, [number, Value][]] } | { Variable: [string, string] } }
   | { Write: { key: string; value: Value } }
   | { Log: string }
   | { Uncaught: string }

@@ -60,8 +60,6 @@ pub enum Action {
         id: u32,
         outcome: Outcome,
     },
-    /// The interpreter has a copy of the disk, so this is only for the story.
-    Read(String),
     /// Without a value, it deletes the key.
     Write {
         key: String,
@@ -71,6 +69,18 @@ pub enum Action {
     /// An exception that no caller got.
     Uncaught(String),
     Advise(Advice),
+    Show(Insight),
+}
+
+/// What a program has seen. Only the story needs it.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
+pub enum Insight {
+    /// A key of the node's own disk.
+    Read(String),
+    /// The function whose answers `atLeast` gives, and these answers.
+    Gathered(String, Vec<(NodeId, Value)>),
+    /// The name of a top-level variable, and its new value.
+    Variable(String, String),
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -127,7 +137,7 @@ pub enum Remark {
     Started(Disk),
     /// Its message follows in the trace, unless the node is its own receiver.
     Sends(Address, Content),
-    Read(String),
+    Showed(Insight),
     Wrote(String, Value),
     /// An ask got no answer from this node, for this function.
     TimedOut(NodeId, String),
@@ -145,11 +155,11 @@ impl Action {
             Self::Return { outcome: Ok(value), .. } => of(value),
             Self::Write { key, value } => key.len() + of(value),
             Self::Return { outcome: Err(text), .. }
-            | Self::Read(text)
+            | Self::Show(Insight::Read(text) | Insight::Variable(_, text))
             | Self::Log(text)
             | Self::Uncaught(text)
             | Self::Advise(Advice::UnknownFunction(text) | Advice::UnknownNode(text)) => text.len(),
-            Self::Sleep { .. } | Self::Advise(_) => 0,
+            Self::Sleep { .. } | Self::Advise(_) | Self::Show(_) => 0,
         }
     }
 }

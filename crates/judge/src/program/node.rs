@@ -235,10 +235,6 @@ impl ProgramNode {
     }
 
     fn count(&mut self, action: &Action) -> Result<(), Stop> {
-        // Only a replay has reads, and it must end as its run did.
-        if matches!(action, Action::Read(_)) && action.bytes() <= MOST_BYTES_AT_ONCE {
-            return Ok(());
-        }
         (self.actions, self.bytes) = (self.actions + 1, self.bytes + action.bytes());
         match action {
             _ if action.bytes() > MOST_BYTES_AT_ONCE => Err(Stop::Size),
@@ -276,7 +272,7 @@ impl ProgramNode {
                 }
                 None => {}
             },
-            Action::Read(key) => remark(node, Detail::All, line, || Remark::Read(key)),
+            Action::Show(insight) => remark(node, Detail::All, line, || Remark::Showed(insight)),
             Action::Write { key, value } => {
                 remark(node, Detail::Disks, line, || Remark::Wrote(key.clone(), value.clone()));
                 self.writes.get_or_insert_default().push((key, value));

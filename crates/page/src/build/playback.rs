@@ -73,7 +73,14 @@ impl Playback {
     }
 
     pub fn scene(&self, level: &Level) -> Scene {
-        Scene::of(&self.replay, level, self.events())
+        let mut scene = Scene::of(&self.replay, level, self.events());
+        let sentences = self.turns.get(self.turn).map_or(&[][..], |it| &it.sentences);
+        for (id, node) in level.members().zip(&mut scene.nodes) {
+            let mut own = sentences.iter().filter(|it| it.actors.contains(&id.to_string()));
+            node.news =
+                node.news.take().or_else(|| own.find_map(|it| Some((it.news.clone()?, it.tone))));
+        }
+        scene
     }
 
     /// Names a node's place among the replicas, if the run has only one key.

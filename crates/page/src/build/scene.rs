@@ -95,7 +95,7 @@ impl Scene {
                     .contains(&Address::Node(id)),
                 Event::Moved(made, _) => made.node() == Some(id),
                 Event::Remark(node, remark, _) => {
-                    *node == id && !matches!(remark, Remark::Started(_) | Remark::Read(_))
+                    *node == id && !matches!(remark, Remark::Started(_) | Remark::Showed(_))
                 }
                 _ => false,
             });
@@ -159,7 +159,7 @@ impl Scene {
                     Remark::Uncaught(error) => *news = Some((error.clone(), Tone::Bad)),
                     Remark::Stopped(_) => *news = Some((text!("Stopped.").to_owned(), Tone::Bad)),
                     Remark::Sends(..)
-                    | Remark::Read(_)
+                    | Remark::Showed(_)
                     | Remark::TimedOut(..)
                     | Remark::Advised(_) => {}
                 }

@@ -7,7 +7,7 @@ use crate::text;
 use crate::text::counts::all;
 use ringscope_engine::base::{NodeId, heap_sort, joined};
 use ringscope_judge::Verb;
-use ringscope_judge::program::{Call, Line};
+use ringscope_judge::program::{Call, Line, Value};
 
 #[derive(Clone, Debug, PartialEq)]
 pub struct Sentence {
@@ -19,6 +19,8 @@ pub struct Sentence {
     /// Whether it belongs into an outline of the run: a request, a result, a fault, a log, an error, what
     /// becomes of a value, and the answers from which the wrong result is made.
     pub is_main: bool,
+    /// A few words for the boxes of its actors.
+    pub news: Option<String>,
 }
 
 /// A sentence without its list of nodes.
@@ -34,6 +36,10 @@ pub(super) enum Fact<'a> {
     HearsLater(NodeId),
     /// A coordinator reads a key from its own disk.
     Reads(&'a str, Option<&'a str>),
+    Gathers(&'a [(NodeId, Value)]),
+    Sets(&'a str, &'a str),
+    /// A write replaces this value by that of an earlier put.
+    Reverts(&'a str),
     /// A key, its value, and the client whose get has caused the write.
     Writes(&'a str, Option<&'a str>, Option<&'a str>),
     /// A write of the value that the disk has already.
@@ -57,14 +63,24 @@ pub(super) fn sentence(
     let tone = match fact {
         Fact::Other(_, tone) => tone,
         Fact::Returns(_, Err(_)) => Tone::Bad,
-        Fact::Cut(_) | Fact::Down(_) => Tone::Warn,
+        Fact::Cut(_) | Fact::Down(_) | Fact::Reverts(_) => Tone::Warn,
         _ => Tone::Plain,
     };
     let is_main = match fact {
-        Fact::Other(..) | Fact::Reads(..) | Fact::Writes(..) | Fact::Ignores(_) => true,
+        Fact::Other(..)
+        | Fact::Reads(..)
+        | Fact::Gathers(_)
+        | Fact::Sets(..)
+        | Fact::Writes(..)
+        | Fact::Ignores(_) => true,
         Fact::Returns(name, Ok(_)) => is_decisive && name != Verb::Get.name(),
         Fact::Hears(_) | Fact::HearsLater(_) | Fact::Misses(..) => is_decisive,
         _ => tone != Tone::Plain,
+    };
+    let news = match fact {
+        Fact::Ignores(_) => Some(text!("disk unchanged").to_owned()),
+        Fact::Sets(name, json) => Some(format!("{name} = {}", value(Some(json)))),
+        _ => None,
     };
     let text = match fact {
         Fact::Asks(node, it) => text!("{node} asks {nodes}: {call}.", node, nodes, call = call(it)),
@@ -93,6 +109,21 @@ pub(super) fn sentence(
             key = shortened(key, 40),
             value = value(json)
         ),
+        Fact::Gathers(answers) => text!(
+            "On {nodes}, atLeast gives [{values}], from {senders}.",
+            nodes,
+            values = joined(answers.iter().map(|it| value(it.1.as_deref())), ", "),
+            senders = all(&answers.iter().map(|it| it.0).collect::<Vec<_>>())
+        ),
+        Fact::Sets(name, json) => text!(
+            "On {nodes}, the node’s own variable {name} is now {value}.",
+            nodes,
+            name,
+            value = value(Some(json))
+        ),
+        Fact::Reverts(value) => {
+            text!("On {nodes}, this replaces {value}, which was put later.", nodes, value)
+        }
         Fact::Rewrites(key) => {
             text!("Disk of {nodes}: {key} stays the same.", nodes, key = shortened(key, 40))
         }
@@ -121,5 +152,5 @@ pub(super) fn sentence(
         Fact::Down(node) => text!("{node} is down, and misses a message.", node),
         Fact::Other(text, _) => text,
     };
-    Sentence { text, line, tone, actors, is_main }
+    Sentence { text, line, tone, actors, is_main, news }
 }

@@ -1,7 +1,7 @@
 //! A run in sentences. What several nodes do alike in one turn is one sentence.
 
 use super::sentence::{Fact, Sentence, sentence};
-use super::values::{call, carried_by, value, writers};
+use super::values::{Gist, call, carried_by, value, writers};
 use super::words::read_by;
 use crate::challenges::words::fault;
 use crate::drawing::labels::shortened;
@@ -10,7 +10,7 @@ use crate::text;
 use crate::text::counts::{all, span};
 use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime};
 use ringscope_engine::protocol::Address;
-use ringscope_judge::program::{Call, Content, Line, Remark};
+use ringscope_judge::program::{Call, Content, Insight, Line, Remark};
 use ringscope_judge::replay::{Event, Message};
 use ringscope_judge::{Breach, DELAY, Level, Operation, Replay, Response, Verb};
 use ringscope_lab::{Move, Point};
@@ -78,7 +78,7 @@ struct Teller<'a> {
     offered: Vec<(NodeId, &'a Call)>,
     /// The nodes and callers of the calls that have not returned yet.
     running: Vec<(NodeId, Address)>,
-    /// Whether the request that breaks a promise has begun.
+    /// Whether the request that breaks a promise has begun, and only its messages can explain it.
     is_decisive: bool,
     /// For each node, the client whose get has caused its last message in this turn.
     readers: SortedMap<NodeId, Option<&'a str>>,
@@ -105,7 +105,9 @@ impl<'a> Teller<'a> {
     fn read(&mut self, event: &'a Event) {
         let Replay { messages, operations, .. } = self.replay;
         match *event {
-            Event::Began(at) => self.is_decisive |= tone_of(at, self.replay) == Tone::Bad,
+            Event::Began(at) => {
+                self.is_decisive |= tone_of(at, self.replay) == Tone::Bad && !self.has_gathered(at);
+            }
             Event::Ended(at) => {
                 let tone = tone_of(at, self.replay);
                 self.say(ended(&operations[at], self.level), 0, tone);
@@ -148,6 +150,18 @@ impl<'a> Teller<'a> {
             ),
             Event::Remark(node, ref remark, line) => self.remark(node, remark, line),
         }
+    }
+
+    /// Whether the story has the answers from which a get has made its result.
+    fn has_gathered(&self, at: usize) -> bool {
+        let get = &self.replay.operations[at];
+        let mut since = self.replay.events.iter().skip_while(|it| it.1 != Event::Began(at));
+        get.request.verb == Verb::Get
+            && get.has_succeeded()
+            && since.any(|(_, event)| {
+                matches!(event, Event::Remark(node, Remark::Showed(Insight::Gathered(name, _)), _)
+                if *node == get.request.via && !self.writers.contains(&name.as_str()))
+            })
     }
 
     fn sent(&mut self, Message { from, to, content, line, .. }: &'a Message) {
@@ -226,24 +240,52 @@ impl<'a> Teller<'a> {
         }
     }
 
+    /// Returns the place of the latest put whose value is in this JSON, and that value.
+    fn put_of(&self, json: &str) -> Option<(usize, &'a str)> {
+        let held = Gist::of(json, &self.level.values).values;
+        let operations = self.replay.operations.iter().enumerate();
+        let mut puts =
+            operations.filter_map(|(at, it)| Some((at, &self.level.values[it.request.value?])));
+        puts.rfind(|it| held.contains(it.1)).map(|(at, value)| (at, value.as_str()))
+    }
+
+    fn insight(&mut self, node: NodeId, insight: &'a Insight, line: Line) {
+        // What a replica reads shows in its answer, and background work would fill the story.
+        let mut callers = self
+            .running
+            .iter()
+            .filter(|it| it.0 == node)
+            .map(|it| matches!(it.1, Address::Client(_)));
+        let fact = match insight {
+            Insight::Read(key) if callers.next_back() == Some(true) => {
+                Fact::Reads(key, self.written.get(&(node, key.as_str())).copied().flatten())
+            }
+            Insight::Gathered(name, answers)
+                if callers.any(|it| it) && !self.writers.contains(&name.as_str()) =>
+            {
+                Fact::Gathers(answers)
+            }
+            Insight::Variable(name, json) if callers.next().is_some() => Fact::Sets(name, json),
+            _ => return,
+        };
+        self.add(fact, line, node);
+    }
+
     fn remark(&mut self, node: NodeId, remark: &'a Remark, line: Line) {
         match remark {
-            Remark::Read(key) => {
-                // What a replica reads shows in its answer.
-                if let Some((_, Address::Client(_))) = self.running.iter().rfind(|it| it.0 == node)
-                {
-                    let json = self.written.get(&(node, key.as_str())).copied().flatten();
-                    self.add(Fact::Reads(key, json), line, node);
-                }
-            }
+            Remark::Showed(insight) => self.insight(node, insight, line),
             Remark::Wrote(key, json) => match self.written.insert((node, key), json.as_deref()) {
                 Some(before) if before == json.as_deref() => {
                     self.add(Fact::Rewrites(key), line, node)
                 }
-                _ => {
+                before => {
                     self.offered.retain(|it| it.0 != node);
                     let reader = self.readers.get(&node).copied().flatten();
                     self.add(Fact::Writes(key, json.as_deref(), reader), line, node);
+                    let [old, new] = [before.flatten(), json.as_deref()].map(|it| self.put_of(it?));
+                    if let Some(((_, value), _)) = old.zip(new).filter(|(old, new)| old.0 > new.0) {
+                        self.add(Fact::Reverts(value), line, node);
+                    }
                 }
             },
             Remark::TimedOut(asked, name) => self.add(Fact::Misses(node, name), line, *asked),

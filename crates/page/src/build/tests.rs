@@ -14,7 +14,7 @@ use crate::homework::{Assignment, Gradebook, Point, Student, Submission, Task, p
 use crate::storage::{MemoryTexts, TextStorage};
 use crate::story::Tone;
 use ringscope_engine::base::{Digest, NodeId};
-use ringscope_judge::program::{Action, Call, Input, Turn};
+use ringscope_judge::program::{Action, Call, Input, Insight, Turn};
 use ringscope_judge::{self as judge, Interpreter, LevelFile, Report, Search, Verdict};
 
 const DISK: &str = include_str!("../../../../lessons/levels/build-disk.md");
@@ -35,7 +35,7 @@ impl Interpreter for Careless {
             "store" => vec![(Action::Write { key: "price".into(), value: args[1].clone() }, 9)],
             _ => Vec::new(),
         };
-        actions.extend((name != "put").then(|| (Action::Read("price".into()), 5)));
+        actions.extend((name != "put").then(|| (Action::Show(Insight::Read("price".into())), 5)));
         actions.push((Action::Return { id: *id, outcome: Ok(None) }, 0));
         Ok(actions)
     }

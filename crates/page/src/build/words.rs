@@ -255,7 +255,7 @@ fn advised(advice: &Advice) -> String {
         }
         Advice::NotAwaited(name) => {
             text!(
-                "The request ends without waiting for {name}. Is an await missing?",
+                "The request ends without waiting for {name}. Is an await missing here, or where this function is called?",
                 name = shortened(name, 40)
             )
         }
