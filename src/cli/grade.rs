@@ -3,11 +3,14 @@
 use std::path::{Path, PathBuf};
 
 use super::attack::{Judge, Page};
+use super::files::save;
 use super::output::printable;
 use super::reading::read_text;
 use crate::base::{Error, Result};
 use ringscope_judge::LONGEST_GRADING_S;
-use ringscope_page::homework::{Assignment, Gradebook, Submission, Task, WrongAnswer};
+use ringscope_page::homework::{
+    Assignment, Filled, Gradebook, Sender, Sheet, Submission, Task, WrongAnswer, download,
+};
 
 /// The width to which a column is filled up at most.
 const WIDEST: usize = 60;
@@ -17,12 +20,21 @@ const WIDEST: usize = 60;
 pub struct Options {
     /// Your own copy of the assignment: its file, or the page with it.
     assignment: PathBuf,
-    /// Submissions, text files with links to submissions, or folders of these.
+    /// Submissions, text files with links to submissions, or folders and zip files of these.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Print the table as CSV.
     #[arg(long)]
     csv: bool,
+    /// Moodle's grading worksheet or the export of Canvas's gradebook, to fill in the points.
+    #[arg(long, value_name = "FILE", requires = "out")]
+    sheet: Option<PathBuf>,
+    /// Where to write the filled sheet.
+    #[arg(long, value_name = "FILE", requires = "sheet")]
+    out: Option<PathBuf>,
+    /// The title or number of the sheet's column, if it differs from the assignment's title.
+    #[arg(long, value_name = "TITLE", requires = "sheet")]
+    column: Option<String>,
     /// For levels: the page in one file, if the program does not contain it.
     #[arg(long, value_name = "FILE")]
     page: Option<PathBuf>,
@@ -36,10 +48,17 @@ pub fn run(options: &Options) -> Result<()> {
     let assignment = read_text(&options.assignment).and_then(|text| Assignment::parse(&text));
     let mut book =
         Gradebook::new(assignment.map_err(|error| error.about(options.assignment.display()))?);
+    let title = options.column.as_ref().unwrap_or(&book.assignment.title);
+    let sheet = options
+        .sheet
+        .as_ref()
+        .map(|it| open_sheet(it, title).map_err(|error| error.about(it.display())))
+        .transpose()?;
     let has_levels = book.assignment.tasks.iter().any(Task::is_level);
     let judge =
         has_levels.then(|| Judge::new(&Page::open(options.page.as_deref())?)).transpose()?;
     options.files.iter().for_each(|file| add(file, &mut book, judge.as_ref()));
+    sheet.iter().for_each(|(sheet, _)| sheet.name_students(&mut book));
     match options.csv {
         true => out!("{}", book.to_csv()),
         false => print(&book),
@@ -47,32 +66,40 @@ pub fn run(options: &Options) -> Result<()> {
     book.refused
         .iter()
         .for_each(|(file, why)| eprintln!("{}: {}", printable(file), printable(why)));
+    if let Some(((sheet, heading), out)) = sheet.zip(options.out.as_ref()) {
+        let Filled { csv, summary, notes } = sheet.fill(&book, &heading)?;
+        save(out, csv.as_bytes())?;
+        [summary].iter().chain(&notes).for_each(|line| eprintln!("{}", printable(line)));
+    }
     match book.refused.len() {
         0 => Ok(()),
         count => Err(Error::invalid(format!("graded: {}, not graded: {count}", book.rows.len()))),
     }
 }
 
+/// Returns a sheet with the heading of the column for a title.
+fn open_sheet(file: &Path, title: &str) -> Result<(Sheet, String)> {
+    let sheet = Sheet::parse(&read_text(file)?)?;
+    let heading = sheet.heading_for(title).map(str::to_owned).ok_or_else(|| {
+        let all = printable(&sheet.assignments().join("; ")).to_string();
+        Error::invalid(format!("no single column fits {title:?}. Name one by --column: {all}"))
+    })?;
+    Ok((sheet, heading))
+}
+
 fn add(path: &Path, book: &mut Gradebook, judge: Option<&Judge>) {
     let Ok(entries) = path.read_dir() else {
-        let all = match read_text(path) {
-            Ok(text) if Assignment::parse(&text).is_ok_and(|it| it == book.assignment) => {
-                return eprintln!(
-                    "{}: skipped, since this is the assignment",
-                    printable(&path.to_string_lossy())
-                );
-            }
-            Ok(text) => Submission::all_in(&text),
-            Err(error) => vec![Err(error)],
-        };
-        return all.into_iter().for_each(|submission| {
-            let attacked = submission
-                .and_then(|it| judge.map_or(Ok(()), |judge| attack(&it, book, judge)).map(|()| it));
-            book.add(&path.to_string_lossy(), attacked);
-        });
+        let name = path.to_string_lossy();
+        let mut take = |name: &str, text| add_text(name, text, book, judge);
+        if !download::is_zip(&name) {
+            return take(&name, read_text(path));
+        }
+        let unpacked = read_zip(path).and_then(|zip| download::unpack(&name, &zip, &mut take));
+        return unpacked.unwrap_or_else(|error| take(&name, Err(error)));
     };
-    let visible =
-        entries.flatten().filter(|entry| !entry.file_name().to_string_lossy().starts_with('.'));
+    let visible = entries
+        .flatten()
+        .filter(|entry| !download::is_hidden(&entry.file_name().to_string_lossy()));
     let mut paths: Vec<PathBuf> = visible.map(|entry| entry.path()).collect();
     paths.sort();
     for path in paths {
@@ -83,6 +110,29 @@ fn add(path: &Path, book: &mut Gradebook, judge: Option<&Judge>) {
             ),
             false => add(&path, book, judge),
         }
+    }
+}
+
+fn read_zip(path: &Path) -> Result<Vec<u8>> {
+    let why = |error: std::io::Error| Error::refused(error.to_string());
+    download::check_size(path.metadata().map_err(why)?.len())?;
+    std::fs::read(path).map_err(why)
+}
+
+fn add_text(name: &str, text: Result<String>, book: &mut Gradebook, judge: Option<&Judge>) {
+    let is_assignment = |text| Assignment::parse(text).is_ok_and(|it| it == book.assignment);
+    let all = match &text {
+        // A student who hands in the assignment has chosen the wrong file.
+        Ok(text) if Sender::of_path(name).is_none() && is_assignment(text) => {
+            return eprintln!("{}: skipped, since this is the assignment", printable(name));
+        }
+        Ok(text) => Submission::all_in(text),
+        Err(error) => vec![Err(error.clone())],
+    };
+    for submission in all {
+        let attacked = submission
+            .and_then(|it| judge.map_or(Ok(()), |judge| attack(&it, book, judge)).map(|()| it));
+        book.add(name, attacked);
     }
 }
 

@@ -78,6 +78,8 @@ mod zstd;
 pub use calls::{Call, Entry, LOADER, calls};
 pub use content::Content;
 #[doc(hidden)]
+pub use csv::{read_cells, write_cells};
+#[doc(hidden)]
 pub use description::Description;
 pub use encoding::{Encoding, HEAD, text_of};
 pub use export::{

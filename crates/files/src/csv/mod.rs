@@ -7,6 +7,7 @@
 //! | `number` | numbers with decimal commas and signs between thousands |
 //! | here | the names and types of columns, items, and writing |
 
+mod cells;
 mod dialect;
 mod number;
 mod rows;
@@ -14,6 +15,7 @@ mod rows;
 use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
+pub use cells::{read_cells, write_cells};
 pub use dialect::Dialect;
 pub use number::{decimal_of, is_ambiguous};
 pub use rows::{RowEnds, has_no_cells, line_end};

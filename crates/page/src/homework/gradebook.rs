@@ -1,8 +1,9 @@
 //! The grades of all students, and their most frequent wrong answers.
 
-use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Submission, score};
+use super::assignment::identity;
+use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Sender, Submission, score};
 use crate::text;
-use ringscope_engine::base::{Error, Result, SortedMap, heap_sort};
+use ringscope_engine::base::{Digest, Error, Result, SortedMap, heap_sort};
 use ringscope_files::write_for_spreadsheet;
 
 /// The number of wrong answers that are listed.
@@ -16,11 +17,18 @@ pub struct Gradebook {
     pub refused: Vec<(String, String)>,
     pub attacks: Attacks,
     grader: Grader,
+    /// The keys of the rows that first had each file of a course system, by its digest.
+    firsts: SortedMap<[u8; 16], String>,
     /// How often a wrong answer was given, by the numbers of its task and question.
     wrong: SortedMap<(usize, usize, String), usize>,
 }
 
 pub struct Row {
+    /// The name that the course system gives, or else the typed one.
+    pub student: String,
+    pub sender: Option<Sender>,
+    /// Orders the rows, and tells namesakes in a course system apart.
+    key: String,
     pub file: String,
     pub submission: Submission,
     pub tasks: Vec<Marks>,
@@ -48,12 +56,12 @@ impl Row {
 
 impl Gradebook {
     pub fn new(assignment: Assignment) -> Self {
-        let (grader, (rows, refused, attacks, wrong)) =
+        let (grader, (rows, refused, attacks, firsts, wrong)) =
             (Grader::new(&assignment), Default::default());
-        Self { assignment, rows, refused, attacks, grader, wrong }
+        Self { assignment, rows, refused, attacks, grader, firsts, wrong }
     }
 
-    /// Grades a submission, or notes why that is impossible. A second copy of one adds nothing.
+    /// Grades a submission, or notes why that is impossible. A student's second copy of one adds nothing.
     pub fn add(&mut self, file: &str, submission: Result<Submission>) {
         if let Err(error) = submission.and_then(|submission| self.grade(file, submission)) {
             self.refused.push((file.to_owned(), error.message));
@@ -67,9 +75,13 @@ impl Gradebook {
                 title = submission.assignment
             )));
         }
-        let identity = submission.identity();
-        let first = self.rows.partition_point(|row| row.submission.identity() < identity);
-        let end = self.rows.partition_point(|row| row.submission.identity() <= identity);
+        let sender = Sender::of_path(file);
+        let (student, key) = match &sender {
+            Some(Sender { name, id, .. }) => (name.clone(), format!("{}\n{id}", identity(name))),
+            None => (submission.student.clone(), submission.identity()),
+        };
+        let first = self.rows.partition_point(|row| row.key < key);
+        let end = self.rows.partition_point(|row| row.key <= key);
         if self.rows[first..end].iter().any(|row| row.submission == submission) {
             return Ok(());
         }
@@ -82,17 +94,40 @@ impl Gradebook {
             Ok(marks)
         });
         let mut row = Row {
+            student,
+            sender,
+            key,
             file: file.to_owned(),
             tasks: tasks.collect::<Result<_>>()?,
             submission,
             notes: Vec::new(),
         };
         if first < end {
-            row.notes.push(text!("Same name as in {file}.", file = self.rows[first].file));
+            let file = &self.rows[first].file;
+            row.notes.push(match row.sender {
+                Some(_) => text!("Another attempt of this student.").to_owned(),
+                None => text!("Same name as in {file}.", file),
+            });
         }
+        self.note_sender(&mut row);
         self.note_failures(&mut row)?;
         self.rows.insert(end, row);
         Ok(())
+    }
+
+    fn note_sender(&mut self, row: &mut Row) {
+        let (Some(sender), typed) = (&row.sender, &row.submission.student) else { return };
+        row.notes.extend(sender.is_late.then(|| text!("Late.").to_owned()));
+        row.notes.extend((!sender.is_called(typed)).then(|| text!("Typed name: {typed}.", typed)));
+        let Digest(digest) = Digest::of(row.submission.to_text().as_bytes());
+        let Some(key) = self.firsts.get(&digest) else {
+            return drop(self.firsts.insert(digest, row.key.clone()));
+        };
+        let at = self.rows.partition_point(|it| it.key < *key);
+        if let Some(first) = self.rows[at..].iter_mut().find(|it| it.submission == row.submission) {
+            first.notes.push(text!("Same file as {student}.", student = row.student));
+            row.notes.push(text!("Same file as {student}.", student = first.student));
+        }
     }
 
     fn note_failures(&mut self, row: &mut Row) -> Result<()> {
@@ -154,7 +189,7 @@ impl Gradebook {
         let head =
             ["student"].into_iter().chain(tasks).chain(["points", "possible", "file", "notes"]);
         let line = |row: &Row| {
-            let mut cells = vec![row.submission.student.clone()];
+            let mut cells = vec![row.student.clone()];
             cells.extend(
                 row.tasks
                     .iter()

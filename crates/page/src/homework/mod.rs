@@ -5,7 +5,7 @@
 //!                              │ with a student's values
 //!                              ▼
 //!                           Exercise ──▶ Submission: answers, and a proof for each goal and star
-//!                              └────────────┴──▶ Grader ──▶ Gradebook ──▶ a table, or CSV
+//!                              └────────────┴──▶ Grader ──▶ Gradebook ──▶ a table, CSV, or a course system's Sheet
 //! ```
 //!
 //! A proof has only the student's own commands, moves or code. The cluster that they run on comes from the
@@ -16,11 +16,14 @@
 mod assignment;
 mod attacks;
 mod course;
+pub mod download;
 mod exercise;
 mod gradebook;
 mod grader;
 mod images;
 pub mod package;
+mod sender;
+mod sheet;
 mod student;
 mod submission;
 #[cfg(test)]
@@ -33,6 +36,8 @@ pub use exercise::{Exercise, Point, code_in, proof_of_code, proof_of_fix, proof_
 pub use gradebook::{Gradebook, Row, WrongAnswer};
 pub use grader::{Grader, Mark, Marks, score};
 pub use images::image_type;
+pub use sender::Sender;
+pub use sheet::{Filled, Sheet};
 pub use student::{Student, points};
 pub use submission::{Submission, Work};
 
@@ -92,4 +97,9 @@ impl Kind {
 
 fn damaged() -> Error {
     Error::invalid(text!("this is incomplete or damaged"))
+}
+
+/// The error for a file above [`LARGEST`].
+pub fn too_large() -> Error {
+    Error::refused(text!("a file can have up to 32 MB"))
 }

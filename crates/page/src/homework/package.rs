@@ -50,7 +50,7 @@ pub fn scorm(assignment: &Assignment, page: &str) -> Result<Vec<u8>> {
     zip(&files).map_err(|error| Error::refused(error.to_string()))
 }
 
-fn zip(files: &[(&str, String)]) -> std::result::Result<Vec<u8>, rawzip::Error> {
+pub(super) fn zip(files: &[(&str, String)]) -> std::result::Result<Vec<u8>, rawzip::Error> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, text) in files {
         let (mut entry, sums) =

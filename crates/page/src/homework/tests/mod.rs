@@ -1,6 +1,7 @@
 //! Tests of the way from an assignment to its grades.
 
 mod course;
+mod downloads;
 
 use std::fs;
 use std::path::Path;

@@ -1,0 +1,120 @@
+//! From the download of a course system to its sheet of grades.
+
+use super::super::*;
+use super::{quorums, solved};
+
+#[test]
+fn a_path_names_its_sender_and_the_name_of_the_file_cannot_change_that() {
+    for (path, expected) in [
+        ("cs_10_2_a.zip/Zoë O'Neil_47_assignsubmission_file/a.json", "Moodle Zoë O'Neil 47 false"),
+        (r"C:\a\Ann B_47_assignsubmission_file_\bob_1_2_a.json", "Moodle Ann B 47 false"),
+        ("ann_47_assignsubmission_file_bob_1_2_a.json", "Moodle ann 47 false"),
+        ("Default group_assignsubmission_file/a.json", "Moodle Default group  false"),
+        ("müllerzoë_LATE_12_880_Bob_1_assignsubmission_file_.json", "Canvas müllerzoë 12 true"),
+        ("doe_jane_late_12_text.html", "Canvas doe_jane 12 true"),
+        ("LATE_anon_x7Kq2_880_a-1.json", "Canvas anon x7Kq2 true"),
+        ("week_3_ada.json", ""),
+        ("ada_2027_01_week.json", ""),
+        ("Week_3_1_ada.json", ""),
+    ] {
+        let sender = Sender::of_path(path)
+            .map(|it| format!("{:?} {} {} {}", it.system, it.name, it.id, it.is_late));
+        assert_eq!(sender.unwrap_or_default(), expected, "{path}");
+    }
+}
+
+/// Each file has a path, a typed name, and three or all four points.
+fn class(files: &[(&str, &str, usize)]) -> Gradebook {
+    let mut book = Gradebook::new(quorums());
+    for &(path, typed, score) in files {
+        let mut submission = Submission { score, ..solved(&quorums(), typed) };
+        submission.tasks[0].proofs.truncate(score - 3);
+        book.add(path, Ok(submission));
+    }
+    book
+}
+
+fn filled(sheet: &str, book: &Gradebook) -> Filled {
+    let sheet = Sheet::parse(sheet).unwrap();
+    sheet.fill(book, sheet.heading_for(&book.assignment.title).unwrap()).unwrap()
+}
+
+#[test]
+fn each_student_with_the_same_file_gets_a_row_and_a_note() {
+    let book = class(&[
+        ("byronada_1_7_a.json", "Ada Byron", 4),
+        ("again/byronada_1_7_a.json", "Ada Byron", 4),
+        ("eve_LATE_2_8_a.json", "Ada Byron", 4),
+        ("eve_3_9_a.json", "Eve", 3),
+    ]);
+    let rows =
+        book.rows.iter().map(|it| format!("{} {}: {}", it.student, it.score(), it.notes.join(" ")));
+    assert_eq!(
+        rows.collect::<Vec<_>>(),
+        [
+            "byronada 4: Same file as eve.",
+            "eve 4: Late. Typed name: Ada Byron. Same file as byronada.",
+            "eve 3: "
+        ]
+    );
+}
+
+#[test]
+fn moodles_sheet_gets_the_best_result_however_it_was_saved() {
+    let book = class(&[
+        ("Zoe\u{308} ONeil_1_assignsubmission_file/a.json", "zoe", 4),
+        ("Zoe\u{308} ONeil_1_assignsubmission_file/b.json", "zoe", 3),
+        ("Teilnehmerin_2_assignsubmission_file/a.json", "bob", 3),
+        ("Rot_5_assignsubmission_file/a.json", "rot", 3),
+        ("Blau_5_assignsubmission_file/a.json", "blau", 4),
+    ]);
+    let sheet = "ID,Vollständiger Name,Gruppe,Bewertung,Bestwertung,Bewertung kann geändert werden,Feedback\n\
+        Teilnehmer/in1,Zoë O'Neil,,@,\"10,00\",Ja,\"a\n\"\"b\"\"\"\nTeilnehmer/in2,Bob,,@,\"10,00\",Ja,-\n\
+        Teilnehmer/in3,Cy,Rot,@,\"10,00\",Ja,\nTeilnehmer/in4,Di,Rot,,\"10,00\",Nein,\nTeilnehmer/in5,Ed,,,\"10,00\",Ja,\n";
+    let expected = format!("\u{FEFF}{}", sheet.replacen('@', "10.00", 1).replace('@', "7.50"));
+    for (above, separator) in [("", ","), ("Week 3\n\n", ";"), ("", "\t")] {
+        let saved = sheet
+            .replace('@', "")
+            .replace(',', separator)
+            .replace(&format!("{separator}00"), ",00");
+        let Filled { csv, notes, .. } = filled(&format!("{above}{saved}\n"), &book);
+        assert_eq!(csv, expected);
+        assert_eq!(
+            notes.iter().filter_map(|it| it.split(": ").nth(1)).collect::<Vec<_>>(),
+            ["Blau", "Ed", "Di"]
+        );
+    }
+}
+
+#[test]
+fn canvass_sheet_gets_points_only_in_the_column_of_the_assignment() {
+    let mut book = class(&[("byronada_1_7_a.json", "ada", 3), ("eve_2_8_a.json", "eve", 4)]);
+    let text = "LastName,FirstName,ID,Section,Week 30 (8),Homework: week 3 (9),Week 3 Final Score (2026)\n\
+        ,,,,,Manual Posting,\n\"    Points Possible\",,,,5.00,\"1,000.00\",(read only)\nByron,Ada,1,A,2.00,1.00,3\nE,Eve,2,A,,EX,\n";
+    let Filled { csv, notes, .. } = filled(text, &book);
+    assert_eq!(csv, format!("\u{FEFF}{}", text.replace(",1.00", ",750.00")));
+    assert!(notes[1].ends_with("Byron, Ada (1.00 → 750.00)"));
+    let sheet = Sheet::parse(text).unwrap();
+    assert_eq!([sheet.heading_for("week"), sheet.heading_for("8")], [None, Some("Week 30 (8)")]);
+    sheet.name_students(&mut book);
+    assert_eq!(book.rows[0].student, "Byron, Ada");
+    assert!(sheet.fill(&class(&[("ada.json", "Ada Byron", 4)]), "Week 30 (8)").is_err());
+}
+
+#[test]
+fn a_damaged_entry_of_a_zip_costs_only_itself() {
+    let unpacked = |zip: &[u8]| {
+        let mut all = Vec::new();
+        download::unpack("z", zip, &mut |path, text| all.push(format!("{path} {:?}", text.ok())))
+            .map(|()| all)
+    };
+    let mut zip =
+        package::zip(&["a_1_2_b", "__MACOSX/._c", "d/_e"].map(|it| (it, "text".to_owned())))
+            .unwrap();
+    assert!(download::is_in(&zip) && unpacked(&zip[..zip.len() - 9]).is_err());
+    zip[39] ^= 1;
+    assert_eq!(unpacked(&zip).unwrap(), ["z/a_1_2_b None", "z/d/_e Some(\"text\")"]);
+    let size = zip.windows(4).position(|it| it == b"PK\x01\x02").unwrap() + 24;
+    zip[size..size + 4].copy_from_slice(&(600_u32 << 20).to_le_bytes());
+    assert!(unpacked(&zip).unwrap_err().message.contains("500 MB"));
+}
