@@ -103,7 +103,7 @@ test("the outline says which write a replica has ignored, and ends with the wron
   const page = await opened("?build=clocks", { reducedMotion: "reduce" });
   await attackWith(page, start("clocks"), /Broken/);
   const outline = await page.locator("#build-story button").allTextContents();
-  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*atLeast gives \[.+\], from . and/);
+  assert.match(outline.join(), /Disk of .*leaves the disk as it is.*atLeast gives what load had returned on . and .: \[/);
   assert.match(outline.at(-1), /reads/);
 });
 

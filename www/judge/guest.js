@@ -129,7 +129,8 @@ export function guest(ringOf) {
   function showGathered(count, all) {
     /** @type {[number, Value][]} */
     const answers = [];
-    const line = lineOf(new Error());
+    // The outermost line is the one that uses the answers, and not that of a helper.
+    const line = Number(new Error().stack?.match(/(?<=node\.js:)\d+/g)?.at(-1) ?? 0);
     for (const promise of all) {
       const { from, name } = asked.get(promise);
       promise.then((it) => answers.push([from, pack(it)]) === count && act({ Show: { Gathered: [name, [...answers]] } }, line), () => {});

@@ -33,13 +33,14 @@ pub(super) enum Fact<'a> {
     /// A call has brought a new value, and ends without a change of the disk.
     Ignores(&'a Call),
     Hears(NodeId),
-    HearsLater(NodeId),
+    HearsLater(NodeId, &'a str),
     /// A coordinator reads a key from its own disk.
     Reads(&'a str, Option<&'a str>),
-    Gathers(&'a [(NodeId, Value)]),
+    /// The answers that `atLeast` gives, with their function, and whether that has a result.
+    Gathers(&'a str, &'a [(NodeId, Value)], bool),
     Sets(&'a str, &'a str),
     /// A write replaces this value by that of an earlier put.
-    Reverts(&'a str),
+    Reverts(Option<&'a str>),
     /// A key, its value, and the client whose get has caused the write.
     Writes(&'a str, Option<&'a str>, Option<&'a str>),
     /// A write of the value that the disk has already.
@@ -59,7 +60,6 @@ pub(super) fn sentence(
         Fact::Asks(node, _) | Fact::Misses(node, _) => node.to_string(),
         _ => joined(&nodes, " "),
     };
-    let nodes = all(&nodes);
     let tone = match fact {
         Fact::Other(_, tone) => tone,
         Fact::Returns(_, Err(_)) => Tone::Bad,
@@ -69,12 +69,12 @@ pub(super) fn sentence(
     let is_main = match fact {
         Fact::Other(..)
         | Fact::Reads(..)
-        | Fact::Gathers(_)
         | Fact::Sets(..)
         | Fact::Writes(..)
         | Fact::Ignores(_) => true,
+        Fact::Gathers(_, answers, has_result) => has_result || answers.len() == 1,
         Fact::Returns(name, Ok(_)) => is_decisive && name != Verb::Get.name(),
-        Fact::Hears(_) | Fact::HearsLater(_) | Fact::Misses(..) => is_decisive,
+        Fact::Hears(_) | Fact::HearsLater(..) | Fact::Misses(..) => is_decisive,
         _ => tone != Tone::Plain,
     };
     let news = match fact {
@@ -82,7 +82,11 @@ pub(super) fn sentence(
         Fact::Sets(name, json) => Some(format!("{name} = {}", value(Some(json)))),
         _ => None,
     };
-    let text = match fact {
+    Sentence { text: words(fact, &all(&nodes)), line, tone, actors, is_main, news }
+}
+
+fn words(fact: Fact<'_>, nodes: &str) -> String {
+    match fact {
         Fact::Asks(node, it) => text!("{node} asks {nodes}: {call}.", node, nodes, call = call(it)),
         Fact::Ends(name) => text!("On {nodes}, {name} returns.", nodes, name),
         Fact::Ignores(it) => {
@@ -100,8 +104,13 @@ pub(super) fn sentence(
             text!("On {nodes}, {name} throws: {error}.", nodes, name, error = shortened(error, 200))
         }
         Fact::Hears(node) => text!("{node} hears from {nodes}.", node, nodes),
-        Fact::HearsLater(node) => {
-            text!("{node} goes on before it hears from {nodes}.", node, nodes)
+        Fact::HearsLater(node, name) => {
+            text!(
+                "{node} goes on before it has the answer to {name} from {nodes}.",
+                node,
+                name,
+                nodes
+            )
         }
         Fact::Reads(key, json) => text!(
             "On {nodes}, disk.get finds {key} = {value}.",
@@ -109,20 +118,37 @@ pub(super) fn sentence(
             key = shortened(key, 40),
             value = value(json)
         ),
-        Fact::Gathers(answers) => text!(
-            "On {nodes}, atLeast gives [{values}], from {senders}.",
-            nodes,
-            values = joined(answers.iter().map(|it| value(it.1.as_deref())), ", "),
-            senders = all(&answers.iter().map(|it| it.0).collect::<Vec<_>>())
-        ),
+        Fact::Gathers(name, answers, has_result) => {
+            let senders = all(&answers.iter().map(|it| it.0).collect::<Vec<_>>());
+            let values = joined(answers.iter().map(|it| value(it.1.as_deref())), ", ");
+            match has_result {
+                true => text!(
+                    "On {nodes}, atLeast gives what {name} had returned on {senders}: [{values}].",
+                    nodes,
+                    name,
+                    senders,
+                    values
+                ),
+                false => text!(
+                    "On {nodes}, atLeast stops waiting, since {name} has ended on {senders}.",
+                    nodes,
+                    name,
+                    senders
+                ),
+            }
+        }
         Fact::Sets(name, json) => text!(
             "On {nodes}, the node’s own variable {name} is now {value}.",
             nodes,
             name,
             value = value(Some(json))
         ),
-        Fact::Reverts(value) => {
-            text!("On {nodes}, this replaces {value}, which was put later.", nodes, value)
+        Fact::Reverts(json) => {
+            text!(
+                "On {nodes}, this replaces {value}, which was put later.",
+                nodes,
+                value = value(json)
+            )
         }
         Fact::Rewrites(key) => {
             text!("Disk of {nodes}: {key} stays the same.", nodes, key = shortened(key, 40))
@@ -151,6 +177,5 @@ pub(super) fn sentence(
         Fact::Cut(node) => text!("{node} cannot reach {nodes}.", node, nodes),
         Fact::Down(node) => text!("{node} is down, and misses a message.", node),
         Fact::Other(text, _) => text,
-    };
-    Sentence { text, line, tone, actors, is_main, news }
+    }
 }

@@ -144,7 +144,8 @@ impl<'a> Teller<'a> {
                 self.say(text, 0, Tone::Warn);
             }
             Event::Rest => self.say(
-                text!("The clients rest: 3 seconds pass without requests or faults.").to_owned(),
+                text!("The clients rest: 3 seconds pass without requests or new faults.")
+                    .to_owned(),
                 0,
                 Tone::Plain,
             ),
@@ -235,18 +236,18 @@ impl<'a> Teller<'a> {
                 );
             }
             Content::Call(_) => {}
-            Content::Return(..) if has_gone_on => self.add(Fact::HearsLater(to), 0, from),
+            Content::Return(name, _) if has_gone_on => {
+                self.add(Fact::HearsLater(to, name), 0, from)
+            }
             Content::Return(..) => self.add(Fact::Hears(to), 0, from),
         }
     }
 
-    /// Returns the place of the latest put whose value is in this JSON, and that value.
-    fn put_of(&self, json: &str) -> Option<(usize, &'a str)> {
+    /// Returns the place of the latest put whose value is in this JSON.
+    fn put_of(&self, json: &str) -> Option<usize> {
         let held = Gist::of(json, &self.level.values).values;
-        let operations = self.replay.operations.iter().enumerate();
-        let mut puts =
-            operations.filter_map(|(at, it)| Some((at, &self.level.values[it.request.value?])));
-        puts.rfind(|it| held.contains(it.1)).map(|(at, value)| (at, value.as_str()))
+        let is_held = |at: usize| held.contains(&self.level.values[at]);
+        self.replay.operations.iter().rposition(|it| it.request.value.is_some_and(is_held))
     }
 
     fn insight(&mut self, node: NodeId, insight: &'a Insight, line: Line) {
@@ -260,10 +261,8 @@ impl<'a> Teller<'a> {
             Insight::Read(key) if callers.next_back() == Some(true) => {
                 Fact::Reads(key, self.written.get(&(node, key.as_str())).copied().flatten())
             }
-            Insight::Gathered(name, answers)
-                if callers.any(|it| it) && !self.writers.contains(&name.as_str()) =>
-            {
-                Fact::Gathers(answers)
+            Insight::Gathered(name, answers) if callers.any(|it| it) => {
+                Fact::Gathers(name, answers, !self.writers.contains(&name.as_str()))
             }
             Insight::Variable(name, json) if callers.next().is_some() => Fact::Sets(name, json),
             _ => return,
@@ -283,8 +282,8 @@ impl<'a> Teller<'a> {
                     let reader = self.readers.get(&node).copied().flatten();
                     self.add(Fact::Writes(key, json.as_deref(), reader), line, node);
                     let [old, new] = [before.flatten(), json.as_deref()].map(|it| self.put_of(it?));
-                    if let Some(((_, value), _)) = old.zip(new).filter(|(old, new)| old.0 > new.0) {
-                        self.add(Fact::Reverts(value), line, node);
+                    if new.is_some() && old > new {
+                        self.add(Fact::Reverts(before.flatten()), line, node);
                     }
                 }
             },
