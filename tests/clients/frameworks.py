@@ -1,4 +1,4 @@
-"""`ringscope shake` with Jest, Vitest and moto, which these tests install: `cargo xtask test --only frameworks`."""
+"""`ringscope shake` with Jest, Mocha, Vitest and moto, which these tests install: `cargo xtask test --only frameworks`."""
 
 import json
 import os
@@ -76,6 +76,41 @@ def test_a_failure_is_repeated_with_its_test_or_its_file(package, framework, tmp
     assert "passed" not in Path(first["output"]).read_text().split("Tests")[-1]
 
 
+# No function awaits another, and the wrapper sends its request later, as an ORM does.
+WRAPPED = """
+const load = (exports.load = (TableName) => Promise.resolve().then(() => dynamodb.getItem({ TableName, Key })));
+exports.redeem = (table) => load(table).then(({ Item }) => (Item ? 0 : exports.add(table, "paid").then(() => 10)));
+"""
+RETRIED = """
+if (typeof jest !== "undefined") jest.retryTimes(2);
+const check = (isTrue) => { if (!isTrue) throw new Error("wrong"); };
+it("checks", async () => { const table = await app.create(); await app.add(table, "n"); check((await app.load(table)).Item); });
+it("redeems", async () => { const table = await app.create(); check((await app.redeem(table)) + (await app.redeem(table)) === 10); });
+const cleaned = async ({}, use) => { const table = await app.create(); await use(); await app.add(table, "n"); check((await app.read(table, "n")) === "1"); };
+it.extend?.({ cleaned })("tears down", ({ cleaned }) => {});
+"""
+
+
+@pytest.mark.parametrize(
+    ("package", "head", "ending", "command"),
+    [
+        ("jest@30", *JEST),
+        ("vitest@4", *VITEST[:2], [*VITEST[2], "--retry=2"]),
+        ("mocha@11", *JEST[:2], ["mocha", "--retries=2", "--timeout=0", "a.test.js"]),
+    ],
+)
+def test_a_bug_behind_a_wrapper_is_found_in_spite_of_retries(package, head, ending, command, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    recipe = (ROOT / "docs/faults.md").read_text().split("```js\n")[1].split("```")[0]
+    reset = f"{recipe}(globalThis.beforeAll ?? before)(async () => void (await startDynamoDB()));"
+    for name, text in [("package.json", "{}"), ("app.cjs", APP + WRAPPED), (f"a.test.{ending}", head + RETRIED + reset)]:
+        Path(name).write_text(text)
+    subprocess.run(["npm", "install", "--no-audit", "@aws-sdk/client-dynamodb@3.1189.0", package], check=True)
+    [failure] = shake("--", "npx", *command)["failures"]
+    assert (failure["signature"], failure["test"]) == ("stale-read GetItem via app.redeem > app.load", f"a.test.{ending} > redeems")
+    assert failure["confirmed"] and failure["former_signature"] == "stale-read GetItem on a table with a random name"
+
+
 OUTLIVING = """
 import os
 def test_it():
@@ -95,6 +130,15 @@ def test_a_worker_that_outlives_its_run_does_not_fail_the_next_one(tmp_path, mon
     script = '(. ./variables; IS_LATE=1 "$0" -m pytest); export -p > variables; "$0" -m pytest'
     report = shake("--", "sh", "-c", script, sys.executable)
     assert (report["result"], report["faults"], report["runs"]) == ("passed", 1, 3), report
+
+
+@pytest.mark.parametrize(("package", "option"), [("pytest-rerunfailures", "--reruns=2"), ("flaky", "--force-flaky")])
+def test_a_retry_by_a_plugin_of_pytest_hides_no_bug(package, option, tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    subprocess.run([sys.executable, "-m", "pip", "install", "--quiet", "--no-deps", "--target=installed", package], check=True)
+    test = OUTLIVING.replace('"Notes"', "os.urandom(8).hex()").replace('"a"})', '"a"}, ConditionExpression="attribute_not_exists(id)")')
+    Path("test_it.py").write_text(test)
+    assert shake("--", sys.executable, "-m", "pytest", option, "test_it.py", env={"PYTHONPATH": "installed"})["result"] == "failed"
 
 
 MOCKED = """

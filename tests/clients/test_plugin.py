@@ -129,3 +129,30 @@ def test_the_manuals_examples():
     output = run(*options, conftest=recording, test_it=SHOP + suite + FAILING)
     assert "1 failed, 1 passed" in output
     assert os.listdir("runs") == ["test_orders_are_there_without_being_placed.ringscope"]
+
+
+@pytest.mark.parametrize("writes_first", [False, True])
+def test_a_late_shared_fixture_stays_with_tables_beside_the_configuration_and_a_proxy(writes_first, monkeypatch):
+    Path("pytest.ini").write_text("[pytest]\nringscope = true\nringscope_options = --tables t.yaml\n")
+    Path("t.yaml").write_text("Resources:\n  Notes:\n    Type: AWS::Serverless::SimpleTable\n")
+    Path("tests").mkdir()
+    monkeypatch.chdir("tests")
+    test = f"""
+import boto3, pytest
+notes = boto3.resource("dynamodb").Table("Notes")
+@pytest.fixture(scope="session")
+def seeded(): notes.put_item(Item={{"id": "seed"}})
+@pytest.mark.parametrize("n", "ab")
+def test_it(request, ringscope, n):
+    assert ringscope.tell("tables") == "Notes: key id\\n"
+    if {writes_first}: notes.put_item(Item={{"id": n}})
+    request.getfixturevalue("seeded")
+    notes.put_item(Item={{"id": n}})
+    assert {{it["id"] for it in notes.scan(ConsistentRead=True)["Items"]}} == {{"seed", n}}
+"""
+    # This socket refuses each connection.
+    with socket.socket() as proxy:
+        proxy.bind(("127.0.0.1", 0))
+        monkeypatch.setenv("http_proxy", f"http://127.0.0.1:{proxy.getsockname()[1]}")
+        monkeypatch.setenv("no_proxy", "example.org")
+        assert "2 passed" in run(test_it=test)

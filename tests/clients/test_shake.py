@@ -15,6 +15,7 @@ from conftest import ringscope
 
 ROOT = Path(__file__).parents[2]
 ACCEPTED = ROOT / "tests/compatibility/0.4.0/ringscope-accepted.txt"
+LOG = Path("ringscope-shake/without-faults.log")
 PYTEST = [sys.executable, "-m", "pytest", "-q"]
 
 # A client without an SDK, which starts within milliseconds.
@@ -77,7 +78,7 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
         ("test_shop.py::test_a_top_up_raises_the_balance", "test_shop.py:39: AssertionError: assert Decimal('40') == 20"),
         ("test_shop.py::test_a_new_customer_is_greeted", "test_shop.py:48: KeyError: 'Item'"),
     }
-    assert {failure["signature"] for failure in report["failures"]} == set(accepted_signatures())
+    assert {failure["former_signature"] for failure in report["failures"]} == set(accepted_signatures())
     env = os.environ | {"AWS_ENDPOINT_URL_DYNAMODB": server.endpoint}
     for failure, [command] in zip(report["failures"], commands(report)):
         assert failure["confirmed"]
@@ -176,13 +177,37 @@ def test_tables_come_from_a_command_or_a_template_and_their_requests_get_no_faul
         _, report = shake(*option, *ONLY_ERRORS, *script("assert put('a')"))
         assert (report["requests"], commands(report)) == (1, [["fail PutItem Notes as=error"]])
     done = ringscope("shake", "--setup", "echo broken; false", *script(""))
-    assert (done.returncode, done.stderr) == (2, "ringscope: the command of --setup has failed\n  | broken\n")
+    assert (done.returncode, done.stderr) == (2, f"ringscope: the command of --setup has failed\n  | broken\nThe whole output is in {LOG}\n")
 
 
 def test_a_command_that_fails_without_a_request_is_told_how_to_connect():
     summary = shake(*script("exit(1)"))[1]["summary"]
     assert all(word in summary for word in ["--port", "AWS_ENDPOINT_URL_DYNAMODB", "--setup"])
     assert "--port" not in shake(*script("tell('table Notes id'); put('a'); exit(1)"))[1]["summary"]
+
+
+def test_the_whole_output_of_a_failing_command_is_saved_and_no_given_option_is_advised():
+    summary = shake("--port=0", "--setup=true", *script("print(*range(99), sep='\\n'); exit(1)"))[1]["summary"]
+    assert "--" not in summary and len(LOG.read_text().split()) == 99
+
+
+def test_a_stale_read_names_the_missed_item_of_a_transaction():
+    suite = """
+import boto3
+tell("table Notes id\\ntable Other id")
+db, a, b = boto3.client("dynamodb"), {"id": {"S": "a"}}, {"id": {"S": "b"}}
+db.transact_write_items(TransactItems=[{"Put": {"TableName": "Other", "Item": a}}, {"Put": {"TableName": "Notes", "Item": b}}])
+assert "Item" in db.get_item(TableName="Notes", Key=b)
+"""
+    [fault] = shake("--without=error,lost-response,error-after-write", *script(suite))[1]["failures"][0]["faults"]
+    assert "TransactWriteItems on Notes" in fault["summary"] and fault["missed"] == "TransactWriteItems, key b"
+
+
+def test_reports_have_colour_only_for_a_terminal():
+    words = ["shake", "--junit=shake.xml", *ONLY_ERRORS, *script("tell('table Notes id'); assert put('a')")]
+    assert "\x1b" not in ringscope(*words).stdout
+    assert ringscope(*words, env={"CLICOLOR_FORCE": "1"}).stdout.startswith("\x1b[31m\x1b[1m1. PutItem")
+    assert "[1m" not in Path("shake.xml").read_text()
 
 
 def test_a_wait_for_the_400_of_dynamodb_local_ends():

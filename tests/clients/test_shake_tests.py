@@ -1,4 +1,4 @@
-"""What `ringscope shake` does when it knows the tests, with pytest. `frameworks.py` has Jest and Vitest."""
+"""What `ringscope shake` does when it knows the tests, with pytest. `frameworks.py` has the others."""
 
 import json
 import sys
@@ -34,7 +34,7 @@ def test_{0}{1}(table):
     app.{0}(table)
     assert table.get_item(Key={{"id": "a"}})["Item"]["n"] == 1
 """
-COUNTS_TWICE = "lost-response UpdateItem in app.count with ADD n ?"
+COUNTS_TWICE = "lost-response UpdateItem via app.count with ADD n ?"
 
 
 @pytest.fixture(autouse=True)
@@ -65,6 +65,7 @@ def test_an_accepted_report_survives_new_tests_and_is_named_when_it_is_gone():
     status, report = shake(ONLY_REPEATS, "--junit=shake.xml", *PYTEST, "-x")
     [failure] = report["failures"]
     assert (status, failure["signature"], failure["needs"]) == (1, COUNTS_TWICE, None)
+    assert sorted([failure["test"], *failure["other_tests"]]) == ["test_a.py::test_count1", "test_b.py::test_count2"]
     assert failure["faults"][0]["request"] == "UpdateItem, key a, ADD n :one, from app.py:5"
     assert "1 failed, 2 deselected" in Path(failure["output"]).read_text()
     suite = ElementTree.parse("shake.xml").getroot()
@@ -101,6 +102,53 @@ def test_check(shared): assert shared.get_item(Key={"id": "a"})["Item"]["n"] == 
     [failure] = shake(ONLY_REPEATS, *PYTEST)[1]["failures"]
     assert (failure["confirmed"], failure["test"], failure["needs"]) == (True, "test_steps.py::test_check", "test_steps.py")
     assert "1 failed, 1 passed, 1 deselected" in Path(failure["output"]).read_text()
+
+
+WRAPPED = """
+def load(table): return table.get_item(Key={"id": "a"}).get("Item")
+def greet(table): store(table); return load(table)
+def redeem(table): return 0 if load(table) else store(table) or 10
+"""
+
+
+def test_an_accepted_report_hides_no_other_caller_of_a_wrapper():
+    check = "def test_check(table): app.store(table); assert app.load(table)\ndef test_greet(table): assert app.greet(table)\n"
+    write(app=APP + WRAPPED, test_a=check)
+    greets, redeems = (f"stale-read GetItem via app.{it} > app.load" for it in ["greet", "redeem"])
+    assert [it["signature"] for it in shake(ONLY_REPEATS, "--accept", *PYTEST)[1]["failures"]] == [greets]
+    write(test_b="def test_redeem(table): assert app.redeem(table) + app.redeem(table) == 10")
+    assert [it["signature"] for it in shake(ONLY_REPEATS, *PYTEST)[1]["failures"]] == [redeems]
+    Path("ringscope-accepted.txt").write_text(former := "stale-read GetItem in app.load")
+    status, report = shake(ONLY_REPEATS, *PYTEST)
+    assert (status, report["covered"], report["obsolete"]) == (0, {former: [greets, redeems]}, [])
+
+
+def test_a_failed_condition_is_one_cause_whatever_the_update():
+    change = """
+def change(table, name):
+    table.update_item(Key={"id": "a"}, UpdateExpression=f"ADD {name} :one", ConditionExpression="attribute_not_exists(id)", ExpressionAttributeValues={":one": 1})
+"""
+    write(app=APP + change, test_it="".join(f"def test_{it}(table): app.change(table, '{it}')\n" for it in "ab"))
+    Path("ringscope-accepted.txt").write_text("lost-response UpdateItem via app.change if attribute_not_exists(id)")
+    status, report = shake(ONLY_REPEATS, *PYTEST)
+    assert (status, report["failures"], report["obsolete"]) == (0, [], [])
+
+
+def test_an_unread_page_gets_a_note_and_a_teardown_of_unittest_no_fault():
+    reads = """
+def first(table): return table.scan(ConsistentRead=True)
+def some(table): return table.scan(ConsistentRead=True, Limit=5)
+def every(table): return list(table.meta.client.get_paginator("scan").paginate(TableName=table.name, ConsistentRead=True))
+"""
+    test = """
+import conftest, unittest
+class Test(unittest.TestCase):
+    def test_it(self): self.table = conftest.create(); [it(self.table) for it in (app.store, app.first, app.some, app.every)]
+    def tearDown(self): app.count(self.table); assert app.some(self.table)["Items"][0]["n"] == 2
+"""
+    write(app=APP + reads, test_it=test)
+    status, report = shake(ONLY_REPEATS, *PYTEST)
+    assert (status, list(report["notes"])) == (0, ["short-page Scan via app.first"])
 
 
 def test_a_test_that_ends_its_process_is_named():

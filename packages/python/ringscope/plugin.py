@@ -5,13 +5,19 @@ from __future__ import annotations
 import gc
 import os
 import sys
-from collections.abc import Iterator
+from collections.abc import Generator, Iterator
+from pathlib import Path
+from typing import Any
+from urllib.parse import urlsplit
+from urllib.request import getproxies_environment
 
 import pytest
 
 from . import RingscopeError, Server
 
 _SERVER = pytest.StashKey[Server]()
+# The running test, if its changes will be undone, and the server's activity until it began.
+_TEST = pytest.StashKey["tuple[pytest.Item, str]"]()
 
 # `ringscope shake` loads a plugin of its own by PYTHONPATH, which the command may have replaced.
 if _hooks := os.environ.get("RINGSCOPE_SHAKE_HOOKS"):
@@ -56,7 +62,9 @@ def _ringscope_undo(request: pytest.FixtureRequest) -> Iterator[None]:
     if server and ("ringscope" in request.fixturenames or request.config.getini("ringscope")):
         before = _waiting_rules(server)
         server.tell("snapshot before-test")
+        request.config.stash[_TEST] = (request.node, _activity(server))
         yield
+        del request.config.stash[_TEST]
         unused = _waiting_rules(server) - before
         server.tell("restore before-test")
         for rule in sorted(unused):
@@ -65,14 +73,48 @@ def _ringscope_undo(request: pytest.FixtureRequest) -> Iterator[None]:
         yield
 
 
+@pytest.hookimpl(hookwrapper=True)
+def pytest_fixture_setup(fixturedef: Any, request: pytest.FixtureRequest) -> Generator[None, None, None]:
+    """Keeps the work of a shared fixture that a test sets up late, by `getfixturevalue`."""
+    stash = request.config.stash
+    if fixturedef.scope == "function" or _TEST not in stash:
+        yield
+        return
+    server, (test, at_start) = stash[_SERVER], stash[_TEST]
+    before = _activity(server)
+    yield
+    after = _activity(server)
+    if before == at_start:
+        server.tell("snapshot before-test")
+        stash[_TEST] = (test, after)
+    elif after != before:
+        # Its changes are undone with the test's earlier ones, so the next test sets it up again.
+        test.addfinalizer(lambda: fixturedef.finish(request))
+
+
+def _activity(server: Server) -> str:
+    """Returns a text that changes with each request, table and fault."""
+    requests = [line for line in server.tell("traffic").splitlines() if line.startswith("request:")]
+    return server.tell("tables", "network") + "".join(requests)
+
+
 def _waiting_rules(server: Server) -> set[str]:
     """Returns the rules that would act on one more request. `shake` leaves such rules of its own."""
     rules = [] if _hooks else server.tell("network").splitlines()
     return {it for it in rules if it.startswith("fail ") and " times=" not in it and " percent=" not in it}
 
 
+def _options(config: pytest.Config) -> Iterator[str]:
+    """Yields the server's options. The files of `--tables` are relative to pytest's configuration, if they are there."""
+    folder, option = config.inipath.parent if config.inipath else Path(), ""
+    for word in config.getini("ringscope_options"):
+        option = word.partition("=")[0] if word.startswith("--") else option
+        start, sign, file = word.rpartition("=")
+        yield f"{start}{sign}{folder / file}" if option == "--tables" and (folder / file).exists() else word
+
+
 def _start(config: pytest.Config) -> None:
-    server = config.stash[_SERVER] = Server(config.getini("ringscope_options"))
+    server = config.stash[_SERVER] = Server(list(_options(config)))
     config.add_cleanup(server.stop)
     environment = pytest.MonkeyPatch()
     config.add_cleanup(environment.undo)
@@ -85,6 +127,10 @@ def _start(config: pytest.Config) -> None:
         "AWS_DEFAULT_REGION": os.environ.get("AWS_DEFAULT_REGION") or os.environ.get("AWS_REGION") or "us-east-1",
     }.items():
         environment.setenv(name, value)
+    proxies = getproxies_environment()
+    if "http" in proxies and proxies.get("no") != "*":
+        for name in ["no_proxy", "NO_PROXY"]:
+            environment.setenv(name, ",".join(filter(None, [proxies.get("no"), urlsplit(server.url).hostname])))
     for name in ["AWS_PROFILE", "AWS_SESSION_TOKEN", "AWS_SECURITY_TOKEN"]:
         environment.delenv(name, raising=False)
 

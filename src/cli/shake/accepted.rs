@@ -3,12 +3,12 @@
 //! Each line has the signature of one report, or those of its several faults. In a signature, `*`
 //! stands for any text. Lines that begin with `#` are comments.
 
-use std::collections::BTreeSet;
+use std::collections::{BTreeMap, BTreeSet};
 use std::path::PathBuf;
 
 use super::Options;
 use super::failure::Failure;
-use super::signature::plain;
+use super::signature::{Signature, is_former, plain};
 use crate::base::Result;
 use crate::cli::files::save;
 use crate::cli::output::cannot;
@@ -25,7 +25,7 @@ pub struct Accepted {
     text: String,
     lines: Vec<String>,
     /// The signatures whose failure this search has seen.
-    seen: BTreeSet<String>,
+    seen: BTreeSet<Signature>,
 }
 
 impl Accepted {
@@ -41,7 +41,7 @@ impl Accepted {
         Ok(Self { file, lines: lines.collect(), text, seen: BTreeSet::new() })
     }
 
-    pub fn has(&self, signature: &str) -> bool {
+    pub fn has(&self, signature: &Signature) -> bool {
         self.lines.iter().any(|line| accepts(line, signature))
     }
 
@@ -50,24 +50,35 @@ impl Accepted {
         self.text.contains(test)
     }
 
-    pub fn see(&mut self, signature: String) {
+    pub fn see(&mut self, signature: Signature) {
         self.seen.insert(signature);
     }
 
     /// Whether each line that accepts a signature is known to be needed. One with several faults is
     /// not tried.
-    pub fn is_settled(&self, signature: &str) -> bool {
+    pub fn is_settled(&self, signature: &Signature) -> bool {
         let mut lines = self.lines.iter().filter(|line| accepts(line, signature));
         lines.all(|line| line.contains(AND) || self.seen.iter().any(|it| accepts(line, it)))
     }
 
     /// Returns the lines whose report has not occurred. `planned`: the signatures of all faults.
-    pub fn obsolete(&self, planned: &[&String]) -> Vec<String> {
+    pub fn obsolete(&self, planned: &[&Signature]) -> Vec<String> {
         let occurs = |line: &str| match line.contains(AND) {
             true => planned.iter().any(|it| accepts(line, it)),
             false => self.seen.iter().any(|it| accepts(line, it)),
         };
         self.lines.iter().filter(|line| !occurs(line)).cloned().collect()
+    }
+
+    /// Returns the lines in the wording of version 0.4, each with the more exact signatures that it covers.
+    pub fn covered<'a>(&self, planned: &[&'a Signature]) -> BTreeMap<&str, BTreeSet<&'a str>> {
+        let mut all = BTreeMap::<_, BTreeSet<_>>::new();
+        for line in self.lines.iter().filter(|it| is_former(it)) {
+            for signature in planned.iter().filter(|it| it.text != it.former && accepts(line, it)) {
+                all.entry(line.as_str()).or_default().insert(&*signature.text);
+            }
+        }
+        all
     }
 
     pub fn count(&self) -> usize {
@@ -83,17 +94,24 @@ impl Accepted {
         for failure in failures {
             text += "\n";
             text.extend(failure.faults.iter().map(|cause| format!("# {}.\n", cause.summary)));
-            text.extend(failure.test.iter().map(|test| format!("# Test: {test}\n")));
+            text.extend(
+                failure
+                    .test
+                    .iter()
+                    .chain(&failure.other_tests)
+                    .map(|test| format!("# Test: {test}\n")),
+            );
             text += &format!("# Reason:\n{}\n", failure.signature);
         }
         save(&self.file, text.as_bytes())
     }
 }
 
-fn accepts(line: &str, signature: &str) -> bool {
+fn accepts(line: &str, signature: &Signature) -> bool {
     line.split(AND).any(|pattern| {
         let mut pieces = pattern.split('*');
-        let rest = pieces.next().and_then(|first| signature.strip_prefix(first));
+        let rest =
+            pieces.next().and_then(|first| signature.wording_of(pattern).strip_prefix(first));
         let Some(last) = pieces.next_back() else { return rest == Some("") };
         let rest = pieces.fold(rest, |rest, piece| Some(rest?.split_once(piece)?.1));
         rest.is_some_and(|rest| rest.ends_with(last))
@@ -106,11 +124,22 @@ mod tests {
 
     #[test]
     fn a_line_accepts_whole_signatures_and_a_star_any_text() {
-        let signature = "stale-read GetItem on Notes";
-        for line in [signature, "*", "stale-read * on *s", "a && stale-read*"] {
+        let (text, former) =
+            ("stale-read GetItem via app.pay > store.load", "stale-read GetItem on Notes");
+        let signature = &Signature { text: text.into(), former: former.into() };
+        for line in
+            [text, former, "* via *store.load", "*", "stale-read * on *s", "a && stale-read*"]
+        {
             assert!(accepts(line, signature), "{line}");
         }
-        for line in ["stale-read GetItem on Note", "GetItem*", "*Notes*Notes", "*on*Get*"] {
+        for line in [
+            "stale-read GetItem on Note",
+            "GetItem*",
+            "*Notes*Notes",
+            "*on*Get*",
+            "*pay*",
+            "* via store.load",
+        ] {
             assert!(!accepts(line, signature), "{line}");
         }
     }

@@ -1,16 +1,18 @@
 //! The report of one failure.
 
+use std::collections::BTreeSet;
 use std::path::Path;
 
+use console::style;
 use serde::Serialize;
 
 use super::accepted::AND;
 use super::journal::{Hit, Journal};
 use super::scope::Scope;
-use super::signature::{of_hit, plain};
+use super::signature::{Signature, plain};
 use super::trial::{Outcome, Trial};
 use super::words;
-use crate::base::Result;
+use crate::base::{Result, joined};
 use crate::cli::output::cannot;
 use crate::sim::RequestFault;
 
@@ -23,7 +25,10 @@ pub struct Failure {
     hangs: bool,
     /// Its line in the file of accepted reports.
     pub signature: String,
+    former_signature: String,
     pub test: Option<String>,
+    /// The further tests that fail by a fault with this signature.
+    pub other_tests: BTreeSet<String>,
     assertion: Option<String>,
     /// The file or command that repeats the failure, if the test alone does not.
     needs: Option<String>,
@@ -50,15 +55,18 @@ pub struct Cause {
 impl Cause {
     fn new(hit: &Hit, journal: &Journal) -> Self {
         let victim = journal.victim(hit);
-        let is_read = victim.parts.iter().all(|part| !part.action.is_write());
+        let missed = words::missed(hit, journal).map(|(write, key)| (write, key.key().to_string()));
+        let key_in_batch = missed.as_ref().filter(|_| victim.parts.len() > 1).map(|it| &*it.1);
         let is_answer_changed = hit.fault.is_stale()
             || matches!(hit.fault.kind, RequestFault::ShortPage | RequestFault::Unprocessed);
         Self {
             kind: hit.rule.fault.to_string(),
             summary: words::sentence(hit, journal),
-            request: words::details(victim, hit.rule.key.as_deref()),
-            missed: words::missed(hit, journal).map(|write| words::details(write, None)),
-            may_be_test: is_read && is_answer_changed && victim.sender.caller.is_none(),
+            request: words::details(victim, hit.rule.key.as_deref().or(key_in_batch)),
+            missed: missed.map(|(write, key)| words::details(write, Some(&key))),
+            may_be_test: !victim.is_write()
+                && is_answer_changed
+                && victim.sender.callers().is_empty(),
             advice: words::advice(hit),
             command: journal.rule_of(hit).to_string(),
             resets: journal.entries[hit.entry].period.1,
@@ -81,14 +89,16 @@ impl Failure {
         };
         let Trial { journal, outcome, output, .. } = trial;
         let hits = || journal.hits.iter().filter(|hit| scope.runs(hit.fault.scope()));
-        let mut signatures: Vec<String> = hits().map(|hit| of_hit(hit, journal)).collect();
+        let mut signatures: Vec<_> = hits().map(|hit| Signature::of_hit(hit, journal)).collect();
         signatures.sort();
         let failed = trial.failure_in(scope).filter(|(failed, _)| !failed.is_whole());
         let assertion = failed.and_then(|(_, assertion)| assertion.as_deref());
         Ok(Self {
             confirmed,
             hangs: *outcome == Outcome::Hung,
-            signature: signatures.join(AND),
+            signature: joined(signatures.iter().map(|it| &it.text), AND),
+            former_signature: joined(signatures.iter().map(|it| &it.former), AND),
+            other_tests: BTreeSet::new(),
             test: failed.map(|(test, _)| test.to_string()),
             assertion: assertion.map(shortened),
             needs: failed.filter(|(test, _)| test != scope).map(|_| scope.to_string()),
@@ -98,13 +108,13 @@ impl Failure {
         })
     }
 
-    /// Returns the report as lines of text.
+    /// Returns the report as lines of text, in colour if the output is a terminal.
     pub fn text(&self, number: usize) -> String {
-        let row = |label: &str, value: &str| format!("   {label:<11}{value}\n");
+        let row = |label: &str, value: &str| format!("   {:<11}{value}\n", style(label).bold());
         let mut text = String::new();
         for (at, cause) in self.faults.iter().enumerate() {
             let start = if at == 0 { format!("{number}.") } else { "   And:".to_owned() };
-            text += &format!("{start} {}.\n", cause.summary);
+            text += &format!("{}\n", style(format!("{start} {}.", cause.summary)).red().bold());
             text += &row("Request:", &cause.request);
             if cause.may_be_test {
                 text += &row("", "This read may be the test's own, and not the application's.");
@@ -126,6 +136,7 @@ impl Failure {
         if self.hangs {
             text += &row("", "The command did not end, and was stopped.");
         }
+        text.extend(self.other_tests.iter().map(|test| row("Test:", test)));
         text += &row("Signature:", &self.signature);
         text.extend(self.recording.iter().map(|path| row("Recording:", path)));
         text + &row("Output:", &self.output)

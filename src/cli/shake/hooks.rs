@@ -1,4 +1,4 @@
-//! The connection to pytest, Jest and Vitest.
+//! The connection to pytest, Jest, Mocha and Vitest.
 //!
 //! The scripts in `hooks` are copied into a folder, from which the variables `PYTHONPATH` and
 //! `NODE_OPTIONS` load them into the command. So a suite needs no change, and scripts and program are
@@ -21,7 +21,7 @@ use serde::Deserialize;
 
 use super::scope::Scope;
 
-const FILES: [(&str, &str); 7] = [
+const FILES: [(&str, &str); 9] = [
     ("ringscope_shake.py", include_str!("hooks/ringscope_shake.py")),
     // With `PYTEST_PLUGINS`, pytest would fail if the command sets its own `PYTHONPATH`.
     ("ringscope_shake-1.dist-info/METADATA", "Name: ringscope-shake\nVersion: 1\n"),
@@ -31,19 +31,25 @@ const FILES: [(&str, &str); 7] = [
     ),
     ("preload.cjs", include_str!("hooks/preload.cjs")),
     ("shared.cjs", include_str!("hooks/shared.cjs")),
+    ("callers.cjs", include_str!("hooks/callers.cjs")),
+    ("mocha.cjs", include_str!("hooks/mocha.cjs")),
     ("jest.cjs", include_str!("hooks/jest.cjs")),
     ("vitest.mjs", include_str!("hooks/vitest.mjs")),
 ];
 
 /// Where a request comes from.
 #[derive(Clone, Default, Deserialize)]
+#[serde(default)]
 pub struct Sender {
     pub scope: Scope,
     /// Whether the test itself sends it, or its teardown, and not the application.
     pub is_test: bool,
-    pub caller: Option<Caller>,
+    pub is_teardown: bool,
+    /// The functions of the application that lead to it, the innermost first, if the hook can see them.
+    pub stack: Option<Vec<Caller>>,
+    /// The innermost one, as version 0.4 named it.
+    pub former_caller: Option<String>,
     /// Whether its test has stopped the timers, so that an SDK would wait for ever before a retry.
-    #[serde(default)]
     pub has_fake_timers: bool,
     /// The value of the header of its one request.
     label: Option<String>,
@@ -51,7 +57,12 @@ pub struct Sender {
     worker: Option<u32>,
 }
 
-/// The innermost function of the project on the stack of a request.
+impl Sender {
+    pub fn callers(&self) -> &[Caller] {
+        self.stack.as_deref().unwrap_or_default()
+    }
+}
+
 #[derive(Clone, Deserialize)]
 pub struct Caller {
     pub function: String,

@@ -44,6 +44,33 @@ pub struct Baseline {
     pub tests: BTreeSet<Scope>,
     /// Whether the tests send all requests themselves. Then they are the application.
     pub has_only_tests: bool,
+    /// The functions that only read, and that other functions of the application call.
+    getters: BTreeSet<String>,
+    /// The tests that have passed only in a further attempt.
+    pub retried: BTreeSet<Scope>,
+}
+
+impl Baseline {
+    /// Takes the requests of the first run.
+    pub fn learn(&mut self, entries: &[ArrivedRequest]) {
+        self.tables = entries
+            .iter()
+            .flat_map(|it| it.keys())
+            .map(|key| key.table().home().to_owned())
+            .collect();
+        self.has_only_tests = entries.iter().all(|it| it.sender.is_test);
+        let inner = entries.iter().flat_map(|it| it.sender.callers().iter().rev().skip(1));
+        self.getters = inner.map(|it| it.function.clone()).collect();
+        for writer in entries.iter().filter(|it| it.is_write()).flat_map(|it| it.sender.callers()) {
+            self.getters.remove(&writer.function);
+        }
+    }
+
+    /// Whether a test reads to check a result: by itself, or by a getter of the application.
+    pub fn is_check(&self, Sender { is_test, stack, .. }: &Sender) -> bool {
+        *is_test
+            || stack.iter().flatten().last().is_some_and(|it| self.getters.contains(&it.function))
+    }
 }
 
 /// A request that has arrived.
@@ -54,7 +81,10 @@ pub struct ArrivedRequest {
     pub period: (String, u32),
     pub operation: Operation,
     pub parts: Vec<Arc<ClientRequest>>,
-    pub expressions: Vec<String>,
+    /// In the order of [`EXPRESSIONS`].
+    pub expressions: [Option<String>; 4],
+    /// Whether it has neither a limit nor the whole key of one item.
+    pub is_unbounded: bool,
     pub error: Option<ErrorName>,
     /// The number of items that a query or scan has read.
     pub scanned: u64,
@@ -117,6 +147,10 @@ impl ArrivedRequest {
         self.parts[0].key.table()
     }
 
+    pub fn is_write(&self) -> bool {
+        self.parts.iter().any(|part| part.action.is_write())
+    }
+
     fn is_further_page(&self) -> bool {
         matches!(&self.parts[0].action, Action::Page(page) if page.after.is_some())
     }
@@ -147,9 +181,19 @@ impl Journal {
         &self.entries[hit.stale_read.unwrap_or(hit.entry)]
     }
 
+    /// Returns the table or index in which it notices the fault.
+    pub fn source(&self, hit: &Hit) -> &TableName {
+        let (victim, table) = (self.victim(hit), hit.rule.table.as_ref().map(TableName::as_str));
+        victim
+            .keys()
+            .map(|key| key.table())
+            .find(|it| Some(it.home()) == table)
+            .unwrap_or(victim.source())
+    }
+
     /// Whether a test's own read was stale, and not the application's read for which that was planned.
     pub fn has_misled_test(&self, hit: &Hit) -> bool {
-        hit.stale_read.is_some_and(|at| self.entries[at].sender.is_test)
+        hit.stale_read.is_some_and(|at| self.baseline.is_check(&self.entries[at].sender))
     }
 
     pub fn effect(&self, hit: &Hit) -> Effect {
@@ -166,12 +210,15 @@ impl Journal {
     }
 
     fn name(&mut self, entry: &ArrivedRequest) -> RequestName {
-        let (Sender { scope, caller, .. }, cluster) = (&entry.sender, &entry.period.0);
+        let (scope, cluster) = (&entry.sender.scope, &entry.period.0);
         // Names with a counter change if fewer tests run.
         let table = self.baseline.tables.get(entry.source().home());
         let table = table.map(|name| name.replace(char::is_numeric, ""));
         // A known test can be in another worker's cluster in each run.
-        let place = (scope.is_whole().then_some(cluster), caller.as_ref().map(|it| &it.function));
+        let place = (
+            scope.is_whole().then_some(cluster),
+            entry.sender.callers().first().map(|it| &it.function),
+        );
         let text = format!("{place:?} {} {table:?}", entry.operation);
         let count = self.counts.entry((cluster.clone(), scope.clone(), text.clone())).or_default();
         *count += 1;
@@ -214,20 +261,29 @@ impl Watcher for Journal {
     fn enter(&mut self, arrival: Arrival<'_>, world: &World) -> (usize, Option<Rule>) {
         let Arrival { cluster, operation, body, label, parts } = arrival;
         let body: serde_json::Value = serde_json::from_str(body).unwrap_or_default();
-        let expressions = EXPRESSIONS.iter().filter_map(|it| body[it].as_str());
-        let expressions = expressions.map(|it| with_names(it, &body["ExpressionAttributeNames"]));
+        let expressions = EXPRESSIONS
+            .map(|it| Some(with_names(body[it].as_str()?, &body["ExpressionAttributeNames"])));
+        let fixed = expressions[2]
+            .as_ref()
+            .map(|it| it.replace("<=", "").replace(">=", "").matches('=').count());
+        let keys = world
+            .table(parts[0].key.table())
+            .filter(|_| !parts[0].key.is_entry())
+            .map(|it| it.key_attributes().count());
+        let is_unbounded = body["Limit"].is_null() && (fixed.is_none() || fixed != keys);
         let mut sender = self.senders.of(label);
         if !self.baseline.files.contains(&sender.scope.file()) {
             sender.scope = Scope::WHOLE;
         }
-        sender.is_test &= !self.baseline.has_only_tests;
+        sender.is_test = sender.is_teardown || sender.is_test && !self.baseline.has_only_tests;
         let mut entry = ArrivedRequest {
             name: None,
             sender,
             period: (cluster.to_owned(), self.resets.get(cluster).copied().unwrap_or(0)),
             operation,
             parts,
-            expressions: expressions.collect(),
+            expressions,
+            is_unbounded,
             error: None,
             scanned: 0,
             copies: 0,

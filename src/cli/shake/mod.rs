@@ -15,17 +15,20 @@
 //! | `plan`, `signature` | chooses faults for the requests, and tells which would show the same bug |
 //! | `search`, `explain` | decides which runs follow; the reduction and confirmation of one failure |
 //! | `report`, `failure`, `words`, `junit` | the result, one failure in it, a fault in a sentence; the result as XML |
+//! | `ending`, `pages` | advice if the search cannot begin; notes on pages that are never read |
 //! | `accepted` | the file of accepted reports |
 
 #![expect(clippy::disallowed_types, reason = "the command runs in real time")]
 
 mod accepted;
 mod credentials;
+mod ending;
 mod explain;
 mod failure;
 mod hooks;
 mod journal;
 mod junit;
+mod pages;
 mod plan;
 mod report;
 mod runner;
@@ -50,6 +53,7 @@ use crate::sim::RequestFault;
 /// The command finds the server in AWS_ENDPOINT_URL_DYNAMODB. Exit status: 0 if no fault made it
 /// fail, 1 if one did, 2 if there is no result, for example because it fails without faults.
 #[derive(Args)]
+#[command(override_usage = "ringscope shake [OPTIONS] -- <COMMAND>...")]
 pub struct Options {
     /// Time limit of the whole search, such as 90s or 1h.
     #[arg(long, default_value = "600s", value_name = "TIME")]
@@ -117,6 +121,7 @@ pub fn run(options: &Options) -> Result<ExitCode> {
         )));
     }
     // The files of an earlier search would show bugs that are fixed.
+    let _ = std::fs::remove_file(options.out.join(ending::LOG));
     for stem in (1_u32..).map(|number| options.out.join(number.to_string())) {
         let mut files = ["ringscope", "log"].into_iter().map(|it| stem.with_extension(it));
         if !files.all(|file| std::fs::remove_file(file).is_ok()) {

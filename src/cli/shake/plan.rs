@@ -4,7 +4,7 @@ use std::collections::BTreeMap;
 
 use super::Options;
 use super::journal::{ArrivedRequest, Fault, Journal, is_eventual};
-use super::signature::signature;
+use super::signature::Signature;
 use crate::base::RandomStream;
 use crate::data::TableName;
 use crate::protocol::Action;
@@ -18,7 +18,7 @@ const MAX_WAITS: usize = 2;
 #[derive(Clone)]
 pub struct Candidate {
     pub fault: Fault,
-    pub signature: String,
+    pub signature: Signature,
 }
 
 /// Whether an SDK's retry is all that it takes. Such faults are not mixed with others: they seldom
@@ -57,7 +57,7 @@ pub fn candidates(journal: &Journal, options: &Options) -> Vec<Candidate> {
     });
     let mut counts: BTreeMap<String, u32> = BTreeMap::new();
     all.sort_by_cached_key(|it| {
-        let count = counts.entry(it.signature.clone()).or_default();
+        let count = counts.entry(it.signature.text.clone()).or_default();
         *count += 1;
         (*count > 1, is_hidden_by_sdk(it.fault.kind), *count)
     });
@@ -114,7 +114,7 @@ fn candidate(
 ) -> Option<Candidate> {
     let request = entry.name.clone().filter(|_| !victim.sender.is_test)?;
     let key = entry.keys().position(|key| key.table().home() == source.home())?;
-    let signature = signature(kind, victim, source, &journal.baseline);
+    let signature = Signature::new(kind, (victim, source), false, &journal.baseline);
     Some(Candidate { fault: Fault { request, kind, key, is_of_last_item: false }, signature })
 }
 
@@ -132,7 +132,7 @@ fn can_matter(fault: RequestFault, entry: &ArrivedRequest) -> bool {
             action.is_write() && entry.error.is_none()
         }
         RequestFault::Unprocessed => entry.parts.len() > 1,
-        RequestFault::ShortPage => entry.scanned > 1,
+        RequestFault::ShortPage => entry.scanned > u64::from(!entry.is_unbounded),
         RequestFault::StaleRead | RequestFault::StaleIndex => false,
     };
     let needs_retry = !matches!(fault, RequestFault::Unprocessed | RequestFault::ShortPage);
@@ -158,6 +158,7 @@ fn stale_reads(journal: &Journal) -> Vec<Candidate> {
             let position = part.item().filter(|_| !is_index).map(|key| key.position);
             let fault = if is_index { RequestFault::StaleIndex } else { RequestFault::StaleRead };
             if is_eventual(part)
+                && !journal.baseline.is_check(&entry.sender)
                 && let Some(write) = last_writes.get(&(place.clone(), source.home(), position))
                 && let Some(candidate) = candidate(journal, write, fault, (entry, source))
             {

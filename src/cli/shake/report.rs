@@ -4,39 +4,29 @@ use std::collections::BTreeMap;
 use std::process::ExitCode;
 use std::time::{Duration, Instant};
 
+use console::{Color, strip_ansi_codes, style};
 use indicatif::{ProgressBar, ProgressStyle};
 
 use super::Options;
 use super::accepted::{AND, Accepted};
+use super::ending::{Ending, advice, saved};
 use super::failure::Failure;
 use super::junit::{self, TestCase};
+use super::pages::Pages;
 use super::plan::Candidate;
 use super::scope::Scope;
-use super::trial::{Trial, last_lines};
+use super::signature::Signature;
+use super::trial::Trial;
 use crate::base::{Result, counted};
 use crate::cli::output::cannot;
 
 /// Time between two lines of progress, where there is no terminal for a bar.
 const PROGRESS_EVERY: Duration = Duration::from_secs(15);
-const NO_REQUESTS: &str = "It read and wrote no items here. Let it take the address from \
-    AWS_ENDPOINT_URL_DYNAMODB or AWS_ENDPOINT_URL, or name its port: --port 8000. If it expects \
-    tables, create them by --tables or --setup.";
-const NO_TABLES: &str = "A table is missing: create it by --tables or --setup. shake starts its own \
-    server, which does not get the options of a fixture.";
-
-/// Why the search has ended. `output` is that of a run that has failed without faults.
-pub enum Ending {
-    Complete,
-    TimeLimit,
-    Interrupted,
-    NoRequests,
-    FailsByItself { output: String, is_idle: bool },
-    Flaky(String),
-}
 
 pub struct Report<'a> {
     options: &'a Options,
     pub accepted: Accepted,
+    pub pages: Pages,
     bar: ProgressBar,
     last_progress: Instant,
     runs: usize,
@@ -47,7 +37,7 @@ pub struct Report<'a> {
     left: usize,
     missed: usize,
     /// The signatures of all faults, and whether one fault of each has been tried.
-    kinds: BTreeMap<String, bool>,
+    kinds: BTreeMap<Signature, bool>,
     failures: Vec<Failure>,
 }
 
@@ -57,6 +47,7 @@ impl<'a> Report<'a> {
         Self {
             options,
             accepted,
+            pages: Pages::default(),
             bar: ProgressBar::new(1).with_style(style),
             last_progress: Instant::now(),
             runs: 0,
@@ -136,14 +127,33 @@ impl<'a> Report<'a> {
     }
 
     /// Returns the confirmed failure with a fault of this signature, and its number.
-    fn failure_of(&self, signature: &str) -> Option<(usize, &Failure)> {
-        let has = |it: &Failure| it.confirmed && it.signature.split(AND).any(|it| it == signature);
+    fn failure_of(&self, signature: &Signature) -> Option<(usize, &Failure)> {
+        let has =
+            |it: &Failure| it.confirmed && it.signature.split(AND).any(|it| it == signature.text);
         (1..).zip(&self.failures).find(|(_, failure)| has(failure))
     }
 
     /// Whether a signature is reported or accepted.
-    pub fn has(&self, signature: &str) -> bool {
+    pub fn has(&self, signature: &Signature) -> bool {
         self.failure_of(signature).is_some() || self.accepted.has(signature)
+    }
+
+    /// Whether a fault has the signature of a report that does not list the fault's test yet.
+    pub fn lacks_test(&self, Candidate { fault, signature }: &Candidate) -> bool {
+        let test = fault.scope().to_string();
+        let lacks =
+            |(_, it): (_, &Failure)| it.test.iter().chain(&it.other_tests).all(|it| *it != test);
+        fault.scope().is_test() && self.failure_of(signature).is_some_and(lacks)
+    }
+
+    /// Notes that a fault with a reported or accepted signature has failed a test.
+    pub fn see(&mut self, signature: Signature, test: &Scope) {
+        if let Some((number, failure)) = self.failure_of(&signature)
+            && failure.test != Some(test.to_string())
+        {
+            self.failures[number - 1].other_tests.insert(test.to_string());
+        }
+        self.accepted.see(signature);
     }
 
     /// Returns the number of signatures of which no fault was tried.
@@ -161,14 +171,19 @@ impl<'a> Report<'a> {
     pub fn finish(mut self, ending: &Ending) -> Result<ExitCode> {
         self.bar.finish_and_clear();
         if let Ending::FailsByItself { output, .. } | Ending::Flaky(output) = ending {
-            eprint!("{}", last_lines(output));
+            eprintln!("{}", saved(output, self.options)?);
             self.failures.clear();
         }
         if self.options.accept && self.confirmed() > 0 {
             self.accepted.add(self.failures.iter().filter(|it| it.confirmed))?;
         }
+        self.pages.unread().for_each(|(it, _)| self.accepted.see(it.clone()));
+        let unread = self.pages.unread().filter(|it| !self.has(it.0));
+        let notes: BTreeMap<_, _> = unread.map(|(it, note)| (&it.text, note)).collect();
+        let signatures: Vec<_> = self.kinds.keys().collect();
+        let covered = self.accepted.covered(&signatures);
         let obsolete = match ending {
-            Ending::Complete => self.accepted.obsolete(&self.kinds.keys().collect::<Vec<_>>()),
+            Ending::Complete => self.accepted.obsolete(&signatures),
             _ => Vec::new(),
         };
         let (result, status, summary) = self.verdict(ending);
@@ -181,10 +196,20 @@ impl<'a> Report<'a> {
             let json = serde_json::json!({
                 "result": result, "summary": summary, "seed": self.options.seed, "runs": runs,
                 "tests": tests, "requests": requests, "faults": planned, "untried": left + missed,
-                "failures": failures, "obsolete": obsolete,
+                "failures": failures, "obsolete": obsolete, "notes": notes, "covered": covered,
             });
             outln!("{json:#}");
             return Ok(ExitCode::from(status));
+        }
+        for (number, failure) in (1..).zip(&self.failures).filter(|it| !it.1.other_tests.is_empty())
+        {
+            print_list(&format!("The fault of report {number} also fails:"), &failure.other_tests);
+        }
+        for (signature, note) in notes {
+            print_list(&format!("Note: {note}"), [format!("Signature: {signature}")]);
+        }
+        for (line, signatures) in covered {
+            print_list(&format!("The accepted line \"{line}\" covers:"), signatures);
         }
         for line in obsolete {
             outln!("No longer occurs, but is in {}: {line}", self.accepted.file.display());
@@ -199,7 +224,8 @@ impl<'a> Report<'a> {
             };
             outln!("Not confirmed: {test} failed with {faults} ({output}){others}.");
         }
-        outln!("{summary}");
+        let colour = [Color::Green, Color::Red, Color::Yellow][usize::from(status)];
+        outln!("{}", style(summary).fg(colour).bold());
         Ok(ExitCode::from(status))
     }
 
@@ -209,11 +235,17 @@ impl<'a> Report<'a> {
         let confirmed = (1..).zip(&self.failures).filter(|(_, it)| it.confirmed);
         let failures = confirmed.map(|(number, failure)| {
             let element = if self.options.accept { "skipped" } else { "failure" };
-            let problem = Some((element, &*failure.faults[0].summary, failure.text(number)));
+            let problem = Some((
+                element,
+                &*failure.faults[0].summary,
+                strip_ansi_codes(&failure.text(number)).into_owned(),
+            ));
             TestCase { name: &failure.signature, problem }
         });
         let others = self.kinds.iter().filter(|(name, _)| self.failure_of(name).is_none());
-        let others = others.map(|(name, is_tried)| match (self.accepted.has(name), is_tried) {
+        let others: BTreeMap<_, _> =
+            others.map(|(it, is_tried)| (&it.text, (self.accepted.has(it), is_tried))).collect();
+        let others = others.into_iter().map(|(name, state)| match state {
             (true, _) => TestCase { name, problem: skipped("accepted") },
             (false, false) => TestCase { name, problem: skipped("not tried") },
             (false, true) => TestCase { name, problem: None },
@@ -231,11 +263,7 @@ impl<'a> Report<'a> {
         let is_all_accepted = self.planned == 0 && !self.kinds.is_empty();
         let (result, status, what) = match ending {
             Ending::FailsByItself { is_idle, output } => {
-                let advice = match is_idle {
-                    true if output.contains("ResourceNotFoundException") => NO_TABLES,
-                    true => NO_REQUESTS,
-                    false => "Make it pass first.",
-                };
+                let advice = advice(output, *is_idle, self.options);
                 return (
                     "fails-by-itself",
                     2,
@@ -247,7 +275,11 @@ impl<'a> Report<'a> {
                 return ("fails-by-itself", 2, what.into());
             }
             Ending::NoRequests => {
-                return ("no-requests", 2, format!("The command has passed. {NO_REQUESTS}"));
+                return (
+                    "no-requests",
+                    2,
+                    format!("The command has passed. {}", advice("", true, self.options)),
+                );
             }
             _ if confirmed > 0 && !self.options.accept => {
                 ("failed", 1, counted(confirmed, "confirmed failure"))
@@ -294,4 +326,10 @@ impl<'a> Report<'a> {
         }
         (result, status, summary)
     }
+}
+
+fn print_list(heading: &str, lines: impl IntoIterator<Item = impl std::fmt::Display>) {
+    outln!("{}", style(heading).bold());
+    lines.into_iter().for_each(|line| outln!("   {line}"));
+    outln!("");
 }

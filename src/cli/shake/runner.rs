@@ -15,17 +15,17 @@ use tempfile::TempDir;
 
 use super::Options;
 use super::credentials::{DUMMY, Replacement};
+use super::ending::{Ending, saved};
 use super::hooks::Hooks;
 use super::journal::{Baseline, Fault, Journal};
-use super::report::Ending;
 use super::scope::Scope;
-use super::trial::{Outcome, Trial, last_lines};
+use super::trial::{Outcome, Trial};
 use crate::base::{Error, Result};
 use crate::cli::serve::{Serve, Watched, end_signal};
 use crate::sim::RequestFault;
 
 /// Of a longer output, only the end is kept.
-const MAX_OUTPUT_BYTES: u64 = 4 << 20;
+const MAX_OUTPUT_BYTES: u64 = 64 << 20;
 /// A run hangs if no test begins or ends for this much longer than five times the longest such pause
 /// of the first run.
 const MARGIN: Duration = Duration::from_secs(15);
@@ -154,8 +154,9 @@ impl<'a> Runner<'a> {
         match self.execute(command, url, hooks, Duration::MAX)? {
             (Outcome::Passed, ..) => Ok(()),
             (_, output, _) => {
-                let what = format!("the command of --setup has failed\n{}", last_lines(&output));
-                Err(Error::refused(what.trim_end()).into())
+                let what =
+                    format!("the command of --setup has failed\n{}", saved(&output, self.options)?);
+                Err(Error::refused(what).into())
             }
         }
     }
@@ -198,6 +199,12 @@ impl<'a> Runner<'a> {
             ("AWS_DEFAULT_REGION", region),
         ];
         command.envs(defaults.into_iter().filter(|(name, _)| std::env::var_os(name).is_none()));
+        let variable = |name: &str| std::env::var(name).or(std::env::var(name.to_uppercase())).ok();
+        if variable("http_proxy").is_some() && variable("no_proxy").is_none_or(|it| it != "*") {
+            let hosts =
+                variable("no_proxy").map(|it| it + ",").unwrap_or_default() + "127.0.0.1,localhost";
+            command.env("no_proxy", &hosts).env("NO_PROXY", hosts);
+        }
         for (name, value) in &self.credentials.variables {
             match value {
                 Some(value) => command.env(name, value),

@@ -4,13 +4,14 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 
 use super::Options;
+use super::ending::Ending;
 use super::explain::{Question, Verdict, explain};
 use super::journal::{Fault, Hit};
 use super::plan::{Candidate, candidates, choose};
-use super::report::{Ending, Report};
+use super::report::Report;
 use super::runner::{Runner, Stop};
 use super::scope::Scope;
-use super::signature::of_hit;
+use super::signature::Signature;
 use super::trial::Trial;
 
 /// How often a failure must repeat with its fewest faults, while its tests pass without them.
@@ -51,6 +52,8 @@ struct Search<'a, 'o> {
     report: &'a mut Report<'o>,
     /// The faults that have been in no passing run yet.
     left: Vec<Candidate>,
+    /// Those that were dropped, because their bug is known.
+    known: Vec<Candidate>,
     cases: Vec<Case>,
     /// The scopes whose parts do not pass alone.
     indivisible: BTreeSet<Scope>,
@@ -60,18 +63,18 @@ struct Search<'a, 'o> {
 
 /// Tries all faults, and adds each failure to the report.
 pub fn search<'o>(options: &Options, runner: &mut Runner<'o>, report: &mut Report<'o>) -> Stop {
-    let (left, cases, indivisible, suspected) = Default::default();
-    let mut search = Search { options, runner, report, left, cases, indivisible, suspected };
+    let (left, known, cases, indivisible, suspected) = Default::default();
+    let mut search = Search { options, runner, report, left, known, cases, indivisible, suspected };
     let stop = search.all().err().unwrap_or(Stop::Ended(Ending::Complete));
     search.report.note(&search.left);
     let unconfirmed = |case: &Case| search.report.add(&case.failing, &case.scope, false);
     search.cases.iter().try_for_each(unconfirmed).map_or_else(Stop::Error, |()| stop)
 }
 
-impl Search<'_, '_> {
+impl<'o> Search<'_, 'o> {
     fn all(&mut self) -> Result<(), Stop> {
         let all = self.plan()?;
-        let accepted;
+        let mut accepted: Vec<Candidate>;
         (accepted, self.left) =
             all.into_iter().partition(|it| self.report.accepted.has(&it.signature));
         while !self.left.is_empty() {
@@ -96,7 +99,13 @@ impl Search<'_, '_> {
             self.tick_off(&cleared, &trial);
             explained?;
         }
-        self.check_accepted(accepted)
+        accepted
+            .sort_by_cached_key(|it| !self.report.accepted.mentions(&it.fault.scope().to_string()));
+        self.try_singly(accepted, "trying accepted reports", |report, it| {
+            !report.accepted.is_settled(&it.signature)
+        })?;
+        let known = std::mem::take(&mut self.known);
+        self.try_singly(known, "listing the tests of each report", Report::lacks_test)
     }
 
     /// Runs the command twice without faults, to see which names are random. Returns all faults.
@@ -114,15 +123,17 @@ impl Search<'_, '_> {
                 }));
             }
         }
-        let (baseline, keys) = (&mut self.runner.baseline, entries.iter().flat_map(|it| it.keys()));
-        baseline.tables = keys.map(|key| key.table().home().to_owned()).collect();
-        baseline.files = first.tests.iter().map(Scope::file).collect();
-        baseline.has_only_tests = entries.iter().all(|it| it.sender.is_test);
+        self.runner.baseline.learn(entries);
+        self.runner.baseline.files = first.tests.iter().map(Scope::file).collect();
         let second = self.run(&[], &whole, "without faults")?;
         if !second.failed.is_empty() {
             return Err(Stop::Ended(Ending::Flaky(second.output.clone())));
         }
         self.runner.baseline.tests = &first.tests & &second.tests;
+        self.runner.baseline.retried = &first.retried | &second.retried;
+        for test in &self.runner.baseline.retried {
+            notice!("{test} needs a further attempt even without faults, which can hide its bugs");
+        }
         let all = candidates(&second.journal, self.options);
         self.report.begin(&second, &all);
         Ok(all)
@@ -226,9 +237,14 @@ impl Search<'_, '_> {
             let is_own = found.journal.has_misled_test(hit);
             let is_noticed = failed.contains(&found.journal.victim(hit).sender.scope);
             if is_own && is_noticed || question.faults.contains(&hit.fault) {
-                let signature = of_hit(hit, &found.journal);
+                let signature = Signature::of_hit(hit, &found.journal);
                 if is_own || self.report.has(&signature) {
-                    self.left.retain(|it| it.fault != hit.fault);
+                    for dropped in
+                        self.left.extract_if(.., |it| it.fault == hit.fault).filter(|_| !is_own)
+                    {
+                        self.report.count(&dropped, true);
+                        self.known.push(Candidate { signature: signature.clone(), ..dropped });
+                    }
                     self.report.accepted.see(signature);
                     self.suspected.insert(hit.fault.scope().clone());
                     is_old = true;
@@ -246,11 +262,15 @@ impl Search<'_, '_> {
         }
         // Alone, a test can have another stale read than it had among the others.
         if !hits.iter().any(|it| {
-            failing.journal.has_misled_test(it) || self.report.has(&of_hit(it, &failing.journal))
+            failing.journal.has_misled_test(it)
+                || self.report.has(&Signature::of_hit(it, &failing.journal))
         }) {
             self.report.add(failing, scope, true)?;
         }
-        self.left.retain(|it| !needed.contains(&it.fault) && !self.report.has(&it.signature));
+        self.left
+            .extract_if(.., |it| needed.contains(&it.fault))
+            .for_each(|it| self.report.count(&it, true));
+        self.known.extend(self.left.extract_if(.., |it| self.report.has(&it.signature)));
         Ok(())
     }
 
@@ -271,24 +291,30 @@ impl Search<'_, '_> {
         });
     }
 
-    /// Finds out which accepted reports still occur. One failure with a fault is enough for that.
-    fn check_accepted(&mut self, mut left: Vec<Candidate>) -> Result<(), Stop> {
-        left.sort_by_cached_key(|it| !self.report.accepted.mentions(&it.fault.scope().to_string()));
+    /// Finds out where the faults of known bugs fail a test. One failure with a fault is enough for that.
+    fn try_singly(
+        &mut self,
+        mut left: Vec<Candidate>,
+        purpose: &str,
+        is_open: fn(&Report<'o>, &Candidate) -> bool,
+    ) -> Result<(), Stop> {
         loop {
-            left.retain(|it| !self.report.accepted.is_settled(&it.signature));
+            left.retain(|it| is_open(self.report, it));
             let chosen = choose(&left, 1);
             if chosen.is_empty() {
                 return Ok(());
             }
-            let trial = self.run_files(&chosen, "trying accepted reports")?;
+            let trial = self.run_files(&chosen, purpose)?;
             let mut causes = Vec::new();
             for (failed, _) in &trial.failed {
                 let is_noticed =
                     |hit: &&Hit| failed.contains(&trial.journal.victim(hit).sender.scope);
                 let noticed = trial.journal.hits.iter().rfind(is_noticed);
-                causes.extend(noticed.or(trial.hits_until(failed, &failed.file()).last()));
+                if let Some(hit) = noticed.or(trial.hits_until(failed, &failed.file()).last()) {
+                    self.report.see(Signature::of_hit(hit, &trial.journal), failed);
+                    causes.push(hit);
+                }
             }
-            causes.iter().for_each(|hit| self.report.accepted.see(of_hit(hit, &trial.journal)));
             let is_done = |fault: &Fault| {
                 causes.iter().any(|hit| hit.fault == *fault)
                     || causes.is_empty()
@@ -315,6 +341,8 @@ impl Search<'_, '_> {
     ) -> Result<Rc<Trial>, Stop> {
         self.report.note(&self.left);
         self.report.begin_run(purpose);
-        self.runner.run(faults, scopes).map(Rc::new)
+        let trial = self.runner.run(faults, scopes)?;
+        self.report.pages.add(&trial.journal);
+        Ok(Rc::new(trial))
     }
 }

@@ -3,7 +3,7 @@
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::hooks::{State, TestResult};
-use super::journal::{Hit, Journal};
+use super::journal::{Baseline, Hit, Journal};
 use super::scope::Scope;
 
 /// Lines that are shown of a command that fails by itself.
@@ -26,6 +26,8 @@ pub struct Trial {
     pub tests: BTreeSet<Scope>,
     /// The failed scopes in the order of their failures, each with its assertion if that is known.
     pub failed: Vec<(Scope, Option<String>)>,
+    /// The tests that have failed, and then passed in a further attempt.
+    pub retried: BTreeSet<Scope>,
 }
 
 impl Trial {
@@ -36,13 +38,22 @@ impl Trial {
         results: Vec<TestResult>,
         scopes: &BTreeSet<Scope>,
     ) -> Self {
-        let (mut failed, mut states) = (Vec::new(), BTreeMap::new());
+        let (mut failed, mut states) = (Vec::<(Scope, _)>::new(), BTreeMap::new());
         for TestResult { scope, state } in results {
-            if let State::Failed(assertion) = &state {
+            if let State::Failed(assertion) = &state
+                && failed.iter().all(|it| it.0 != scope)
+            {
                 failed.push((scope.clone(), Some(assertion.clone())));
             }
             states.insert(scope, state);
         }
+        let retried: BTreeSet<Scope> =
+            failed.iter().map(|it| it.0.clone()).filter(|it| states[it] == State::Passed).collect();
+        // A further attempt gets no fault, so it would hide each bug. It counts only for a test that needs it anyway.
+        let Baseline { tests: known, retried: unsteady, .. } = &journal.baseline;
+        failed.retain(|(it, _)| {
+            !retried.contains(it) || known.contains(it) && !unsteady.contains(it)
+        });
         // After a failure, Jest's `--bail` ends the tests of other workers.
         if failed.is_empty() || outcome == Outcome::Hung {
             let unfinished = states.iter().filter(|(_, state)| **state == State::Running);
@@ -50,11 +61,12 @@ impl Trial {
         }
         states.retain(|scope, state| scope.is_test() && *state != State::Running);
         let tests = states.into_keys().collect();
-        let mut trial = Self { outcome, journal, output, scopes: scopes.clone(), tests, failed };
+        let mut trial =
+            Self { outcome, journal, output, scopes: scopes.clone(), tests, failed, retried };
         // The exit status of a part of the suite means nothing: it may fail for low coverage.
         let is_whole = scopes.contains(&Scope::WHOLE);
         if is_whole && outcome == Outcome::Passed {
-            trial.failed.clear();
+            trial.failed.retain(|it| trial.retried.contains(&it.0));
         } else if trial.failed.is_empty() {
             let has_failed =
                 |it: &&Scope| is_whole || outcome == Outcome::Hung || !trial.has_run(it);

@@ -1,13 +1,16 @@
 //! A fault and what followed it, in a sentence.
 
 use super::journal::{ArrivedRequest, Hit, Journal};
+use crate::base::joined;
+use crate::data::TableName;
 use crate::protocol::Action;
 use crate::sim::RequestFault;
 use crate::storage::ItemKey;
 
 pub fn sentence(hit: &Hit, journal: &Journal) -> String {
     let (entry, fault) = (&journal.entries[hit.entry], hit.rule.fault);
-    let (request, retry) = (title(entry), hit.retry.map(|at| &journal.entries[at]));
+    let (request, retry) =
+        (title(entry, journal.source(hit)), hit.retry.map(|at| &journal.entries[at]));
     let then = |success: &str, none: &str| match retry.map(|retry| retry.error) {
         None => none.to_owned(),
         Some(None) => success.to_owned(),
@@ -36,8 +39,11 @@ pub fn sentence(hit: &Hit, journal: &Journal) -> String {
             format!("{request} returned a short page with a LastEvaluatedKey, and {then}")
         }
         RequestFault::StaleRead | RequestFault::StaleIndex => {
-            let read = hit.stale_read.map_or("A read".to_owned(), |at| title(&journal.entries[at]));
-            let write = missed(hit, journal).map_or(request, title);
+            let read = hit
+                .stale_read
+                .map_or("A read".to_owned(), |at| title(&journal.entries[at], journal.source(hit)));
+            let write = missed(hit, journal).map_or(entry, |it| it.0);
+            let write = format!("{} on {}", write.operation, journal.source(hit).home());
             format!("{read} was stale: it missed the {write} before it")
         }
     }
@@ -47,34 +53,37 @@ pub fn sentence(hit: &Hit, journal: &Journal) -> String {
 pub fn details(entry: &ArrivedRequest, key: Option<&str>) -> String {
     let first = || entry.parts[0].item().map(|key| key.key().to_string());
     let key = key.map(str::to_owned).or_else(first).map(|key| format!("key {key}"));
-    let expressions = Some(entry.expressions.join("; ")).filter(|it| !it.is_empty());
-    let line = entry.sender.caller.as_ref().map(|caller| format!("from {}", caller.line));
+    let expressions =
+        Some(joined(entry.expressions.iter().flatten(), "; ")).filter(|it| !it.is_empty());
+    let lines = joined(entry.sender.callers().iter().rev().map(|it| &it.line), " > ");
+    let line = (!lines.is_empty()).then(|| format!("from {lines}"));
     let parts = [Some(entry.operation.to_string()), key, expressions, line];
     parts.into_iter().flatten().collect::<Vec<_>>().join(", ").replace(char::is_control, " ")
 }
 
-/// Returns the last write of the items of a stale read. A stale copy lacks all writes since its
+/// Returns the last write of the items of a stale read, and its item. A stale copy lacks all writes since its
 /// fault, so this can be a later one than the write with the fault.
-pub fn missed<'a>(hit: &Hit, journal: &'a Journal) -> Option<&'a ArrivedRequest> {
+pub fn missed<'a>(hit: &Hit, journal: &'a Journal) -> Option<(&'a ArrivedRequest, &'a ItemKey)> {
     let (at, read) = (hit.stale_read?, journal.victim(hit));
     let is_read = |written: &ItemKey| {
-        read.parts.iter().any(|part| match (&part.action, part.item()) {
-            _ if part.key.table().home() != written.table().home() => false,
-            (Action::Page(_), Some(key)) if !key.is_entry() => key.position == written.position,
-            (Action::Page(_), _) => true,
-            _ => part.key == *written,
-        })
+        written.table().home() == journal.source(hit).home()
+            && read.parts.iter().any(|part| match (&part.action, part.item()) {
+                _ if part.key.table().home() != written.table().home() => false,
+                (Action::Page(_), Some(key)) if !key.is_entry() => key.position == written.position,
+                (Action::Page(_), _) => true,
+                _ => part.key == *written,
+            })
     };
-    journal.entries[hit.entry..at].iter().rfind(|write| {
-        (write.period == read.period && write.error.is_none())
-            && write.parts.iter().any(|part| part.action.is_write() && part.keys().any(is_read))
-    })
+    let before = journal.entries[hit.entry..at].iter().rev();
+    let mut writes =
+        before.filter(|it| it.period == read.period && it.error.is_none() && it.is_write());
+    writes.find_map(|write| Some((write, write.keys().find(|it| is_read(it))?)))
 }
 
-fn title(entry: &ArrivedRequest) -> String {
-    match entry.source().as_index() {
+pub fn title(entry: &ArrivedRequest, source: &TableName) -> String {
+    match source.as_index() {
         Some((table, index)) => format!("{} on index {index} of {table}", entry.operation),
-        None => format!("{} on {}", entry.operation, entry.source()),
+        None => format!("{} on {source}", entry.operation),
     }
 }
 

@@ -10,7 +10,7 @@ const { append, end, readRun, scopeOf } = require("./shared.cjs");
 /** @typedef {{testExecError?: Error}} FileResult */
 /** @typedef {(global: object, project: object, environment: Environment, runtime: object, path: string, send: unknown) => Promise<FileResult>} Runner */
 
-/** @type {{scope: string[], is_test: boolean} | undefined} */
+/** @type {{scope: string[], is_teardown: boolean} | undefined} */
 let sender;
 /**
  * The global object that the running file sees.
@@ -33,7 +33,7 @@ const observed = (runner, runnerPath) => async (global, project, environment, ru
     follow(event, path, scopes);
     return handle?.(event, state);
   };
-  sender = { scope: file, is_test: false };
+  sender = { scope: file, is_teardown: false };
   globals = environment.global;
   try {
     const result = await runner(global, project, environment, runtime, path, send);
@@ -52,7 +52,7 @@ const observed = (runner, runnerPath) => async (global, project, environment, ru
 function follow({ name, test, hook }, path, scopes) {
   if (!sender) return;
   const isChosen = () => scopes.some((scope) => scope.length < 2 || scope[1] === sender?.scope[1]);
-  if (name.startsWith("hook_")) sender.is_test = name === "hook_start" && hook.type.startsWith("after");
+  if (name.startsWith("hook_")) sender.is_teardown = name === "hook_start" && hook.type.startsWith("after");
   if (name === "test_start") {
     const names = [];
     for (let it = /** @type {Block} */ (test); it.parent; it = it.parent) names.unshift(it.name);

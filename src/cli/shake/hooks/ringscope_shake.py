@@ -8,7 +8,7 @@ import re
 import sys
 import sysconfig
 import uuid
-from collections.abc import Generator
+from collections.abc import Generator, Iterator
 from contextlib import suppress
 from functools import lru_cache
 from pathlib import Path
@@ -20,6 +20,8 @@ import pytest
 FOLDER = Path(__file__).parent
 RUN = json.loads((FOLDER / "run.json").read_text(encoding="utf-8"))
 TEST_CODE = re.compile(r"(^|/)(tests?/|test_[^/]*$|[^/]*_test\.py$|conftest\.py$)")
+# pytest runs these functions of unittest as a part of the test itself.
+TEARDOWNS = {"_callTearDown", "doCleanups"}
 
 
 def pytest_configure(config: pytest.Config) -> None:
@@ -35,6 +37,7 @@ class Observer:
         self.scope: list[str] = []
         self.is_teardown = False
         self.failure: str | None = None
+        self.has_attempt_failed = False
         with suppress(ImportError):
             from botocore.handlers import BUILTIN_HANDLERS
 
@@ -53,11 +56,14 @@ class Observer:
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_runtest_protocol(self, item: pytest.Item) -> Generator[None, None, None]:
-        self.failure = None
+        self.failure, self.has_attempt_failed = None, False
         self.enter(scope_of(item))
         append("results", {"scope": self.scope, "state": "running"})
         yield
-        append("results", {"scope": self.scope, "state": {"failed": self.failure} if self.failure else "passed"})
+        if self.failure:
+            append("results", {"scope": self.scope, "state": {"failed": self.failure}})
+        if not self.has_attempt_failed:
+            append("results", {"scope": self.scope, "state": "passed"})
         self.enter([], is_teardown=True)
 
     @pytest.hookimpl(hookwrapper=True)
@@ -69,12 +75,19 @@ class Observer:
         self.enter(before, self.is_teardown)
 
     @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_setup(self) -> None:
+        """Plugins that retry a test begin each attempt here."""
+        self.has_attempt_failed = False
+        self.enter(self.scope)
+
+    @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_teardown(self) -> None:
         self.enter(self.scope, is_teardown=True)
 
     @pytest.hookimpl(hookwrapper=True, tryfirst=True)
     def pytest_runtest_makereport(self, item: pytest.Item, call: pytest.CallInfo[None]) -> Generator[None, Any, None]:
         report = (yield).get_result()
+        self.has_attempt_failed |= report.failed
         if not report.failed or self.failure:
             return
         self.failure = report.longreprtext or "failed"
@@ -87,32 +100,48 @@ class Observer:
     def enter(self, scope: list[str], is_teardown: bool = False) -> None:
         """Names the sender of the requests that follow, for other clients than botocore."""
         self.scope, self.is_teardown = scope, is_teardown
-        append("senders", {"worker": os.getpid(), "scope": scope, "is_test": is_teardown})
+        append("senders", {"worker": os.getpid(), "scope": scope, "is_teardown": is_teardown})
 
     def label(self, request: Any, **_: object) -> None:
-        sender: dict[str, object] = {"label": uuid.uuid4().hex, "scope": self.scope, "is_test": self.is_teardown}
-        if frame := caller(self.root):
-            file = project_file(frame.f_code.co_filename, self.root) or ""
-            function = f"{frame.f_globals.get('__name__')}.{frame.f_code.co_name}"
-            sender["caller"] = {"function": function, "line": f"{file}:{frame.f_lineno}"}
-            sender["is_test"] = self.is_teardown or file in self.scope[:1] or bool(TEST_CODE.search(file))
+        frames = list(running())
+        is_teardown = self.is_teardown or any(it.f_code.co_name in TEARDOWNS for it in frames)
+        sender: dict[str, object] = {"label": uuid.uuid4().hex, "scope": self.scope, "is_teardown": is_teardown}
+        if own := [(it, file) for it in frames if (file := project_file(it.f_code.co_filename, self.root))]:
+            innermost, file = own[0]
+            sender["former_caller"] = f"{innermost.f_globals.get('__name__')}.{innermost.f_code.co_name}"
+            sender["is_test"] = self.is_test_code(file)
+            lines: dict[str, str] = {}
+            for frame, file in own[:1] if sender["is_test"] else (it for it in own if not self.is_test_code(it[1])):
+                lines.setdefault(name_of(frame), f"{file}:{frame.f_lineno}")
+            sender["stack"] = [{"function": function, "line": line} for function, line in lines.items()]
         append("senders", sender)
         request.headers["x-ringscope-label"] = sender["label"]
+
+    def is_test_code(self, file: str) -> bool:
+        return file in self.scope[:1] or bool(TEST_CODE.search(file))
 
 
 def scope_of(item: pytest.Item) -> list[str]:
     return item.nodeid.split("::", 1)
 
 
-def caller(root: Path) -> FrameType | None:
-    """Returns the innermost running function of the project."""
+def running() -> Iterator[FrameType]:
+    """Yields the running functions below pytest, the innermost first."""
     frame: FrameType | None = sys._getframe()
     while frame and not str(frame.f_globals.get("__name__")).startswith("_pytest"):
         # Whether a comprehension has a frame depends on the version of Python.
-        if not frame.f_code.co_name.endswith("comp>") and project_file(frame.f_code.co_filename, root):
-            return frame
+        if not frame.f_code.co_name.endswith("comp>"):
+            yield frame
         frame = frame.f_back
-    return None
+
+
+def name_of(frame: FrameType) -> str:
+    """Names a method with the class of its object, so that the users of a shared base class differ."""
+    code, parts = frame.f_code, [str(frame.f_globals.get("__name__"))]
+    if code.co_argcount and code.co_varnames[0] in ("self", "cls"):
+        owner = frame.f_locals.get(code.co_varnames[0])
+        parts.append((owner if isinstance(owner, type) else type(owner)).__name__)
+    return ".".join([*parts, code.co_name])
 
 
 @lru_cache(maxsize=4096)

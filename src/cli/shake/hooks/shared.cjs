@@ -1,11 +1,11 @@
-// The files through which Jest and Vitest tell `ringscope shake` about their tests: see ../hooks.rs.
+// The files through which Jest, Mocha and Vitest tell `ringscope shake` about their tests: see ../hooks.rs.
 
 const { appendFileSync, readFileSync } = require("node:fs");
 const { join, relative, sep } = require("node:path");
 const { stripVTControlCharacters } = require("node:util");
 
 /** @typedef {{name: string, type: string, suite?: Task, file?: Task, filepath?: string, result?: TaskResult}} Task */
-/** @typedef {{state: string, errors?: Error[], hooks?: Record<string, string>}} TaskResult */
+/** @typedef {{state: string, errors?: Error[], retryCount?: number, hooks?: Record<string, string>}} TaskResult */
 
 /** @returns {{root: string, scopes: string[][], tests: string[][]}} */
 const readRun = () => JSON.parse(readFileSync(join(__dirname, "run.json"), "utf8"));

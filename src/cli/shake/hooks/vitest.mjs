@@ -41,6 +41,7 @@ export default class Reporter {
       const task = this.state?.idMap.get(id);
       // A suite has errors of its own only from its hooks.
       const hasEnded = task?.type === "suite" ? result?.errors?.length : ["pass", "fail"].includes(result?.state ?? "");
+      if (task && result?.state === "pass" && result.retryCount) end(scopeOfTask(task), result.errors?.[0] ?? {});
       if (task && hasEnded) end(scopeOfTask(task), result?.state === "fail" ? (result.errors?.[0] ?? {}) : undefined);
     }
   }
