@@ -22,6 +22,7 @@ mod metrics;
 mod opening;
 mod page;
 mod program;
+mod projects;
 mod properties;
 mod protocols;
 mod scenarios;

@@ -10,7 +10,7 @@
 
 use crate::csv::Dialect;
 use crate::encoding::{Decoder, HEAD, no_text};
-use crate::json::{Shape, unwrapped};
+use crate::json::{Shape, describes_table, unwrapped};
 use crate::unpack::beginning;
 use ringscope_syntax::is_command;
 
@@ -20,6 +20,12 @@ const LINES: usize = 20;
 /// Why a template is not read here: YAML would make the page larger.
 pub(crate) const TEMPLATE: &str = "this is a CloudFormation template: on the command line, \
                                    ringscope import converts it into a scenario, which you can open";
+const DEFINITIONS: &str = "this is a list of table definitions: on the command line, ringscope import \
+                           converts it into a scenario, which you can open";
+const TERRAFORM: &str = "this is Terraform, which is not read. Apply it to a running ringscope serve, with \
+                         endpoints { dynamodb = \"http://localhost:8000\" } in its provider";
+const SCRIPT: &str = "this is JavaScript or TypeScript, which is not run. Import the output of cdk synth or \
+                      serverless print, or let the script write its CreateTable requests or items as JSON";
 
 /// The type of a file.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -70,6 +76,10 @@ impl Content {
             _ if has_blocks(&text) => return Self::Lesson,
             _ if shape == Some(Shape::Model) => return Self::Model,
             _ if shape == Some(Shape::Template) => return Self::Other(Some(TEMPLATE.to_owned())),
+            Some('{' | '[') if lists_tables(&text) => {
+                return Self::Other(Some(DEFINITIONS.to_owned()));
+            }
+            _ if name.ends_with(".tf.json") => return Self::Other(Some(TERRAFORM.to_owned())),
             Some('{' | '[') => {
                 return match Shape::of(&text) {
                     Shape::Manifest => Self::Manifest,
@@ -91,18 +101,26 @@ impl Content {
         }
     }
 
-    /// Whether the file is a template of CloudFormation, which only the command line reads.
+    /// Whether the file is a template of CloudFormation or a list of tables, which only the command line reads.
     #[doc(hidden)]
     pub fn is_template(&self) -> bool {
-        matches!(self, Self::Other(Some(why)) if why == TEMPLATE)
+        matches!(self, Self::Other(Some(why)) if why == TEMPLATE || why == DEFINITIONS)
     }
 }
 
-/// Whether a text has the sections of a template in YAML.
+/// Whether a text has the sections of a template in YAML, or of a `serverless.yml`.
 fn has_sections(text: &str) -> bool {
-    let keys = text.split(['\n', '\r']).filter_map(|line| line.split_once(':'));
-    let mut keys = keys.map(|(key, _)| key.trim_matches([' ', '"', '\'']));
-    text.contains("AWS") && keys.any(|key| matches!(key, "Resources" | "AWSTemplateFormatVersion"))
+    let keys = || text.split(['\n', '\r']).filter_map(|line| Some(line.split_once(':')?.0));
+    let has = |wanted| keys().any(|key| key.trim_matches([' ', '-', '"', '\'']) == wanted);
+    text.contains("AWS") && (has("Resources") || has("AWSTemplateFormatVersion"))
+        || has("service") && has("provider")
+}
+
+/// Whether JSON is a list of CreateTable requests, by itself or as its first member `tables`.
+fn lists_tables(text: &str) -> bool {
+    let Some((before, first)) = text.split_once('[') else { return false };
+    let before = before.trim_matches(|it: char| !it.is_alphanumeric());
+    (before.is_empty() || before.eq_ignore_ascii_case("tables")) && describes_table(first)
 }
 
 /// Returns what the ending of a name stands for. Endings that compression, browsers and editors add
@@ -113,6 +131,10 @@ fn named(name: &str) -> Option<Content> {
     let ending = endings.find(|it| !matches!(*it, "txt" | "gz" | "zst" | "gzip" | "download"));
     match ending? {
         "ringscope" => Some(Content::Snapshot),
+        "tf" | "tofu" => Some(Content::Other(Some(TERRAFORM.to_owned()))),
+        "js" | "cjs" | "mjs" | "ts" | "cts" | "mts" => {
+            Some(Content::Other(Some(SCRIPT.to_owned())))
+        }
         "scenario" => Some(Content::Scenario),
         "md" | "markdown" => Some(Content::Lesson),
         "json" | "jsonl" | "ndjson" | "csv" | "tsv" | "tab" | "psv" => Some(Content::Items),

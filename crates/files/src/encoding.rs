@@ -235,7 +235,15 @@ pub fn text_of(bytes: &[u8]) -> Result<String> {
 pub const HEAD: usize = 64 << 10;
 
 /// First bytes of files that are not text, and their formats.
-const FORMATS: [(&[u8], &str); 19] = [
+const FORMATS: [(&[u8], &str); 21] = [
+    (
+        b"RINGRUN",
+        "the recording of a run: open it by ringscope play FILE, or drop it onto the page",
+    ),
+    (
+        b"RINGSCOP",
+        "a snapshot of a cluster: open it by ringscope play FILE, or drop it onto the page",
+    ),
     (b"PK\x03\x04", "a zip archive: unpack it, and open the files in it"),
     (b"PK\x05\x06", "an empty zip archive"),
     (b"\xD0\xCF\x11\xE0", "an old Excel workbook (.xls): save it as CSV UTF-8"),
@@ -271,7 +279,7 @@ pub fn no_text(head: &[u8]) -> Option<String> {
     let (magic, what) = FORMATS.into_iter().find(|(magic, _)| head.starts_with(magic))?;
     let head = &head[..head.len().min(HEAD)];
     // The first column of a table may be called ORCID. Only a binary file has zero bytes.
-    if matches!(magic, b"ORC" | b"PAR1") && !head.contains(&0) {
+    if matches!(magic, b"ORC" | b"PAR1" | b"RINGSCOP") && !head.contains(&0) {
         return None;
     }
     let has = |name: &[u8]| head.windows(name.len()).any(|part| part == name);

@@ -36,6 +36,9 @@ pub struct ReadOptions {
     pub header: Header,
     /// In CSV: the columns that are not strings.
     pub typed: Vec<KeyAttribute>,
+    /// In CSV: the columns with lists and maps in DynamoDB JSON.
+    #[doc(hidden)]
+    pub documents: Vec<Box<str>>,
     /// In CSV: whether `""` is an empty string. Otherwise it means the same as an empty cell: the
     /// item has no such attribute.
     pub keeps_empty_strings: bool,

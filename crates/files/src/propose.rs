@@ -210,7 +210,8 @@ impl KeySearch {
             let attribute @ Attribute { missing, last_missing, key, .. } = &self.attributes[*at];
             let is_last = *missing == 1 && last_missing + 1 == compared && compared > 3;
             let is_named = names(key, &PARTITION_NAMES).is_some() || attribute.is_sort_key();
-            *missing <= compared / 20 || is_last || is_named
+            let has_ending = ENDINGS.iter().any(|it| key.name.to_ascii_lowercase().ends_with(it));
+            *missing == 0 || has_ending && *missing <= compared / 20 || is_last || is_named
         };
         let preferred: Vec<usize> = places.iter().copied().filter(is_preferred).collect();
         let mut keys = self.best_keys(&preferred);

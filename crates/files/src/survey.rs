@@ -1,7 +1,7 @@
 //! Looks through whole files before they are imported: how many items they have, which keys fit, and
 //! which columns have numbers.
 
-use crate::csv::{decimal_of, is_ambiguous};
+use crate::csv::{decimal_of, document, is_ambiguous};
 use crate::export::typed_attributes;
 use crate::options::{Decimal, Format, ReadOptions};
 use crate::propose::{KeySearch, Proposal};
@@ -45,6 +45,8 @@ struct NumberColumn {
     others: u64,
     /// The first cell that is not a number.
     first_other: Box<str>,
+    /// Whether a cell is a list or a map with a value in DynamoDB JSON.
+    has_document: bool,
 }
 
 /// Words in the first cell of a row with sums.
@@ -102,10 +104,14 @@ impl Survey {
         let found = self.numbers.binary_search_by(|column| (*column.name).cmp(name));
         let at = found.unwrap_or_else(|at| {
             let (name, first_other) = (name.into(), "".into());
-            self.numbers.insert(at, NumberColumn { name, numbers: 0, others: 0, first_other });
+            self.numbers.insert(
+                at,
+                NumberColumn { name, numbers: 0, others: 0, first_other, has_document: false },
+            );
             at
         });
         let column = &mut self.numbers[at];
+        column.has_document = column.has_document || text.contains(':') && document(text).is_some();
         if column.others > column.numbers + 9 {
             return;
         }
@@ -157,16 +163,28 @@ impl Survey {
     }
 
     /// Completes the options with which the surveyed files are read into a table. With `numbers`,
-    /// columns that have only numbers get this type, unless the schema defines another one.
+    /// columns that have only numbers get this type, unless the schema defines another one. So does a TTL attribute.
     #[doc(hidden)]
     pub fn complete(&self, options: &mut ReadOptions, schema: &TableSchema, numbers: bool) {
         options.decimal = options.decimal.or(self.decimal());
         options.typed = typed_attributes(schema);
-        if numbers {
-            let mut columns = self.number_columns();
-            columns.retain(|column| options.typed.iter().all(|key| key.name != column.name));
-            options.typed.extend(columns);
-        }
+        let mut columns = self.number_columns();
+        columns.retain(|column| {
+            let is_ttl = schema.expiry.as_ref().is_some_and(|it| it.attribute == column.name);
+            (numbers || is_ttl) && options.typed.iter().all(|key| key.name != column.name)
+        });
+        options.typed.extend(columns);
+        options.documents =
+            self.numbers.iter().filter(|it| it.has_document).map(|it| it.name.clone()).collect();
+    }
+
+    /// Returns the first cell of a column of CSV that is not a number.
+    #[doc(hidden)]
+    pub fn first_text_in(&self, column: &str) -> Option<&str> {
+        self.numbers
+            .iter()
+            .find(|it| *it.name == *column && it.others > 0)
+            .map(|it| &*it.first_other)
     }
 
     /// Returns the columns of CSV in which most cells are numbers, each with the first cell that is

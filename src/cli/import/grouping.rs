@@ -1,9 +1,10 @@
 //! Decides which files have the items of which table.
 
+use std::collections::BTreeMap;
+
 use super::Importer;
 use super::items::{MAX_LISTED, list};
 use super::source::Source;
-use super::template::Templates;
 use crate::base::{Error, Result};
 use crate::files::{
     About, Content, Description, Manifest, Model, ReadOptions, Survey, data_files, is_aside,
@@ -15,26 +16,11 @@ const LARGEST_WHOLE: usize = 1 << 30;
 
 impl Importer<'_> {
     /// Imports files other than templates. Returns the number of refused items.
-    pub(super) fn import_files(
-        &mut self,
-        mut files: Vec<Source>,
-        templates: &Templates,
-    ) -> Result<usize> {
-        let (mut sources, mut manifests) = (Vec::new(), Vec::new());
-        let is_one = files.len() == 1 && !templates.are_there;
-        // The refused items of templates' tables and of data models, if there are any of these.
-        let mut of_models = templates.are_there.then_some(0);
-        let takes_all = self.options.table.is_none();
-        for table in templates.names().filter(|_| takes_all) {
-            let is_own = |it: &mut Source| {
-                let has_stem = it.path.file_stem().is_some_and(|stem| stem == table);
-                it.content == Content::Items && (has_stem || table_name(&it.name) == table)
-            };
-            let own: Vec<Source> = files.extract_if(.., is_own).collect();
-            if !own.is_empty() {
-                *of_models.get_or_insert(0) += self.import_tables(&Vec::from_iter(&own), table)?;
-            }
-        }
+    pub(super) fn import_files(&mut self, mut files: Vec<Source>) -> Result<usize> {
+        let (mut sources, mut manifests, is_alone) = (Vec::new(), Vec::new(), files.len() == 1);
+        let is_one = is_alone && !self.has_templates;
+        // The refused items of defined tables and of data models, if there are any of these.
+        let mut of_models = self.import_seeds(&mut files)?.or(self.has_templates.then_some(0));
         for source in files {
             match &source.content {
                 // Data Pipeline writes a file for each segment, even if it has no items.
@@ -42,6 +28,7 @@ impl Importer<'_> {
                 Content::Items if is_aside(&source.name) => {
                     let name = source.name;
                     notice!("skipped: {name} is named like a hidden or auxiliary file: rename it");
+                    self.skipped += 1;
                     continue;
                 }
                 Content::Items => {}
@@ -50,6 +37,7 @@ impl Importer<'_> {
                     if let (true, Err(why)) = (text.contains("KeySchema"), Description::read(&text))
                     {
                         notice!("skipped: the table in {}: {why}", source.name);
+                        self.skipped += 1;
                     }
                     manifests.push((sources.len(), Manifest::read(&text)));
                 }
@@ -61,6 +49,11 @@ impl Importer<'_> {
                 _ if is_one => return Err(wrong_content(&source)),
                 _ => {
                     notice!("skipped: {}", wrong_content(&source));
+                    // A folder can have anything beside its data, and a pattern such as `seed/*` can match notes.
+                    self.skipped += usize::from(
+                        (is_alone || source.table.is_some())
+                            && matches!(source.content, Content::Other(Some(_))),
+                    );
                     continue;
                 }
             }
@@ -75,6 +68,7 @@ impl Importer<'_> {
         let names: Vec<&str> = sources.iter().map(|source| &*source.name).collect();
         let chosen = data_files(&names, &manifests);
         let sources: Vec<&Source> = chosen.files.iter().map(|at| &sources[*at]).collect();
+        self.skipped += chosen.missing;
         if chosen.missing > 0 {
             notice!("{} data files of the export are missing", chosen.missing);
         }
@@ -86,7 +80,61 @@ impl Importer<'_> {
             return of_models.ok_or_else(|| Error::invalid(why));
         };
         let named = chosen.table.as_deref().map_or_else(|| table_name(&first.name), str::to_owned);
+        let kind = |it: &Source| table_name(&it.name).replace(char::is_numeric, "");
+        if let Some(other) = sources
+            .iter()
+            .find(|it| kind(it) != kind(first))
+            .filter(|_| manifests.is_empty() && self.options.table.is_none())
+        {
+            notice!(
+                "{} and {} are read as one table, unless they name theirs. TABLE=FILE keeps them apart",
+                first.name,
+                other.name
+            );
+        }
         Ok(of_models.unwrap_or(0) + self.import_tables(&sources, &named)?)
+    }
+
+    /// Imports the files whose table is chosen or defined, and removes them from the list. Returns the
+    /// number of refused items, if there are such files.
+    fn import_seeds(&mut self, files: &mut Vec<Source>) -> Result<Option<usize>> {
+        // An export or a dump says itself which files it has.
+        let is_loose = files.iter().all(|it| it.content != Content::Manifest);
+        let mut seeds: BTreeMap<String, Vec<Source>> = BTreeMap::new();
+        for file in std::mem::take(files) {
+            match self.table_of(&file, is_loose)? {
+                Some(table) => seeds.entry(table).or_default().push(file),
+                None => files.push(file),
+            }
+        }
+        let (mut refused, wanted) = (None, self.options.table.as_ref());
+        for (table, own) in &seeds {
+            let is_wanted = wanted.is_none_or(|it| it == table);
+            *refused.get_or_insert(0) +=
+                if is_wanted { self.import_tables(&Vec::from_iter(own), table)? } else { 0 };
+        }
+        Ok(refused)
+    }
+
+    fn table_of(&self, file: &Source, is_loose: bool) -> Result<Option<String>> {
+        match &file.table {
+            _ if file.content != Content::Items || is_aside(&file.name) => return Ok(None),
+            Some(table) => return Ok(is_loose.then(|| table.clone())),
+            None if self.defined.0.is_empty() || self.options.table.is_some() => return Ok(None),
+            None => {}
+        }
+        let table = self.defined.of_file(file, is_loose);
+        if table.is_some() || !is_loose {
+            return Ok(table);
+        }
+        let (survey, abouts) = survey_of(&[file], &self.options.read_options())?;
+        if let Some((table, _)) = abouts[0].tables.first() {
+            return Ok(Some(table.to_string()));
+        }
+        if abouts[0].description.is_none() {
+            self.defined.check_unrelated(&file.name, &survey)?;
+        }
+        Ok(None)
     }
 
     /// Imports described tables. If there are several, each has the files in the folder of its
@@ -109,14 +157,26 @@ impl Importer<'_> {
             };
             let beside: Vec<usize> = (0..dumps.len()).filter(is_beside).collect();
             let is_named = |at: usize| names[at].eq_ignore_ascii_case(&table_name(&file.name));
-            match beside.iter().find(|at| beside.len() == 1 || is_named(**at)) {
-                Some(at) => files[*at].push(file),
-                None => notice!("skipped: {} is in the folder of no single table", file.name),
-            }
+            let found = beside.iter().copied().find(|at| beside.len() == 1 || is_named(*at));
+            let Some(at) = found.or_else(|| (0..dumps.len()).find(|at| is_named(*at))) else {
+                notice!("skipped: {} is in the folder of no single table", file.name);
+                self.skipped += 1;
+                continue;
+            };
+            files[at].push(file);
         }
         let mut refused = None;
-        for (((_, description), name), files) in dumps.iter().zip(&names).zip(files) {
-            let table = self.options.table.as_deref().unwrap_or(name);
+        for (((source, description), name), files) in dumps.iter().zip(&names).zip(files) {
+            let table = self
+                .options
+                .table
+                .as_ref()
+                .or(source.table.as_ref().filter(|_| dumps.len() == 1))
+                .unwrap_or(name)
+                .as_str();
+            if files.is_empty() && description.is_named {
+                self.defined.0.push((description.schema.clone(), table_name(&source.name)));
+            }
             if dumps.len() == 1 || table == name {
                 let options = self.options.read_options();
                 let (survey, _) = survey_of(&files, &options)?;
@@ -169,14 +229,16 @@ impl Importer<'_> {
             for table in wanted {
                 let options = ReadOptions { table: Some(table.into()), ..options.clone() };
                 let (survey, _) = survey_of(sources, &options)?;
-                refused += self.import_table(sources, (table, None), options, &survey)?;
+                let table = self.defined.named(table).unwrap_or(table.to_owned());
+                refused += self.import_table(sources, (&table, None), options, &survey)?;
             }
             return Ok(refused);
         }
         let described = abouts.iter().find_map(|about| about.description.as_deref());
         let own = described.filter(|it| it.is_named).map(|it| it.schema.name.as_str());
-        let table =
-            self.options.table.as_deref().or(own).or(tables.first().copied()).unwrap_or(named);
+        let in_files = tables.first().map(|it| self.defined.named(it).unwrap_or(it.to_string()));
+        let chosen = self.options.table.as_deref().or(sources[0].table.as_deref());
+        let table = chosen.or(own).or(in_files.as_deref()).unwrap_or(named);
         self.import_table(sources, (table, described), options, &survey)
     }
 }
@@ -200,7 +262,9 @@ fn wrong_content(Source { name, content, .. }: &Source) -> Error {
     Error::invalid(match content {
         Content::Scenario => format!("{name} is a scenario: ringscope run {name}"),
         Content::Lesson => format!("{name} is a lesson: ringscope lesson {name}"),
-        Content::Snapshot => format!("{name} is a snapshot of a cluster: open it in the page"),
+        Content::Snapshot => format!(
+            "{name} is a snapshot of a cluster: open it in the page, or by ringscope play {name}"
+        ),
         Content::Other(Some(why)) => format!("{name}: {why}"),
         _ => format!("{name} has no items: it is neither JSON nor CSV"),
     })

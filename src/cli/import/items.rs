@@ -7,7 +7,7 @@ use super::table::Table;
 use super::target::Change;
 use super::{Importer, say_left_out};
 use crate::base::{Error, Result, joined};
-use crate::data::{Resolution, TableName, TableSchema};
+use crate::data::{Expiry, Resolution, TableName, TableSchema};
 use crate::files::{Description, ReadOptions, Survey};
 
 /// Number of refused items that are listed. The others are only counted.
@@ -37,6 +37,19 @@ impl Importer<'_> {
             for (column, cell) in survey.almost_numbers() {
                 notice!("column {column} is read as strings, because {cell:?} is not a number");
             }
+        }
+        if let Some(Expiry { attribute, .. }) = &schema.expiry
+            && let Some(cell) = survey.first_text_in(attribute)
+        {
+            notice!(
+                "column {attribute} is read as strings, which never expire, because {cell:?} is not a number"
+            );
+        }
+        if !options.documents.is_empty() {
+            notice!(
+                "columns with lists or maps: {}. Other values have no type in CSV: see --numbers",
+                options.documents.join(", ")
+            );
         }
         if survey.ends_with_total() {
             notice!("the last row looks like a total, and is read as an item all the same");

@@ -6,6 +6,7 @@
 
 mod grouping;
 mod items;
+mod seeds;
 mod source;
 mod table;
 mod tables;
@@ -21,6 +22,7 @@ use clap::Args;
 use crate::api::REGION;
 use crate::base::Result;
 use crate::files::{Decimal, Encoding, Header, ReadOptions, separator};
+use seeds::Defined;
 use source::Source;
 pub use tables::Tables;
 use target::{Printer, Target};
@@ -33,7 +35,8 @@ pub struct Import {
     /// Files with items, or folders with such files; all of them are one table. Read are DynamoDB
     /// JSON, plain JSON, the output of the AWS CLI, exports to S3 and CSV, with or without gzip or
     /// Zstandard compression, exports of Data Pipeline, folders of dynamodump, models of NoSQL
-    /// Workbench, and templates of CloudFormation, SAM and CDK.
+    /// Workbench, and templates of CloudFormation, SAM, CDK and the Serverless Framework. TABLE=FILE names the
+    /// table of one file.
     #[arg(required = true, value_name = "FILE")]
     files: Vec<PathBuf>,
     /// Write the items to the server at this address, such as http://localhost:8000. A table that
@@ -82,22 +85,27 @@ pub struct Import {
 /// Imports the files, and reports the items that were refused.
 pub fn run(options: &Import) -> Result<ExitCode> {
     let files: Result<Vec<_>> = options.files.iter().map(|it| Source::all_in(it)).collect();
-    let mut files: Vec<Source> = files?.into_iter().flatten().collect();
+    let mut groups = files?;
     let out: &mut dyn Target = match &options.to {
         Some(url) => &mut Upload::new(url)?,
         None => &mut Printer::new(),
     };
-    let templates = Templates::take_from([&mut files], &options.parameters)?;
-    let is_alone = files.is_empty() && templates.are_there;
+    let templates = Templates::take_from(&mut groups, &options.parameters)?;
+    let is_alone = groups.is_empty() && templates.are_there;
     let refused = templates.create(options.table.as_deref(), is_alone, out)?
-        + Importer { options, out }.import_files(files, &templates)?;
+        + Importer::new(options, out, &templates)
+            .import_files(groups.into_iter().flatten().collect())?;
     Ok(if refused == 0 { ExitCode::SUCCESS } else { ExitCode::FAILURE })
 }
 
 /// Returns the region of the environment, as the AWS CLI reads it.
-fn region() -> String {
+fn region_of_environment() -> Option<String> {
     let variable = |name| std::env::var(name).ok().filter(|it| !it.is_empty());
-    variable("AWS_REGION").or(variable("AWS_DEFAULT_REGION")).unwrap_or(REGION.into())
+    variable("AWS_REGION").or(variable("AWS_DEFAULT_REGION"))
+}
+
+fn region() -> String {
+    region_of_environment().unwrap_or(REGION.into())
 }
 
 /// Names the settings of a table, or the resources of a template, that are not imported.
@@ -130,4 +138,20 @@ impl Import {
 struct Importer<'a> {
     options: &'a Import,
     out: &'a mut dyn Target,
+    has_templates: bool,
+    defined: Defined,
+    /// The number of files with tables or items that were skipped, or are missing.
+    skipped: usize,
+}
+
+impl<'a> Importer<'a> {
+    fn new(options: &'a Import, out: &'a mut dyn Target, templates: &Templates) -> Self {
+        Self {
+            options,
+            out,
+            has_templates: templates.are_there,
+            defined: templates.defined.clone(),
+            skipped: 0,
+        }
+    }
 }

@@ -16,13 +16,25 @@ pub struct Source {
     pub path: PathBuf,
     pub content: Content,
     pub is_empty: bool,
+    /// The table that the user or a template has chosen for its items.
+    pub table: Option<String>,
     /// The content of a pipe, which can be read only once.
     piped: Option<Vec<u8>>,
 }
 
 impl Source {
-    /// Opens a file, or the files in a folder and in the folders inside, sorted.
+    /// Opens a file, or the files in a folder and in the folders inside, sorted. `TABLE=PATH` names their table.
     pub fn all_in(path: &Path) -> Result<Vec<Self>> {
+        if let Some((table, path)) = path
+            .to_str()
+            .and_then(|it| it.split_once('='))
+            .filter(|it| !it.0.contains('/') && !path.exists())
+        {
+            return Ok(Self::all_in(path.as_ref())?
+                .into_iter()
+                .map(|it| it.of_table(table))
+                .collect());
+        }
         if !path.is_dir() {
             return Ok(vec![Self::open(path)?]);
         }
@@ -40,13 +52,22 @@ impl Source {
         Ok(inside?.into_iter().flatten().collect())
     }
 
-    fn open(path: &Path) -> Result<Self> {
+    pub fn of_table(self, table: &str) -> Self {
+        Self { table: Some(table.to_owned()), ..self }
+    }
+
+    /// Returns the same path for all names of a file.
+    pub fn identity(&self) -> PathBuf {
+        self.path.canonicalize().unwrap_or_else(|_| self.path.clone())
+    }
+
+    pub fn open(path: &Path) -> Result<Self> {
         let name = path.display().to_string();
         let why = |error| cannot("read", path, error);
         let is_file = std::fs::metadata(path).map_err(why)?.is_file();
         let piped = if is_file { None } else { Some(std::fs::read(path).map_err(why)?) };
         let (path, content, mut head) = (path.to_owned(), Content::Items, Vec::new());
-        let source = Self { name, path, content, is_empty: false, piped };
+        let source = Self { name, path, content, is_empty: false, table: None, piped };
         source.pieces(|piece| {
             head.extend_from_slice(piece);
             Ok(head.len() < HEAD)

@@ -12,6 +12,7 @@ use super::template::{Parameters, Templates};
 use super::{Import, Importer};
 use crate::base::{Duration, Error, Result};
 use crate::data::TableSchema;
+use crate::files::Content;
 use crate::protocol::{Modes, Switch};
 use crate::sim::{Command, World};
 
@@ -22,9 +23,12 @@ const SPREADING: Duration = Duration::from_ms(2_000);
 #[derive(Args, Clone, Default)]
 pub struct Tables {
     /// Begin each cluster with the tables of these files or folders, also after a reset: templates
-    /// of CloudFormation, SAM or CDK, and all else that `ringscope import` reads.
+    /// of CloudFormation, SAM or CDK, and all else that `ringscope import` reads. TABLE=FILE names the table of a file.
     #[arg(long = "tables", num_args = 1.., value_name = "FILE")]
     table_files: Vec<PathBuf>,
+    /// In these files, read CSV columns that have only numbers as numbers.
+    #[arg(long, requires = "table_files")]
+    numbers: bool,
     #[command(flatten)]
     parameters: Parameters,
     #[arg(skip)]
@@ -74,17 +78,19 @@ impl Tables {
         let groups = self.table_files.iter().map(|path| Source::all_in(path));
         let mut groups: Vec<Vec<Source>> = groups.collect::<Result<_>>()?;
         let templates = Templates::take_from(&mut groups, &self.parameters)?;
-        groups.retain(|files| !files.is_empty());
+        // Definitions come before the items that may be for their tables.
+        groups.sort_by_key(|files| files.iter().any(|it| it.content != Content::Manifest));
         let mut contents = Contents::default();
         if self.is_empty() {
             return Ok(contents);
         }
         let mut refused = templates.create(None, groups.is_empty(), &mut contents)?;
-        let mut importer = Importer { options: &Import::default(), out: &mut contents };
+        let options = Import { numbers: self.numbers, ..Import::default() };
+        let mut importer = Importer::new(&options, &mut contents, &templates);
         for files in groups {
-            refused += importer.import_files(files, &templates)?;
+            refused += importer.import_files(files)?;
         }
-        if refused > 0 {
+        if refused + importer.skipped > 0 {
             return Err(Error::invalid("--tables cannot import all tables and items of its files"));
         }
         contents.add_to(Cluster::for_checks()?, None)?;

@@ -79,7 +79,7 @@ impl Target for Printer {
         self.created.push(schema.clone());
         // The commands `table` and `index` have neither capacity nor streams.
         match schema.settings == TableSettings::default() && schema.recording.is_none() {
-            true => self.print(&table_lines(schema))?,
+            true => self.print(&table_lines(&TableSchema { expiry: None, ..schema.clone() }))?,
             false => self.print(&[call_line(&table.creation())])?,
         }
         table.settings.iter().try_for_each(|request| self.print(&[call_line(request)]))

@@ -10,6 +10,7 @@ use super::table::Table;
 use super::target::{Change, Target};
 use crate::base::{Error, Region, Result, counted};
 use crate::cli::remote::Remote;
+use crate::data::Expiry;
 use crate::data::{Key, TableSchema};
 use crate::files::Description;
 
@@ -126,7 +127,18 @@ impl Upload {
 
 impl Target for Upload {
     fn existing(&mut self, table: &str) -> Result<Option<TableSchema>> {
-        self.describe(table)?.map(|it| Ok(Description::read(&it.to_string())?.schema)).transpose()
+        let Some(described) = self.describe(table)? else { return Ok(None) };
+        let ttl = self
+            .call(
+                None,
+                "DescribeTimeToLive",
+                &serde_json::json!({ "TableName": table }).to_string(),
+            )?
+            .unwrap_or_default();
+        let expiry = ttl["TimeToLiveDescription"]["AttributeName"]
+            .as_str()
+            .map(|it| Expiry { attribute: it.into(), hides: false });
+        Ok(Some(TableSchema { expiry, ..Description::read(&described.to_string())?.schema }))
     }
 
     fn create(&mut self, table: &Table) -> Result<()> {

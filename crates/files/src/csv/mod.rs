@@ -5,9 +5,12 @@
 //! | `dialect` | recognises the separator and the header |
 //! | `rows` | the ends of rows, and their cells |
 //! | `number` | numbers with decimal commas and signs between thousands |
+//! | `console` | the types in the files of AWS's console |
+//! | `cells` | a whole file as texts |
 //! | here | the names and types of columns, items, and writing |
 
 mod cells;
+mod console;
 mod dialect;
 mod number;
 mod rows;
@@ -16,6 +19,7 @@ use base64::Engine as _;
 use base64::engine::general_purpose::STANDARD as BASE64;
 
 pub use cells::{read_cells, write_cells};
+pub use console::document;
 pub use dialect::Dialect;
 pub use number::{decimal_of, is_ambiguous};
 pub use rows::{RowEnds, has_no_cells, line_end};
@@ -37,6 +41,9 @@ pub struct Columns {
 struct Column {
     name: Box<str>,
     kind: KeyKind,
+    /// The type in its heading.
+    stated: Option<&'static str>,
+    has_documents: bool,
     use_of: Use,
 }
 
@@ -60,14 +67,19 @@ impl Columns {
     pub fn read(header: &str, dialect: &Dialect, options: &ReadOptions) -> Result<Self> {
         let cells = cells(header, dialect.separator);
         let mut columns = Self { dialect: *dialect, columns: Vec::new() };
+        // A single heading such as `force (N)` has a unit.
+        let has_types = cells
+            .iter()
+            .all(|it| it.text.trim().is_empty() || console::heading(&it.text).is_some());
         for (at, cell) in cells.iter().enumerate() {
-            let name = cell.text.trim();
+            let (name, stated) = console::heading(&cell.text).filter(|_| has_types).unzip();
+            let name = name.unwrap_or(cell.text.trim());
             let use_of = match (name, at) {
                 ("", 0) if dialect.has_index => Use::LeftOut,
                 ("", _) => Use::Unnamed,
                 _ => Use::Named,
             };
-            columns.add(name, use_of, options)?;
+            columns.add(name, stated, use_of, options)?;
         }
         Ok(columns)
     }
@@ -83,15 +95,21 @@ impl Columns {
         options: &ReadOptions,
     ) -> Result<Self> {
         let mut columns = Self { dialect: *dialect, columns: Vec::new() };
-        names.iter().try_for_each(|name| columns.add(name.trim(), Use::Named, options))?;
+        names.iter().try_for_each(|name| columns.add(name.trim(), None, Use::Named, options))?;
         if names.is_empty() {
             let all = cells(first, dialect.separator).len();
-            (0..all).try_for_each(|_| columns.add("", Use::Unnamed, options))?;
+            (0..all).try_for_each(|_| columns.add("", None, Use::Unnamed, options))?;
         }
         Ok(columns)
     }
 
-    fn add(&mut self, name: &str, use_of: Use, options: &ReadOptions) -> Result<()> {
+    fn add(
+        &mut self,
+        name: &str,
+        stated: Option<&'static str>,
+        use_of: Use,
+        options: &ReadOptions,
+    ) -> Result<()> {
         let at = self.columns.len() + 1;
         if at > MAX_COLUMNS {
             return Err(Error::invalid(format!("there are more than {MAX_COLUMNS} columns")));
@@ -100,14 +118,20 @@ impl Columns {
             Use::Named => name.into(),
             _ => format!("column{at}").into(),
         };
-        if self.columns.iter().any(|other| other.name == name) {
+        if self.columns.iter().any(|other| other.name == name && other.stated == stated) {
             return Err(Error::invalid(format!(
                 "two columns are called {name:?}: rename one of them"
             )));
         }
         let typed = options.typed.iter().find(|key| key.name == name);
-        let kind = typed.map_or(KeyKind::S, |key| key.kind);
-        self.columns.push(Column { name, kind, use_of });
+        let kind = match stated {
+            Some("N") => KeyKind::N,
+            Some("B") => KeyKind::B,
+            _ => typed.map_or(KeyKind::S, |key| key.kind),
+        };
+        let has_documents =
+            stated.is_none() && typed.is_none() && options.documents.contains(&name);
+        self.columns.push(Column { name, kind, stated, has_documents, use_of });
         Ok(())
     }
 
@@ -155,7 +179,7 @@ impl Columns {
             if is_absent || column.use_of == Use::LeftOut {
                 continue;
             }
-            let value = value(&cell.text, column.kind, options).map_err(|error| {
+            let value = value(&cell.text, column, options).map_err(|error| {
                 Error::invalid(format!("column {:?}: {}", column.name, error.message))
             })?;
             attributes.push((column.name.clone(), value));
@@ -166,8 +190,23 @@ impl Columns {
     }
 }
 
-fn value(text: &str, kind: KeyKind, options: &ReadOptions) -> Result<AttributeValue> {
-    Ok(match kind {
+fn value(text: &str, column: &Column, options: &ReadOptions) -> Result<AttributeValue> {
+    Ok(match column.kind {
+        KeyKind::S if let Some(kind) = column.stated.filter(|it| *it != "S") => {
+            console::value(kind, text)?
+        }
+        KeyKind::S
+            if column.has_documents
+                && let Some(document) = document(text) =>
+        {
+            document
+        }
+        KeyKind::N
+            if column.stated.is_some()
+                && let Ok(number) = text.trim().parse() =>
+        {
+            AttributeValue::N(number)
+        }
         KeyKind::S => AttributeValue::from(text),
         KeyKind::N => AttributeValue::N(number::number(text, options.decimal)?),
         KeyKind::B => {

@@ -6,6 +6,7 @@ use serde_json::{Map, Value, json};
 use super::super::table::{Cluster, Request, Table};
 use super::resolve::Resolver;
 use crate::base::{Error, Region, Result};
+use crate::data::TableSchema;
 
 const SIMPLE: &str = "AWS::Serverless::SimpleTable";
 pub const TABLES: [&str; 3] = ["AWS::DynamoDB::Table", "AWS::DynamoDB::GlobalTable", SIMPLE];
@@ -90,7 +91,8 @@ pub fn table(id: &str, resolver: &mut Resolver<'_>) -> Result<Option<Table>> {
     cluster.send(&Request::new("CreateTable", creation(table, resolver)))?;
     let schema = cluster.0.tables().next().expect("it was created").clone();
     settings.iter().try_for_each(|request| cluster.send(request))?;
-    Ok(Some(Table { schema, settings }))
+    let expiry = cluster.0.table(&schema.name).and_then(|it| it.expiry.clone());
+    Ok(Some(Table { schema: TableSchema { expiry, ..schema }, settings }))
 }
 
 /// Returns the input of CreateTable.
@@ -153,6 +155,11 @@ fn replicate(
     for (_, other) in resolver.resources().filter(|(_, it)| it["Type"] == REPLICA) {
         if other["Properties"]["TableName"]["Ref"] == id && resolver.exists(other)? {
             let regions = [own.clone(), resolver.value(&other["Properties"]["Region"])?];
+            if regions[0] == regions[1] {
+                resolver
+                    .left_out
+                    .insert(format!("the replica in {own} (that is the region of the stack)"));
+            }
             for region in regions {
                 if replicas.iter().all(|it| it["Region"] != region) {
                     replicas.push(json!({ "Region": region }));

@@ -1,33 +1,53 @@
 //! Evaluates the intrinsic functions and conditions of a template (CloudFormation Template
-//! Reference, "Intrinsic function reference"), and the variables of the Serverless Framework.
+//! Reference, "Intrinsic function reference").
 
-use std::collections::BTreeSet;
+use std::borrow::Cow;
+use std::collections::{BTreeMap, BTreeSet};
+use std::path::PathBuf;
 
 use serde_json::{Map, Value};
 
-use super::super::region;
+use super::super::region_of_environment;
 use super::budget::Budget;
 use super::properties::{LEFT_OUT, OPTIONAL, typed};
+use super::stack::Stack;
+use crate::api::REGION;
 use crate::base::{Error, Result};
 
+/// DynamoDB refuses a shorter name for a table.
+const SHORTEST_NAME: usize = 3;
+
 pub struct Resolver<'a> {
-    file: &'a Value,
+    pub stack: &'a Stack,
     /// The whole file, or the `resources` of a `serverless.yml`.
     pub template: &'a Value,
     given: &'a [(String, String)],
+    /// The names of the tables of earlier stacks.
+    taken: Vec<String>,
     /// The names whose values were looked for in `given`.
     asked: BTreeSet<String>,
-    budget: Budget,
-    depth: usize,
+    pub(super) budget: Budget,
+    pub(super) depth: usize,
+    /// The files that a `serverless.yml` has named.
+    pub included: BTreeMap<PathBuf, &'a Value>,
     /// The properties that are not imported.
     pub left_out: BTreeSet<String>,
 }
 
 impl<'a> Resolver<'a> {
-    pub fn new(file: &'a Value, given: &'a [(String, String)]) -> Self {
-        let template = file.get("resources").unwrap_or(file);
-        let (asked, budget, left_out) = Default::default();
-        Self { file, template, given, asked, budget, depth: 0, left_out }
+    pub fn new(stack: &'a Stack, given: &'a [(String, String)], taken: Vec<String>) -> Self {
+        let (asked, budget, included, left_out) = Default::default();
+        Self {
+            stack,
+            template: &stack.file,
+            given,
+            taken,
+            asked,
+            budget,
+            depth: 0,
+            included,
+            left_out,
+        }
     }
 
     /// Returns each resource with its logical ID.
@@ -40,10 +60,11 @@ impl<'a> Resolver<'a> {
         self.asked.contains(name) || self.template["Parameters"].get(name).is_some()
     }
 
-    /// Returns the value that `--parameter` gives a name.
+    /// Returns the value that `--parameter` gives a name, in this stack or in all.
     pub fn given(&mut self, name: &str) -> Result<Value> {
-        self.asked.insert(name.to_owned());
-        let given = self.given.iter().rfind(|(it, _)| it == name);
+        let names = [format!("{}/{name}", self.stack.name), name.to_owned()];
+        let given = names.iter().find_map(|name| self.given.iter().rfind(|(it, _)| it == name));
+        self.asked.extend(names);
         given.map(|(_, value)| value.as_str().into()).ok_or_else(|| {
             Error::not_found(format!("{name} cannot be resolved: add --parameter '{name}=VALUE'"))
         })
@@ -173,13 +194,13 @@ impl<'a> Resolver<'a> {
         let value = match (self.given(name), name) {
             (Ok(value), _) => value,
             (_, "AWS::NoValue") => Value::Null,
-            (_, "AWS::Region") => region().into(),
+            (_, "AWS::Region") => self.region(),
             (_, "AWS::AccountId") => "000000000000".into(),
             (_, "AWS::Partition") => "aws".into(),
             (_, "AWS::URLSuffix") => "amazonaws.com".into(),
             _ if resource["Type"].as_str().is_some_and(|it| super::TABLES.contains(&it)) => {
                 let own = self.value(&resource["Properties"]["TableName"])?;
-                if own.is_null() { name.into() } else { own }
+                if own.is_null() { self.default_name(name).into() } else { own }
             }
             // The default of a parameter from Systems Manager is not its value, but its path.
             (missing, _) if parameter["Default"].is_null() || kind.starts_with("AWS::SSM::") => {
@@ -196,59 +217,67 @@ impl<'a> Resolver<'a> {
         }
     }
 
+    /// Returns the name of a table that has none: its logical ID, if necessary after the name of its stack.
+    pub fn default_name(&self, id: &str) -> String {
+        match id.len() < SHORTEST_NAME || self.taken.iter().any(|it| it == id) {
+            true => format!("{}-{id}", self.stack.name),
+            false => id.to_owned(),
+        }
+    }
+
+    fn region(&mut self) -> Value {
+        let outside = self.given("opt:region").ok().or(region_of_environment().map(Value::from));
+        let known = outside.or_else(|| self.own("provider.region").ok()?.map(Cow::into_owned));
+        known.unwrap_or(self.stack.region.as_deref().unwrap_or(REGION).into())
+    }
+
     fn split(&mut self, text: &str, separator: &str) -> Result<Value> {
         text.split(separator)
             .map(|it| self.budget.spend(it.len(), self.depth).map(|()| it))
             .collect()
     }
 
-    /// Replaces each `${…}`: the variables of the Serverless Framework, and with `variables`, those of
-    /// `Fn::Sub`. It begins at the end, because a variable can be inside another one.
     fn substitute(&mut self, text: &str, variables: Option<&Value>) -> Result<Value> {
+        match self.expand(text, variables)? {
+            Cow::Borrowed(written) => self.value(written),
+            Cow::Owned(resolved) => Ok(resolved),
+        }
+    }
+
+    /// Replaces each `${…}`: the variables of the Serverless Framework, and with `variables`, those of
+    /// `Fn::Sub`. It begins at the end, because a variable can be inside another one. A borrowed result
+    /// is a part of a file that has not been evaluated.
+    pub(super) fn expand(
+        &mut self,
+        text: &str,
+        variables: Option<&Value>,
+    ) -> Result<Cow<'a, Value>> {
         let (mut text, mut before) = (text.to_owned(), text.len());
         loop {
             self.budget.spend(text.len(), self.depth)?;
-            let Some(begin) = text[..before].rfind("${") else { return Ok(text.into()) };
+            let Some(begin) = text[..before].rfind("${") else {
+                return Ok(Cow::Owned(text.into()));
+            };
             before = begin;
             let Some((name, rest)) = text[begin + 2..].split_once('}') else { continue };
             let is_serverless = name.contains([':', '(']) && !name.starts_with("AWS::");
             let value = match (variables, name.strip_prefix('!')) {
-                (Some(_), Some(literal)) => format!("${{{literal}}}").into(),
+                (Some(_), Some(literal)) => Cow::Owned(format!("${{{literal}}}").into()),
                 _ if is_serverless => self.variable(name)?,
-                (Some(own), _) if own.get(name).is_some() => self.value(&own[name])?,
-                (Some(_), _) => self.reference(name.trim())?,
+                (Some(own), _) if own.get(name).is_some() => Cow::Owned(self.value(&own[name])?),
+                (Some(_), _) => Cow::Owned(self.reference(name.trim())?),
                 (None, _) => continue,
             };
             if begin == 0 && rest.is_empty() {
                 return Ok(value);
             }
+            let value = if let Cow::Borrowed(written) = value {
+                self.value(written)?
+            } else {
+                value.into_owned()
+            };
             text = [&text[..begin], &text_of(value)?, rest].concat();
         }
-    }
-
-    /// Returns the first of the alternatives that has a value: `opt:stage, self:provider.stage, 'dev'`.
-    fn variable(&mut self, alternatives: &str) -> Result<Value> {
-        let names = || alternatives.split(',').map(str::trim);
-        for name in names() {
-            let own = |path: &str| path.split('.').try_fold(self.file, |it, key| it.get(key));
-            let found = match name.split_once(':') {
-                Some(("self", path)) => own(path),
-                _ => None,
-            };
-            match (self.given(name), found, name) {
-                (Ok(value), ..) => return Ok(value),
-                (_, Some(value), _) => return self.value(value),
-                (.., "sls:stage") => return self.variable("opt:stage, self:provider.stage"),
-                (.., "aws:region") => return self.variable("opt:region, self:provider.region"),
-                (.., "self:provider.stage") => return self.variable("opt:stage, 'dev'"),
-                (.., "self:provider.region") => return self.reference("AWS::Region"),
-                _ if name.starts_with(['\'', '"']) || !name.contains([':', '(']) => {
-                    return Ok(name.trim_matches(['\'', '"']).into());
-                }
-                _ => {}
-            }
-        }
-        self.given(names().next().unwrap_or_default())
     }
 }
 
