@@ -16,11 +16,12 @@ use std::{env, fs};
 
 const TARGET: &str = "wasm32-unknown-unknown";
 /// Everything that the page is made of.
-const SOURCES: [&str; 9] = [
+const SOURCES: [&str; 10] = [
     "src",
     "crates",
     "www",
     "lessons",
+    "docs",
     "xtask",
     "index.html",
     "Cargo.toml",
@@ -59,11 +60,13 @@ fn main() {
              program, run `cargo build --features page`, or pass a release's `--page ringscope.html`",
         );
     }
-    let page = match built {
-        Some(file) => copy_page(Path::new(&file), Path::new(&out)),
+    let page = match &built {
+        Some(file) => copy_page(Path::new(file), Path::new(&out)),
         None => build_page(Path::new(&root), Path::new(&out)),
     };
-    match page {
+    let site = built.as_ref().and_then(|it| Some(Path::new(&root).join(Path::new(it).parent()?)));
+    let site = site.unwrap_or_else(|| Path::new(&out).join("page"));
+    match page.and_then(|()| list_others(&site, Path::new(&out))) {
         Ok(()) => {
             println!("cargo::rustc-cfg=has_page");
             advise("");
@@ -94,6 +97,20 @@ fn copy_page(file: &Path, out: &Path) -> Result<(), String> {
     fs::create_dir_all(&folder)
         .and_then(|()| fs::copy(file, folder.join("ringscope.html")).map(drop))
         .map_err(|error| format!("cannot copy RINGSCOPE_PAGE, {}: {error}", file.display()))
+}
+
+/// Writes `others.rs` in `out`, with those files of the site that its page in one file does not contain.
+fn list_others(site: &Path, out: &Path) -> Result<(), String> {
+    let api = site.join("api").read_dir().into_iter().flatten().flatten();
+    let mut names: Vec<_> = api.map(|it| format!("api/{}", it.file_name().display())).collect();
+    names.push("preview.png".to_owned());
+    names.retain(|name| site.join(name).is_file());
+    names.sort();
+    let entries: String = names
+        .iter()
+        .map(|name| format!("({name:?}, include_bytes!({:?})),", site.join(name)))
+        .collect();
+    fs::write(out.join("others.rs"), format!("&[{entries}]")).map_err(|error| error.to_string())
 }
 
 /// Writes the page to `page/ringscope.html` in `out`. An error says what the user can do.

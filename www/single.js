@@ -2,7 +2,7 @@
 // otherwise fetch. `cargo xtask dist` puts wasm-bindgen's module before this: see xtask/src/hosts/single.rs.
 
 {
-  // The essay replaces the body.
+  // The essay or the manual replaces the body.
   const { body } = document;
   const textOf = (id) => body.querySelector(`[id="${id}"]`).textContent;
 
@@ -29,18 +29,40 @@
     return originalFetch(wanted, ...options);
   };
 
-  /** Replaces the page by the essay, whose links then lead into this file. */
-  const showEssay = () => {
-    const essay = new DOMParser().parseFromString(files["essay/index.html"], "text/html");
-    for (const outside of essay.querySelectorAll("link, script, noscript, .needs-site")) outside.remove();
-    for (const link of essay.querySelectorAll('a[href^="../"]')) link.href = location.pathname + link.getAttribute("href").slice(3);
-    const style = Object.assign(document.createElement("style"), { textContent: files["essay/essay.css"] });
-    essay.head.append(style, document.querySelector("link[rel=icon]"));
-    essay.documentElement.dataset.oneFile = "";
-    document.documentElement.replaceWith(essay.documentElement);
-    for (const name of ["essay/theme.js", "essay/terms.js"]) {
+  /** Returns the address in this file for one on the site, or nothing if only the site has that page. */
+  const addressOf = ({ pathname, search, hash }) => {
+    const chapter = /^\/manual\/(.+)\.html$/.exec(pathname)?.[1];
+    const query = chapter ? `?manual=${chapter}` : { "/": search, "/essay/": "?essay" }[pathname];
+    if (query !== undefined) return location.pathname + query + hash;
+  };
+
+  /** Replaces the page by another one of the site, whose links then lead into this file. */
+  const showPage = (path, scripts) => {
+    const page = new DOMParser().parseFromString(files[path], "text/html");
+    const onSite = (element, attribute) => new URL(element.getAttribute(attribute), `file:///${path}`);
+    const fileOf = (element, attribute) => files[onSite(element, attribute).pathname.slice(1)];
+    const textContent = fileOf(page.querySelector("link[rel=stylesheet]"), "href");
+    for (const outside of page.querySelectorAll("link, script, noscript, .needs-site")) outside.remove();
+    for (const image of page.images) image.src = `data:image/png;base64,${fileOf(image, "src")}`;
+    for (const link of page.querySelectorAll('a[href]:not([href^="#"], [href^="http"])')) {
+      const address = addressOf(onSite(link, "href"));
+      if (address) link.href = address;
+      else link.replaceWith(...link.childNodes);
+    }
+    page.head.append(Object.assign(document.createElement("style"), { textContent }), document.querySelector("link[rel=icon]"));
+    page.documentElement.dataset.oneFile = "";
+    document.documentElement.replaceWith(page.documentElement);
+    for (const name of ["essay/theme.js", ...scripts]) {
       document.head.append(Object.assign(document.createElement("script"), { textContent: files[name] }));
     }
+  };
+
+  const scrollToAnchor = () => document.getElementById(location.hash.slice(1))?.scrollIntoView();
+
+  const showManual = async (chapter) => {
+    showPage(`manual/${`manual/${chapter}.html` in files ? chapter : "index"}.html`, ["manual/manual.js"]);
+    await Promise.allSettled([...document.images].map((image) => image.decode()));
+    scrollToAnchor();
   };
 
   /** Lets the figures use the engine of this file: see www/figure/loader.js. */
@@ -48,14 +70,14 @@
     const css = files[Object.keys(files).find((name) => name.startsWith("embedded-"))];
     const script = Object.assign(document.createElement("script"), { textContent: files["ring-figure.js"] });
     document.head.append(Object.assign(script, { engine: { mount: MOUNT, css } }));
-    document.getElementById(location.hash.slice(1))?.scrollIntoView();
+    scrollToAnchor();
   };
 
   try {
-    const isEssay = new URLSearchParams(location.search).has("essay");
-    if (isEssay) showEssay();
-    await START({ module_or_path: wasm("engine") });
-    if (isEssay) startFigures();
+    const query = new URLSearchParams(location.search);
+    if (query.has("essay")) showPage("essay/index.html", ["essay/terms.js"]);
+    await (query.has("manual") ? showManual(query.get("manual")) : START({ module_or_path: wasm("engine") }));
+    if (query.has("essay")) startFigures();
   } catch (error) {
     window.cannotLoad(error);
   }

@@ -9,10 +9,10 @@
 // Cache names contain the path of the page, because the same host may have other copies of it.
 const CACHE_PREFIX = `ringscope ${registration.scope} `;
 const CACHE = CACHE_PREFIX + VERSION;
-// The AWS SDK is large, and only readers who run code need it. So it is stored when it is first used.
-const SDK = "sdk/code.js";
-// Some hosts serve no index.html in a subfolder. The page then works offline without the essay.
-const ESSAY = "essay/";
+// The manual's pictures are large, and few readers need them. So each is stored when it is first shown.
+const isPicture = (name) => name.endsWith(".png");
+// Some hosts serve no index.html in a subfolder. The page then works offline without the essay and the manual.
+const isOtherPage = (name) => name !== "./" && /(\/|\.html)$/.test(name);
 
 addEventListener("install", (event) => event.waitUntil(install()));
 // With `claim`, the tab of the first visit gets its later parts from the cache too.
@@ -32,12 +32,12 @@ async function install() {
 }
 
 async function storeFiles() {
-  // An older version's cache has the SDK if the reader has run code before.
-  const sdk = SDK in CHECKSUMS && (await caches.match(SDK)) ? [SDK] : [];
   // Each wasm file also exists compressed, and the page fetches that copy.
-  const names = Object.keys(CHECKSUMS).filter((name) => !name.endsWith(".wasm") && !name.startsWith("sdk/") && name !== ESSAY);
-  const files = await Promise.all([...names, ...sdk].map(async (name) => [name, await fetchOwn(name)]));
-  await fetchOwn(ESSAY).then((essay) => files.push([ESSAY, essay]), () => {});
+  const names = Object.keys(CHECKSUMS).filter((name) => !name.endsWith(".wasm") && !isPicture(name));
+  const files = [];
+  const add = async (name) => files.push([name, await fetchOwn(name)]);
+  await Promise.all(names.filter((name) => !isOtherPage(name)).map(add));
+  await Promise.allSettled(names.filter(isOtherPage).map(add));
   const cache = await caches.open(CACHE);
   try {
     await Promise.all(files.map(([name, response]) => cache.put(name, response)));
@@ -51,12 +51,17 @@ async function storeFiles() {
 async function fetchOwn(name) {
   // If a name contains a hash of the file, a copy in the browser's HTTP cache is always up to date.
   const first = await fetch(name, { cache: /[0-9a-f]{16}/.test(name) ? "default" : "no-cache" });
-  if (await isOwn(name, first)) return first;
+  // Some hosts redirect to an address without ".html", and a browser shows no page from such a response.
+  if (await isOwn(name, first)) return first.redirected ? withoutAddress(first) : first;
   // Most CDNs have no copy for an address with a new query.
   const second = await fetch(`${name}?version=${VERSION}`, { cache: "reload" });
   // A copy without that address, which a worker script or a module would otherwise take as its own.
-  if (await isOwn(name, second)) return new Response(await second.blob(), { headers: second.headers });
+  if (await isOwn(name, second)) return withoutAddress(second);
   throw new Error(`${name} is not the file of version ${VERSION}`);
+}
+
+async function withoutAddress(response) {
+  return new Response(await response.blob(), { headers: response.headers });
 }
 
 async function isOwn(name, response) {
@@ -101,9 +106,9 @@ async function answer(request) {
   const found = await caches.match(name.replace(/\/index\.html$/, "/"), { cacheName: CACHE });
   if (found) return found;
   const response = await fetch(request);
-  if (name === registration.scope + SDK && (await isOwn(SDK, response))) {
+  if (isPicture(name) && (await isOwn(name.slice(registration.scope.length), response))) {
     const copy = response.clone();
-    // An error means that the storage is full. The SDK is then fetched again next time.
+    // An error means that the storage is full. The picture is then fetched again next time.
     await caches.open(CACHE).then((cache) => cache.put(name, copy)).catch(() => {});
   }
   return response;

@@ -13,16 +13,16 @@ import {} from "./style-attributes.js";
   // The original query of each media rule.
   const originals = new Map();
 
-  const storedTheme = () => {
+  const stored = (name) => {
     try {
-      return localStorage.getItem("ringscope/theme");
+      return localStorage.getItem(`ringscope/${name}`);
     } catch {
       // Without storage, as in a sandboxed frame, only the address can choose a theme.
       return null;
     }
   };
   const overrides = () => {
-    const theme = parameters.get("theme") ?? storedTheme();
+    const theme = parameters.get("theme") ?? stored("theme");
     return [
       [DARK, { light: "not all", dark: "all" }[theme]],
       [REDUCED_MOTION, { full: "not all", reduce: "all" }[motion]],
@@ -64,6 +64,7 @@ import {} from "./style-attributes.js";
     apply();
     dispatchEvent(new Event("resize"));
   });
+  document.documentElement.toggleAttribute("data-keys-off", stored("keys") === "off");
   // The engine, which paints the canvases, reads the motion setting from this attribute.
   if (motion === "reduce" || motion === "full") document.documentElement.dataset.motion = motion;
 }

@@ -13,6 +13,7 @@ mod compare;
 mod files;
 mod find;
 mod grade;
+mod help;
 mod import;
 mod lesson;
 mod man;
@@ -28,7 +29,7 @@ use std::borrow::Cow;
 use std::path::{Path, PathBuf};
 use std::process::{ExitCode, Termination};
 
-use clap::{CommandFactory, Parser, Subcommand};
+use clap::{CommandFactory, FromArgMatches, Parser, Subcommand};
 
 use crate::base::Result;
 use crate::scenario::{Session, typed_script};
@@ -74,6 +75,8 @@ enum Command {
     /// Check that a server responds.
     Health(serve::Address),
     Shake(shake::Options),
+    /// Print the version.
+    Version,
     Completions(man::Completions),
     Man(man::Options),
 }
@@ -97,6 +100,10 @@ pub fn main() -> ExitCode {
         Command::Tell(options) => exit(options.send(), 2),
         Command::Health(address) => exit(serve::health(&address), 1),
         Command::Shake(options) => exit(shake::run(&options), 2),
+        Command::Version => {
+            out!("{}", Arguments::command().render_version());
+            ExitCode::SUCCESS
+        }
         Command::Completions(options) => man::print(&options, Arguments::command()),
         Command::Man(options) => exit(man::write(&options, Arguments::command()), 2),
     }
@@ -104,7 +111,8 @@ pub fn main() -> ExitCode {
 
 /// Reads the arguments, or ends the program with a message.
 fn arguments() -> Arguments {
-    Arguments::try_parse().unwrap_or_else(|error| {
+    let matches = help::grouped(Arguments::command()).try_get_matches();
+    matches.and_then(|it| Arguments::from_arg_matches(&it)).unwrap_or_else(|error| {
         let words = std::env::args_os().map(|word| word.to_string_lossy().into_owned());
         let advice: Vec<String> =
             serve::advice_on_local_flags(words.take_while(|it| it != "--")).collect();

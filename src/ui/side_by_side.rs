@@ -9,6 +9,7 @@ use ringscope_engine::base::{Result, VirtualTime};
 use ringscope_lab::compare::Trial;
 use ringscope_page::address::fragment_of_comparison;
 use ringscope_page::load::comparison::Draft;
+use ringscope_page::share::is_local;
 use ringscope_page::text;
 use ringscope_page::text::counts;
 use ringscope_page::views::side_by_side::{Side, SideBySide, legend};
@@ -297,6 +298,9 @@ pub fn CopyLink(id: &'static str, fragment: &String) -> Html {
     };
     let message = match *copied {
         None => "",
+        Some(true) if is_local(&platform::page_address()) => {
+            text!("Copied. The link works only on this computer.")
+        }
         Some(true) => text!("Copied."),
         Some(false) => {
             text!("The browser blocked access to the clipboard. The link is in the address bar.")

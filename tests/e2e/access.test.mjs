@@ -306,3 +306,25 @@ function contrasts() {
     ...shapes.map((shape) => pair(shape, "--surface", 3)),
   ];
 }
+
+test("a dialog returns the focus, and a menu closes when the focus leaves it", async () => {
+  const page = await loaded();
+  await page.press("#share", "Enter");
+  await page.press("#close-dialog", "Escape");
+  await page.waitForSelector("#share:focus");
+  await page.press("#more > summary", "Enter");
+  await page.waitForSelector("#more[open]");
+  await page.keyboard.press("Shift+Tab");
+  await page.waitForSelector("#more:not([open])");
+});
+
+test("single-key shortcuts can be switched off in Build, and stay off", async () => {
+  const page = await newPage(browser);
+  await open(page, "?build=disk");
+  await page.click("#more > summary");
+  await page.uncheck("#use-keys");
+  await open(page);
+  await page.keyboard.press("p");
+  await openDialog(page, "help");
+  assert.deepEqual([await page.isChecked("#use-keys"), await page.locator("html[data-projector]").count()], [false, 0]);
+});

@@ -95,7 +95,7 @@ test("the page in one file makes the same files from a disk", async () => {
     assert.ok(read(`disk.${ending}`) === read(`week.${ending}`), ending);
   }
   await page.click("#share");
-  await page.locator("#share-on-disk").waitFor();
+  await page.locator("#dialog .local-links").waitFor();
 });
 
 test.main("Ada drops the assignment onto the page, and solves all of it", async () => {

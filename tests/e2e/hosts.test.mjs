@@ -242,11 +242,11 @@ test.long("after one visit the page works offline, and a new version waits until
   await ready(page);
   assert.equal(await page.evaluate(async () => (await caches.keys()).length), 1, "the old version's cache is deleted");
 
-  // The SDK is stored once it has been used.
-  const fetchesSdk = () => page.evaluate(() => fetch("sdk/code.js").then((it) => it.text()).then((it) => it.length > 0));
-  assert.ok(await fetchesSdk());
+  // A picture of the manual is stored once it has been shown.
+  const fetchesPicture = () => page.evaluate(() => fetch("manual/ring.png").then((it) => it.ok));
+  assert.ok(await fetchesPicture());
   site.isDown = true;
-  assert.ok(await fetchesSdk());
+  assert.ok(await fetchesPicture());
 });
 
 test("after a visit of the door alone, the door and the essay work offline", async () => {

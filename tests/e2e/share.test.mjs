@@ -1,6 +1,7 @@
 // Links that open a run at a certain time, other things to copy, and the parameters of an address.
 
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { browser, loaded } from "./suite.mjs";
 import { address, newPage, open, ready, sharedPage, test } from "./support.mjs";
@@ -149,3 +150,21 @@ test("a lesson is shared as a link that opens it", async () => {
   const page = await follow(address("?lesson=05-stale-read"));
   assert.equal(await shared(page, "task"), address("?lesson=05-stale-read"));
 });
+
+for (const [kind, file] of [["lesson", "lessons/01-ring.md"], ["challenge", "lessons/challenges/missing-eggs.md"]]) {
+  test(`the link to a lecturer's own ${kind} contains it`, async () => {
+    const author = await follow(address("#panel=files"));
+    const buffer = Buffer.from(readFileSync(file, "utf8").replace(/^# .*/, "# Für Zoë"));
+    await author.setInputFiles("#choose-file", { name: "own.md", mimeType: "text/plain", buffer });
+    const opens = (page) => page.locator(`#${kind}-title`, { hasText: "Für Zoë" }).waitFor();
+    await opens(author);
+    const link = await shared(author, "task");
+    const [, frame] = /src="(.+?)"/.exec(await author.inputValue("#share-task-frame"));
+    await opens(await follow(frame.replaceAll("&amp;", "&")));
+    const reader = await follow(link);
+    await reader.reload();
+    await opens(reader);
+    assert.deepEqual([await shared(reader, "task"), reader.complaints], [link, []]);
+    await (await follow(link.slice(0, -20))).getByText("The text in this link is incomplete").waitFor();
+  });
+}

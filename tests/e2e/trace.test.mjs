@@ -94,8 +94,8 @@ test.main("the event under the pointer is described, and a click opens it in the
   const seen = new Set();
   for (let y = 60; y < height - 40; y += 14) {
     await canvas.hover({ position: { x: width * 0.6, y } });
-    const tip = page.locator(".trace-tip");
-    if ((await tip.count()) > 0) seen.add(await tip.textContent());
+    const tip = await canvas.getAttribute("title");
+    if (tip) seen.add(tip);
   }
   assert.ok(seen.size >= 3, [...seen].join("\n"));
   assert.ok([...seen].some((words) => /→ [A-E]: \w+, took/.test(words)), [...seen].join("\n"));

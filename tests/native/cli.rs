@@ -189,7 +189,8 @@ fn printed(arguments: &[&str]) -> String {
 /// Returns the commands that `--help` lists.
 fn commands() -> Vec<String> {
     let help = printed(&["--help"]);
-    let rows = help.lines().skip_while(|line| *line != "Commands:").skip(1);
+    let rows =
+        help.lines().skip_while(|line| *line != "Commands:").filter(|line| !line.ends_with(':'));
     let names = rows.map_while(|row| row.split_whitespace().next());
     let names: Vec<String> = names.filter(|name| *name != "help").map(str::to_owned).collect();
     assert!(names.iter().any(|name| name == "serve"), "{help}");

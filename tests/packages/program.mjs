@@ -9,6 +9,7 @@ import { DynamoDBClient, GetItemCommand } from "@aws-sdk/client-dynamodb";
 import { run, settings, start } from "../clients/server.mjs";
 import { PLACES, loadAirports, show } from "../e2e/page.mjs";
 import { closePages, fromXtask, launch, newPage, ready, test } from "../e2e/support.mjs";
+import { tour } from "../e2e/tour.mjs";
 import { COMPLETE, VERSION, example, shell } from "./manual.mjs";
 
 const folder = mkdtempSync(join(tmpdir(), "ringscope-home-"));
@@ -50,6 +51,7 @@ test("the installed program serves the complete page", async () => {
   await page.click("#lesson-01-ring");
   await page.waitForSelector("#lesson-step");
   assert.deepEqual(page.complaints, []);
+  await tour(await newPage(browser, { home, sample: "whole" }), home, true);
   await server.end();
 });
 

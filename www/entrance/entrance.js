@@ -23,9 +23,11 @@ const build = embeddedJson("entrance-data");
 const isSingleFile = "oneFile" in document.documentElement.dataset;
 
 beginVisit();
-enter();
-// The essay of the single file has a script of its own for this.
-if (!new URLSearchParams(location.search).has("essay")) explainTerms();
+// The single file also shows the essay and the manual, which have scripts of their own.
+if (!/[?&](essay|manual)\b/.test(location.search)) {
+  enter();
+  explainTerms();
+}
 
 function enter() {
   const query = new URLSearchParams(location.search);
@@ -40,7 +42,7 @@ function enter() {
   else if (lesson) showLesson(lesson, query, showFrame(query));
   else if (run) showRun(run, showFrame(query));
   else if (scenario) showScenario(scenario, showFrame(query));
-  else if (!query.has("essay")) showFrame(query);
+  else showFrame(query);
   const opensRun = run || scenario || resumes || hasSavedWork() || document.querySelector("meta[name=ringscope-live]");
   preloadParts([...(lesson || query.has("chapter") ? ["lesson"] : []), ...(opensRun ? ["run"] : [])]);
 }

@@ -40,7 +40,7 @@ function ask(...message) {
 addEventListener("message", ({ data: [id, status, body] }) => {
   const { resolve, reject } = pending.get(id);
   pending.delete(id);
-  // Status 0 means that the page switched to another branch before the request completed.
+  // Status 0 means no response: the page has switched to another branch, or its server has not responded.
   if (status === 0) reject(new Error(body));
   else resolve({ status, body });
   endIfIdle();

@@ -2,7 +2,8 @@
 //!
 //! `build.rs` runs this, also on machines that only install the program. So it needs no tool but cargo,
 //! and writes only to `FOLDER` and beside it. If npm is there, the page also gets what comes from its
-//! packages: Build, the code editor and the AWS SDK. The page is compiled as for `cargo xtask play`, and
+//! packages: Build, the code editor, the AWS SDK and the manual's search.
+//! The page is compiled as for `cargo xtask play`, and
 //! is not made small: it is served on the machine that built it.
 
 use crate::hosts::{read_text, write};
@@ -13,10 +14,11 @@ use serde_json::{Value, json};
 use std::path::Path;
 
 /// The packages that go into the page, and the bundler. The others are for tests and releases.
-const PACKAGES: [&str; 6] = [
+const PACKAGES: [&str; 7] = [
     "@aws-sdk/client-dynamodb",
     "@aws-sdk/lib-dynamodb",
     "esbuild",
+    "minisearch",
     "prism-code-editor",
     "quickjs-wasi",
     "xz-decompress",

@@ -1,7 +1,8 @@
 //! `cargo xtask`: sets up, builds, tests, measures and publishes this repository, in plain Rust.
 //!
 //! Each command is one file, named after it. They share [`project`] (paths, running programs),
-//! [`setup`] (installing tools), [`page`] (building the page), [`hosts`] (the service worker and
+//! [`setup`] (installing tools), [`page`] (building the page), [`manual`] (its HTML),
+//! [`hosts`] (the service worker and
 //! the page in one file) and [`server`] (a static file server). The commands that drive a browser
 //! keep the browser side in `tests/e2e/*.mjs`; here is only what starts it.
 //!
@@ -17,6 +18,7 @@ mod dist;
 mod e2e;
 mod hosts;
 mod include;
+mod manual;
 mod package;
 mod page;
 mod play;

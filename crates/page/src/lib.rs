@@ -36,6 +36,7 @@
 //! | [`item`] | the versions of one item, and the requests about it |
 //! | [`item_loader`] | writes sample data and the rows of files by quorum puts |
 //! | [`address`] | the parameters of the page's address, and tabs |
+//! | [`help`] | the section of the manual for each screen |
 //! | [`drawing`] | the drawing kit |
 //! | [`mod@text`] | texts in the user's language |
 //! | [`storage`] | texts by key, as localStorage keeps them |
@@ -54,6 +55,7 @@ pub mod data;
 pub mod drawing;
 pub mod figure;
 pub mod files;
+pub mod help;
 pub mod history;
 pub mod homework;
 pub mod host;

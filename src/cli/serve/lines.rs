@@ -13,7 +13,8 @@ use super::insights::Insights;
 use super::pace::{self, Turn};
 use super::watch::Watch;
 use crate::api::WorldAccess;
-use crate::base::{ClientId, Duration, Error, Result};
+use crate::base::{ClientId, Duration, Error, Result, joined};
+use crate::data::TableSchema;
 use crate::scenario::{Line, Session, cluster_config, parse};
 use crate::sim::{ClusterConfig, Command, Limits, TraceMode, World};
 use crate::travel::{Budget, Goal, Wait, Waited};
@@ -39,6 +40,20 @@ impl Progress {
     fn done(output: String) -> Self {
         Self { output, unfinished: None }
     }
+}
+
+/// Lists the tables with their keys and indexes.
+fn tables(world: &World) -> String {
+    let line = |it: &TableSchema| {
+        let indexes: String =
+            it.indexes.iter().map(|index| format!(", index {}", index.name)).collect();
+        format!("{}: key {}{indexes}\n", it.name, joined(it.key_attributes(), " and "))
+    };
+    world
+        .tables()
+        .map(line)
+        .reduce(|all, line| all + &line)
+        .unwrap_or("there are no tables\n".to_owned())
 }
 
 /// The wait of a line.
@@ -68,6 +83,7 @@ impl Engine {
                     None => "no tables are left\n".to_owned(),
                 })
             }),
+            "tables" => Ok(Progress::done(tables(self.world()))),
             text if text.starts_with(RECORD) => {
                 self.record(&text[RECORD.len()..]).map(Progress::done)
             }

@@ -51,7 +51,7 @@ mod lifecycle;
 mod lines;
 pub mod listen;
 mod mailbox;
-mod origin;
+pub mod origin;
 mod pace;
 mod packing;
 pub mod page;

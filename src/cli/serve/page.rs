@@ -12,7 +12,7 @@ use crate::cli::output::cannot;
 use ringscope_page::homework::package::FOLLOWS;
 
 /// Name of the page's file beside the program.
-const BESIDE: &str = "ringscope.html";
+pub const NAME: &str = "ringscope.html";
 const HEAD: &str = "<head>";
 
 #[cfg(has_page)]
@@ -36,7 +36,7 @@ pub fn find_following(chosen: Option<&Path>) -> Result<Option<String>> {
 /// # Errors
 /// If `chosen` cannot be read, or is another file.
 pub fn find(chosen: Option<&Path>) -> Result<Option<String>> {
-    let beside = || std::env::current_exe().ok()?.parent().map(|folder| folder.join(BESIDE));
+    let beside = || std::env::current_exe().ok()?.parent().map(|folder| folder.join(NAME));
     let read = |path: &Path| {
         std::fs::read_to_string(path).map_err(|error| cannot("read the page", path, error))
     };

@@ -7,7 +7,7 @@ use super::head::query;
 use super::on_open;
 use super::state::{Aside, Open};
 use crate::browser::driver::Handle;
-use crate::browser::platform;
+use crate::browser::{platform, share};
 use ringscope_page::build::link::Link;
 use ringscope_page::lessons::Origin;
 use ringscope_page::{later, text};
@@ -120,6 +120,7 @@ fn Share(link: &String) -> Html {
             </label>
             <p><button type="button" class="primary" {onclick}>{ text!("Copy") }</button>{ " " }<span role="status">if *copied == *link { { text!("Copied.") } }</span></p>
             <p class="hint">{ text!("The code is in the link itself. It does not replace the code of a person who opens it.") }</p>
+            { share::local_notice() }
         </>
     }
 }

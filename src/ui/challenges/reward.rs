@@ -7,11 +7,12 @@ use super::{goal, on};
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::course;
 use crate::browser::platform;
-use crate::browser::share::CopyBlock;
+use crate::browser::share::{CopyBlock, local_notice};
 use crate::browser::widgets::stars::stars;
 use ringscope_page::address::{with_challenge, with_lesson};
 use ringscope_page::challenges::Playing;
 use ringscope_page::lessons::Origin;
+use ringscope_page::share::own_text;
 use ringscope_page::text;
 
 /// `is_final`: whether the fix or the second task has just been won.
@@ -48,7 +49,10 @@ pub fn reward(open: &Open, is_final: bool, state: &ChallengeState, driver: &Hand
 /// The links to the lesson and to the player's solution.
 pub fn links(open: &Open) -> Html {
     let moves = open.playing.solution().filter(|_| !matches!(open.origin, Origin::File(_)));
-    let link = moves.map(|moves| with_challenge("", Some(open.origin.name()), Some(&moves)));
+    let text =
+        if own_text::is_name(open.origin.name()) { platform::fragment() } else { String::new() };
+    let link =
+        moves.map(|moves| with_challenge("", Some(open.origin.name()), Some(&moves)) + &text);
     html! {
         <>
             if let Some(lesson) = &open.texts.lesson {
@@ -57,6 +61,7 @@ pub fn links(open: &Open) -> Html {
             if let Some(link) = link {
                 <details>
                     <summary>{ text!("Link to your solution") }</summary>
+                    { local_notice() }
                     <CopyBlock id="solution-link" name={text!("Link")} rows="2" text={platform::page_address() + &link} />
                 </details>
             }

@@ -26,6 +26,7 @@ use ringscope_page::lessons::{CHALLENGES, COURSE, GRADE, Listed, Origin, origin}
 use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Report;
 use ringscope_page::session::{Action, Cue};
+use ringscope_page::share::own_text;
 use ringscope_page::storage::TextStorage;
 use ringscope_page::text;
 use ringscope_page::views::Kind;
@@ -126,6 +127,10 @@ impl Feature for Challenges {
 
     fn title(&self) -> Option<String> {
         Some(self.state.borrow().open.as_ref()?.texts.title.clone())
+    }
+
+    fn source(&self) -> Option<(Origin, String)> {
+        self.state.borrow().open.as_ref().map(|it| (it.origin.clone(), it.text.clone()))
     }
 
     fn switch_screen(self: Rc<Self>) {
@@ -369,6 +374,13 @@ impl Challenges {
 
     async fn fetch(&self, name: &str, moves: Option<String>) {
         let opened = async {
+            if own_text::is_name(name) {
+                return self.begin(
+                    Origin::Address(name.to_owned()),
+                    share::text_of_link().await?,
+                    moves,
+                );
+            }
             let origin = Origin::of(name)?;
             let listed = self.state.borrow().listed.iter().find(|it| it.name() == name).cloned();
             let address = match (&origin, listed) {

@@ -7,6 +7,7 @@ use std::rc::Rc;
 use super::Handle;
 use crate::base::{NodeId, Result};
 use ringscope_page::address::Tab;
+use ringscope_page::lessons::Origin;
 use ringscope_page::session::{Cue, FollowUp, PageSession};
 
 /// State with behaviour, such as the open lesson or the painter of the ring.
@@ -42,7 +43,7 @@ pub trait Feature: Any {
         None
     }
 
-    /// Whether a tab shows a lesson or challenge of this feature. The next five methods are called only then.
+    /// Whether a tab shows a lesson or challenge of this feature. The next six methods are called only then.
     fn is_open_in(&self, _: Tab) -> bool {
         false
     }
@@ -54,6 +55,11 @@ pub trait Feature: Any {
 
     /// The title of the lesson or challenge.
     fn title(&self) -> Option<String> {
+        None
+    }
+
+    /// Where the lesson or challenge comes from, and its text.
+    fn source(&self) -> Option<(Origin, String)> {
         None
     }
 

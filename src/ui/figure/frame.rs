@@ -82,7 +82,9 @@ fn caption(player: &Player, view: &View) -> Html {
     };
     // The longest caption keeps its room, so that the picture does not jump.
     let longest = player.figure.script.captions().max_by_key(|it| it.len()).unwrap_or_default();
-    html! { <div class="embedded-caption" data-longest={longest.to_owned()}>{ shown }</div> }
+    // A figure that only plays would talk over the text around it.
+    let is_operated = player.figure.script.labels().next().is_some() || !player.is_playing;
+    html! { <div class="embedded-caption" aria-live={is_operated.then_some("polite")} data-longest={longest.to_owned()}>{ shown }</div> }
 }
 
 fn controls(player: &Player, playback: &Rc<Playback>) -> Html {

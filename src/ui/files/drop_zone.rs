@@ -2,9 +2,8 @@
 //! them on drop.
 
 use gloo::events::{EventListener, EventListenerOptions};
-use gloo::file::File;
 use wasm_bindgen::JsCast;
-use web_sys::{DataTransfer, DragEvent, FileSystemEntry};
+use web_sys::{DataTransfer, DragEvent};
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
@@ -15,13 +14,18 @@ use crate::browser::platform;
 use crate::browser::platform::parts::part;
 use crate::browser::widgets::hooks::use_flag;
 use crate::browser::widgets::with_nodes;
-use ringscope_page::address::Destination;
+use ringscope_page::address::{Destination, SERVED};
 use ringscope_page::text;
 
 part!(
-    OPEN: fn(&Handle, Vec<Dropped>) = |driver, dropped| Files::of(driver).open_files(dropped, true),
+    OPEN: fn(&Handle, Option<Vec<Dropped>>) = |driver, dropped| match dropped {
+        Some(dropped) => Files::of(driver).open_files(dropped, true),
+        None => Files::of(driver).open_served(),
+    },
     in files
 );
+
+part!(TYPES: fn() -> Html = file_types, in files);
 
 /// Covers the whole page while files are dragged over it.
 #[autoprops]
@@ -31,6 +35,9 @@ pub fn DropZone(driver: &Handle) -> Html {
     {
         let (driver, is_over) = (driver.clone(), is_over.clone());
         use_effect_with((), move |()| {
+            if platform::fragment().starts_with(SERVED) {
+                wasm_bindgen_futures::spawn_local(open(driver.clone(), None));
+            }
             let listen = move |name: &'static str| {
                 let (driver, is_over) = (driver.clone(), is_over.clone());
                 let options = EventListenerOptions::enable_prevent_default();
@@ -46,7 +53,7 @@ pub fn DropZone(driver: &Handle) -> Html {
                         "drop" => {
                             is_over.set(false);
                             let dropped = dropped(&data);
-                            wasm_bindgen_futures::spawn_local(open(driver.clone(), dropped));
+                            wasm_bindgen_futures::spawn_local(open(driver.clone(), Some(dropped)));
                         }
                         _ => {}
                     }
@@ -63,20 +70,14 @@ pub fn DropZone(driver: &Handle) -> Html {
         <div class="drop-zone" id="drop-zone" aria-hidden="true">
             <div>
                 <p>{ text!("Drop a file here") }</p>
-                <ul class="stack unmarked">
-                    { file_type(text!("{endings}: snapshot, added to History → Snapshots"), ".ringscope") }
-                    { file_type(text!("{endings}: table items, imported after you choose a table"),
-                        ".json · .jsonl · .csv · .tsv · .gz · .zst") }
-                    { file_type(text!("{endings}: script, runs immediately"), ".scenario · .txt") }
-                    { file_type(text!("{endings}: lesson or challenge, opens immediately"), ".md") }
-                    { file_type(text!("{endings}: saved progress, assignment, or submissions to grade"), ".json") }
-                </ul>
+                { for TYPES.get().map(|draw| draw()) }
             </div>
         </div>
     }
 }
 
-async fn open(driver: Handle, dropped: Vec<Dropped>) {
+/// Opens what was dropped, or else the file of `ringscope play FILE`.
+async fn open(driver: Handle, dropped: Option<Vec<Dropped>>) {
     match OPEN.load().await {
         Ok(open) => open(&driver, dropped),
         Err(error) => {
@@ -84,6 +85,19 @@ async fn open(driver: Handle, dropped: Vec<Dropped>) {
             // The dialog says that its code is missing, and offers to try again.
             driver.open(Destination::Files);
         }
+    }
+}
+
+fn file_types() -> Html {
+    html! {
+        <ul class="stack unmarked">
+            { file_type(text!("{endings}: snapshot, added to History → Snapshots"), ".ringscope") }
+            { file_type(text!("{endings}: table items, imported after you choose a table"),
+                ".json · .jsonl · .csv · .tsv · .gz · .zst") }
+            { file_type(text!("{endings}: script, runs immediately"), ".scenario · .txt") }
+            { file_type(text!("{endings}: lesson or challenge, opens immediately"), ".md") }
+            { file_type(text!("{endings}: saved progress, assignment, or submissions to grade"), ".json · .zip") }
+        </ul>
     }
 }
 
@@ -102,13 +116,5 @@ pub fn files_of(event: &DragEvent) -> Option<DataTransfer> {
 /// Returns the dropped files and folders. The browser lists them only during the event.
 fn dropped(data: &DataTransfer) -> Vec<Dropped> {
     let items = data.items();
-    let item = |at: u32| {
-        let item = items.get(at)?;
-        let entry = item.webkit_get_as_entry().ok().flatten();
-        match entry.filter(FileSystemEntry::is_directory) {
-            Some(folder) => Some(Dropped::Folder(folder)),
-            None => Some(Dropped::File(File::from(item.get_as_file().ok().flatten()?))),
-        }
-    };
-    (0..items.length()).filter_map(item).collect()
+    (0..items.length()).filter_map(|at| Dropped::of(&items.get(at)?)).collect()
 }

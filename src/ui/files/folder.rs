@@ -3,15 +3,31 @@
 use std::rc::Rc;
 
 use gloo::file::File;
-use js_sys::{Array, Promise, Reflect};
-use wasm_bindgen::JsCast;
+use js_sys::{Array, Function, Promise, Reflect};
+use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
-use web_sys::{FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
+use web_sys::{DataTransferItem, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
+
+use crate::base::{Error, Result, heap_sort};
+use crate::browser::widgets::fields::path_of;
+use ringscope_page::text;
+
+type Attempt<T> = std::result::Result<T, JsValue>;
 
 /// A file or a folder, as the browser gives it.
 pub enum Dropped {
     File(File),
-    Folder(FileSystemEntry),
+    /// With the promise of its handle. In a page from a disk, Chromium reads a folder only by that.
+    Folder(FileSystemEntry, Attempt<JsValue>),
+}
+
+impl Dropped {
+    pub fn of(item: &DataTransferItem) -> Option<Self> {
+        match item.webkit_get_as_entry().ok().flatten().filter(FileSystemEntry::is_directory) {
+            Some(folder) => Some(Self::Folder(folder, call(item, "getAsFileSystemHandle"))),
+            None => Some(Self::File(item.get_as_file().ok()??.into())),
+        }
+    }
 }
 
 /// A file, with its path in the folder that it comes from.
@@ -22,58 +38,101 @@ pub struct Given {
 }
 
 impl Given {
-    fn new(file: File, path: Option<String>) -> Self {
-        // A file from a folder that was chosen knows its path.
-        let known: &web_sys::File = file.as_ref();
-        let known = Reflect::get(known, &"webkitRelativePath".into()).ok();
-        let known = known.and_then(|path| path.as_string()).filter(|path| !path.is_empty());
-        let path = path.or(known).unwrap_or_else(|| file.name());
-        Self { path: path.into(), file }
+    fn new(path: &str, file: JsValue) -> Self {
+        Self { path: path.into(), file: file.unchecked_into::<web_sys::File>().into() }
     }
 }
 
-/// Returns all files, also those in folders, sorted by their paths there. A file that cannot be read
-/// is left out.
-pub async fn files_in(dropped: Vec<Dropped>) -> Vec<Given> {
-    let mut files = Vec::new();
-    let mut folders = Vec::new();
+/// Returns all files, also those in folders, sorted by their paths there.
+///
+/// # Errors
+/// If a folder is empty, or cannot be read completely.
+pub async fn files_in(dropped: Vec<Dropped>) -> Result<Vec<Given>> {
+    let (mut files, mut found) = (Vec::new(), Vec::new());
     for one in dropped {
         match one {
-            Dropped::File(file) => files.push(Given::new(file, None)),
-            Dropped::Folder(folder) => folders.push(folder),
+            Dropped::File(file) => files.push(Given { path: path_of(&file).into(), file }),
+            Dropped::Folder(folder, handle) => {
+                let name = folder.name();
+                let read = match by_entry(folder).await {
+                    Err(_) => by_handle(handle).await,
+                    read => read,
+                };
+                let why = |_| {
+                    text!(
+                        "The browser cannot read all of {name}. Use the button “Choose a folder”.",
+                        name
+                    )
+                };
+                found.extend(read.map_err(why).map_err(Error::refused)?);
+            }
         }
     }
-    let mut found: Vec<Given> = Vec::new();
-    while let Some(entry) = folders.pop() {
-        if entry.is_directory() {
-            folders.extend(entries_in(entry.unchecked_ref()).await);
-        } else if let Some(file) = file_of(entry.unchecked_ref()).await {
-            found.push(Given::new(file, Some(entry.full_path())));
-        }
-    }
-    crate::base::heap_sort(&mut found, |a, b| a.path.cmp(&b.path));
+    heap_sort(&mut found, |a: &Given, b| a.path.cmp(&b.path));
     files.extend(found);
-    files
+    match files.is_empty() {
+        true => Err(Error::invalid(text!("The folder has no data files."))),
+        false => Ok(files),
+    }
 }
 
-async fn entries_in(folder: &FileSystemDirectoryEntry) -> Vec<FileSystemEntry> {
+async fn by_entry(folder: FileSystemEntry) -> Attempt<Vec<Given>> {
+    let (mut entries, mut found) = (vec![folder], Vec::new());
+    while let Some(entry) = entries.pop() {
+        if entry.is_directory() {
+            entries.extend(entries_in(entry.unchecked_ref()).await?);
+        } else {
+            let entry: FileSystemFileEntry = entry.unchecked_into();
+            let file = Promise::new(&mut |done, failed| {
+                entry.file_with_callback_and_callback(&done, &failed)
+            });
+            found.push(Given::new(&entry.full_path(), JsFuture::from(file).await?));
+        }
+    }
+    Ok(found)
+}
+
+async fn entries_in(folder: &FileSystemDirectoryEntry) -> Attempt<Vec<FileSystemEntry>> {
     let (reader, mut all) = (folder.create_reader(), Vec::new());
     loop {
         // Browsers return the entries of a large folder in several parts, and an empty one at last.
         let part = Promise::new(&mut |done, failed| {
             let _ = reader.read_entries_with_callback_and_callback(&done, &failed);
         });
-        let part = JsFuture::from(part).await.map(|part| Array::from(&part)).unwrap_or_default();
+        let part = Array::from(&JsFuture::from(part).await?);
         if part.length() == 0 {
-            return all;
+            return Ok(all);
         }
         all.extend(part.iter().map(JsCast::unchecked_into::<FileSystemEntry>));
     }
 }
 
-async fn file_of(entry: &FileSystemFileEntry) -> Option<File> {
-    let file =
-        Promise::new(&mut |done, failed| entry.file_with_callback_and_callback(&done, &failed));
-    let file = JsFuture::from(file).await.ok()?;
-    Some(File::from(file.unchecked_into::<web_sys::File>()))
+async fn by_handle(folder: Attempt<JsValue>) -> Attempt<Vec<Given>> {
+    let settled = async |promise: Attempt<JsValue>| {
+        JsFuture::from(promise?.unchecked_into::<Promise>()).await
+    };
+    let (mut handles, mut found) = (vec![(String::new(), settled(folder).await?)], Vec::new());
+    while let Some((parent, handle)) = handles.pop() {
+        let path = parent + "/" + &member(&handle, "name")?.as_string().unwrap_or_default();
+        if member(&handle, "kind")? == "file" {
+            found.push(Given::new(&path, settled(call(&handle, "getFile")).await?));
+            continue;
+        }
+        let children = call(&handle, "values")?;
+        while let child = member(&settled(call(&children, "next")).await?, "value")?
+            && child.is_object()
+        {
+            handles.push((path.clone(), child));
+        }
+    }
+    Ok(found)
+}
+
+fn member(object: &JsValue, name: &str) -> Attempt<JsValue> {
+    Reflect::get(object, &name.into())
+}
+
+/// Calls a method that not every browser has.
+fn call(object: &JsValue, method: &str) -> Attempt<JsValue> {
+    member(object, method)?.unchecked_into::<Function>().call0(object)
 }

@@ -13,7 +13,9 @@ use crate::browser::files::script::Scripts;
 use crate::browser::files::state::Files;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_files, problem};
+use crate::browser::widgets::manual;
 use ringscope_page::files::preview::ACCEPTED;
+use ringscope_page::help;
 use ringscope_page::item_loader::Refusal;
 use ringscope_page::session::cursor;
 use ringscope_page::text;
@@ -45,6 +47,7 @@ pub fn import(props: &PanelProps) -> Html {
                 <p class="hint">
                     { text!("Accepts table items, snapshots and scripts. Drop files or a folder anywhere \
                        on the page, or choose them here. The items of several files become one table.") }
+                    { " " }{ manual::link(help::IMPORTING) }
                 </p>
                 <div class="buttons">
                     <label class="button">

@@ -10,10 +10,12 @@ use crate::base::Result;
 use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::open_tab;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::chosen_files;
+use crate::browser::widgets::fields::{chosen_files, path_of};
 use ringscope_page::address::Tab;
 use ringscope_page::lessons::LESSONS;
 use ringscope_page::text;
+
+type Take = fn(&Rc<Homework>, Vec<(String, File)>);
 
 /// Returns the state, and tells it when a tab is shown.
 #[hook]
@@ -47,15 +49,22 @@ pub fn problem(homework: &Homework) -> Html {
 }
 
 /// A button that chooses files, and passes them on with their names.
-pub fn files(
-    id: &'static str,
-    label: &'static str,
-    homework: &Rc<Homework>,
-    take: fn(&Rc<Homework>, Vec<(String, File)>),
-) -> Html {
+pub fn files(id: &'static str, label: &'static str, homework: &Rc<Homework>, take: Take) -> Html {
+    html! { <label class="button">{ label }<input {id} type="file" multiple=true onchange={on_files(homework, take)} /></label> }
+}
+
+/// A button that chooses a folder of submissions.
+pub fn folder(id: &'static str, homework: &Rc<Homework>) -> Html {
+    let onchange = on_files(homework, Homework::open_files);
+    html! { <label class="button">{ text!("Choose a folder") }<input {id} type="file" webkitdirectory=true {onchange} /></label> }
+}
+
+fn on_files(homework: &Rc<Homework>, take: Take) -> Callback<Event> {
     let homework = Rc::clone(homework);
-    let onchange = move |event: Event| {
-        take(&homework, chosen_files(&event).into_iter().map(|file| (file.name(), file)).collect());
-    };
-    html! { <label class="button">{ label }<input {id} type="file" multiple=true {onchange} /></label> }
+    Callback::from(move |event| {
+        take(
+            &homework,
+            chosen_files(&event).into_iter().map(|file| (path_of(&file), file)).collect(),
+        );
+    })
 }

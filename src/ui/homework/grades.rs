@@ -5,12 +5,13 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
-use super::fields::{back, files, on, problem, use_homework};
+use super::fields::{back, files, folder, on, problem, use_homework};
+use super::sheet::sheet;
 use super::state::Homework;
 use crate::browser::driver::Handle;
 use crate::browser::lessons::markdown;
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
+use crate::browser::widgets::{PanelProps, manual};
+use ringscope_page::help;
 use ringscope_page::homework::{Exercise, Gradebook, Kind, Mark, Point, Row};
 use ringscope_page::lessons::GRADE;
 use ringscope_page::text;
@@ -21,16 +22,21 @@ pub fn Grades(props: &PanelProps) -> Html {
     let state = homework.state.borrow();
     let (graded, count) = (state.graded, state.submissions.len());
     // The table is large, and the tab is drawn after each event of a run.
-    let results = use_memo((state.assignment.clone(), count, graded == count), |_| {
+    let chosen = state.sheet.as_ref().map(|it| (Rc::as_ptr(&it.sheet), it.heading.clone()));
+    let results = use_memo((state.assignment.clone(), count, graded == count, chosen), |_| {
         let complete = state.book.as_ref().filter(|_| graded == count);
         complete.map(|book| results(book, &homework)).unwrap_or_default()
     });
     if props.is_hidden {
         return Html::default();
     }
+    let clear = on(&homework, async |it| {
+        it.clear();
+        Ok(())
+    });
     let advice = match &state.assignment {
         Some(it) => text!(
-            "Assignment: {title}. Drop the files of your students onto the page, or a folder of them.",
+            "Assignment: {title}. Drop the submissions onto the page: the zip file from Moodle or Canvas, a folder, or single files.",
             title = it.title
         ),
         None => {
@@ -42,13 +48,21 @@ pub fn Grades(props: &PanelProps) -> Html {
         <div class="lesson homework">
             { back(&props.driver) }
             <h3>{ GRADE.label() }</h3>
-            <p>{ advice }</p>
+            <p>{ advice }{ " " }{ manual::link(help::GRADING) }</p>
             <div class="grade-inputs">
                 { files("choose-submissions", text!("Choose files"), &homework, Homework::open_files) }
+                { folder("choose-class", &homework) }
                 { links(&homework) }
             </div>
             { problem(&homework) }
-            if graded < count { <p role="status">{ text!("Submissions waiting: {count}", count = count - graded) }</p> }
+            <p role="status">
+                if graded < count {
+                    { text!("Submissions waiting: {count}", count = count - graded) }
+                } else if let Some(book) = state.book.as_ref().filter(|_| count > 0) {
+                    { text!("Graded: {count}. Not graded: {refused}.", count = book.rows.len(), refused = book.refused.len()) }{ " " }
+                    <button type="button" class="link" id="clear-grades" onclick={clear}>{ text!("Start again") }</button>
+                }
+            </p>
             if let Some((words, [done, all])) = &state.attack {
                 <label id="graded-attack">{ words }<progress max={all.to_string()} value={done.to_string()} /></label>
             }
@@ -76,21 +90,23 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
         let Some(book) = &it.state.borrow().book else { return Ok(()) };
         // By the byte order mark, spreadsheets recognise UTF-8.
         let csv = format!("\u{FEFF}{}", book.to_csv());
-        platform::save_file(&platform::file_name(&book.assignment.title, "csv"), csv.as_bytes())
+        super::grading::save(&book.assignment.title, &csv)
     });
     let titles = book.assignment.tasks.iter().map(|task| {
         html! { <th scope="col" title={task.name.clone()}>{ Exercise::parse(&task.text).as_ref().map_or("", Exercise::title) }</th> }
     });
     html! {
         <>
+            { sheet(&homework.state.borrow(), book, homework) }
             if !book.refused.is_empty() {
-                <div class="problem" role="alert" id="not-graded">
+                <div class="problem" role="alert" id="not-graded" tabindex="0">
                     <b>{ text!("Not graded") }</b>
                     { for book.refused.iter().map(|(name, why)| html! { <p>{ text!("{name}: {why}", name, why) }</p> }) }
                 </div>
             }
             if !book.rows.is_empty() {
-                <div class="prose-table" tabindex="0">
+                <div><button type="button" id="save-grades" onclick={save}>{ text!("Export CSV") }</button></div>
+                <div class="prose-table" tabindex="0" role="group" aria-label={text!("Points")}>
                     <table id="grades">
                         <thead><tr><th scope="col">{ text!("Student") }</th><th scope="col">{ text!("Points") }</th>{ for titles }</tr></thead>
                         <tbody>{ for (0..book.rows.len()).map(|at| row(book, at, homework)) }</tbody>
@@ -98,7 +114,6 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
                 </div>
                 <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run.") }</p>
                 if book.assignment.any_answer { <p class="hint">{ text!("(✓) incorrect, but any answer earns the point.") }</p> }
-                <div><button type="button" id="save-grades" class="primary" onclick={save}>{ text!("Export CSV") }</button></div>
                 { wrong_answers(book, &homework.driver) }
             }
         </>
@@ -117,13 +132,14 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
                 _ => ("✗", "is-lost"),
             };
             let label = exercise.label(*point);
+            let labelled = |label: String| html! { <span {class} role="img" tabindex={matches!(mark, Mark::Wrong | Mark::Attempted).then_some("0")} aria-label={format!("{sign} {label}")} title={label}>{ sign }</span> };
             match (*point, mark, submission.given(&task.name, *point).and_then(|it| exercise.words(*point, it))) {
-                (_, _, Some(words)) => html! { <span {class} title={format!("{label}: {words}")}>{ sign }</span> },
+                (_, _, Some(words)) => labelled(format!("{label}: {words}")),
                 (Point::Proof(goal), Mark::Earned | Mark::Wrong | Mark::Invalid(_), _) if task.is_level() || !matches!(mark, Mark::Invalid(_)) => {
                     let onclick = on(homework, async move |it| it.show_run(at, number, goal).await);
-                    html! { <button type="button" {class} title={label} {onclick}>{ sign }{ "▸" }</button> }
+                    html! { <button type="button" {class} aria-label={format!("{sign} {label}")} title={label} {onclick}>{ sign }{ "▸" }</button> }
                 }
-                _ => html! { <span {class} title={label}>{ sign }</span> },
+                _ => labelled(label),
             }
         });
         Some(html! { <td><div class="grade-marks">{ for marks }</div></td> })
@@ -131,7 +147,7 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
     html! {
         <tr>
             <th scope="row" title={row.file.clone()}>
-                <bdi>{ &submission.student }</bdi>{ for row.notes.iter().map(|note| html! { <small>{ note }</small> }) }
+                <bdi>{ &row.student }</bdi>{ for row.notes.iter().map(|note| html! { <small>{ note }</small> }) }
             </th>
             <td>{ format!("{}\u{a0}/\u{a0}{}", row.score(), row.most()) }</td>
             { for cells }

@@ -1,17 +1,20 @@
 //! Grades submissions between the frames of the page, and shows their runs.
 
+use gloo::file::File;
 use yew::Callback;
 
-use super::state::{Homework, HomeworkState};
+use super::state::{Homework, HomeworkState, OpenSheet, about};
 use crate::base::Result;
 use crate::browser::build::judge::Judge;
 use crate::browser::build::{self, Assigned};
 use crate::browser::challenges::Challenges;
 use crate::browser::driver::{Driver, Feature};
 use crate::browser::lessons::OpenTask;
-use crate::browser::platform;
+use crate::browser::platform::{self, Unsaved};
 use ringscope_judge::{Job, LONGEST_GRADING_S};
-use ringscope_page::homework::{Exercise, Point, Submission, code_in, proof_of_run};
+use ringscope_page::homework::{
+    Exercise, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,
+};
 use ringscope_page::lessons::{GRADE, Origin};
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::text;
@@ -28,6 +31,12 @@ impl HomeworkState {
         Some((text!("Attacking {task} of {student}", task, student = submission.student), job))
     }
 
+    fn name_students(&mut self) {
+        if let Some((open, book)) = self.sheet.as_ref().zip(self.book.as_mut()) {
+            open.sheet.name_students(book);
+        }
+    }
+
     /// Returns false if no submission waits.
     fn grade_next(&mut self) -> bool {
         let Some((book, (name, submission))) =
@@ -36,7 +45,11 @@ impl HomeworkState {
             return false;
         };
         book.add(name, submission.clone());
+        platform::ask_before_closing(Unsaved::Grades, true);
         self.graded += 1;
+        if self.graded == self.submissions.len() {
+            self.name_students();
+        }
         true
     }
 }
@@ -46,6 +59,51 @@ impl Homework {
     pub fn receive(&self, name: &str, text: Result<String>) {
         let all = text.map_or_else(|error| vec![Err(error)], |text| Submission::all_in(&text));
         self.state.borrow_mut().submissions.extend(all.into_iter().map(|it| (name.to_owned(), it)));
+    }
+
+    /// The same, unless the file is the lecturer's sheet of grades.
+    ///
+    /// # Errors
+    /// If it is another sheet.
+    pub fn receive_file(&self, name: &str, text: Result<String>) -> Result<()> {
+        let is_sheet = [".csv", ".xls", ".xlsx", ".ods"]
+            .iter()
+            .any(|it| name.to_ascii_lowercase().ends_with(it));
+        let has_links = text.as_deref().is_ok_and(|it| Kind::of(it).is_some());
+        // Moodle's sheet repeats the links that students have handed in as text.
+        let repeats = || {
+            text.as_deref().is_ok_and(|it| Sheet::parse(it).is_ok())
+                && !self.state.borrow().submissions.is_empty()
+        };
+        if is_sheet && Sender::of_path(name).is_none() && (!has_links || repeats()) {
+            return self.open_sheet(name, text);
+        }
+        self.receive(name, text);
+        Ok(())
+    }
+
+    /// Removes the submissions and the sheet.
+    pub fn clear(&self) {
+        let state = &mut *self.state.borrow_mut();
+        (state.submissions, state.graded, state.sheet) = Default::default();
+        state.book = state.book.take().map(|it| Gradebook::new(it.assignment));
+        platform::ask_before_closing(Unsaved::Grades, false);
+    }
+
+    pub async fn receive_zip(&self, name: &str, file: &File) -> Result<()> {
+        download::check_size(file.size())?;
+        let zip = platform::bytes_of(file.as_ref()).await.unwrap_or_default();
+        download::unpack(name, &zip, &mut |path, text| self.receive(path, text))
+    }
+
+    pub fn open_sheet(&self, name: &str, text: Result<String>) -> Result<()> {
+        let mut state = self.state.borrow_mut();
+        // After a refusal, the earlier sheet must not pass for the new one.
+        state.sheet = None;
+        let sheet = text.and_then(|it| Sheet::parse(&it)).map_err(|it| about(name, &it))?.into();
+        state.sheet = Some(OpenSheet { name: name.to_owned(), sheet, heading: None });
+        state.name_students();
+        Ok(())
     }
 
     pub async fn grade(&self) -> Result<()> {
@@ -92,20 +150,21 @@ impl Homework {
 
     /// Shows the run with which the student of a row has reached a goal or star.
     pub async fn show_run(&self, row: usize, task: usize, goal: usize) -> Result<()> {
-        let found = self
-            .state
-            .borrow()
-            .book
-            .as_ref()
-            .map(|it| (it.assignment.tasks[task].clone(), it.rows[row].submission.clone()));
-        let Some((task, submission)) = found else { return Ok(()) };
+        let found = self.state.borrow().book.as_ref().map(|it| {
+            (
+                it.assignment.tasks[task].clone(),
+                it.rows[row].submission.clone(),
+                it.rows[row].student.clone(),
+            )
+        });
+        let Some((task, submission, name)) = found else { return Ok(()) };
         let text = task.text_for(&submission.student)?;
         let proof = submission.given(&task.name, Point::Proof(goal)).unwrap_or_default().to_owned();
         if let Exercise::Lesson(lesson) = Exercise::parse(&text)? {
             return Exercise::replay(&lesson, goal, &proof, &mut self.driver.session_mut())
                 .map(drop);
         }
-        let origin = Origin::Task { name: submission.student, address: String::new() };
+        let origin = Origin::Task { name, address: String::new() };
         if task.is_level() {
             let code = code_in(&proof).unwrap_or_default().1.to_owned();
             let graded = Assigned { origin, text: task.with_images(&text), code, student: None };
@@ -121,4 +180,10 @@ impl Homework {
         };
         Challenges::of(&self.driver).open_task(watched, task.with_images(&text), Some(proof)).await
     }
+}
+
+/// Saves grades, which the page then no longer has to guard.
+pub fn save(title: &str, csv: &str) -> Result<()> {
+    platform::ask_before_closing(Unsaved::Grades, false);
+    platform::save_file(&platform::file_name(title, "csv"), csv.as_bytes())
 }

@@ -5,6 +5,7 @@ mod fields;
 mod grades;
 mod grading;
 mod scorm;
+mod sheet;
 mod state;
 mod student;
 mod tasks;

@@ -12,7 +12,9 @@ use crate::browser::driver::{Access, Driver, Feature};
 use crate::browser::platform;
 use crate::files::text_of;
 use ringscope_page::address::{Destination, Tab, assignment_of_query};
-use ringscope_page::homework::{Assignment, Gradebook, Kind, LARGEST, Student, Submission};
+use ringscope_page::homework::{
+    Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, download, too_large,
+};
 use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::text;
@@ -41,10 +43,18 @@ pub struct HomeworkState {
     pub submissions: Vec<(String, Result<Submission>)>,
     pub graded: usize,
     pub book: Option<Gradebook>,
+    pub sheet: Option<OpenSheet>,
     /// A sentence about the code that the judge attacks, and its runs that are done and planned.
     pub attack: Option<(String, [u32; 2])>,
     /// Why the last action has failed.
     pub problem: Option<String>,
+}
+
+pub struct OpenSheet {
+    pub name: String,
+    pub sheet: Rc<Sheet>,
+    /// The column that the lecturer has chosen.
+    pub heading: Option<String>,
 }
 
 impl Feature for Homework {
@@ -117,12 +127,24 @@ impl Homework {
     pub fn open_files(self: &Rc<Self>, files: Vec<(String, File)>) {
         self.has_started.set(true);
         self.spawn(async move |this| {
-            let (is_grading, is_one) = (this.shown.get() == Some(GRADE), files.len() == 1);
+            let (mut is_grading, is_one) = (this.shown.get() == Some(GRADE), files.len() == 1);
             let (mut assignments, mut others) = (Vec::new(), Vec::new());
-            for (name, file) in files {
+            for (name, file) in files.into_iter().filter(|it| !download::is_hidden(&it.0)) {
+                if download::is_zip(&name) {
+                    is_grading = true;
+                    this.receive_zip(&name, &file)
+                        .await
+                        .unwrap_or_else(|it| this.receive(&name, Err(it)));
+                    continue;
+                }
                 let text = read(&file).await;
+                is_grading |= is_one
+                    && text
+                        .as_deref()
+                        .is_ok_and(|it| Kind::of(it).is_none() && Sheet::parse(it).is_ok());
                 // Among the submissions of a class, an assignment may be a student's, and changed.
-                let may_replace = is_one || this.state.borrow().assignment.is_none();
+                let may_replace = (is_one || this.state.borrow().assignment.is_none())
+                    && Sender::of_path(&name).is_none();
                 let is_own = may_replace
                     && !name.contains('/')
                     && text.as_deref().ok().and_then(Kind::of) == Some(Kind::Assignment);
@@ -145,8 +167,11 @@ impl Homework {
                 (true, _) => this.resume(),
                 (false, _) => {
                     this.leave();
-                    others.into_iter().for_each(|(name, text)| this.receive(&name, text));
-                    this.grade().await
+                    let received: Vec<_> = others
+                        .into_iter()
+                        .map(|(name, text)| this.receive_file(&name, text))
+                        .collect();
+                    this.grade().await.and(received.into_iter().collect())
                 }
             }
         });
@@ -160,7 +185,7 @@ pub async fn read(file: &File) -> Result<String> {
 
 pub async fn read_bytes(file: &File) -> Result<Vec<u8>> {
     if file.size() > LARGEST {
-        return Err(Error::refused(text!("a file can have up to 32 MB")));
+        return Err(too_large());
     }
     Ok(platform::bytes_of(file.as_ref()).await.unwrap_or_default())
 }

@@ -64,7 +64,7 @@ fn name_form(name: &UseStateHandle<String>, homework: &Rc<Homework>) -> Html {
         <>
             <form class="own-address field-and-control" {onsubmit}>
                 <label>{ text!("Your name or student ID") }
-                    <input id="student" value={(**name).clone()} oninput={typed(name)} maxlength="100" pattern=".*\\S.*" required=true />
+                    <input id="student" autocomplete="name" value={(**name).clone()} oninput={typed(name)} maxlength="100" pattern=".*\\S.*" required=true />
                 </label>
                 <button type="submit" id="begin-homework" class="primary">{ text!("Start") }</button>
             </form>

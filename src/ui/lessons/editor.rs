@@ -15,8 +15,10 @@ use crate::browser::platform;
 use crate::browser::widgets::code_field::CodeField;
 use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::hooks::{use_flag, use_text};
+use crate::browser::widgets::manual;
 use crate::browser::widgets::{PanelProps, draft as stored};
 use crate::lesson::{Lesson, Mistake};
+use ringscope_page::help;
 use ringscope_page::homework::Task;
 use ringscope_page::lessons::draft::EXAMPLE;
 use ringscope_page::lessons::{Check, Draft};
@@ -119,6 +121,7 @@ fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) ->
             </button>
             <button type="button" id="save-draft" onclick={save}>{ text!("Save as a file") }</button>
             <button type="button" id="new-draft" onclick={new}>{ text!("Start from the example") }</button>
+            { manual::link(help::WRITING) }
         </div>
     }
 }

@@ -9,12 +9,13 @@ use super::place::{has_place_in_tab, lesson_of_entry, place_in_tab};
 use super::state::Lessons;
 use crate::browser::driver::Feature;
 use crate::browser::lessons::course::Index;
-use crate::browser::platform;
+use crate::browser::{platform, share};
 use crate::files::text_of;
 use crate::lab::challenge;
 use ringscope_judge::LevelFile;
 use ringscope_page::course::progress::note_opened;
 use ringscope_page::lessons::{LessonError, Origin, origin};
+use ringscope_page::share::own_text;
 use ringscope_page::text;
 
 impl Lessons {
@@ -71,6 +72,12 @@ impl Lessons {
     async fn load_lesson(self: &Rc<Self>, name: &str) -> Result<(Origin, String), LessonError> {
         self.change(|lessons| (lessons.trouble, lessons.fetching) = (None, Some(name.to_owned())));
         let course = Index::of(&self.driver).fetch().await;
+        if own_text::is_name(name) {
+            let text = share::text_of_link()
+                .await
+                .map_err(|error| LessonError::new(name, error.message))?;
+            return Ok((Origin::Address(name.to_owned()), text));
+        }
         let origin = Origin::of(name).map_err(|error| LessonError::new(name, error.message))?;
         let address = match &origin {
             Origin::Own(own) => {

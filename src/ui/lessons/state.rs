@@ -81,6 +81,12 @@ impl Feature for Lessons {
         self.state(|it| Some(it.open.as_ref()?.sheet.title.clone()))
     }
 
+    fn source(&self) -> Option<(Origin, String)> {
+        self.state(|it| {
+            Some((it.open.as_ref()?.origin.clone(), it.open_text.as_deref()?.to_owned()))
+        })
+    }
+
     fn switch_screen(self: Rc<Self>) {
         self.driver.select(None);
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());

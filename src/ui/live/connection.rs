@@ -1,15 +1,17 @@
 //! The connection to the server, and the requests to it.
 
-use js_sys::{Reflect, Uint8Array};
+use js_sys::{Array, Reflect, Uint8Array};
 use wasm_bindgen::{JsCast, JsValue};
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{ReadableStreamDefaultReader, RequestInit, Response};
 
+use crate::api::REGION;
 use crate::base::{Error, Result};
 use crate::browser::driver::Driver;
 use crate::browser::platform;
 use crate::sim::World;
 use crate::travel::feed::{Entry, FeedReader, Message};
+use ringscope_page::address::value_of;
 use ringscope_page::text;
 
 /// Where the server takes commands.
@@ -79,16 +81,49 @@ impl Connection {
 /// # Errors
 /// If the cluster refuses it, or does not respond.
 pub async fn send(line: &str) -> Result<String> {
+    let (status, words) = post(&(COMMANDS.to_owned() + &scope()), &[], line).await?;
+    if status == 200 { Ok(words) } else { Err(Error::refused(words.trim())) }
+}
+
+/// Sends a request of DynamoDB's API, as an application does. Returns the status and the body.
+///
+/// # Errors
+/// If there is no response.
+pub async fn request(operation: &str, body: &str) -> Result<(u16, String)> {
+    let [key, region] = ["key", "region"].map(|name| value_of(&scope(), name));
+    let (key, region) =
+        (key.map(|it| it + "/").unwrap_or_default(), region.unwrap_or(REGION.to_owned()));
+    // The server checks only the form of a signature.
+    let signature = format!(
+        "AWS4-HMAC-SHA256 Credential={key}0/{region}/dynamodb/aws4_request, SignedHeaders=host, Signature=0"
+    );
+    let headers = [
+        ["authorization", &signature],
+        ["content-type", "application/x-amz-json-1.0"],
+        ["x-amz-date", "0"],
+        ["x-amz-target", &format!("DynamoDB_20120810.{operation}")],
+    ];
+    post("../", &headers, body).await
+}
+
+/// The query of the feed. It names the region and the access key, if the server has a cluster for each.
+fn scope() -> String {
+    platform::feed().unwrap_or_default().trim_start_matches(|c| c != '?').to_owned()
+}
+
+async fn post(address: &str, headers: &[[&str; 2]], body: &str) -> Result<(u16, String)> {
     let lost = |_| Error::refused(text!("the server does not respond"));
     let options = RequestInit::new();
     options.set_method("POST");
-    options.set_body(&line.into());
-    // The address of the feed names the region, if the server has a cluster for each.
-    let feed = platform::feed().unwrap_or_default();
-    let address = COMMANDS.to_owned() + feed.trim_start_matches(|c| c != '?');
-    let sent = platform::window().fetch_with_str_and_init(&address, &options);
+    options.set_headers(
+        &headers
+            .iter()
+            .map(|&[name, value]| Array::of2(&name.into(), &value.into()))
+            .collect::<Array>(),
+    );
+    options.set_body(&body.into());
+    let sent = platform::window().fetch_with_str_and_init(address, &options);
     let response: Response = JsFuture::from(sent).await.map_err(lost)?.unchecked_into();
     let words = JsFuture::from(response.text().map_err(lost)?).await.map_err(lost)?;
-    let words = words.as_string().unwrap_or_default();
-    if response.ok() { Ok(words) } else { Err(Error::refused(words.trim())) }
+    Ok((response.status(), words.as_string().unwrap_or_default()))
 }

@@ -10,7 +10,7 @@
 
 mod connection;
 
-pub use connection::send;
+pub use connection::{request, send};
 
 use std::cell::RefCell;
 use std::rc::Rc;

@@ -11,10 +11,11 @@ use super::window;
 pub enum Unsaved {
     Cluster,
     Draft,
+    Grades,
     Snapshot,
 }
 
-thread_local!(static GUARDS: RefCell<[Option<EventListener>; 3]> = RefCell::default());
+thread_local!(static GUARDS: RefCell<[Option<EventListener>; 4]> = RefCell::default());
 
 pub fn ask_before_closing(work: Unsaved, asks: bool) {
     GUARDS.with_borrow_mut(|guards| {

@@ -44,12 +44,12 @@ use ringscope_page::drawing::geometry::Point;
 use ringscope_page::ring::draw::{self, Dots, Ground};
 use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::scene::Scene;
-use ringscope_page::ring::touch::{Highlight, Touch};
+use ringscope_page::ring::touch::Highlight;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, cursor, is_game};
 use ringscope_page::text;
 use ringscope_page::text::counts;
-use touch::Toucher;
+use touch::{Toucher, use_touch};
 
 part!(pub MESSAGE_MENU: fn(MenuProps) -> Html = |props| html! { <MessageMenu ..props /> }, in inspector);
 
@@ -71,7 +71,7 @@ pub fn RingPicture(props: &RingProps) -> Html {
     let size = use_size(&props.room);
     let (opened, on_message) = use_menu(driver);
     let tool = partition::use_partition_tool(&square, props, &on_message);
-    let touch = use_state_eq(|| None::<Touch>);
+    let touch = use_touch();
     let lit: Rc<Highlight> =
         use_memo((*touch, scene.items.clone(), scene.lists.epoch()), |(touch, ..)| {
             touch.map(|touch| driver.ask(touch)).unwrap_or_default()

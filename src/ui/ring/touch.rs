@@ -1,14 +1,16 @@
-//! The pointer on the ring: what is under it lights up, and a token can be dragged.
+//! The pointer on the ring: what is under it lights up, and a token can be dragged, or moved by two clicks.
 
 use std::rc::Rc;
 
+use gloo::events::EventListener;
+use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
 use super::pointer::is_on;
 use super::{Layout, RingCanvas};
 use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform::closest;
+use crate::browser::platform::{closest, window};
 use crate::ring::Token;
 use ringscope_page::drawing::geometry::turn_of;
 use ringscope_page::ring::items::ItemNear;
@@ -17,6 +19,22 @@ use ringscope_page::ring::shift::{Shift, boundaries};
 use ringscope_page::ring::touch::{Touch, token_at};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
+
+/// Returns the state of a [`Toucher`]. Escape clears it, wherever the focus is.
+#[hook]
+pub(super) fn use_touch() -> UseStateHandle<Option<Touch>> {
+    let touch = use_state_eq(|| None);
+    let setter = touch.setter();
+    use_effect_with((), move |()| {
+        let listener = EventListener::new(&window(), "keyup", move |event| {
+            if event.dyn_ref::<KeyboardEvent>().is_some_and(|it| it.key() == "Escape") {
+                setter.set(None);
+            }
+        });
+        move || drop(listener)
+    });
+    touch
+}
 
 /// What the pointer or the keyboard touches, and what is needed to change that.
 #[derive(Clone)]
@@ -61,7 +79,12 @@ impl Toucher {
     }
 
     pub fn press(&self, event: &PointerEvent) {
-        if let (Some(Touch::Token(token)), Some(square)) =
+        if let Some(Shift { token, .. }) = self.shift() {
+            let shift = Shift::towards(self.scene.lists.ring(), token, self.position_under(event));
+            let place =
+                Touch::place(RingCanvas::of(&self.driver).point_under(event), self.layout.band);
+            self.touch.set(place.map(|_| Touch::Drag(shift)));
+        } else if let (Some(Touch::Token(token)), Some(square)) =
             (self.under(event), self.square.cast::<Element>())
             && event.button() == 0
             && is_on(event, ".handles")
@@ -79,7 +102,7 @@ impl Toucher {
     pub fn moved(&self, event: &PointerEvent) {
         let is_hovering = event.buttons() == 0 && !is_on(event, ".message-menu");
         self.touch.set(match self.shift() {
-            // The keyboard holds the token.
+            // The keyboard or a click holds the token.
             Some(_) if event.buttons() == 0 => return,
             Some(Shift { token, .. }) => {
                 let position = self.position_under(event);
@@ -93,7 +116,7 @@ impl Toucher {
         if let (Some(name), Some(Touch::Place(degrees))) = (self.token_control(), self.under(event))
         {
             self.driver.perform(Action::Choose(format!("{name} {degrees}")));
-        } else {
+        } else if !self.is_waiting() {
             self.drop_token();
         }
     }
@@ -121,8 +144,16 @@ impl Toucher {
         self.driver.select(self.scene.focus.as_ref().map(|it| Selection::Item(it.key.clone())));
     }
 
-    pub fn leave(&self, _: &PointerEvent) {
-        self.touch.set(None);
+    /// Whether a token is held, and has not been moved yet.
+    fn is_waiting(&self) -> bool {
+        self.shift().is_some_and(|it| it.to == it.token)
+    }
+
+    pub fn leave(&self, event: &PointerEvent) {
+        // A finger leaves after each tap.
+        if !self.is_waiting() || event.pointer_type() == "mouse" {
+            self.touch.set(None);
+        }
     }
 
     pub fn select(&self, item: ItemNear) {

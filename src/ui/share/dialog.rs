@@ -9,17 +9,19 @@ use crate::base::Error;
 use crate::browser::driver::Handle;
 use crate::browser::platform::{self, page_address};
 use crate::browser::ring::picture;
-use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{chosen_value, edit, list};
-use ringscope_page::address::{Destination, Panel};
+use crate::browser::widgets::{PanelProps, manual};
+use ringscope_page::address::{Destination, Panel, encoded};
+use ringscope_page::lessons::{CHALLENGES, LESSONS, Origin};
 use ringscope_page::session::cursor;
 use ringscope_page::share::{
-    Look, Wishes, element, frame, link, link_text, script, task_frame, task_link,
+    Look, Wishes, element, frame, is_local, link, link_text, own_text, script, task_frame,
+    task_link,
 };
 use ringscope_page::shell::places::{label_of, panels_in_order};
 use ringscope_page::shell::view::View;
 use ringscope_page::text::counts::clock_text;
-use ringscope_page::{history, later, text};
+use ringscope_page::{help, history, later, text};
 
 /// The history in the forms that can be copied, made when the simulation last stood still.
 #[derive(PartialEq)]
@@ -29,13 +31,35 @@ struct ShareTexts {
     scenario: String,
     /// The time at the cursor.
     at: String,
+    /// The query that opens the lesson or challenge, with its text if it has no address. None in homework.
+    task: Option<String>,
 }
 
 impl ShareTexts {
     fn of(driver: &Handle) -> Rc<Self> {
         let run = driver.ask(link_text);
         let at = clock_text(driver.ask(cursor).shown_us);
-        Rc::new(Self { run: run.map_err(|error| error.message), scenario: driver.ask(script), at })
+        Rc::new(Self {
+            run: run.map_err(|error| error.message),
+            scenario: driver.ask(script),
+            at,
+            task: task(driver),
+        })
+    }
+}
+
+fn task(driver: &Handle) -> Option<String> {
+    let is_game = driver.view().scene.board.is_some();
+    let (tab, parameter) = if is_game { (CHALLENGES, "challenge") } else { (LESSONS, "lesson") };
+    match driver.open_in(tab).and_then(|it| it.source()) {
+        Some((Origin::Task { .. }, _)) => None,
+        Some((origin, text))
+            if matches!(origin, Origin::File(_)) || own_text::is_name(origin.name()) =>
+        {
+            Some(format!("?{parameter}={}{}", own_text::name(&text), own_text::fragment(&text)))
+        }
+        Some((origin, _)) => Some(format!("?{parameter}={}", encoded(origin.name()))),
+        None => Some(platform::query()),
     }
 }
 
@@ -57,13 +81,13 @@ const FORMS: [Form; 6] = [
         id: "share-task",
         name: later!("Link to this lesson or challenge"),
         hint: later!("Opens its text and tasks."),
-        text: |_, options| task_link(&page_address(), &platform::query(), options),
+        text: |it, options| task_link(&page_address(), it.task.as_ref()?, options),
     },
     Form {
         id: "share-task-frame",
         name: later!("HTML iframe with this lesson or challenge"),
         hint: later!("Embeds its text and tasks in your own web page."),
-        text: |_, options| task_frame(&page_address(), &platform::query(), options),
+        text: |it, options| task_frame(&page_address(), it.task.as_ref()?, options),
     },
     Form {
         id: "share-link",
@@ -84,7 +108,11 @@ const FORMS: [Form; 6] = [
             "Embeds the simulator and adjusts its height to the content. Include the script only \
              once per page."
         ),
-        text: |it, options| Some(element(&page_address(), it.run.as_ref().ok()?, options)),
+        // The page in one file has no script beside it.
+        text: |it, options| {
+            let run = it.run.as_ref().ok().filter(|_| !platform::is_one_file())?;
+            Some(element(&page_address(), run, options))
+        },
     },
     Form {
         id: SCRIPT,
@@ -130,18 +158,17 @@ pub fn SharePanel(props: &PanelProps) -> Html {
                     <button type="button" onclick={snapshots}>{ text!("Open Snapshots") }</button>
                 </div>
             }
-            if page_address().starts_with("file:") {
-                <p class="notice" id="share-on-disk">
-                    { text!("This page is a file on your disk, so its links work only on this computer. For \
-                       links and figures that others can open, use Ringscope on a web server.") }
-                </p>
+            if current.task.is_none() {
+                <p class="notice" id="share-no-task">{ text!("This task is homework, so the link has only your run. To share the task, pass on the assignment.") }</p>
             }
+            { local_notice() }
             { for first }
             <details class="more" id="share-more">
                 <summary>{ text!("Options, embedding, script and image") }</summary>
                 <div>
                     <p class="hint">
                         { text!("Shares the history of this branch and the current time ({at}).", at = current.at) }
+                        { " " }{ manual::link(help::SHARING) }
                     </p>
                     if current.run.is_ok() { { choices(&options) } }
                     { for blocks }
@@ -149,6 +176,15 @@ pub fn SharePanel(props: &PanelProps) -> Html {
                 </div>
             </details>
         </>
+    }
+}
+
+/// Warns beside a link that other people could not open.
+pub fn local_notice() -> Html {
+    html! {
+        if is_local(&page_address()) {
+            <p class="notice local-links">{ text!("This page is on your own computer, so its links work only here. For links that others can open, use Ringscope on a web server.") }</p>
+        }
     }
 }
 

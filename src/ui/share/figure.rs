@@ -6,14 +6,16 @@ use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use super::dialog::CopyBlock;
+use super::dialog::{CopyBlock, local_notice};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::platform;
 use crate::browser::views::Views;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::{edit, options};
+use crate::browser::widgets::manual;
 use ringscope_page::figure::Control;
 use ringscope_page::figure::markup::{Markup, markup_of_screen};
+use ringscope_page::help;
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 
@@ -60,6 +62,8 @@ pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             </div>
             <CopyBlock id="figure-element" name={text!("Web component")} rows="2" text={markup.element(folder)} />
             <CopyBlock id="figure-frame" name={text!("HTML iframe")} rows="2" text={markup.frame(folder)} />
+            { local_notice() }
+            <p>{ manual::link(help::FIGURES) }</p>
         </>
     }
 }

@@ -7,7 +7,7 @@ mod opening;
 use opening::load_for;
 use yew::prelude::*;
 
-pub use dialog::CopyBlock;
+pub use dialog::{CopyBlock, local_notice};
 pub use opening::{InitialRun, LinkRemark, SLICE_MS, replay};
 
 use super::driver::Access;
@@ -20,11 +20,17 @@ use crate::travel::BranchId;
 use ringscope_page::address::Address;
 use ringscope_page::session::PageSession;
 use ringscope_page::session::pace::Speed;
-use ringscope_page::share::{Run, record_exactly, replay_on};
+use ringscope_page::share::{Run, own_text, record_exactly, replay_on};
 
 part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
 part!(pub FIGURE_DIALOG: Draw = |props| html! { <figure::FigurePanel ..props.clone() /> }, in embed);
 part!(pub RUNS: Runs = Runs::ALL, in run);
+part!(READ_TEXT: fn(&str) -> Result<String> = own_text::read, in run);
+
+/// Returns the lesson or challenge that the page's address contains.
+pub async fn text_of_link() -> Result<String> {
+    READ_TEXT.load().await?(&platform::fragment())
+}
 
 /// Replays a run in a new cluster of the session.
 pub type Replayer = Box<dyn Fn(&mut PageSession) -> Result<()>>;

@@ -5,12 +5,12 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::app::Page;
-use super::keys::{KEYS_OFF, LIST};
+use super::keys::{self, LIST};
 use super::layout::Overlay;
 use super::parts;
 use crate::browser::ring::MessageLegend;
 use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{checkbox, edit};
+use crate::browser::widgets::fields::edit;
 use crate::browser::widgets::terms::glossary;
 use crate::browser::{platform, widgets};
 use crate::protocol::Capability;
@@ -70,6 +70,11 @@ fn Dialog(label: &'static str, close: &Callback<()>, children: &Html) -> Html {
             let _ = dialog.show_modal();
         }
     });
+    // Without `close`, the browser does not restore the focus.
+    let closed = dialog.clone();
+    let close = close.reform(move |()| {
+        closed.cast::<HtmlDialogElement>().iter().for_each(HtmlDialogElement::close)
+    });
     let oncancel = close.reform(|event: Event| event.prevent_default());
     let button = close.reform(|_: MouseEvent| ());
     let (root, close) = (dialog.clone(), close.clone());
@@ -96,7 +101,6 @@ pub fn help(props: &PanelProps) -> Html {
         let [key, effect] = [key, effect].map(text::of);
         html! { <><dt><kbd>{ key }</kbd></dt><dd>{ effect }</dd></> }
     };
-    let switch = Callback::from(|is_on: bool| platform::mark_root(KEYS_OFF, !is_on));
     html! {
         <>
             <MessageLegend placement={scene.lists.topology().basis.placement} is_elastic={scene.is_elastic()}
@@ -106,7 +110,7 @@ pub fn help(props: &PanelProps) -> Html {
                 <dl>{ for LIST.map(row) }</dl>
                 <p class="hint">{ text!("In the ring diagram, arrow keys move between nodes, Enter \
                    opens a node, and Escape exits.") }</p>
-                { checkbox("use-keys", !platform::is_root_marked(KEYS_OFF), text!("Enable single-key shortcuts"), switch) }
+                { keys::switch() }
             </section>
             { terms(props) }
         </>

@@ -13,10 +13,12 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::history::mark_here;
 use crate::browser::platform;
 use crate::browser::ring::suggestions::Suggestions;
+use crate::browser::widgets::fields::checkbox;
 use crate::scenario::Line;
 use ringscope_page::later;
 use ringscope_page::ring::suggestions::actions;
 use ringscope_page::session::{Action, Cue, cursor, is_game, lines};
+use ringscope_page::text;
 
 /// The attribute of the root element that turns shortcuts off.
 pub const KEYS_OFF: &str = "data-keys-off";
@@ -103,6 +105,20 @@ fn follow(cue: Cue, driver: &Handle, layout: &Layout) {
         (None, Cue::Back) => driver.perform(Action::StepBack),
         (None, Cue::Answer) => {}
     }
+}
+
+/// The checkbox for shortcuts. `www/theme.js` applies the stored choice.
+pub fn switch() -> Html {
+    let onchange = Callback::from(|is_on: bool| {
+        platform::mark_root(KEYS_OFF, !is_on);
+        platform::keep("ringscope/keys", if is_on { "on" } else { "off" });
+    });
+    checkbox(
+        "use-keys",
+        !platform::is_root_marked(KEYS_OFF),
+        text!("Enable single-key shortcuts"),
+        onchange,
+    )
 }
 
 /// Runs a shortcut. Returns false if the key has none.

@@ -12,8 +12,10 @@ use crate::browser::platform;
 use crate::browser::views::Views;
 use crate::browser::widgets::Slot;
 use crate::browser::widgets::fields::{checkbox, chosen_value};
+use crate::browser::widgets::manual;
 use crate::browser::widgets::popovers;
 use ringscope_page::address::Panel;
+use ringscope_page::help;
 use ringscope_page::lessons::LESSONS;
 use ringscope_page::session::Action;
 use ringscope_page::text;
@@ -30,8 +32,9 @@ pub fn page_menu(page: &Page) -> Html {
         };
         html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
     };
+    let help = help_item(help::of_tab(layout.tab()));
     if layout.is_build() {
-        return html! { <>{ page.fill(Slot::Menu) }{ appearance() }</> };
+        return html! { <>{ page.fill(Slot::Menu) }{ help }{ appearance() }{ super::keys::switch() }{ version() }</> };
     }
     let opening = layout.clone();
     let commands = Callback::from(move |_: MouseEvent| opening.open_commands());
@@ -62,15 +65,25 @@ pub fn page_menu(page: &Page) -> Html {
             }
             if has_commands { { menu("open-commands", text!("Command bar (/)"), commands) } }
             { menu("open-help", text!("Legend and shortcuts (?)"), layout.opens(Overlay::Help)) }
+            { help }
             { appearance() }
             { ring_options(page) }
             if !page.is_bare() && !layout.is_lesson() { { about() } }
+            { version() }
         </>
     }
 }
 
 pub fn door_menu() -> Html {
-    html! { <>{ appearance() }{ about() }</> }
+    html! { <>{ help_item(help::CONTENTS) }{ appearance() }{ patterns() }{ about() }{ version() }</> }
+}
+
+fn help_item(section: &str) -> Html {
+    manual::named(section, text!("Help"), "button ghost")
+}
+
+fn version() -> Html {
+    html! { <p class="hint" id="version">{ concat!("Ringscope ", env!("CARGO_PKG_VERSION")) }</p> }
 }
 
 fn appearance() -> Html {
@@ -98,13 +111,22 @@ fn appearance() -> Html {
 
 fn ring_options(page: &Page) -> Html {
     let traffic = page.driver.on(|driver, is_on| driver.perform(Action::ShowGossip(is_on)));
-    let patterns = Callback::from(|is_on| platform::mark_root("data-patterns", is_on));
     html! {
         <>
             { checkbox("gossip", page.view.shows_gossip, text!("Show background traffic"), traffic) }
-            { checkbox("patterns", platform::is_root_marked("data-patterns"), text!("Patterns as well as colours"), patterns) }
+            { patterns() }
         </>
     }
+}
+
+fn patterns() -> Html {
+    let onchange = Callback::from(|is_on| platform::mark_root("data-patterns", is_on));
+    checkbox(
+        "patterns",
+        platform::is_root_marked("data-patterns"),
+        text!("Patterns as well as colours"),
+        onchange,
+    )
 }
 
 fn about() -> Html {

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use super::layout::Layout;
 use crate::browser::platform;
+use ringscope_page::lessons::{LESSONS, PLACE};
 use ringscope_page::text;
 
 /// Keeps the title of the document up to date. The door has that of the site.
@@ -11,9 +12,11 @@ use ringscope_page::text;
 pub fn use_title(layout: &Layout) {
     let screen = match layout.open_feature().and_then(|it| it.title()) {
         Some(title) => title,
-        None if layout.is_course() => text!("Course").to_owned(),
-        None if layout.is_game() => text!("Challenges").to_owned(),
-        None if layout.is_build() => text!("Build").to_owned(),
+        None if let Some(tab) =
+            layout.tab().filter(|it| *it != LESSONS && PLACE.tabs.contains(it)) =>
+        {
+            tab.label().to_owned()
+        }
         None => text!("Playground").to_owned(),
     };
     use_effect_with(screen, |screen| {

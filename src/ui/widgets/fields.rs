@@ -128,3 +128,10 @@ pub fn chosen_files(event: &Event) -> Vec<File> {
     input.set_value("");
     files.unwrap_or_default()
 }
+
+/// Returns the path of a file from a chosen folder, or else its name.
+pub fn path_of(file: &File) -> String {
+    let raw: &web_sys::File = file.as_ref();
+    let path = js_sys::Reflect::get(raw, &"webkitRelativePath".into()).ok();
+    path.and_then(|it| it.as_string()).filter(|it| !it.is_empty()).unwrap_or_else(|| file.name())
+}

@@ -10,7 +10,7 @@ pub fn goal(words: &str, holds: bool, is_judged: bool) -> Html {
         <li class={if holds { "is-reached" } else if is_judged { "is-missed" } else { "" }}>
             <span aria-hidden="true">{ if holds { "✓" } else if is_judged { "✗" } else { "" } }</span>
             { words.to_owned() }
-            if holds { <span class="aloud">{ text!("done") }</span> }
+            if holds || is_judged { <span class="aloud">{ if holds { text!("done") } else { text!("failed") } }</span> }
         </li>
     }
 }

@@ -7,6 +7,7 @@ pub mod fields;
 pub mod goals;
 pub mod hooks;
 pub mod links;
+pub mod manual;
 mod panel;
 pub mod popovers;
 pub mod result_strip;

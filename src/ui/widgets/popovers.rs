@@ -7,25 +7,27 @@ use yew::prelude::*;
 
 use crate::browser::platform;
 
-/// Closes popovers on Escape and on a click outside, while the page is open.
+/// Closes popovers on Escape and on a click or the focus outside, while the page is open.
 #[hook]
 pub fn use_popovers() {
     use_effect_with((), |()| {
         let document = platform::document();
-        let click = EventListener::new(&document, "pointerdown", |event| {
+        let outside = |event: &Event| {
             let target = event.target().and_then(|target| target.dyn_into::<Node>().ok());
             for popover in open_popovers() {
                 if !popover.contains(target.as_ref()) {
                     close(&popover);
                 }
             }
-        });
+        };
+        let leaving =
+            ["pointerdown", "focusin"].map(|it| EventListener::new(&document, it, outside));
         let key = EventListener::new(&document, "keydown", |event| {
             if event.dyn_ref::<KeyboardEvent>().is_some_and(|event| event.key() == "Escape") {
                 escape_all();
             }
         });
-        move || drop((click, key))
+        move || drop((leaving, key))
     });
 }
 

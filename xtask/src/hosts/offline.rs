@@ -12,8 +12,7 @@ use std::path::Path;
 const WORKER: &str = "sw.js";
 
 pub fn write_worker(www: &Path, folder: &Path) -> Result<()> {
-    let mut files = files_of_page(folder)?;
-    files.retain(|(name, _)| is_kept(name));
+    let files = files_of_page(folder)?;
     let script = read_text(&www.join(WORKER))?;
     // The version also covers the script: two workers must never share a cache.
     let version = digest(files.iter().map(|(_, bytes)| &bytes[..]).chain([script.as_bytes()]));
@@ -36,13 +35,6 @@ fn checksum(bytes: &[u8]) -> u32 {
 /// and its worker would still answer requests to the next server at that address.
 pub fn remove_worker(www: &Path, folder: &Path) -> Result<()> {
     copy(&www.join("sw-removed.js"), &folder.join(WORKER))
-}
-
-/// Whether the service worker may store a file. The door leads to the essay. Other HTML pages are not
-/// needed, and largely repeat the contents of this one.
-fn is_kept(name: &str) -> bool {
-    matches!(name, "index.html" | "essay/index.html")
-        || !(name.ends_with(".html") || name == WORKER)
 }
 
 /// Returns the address to request for a file. Many hosts redirect `index.html` to another address,

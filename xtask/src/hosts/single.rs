@@ -2,9 +2,8 @@
 //! that may load nothing, and for opening it from a disk. It sends no requests.
 //!
 //! It is made from the built page. Style sheets and scripts become inline. The engine and its parts
-//! are compressed with gzip and encoded in base64. Other files that the page fetches while it runs
-//! (sample data, lessons, the essay, the AWS SDK, the judge) are included as text. `www/single.js` answers the page's requests for all
-//! of them.
+//! are compressed with gzip and encoded in base64. All other files are included as text, and images in
+//! base64. `www/single.js` answers the page's requests for them, and `ringscope play` serves them as the site.
 
 use super::{files_of_page, markup, read, read_text, write};
 use crate::compress::fast_gzip;
@@ -66,11 +65,15 @@ fn engine(www: &Path, folder: &Path, around: [&str; 2]) -> Result<String> {
                 None => fast_gzip(bytes)?,
             };
             packed += &element(&attributes, &BASE64_STANDARD.encode(bytes));
-        } else if name.contains('/') && !name.ends_with("README.md") || is_loaded_later(name) {
+        } else if name.ends_with(".png") {
+            texts.insert(name.clone(), BASE64_STANDARD.encode(bytes).into());
+        } else if !name.ends_with(".xz") {
             let text = str::from_utf8(bytes).with_context(|| format!("{name} is not text"))?;
             texts.insert(name.clone(), Value::from(text));
         }
     }
+    // See `offline::remove_worker`.
+    texts.insert("sw.js".to_owned(), read_text(&www.join("sw-removed.js"))?.into());
     let glue = glue.context("the built page has no engine")?;
     let start = read_text(&www.join("single.js"))?
         .replace("START", started_by(&glue)?)
@@ -95,10 +98,6 @@ fn started_by(glue: &str) -> Result<&str> {
 /// Returns the name of an export inside its module, if that is another one.
 fn local_name<'a>(glue: &'a str, exported: &str) -> Option<&'a str> {
     glue.rsplit_once(&format!(" as {exported}"))?.0.rsplit([' ', ',', '{']).next()
-}
-
-fn is_loaded_later(name: &str) -> bool {
-    name == "ring-figure.js" || name.starts_with("embedded-") || name.starts_with("editor.")
 }
 
 /// Returns a script element. `</script` in its text is escaped, because it would end the element.

@@ -14,7 +14,7 @@
 use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
 use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
-use crate::project::{Project, copy, output};
+use crate::project::{Project, copy, empty, output};
 use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
@@ -98,6 +98,8 @@ pub fn write_page(
     write(&folder.join("essay/essay.css"), &bundle("www/essay/essay.css")?)?;
     write(&folder.join("essay/theme.js"), &classic(&bundle("www/theme.js")?))?;
     write(&folder.join("essay/terms.js"), &classic(&bundle("www/terms/essay.js")?))?;
+    empty(&folder.join("manual"))?;
+    write(&folder.join("manual/manual.css"), &bundle("www/manual/manual.css")?)?;
     // Other pages name this script, so its name has no hash.
     let style = asset(FIGURE_STYLE, &bundle(FIGURE_STYLE)?)?;
     let script =

@@ -5,6 +5,7 @@
 //!   index.html, www ──▶ esbuild ──▶ assets               ├──▶ dist
 //!   AWS's SDK, code editor ──▶ esbuild ──▶ sdk, editor   │
 //!   crates/judge, QuickJS ──▶ judge                      │
+//!   docs ──▶ manual                                      │
 //!   service worker, the page in one file ──▶ hosts       ┘
 //! ```
 //!
@@ -19,9 +20,9 @@ mod sdk;
 mod translation;
 
 use crate::compress::xz;
-use crate::hosts;
 use crate::hosts::read_text;
 use crate::project::{Project, WASM_TARGET, copy, output, prepare, prepare_without};
+use crate::{hosts, manual};
 use anyhow::{Context, Result, anyhow};
 use serde_json::Value;
 use std::path::{Path, PathBuf};
@@ -129,6 +130,7 @@ fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
 /// Writes the files that contain npm's packages.
 fn write_from_packages(project: &Project, how: Build, folder: &Path) -> Result<()> {
     write_editor(project, folder)?;
+    manual::write_into(project, &folder.join("manual"), &manual_script(project)?)?;
     sdk::write_into(project, &folder.join("sdk"))?;
     judge::write_into(project, how == Build::Release, folder)
 }
@@ -140,6 +142,8 @@ pub fn build_included(project: &Project, has_packages: bool, folder: &Path) -> R
     if has_packages {
         judge::compile(project, &["--profile=quick"], &folder.join(judge::COMPILED))?;
         write_from_packages(project, Build::Quick, folder)?;
+    } else {
+        manual::write_into(project, &folder.join("manual"), "")?;
     }
     hosts::finish(project, folder)
 }
@@ -254,6 +258,15 @@ fn write_editor(project: &Project, folder: &Path) -> Result<()> {
     // Not by `--banner`: on Windows esbuild is a batch file, whose arguments can have only one line.
     let script = folder.join("editor.js");
     hosts::write(&script, &format!("/* prism-code-editor\n{licence}*/\n{}", read_text(&script)?))
+}
+
+fn manual_script(project: &Project) -> Result<String> {
+    let mut script = String::new();
+    for licence in ["minisearch/LICENSE.txt", "prism-code-editor/LICENSE"] {
+        script += &format!("/* {licence}\n{}*/\n", read_text(&project.packages.join(licence))?);
+    }
+    let bundle = output(project.esbuild().arg("www/manual/manual.js").args(STANDALONE));
+    Ok(script + &bundle.context("esbuild failed on the manual's script")?)
 }
 
 #[derive(Clone, Copy, Debug)]

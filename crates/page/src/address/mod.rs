@@ -249,6 +249,14 @@ pub fn opened_name(fragment: &str) -> Option<String> {
     value_of(fragment, "panel")
 }
 
+/// Begins the fragment with which `ringscope play FILE` opens a recording or a snapshot.
+pub const SERVED: &str = "#served=";
+
+/// The name of that file.
+pub fn served_of_fragment(fragment: &str) -> Option<String> {
+    value_of(fragment, "served")
+}
+
 /// The run in a fragment, still encoded.
 pub fn run_of_fragment(fragment: &str) -> Option<String> {
     value_of(fragment, "run")
@@ -334,12 +342,12 @@ fn pairs(text: &str) -> impl Iterator<Item = (&str, String)> {
     })
 }
 
-pub(crate) fn value_of(text: &str, wanted: &str) -> Option<String> {
+pub fn value_of(text: &str, wanted: &str) -> Option<String> {
     pairs(text).find(|(name, _)| *name == wanted).map(|(_, value)| value)
 }
 
 /// Encodes a value for a query. The slashes and colons of a URL stay readable.
-pub(crate) fn encoded(text: &str) -> String {
+pub fn encoded(text: &str) -> String {
     let byte = |byte: u8| match byte.is_ascii_alphanumeric() || b"-_.~/:".contains(&byte) {
         true => char::from(byte).to_string(),
         false => format!("%{byte:02X}"),

@@ -64,7 +64,10 @@ impl Gradebook {
     /// Grades a submission, or notes why that is impossible. A student's second copy of one adds nothing.
     pub fn add(&mut self, file: &str, submission: Result<Submission>) {
         if let Err(error) = submission.and_then(|submission| self.grade(file, submission)) {
-            self.refused.push((file.to_owned(), error.message));
+            // The advice for a table in another format does not apply to a student's document.
+            let what = error.message.split_once(':').filter(|it| it.1.contains("CSV"));
+            let refusal = (file.to_owned(), what.map_or(&*error.message, |it| it.0).to_owned());
+            self.refused.extend((!self.refused.contains(&refusal)).then_some(refusal));
         }
     }
 
@@ -105,7 +108,9 @@ impl Gradebook {
         if first < end {
             let file = &self.rows[first].file;
             row.notes.push(match row.sender {
-                Some(_) => text!("Another attempt of this student.").to_owned(),
+                Some(_) => {
+                    text!("Another attempt of this student. The best one counts.").to_owned()
+                }
                 None => text!("Same name as in {file}.", file),
             });
         }
@@ -125,8 +130,8 @@ impl Gradebook {
         };
         let at = self.rows.partition_point(|it| it.key < *key);
         if let Some(first) = self.rows[at..].iter_mut().find(|it| it.submission == row.submission) {
-            first.notes.push(text!("Same file as {student}.", student = row.student));
-            row.notes.push(text!("Same file as {student}.", student = first.student));
+            first.notes.push(same_file(&row.student));
+            row.notes.push(same_file(&first.student));
         }
     }
 
@@ -208,4 +213,8 @@ impl Gradebook {
         self.table().iter().for_each(|cells| write_for_spreadsheet(cells, &mut csv));
         csv
     }
+}
+
+pub(super) fn same_file(student: &str) -> String {
+    text!("Same file as {student}.", student)
 }

@@ -5,6 +5,7 @@
 //! | Moodle | the grading worksheet of one assignment | `mod/assign/gradingtable.php`, `feedback/offline` |
 //! | Canvas | the export of the gradebook | `lib/gradebook_exporter.rb`, `gradebook_importer.rb` |
 
+use super::gradebook::same_file;
 use super::sender::{Sender, System, letters};
 use super::{Gradebook, Row};
 use crate::text;
@@ -165,12 +166,23 @@ impl Sheet {
             .unwrap_or_else(|| self.by_id.get(id).copied().filter(is_named).into_iter().collect())
     }
 
-    /// Replaces the names from paths, such as `oneilsamantha`, by those of the sheet.
+    /// Replaces the names from paths, such as `oneilsamantha`, by those of the sheet. Moodle says only
+    /// here who is late.
     pub fn name_students(&self, book: &mut Gradebook) {
+        let (mut renamed, late) = (SortedMap::default(), text!("Late.").to_owned());
         for row in &mut book.rows {
-            if let [line] = self.lines_of(row.sender.as_ref())[..] {
-                row.student = self.name(line);
+            let [line] = self.lines_of(row.sender.as_ref())[..] else { continue };
+            renamed.insert(same_file(&row.student), same_file(&self.name(line)));
+            row.student = self.name(line);
+            let status = words(self.cell(line, &["status"]));
+            if [" late ", " zu spät "].iter().any(|it| status.contains(it))
+                && !row.notes.contains(&late)
+            {
+                row.notes.push(late.clone());
             }
+        }
+        for note in book.rows.iter_mut().flat_map(|it| &mut it.notes) {
+            renamed.get(note).into_iter().for_each(|new| note.clone_from(new));
         }
     }
 

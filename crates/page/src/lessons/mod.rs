@@ -53,7 +53,8 @@ pub const COURSE: Tab = Tab::new("course", later!("Course"), &[Panel::Lessons]);
 pub const CHALLENGES: Tab = Tab::new("challenges", later!("Challenges"), &[Panel::Lessons]);
 pub const BUILD: Tab = Tab::new("build", later!("Build"), &[Panel::Lessons]);
 pub const HOMEWORK: Tab = Tab::new("homework", later!("Homework"), &[Panel::Lessons]);
-pub const ASSIGN: Tab = Tab::new("assign", later!("Create an assignment"), &[Panel::Lessons]);
+pub const ASSIGN: Tab =
+    Tab::new("assign", later!("Create an assignment"), &[Panel::Lessons]).wide();
 pub const GRADE: Tab = Tab::new("grade", later!("Grade submissions"), &[Panel::Lessons]).wide();
 
 pub const PLACE: Place = Place {

@@ -51,18 +51,23 @@ pub fn link(page: &str, run: &str, options: &Wishes) -> String {
     address(page, run, &options.parameters())
 }
 
-/// Returns the address of the chapter, lesson or challenge that a query opens, if it opens one.
+/// Returns the address of the chapter, lesson or challenge that a query opens, if it opens one. A fragment
+/// after the query stays.
 pub fn task_link(page: &str, query: &str, options: &Wishes) -> Option<String> {
+    task_address(page, query, options, "")
+}
+
+fn task_address(page: &str, query: &str, options: &Wishes, more: &str) -> Option<String> {
+    let (query, fragment) = query.split_at(query.find('#').unwrap_or(query.len()));
     let is_task =
         |pair: &&str| ["chapter=", "lesson=", "challenge="].iter().any(|it| pair.starts_with(it));
     let task = query.split(['?', '&']).find(is_task)?;
     // Its panel has to stay.
     let parameters = Wishes { panel: None, ..options.clone() }.parameters();
-    Some(
-        parameters
-            .iter()
-            .fold(format!("{page}?{task}"), |link, (name, value)| format!("{link}&{name}={value}")),
-    )
+    let link = parameters
+        .iter()
+        .fold(format!("{page}?{task}"), |link, (name, value)| format!("{link}&{name}={value}"));
+    Some(link + more + fragment)
 }
 
 fn address(page: &str, run: &str, parameters: &[(&str, &str)]) -> String {
@@ -83,7 +88,7 @@ pub fn frame(page: &str, run: &str, options: &Wishes) -> String {
 
 /// Returns the markup of a frame with the lesson or challenge that a query opens, if it opens one.
 pub fn task_frame(page: &str, query: &str, options: &Wishes) -> Option<String> {
-    task_link(page, query, options).map(|link| iframe(&(link + "&embed=true")))
+    task_address(page, query, options, "&embed=true").map(|link| iframe(&link))
 }
 
 fn iframe(address: &str) -> String {
@@ -104,6 +109,15 @@ pub fn element(page: &str, run: &str, options: &Wishes) -> String {
         let _ = write!(text, " {name}=\"{value}\"");
     }
     text + " run=\"" + run + "\"></ring-scope>"
+}
+
+/// Whether an address works only on the computer that shows it.
+pub fn is_local(address: &str) -> bool {
+    let host = address.split('/').nth(2).unwrap_or_default();
+    let name = host.split(':').next().unwrap_or_default();
+    address.starts_with("file:")
+        || host.starts_with("[::1]")
+        || ["localhost", "127.0.0.1", "0.0.0.0"].contains(&name)
 }
 
 pub fn escaped(text: &str) -> String {

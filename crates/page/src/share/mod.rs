@@ -32,13 +32,14 @@
 //! Must not depend on: DOM elements, the clipboard.
 
 mod copies;
+pub mod own_text;
 mod packed;
 mod record;
 mod replay;
 mod results;
 
 pub use copies::escaped;
-pub use copies::{Look, Wishes, element, frame, link, task_frame, task_link};
+pub use copies::{Look, Wishes, element, frame, is_local, link, task_frame, task_link};
 pub(crate) use record::{line, record_since, record_start};
 pub use record::{record, record_exactly};
 pub(crate) use replay::continue_on;

@@ -38,6 +38,8 @@ impl Drafts {
     pub fn open() -> Self {
         let storage = platform::text_storage();
         let last = storage.read(CHOSEN).or_else(|| storage.read(KEY).map(|_| OWN.to_owned()));
+        // A server has no sample data, and only this sample creates its table.
+        let last = last.or_else(|| platform::feed().map(|_| "batch".to_owned()));
         let chosen = ids().find(|id| Some(*id) == last.as_deref()).unwrap_or(SAMPLES[0].id);
         Self { chosen, typed: None }
     }

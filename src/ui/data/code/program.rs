@@ -6,10 +6,11 @@ use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
 use crate::browser::driver::{Clients, Feature, Handle};
+use crate::browser::live;
 use crate::browser::platform::{PageWorker, worker_without_origin};
 use ringscope_page::data::code::SYNTAX_CHECKER;
-use ringscope_page::session::cursor;
 use ringscope_page::session::transcript::Outcome;
+use ringscope_page::session::{Live, cursor};
 
 /// A worker that runs code. Dropping this ends the worker.
 pub struct Program(PageWorker);
@@ -82,6 +83,19 @@ fn handle_message(
         let _ = worker.post_message(&Array::of3(&id, &status.into(), &body.into()));
     };
     match text(1).as_str() {
+        kind @ ("request" | "act") if driver.view().live == Some(Live::Here) => {
+            let (is_request, name, body) = (kind == "request", text(2), text(3));
+            wasm_bindgen_futures::spawn_local(async move {
+                let result = match is_request {
+                    true => live::request(&name, &body).await,
+                    false => {
+                        live::send(&name).await.map(|words| (200, words.trim_end().to_owned()))
+                    }
+                };
+                let (status, body) = result.unwrap_or_else(|error| (0, error.message));
+                answer(status, &body);
+            });
+        }
         "request" => Clients::of(driver)
             .request(text(2), text(3), move |response| answer(response.status, &response.body)),
         "act" => Clients::of(driver).command(&text(2), move |outcome| match outcome {

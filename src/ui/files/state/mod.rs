@@ -14,6 +14,7 @@
 
 mod export;
 mod opening;
+mod served;
 mod source;
 
 use std::cell::RefCell;

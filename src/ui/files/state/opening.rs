@@ -11,7 +11,7 @@ use crate::browser::driver::{Driver, Feature};
 use crate::browser::files::folder::{Dropped, Given, files_in};
 use crate::browser::files::script::Scripts;
 use crate::browser::history::snapshots::Snapshots;
-use crate::browser::homework::{OPEN_HOMEWORK, is_grading};
+use crate::browser::homework::{OPEN_HOMEWORK, is_awaited, is_grading};
 use crate::browser::lessons::Lessons;
 use crate::browser::lessons::course::LOAD_PROGRESS;
 use crate::browser::platform;
@@ -56,6 +56,13 @@ pub struct Looking {
     number: u32,
 }
 
+fn is_homework(head: &[u8]) -> bool {
+    let text = String::from_utf8_lossy(head);
+    homework::Kind::of(&text).is_some()
+        || homework::download::is_in(head)
+        || is_awaited() && homework::Sheet::parse(text.trim_start_matches('\u{FEFF}')).is_ok()
+}
+
 impl Files {
     /// Opens files and folders. With `opens_dialog`, also the dialog that shows them.
     pub fn open_files(self: &Rc<Self>, dropped: Vec<Dropped>, opens_dialog: bool) {
@@ -64,8 +71,13 @@ impl Files {
         drop(files);
         let this = Rc::clone(self);
         wasm_bindgen_futures::spawn_local(async move {
-            let given = files_in(dropped).await;
-            let opened = this.open_all(given, opens_dialog).await;
+            let opened = match files_in(dropped).await {
+                Ok(given) => this.open_all(given, opens_dialog).await,
+                Err(error) => {
+                    this.driver.open(Destination::Files);
+                    Err(error)
+                }
+            };
             this.show_file_result(opened);
         });
     }
@@ -76,6 +88,7 @@ impl Files {
         // Why the first unsupported file was skipped.
         let mut skipped = None;
         let (mut recognised, mut has_homework) = (Vec::new(), false);
+        let all = given.iter().map(|it| (it.path.to_string(), it.file.clone())).collect();
         for given in given.into_iter().filter(|it| is_one || !is_aside(&it.path)) {
             let size = given.file.size();
             let head = bytes_of(&given.path, &given.file.slice(0, size.min(HEAD as u64))).await?;
@@ -85,11 +98,10 @@ impl Files {
                 return Ok(String::new());
             }
             recognised.push((Content::of(&given.path, &head), given));
-            has_homework |= homework::Kind::of(&String::from_utf8_lossy(&head)).is_some();
+            has_homework |= is_homework(&head);
         }
         if has_homework || is_grading() {
-            let files = recognised.into_iter().map(|(_, it)| (it.path.to_string(), it.file));
-            OPEN_HOMEWORK.load().await?(&self.driver, files.collect());
+            OPEN_HOMEWORK.load().await?(&self.driver, all);
             return Ok(String::new());
         }
         let has_tables = recognised.iter().any(|(content, _)| {
@@ -239,7 +251,7 @@ impl Files {
 
     /// Carries out the run of a recording in slices, and then shows it. With `may_close`, the dialog
     /// gives way to the run's events, unless it has a notice to show.
-    async fn open_recording(
+    pub(super) async fn open_recording(
         self: &Rc<Self>,
         name: &str,
         bytes: &[u8],

@@ -22,6 +22,7 @@ use ringscope_page::session::Action;
 use ringscope_page::text;
 use row::SnapshotRow;
 use schedule::ScheduleForm;
+pub use store::MAX_BYTES;
 pub use store::Snapshots;
 
 /// Maximum size of a snapshot file in bytes. A larger file is refused before it is read.

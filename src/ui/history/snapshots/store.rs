@@ -28,7 +28,7 @@ use ringscope_page::text;
 
 /// Largest snapshot that can be opened, in bytes of uncompressed data. A browser tab has little
 /// memory.
-const MAX_BYTES: usize = 256 << 20;
+pub const MAX_BYTES: usize = 256 << 20;
 /// Number of deleted snapshots that can be restored. The oldest are dropped first.
 const MAX_DELETED: usize = 8;
 /// Shortest real time between two scheduled snapshots, in milliseconds, however fast virtual time

@@ -7,9 +7,11 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::Handover;
 use crate::browser::lessons::list::{CustomLesson, open_tab};
 use crate::browser::platform::parts::part;
-use crate::browser::share::CopyBlock;
+use crate::browser::share::{CopyBlock, local_notice};
+use crate::browser::widgets::manual;
 use crate::browser::{platform, widgets};
 use ringscope_page::address::Tab;
+use ringscope_page::help;
 use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::share::{Wishes, task_frame, task_link};
 use ringscope_page::text;
@@ -57,6 +59,7 @@ fn copies(chapter: &str) -> Html {
         <>
             <CopyBlock id={format!("link-{chapter}")} name={text!("Link")} rows="1" text={link} />
             <CopyBlock id={format!("frame-{chapter}")} name={text!("HTML iframe")} rows="2" text={frame} />
+            { local_notice() }
         </>
     }
 }
@@ -74,7 +77,7 @@ pub fn tools(driver: &Handle) -> Html {
                     { button(HOMEWORK, text!("Open an assignment")) }
                     { for [ASSIGN, GRADE].map(|tab| button(tab, tab.label())) }
                 </div>
-                if !platform::is_one_file() { <a href="lecturers/" target="_blank">{ text!("For lecturers") }</a> }
+                { manual::named(help::TEACHING, text!("Guide for lecturers"), "help") }
             </section>
             <CustomLesson driver={driver.clone()} />
         </div>

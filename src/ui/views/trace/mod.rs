@@ -35,11 +35,10 @@ const STRETCHES: [(f64, &str); 5] =
     [(0.25, "¼×"), (0.5, "½×"), (1.0, "1×"), (2.0, "2×"), (4.0, "4×")];
 const DEFAULT_STRETCH: usize = 2;
 
-/// The event under the pointer, with the position and the text of its tooltip.
+/// The event under the pointer, with the text of its tooltip.
 #[derive(Clone, PartialEq)]
 struct Tip {
     seq: EventSeq,
-    at: Point,
     words: String,
 }
 
@@ -78,7 +77,6 @@ pub fn Everything(props: &PanelProps) -> Html {
                         { heads(&frame, &filter, &stretch) }
                     </div>
                 </div>
-                { tooltip(&tip, &elements) }
                 if !frame.follows {
                     <button class="trace-follow primary" onclick={follow}>{ text!("Follow current time") }</button>
                 }
@@ -209,6 +207,7 @@ fn canvas(
     summary: &str,
 ) -> Html {
     let at = |event: &MouseEvent| Point::new(event.offset_x().into(), event.offset_y().into());
+    let title = tip.as_ref().map(|it| it.words.clone());
     let (show_tip, tip) = (tip.setter(), tip.clone());
     let point = driver.on(move |driver, event: PointerEvent| {
         let at = at(&event);
@@ -219,7 +218,7 @@ fn canvas(
             Screen::of(driver).repaint();
         }
         tip.set(hit.and_then(|hit| {
-            Some(Tip { seq: hit.seq, at, words: Screen::of(driver).describe(hit.seq)? })
+            Some(Tip { seq: hit.seq, words: Screen::of(driver).describe(hit.seq)? })
         }));
         let cursor = if hit.is_some() || at.x < axis { "pointer" } else { "auto" };
         if let Some(canvas) = event.target_dyn_into::<Element>() {
@@ -244,7 +243,7 @@ fn canvas(
         }
     });
     html! {
-        <canvas ref={elements.canvas.clone()} role="img" onpointermove={point} onpointerleave={leave}
+        <canvas ref={elements.canvas.clone()} role="img" {title} onpointermove={point} onpointerleave={leave}
             onclick={choose} aria-label={text!("Trace: {summary} events shown, listed below as text.", summary)} />
     }
 }
@@ -277,19 +276,6 @@ fn grip(driver: &Handle, elements: &Elements) -> Html {
         <div class="trace-grip" ref={elements.grip.clone()} title={text!("Drag to change the current time")}
             aria-hidden="true" {onpointerdown} {onpointermove}></div>
     }
-}
-
-/// The tooltip for the event under the pointer.
-fn tooltip(tip: &UseStateHandle<Option<Tip>>, elements: &Elements) -> Html {
-    let Some(tip) = &**tip else { return Html::default() };
-    let scroller = elements.scroller.cast::<Element>();
-    let width = scroller.map_or(0.0, |scroller| f64::from(scroller.client_width()));
-    let side = match tip.at.x < width / 2.0 {
-        true => format!("left:{}px", tenths(tip.at.x + 12.0)),
-        false => format!("right:{}px", tenths(width - tip.at.x + 12.0)),
-    };
-    let style = format!("top:{}px;{side}", tenths(tip.at.y + 14.0));
-    html! { <p class="trace-tip" role="tooltip" {style}>{ tip.words.clone() }</p> }
 }
 
 /// Selects the message, the request or the node of an event.
