@@ -76,9 +76,10 @@ def test_a_failure_is_repeated_with_its_test_or_its_file(package, framework, tmp
     assert "passed" not in Path(first["output"]).read_text().split("Tests")[-1]
 
 
-# No function awaits another, and the wrapper sends its request later, as an ORM does.
+# No function awaits another, and the wrapper sends its request later and from deep down, as an ORM does.
 WRAPPED = """
-const load = (exports.load = (TableName) => Promise.resolve().then(() => dynamodb.getItem({ TableName, Key })));
+const later = new Function("return function down(n, send) { return n ? down(n - 1, send) : Promise.resolve().then(send); }")();
+const load = (exports.load = (TableName) => later(300, () => dynamodb.getItem({ TableName, Key })));
 exports.redeem = (table) => load(table).then(({ Item }) => (Item ? 0 : exports.add(table, "paid").then(() => 10)));
 """
 RETRIED = """

@@ -25,7 +25,8 @@ const origins = new WeakMap();
 function here() {
   const [before, limit] = [origins.get(executionAsyncResource()), Error.stackTraceLimit];
   if (before && before.length > MOST_UNREAD) framesOf(before);
-  Error.stackTraceLimit = 60;
+  // Version 2 of the SDK recurses through all the steps of a request.
+  Error.stackTraceLimit = Infinity;
   const error = new Error();
   Error.stackTraceLimit = limit;
   return { error, before, length: (before?.length ?? 0) + 1 };
