@@ -157,6 +157,19 @@ test("a dragged token moves the items that light up; the keyboard can take one a
   assert.deepEqual(page.complaints, []);
 });
 
+test("two clicks move a token without a drag, and Escape closes the caption under the pointer", async () => {
+  const page = await loaded();
+  await page.mouse.move(...(await onRing(page, 0.1115)));
+  await page.locator(".ring-told").waitFor();
+  await page.keyboard.press("Escape");
+  await page.locator(".ring-told").waitFor({ state: "detached" });
+  await page.mouse.click(...(await onRing(page, 0.1115)));
+  await page.locator(".ring-told").waitFor();
+  await page.mouse.click(...(await onRing(page, 0.16)));
+  await says(page, /^Moving part of a token range to node B: complete/);
+  assert.deepEqual(page.complaints, []);
+});
+
 test("in German, the reason of a failure and the arrows are German", async () => {
   const page = await loaded({ viewport: WIDE }, "?lang=de");
   await commands(page, "crash D", "put Airports DEN '{}' w=3");
