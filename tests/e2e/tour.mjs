@@ -47,7 +47,7 @@ export async function tour(page, home, isSite) {
   assert.equal(offered.length, isSite ? 3 : 1);
   for (const address of offered) {
     assert.ok((await page.goto(address)).ok(), address);
-    await page.waitForSelector("body > header");
+    await page.waitForSelector("h1");
   }
   assert.deepEqual(page.complaints, []);
 }
