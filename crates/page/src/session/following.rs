@@ -230,6 +230,16 @@ pub(crate) mod tests {
     }
 
     #[test]
+    fn a_lesson_runs_beside_the_servers_cluster() {
+        let (_, mut session) = Cluster::begin();
+        session.begin_line("cluster nodes=3").expect("it stays in the page");
+        session.begin_line("crash B").expect("so does this");
+        assert_eq!((session.live(), session.world().config().nodes), (Some(Live::Elsewhere), 3));
+        session.go_live();
+        assert_eq!((session.live(), session.world().config().nodes), (Some(Live::Here), 5));
+    }
+
+    #[test]
     fn the_stage_hurries_to_the_latest_requests() {
         let (mut cluster, mut session) = Cluster::begin();
         for number in 0..200 {

@@ -6,9 +6,9 @@ use super::on_demand::not_loaded;
 use super::{FollowUp, PageSession};
 use crate::text;
 use ringscope_engine::base::{Duration, Error, RequestId, Result, VirtualTime};
-use ringscope_engine::sim::TraceMode;
+use ringscope_engine::sim::{TraceMode, World};
 use ringscope_engine::travel::{Goal, Wait};
-use ringscope_scenario::Line;
+use ringscope_scenario::{Line, cluster_config};
 
 /// Longest playback of a `run` command, in milliseconds of real time. Of a longer one, only the repairs
 /// are played, and only for this long.
@@ -56,6 +56,12 @@ impl PageSession {
 
     fn begin(&mut self, text: &str) -> Result<Option<Until>> {
         let (line, client) = self.parse(text)?;
+        // A lesson gets a cluster of its own beside a server's.
+        if let Some(config) = cluster_config(&line).filter(|_| self.history.is_live()) {
+            self.replace(World::new(config)?);
+            self.catch_up_with_events();
+            return Ok(None);
+        }
         self.lapse = match line {
             Line::Run { span: Some(span), until: None, after: None } => Some(span),
             _ => None,
