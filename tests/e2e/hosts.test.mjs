@@ -78,9 +78,9 @@ async function getsSample(page) {
 
 const built = (name) => readFile(join(DIST, name), "utf8");
 
-/** Returns the files in which a later version differs. Its title begins with "New: ". */
+/** Returns the files in which a later version differs. Its page has the element `#later`. */
 async function newVersion() {
-  const index = (await built("index.html")).replace(/<title>/, "<title>New: ");
+  const index = (await built("index.html")).replace(/<title>/, '<meta id="later">$&');
   const worker = (await built("sw.js")).replace(/VERSION = "/, "$&new").replace(/"\.\/":\d+/, `"./":${crc32(index)}`);
   return { "index.html": index, "sw.js": worker };
 }
@@ -236,9 +236,9 @@ test.long("after one visit the page works offline, and a new version waits until
   await page.reload();
   await ready(page);
   await page.locator("#new-version").waitFor();
-  assert.match(await page.title(), /^Ringscope/, "the new version is not loaded by itself");
+  assert.equal(await page.locator("#later").count(), 0, "the new version is not loaded by itself");
   await page.locator("#new-version button", { hasText: "Update" }).click();
-  await page.waitForFunction(() => document.title.startsWith("New: "));
+  await page.waitForFunction(() => document.getElementById("later"));
   await ready(page);
   assert.equal(await page.evaluate(async () => (await caches.keys()).length), 1, "the old version's cache is deleted");
 
@@ -352,7 +352,7 @@ for (const [where, attributes] of [["a tab"], ["a frame", 'src="./"'], ["a sandb
 
     Object.assign(site.files, await newVersion());
     await frame.locator("#new-version button", { hasText: "Update" }).click();
-    await frame.waitForFunction(() => document.title.startsWith("New: "));
+    await frame.waitForFunction(() => document.getElementById("later"));
     await ready(frame);
   });
 }

@@ -83,7 +83,7 @@ fn help_item(section: &str) -> Html {
 }
 
 fn version() -> Html {
-    html! { <p class="hint" id="version">{ concat!("Ringscope ", env!("CARGO_PKG_VERSION")) }</p> }
+    html! { <p class="hint" id="version" translate="no">{ concat!("Ringscope ", env!("CARGO_PKG_VERSION")) }</p> }
 }
 
 fn appearance() -> Html {
