@@ -101,11 +101,19 @@ impl Importer<'_> {
         // An export or a dump says itself which files it has.
         let is_loose = files.iter().all(|it| it.content != Content::Manifest);
         let mut seeds: BTreeMap<String, Vec<Source>> = BTreeMap::new();
+        let mut doubts = Vec::new();
         for file in std::mem::take(files) {
-            match self.table_of(&file, is_loose)? {
+            match self.table_of(&file, is_loose, &mut doubts)? {
                 Some(table) => seeds.entry(table).or_default().push(file),
                 None => files.push(file),
             }
+        }
+        if let Some(doubt) = doubts.into_iter().next() {
+            // Several files would be merged. A single one that is meant as a new table loses nothing.
+            if files.iter().filter(|it| it.content == Content::Items).count() > 1 {
+                return Err(doubt);
+            }
+            notice!("{doubt}. It becomes a new table");
         }
         let (mut refused, wanted) = (None, self.options.table.as_ref());
         for (table, own) in &seeds {
@@ -116,7 +124,13 @@ impl Importer<'_> {
         Ok(refused)
     }
 
-    fn table_of(&self, file: &Source, is_loose: bool) -> Result<Option<String>> {
+    /// Adds to `doubts` if the file names no table, but may be meant for one.
+    fn table_of(
+        &self,
+        file: &Source,
+        is_loose: bool,
+        doubts: &mut Vec<Error>,
+    ) -> Result<Option<String>> {
         match &file.table {
             _ if file.content != Content::Items || is_aside(&file.name) => return Ok(None),
             Some(table) => return Ok(is_loose.then(|| table.clone())),
@@ -132,7 +146,7 @@ impl Importer<'_> {
             return Ok(Some(table.to_string()));
         }
         if abouts[0].description.is_none() {
-            self.defined.check_unrelated(&file.name, &survey)?;
+            doubts.extend(self.defined.check_unrelated(&file.name, &survey).err());
         }
         Ok(None)
     }
