@@ -30,13 +30,13 @@
 //!
 //! Nothing below the page knows that a screen exists. Each crate has a program in its `examples`.
 //!
-//! The manual is in the repository's folder `docs`:
+//! The manual is in the repository's folder `docs`, and begins with `README.md`:
 //!
 //! | for | pages |
 //! |---|---|
 //! | a first visit | `for-students.md`, `for-lecturers.md`, `for-developers.md` |
 //! | applications and their tests | `endpoint.md`, `faults.md`, `dynamodb.md`, `javascript.md` |
-//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `build.md`, `homework.md` |
+//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `build.md`, `homework.md`, `accessibility.md`, `privacy.md` |
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 

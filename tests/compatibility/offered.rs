@@ -23,7 +23,9 @@ fn help(subcommand: Option<&str>) -> String {
 fn of_the_program() -> Vec<String> {
     let all = help(None);
     let (_, listed) = all.split_once("Commands:\n").expect("it lists them");
-    let names = listed.lines().map_while(|line| line.split_whitespace().next());
+    // The headings of further groups end with a colon.
+    let lines = listed.lines().filter(|line| !line.ends_with(':'));
+    let names = lines.map_while(|line| line.split_whitespace().next());
     let mut offered = Vec::new();
     for name in names.filter(|name| *name != "help") {
         let text = help(Some(name));

@@ -83,11 +83,13 @@ fn each_step_of_a_checklist_has_its_example() {
 
 #[test]
 fn the_readme_and_the_front_page_of_the_documentation_lead_to_every_page() {
-    for front in ["README.md", "src/lib.rs"] {
+    assert!(fs::read_to_string(at("README.md")).expect("it is there").contains("(docs/README.md)"));
+    for front in ["docs/README.md", "src/lib.rs"] {
         let text = fs::read_to_string(at(front)).expect("it is there");
         for page in fs::read_dir(at("docs")).expect("it is there") {
             let name = page.expect("a file").file_name().into_string().expect("a plain name");
-            assert!(!name.ends_with(".md") || text.contains(&name), "{front} lacks {name}");
+            let is_other_page = name.ends_with(".md") && !front.ends_with(&name);
+            assert!(!is_other_page || text.contains(&name), "{front} lacks {name}");
         }
     }
 }
