@@ -123,7 +123,7 @@ fn named(number: usize) -> Value {
     json!({"TableName": format!("Table{number}")})
 }
 
-fn table(number: usize) -> Value {
+pub fn table(number: usize) -> Value {
     json!({
         "TableName": format!("Table{number}"),
         "BillingMode": "PAY_PER_REQUEST",
@@ -132,7 +132,7 @@ fn table(number: usize) -> Value {
     })
 }
 
-fn with_stream(mut table: Value) -> Value {
+pub fn with_stream(mut table: Value) -> Value {
     table["StreamSpecification"] = json!({"StreamEnabled": true, "StreamViewType": "NEW_IMAGE"});
     table
 }
@@ -148,16 +148,16 @@ fn with_index(mut table: Value) -> Value {
     table
 }
 
-fn put(table: usize, key: usize, value: usize) -> Value {
+pub fn put(table: usize, key: usize, value: usize) -> Value {
     let item = json!({"id": {"S": format!("{key:08}")}, "text": {"S": format!("{value:086}")}});
     json!({"TableName": format!("Table{table}"), "Item": item})
 }
 
 /// A cluster as `ringscope serve` has it, without HTTP.
-struct Endpoint(World);
+pub struct Endpoint(pub World);
 
 impl Endpoint {
-    fn new() -> Self {
+    pub fn new() -> Self {
         Self::with(ReplicationMode::Quorum)
     }
 
@@ -184,13 +184,14 @@ impl Endpoint {
         counted(&mut || bodies.iter().for_each(|body| drop(self.send(operation, body))));
     }
 
-    fn call(&mut self, operation: &str, input: &Value) -> Value {
+    pub fn call(&mut self, operation: &str, input: &Value) -> Value {
         serde_json::from_str(&self.send(operation, &input.to_string())).expect("it is JSON")
     }
 
     /// Sends a request, after the time that a client needs between two.
     fn send(&mut self, operation: &str, body: &str) -> String {
-        self.0.run_for(Duration(200));
+        let pause = self.0.take_time_to_collect().unwrap_or(Duration(200));
+        self.0.run_for(pause);
         let request = |world: &World| Call::parse(operation, body, world);
         exchange(self, ClientId(0), [request]).remove(0).expect("the request succeeds").to_json()
     }

@@ -3,6 +3,7 @@
 //! `cargo bench -p ringscope --bench work -- [ROW…]` runs this program again under
 //! Valgrind's Callgrind for each job and size. The profiles stay in `target/tmp`.
 
+mod age;
 mod jobs;
 
 use std::hint::black_box;
@@ -14,7 +15,7 @@ use ringscope_engine::protocol::ReplicationMode::{Leader, Quorum};
 type Job = fn(usize);
 
 /// Each row with its size. Rows of growth compare that with a tenth of it.
-const ROWS: [(&str, usize, Job); 15] = [
+const ROWS: [(&str, usize, Job); 21] = [
     ("work.put.page", 50_000, jobs::puts_with_checkpoints),
     ("work.put.engine", 50_000, jobs::puts_without_trace),
     ("work.put.api", 20_000, |it| jobs::puts_through_api(it, Quorum)),
@@ -30,6 +31,12 @@ const ROWS: [(&str, usize, Job); 15] = [
     ("growth.stream", 50_000, |records| jobs::read_stream(records, records)),
     ("growth.stream.one-item", 50_000, |records| jobs::read_stream(records, 1)),
     ("growth.tombstones", 30_000, jobs::collect_tombstones),
+    ("growth.age.transactions", 5_000, age::snapshot_after_transactions),
+    ("growth.age.ttl", 40_000, age::idle_with_ttl),
+    ("growth.age.queue", 4_000, age::turns_of_queue),
+    ("growth.age.keys-only", 20_000, age::snapshot_of_keys),
+    ("growth.age.tell", 50_000, age::lines_beside_records),
+    ("growth.age.restore", 50_000, age::restore_after_tests),
 ];
 
 fn main() {

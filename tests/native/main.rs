@@ -3,6 +3,7 @@
 
 #![cfg(not(target_arch = "wasm32"))]
 
+mod age;
 mod airports;
 mod allocation;
 mod campaign;

@@ -74,7 +74,7 @@ impl Row {
 const NO_WORSE: &str = "no worse than 0.3.0";
 
 /// The goal for instructions or a size is the figure of version 0.3.0 plus 3%.
-const ROWS: [Row; 82] = [
+const ROWS: [Row; 88] = [
     row("work.put.script", "≤ 36,100", Work),
     row("work.put.page", "≤ 44,600", Work),
     row("work.put.engine", "≤ 26,700", Work),
@@ -91,6 +91,12 @@ const ROWS: [Row; 82] = [
     row("growth.stream", "≤ 12", Work),
     row("growth.stream.one-item", "≤ 12", Work),
     row("growth.tombstones", "≤ 12", Work),
+    row("growth.age.transactions", "≤ 2", Work),
+    row("growth.age.ttl", "≤ 2", Work),
+    row("growth.age.queue", "≤ 2", Work),
+    row("growth.age.keys-only", "≤ 2", Work),
+    row("growth.age.tell", "≤ 2", Work),
+    row("growth.age.restore", "≤ 2", Work),
     row("engine.put.native", NO_WORSE, Engine),
     row("engine.put.native.token-aware", NO_WORSE, Engine),
     row("engine.put.wasm", NO_WORSE, Browser).beside("engine.put.native"),

@@ -229,6 +229,7 @@ impl Engine {
                 self.run_until(end);
                 self.collect();
             }
+            self.hasten_collection();
         }
         self.go_on_with_s3_jobs();
         self.go_on_with_deliveries();
@@ -238,6 +239,19 @@ impl Engine {
         if let Some(world) = &mut self.world {
             self.followers.send_if_due(world, count);
             self.followers.keep_tape_short(world, count);
+        }
+    }
+
+    /// Lets the time pass in which tombstones are collected, if they slow down reads. The date stands still
+    /// meanwhile. A page that follows the cluster would see the jump.
+    fn hasten_collection(&mut self) {
+        let is_free =
+            self.waiting.is_empty() && self.scripts.is_empty() && self.followers.is_empty();
+        let Some(world) = self.world.as_mut().filter(|_| is_free) else { return };
+        if let Some(span) = world.take_time_to_collect() {
+            self.set_date(true);
+            self.run_until(self.world().now() + span);
+            self.collect();
         }
     }
 

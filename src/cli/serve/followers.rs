@@ -103,6 +103,10 @@ impl Default for Followers {
 }
 
 impl Followers {
+    pub fn is_empty(&self) -> bool {
+        self.queues.is_empty()
+    }
+
     pub fn new(are_there: Arc<AtomicBool>) -> Self {
         Self { tape: None, queues: Vec::new(), bytes: Vec::new(), sent: Instant::now(), are_there }
     }

@@ -229,7 +229,9 @@ mutations! {
     /// The log of a state file lacks replicated writes and deletions by TTL.
     BackgroundNotLogged,
     /// A server forgets how far the date of a restored snapshot is ahead.
-    DateStandsAfterRestore
+    DateStandsAfterRestore,
+    /// A timer alone releases the ballots of a missing item: no node is asked, and no floor is raised.
+    BallotsReleasedEarly
 }
 
 /// Whether the engine has this bug.

@@ -119,6 +119,12 @@ impl TableSchema {
         self.settings.is_captured || stream.is_some_and(|stream| stream.is_on())
     }
 
+    /// Whether no reader of new changes sees their items.
+    pub(crate) fn captures_only_keys(&self) -> bool {
+        let stream = self.recording.and_then(|recording| recording.stream);
+        !self.settings.is_captured && stream.is_some_and(|it| it.view == StreamView::KeysOnly)
+    }
+
     /// Returns the span of the shards that get a change which is decided now.
     pub(crate) fn open_shard(&self, now: Date) -> OpenShard {
         let Some(stream) = self.recording.and_then(|it| it.stream) else {

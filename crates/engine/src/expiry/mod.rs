@@ -14,8 +14,8 @@
 //! no other: every later write wins over it. And all nodes that sweep the same version make the
 //! same tombstone. As its stamp does not say when the item was deleted, it has that date as well.
 //!
-//! A conditional delete, decided by a round of consensus, would be as exact. But then every item
-//! that ever expired would keep its ballots for ever. So quorums use a round only for an item that
+//! A conditional delete, decided by a round of consensus, would be as exact. But it takes more messages,
+//! and leaves ballots to be released. So quorums use a round only for an item that
 //! had rounds before.
 //!
 //! **Such a stamp is always free**, because nodes number their writes with even counters as soon as
@@ -29,7 +29,8 @@
 
 use crate::base::{Date, UNIX_EPOCH_S};
 use crate::causality::Stamp;
-use crate::data::{AttributeValue, Expiry, Item, Number};
+use crate::data::{AttributeValue, Expiry, Item, Number, TableName};
+use crate::storage::{ItemKey, Store};
 
 /// An item that should have expired longer ago than this never expires: five years of 365 days.
 const TOO_OLD_S: u64 = 5 * 365 * 86_400;
@@ -52,10 +53,30 @@ pub fn is_expired(expiry: &Expiry, item: &Item, now: Date) -> bool {
     *at <= number(now) && *at >= number(now - TOO_OLD_S)
 }
 
+/// Returns the keys of a table's expired items, the oldest first. The store must have the table in
+/// [the order](Store::order_by) of its TTL attribute.
+pub(crate) fn expired<'a>(
+    store: &'a Store,
+    table: &TableName,
+    now: Date,
+) -> impl Iterator<Item = &'a ItemKey> {
+    let (oldest, newest) = (number(unix_s(now) - TOO_OLD_S), number(unix_s(now)));
+    store.ordered(table, oldest).take_while(move |(at, _)| *at <= newest).map(|(_, key)| key)
+}
+
+/// Returns the date at which the first item of such a table expires, or has expired.
+pub(crate) fn first_expiry(store: &Store, table: &TableName, now: Date) -> Option<Date> {
+    date_of(&store.ordered(table, number(unix_s(now) - TOO_OLD_S)).next()?.0)
+}
+
 /// Returns the time at which an item expires; `None` if its attribute has no time that can come.
 pub fn expires_at(expiry: &Expiry, item: &Item) -> Option<Date> {
     let Some(AttributeValue::N(at)) = item.get(&expiry.attribute) else { return None };
-    let text = at.to_string();
+    date_of(at)
+}
+
+fn date_of(seconds: &Number) -> Option<Date> {
+    let text = seconds.to_string();
     let (whole, fraction) = text.split_once('.').unwrap_or((&text, ""));
     // Time is compared in whole seconds, so a fraction counts as the next one.
     let second = whole.parse::<u64>().ok()?.checked_add(u64::from(!fraction.is_empty()))?;

@@ -116,6 +116,8 @@ pub struct Effects {
     pub(crate) epoch: Epoch,
     /// The items that background work has examined, in all steps that have used this buffer.
     pub(crate) examined: u64,
+    /// The tombstones that queries and scans have read since this was last set back.
+    pub(crate) tombstones_read: u64,
 }
 
 impl Effects {

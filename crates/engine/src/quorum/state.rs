@@ -1,11 +1,10 @@
 //! The state of a node.
 
-use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use serde::{Deserialize, Serialize};
 
-use super::background::{Background, Sweeps};
+use super::background::Background;
 use super::indexes::IndexWork;
 use super::ownership::{Balance, Ownership, nodes_known};
 use super::replica::{LogTail, ReplicaStore};
@@ -16,7 +15,7 @@ use crate::base::{Incarnation, NodeId, VirtualTime, earliest};
 use crate::data::TableName;
 use crate::protocol::{Deadlines, Effects, NodeSettings, Pending, Reading, Stamps};
 use crate::ring::PreferenceLists;
-use crate::storage::{ItemKey, Record, Store};
+use crate::storage::{ItemKey, Record, RingMap, Store};
 
 /// The state that a crash loses: a part for each subject.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -31,7 +30,7 @@ pub(super) struct Volatile {
     pub ownership: Ownership,
     pub optional_work: OptionalWork,
     /// This node's last vote about each item that had rounds, where it knows that vote.
-    pub last_votes: BTreeMap<ItemKey, LastVote>,
+    pub last_votes: RingMap<LastVote>,
     pub rounds: BackgroundRounds,
     pub waiting_reads: Vec<WaitingRead>,
 }
@@ -81,7 +80,7 @@ impl Node {
             background: Background::new(id, incarnation, nodes_known(id, &lists)),
             ownership: Ownership::default(),
             optional_work: OptionalWork::default(),
-            last_votes: BTreeMap::new(),
+            last_votes: RingMap::default(),
             rounds: BackgroundRounds::default(),
             waiting_reads: Vec::new(),
         };
@@ -165,11 +164,12 @@ impl Node {
             self.deadlines.clear(operation.deadline, request);
         }
         state.log.forget(table);
-        state.last_votes.retain(|key, _| !gone(key));
+        state.last_votes.forget(&gone);
         state.rounds.forget(gone);
         state.waiting_reads.retain(|read| !read.awaited.iter().any(|(key, _)| gone(key)));
         state.background.handoffs.forget(gone);
         state.background.tombstones.forget(gone);
+        state.background.releases.forget(gone);
         if let Some(upkeep) = &mut state.optional_work.upkeep {
             upkeep.indexes.stop();
         }
@@ -185,11 +185,11 @@ pub(super) struct OptionalWork {
     pub upkeep: Option<Upkeep>,
 }
 
-/// Work that goes through all items of a node, a few at a time.
+/// Work on the items of a node, a few at a time.
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub(super) struct Upkeep {
     pub indexes: IndexWork,
-    pub sweeps: Sweeps,
+    pub next_sweep: Option<VirtualTime>,
     /// Whether the next collection is about index entries, not about tombstones.
     pub is_entries_turn: bool,
 }
@@ -204,6 +204,6 @@ impl OptionalWork {
 
 impl Upkeep {
     pub fn next(&self) -> Option<VirtualTime> {
-        earliest([self.indexes.next(), self.sweeps.next])
+        earliest([self.indexes.next(), self.next_sweep])
     }
 }

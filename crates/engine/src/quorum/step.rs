@@ -364,9 +364,13 @@ impl Node {
             Body::Sync(Sync::MayDisown { exchange, entries }) => {
                 self.answer_collection(peer, exchange, &entries, true, effects);
             }
+            Body::Sync(Sync::MayRelease { exchange, ballots }) => {
+                self.answer_release(peer, exchange, &ballots, effects);
+            }
             // What one node wants to keep stays on all of them.
             Body::Sync(Sync::Keep { exchange, keep }) => {
                 self.state.background.tombstones.hear(peer, exchange, &keep);
+                self.hear_of_release(peer, exchange, &keep, effects);
             }
             // All nodes have agreed: drops them.
             Body::Sync(Sync::Collect { tombstones }) => self.collect(&tombstones, effects),

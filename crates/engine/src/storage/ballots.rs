@@ -1,12 +1,10 @@
 //! Ballot state: what an owner has promised and voted for, by item.
 
-use std::collections::BTreeMap;
-
-use super::ItemKey;
+use super::{ItemKey, RingMap};
 use crate::causality::Stamp;
 
-/// An owner's promise and votes in the consensus rounds on one item. They outlive the item, since a
-/// promise holds for ever.
+/// An owner's promise and votes in the consensus rounds on one item. They outlive the item, until
+/// the floors of all nodes keep the promise.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub struct Ballots {
     /// It accepts no version below this ballot.
@@ -36,10 +34,10 @@ impl Ballots {
     }
 }
 
-/// The ballots of every item that was ever written or read in consensus rounds.
+/// The ballots of the items that were written or read in consensus rounds.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct BallotBook {
-    of: BTreeMap<ItemKey, Ballots>,
+    of: RingMap<Ballots>,
 }
 
 impl BallotBook {
@@ -58,7 +56,14 @@ impl BallotBook {
 
     /// Drops the ballots of some items.
     pub(super) fn forget(&mut self, gone: impl Fn(&ItemKey) -> bool) {
-        self.of.retain(|key, _| !gone(key));
+        self.of.forget(&gone);
+    }
+
+    /// Drops the ballots of an item, unless a higher one than this was promised.
+    pub(super) fn release(&mut self, key: &ItemKey, ballot: Stamp) {
+        if self.of.get(key).is_some_and(|it| it.promised <= Some(ballot)) {
+            self.of.remove(key);
+        }
     }
 
     pub(super) fn len(&self) -> usize {

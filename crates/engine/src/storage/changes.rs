@@ -15,10 +15,8 @@
 //! Caveats: `since` is a promise about this node alone: from that time on, the log has every
 //! version that was the newest one on this node.
 
-use std::collections::BTreeMap;
-
 use super::items::Items;
-use super::{Held, ItemKey, Record, Version};
+use super::{Held, ItemKey, Record, RingMap, Version};
 use crate::base::{Mutation, SortedMap, mutated};
 use crate::causality::{HybridTime, Stamp};
 use crate::data::TableName;
@@ -29,7 +27,7 @@ pub struct ChangeLog {
     /// The recorded tables, and the time from which on each one's log is complete.
     since: SortedMap<TableName, HybridTime>,
     /// The versions of an item, ordered by stamp.
-    past: BTreeMap<ItemKey, Vec<Version>>,
+    past: RingMap<Vec<Version>>,
     versions: usize,
     bytes: u64,
     /// Versions that were replaced before this time have been dropped.
@@ -102,7 +100,7 @@ impl ChangeLog {
     }
 
     /// The logged versions by item, in the order of the ring.
-    pub(super) fn names(&self) -> &BTreeMap<ItemKey, Vec<Version>> {
+    pub(super) fn names(&self) -> &RingMap<Vec<Version>> {
         &self.past
     }
 
@@ -121,25 +119,27 @@ impl ChangeLog {
     /// horizon stay.
     pub(super) fn trim(&mut self, horizon: HybridTime, held: &Items) {
         self.horizon = self.horizon.max(horizon);
-        let (mut versions, mut bytes) = (0, 0);
-        self.past.retain(|key, past| {
-            past.drain(..needed_from(past, held.get(key), horizon));
-            versions += past.len();
-            bytes += past.iter().map(Version::item_size).sum::<u64>();
-            !past.is_empty()
-        });
-        (self.versions, self.bytes) = (versions, bytes);
+        self.drop_oldest(&|key, past| needed_from(past, held.get(key), horizon));
     }
 
     /// Drops the logged versions of some items.
     pub(super) fn forget(&mut self, gone: impl Fn(&ItemKey) -> bool) {
-        self.past.retain(|key, past| {
-            if gone(key) {
-                self.versions -= past.len();
-                self.bytes -= past.iter().map(Version::item_size).sum::<u64>();
+        self.drop_oldest(&|key, past| if gone(key) { past.len() } else { 0 });
+    }
+
+    /// Drops so many versions of each item.
+    fn drop_oldest(&mut self, count: &dyn Fn(&ItemKey, &[Version]) -> usize) {
+        let counts = self.past.iter().map(|(key, past)| (key, count(key, past)));
+        let counts =
+            counts.filter(|(_, count)| *count > 0).map(|(key, count)| (key.clone(), count));
+        for (key, count) in counts.collect::<Vec<_>>() {
+            let mut past = self.past.remove(&key).unwrap_or_default();
+            self.versions -= count;
+            self.bytes -= past.drain(..count).map(|it| it.item_size()).sum::<u64>();
+            if !past.is_empty() {
+                self.past.insert(key, past);
             }
-            !gone(key)
-        });
+        }
     }
 
     /// Drops the logged versions of one item.

@@ -7,11 +7,12 @@ use std::collections::binary_heap::PeekMut;
 use std::collections::btree_map::Entry;
 use std::ops::Bound;
 
+use super::order::Order;
 use super::ring_map::{Between, Range, RingMap};
 use super::version::Size;
 use super::{Held, ItemKey};
 use crate::base::SortedMap;
-use crate::data::TableName;
+use crate::data::{Number, TableName};
 
 const ALL: Between = (Bound::Unbounded, Bound::Unbounded);
 
@@ -23,6 +24,7 @@ pub struct Items(SortedMap<TableName, Table>);
 struct Table {
     held: RingMap,
     live: Live,
+    order: Order,
 }
 
 /// Number of a table's items that are not tombstones, and their bytes.
@@ -37,17 +39,34 @@ impl Items {
         self.0.get(key.table())?.held.get(key)
     }
 
-    /// The map entry of an item, and the counters of its table. The caller must fill the entry: no
-    /// table may be left empty.
-    pub fn entry(&mut self, key: &ItemKey) -> (Entry<'_, ItemKey, Held>, &mut Live) {
-        let Table { held, live } = self.0.get_or_default(key.table().clone());
-        (held.entry(key.clone()), live)
+    /// The map entry of an item, and the counters and the order of its table. The caller must fill the
+    /// entry: no table may be left empty.
+    pub fn entry(&mut self, key: &ItemKey) -> (Entry<'_, ItemKey, Held>, &mut Live, &mut Order) {
+        let Table { held, live, order } = self.0.get_or_default(key.table().clone());
+        (held.entry(key.clone()), live, order)
+    }
+
+    /// Keeps a table in the order of an attribute, for as long as it has items.
+    pub fn order_by(&mut self, table: &TableName, attribute: &str) {
+        if let Some(Table { held, order, .. }) = self.0.get_mut(table) {
+            order.follow(attribute, held.iter());
+        }
+    }
+
+    /// Returns the keys in that order, from a number on.
+    pub fn ordered(
+        &self,
+        table: &TableName,
+        lowest: Number,
+    ) -> impl Iterator<Item = &(Number, ItemKey)> {
+        self.0.get(table).into_iter().flat_map(move |table| table.order.from(lowest))
     }
 
     pub fn remove(&mut self, key: &ItemKey) -> Option<Held> {
         let table = self.0.get_mut(key.table())?;
         let held = table.held.remove(key)?;
         table.live.resize(held.size(), Size::default());
+        table.order.change(key, Some(&held), None);
         if table.held.is_empty() {
             self.0.remove(key.table());
         }
@@ -94,7 +113,7 @@ impl Items {
     pub fn weight_beside(&self, earlier: Option<&Self>, replicas: usize) -> usize {
         /// The memory of an item beyond its size as DynamoDB counts it.
         const ITEM: usize = 160;
-        let weights = self.0.iter().map(|(name, Table { held, live })| {
+        let weights = self.0.iter().map(|(name, Table { held, live, .. })| {
             let earlier = earlier.and_then(|it| it.0.get(name)).map(|it| &it.held);
             let item = ITEM + (live.bytes / live.items.max(1)) as usize;
             size_of::<Table>() + held.weight_beside(earlier, item / replicas)

@@ -60,6 +60,9 @@ pub enum Record {
     /// A version that this owner has accepted in a round, and does not know to be chosen.
     #[doc(hidden)]
     Proposed { key: ItemKey, version: Version },
+    /// No round up to this ballot can succeed: the ballots of a missing item are dropped.
+    #[doc(hidden)]
+    Released { key: ItemKey, ballot: Stamp },
 }
 
 impl Record {
@@ -73,6 +76,7 @@ impl Record {
             | Record::Promised { key, .. }
             | Record::Accepted { key, .. }
             | Record::Proposed { key, .. }
+            | Record::Released { key, .. }
             | Record::Past { key, .. } => Some(key),
             Record::HandedOver { .. }
             | Record::Floor(_)

@@ -33,6 +33,7 @@ mod hints;
 mod items;
 mod key;
 mod log;
+mod order;
 mod proposals;
 mod range;
 mod ring_map;
@@ -48,6 +49,7 @@ pub use hints::Hints;
 pub use key::ItemKey;
 pub use log::{CommitLog, DiskState, Lsn, Record};
 pub use proposals::Proposals;
+pub(crate) use ring_map::RingMap;
 pub use store::{IndexBook, Store};
 pub use version::{Applied, Held, Lock, RoundMark, TransactionMark, Version};
 

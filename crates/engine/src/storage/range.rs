@@ -6,7 +6,7 @@ use std::ops::Bound;
 use super::ring_map::Between;
 use super::{Held, ItemKey, Store, TransactionMark, Version};
 use crate::causality::HybridTime;
-use crate::data::TableName;
+use crate::data::{Number, TableName};
 use crate::ring::Token;
 
 /// Bounds of the names at positions after `from`, up to and including `to`. A range whose end is
@@ -69,6 +69,20 @@ impl Store {
             let other = self.changes.names().range(range).map(|(key, _)| key);
             merged(one.map(|(key, _)| key), other.filter(move |key| key.table() == table))
         })
+    }
+
+    /// Prepares [`Store::ordered`]. This reads all items only if the table had another order, or none.
+    pub(crate) fn order_by(&mut self, table: &TableName, attribute: &str) {
+        self.items.order_by(table, attribute);
+    }
+
+    /// Returns the keys of the items that have at least this number in that attribute, the lowest first.
+    pub(crate) fn ordered(
+        &self,
+        table: &TableName,
+        lowest: Number,
+    ) -> impl Iterator<Item = &(Number, ItemKey)> {
+        self.items.ordered(table, lowest)
     }
 
     /// Returns all names in a range, both of held items and of those in the change log.

@@ -1,4 +1,4 @@
-//! A map of items in the order of the ring.
+//! A map from items, in the order of the ring.
 
 use std::cmp::Ordering;
 use std::collections::BTreeMap;
@@ -7,13 +7,15 @@ use std::ops::Bound;
 use std::slice;
 use std::sync::Arc;
 
+use serde::{Deserialize, Deserializer, Serialize, Serializer};
+
 use super::{Held, ItemKey, Store};
 use crate::ring::Token;
 
 /// Bounds of a range of names.
 pub(super) type Between = (Bound<ItemKey>, Bound<ItemKey>);
 
-type Tree = BTreeMap<ItemKey, Held>;
+type Tree<V> = BTreeMap<ItemKey, V>;
 
 /// Items in a tree, on average, at which the number of trees doubles.
 const MOST: usize = 64;
@@ -30,34 +32,60 @@ const FEWEST: usize = 8;
 /// are.
 ///
 /// Copies of a map share each tree until it changes, which makes checkpoints of a run cheap.
-#[derive(Clone, Debug, Default)]
-pub struct RingMap {
+#[derive(Clone, Debug)]
+pub struct RingMap<V = Held> {
     /// None, or a power of two.
-    trees: Vec<Arc<Tree>>,
+    trees: Vec<Arc<Tree<V>>>,
     len: usize,
 }
 
-impl PartialEq for RingMap {
+impl<V> Default for RingMap<V> {
+    fn default() -> Self {
+        Self { trees: Vec::new(), len: 0 }
+    }
+}
+
+impl<V: Clone + PartialEq> PartialEq for RingMap<V> {
     /// The number of trees does not matter: it depends on how many items there were before.
     fn eq(&self, other: &Self) -> bool {
         self.len == other.len && self.iter().eq(other.iter())
     }
 }
 
-impl Eq for RingMap {}
+impl<V: Clone + Eq> Eq for RingMap<V> {}
 
-impl RingMap {
+impl<V: Clone> FromIterator<(ItemKey, V)> for RingMap<V> {
+    fn from_iter<I: IntoIterator<Item = (ItemKey, V)>>(entries: I) -> Self {
+        let mut map = Self::default();
+        entries.into_iter().for_each(|(key, value)| map.insert(key, value));
+        map
+    }
+}
+
+impl<V: Clone + Serialize> Serialize for RingMap<V> {
+    fn serialize<S: Serializer>(&self, serializer: S) -> Result<S::Ok, S::Error> {
+        self.iter().collect::<Vec<_>>().serialize(serializer)
+    }
+}
+
+impl<'de, V: Clone + Deserialize<'de>> Deserialize<'de> for RingMap<V> {
+    fn deserialize<D: Deserializer<'de>>(deserializer: D) -> Result<Self, D::Error> {
+        Vec::<(ItemKey, V)>::deserialize(deserializer).map(Self::from_iter)
+    }
+}
+
+impl<V: Clone> RingMap<V> {
     /// Returns the number of the tree for a position.
     fn place(&self, position: Token) -> usize {
         (((position.0 >> 64) * self.trees.len() as u128) >> 64) as usize
     }
 
-    pub fn get(&self, key: &ItemKey) -> Option<&Held> {
+    pub fn get(&self, key: &ItemKey) -> Option<&V> {
         self.trees.get(self.place(key.position))?.get(key)
     }
 
     /// The entry of an item, which the caller must fill.
-    pub fn entry(&mut self, key: ItemKey) -> Entry<'_, ItemKey, Held> {
+    pub fn entry(&mut self, key: ItemKey) -> Entry<'_, ItemKey, V> {
         if self.len >= MOST * self.trees.len() {
             self.grow();
         }
@@ -67,11 +95,27 @@ impl RingMap {
         entry
     }
 
-    pub fn remove(&mut self, key: &ItemKey) -> Option<Held> {
+    pub fn insert(&mut self, key: ItemKey, value: V) {
+        self.entry(key).insert_entry(value);
+    }
+
+    pub fn remove(&mut self, key: &ItemKey) -> Option<V> {
+        // Or a shared tree would be copied for nothing.
+        self.get(key)?;
         let place = self.place(key.position);
-        let held = Arc::make_mut(self.trees.get_mut(place)?).remove(key)?;
+        let value = Arc::make_mut(&mut self.trees[place]).remove(key);
         self.len -= 1;
-        Some(held)
+        if self.len < self.trees.len() / 2 {
+            *self = std::mem::take(self).into_items().collect();
+        }
+        value
+    }
+
+    /// Removes some entries. Trees without any of them stay shared.
+    pub fn forget(&mut self, gone: &dyn Fn(&ItemKey) -> bool) {
+        let keys: Vec<ItemKey> =
+            self.iter().map(|it| it.0).filter(|it| gone(it)).cloned().collect();
+        keys.iter().for_each(|key| drop(self.remove(key)));
     }
 
     pub fn len(&self) -> usize {
@@ -82,7 +126,7 @@ impl RingMap {
         self.len == 0
     }
 
-    pub fn iter(&self) -> Range<'_> {
+    pub fn iter(&self) -> Range<'_, V> {
         self.range((Bound::Unbounded, Bound::Unbounded))
     }
 
@@ -90,7 +134,7 @@ impl RingMap {
     ///
     /// # Panics
     /// If the range ends before it begins, as for `BTreeMap::range`.
-    pub fn range(&self, (from, to): Between) -> Range<'_> {
+    pub fn range(&self, (from, to): Between) -> Range<'_, V> {
         let Some(last) = self.trees.len().checked_sub(1) else { return Range::default() };
         let place = |bound: &Bound<ItemKey>| match bound {
             Bound::Included(key) | Bound::Excluded(key) => Some(self.place(key.position)),
@@ -110,6 +154,27 @@ impl RingMap {
         }
     }
 
+    pub fn into_items(self) -> impl Iterator<Item = (ItemKey, V)> {
+        self.trees.into_iter().flat_map(Arc::unwrap_or_clone)
+    }
+
+    /// Splits each tree in the middle of its part of the ring.
+    fn grow(&mut self) {
+        if self.trees.is_empty() {
+            return self.trees.push(Arc::default());
+        }
+        let count = 2 * self.trees.len();
+        let mut trees = Vec::with_capacity(count);
+        for mut tree in std::mem::take(&mut self.trees) {
+            let middle = (trees.len() as u128 + 1) << (u128::BITS - count.ilog2());
+            let upper = Arc::make_mut(&mut tree).split_off(&ItemKey::first_at(Token(middle)));
+            trees.extend([tree, Arc::new(upper)]);
+        }
+        self.trees = trees;
+    }
+}
+
+impl RingMap {
     /// Returns about how many bytes a copy takes beside an earlier one: the trees that differ, and
     /// `item_bytes` for each item that was replaced. The first item of a tree is the sample for that.
     pub fn weight_beside(&self, earlier: Option<&Self>, item_bytes: usize) -> usize {
@@ -130,38 +195,24 @@ impl RingMap {
         }
         bytes
     }
-
-    pub fn into_items(self) -> impl Iterator<Item = (ItemKey, Held)> {
-        self.trees.into_iter().flat_map(Arc::unwrap_or_clone)
-    }
-
-    /// Splits each tree in the middle of its part of the ring.
-    fn grow(&mut self) {
-        if self.trees.is_empty() {
-            return self.trees.push(Arc::default());
-        }
-        let count = 2 * self.trees.len();
-        let mut trees = Vec::with_capacity(count);
-        for mut tree in std::mem::take(&mut self.trees) {
-            let middle = (trees.len() as u128 + 1) << (u128::BITS - count.ilog2());
-            let upper = Arc::make_mut(&mut tree).split_off(&ItemKey::first_at(Token(middle)));
-            trees.extend([tree, Arc::new(upper)]);
-        }
-        self.trees = trees;
-    }
 }
 
 /// Items of a [`RingMap`], in order, from either end.
-#[derive(Default)]
-pub struct Range<'a> {
-    first: btree_map::Range<'a, ItemKey, Held>,
+pub struct Range<'a, V = Held> {
+    first: btree_map::Range<'a, ItemKey, V>,
     /// The trees between the first and the last one.
-    between: slice::Iter<'a, Arc<Tree>>,
-    last: btree_map::Range<'a, ItemKey, Held>,
+    between: slice::Iter<'a, Arc<Tree<V>>>,
+    last: btree_map::Range<'a, ItemKey, V>,
 }
 
-impl<'a> Iterator for Range<'a> {
-    type Item = (&'a ItemKey, &'a Held);
+impl<V> Default for Range<'_, V> {
+    fn default() -> Self {
+        Self { first: Default::default(), between: Default::default(), last: Default::default() }
+    }
+}
+
+impl<'a, V> Iterator for Range<'a, V> {
+    type Item = (&'a ItemKey, &'a V);
 
     fn next(&mut self) -> Option<Self::Item> {
         loop {
@@ -176,7 +227,7 @@ impl<'a> Iterator for Range<'a> {
     }
 }
 
-impl DoubleEndedIterator for Range<'_> {
+impl<V> DoubleEndedIterator for Range<'_, V> {
     fn next_back(&mut self) -> Option<Self::Item> {
         loop {
             if let Some(item) = self.last.next_back() {
@@ -240,6 +291,8 @@ mod tests {
             again.entry(key.clone()).or_insert_with(|| held.clone());
         }
         assert_eq!(again, map);
+        tree.keys().skip(2).for_each(|key| drop(again.remove(key)));
+        assert!(again.trees.len() == 1 && again.iter().eq(tree.iter().take(2)));
         assert!(map.into_items().eq(tree));
     }
 }

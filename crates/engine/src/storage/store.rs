@@ -24,7 +24,7 @@ pub struct Store {
     hints: Hints,
     ballots: BallotBook,
     proposals: Proposals,
-    /// Tombstones up to this time may have been collected.
+    /// Tombstones and ballots up to this time may have been collected.
     floor: HybridTime,
     cluster_state: ClusterState,
     indexes: IndexBook,
@@ -76,6 +76,14 @@ impl Store {
             }
             Record::Promised { key, ballot } => self.promise(key, *ballot),
             Record::Accepted { key, ballot } => self.accept(key, *ballot),
+            Record::Released { key, ballot } => {
+                if !mutated(Mutation::BallotsReleasedEarly) {
+                    self.raise_floor(ballot.time);
+                }
+                if self.has_only_ballots(key) {
+                    self.ballots.release(key, *ballot);
+                }
+            }
             Record::Proposed { key, version } => self.propose(key.clone(), version.clone()),
             Record::Indexed { index, definition, filled } => {
                 self.indexes.insert(index.clone(), (*definition, *filled));
@@ -136,11 +144,12 @@ impl Store {
             let ended = self.proposals.take_up_to(key, version.stamp).into_iter();
             ended.filter(|it| it.stamp < version.stamp).for_each(|it| self.keep_as_past(key, it));
         }
-        let (place, live) = self.items.entry(key);
+        let (place, live, order) = self.items.entry(key);
         let (removed, added) = match place {
             Entry::Vacant(place) => {
                 let held = place.insert(version.into());
                 changed(None, held);
+                order.change(key, None, Some(held));
                 (Size::default(), held.size())
             }
             Entry::Occupied(mut place) => {
@@ -158,6 +167,7 @@ impl Store {
                 let (before, removed) = (held.clone(), held.size());
                 held.take(version);
                 changed(Some(&before), held);
+                order.change(key, Some(&before), Some(held));
                 let sizes = (removed, held.size());
                 if self.changes.keeps(key.table()) {
                     self.changes.push(key, before.newest().clone());
@@ -394,6 +404,10 @@ impl Store {
     /// Records a vote for the version with this stamp.
     pub fn accept(&mut self, key: &ItemKey, ballot: Stamp) {
         self.ballots.accept(key, ballot);
+    }
+
+    pub(crate) fn has_only_ballots(&self, key: &ItemKey) -> bool {
+        self.highest(key).is_none() && self.ballots.get(key).is_some()
     }
 
     /// The promises and votes of this node.

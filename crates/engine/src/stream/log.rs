@@ -1,12 +1,16 @@
 //! The changes of one table in the last day.
 
-use std::collections::{BTreeMap, VecDeque};
+use std::collections::BTreeMap;
+use std::ops::Bound;
+use std::sync::Arc;
+
+use rpds::RedBlackTreeMapSync;
 
 use super::{Change, Position, Undecided};
 use crate::base::{Date, Duration, Mutation, mutated};
 use crate::causality::Stamp;
-use crate::data::{OpenShard, Stream};
-use crate::storage::{ItemKey, Version};
+use crate::data::{Item, OpenShard, Stream, TableSchema};
+use crate::storage::{ItemKey, RingMap, Version};
 
 /// Changes stay for an hour after they can no longer be read. So a reader that has fallen behind
 /// finds one of them before its iterator expires, and learns that it has missed changes.
@@ -14,15 +18,18 @@ const KEPT: Duration = Duration(Stream::RETENTION.0 + 3_600_000_000);
 /// A change that is decided later than this after its write is dated by its decision.
 const RECENT: Duration = Duration::from_ms(60_000);
 
-/// The changes of a table. Its stream, and a Kinesis destination, each read a span of them.
+/// A position, and a count of the changes that have it too, as those from earlier versions may.
+type Place = (Position, u32);
+
+/// The changes of a table. Its stream, and a Kinesis destination, each read a span of them. Copies of a
+/// log share them.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Log {
-    /// By position.
-    changes: VecDeque<Change>,
+    changes: RedBlackTreeMapSync<Place, Change>,
     /// The position after which no change is missing; `None` while the log gets no changes.
     opened: Option<Position>,
-    /// The new version of each item's last change since then.
-    latest: BTreeMap<ItemKey, Version>,
+    /// The place and the new version of each item's last change since then.
+    latest: RingMap<(Place, Version)>,
     pub undecided: BTreeMap<ItemKey, Undecided>,
 }
 
@@ -51,27 +58,28 @@ impl Log {
 
     /// Returns the changes after a position.
     pub fn after(&self, position: Position) -> impl Iterator<Item = &Change> {
-        self.changes.range(self.changes.partition_point(|change| change.position <= position)..)
+        let later = (Bound::Excluded((position, u32::MAX)), Bound::Unbounded);
+        self.changes.range(later).map(|(_, change)| change)
     }
 
     pub fn changes(&self) -> impl ExactSizeIterator<Item = &Change> {
-        self.changes.iter()
+        self.changes.values()
     }
 
-    /// Returns about how many bytes a copy takes, which shares the items.
+    /// Returns about how many bytes a copy keeps at most, without the items.
     pub fn weight(&self) -> usize {
-        self.changes.len() * size_of::<Change>()
+        self.changes.size() * size_of::<Change>()
             + self.latest.len() * size_of::<(ItemKey, Version)>()
     }
 
     /// Returns the position of the last change.
     pub fn end(&self) -> Position {
-        self.changes.back().map(|change| change.position).unwrap_or_default()
+        self.changes.last().map(|(_, change)| change.position).unwrap_or_default()
     }
 
     /// Returns the new version of an item's last change.
     pub fn latest(&self, key: &ItemKey) -> Option<&Version> {
-        self.latest.get(key)
+        self.latest.get(key).map(|(_, version)| version)
     }
 
     /// Returns the undecided versions of an item. `stored` returns its newest version on so many
@@ -82,7 +90,7 @@ impl Log {
         stored: impl FnOnce() -> Option<Version>,
     ) -> &mut Undecided {
         self.undecided.entry(key.clone()).or_insert_with(|| {
-            let (latest, stored) = (self.latest.get(key), stored());
+            let (latest, stored) = (self.latest.get(key).map(|it| &it.1), stored());
             // A later version with the same content was no change.
             let stamp = latest.into_iter().chain(&stored).map(|it| it.stamp).max();
             let item = latest.or(stored.as_ref()).and_then(|it| it.item.clone());
@@ -92,15 +100,36 @@ impl Log {
 
     /// Adds the changes of an item that are decided by now.
     /// `is_spread`: whether a majority of the replicas has this as the newest version.
-    pub fn decide(&mut self, key: &ItemKey, shard: OpenShard, is_spread: &dyn Fn(Stamp) -> bool) {
+    pub fn decide(
+        &mut self,
+        key: &ItemKey,
+        (schema, date): (&TableSchema, Date),
+        is_spread: &dyn Fn(Stamp) -> bool,
+    ) {
         let Some(item) = self.undecided.get_mut(key) else { return };
         let decided = item.take_decided(is_spread);
         let changes = changes_from(key, &mut item.last, decided);
         if item.is_empty() {
             self.undecided.remove(key);
         }
-        changes.into_iter().for_each(|change| self.add(change, shard));
-        self.trim(shard.now);
+        for mut change in changes {
+            if schema.captures_only_keys() {
+                self.drop_old_image(&mut change, schema);
+            }
+            self.add(change, schema.open_shard(date));
+        }
+        self.trim(date);
+    }
+
+    /// Leaves only the key of the item that a new change replaces, there and in the change before it.
+    /// The present item stays whole: the next version is compared with it, and the replicas share it.
+    fn drop_old_image(&mut self, change: &mut Change, schema: &TableSchema) {
+        let Some(before) = &mut change.before else { return };
+        *before = Arc::new(schema.with_key(Item::new(), change.key.key()).unwrap_or_default());
+        let last = self.latest.get(&change.key).and_then(|(place, _)| self.changes.get_mut(place));
+        if let Some(after) = last.and_then(|last| last.after.as_mut()) {
+            *after = Arc::clone(before);
+        }
     }
 
     /// Returns the changes that are missing if all requests end, and each item stays at this version.
@@ -124,18 +153,23 @@ impl Log {
     }
 
     fn push(&mut self, change: Change) {
+        let same = self.changes.last().filter(|(_, last)| last.position == change.position);
+        let place = (change.position, same.map_or(0, |((_, count), _)| count + 1));
         if self.opened.is_some_and(|opened| change.position > opened) {
-            self.latest.insert(change.key.clone(), change.version());
+            self.latest.insert(change.key.clone(), (place, change.version()));
         }
-        self.changes.push_back(change);
+        self.changes.insert_mut(place, change);
     }
 
     /// Drops the changes that no reader needs any longer.
     pub fn trim(&mut self, date: Date) {
-        while let Some(old) = self.changes.pop_front_if(|it| date.since(it.position.date) > KEPT) {
-            if self.latest.get(&old.key).is_some_and(|latest| latest.stamp == old.stamp) {
+        while let Some((&place, old)) = self.changes.first()
+            && date.since(old.position.date) > KEPT
+        {
+            if self.latest.get(&old.key).is_some_and(|(latest, _)| *latest == place) {
                 self.latest.remove(&old.key);
             }
+            self.changes.remove_mut(&place);
         }
     }
 }

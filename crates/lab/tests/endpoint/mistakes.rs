@@ -20,26 +20,26 @@ const OF_REQUESTS: &[Mistake] = &[
     (Quorum, FailedWriteNotSent, "regions", 70),
     (Quorum, StreamDoesNotWait, "stream", 21),
     (Quorum, StreamSkipsOrigins, "stream", 39),
-    (Quorum, StreamOrderedByStamps, "stream", 0),
+    (Quorum, StreamOrderedByStamps, "stream", 3),
     (Quorum, StreamLacksOverwritten, "stream", 20),
     (Quorum, ChangeInClosedShard, "stream", 5),
     (Quorum, StrongReadIsLocal, "order", 20),
     (Quorum, ScanNeverHurries, "progress", 142),
     (Quorum, TransactionNotAwaited, "progress", 2),
-    (Quorum, RoundAwaitsSilent, "progress", 89),
+    (Quorum, RoundAwaitsSilent, "progress", 124),
     (Quorum, LeavesWithRequests, "progress", 98),
-    (Quorum, PastNotRebuilt, "progress", 205),
-    (Quorum, RefusedWriteRestored, "restore", 168),
+    (Quorum, PastNotRebuilt, "progress", 407),
+    (Quorum, RefusedWriteRestored, "restore", 232),
     (Quorum, BackupDoesNotWait, "restore", 339),
-    (Quorum, ProposalDenied, "order", 60),
+    (Quorum, ProposalDenied, "order", 65),
     (Quorum, OneVoteLess, "order", 158),
     (Quorum, MinorityDecides, "order", 5),
     (Quorum, UpdateAppliedAgain, "order", 1),
-    (Quorum, LocksIgnored, "order", 1),
+    (Quorum, LocksIgnored, "order", 5),
     (Quorum, ReadOnce, "order", 5),
-    (Quorum, VotesBeforeRebuild, "order", 900),
+    (Quorum, VotesBeforeRebuild, "order", 1122),
     (Quorum, PageOfFewer, "order", 168),
-    (Quorum, SweptWithNewStamp, "expiry", 322),
+    (Quorum, SweptWithNewStamp, "expiry", 742),
     (Quorum, PastOfOne, "restore", 26),
     (Leader, TokenExpiresByVirtualTime, "order", 5),
     (Leader, FailedWriteRenewsItem, "last writer", 22),
@@ -53,8 +53,8 @@ const OF_REQUESTS: &[Mistake] = &[
 ];
 
 const OF_APPLICATIONS: &[Mistake] = &[
-    (Quorum, ProposalStored, "cart", 42),
-    (Quorum, ProposalStored, "lease", 48),
+    (Quorum, ProposalStored, "cart", 132),
+    (Quorum, ProposalStored, "lease", 725),
     (Quorum, ProposalStored, "queue", 186),
 ];
 
@@ -65,7 +65,7 @@ const OF_SETTINGS: &[Mistake] = &[
 ];
 
 const OF_CONTESTS: &[Mistake] =
-    &[(Quorum, ProposalStored, "reads", 0), (Quorum, StoredWriteRefused, "reads", 103)];
+    &[(Quorum, ProposalStored, "reads", 0), (Quorum, StoredWriteRefused, "reads", 264)];
 
 #[test]
 fn each_mistake_breaks_its_promise() {

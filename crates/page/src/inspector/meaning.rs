@@ -133,7 +133,9 @@ pub fn meaning(kind: MessageKind) -> &'static str {
             text!("This replica\u{2019}s items for a page of a query, scan or search.")
         }
         MessageKind::Collect => {
-            text!("Tombstone collection: a tombstone can be deleted once every replica has it.")
+            text!(
+                "Tombstone collection: a tombstone can be deleted once every replica has it. The ballots of its item follow."
+            )
         }
         MessageKind::Prepare => {
             text!(

@@ -243,6 +243,9 @@ fn sync_text(sync: &Sync) -> String {
         Sync::NotEntered { missing } => {
             text!("Missing index entries: {missing}", missing = missing.len())
         }
+        Sync::MayRelease { ballots, .. } => {
+            text!("Ballots of missing items: {ballots}", ballots = ballots.len())
+        }
         Sync::Keep { keep, .. } => text!("Must be kept: {keep}", keep = keep.len()),
     }
 }

@@ -48,12 +48,13 @@ pub struct Session {
 struct Kept {
     at: VirtualTime,
     items: usize,
-    bytes: Vec<u8>,
+    world: World,
 }
 
 impl Kept {
     fn of(world: &World) -> Self {
-        Self { at: world.now(), items: world.summary().items, bytes: world.snapshot() }
+        let (world, summary) = world.snapshot_in_memory();
+        Self { at: summary.at, items: summary.items, world }
     }
 }
 
@@ -220,7 +221,7 @@ impl Session {
     fn restore(&mut self, name: &str) -> Result<String> {
         let missing = || Error::not_found(format!("there is no snapshot {name:?}"));
         let kept = self.snapshots.get(name).ok_or_else(missing)?;
-        self.begin(World::restore(&kept.bytes)?);
+        self.begin(kept.world.clone());
         Ok(String::new())
     }
 

@@ -77,6 +77,7 @@ impl Replica {
             let last = ask.ranges.first().map_or(range.last, |(_, last)| range.last.min(*last));
             ask.ranges = vec![(call.position, last)];
             let part = cx.reader().part_of(&ask);
+            cx.effects.tombstones_read += part.tombstones();
             return cx.reply(call, Outcome::Part(part, last));
         }
         let (request, key, replica) = (call.id.request, &call.request.key, self.seat.node);

@@ -71,8 +71,6 @@ pub(super) struct Memory {
     pub early: BTreeMap<u64, (Option<RequestId>, Append)>,
     /// The end of the last lease that it has granted, by its own clock.
     pub granted_until: VirtualTime,
-    /// The last item that was checked for expiry.
-    pub swept: Option<ItemKey>,
     /// Whether an item has changed since its node last asked.
     pub is_changed: bool,
     /// The partitions that this step has split off.

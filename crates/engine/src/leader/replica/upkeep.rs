@@ -1,17 +1,15 @@
 //! The deletion of expired items, and of old tombstones.
 
-use std::ops::Bound;
-
 use super::state::{Replica, Role, Tombstone};
-use crate::base::{Date, Duration};
+use crate::base::{Date, Duration, heap_sort};
 use crate::data::Expiry;
-use crate::expiry::{expires_at, is_expired, just_above};
+use crate::expiry::{expired, first_expiry, just_above};
 use crate::leader::context::Context;
 use crate::partition::Content;
 use crate::protocol::{NodeSettings, Note};
 use crate::storage::{ItemKey, Version};
 
-/// The items that are checked for expiry at once.
+/// The expired items that are deleted at once.
 const BATCH: usize = 8_192;
 /// A tombstone outlasts the longest lease and the longest way of a message: until then, an older update
 /// of an index entry may arrive.
@@ -71,32 +69,22 @@ impl Replica {
         }
     }
 
-    /// Returns tombstones for the expired items of the next batch. [`crate::expiry`] explains their stamps.
-    /// If the batch has all items, also returns the date at which the first one expires.
-    fn next_expired(&mut self, cx: &mut Context<'_>) -> (Vec<(ItemKey, Version)>, Date) {
+    /// Returns tombstones for a batch of expired items, and the date at which the table's first item
+    /// expires. [`crate::expiry`] explains their stamps.
+    fn next_expired(&self, cx: &mut Context<'_>) -> (Vec<(ItemKey, Version)>, Date) {
         let Some((expiry, range)) = self.expiry(cx.settings).zip(self.range()) else {
             return Default::default();
         };
-        let is_first = self.memory.swept.is_none();
-        let first = || Bound::Included(ItemKey::first_at(range.first));
-        let from = self.memory.swept.take().map_or_else(first, Bound::Excluded);
-        let rest = cx.host.store.between(&self.table, from, Bound::Unbounded);
-        let batch: Vec<_> =
-            rest.take_while(|it| range.contains(it.0.position)).take(BATCH).collect();
-        self.memory.swept = batch.get(BATCH - 1).map(|(key, _)| (*key).clone());
-        cx.effects.examined += batch.len() as u64;
-        let dates =
-            batch.iter().filter_map(|(_, held)| expires_at(expiry, held.newest().item.as_ref()?));
-        let is_all = is_first && self.memory.swept.is_none();
-        let next = if is_all { dates.min().unwrap_or(Date(u64::MAX)) } else { Date::ZERO };
-        let is_due = |version: &Version| {
-            version.lock().is_none()
-                && version.item.as_ref().is_some_and(|item| is_expired(expiry, item, cx.time.date))
-        };
-        let expired = batch.into_iter().filter(|(_, held)| is_due(held.newest()));
-        let tombstones = expired.map(|(key, it)| {
-            (key.clone(), Version::of_sweep(just_above(it.stamp()), cx.time.date))
+        cx.host.store.order_by(&self.table, &expiry.attribute);
+        let (store, date) = (&cx.host.store, cx.time.date);
+        let own = expired(store, &self.table, date).filter(|key| range.contains(key.position));
+        let tombstones = own.filter_map(|key| {
+            let held = store.get(key).filter(|it| it.newest().lock().is_none())?;
+            Some((key.clone(), Version::of_sweep(just_above(held.stamp()), date)))
         });
-        (tombstones.collect(), next)
+        let mut batch: Vec<_> = tombstones.take(BATCH).collect();
+        heap_sort(&mut batch, |one, other| one.0.cmp(&other.0));
+        cx.effects.examined += batch.len() as u64;
+        (batch, first_expiry(store, &self.table, date).unwrap_or(Date(u64::MAX)))
     }
 }

@@ -240,6 +240,9 @@ pub enum Sync {
     /// Asks whether these index entries may be dropped: no node must have the versions that they
     /// were made from.
     MayDisown { exchange: u64, entries: Vec<(ItemKey, Stamp)> },
+    /// Asks whether the sender may forget these promises about missing items.
+    #[doc(hidden)]
+    MayRelease { exchange: u64, ballots: Vec<(ItemKey, Stamp)> },
 }
 
 impl Body {
@@ -380,6 +383,9 @@ impl Message {
             }
             Body::Sync(Sync::Entered { entries } | Sync::MayDisown { entries, .. }) => {
                 entries.iter().any(|(key, _)| gone(key))
+            }
+            Body::Sync(Sync::MayRelease { ballots, .. }) => {
+                ballots.iter().any(|(key, _)| gone(key))
             }
             Body::Sync(Sync::NotEntered { missing }) => missing.iter().any(gone),
             Body::Sync(Sync::Promises { promises, past, .. }) => {

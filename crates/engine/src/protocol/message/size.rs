@@ -200,6 +200,7 @@ impl Sync {
             }
             Sync::Entered { entries } | Sync::MayDisown { entries, .. } => stamped(entries),
             Sync::NotEntered { missing } => missing.iter().map(key).sum(),
+            Sync::MayRelease { ballots, .. } => stamped(ballots),
             Sync::Keep { keep, .. } => 4 * keep.len() as u64,
         }
     }

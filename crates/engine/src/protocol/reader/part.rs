@@ -61,6 +61,12 @@ pub struct PageResponse {
     pub last: Option<ItemKey>,
 }
 
+impl PageResponse {
+    pub(crate) fn tombstones(&self) -> u64 {
+        self.entries.iter().filter(|entry| entry.held.newest().is_tombstone()).count() as u64
+    }
+}
+
 /// A part that is being put together, and how much is in it.
 struct PartBuilder {
     part: PageResponse,

@@ -133,7 +133,7 @@ impl Tombstones {
 
 impl NodeSettings {
     /// Returns the time after which nothing is under way that was under way before.
-    fn quiet_span(&self) -> Duration {
+    pub(super) fn quiet_span(&self) -> Duration {
         self.timeout + MESSAGE_LIFETIME
     }
 }
@@ -313,6 +313,7 @@ impl Node {
     ) {
         if let Some(held) = self.store.collect(&self.lists, &key, stamp) {
             self.state.background.tombstones.watch(&key, false);
+            self.watch_ballots(&key);
             let has_grace = self.settings.modes.grace.0.is_some() && !key.is_entry();
             effects.note(|| match held.tombstone() {
                 Some(_) if has_grace => Note::GraceEnded { key, stamp },

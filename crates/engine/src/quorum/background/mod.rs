@@ -6,6 +6,7 @@
 //!   anti-entropy   comparing Merkle trees with one peer after the other
 //!   rebuild        anti-entropy with all peers, after the disk was lost
 //!   collection     dropping tombstones that all owners have
+//!   release        dropping the ballots of items that do not exist
 //!   rounds         deciding proposals that were left undecided
 //!   changes        of ownership: leading them, fetching data, dropping it
 //!   balance        load reports to the node that balances the load
@@ -20,6 +21,7 @@ mod gossip;
 mod handoff;
 mod outbox;
 mod rebuild;
+mod release;
 mod sweep;
 
 use std::sync::Arc;
@@ -30,7 +32,8 @@ use self::collect::Tombstones;
 use self::exchange::Exchanges;
 use self::handoff::Handoffs;
 use self::rebuild::Rebuild;
-pub(super) use self::sweep::{Sweeps, expires};
+use self::release::Releases;
+pub(super) use self::sweep::expires;
 use super::membership::View;
 use super::ownership::nodes_known;
 use super::{Node, indexes};
@@ -53,6 +56,7 @@ pub(super) struct Background {
     pub exchanges: Exchanges,
     pub rebuild: Option<Rebuild>,
     pub tombstones: Tombstones,
+    pub releases: Releases,
 }
 
 impl Background {
@@ -67,6 +71,7 @@ impl Background {
             exchanges: Exchanges::new(own, incarnation),
             rebuild: None,
             tombstones: Tombstones::default(),
+            releases: Releases::default(),
         }
     }
 
@@ -124,6 +129,7 @@ impl Node {
                 self.state.background.tombstones.watch(key, true);
             }
         }
+        self.store.ballots().clone().iter().for_each(|(key, _)| self.watch_ballots(key));
         self.begin_handoffs();
         if !self.store.proposals().is_empty() {
             self.state.rounds.look_by(now);
@@ -188,7 +194,7 @@ impl Node {
         let optional_work = &mut self.state.optional_work;
         if self.expires || optional_work.upkeep.is_some() {
             let at = self.expires.then_some(self.time.now + sweep::INTERVAL);
-            optional_work.upkeep.get_or_insert_default().sweeps.next = at;
+            optional_work.upkeep.get_or_insert_default().next_sweep = at;
         }
     }
 
@@ -233,6 +239,7 @@ impl Node {
             // These tasks share the interval of anti-entropy.
             self.collect_overdue(effects);
             self.begin_collection(effects);
+            self.begin_release(effects);
             self.check_indexes(effects);
             self.trim_changes(effects);
         }
@@ -252,8 +259,8 @@ impl Node {
             self.look_after_balance(effects);
         }
         if let Some(upkeep) = &mut self.state.optional_work.upkeep {
-            if is_due(&mut upkeep.sweeps.next, now) {
-                upkeep.sweeps.next = Some(now + sweep::INTERVAL);
+            if is_due(&mut upkeep.next_sweep, now) {
+                upkeep.next_sweep = Some(now + sweep::INTERVAL);
                 self.sweep(effects);
             }
             self.go_on_filling(effects);

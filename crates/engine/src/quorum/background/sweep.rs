@@ -2,7 +2,7 @@
 //!
 //! ```text
 //!   B, first trusted owner of SEA                 C, D, the others
-//!     every second, some items: SEA has expired
+//!     every second: SEA has expired
 //!     its tombstone, just above that version,
 //!     goes to the log, and is kept for C and D
 //!     durable: handed over                 ─────▶   durable
@@ -20,32 +20,20 @@
 //! Caveats: until an item is swept, conditions and updates still see it, as in DynamoDB, even if
 //! reads hide it. An index without the TTL attribute cannot hide it, either.
 
-use serde::{Deserialize, Serialize};
+use std::sync::Arc;
 
-use crate::base::{Duration, Mutation, NodeId, RequestId, VirtualTime, mutated};
-use crate::data::{Expiry, TableName};
-use crate::expiry::{is_expired, just_above};
+use crate::base::{Duration, Mutation, NodeId, RequestId, heap_sort, mutated};
+use crate::data::Expiry;
+use crate::expiry::{expired, is_expired, just_above};
 use crate::protocol::{Answer, Cause, Effects, Note, Tables};
 use crate::quorum::Node;
 use crate::quorum::replica::OnceDurable;
-use crate::storage::{ItemKey, Record, RoundMark, Version};
+use crate::storage::{Held, ItemKey, Record, RoundMark, Version};
 
-/// How often a batch of items is checked.
+/// How often expired items are deleted.
 pub(super) const INTERVAL: Duration = Duration::from_ms(1_000);
-/// How many items a batch has.
-const BATCH: usize = 8_192;
-/// How many tombstones count as one item. They are passed over quickly, and a table whose items expire
-/// soon has many more of them.
-const TOMBSTONES_PER_ITEM: usize = 16;
-
-/// The progress of the sweeper, which a crash loses.
-#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
-pub(in crate::quorum) struct Sweeps {
-    /// When the next items are checked.
-    pub next: Option<VirtualTime>,
-    /// The last item that was checked.
-    after: Option<ItemKey>,
-}
+/// How many tombstones a sweep makes at most.
+const BATCH: usize = 4_096;
 
 /// Whether any table has a TTL attribute.
 pub(in crate::quorum) fn expires(tables: &Tables) -> bool {
@@ -103,42 +91,41 @@ impl Node {
             && self.has_ballots(key)
     }
 
-    /// Checks the next batch of items, and deletes the expired ones.
+    /// Deletes the items that have expired, or a batch of them.
     pub(super) fn sweep(&mut self, effects: &mut Effects) {
-        let after = self.state.optional_work.upkeep.as_ref().and_then(|it| it.sweeps.after.clone());
-        let (mut last, mut room, mut expired) = (None, BATCH * TOMBSTONES_PER_ITEM, Vec::new());
-        let expires = |table: &TableName| {
-            self.settings.tables.get(table).is_some_and(|table| table.expiry.is_some())
-        };
-        for (key, held) in self.store.after_in(expires, after.as_ref()) {
-            let is_tombstone = held.newest().is_tombstone();
-            room = room.saturating_sub(if is_tombstone { 1 } else { TOMBSTONES_PER_ITEM });
-            // One owner sweeps each item. Two that suspect each other do no harm, as both make the
-            // same tombstone.
-            let is_ours = || self.is_disk_intact() && self.is_first_trusted_owner(key);
-            if self.is_due(key, held.newest()) && is_ours() {
-                expired.push((key.clone(), held.newest().clone()));
-            }
-            if room == 0 {
-                last = Some(key.clone());
-                break;
+        let mut batch = Vec::new();
+        for table in Arc::clone(&self.settings.tables).values() {
+            let Some(expiry) = &table.expiry else { continue };
+            self.store.order_by(&table.name, &expiry.attribute);
+            for key in expired(&self.store, &table.name, self.time.date) {
+                if batch.len() == BATCH {
+                    break;
+                }
+                effects.examined += 1;
+                // One owner sweeps each item. Two that suspect each other do no harm, as both make the
+                // same tombstone.
+                let is_ours = self.is_disk_intact() && self.is_first_trusted_owner(key);
+                let version = self.store.get(key).map(Held::newest);
+                let Some(version) = version.filter(|it| is_ours && self.is_due(key, it)) else {
+                    continue;
+                };
+                // Rounds take no room in the batch: without a majority, they would hold up the rest.
+                match (version.lineage().is_some() || self.has_ballots(key))
+                    && self.sweeps_by_rounds()
+                {
+                    true => self.state.rounds.enqueue(key.clone(), self.time.now),
+                    false => batch.push((key.clone(), version.clone())),
+                }
             }
         }
-        effects.examined += (BATCH - room / TOMBSTONES_PER_ITEM) as u64;
-        expired.into_iter().for_each(|(key, version)| self.sweep_away(key, &version, effects));
-        if let Some(upkeep) = &mut self.state.optional_work.upkeep {
-            // After the last item, the sweep begins with the first one again.
-            upkeep.sweeps.after = last;
-        }
+        heap_sort(&mut batch, |one, other| one.0.cmp(&other.0));
+        batch.into_iter().for_each(|(key, version)| self.sweep_away(key, &version, effects));
     }
 
     /// Deletes an expired version: a tombstone just above its stamp is stored here, and goes to the
     /// other owners.
     fn sweep_away(&mut self, key: ItemKey, version: &Version, effects: &mut Effects) {
         let lineage = version.lineage().cloned();
-        if (lineage.is_some() || self.has_ballots(&key)) && self.sweeps_by_rounds() {
-            return self.state.rounds.enqueue(key, self.time.now);
-        }
         // A proposer may still look for its write in the tombstone.
         let mark = RoundMark { lineage, swept: Some(self.time.date), ..RoundMark::default() };
         let expired = version.stamp;

@@ -31,16 +31,19 @@ impl Node {
         effects: &mut Effects,
     ) {
         let body = match self.may_tell(ask) {
-            true => Body::PagePart { number: ask.number, part: Box::new(self.part_of(ask)) },
+            true => {
+                Body::PagePart { number: ask.number, part: Box::new(self.part_of(ask, effects)) }
+            }
             false => Body::Rebuilding,
         };
         self.send_or_handle(coordinator, request, body, effects);
     }
 
     /// Returns this node's part of a page.
-    fn part_of(&mut self, ask: &PageAsk) -> PageResponse {
+    fn part_of(&mut self, ask: &PageAsk, effects: &mut Effects) -> PageResponse {
         assert!(self.is_disk_intact(), "{} votes before it is rebuilt", self.id);
         let part = self.reader().part_of(ask);
+        effects.tombstones_read += part.tombstones();
         // Each item that is returned adds to the load of its token range.
         for entry in &part.entries {
             self.meter_read(&entry.key, Some(&entry.held));

@@ -242,7 +242,9 @@ impl Node {
             Record::Dropped { key, dots } => self.forget_stray(&key, &dots, effects),
             Record::Promised { key, ballot } => {
                 self.store.promise(&key, ballot);
+                self.watch_ballots(&key);
             }
+            Record::Released { key, ballot } => self.release(&key, ballot),
             Record::Accepted { key, ballot } => {
                 self.store.accept(&key, ballot);
             }
@@ -281,6 +283,7 @@ impl Node {
         // Otherwise nothing has changed: the node holds this version already, or a newer one.
         if outcome == Applied::Stored {
             self.state.background.tombstones.watch(key, is_tombstone);
+            self.state.background.releases.unused.remove(key);
             self.watch_stray(key);
             self.queue_updates(key, updates, effects);
         }

@@ -170,6 +170,10 @@ impl ReplicaStore {
         self.store.drop_hint(owner, key, dots)
     }
 
+    pub fn order_by(&mut self, table: &TableName, attribute: &str) {
+        self.store.order_by(table, attribute);
+    }
+
     pub fn raise_floor(&mut self, time: HybridTime) {
         self.store.raise_floor(time);
     }

@@ -80,8 +80,8 @@ impl Node {
     /// Returns this node's state as an acceptor: the highest ballot that it has promised for an
     /// item, and the highest stamp that it holds.
     ///
-    /// Of collected tombstones only the highest time is known. It counts as a promise, because a
-    /// lower ballot could be older than a delete.
+    /// Of collected tombstones and released ballots only the highest time is known. It counts as a
+    /// promise, because a lower ballot could be older than one of them.
     pub(in crate::quorum) fn acceptor(&self, key: &ItemKey) -> Acceptor<Stamp, ()> {
         let promised = self.store.promised(key).max(self.state.log.promised(key));
         let floor = self.store.floor();
@@ -168,6 +168,8 @@ impl Node {
             effects.note(|| Note::Promised { request, ballot });
         }
         let accepted = self.store.ballots().get(key).and_then(|ballots| ballots.accepted);
+        // A vote no longer counts once this owner has agreed to the release of the item's ballots.
+        let accepted = accepted.filter(|_| last_vote.is_none_or(|it| it.ballot.is_some()));
         let lineage = last_vote.filter(|it| it.ballot == accepted).map(|it| it.lineage.clone());
         let content = Box::new(PromiseContent { version, accepted, lineage });
         self.tell_vote(vote_request, Body::Promise { ballot, content }, effects);

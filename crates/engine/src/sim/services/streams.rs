@@ -258,7 +258,7 @@ impl<'w> Streams<'w> {
             .map(|(node, stored)| (node, Some(&stored.version)));
         update(log.item(key, || self.replicas.last_acknowledged(key, before)));
         let is_spread = |stamp| self.replicas.is_spread(key, stamp, after);
-        log.decide(key, schema.open_shard(self.date), &is_spread);
+        log.decide(key, (schema, self.date), &is_spread);
     }
 }
 

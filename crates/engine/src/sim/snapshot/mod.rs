@@ -88,9 +88,10 @@ use self::data::Data;
 use self::format::Format;
 use self::pool::Pool;
 use self::state::{GatheredState, held};
-use super::World;
 use super::wire::bytes::{Reader, Writer, read_length, write_length};
+use super::{Origin, TraceMode, World};
 use crate::base::{Digest, Error, Result, VirtualTime};
+use crate::protocol::Effects;
 use crate::storage::{Held, ItemKey, Version};
 
 pub(super) use acknowledged::Results;
@@ -170,6 +171,22 @@ impl World {
     pub fn snapshot_and_summary(&self) -> (Vec<u8>, Summary) {
         let (body, digest) = self.body();
         (seal(&body), self.summary_with(digest))
+    }
+
+    /// Returns the world that a snapshot taken now would restore, and the summary of that snapshot. Both
+    /// worlds share their data until it changes.
+    #[doc(hidden)]
+    pub fn snapshot_in_memory(&self) -> (World, Summary) {
+        let summary = self.summary();
+        debug_assert!(
+            self.custom.is_some()
+                || World::restore(&self.snapshot()).is_ok_and(|it| it.summary() == summary),
+            "a file would restore another world"
+        );
+        let mut copy = World { results: None, effects: Effects::default(), ..self.clone() };
+        copy.trace_from_here(TraceMode::Full);
+        copy.origin = Origin::Snapshot(summary.state_digest);
+        (copy, summary)
     }
 
     fn summary_with(&self, state_digest: Digest) -> Summary {

@@ -250,6 +250,7 @@ fn name(record: &Record) -> (Option<&ItemKey>, u8, Option<NodeId>, Option<Stamp>
         }
         Record::Past { version, .. } => (key, 14, None, Some(version.stamp), &[]),
         Record::Proposed { version, .. } => (key, 16, None, Some(version.stamp), &[]),
+        Record::Released { ballot, .. } => (key, 17, None, Some(*ballot), &[]),
         Record::Trimmed(time) => (key, 15, None, Some(Stamp { time: *time, ..number(0) }), &[]),
     }
 }

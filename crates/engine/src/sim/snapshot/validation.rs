@@ -92,6 +92,7 @@ impl Exact {
             | Record::Dropped { .. }
             | Record::Promised { .. }
             | Record::Accepted { .. }
+            | Record::Released { .. }
             | Record::Proposed { .. }
             | Record::Indexed { .. }
             | Record::Discarded(_)

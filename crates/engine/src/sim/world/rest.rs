@@ -13,10 +13,12 @@ const SHORTEST_SETTLING: Duration = Duration(60 * SECOND);
 const DETECTION: u64 = 16;
 /// Time in which the balancer has measured the load several times.
 const BALANCING: u64 = 120 * SECOND;
-/// A lower bound on the items that a node checks for expiry.
+/// A lower bound on the expired items that a node deletes.
 const SWEPT_PER_SECOND: u64 = 4_096;
 /// A lower bound on the items that anti-entropy compares with their index entries, in both directions.
 const COMPARED_PER_INTERVAL: u64 = 64;
+/// Reading so many tombstones takes about the work of one idle node in the settling time.
+const TOMBSTONES_PER_SETTLING: u64 = 5_000;
 /// The longest time between sweeps, because TTL ignores items that expired over five years ago.
 const YEAR: Duration = Duration(365 * 86_400 * SECOND);
 
@@ -111,6 +113,24 @@ impl World {
     pub(crate) fn stored_size(&self) -> (u64, u64) {
         let sizes = self.machines.stores().map(|store| (store.len() as u64, store.bytes()));
         sizes.fold((0, 0), |all, one| (all.0 + one.0, all.1 + one.1))
+    }
+
+    /// Returns the time in which the present tombstones are collected, each time that reading them has
+    /// cost about as much work as that time does. `None` also if a client could tell that it has passed,
+    /// because a fault, a workload or replication would go on meanwhile.
+    #[doc(hidden)]
+    pub fn take_time_to_collect(&mut self) -> Option<Duration> {
+        if self.effects.tombstones_read < TOMBSTONES_PER_SETTLING * u64::from(self.config.nodes) {
+            return None;
+        }
+        self.effects.tombstones_read = 0;
+        let is_sound = self.faults.is_quiet()
+            && !self.faults.any_paused()
+            && self.gateway.stale().is_empty()
+            && self.lists.members().iter().all(|node| self.is_up(*node));
+        let is_busy =
+            self.has_workload() || self.unreplicated() > 0 || !self.scheduled().is_empty();
+        (is_sound && !is_busy).then(|| self.settling_time())
     }
 
     /// Returns the number of items that background work has examined so far.
