@@ -290,10 +290,10 @@ impl Watcher for Journal {
         };
         entry.copies = entry.copies(world);
         let number = self.entries.len();
-        let repeated = self
-            .hits
-            .iter_mut()
-            .find(|hit| hit.retry.is_none() && entry.repeats(&self.entries[hit.entry], &hit.fault));
+        // The latest one, since an earlier request may never be continued.
+        let repeated = self.hits.iter_mut().rfind(|hit| {
+            hit.retry.is_none() && entry.repeats(&self.entries[hit.entry], &hit.fault)
+        });
         if let Some(hit) = repeated {
             hit.retry = Some(number);
         } else if !entry.is_further_page() {
