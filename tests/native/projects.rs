@@ -32,8 +32,8 @@ fn a_seed_finds_its_table_or_is_refused_with_advice() {
     assert_eq!(imported(&folder, "t.yaml seed")[2..], ["put Boats 1", "put CrewTable12AB34CD 1"]);
     let (code, lines, warning) = folder.run(&["import", "t.yaml", "people.json"]);
     assert!(code == 0 && lines.contains("put people") && warning.contains("Boats=people.json"));
-    folder.file("staff.json", ITEM);
-    assert!(refusal(&folder, "t.yaml people.json staff.json").contains("Write Boats=people.json"));
+    folder.file("more/guests.json", ITEM).file("more/staff.json", ITEM);
+    assert!(refusal(&folder, "t.yaml more").contains("Write Boats=more"));
     assert_eq!(imported(&folder, "t.yaml Boats=people.json")[2..], ["put Boats 1"]);
     folder.file("ports.csv", "code,town\nKEL,Kiel\n");
     assert_eq!(imported(&folder, "t.yaml ports.csv")[2..], ["table ports code", "put ports KEL"]);

@@ -378,6 +378,18 @@ mod tests {
     }
 
     #[test]
+    fn tombstones_that_slow_down_scans_are_collected_while_the_date_stands() {
+        let mut engine = engine();
+        engine.lines("trace off\ntable Jobs id");
+        (0..500).for_each(|number| drop(engine.lines(&format!("delete Jobs j{number}"))));
+        engine.lines(&"scan Jobs\n".repeat(60));
+        assert_eq!(engine.world().stored().count(), 1_500);
+        engine.go_on();
+        assert_eq!(engine.world().stored().count(), 0);
+        assert!(engine.world().date() <= pace::date());
+    }
+
+    #[test]
     fn a_default_timeout_follows_the_network() {
         let mut engine = engine();
         let timeouts = [
