@@ -82,7 +82,7 @@ for (const [system, { path, head, line }] of Object.entries(SYSTEMS)) {
   }
 }
 
-test("a refused sheet replaces the earlier one, and the lecturer can start again", async () => {
+test("each sheet replaces the earlier one, even if it is refused, and the lecturer can start again", async () => {
   const page = await newPage(browser, { home: site.url });
   await page.goto(`${site.url}ringscope/#panel=grade`);
   await site.add("renamed.csv", read("canvas.csv").replace("Week 3", "Quorums"));
@@ -91,6 +91,10 @@ test("a refused sheet replaces the earlier one, and the lecturer can start again
   await page.setInputFiles("#choose-class", site.path("canvas"));
   await page.selectOption("#sheet-column", "Quorums (8)");
   await page.getByText("29 of 30").waitFor();
+  for (const name of ["canvas.csv", "renamed.csv", "canvas.csv"]) {
+    await page.setInputFiles("#choose-sheet", site.path(name));
+    await page.locator("#grade-sheet h4", { hasText: name }).waitFor();
+  }
   await page.setInputFiles("#choose-sheet", site.path("roster.csv"));
   await page.getByText("roster.csv: this is not a sheet of grades").waitFor();
   assert.equal(await page.locator("#save-sheet").count(), 0);

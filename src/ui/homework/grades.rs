@@ -22,7 +22,7 @@ pub fn Grades(props: &PanelProps) -> Html {
     let state = homework.state.borrow();
     let (graded, count) = (state.graded, state.submissions.len());
     // The table is large, and the tab is drawn after each event of a run.
-    let chosen = state.sheet.as_ref().map(|it| (Rc::as_ptr(&it.sheet), it.heading.clone()));
+    let chosen = state.sheet.clone();
     let results = use_memo((state.assignment.clone(), count, graded == count, chosen), |_| {
         let complete = state.book.as_ref().filter(|_| graded == count);
         complete.map(|book| results(book, &homework)).unwrap_or_default()

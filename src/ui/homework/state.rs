@@ -50,11 +50,18 @@ pub struct HomeworkState {
     pub problem: Option<String>,
 }
 
+#[derive(Clone)]
 pub struct OpenSheet {
     pub name: String,
     pub sheet: Rc<Sheet>,
     /// The column that the lecturer has chosen.
     pub heading: Option<String>,
+}
+
+impl PartialEq for OpenSheet {
+    fn eq(&self, other: &Self) -> bool {
+        Rc::ptr_eq(&self.sheet, &other.sheet) && self.heading == other.heading
+    }
 }
 
 impl Feature for Homework {
