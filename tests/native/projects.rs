@@ -32,6 +32,7 @@ fn a_seed_finds_its_table_or_is_refused_with_advice() {
     assert_eq!(imported(&folder, "t.yaml seed")[2..], ["put Boats 1", "put CrewTable12AB34CD 1"]);
     let (code, lines, warning) = folder.run(&["import", "t.yaml", "people.json"]);
     assert!(code == 0 && lines.contains("put people") && warning.contains("Boats=people.json"));
+    assert!(refusal(folder.file("oats.json", ITEM), "t.yaml oats.json").contains("Boats=oats"));
     folder.file("more/guests.json", ITEM).file("more/staff.json", ITEM);
     assert!(refusal(&folder, "t.yaml more").contains("Write Boats=more"));
     assert_eq!(imported(&folder, "t.yaml Boats=people.json")[2..], ["put Boats 1"]);

@@ -146,7 +146,7 @@ impl Importer<'_> {
             return Ok(Some(table.to_string()));
         }
         if abouts[0].description.is_none() {
-            doubts.extend(self.defined.check_unrelated(&file.name, &survey).err());
+            doubts.extend(self.defined.check_unrelated(&file.name, &survey)?);
         }
         Ok(None)
     }

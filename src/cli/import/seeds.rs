@@ -31,9 +31,11 @@ impl Defined {
             .or_else(|| self.named(folder?.to_str()?))
     }
 
+    /// Returns a doubt if the items of a file that names no table have the key of a defined one.
+    ///
     /// # Errors
-    /// If the items of a file that names no table have the key of a defined one, and so may be meant for it.
-    pub fn check_unrelated(&self, file: &str, survey: &Survey) -> Result<()> {
+    /// If that table's name also contains the file's, so that the file is likely meant for it.
+    pub fn check_unrelated(&self, file: &str, survey: &Survey) -> Result<Option<Error>> {
         let fits = |table: &&TableSchema| {
             survey
                 .preview
@@ -44,11 +46,12 @@ impl Defined {
             self.0.iter().map(|it| &it.0).filter(fits).map(|it| &it.name).collect();
         let alike =
             fitting.iter().find(|it| letters(it.as_str()).contains(&core(&table_name(file))));
-        let Some(likely) = alike.or(fitting.first()) else { return Ok(()) };
-        Err(Error::invalid(format!(
+        let Some(likely) = alike.or(fitting.first()) else { return Ok(None) };
+        let doubt = Error::invalid(format!(
             "{file} is named like no table, but its items have the key of {likely}. Write {likely}={file} to choose that table, or {}={file} for a new one",
             table_name(file)
-        )))
+        ));
+        if alike.is_some() { Err(doubt) } else { Ok(Some(doubt)) }
     }
 }
 
