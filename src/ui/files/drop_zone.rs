@@ -76,7 +76,7 @@ pub fn DropZone(driver: &Handle) -> Html {
     }
 }
 
-/// Opens what was dropped, or else the file of `ringscope play FILE`.
+/// Opens the dropped files, or else the file of `ringscope play FILE`.
 async fn open(driver: Handle, dropped: Option<Vec<Dropped>>) {
     match OPEN.load().await {
         Ok(open) => open(&driver, dropped),
