@@ -4,14 +4,16 @@
 use crate::item::{Change, ChangeKind};
 use crate::story::{Arrow, Story};
 use ringscope_engine::base::{EventSeq, VirtualTime, heap_sort};
+use ringscope_engine::protocol::MessageKind;
 
 /// The room below the arrival of a message, and below a change of a copy, in pixels.
 const STEP: f64 = 7.0;
 const CHANGE: f64 = 9.0;
-/// The room around the pills at the start and the end of a request, and around a fault.
+/// The room around the pills at the start and the end of a request, and around the word for a fault or a vote.
 const START: [f64; 2] = [14.0, 12.0];
 const ANSWER: [f64; 2] = [3.0, 27.0];
 const FAULT: [f64; 2] = [5.0, 12.0];
+const VOTE: [f64; 2] = [8.0, 9.0];
 /// The height up to which the room is as given. Above it, it grows by up to [`STRETCH`].
 const USUAL_HEIGHT: f64 = 440.0;
 const STRETCH: f64 = 1.45;
@@ -75,6 +77,9 @@ impl Ticks {
         self.add(Instant::of_start(story), START, true);
         for instant in arrows.iter().flat_map(|arrow| Instant::of_arrow(story, arrow)) {
             self.add(instant, [0.0, STEP], false);
+        }
+        for vote in arrows.iter().filter(|it| it.kind == MessageKind::Accepted) {
+            self.add(Instant::of_arrow(story, vote)[0], VOTE, false);
         }
         if let Some(instant) = Instant::of_answer(story) {
             self.add(instant, ANSWER, false);

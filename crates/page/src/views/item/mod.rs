@@ -2,8 +2,9 @@
 //! colour of the version that it holds, so one sees why a read was stale. Clients, coordinators and
 //! nodes with a hint have lanes too.
 //!
-//! Only messages with a value are drawn, and reads that were lost. A node that only forwards a
-//! request is left out. The view Request has all messages.
+//! Only messages with a value are drawn, reads that were lost, and the votes of consensus: that
+//! succeeds before the replicas store its version. A node that only forwards a request is left out.
+//! The view Request has all messages.
 
 mod axis;
 mod lanes;
@@ -96,7 +97,7 @@ fn lanes(scene: &Scene, focus: &Focus, item: &ItemState, width: f64) -> Vec<Repl
 
 /// Returns the arrows of a request. The way between the client and the coordinator is one arrow.
 fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
-    use MessageKind::{Accept, Forward, Read, ReadResult, Repair, Reply, Request, Write};
+    use MessageKind::{Accept, Accepted, Forward, Read, ReadResult, Repair, Reply, Request, Write};
     let client = Address::Client(story.client_request.client);
     let coordinator = story.coordinator.map(Address::Node);
     let has_lane =
@@ -117,7 +118,7 @@ fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
             let arrives_at = answered.filter(|_| fate == Fate::Delivered).or(last)?;
             Some(Arrow { to: client, arrives_at, fate, ..arrow.clone() })
         }
-        Write | Accept | Repair | ReadResult => Some(arrow.clone()),
+        Write | Accept | Accepted | Repair | ReadResult => Some(arrow.clone()),
         Read if matches!(arrow.fate, Fate::Lost { .. }) => Some(arrow.clone()),
         _ => None,
     };
@@ -347,6 +348,10 @@ impl View<'_> {
             let (value, end) = (self.carried(story, arrow), end_of(arrow));
             let tone = value.as_ref().map_or(Tone::Plain, |(_, tone)| *tone);
             self.sheet.arrow(ends, tone.into(), end);
+            if arrow.kind == MessageKind::Accepted {
+                let away = if to < from { Anchor::Start } else { Anchor::End };
+                self.beside(from, top, away, &arrow.name(), Tone::Plain);
+            }
             let is_long = |text: &str| (to - from).abs() > pill_width(text) + 34.0;
             if let Some((text, tone)) = value.filter(|(text, _)| end != End::Lost && is_long(text))
             {

@@ -57,6 +57,22 @@ fn an_update_is_not_labelled_with_its_result() {
 }
 
 #[test]
+fn another_replica_accepts_an_update_before_it_is_written() {
+    let session = played("cluster nodes=3\ntable T id\nupdate T k 'SET n = 1'");
+    let picture = picture(&Scene::of(&session), SIZE);
+    let first = |wanted: &str| {
+        let heights = picture.shapes.iter().filter_map(|shape| match shape {
+            Shape::Text { at, text, .. } | Shape::Pill { at, text, .. } if text == wanted => {
+                Some(at.y)
+            }
+            _ => None,
+        });
+        heights.reduce(f64::min).unwrap_or_else(|| panic!("{wanted} is not drawn"))
+    };
+    assert!(first("accepted") < first("✓ written"));
+}
+
+#[test]
 fn the_picture_is_the_same_after_travelling_back_and_forth() {
     let mut session = played(STALE_READ);
     let before = picture(&Scene::of(&session), SIZE);
