@@ -141,7 +141,7 @@ def test_shake_finds_the_tables_of_start_server_in_the_folder_of_the_tests():
     Path("app").mkdir()
     Path("app/t.yaml").write_text("Resources:\n  Notes:\n    Type: AWS::Serverless::SimpleTable\n")
     script = f"""process.chdir("app");
-require({json.dumps(str(ROOT / "packages/npm/server.cjs"))}).startServer("--tables", "t.yaml")
+require({json.dumps(str(ROOT / "packages/npm/server.cjs"))}).startServer("--tables", "t.yaml", "--nodes", 3)
   .then(async (server) => require("fs").writeFileSync("seen", await server.tell("tables")));"""
     ringscope("shake", "--", "node", "-e", script)
     assert Path("app/seen").read_text() == "Notes: key id\n"

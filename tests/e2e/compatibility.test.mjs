@@ -397,3 +397,11 @@ test.main("a level of version 0.5.0 opens, and its solution passes", async () =>
   await open(page, "?build=course/level.md");
   await attackWith(page, /```js solution\n(.*?)```/s.exec(body)[1], /survived/);
 });
+
+test.main("<ring-scope> shows a level by both attributes of version 0.5.0", async () => {
+  const { show } = await course();
+  for (const attribute of ["build", "level"]) {
+    const frame = await show({ [attribute]: "disk" });
+    await frame.getByRole("button", { name: "Attack my code" }).waitFor();
+  }
+});
