@@ -3,6 +3,8 @@
 import assert from "node:assert/strict";
 
 export const LAPTOP = { width: 1280, height: 720 };
+/** What the bars of a browser leave of a phone's screen. */
+export const BETWEEN_BARS = { width: 390, height: 664 };
 
 // In the page: returns why the first match is not wholly in view, or an empty text. The points lie on the axes of
 // its box, because corners may be rounded.

@@ -1,7 +1,7 @@
 // A form's button, and what comes of it, are in view without scrolling: on a small laptop, and on a phone.
 
 import assert from "node:assert/strict";
-import { LAPTOP, inView, press, rowsInView } from "./in-view.mjs";
+import { BETWEEN_BARS, LAPTOP, inView, press, rowsInView } from "./in-view.mjs";
 import { PLACES, chooseSpeed, command, editItem, openCommands, pass, rests, show } from "./page.mjs";
 import { loaded } from "./suite.mjs";
 import { NARROW, test } from "./support.mjs";
@@ -111,6 +111,23 @@ test("the inspector shows the values of all replicas, for a request and for an i
   await page.locator("#inspector .panel").evaluate((panel) => panel.scrollBy(0, 200));
   await page.locator("#inspector dd .link", { hasText: "Airports/DEN" }).click();
   await inView(page, "#inspector h3", ...values);
+});
+
+test("between the bars of a phone's browser, the error of New table is in view with its field", async () => {
+  const page = await opened("item", BETWEEN_BARS);
+  await page.click("#new-table");
+  await page.fill("#table-name", "Ferries");
+  await page.click("#create-table");
+  await inView(page, "#table-problem", "#table-partition", "#table-sort");
+});
+
+test("between those bars, the result of Put is in view below its form", async () => {
+  const page = await opened("item", BETWEEN_BARS);
+  await editItem(page);
+  await page.evaluate(() => scrollTo(0, document.documentElement.scrollHeight));
+  await press(page, "#put");
+  await page.locator("#result", { hasText: "Write succeeded" }).waitFor();
+  await inView(page, "#put", "#result");
 });
 
 test("on a phone Put and Run are in view, and no field has text below 16 px", async () => {

@@ -2,6 +2,7 @@
 
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
+import { BETWEEN_BARS, inView } from "./in-view.mjs";
 import { LESSONS, choose, fromMenu, offers, openInPlayground, openMessage, predict, until } from "./lesson.mjs";
 import { chooseSpeed, commands, node, openLoaded, show } from "./page.mjs";
 import { startSite } from "./site.mjs";
@@ -223,4 +224,22 @@ test("where storage is blocked, the reader is told before the first answer or st
   }
   assert.match(await page.getAttribute("#unsaved a", "href"), /\?lesson=05-stale-read$/);
   await until(page, "#goal-1.is-reached");
+});
+
+test("on a phone, all answers are above their button, and the menu of each node is in view", async () => {
+  const page = await newPage(browser, { viewport: BETWEEN_BARS });
+  await open(page, "?lesson=01-ring");
+  await until(page, ".answer");
+  await page.locator("#step-next").scrollIntoViewIfNeeded();
+  await inView(page, ".answer:first-of-type", ".answer:last-of-type");
+  await page.evaluate(() => scrollTo(0, 0));
+  await page.click(".answer:first-of-type");
+  await inView(page, "#step-next");
+  await open(page, "?lesson=04-overlap");
+  await until(page, ".turn.is-next");
+  for (const node of await page.locator(".ring .node").all()) {
+    await node.click();
+    await inView(page, "#node-menu");
+    await page.keyboard.press("Escape");
+  }
 });

@@ -13,6 +13,7 @@ const SIZES = [
   [900, 640, 280],
   [700, 800, 280],
   [390, 844, 190],
+  [390, 664, 160],
   [683, 330, 160],
   [320, 256, 160],
 ];
@@ -79,6 +80,7 @@ for (const [width, height, least] of SIZES) {
     for (const [rest, content, least] of [
       [`?challenge=yesterdays-news${embed}`, ".challenge-steps", IN_PLAYGROUND],
       [`?challenge=find-the-replicas${embed}`, "#score", IN_PLAYGROUND],
+      [`?challenge=one-in-few-out${embed}`, "#challenge-token", IN_PLAYGROUND],
       ["#panel=challenges", ".challenge-map li", 0],
       [`?chapter=repair${embed}`, ".chapter li", 0],
       ["?seed=1#door", "#door-play", 0],

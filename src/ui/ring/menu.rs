@@ -117,7 +117,7 @@ pub fn beside(driver: &Handle, place: Point) -> (Classes, String) {
     let shares = RingCanvas::of(driver).on_screen().map(|(it, scale)| it.size.map(|px| scale / px));
     let [right, down] = shares.unwrap_or_default();
     let [left, top] = [x * right, y * down].map(|share| tenths(50.0 + 100.0 * share));
-    let style = format!("left:{left}%;top:{top}%");
+    let style = format!("--point:{left}%;top:{top}%");
     let class = classes!(
         "message-menu",
         (x > 0.0).then_some("to-the-left"),
