@@ -188,6 +188,8 @@ test("an embed has Full screen, Open in a new tab and Start again, and continues
   const page = await newPage(browser, { home: site.url });
   let frame = await embed(page, site, 'lesson="05-stale-read"');
   await until(frame, "#goal-1.is-reached");
+  // The code that records a run loads late.
+  await page.waitForFunction(() => localStorage.getItem("ringscope/place/05-stale-read"));
   await page.reload();
   await frame.locator("#goal-1.is-reached").waitFor();
   await frame.locator("#full-screen").click();
