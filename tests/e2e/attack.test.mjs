@@ -3,11 +3,10 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { LEVELS, attack, levelText, rewritten, right, ringscope, solution, start, wrong } from "./build/programs.mjs";
+import { LEVELS, attack, levelText, named, passes, right, ringscope, solution, start, wrong } from "./build/programs.mjs";
 import { judgeInBrowser } from "./build/worker.mjs";
 import { fromXtask, launch, test } from "./support.mjs";
 
-const named = (name) => wrong.find((it) => it.name === name);
 const inPut = (text) => ({ level: "ring", code: solution("ring").replace("\n", () => `\n  ${text}\n`) });
 
 test.main("a counterexample is told with its lines, and a pass claims no proof", async () => {
@@ -31,26 +30,8 @@ test("each wrong program is caught, nine in ten with at most four moves", async 
   assert.ok(short >= 0.9 * wrong.length, `${short} of ${wrong.length}`);
 });
 
-async function passes(program, runs) {
-  const { verdict, message, attack: moves } = await attack(program, "--runs", runs, "--timeout", "3600");
-  assert.equal(verdict, "passed", `${program.name}: ${message}\n${moves}`);
-}
-
 test("each right program survives the stored attacks and some random ones", async () => {
   for (const program of right) await passes(program, "50");
-});
-
-for (const program of right) test.long(`${program.name} survives 20,000 runs`, () => passes(program, "20000"));
-
-const HARD = [
-  "versions/overwrite", "clocks/tie-by-node", "repair/background", "repair/reused-id", "remove/unrepaired",
-  "wipe/flag-in-memory", "wipe/no-wait", "carts/dot-gap", "carts/parents-only", "hints/delete-race",
-];
-
-test.long("hard mistakes are caught under other names, and in another order", async () => {
-  for (const { name, level, code } of HARD.map(named)) {
-    assert.equal((await attack({ level, code: rewritten(code) })).verdict, "broken", name);
-  }
 });
 
 test("each limit ends a program with a message and its line", async () => {

@@ -30,6 +30,7 @@ const STYLES = new URL("styles/", import.meta.url);
 const inOtherStyle = (file) => ({ name: `styles/${file}`, level: file.split(".")[0], code: readFileSync(new URL(file, STYLES), "utf8") });
 export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited), ...readdirSync(STYLES).map(inOtherStyle)];
 export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
+export const named = (name) => wrong.find((it) => it.name === name);
 
 /** Returns a program with the same mistakes, but other names, another order of replicas and other times. */
 export function rewritten(code) {
@@ -55,4 +56,9 @@ export async function ringscope(args, files = {}, env = process.env) {
 export async function attack({ level, code }, ...options) {
   const { status, out } = await ringscope(["attack", "node.js", "--level", level, "--json", ...options], { "node.js": code });
   return { status, ...JSON.parse(out) };
+}
+
+export async function passes(program, runs) {
+  const { verdict, message, attack: moves } = await attack(program, "--runs", runs, "--timeout", "3600");
+  assert.equal(verdict, "passed", `${program.name}: ${message}\n${moves}`);
 }

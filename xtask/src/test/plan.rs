@@ -122,6 +122,8 @@ pub const STEPS: &[Step] = &[
     step("campaigns", "simulations with faults, over many seeds", Native, LONG, steps::campaigns),
     step("e2e-long", "the slowest tests of the page", Browser, LONG, steps::e2e_long)
         .with(BROWSERS),
+    step("attacks", "long attacks on the programs of Build", Browser, LONG, steps::attacks)
+        .with(DIST),
     step("openedx", "homework in Open edX's SCORM player", Browser, LONG, steps::openedx)
         .with(BROWSERS),
     step("slow", "the page while its parts arrive late", Browser, LONG, steps::slow).with(BROWSERS),

@@ -221,6 +221,12 @@ pub fn e2e_long(project: &Project) -> Result<()> {
     test_page(project, "dist", "long", &[])
 }
 
+pub fn attacks(project: &Project) -> Result<()> {
+    page::build_all(project)?;
+    let mut node = node_test(project, "dist")?;
+    run_command(node.env("RINGSCOPE", built(project)?).arg("tests/e2e/build/attacks.mjs"))
+}
+
 pub fn openedx(project: &Project) -> Result<()> {
     page::build_all(project)?;
     let mut node = e2e_command(project, "dist")?;
