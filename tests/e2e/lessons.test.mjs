@@ -290,6 +290,14 @@ async function walk(page) {
     const [cutOff, pressOnward] = sources.map((source) => new Function(`return ${source}`)());
     const find = (selector) => document.querySelector(selector);
     const [reached, cut] = [new Set(), []];
+    // On a busy machine, Yew draws a step some time before that takes the focus and scrolls to its top.
+    const goOn = async () => {
+      if (!find("#step-next[data-does=next]")) return pressOnward();
+      document.activeElement.blur();
+      await pressOnward();
+      while (!find("#lesson-step:focus")) await new Promise(requestAnimationFrame);
+      return true;
+    };
     do {
       if (find("[data-does=skip]")) continue;
       // The step has scrolled to the first of these.
@@ -298,7 +306,7 @@ async function walk(page) {
       for (let frames = 0; frames < 30 && cutOff(selector).length; frames++) await new Promise(requestAnimationFrame);
       cut.push(...cutOff(selector));
       for (const goal of document.querySelectorAll(".goal.is-reached")) reached.add(goal.id);
-    } while (await pressOnward());
+    } while (await goOn());
     find("#all-lessons").click();
     return { reached: reached.size, cut };
   }, [cutOff, pressOnward].map(String));
