@@ -136,8 +136,6 @@ test.long("the airports are indexed, and five queries are answered while a node 
   await loadAirports(page);
   const { columns, rows } = await page.evaluate(async () => (await fetch("data/airports.json")).json());
   const airports = rows.map((row) => Object.fromEntries(columns.map((name, at) => [name, row[at]])));
-  // The page has written this item itself, without coordinates, and loading keeps existing items.
-  airports.find(({ iata }) => iata === "DEN").latitude = undefined;
   await indexed(page);
   const [, second] = await owners(page, "DEN");
   await command(page, `crash ${second}`);
