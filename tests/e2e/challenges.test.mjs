@@ -78,8 +78,9 @@ test("the keyboard alone makes a move, which stays on a visit to the playground"
 
 test.long("four games are played by keyboard at 390 px, and their stars are kept and exported", async () => {
   const page = await newPage(browser, { viewport: NARROW, reducedMotion: "reduce" });
-  await open(page, `?challenge=${GAMES[0]}&speed=16`);
   for (const name of GAMES.slice(0, 4)) {
+    // In the course, puzzles lie between the games.
+    await open(page, `?challenge=${name}&speed=16`);
     await win(page, name, press);
     await fix(page, name, press);
     assert.equal(await page.evaluate(() => document.documentElement.scrollWidth), 390);
@@ -92,7 +93,7 @@ test.long("four games are played by keyboard at 390 px, and their stars are kept
   await page.click("#all-challenges");
   await page.getByText(`12 of ${3 * CHALLENGES.length} stars`).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#export-stars")]);
-  assert.match(readFileSync(await download.path(), "utf8"), /^challenge,broken,par,fixed\nyesterdays-news,1,1,1\n/);
+  assert.match(readFileSync(await download.path(), "utf8"), /^challenge,broken,par,fixed\n(.*\n)*yesterdays-news,1,1,1\n/);
 });
 
 test("a node has its moves in a menu on the ring, and Back returns to the player's own cluster", async () => {

@@ -153,7 +153,7 @@ test.long("the airports are indexed, and five queries are answered while a node 
   await query([city], (one) => one.city === "Columbus");
   await query([city, ["name", "begins_with", "C"]], (one) => one.city === "Columbus" && one.name.startsWith("C"));
   // The positions of one item's entries.
-  await page.locator("#found-items .link").first().click();
+  await page.locator("#found-items .item-key").first().click();
   await page.click("#get");
   await rests(page);
   await page.click("#inspect-result");
