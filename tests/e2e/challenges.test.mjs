@@ -93,7 +93,8 @@ test.long("four games are played by keyboard at 390 px, and their stars are kept
   await page.click("#all-challenges");
   await page.getByText(`12 of ${3 * CHALLENGES.length} stars`).waitFor();
   const [download] = await Promise.all([page.waitForEvent("download"), page.click("#export-stars")]);
-  assert.match(readFileSync(await download.path(), "utf8"), /^challenge,broken,par,fixed\n(.*\n)*yesterdays-news,1,1,1\n/);
+  const rows = CHALLENGES.map((name) => `${name},${GAMES.slice(0, 4).includes(name) ? "1,1,1" : "0,0,0"}\n`);
+  assert.equal(readFileSync(await download.path(), "utf8"), `challenge,broken,par,fixed\n${rows.join("")}`);
 });
 
 test("a node has its moves in a menu on the ring, and Back returns to the player's own cluster", async () => {
