@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { stars, win } from "./game.mjs";
-import { card, choose, placeStored, until } from "./lesson.mjs";
+import { card, choose, until } from "./lesson.mjs";
 import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
 import { address, newPage, open, ready, test } from "./support.mjs";
@@ -44,7 +44,6 @@ test("saved progress continues in another browser, and another file changes noth
   await stars(home, 2);
   await open(home, "?lesson=05-stale-read");
   await until(home, "#goal-1.is-reached");
-  await placeStored(home, "05-stale-read");
   await home.click("#all-lessons");
   const file = await save(home);
 

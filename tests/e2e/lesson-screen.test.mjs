@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { BETWEEN_BARS, inView } from "./in-view.mjs";
-import { LESSONS, choose, fromMenu, offers, openInPlayground, openMessage, placeStored, predict, until } from "./lesson.mjs";
+import { LESSONS, choose, fromMenu, offers, openInPlayground, openMessage, predict, until } from "./lesson.mjs";
 import { chooseSpeed, commands, node, openLoaded, show } from "./page.mjs";
 import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
@@ -188,7 +188,6 @@ test("an embed has Full screen, Open in a new tab and Start again, and continues
   const page = await newPage(browser, { home: site.url });
   let frame = await embed(page, site, 'lesson="05-stale-read"');
   await until(frame, "#goal-1.is-reached");
-  await placeStored(page, "05-stale-read");
   await page.reload();
   await frame.locator("#goal-1.is-reached").waitFor();
   await frame.locator("#full-screen").click();

@@ -93,6 +93,3 @@ export async function openInPlayground(page) {
   await page.locator(".switch-screen").first().dispatchEvent("click");
   await page.locator(".places").waitFor();
 }
-
-/** Waits until the place in a lesson is stored for the first time. The code that records its run loads late. */
-export const placeStored = (page, name) => page.waitForFunction((key) => localStorage.getItem(key), `ringscope/place/${name}`);

@@ -2,8 +2,9 @@
 
 import assert from "node:assert/strict";
 import { after, afterEach, before } from "node:test";
+import { doStep, predict, until } from "./lesson.mjs";
 import { command, endsWith, newest, openLoaded, rests, says, show } from "./page.mjs";
-import { PARTS, closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
+import { PARTS, address, closePages, launch, launchFirefox, newPage, open, test } from "./support.mjs";
 
 const browsers = {};
 before(async () => {
@@ -14,6 +15,7 @@ after(() => Promise.all(Object.values(browsers).map((browser) => browser.close()
 afterEach(closePages);
 
 const PART = /_cluster\.wasm/;
+const BESIDE_LESSON = /_(?!(bg|entrances|scripts|tasks|lessons)\.)\w+\.wasm/;
 const panel = (page) => page.locator("#panel-faults");
 const fields = (page) => panel(page).locator("#fault-node");
 
@@ -106,12 +108,28 @@ test("a script is usable with the files of its entrance", async () => {
 
 test("a lesson is usable with the files of its entrance, and no other cluster is shown before", async () => {
   const page = await newPage(browsers.chromium);
-  await hold(page, /_(?!(bg|entrances|scripts|tasks|lessons)\.)\w+\.wasm/);
+  await hold(page, BESIDE_LESSON);
   await open(page, "?lesson=05-stale-read");
   const shown = await page.evaluate(() => ["#lesson-title", "#status"].map((it) => document.querySelector(it).textContent));
   assert.match(shown[0], /Stale reads/);
   assert.match(shown[1], /The replicas of Flight 47 agree/);
   assert.deepEqual(page.complaints, []);
+});
+
+test("a lesson keeps its run with the files of its entrance alone", async () => {
+  const page = await newPage(browsers.chromium);
+  const deliver = await hold(page, BESIDE_LESSON);
+  await open(page, "?lesson=05-stale-read");
+  await until(page, "#question-1");
+  await predict(page);
+  await doStep(page);
+  await page.waitForSelector("#goal-1.is-reached");
+  await page.goto(address("icon.svg"));
+  deliver();
+  await open(page, "?lesson=05-stale-read");
+  await page.locator("#goal-1 .event").first().click();
+  await page.locator("#status", { hasText: "Write succeeded" }).waitFor();
+  assert.equal(await page.locator("#lesson-lost").count(), 0);
 });
 
 test("a challenge is usable without the code of scripts, lessons and panels", async () => {

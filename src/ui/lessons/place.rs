@@ -17,7 +17,7 @@ use crate::browser::{platform, share};
 use ringscope_page::address::{Destination, lesson_of_query, opened_name, with_lesson};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
 use ringscope_page::session::PageSession;
-use ringscope_page::session::on_demand::not_loaded;
+use ringscope_page::share::record_exactly;
 use ringscope_page::text;
 
 /// The prefix of the storage keys, before the page's path and the lesson's name.
@@ -77,9 +77,8 @@ impl Lessons {
         let before = self.followed.replace(now);
         if before != now && before.0 == now.0 && open.is_here(&session) {
             let this = Self::of(&self.driver);
+            // Saving changes the session, so it waits until the view is made.
             wasm_bindgen_futures::spawn_local(async move {
-                // Without this code, the place has the step, and says that the run is lost.
-                let _ = share::RUNS.load().await;
                 let is_at_rest = this.driver.session().is_line_over();
                 if is_at_rest && this.state(|it| it.open.as_ref().is_some_and(|it| !it.is_busy())) {
                     this.save_place();
@@ -96,8 +95,8 @@ impl Lessons {
         let Some(open) = lessons.open.as_mut().filter(|open| !open.origin.is_task()) else {
             return;
         };
-        let runs = share::RUNS.get();
-        let record = |session: &PageSession| (runs.ok_or_else(not_loaded)?.record)(session);
+        // This code is not a part of its own, because a page that closes cannot wait for one.
+        let record = |session: &PageSession| record_exactly(session)?.to_text();
         let mut place = open.save(&mut self.driver.session_mut(), &record);
         if let Origin::File(_) = open.origin {
             place.file = text.as_deref().map(str::to_owned);

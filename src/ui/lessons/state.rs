@@ -493,6 +493,5 @@ impl Lessons {
 
 /// Fetches all that the replay of a saved run needs.
 async fn replayer(place: &SavedPlace) -> Result<share::Replayer> {
-    let run = place.run.clone().map_err(Error::refused)?;
-    (share::RUNS.load().await?.prepare)(run).await
+    share::replayer(place.run.clone().map_err(Error::refused)?).await
 }

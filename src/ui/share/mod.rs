@@ -20,11 +20,11 @@ use crate::travel::BranchId;
 use ringscope_page::address::Address;
 use ringscope_page::session::PageSession;
 use ringscope_page::session::pace::Speed;
-use ringscope_page::share::{Run, own_text, record_exactly, replay_on};
+use ringscope_page::share::{Run, own_text, replay_on};
 
 part!(pub DIALOG: Draw = |props| html! { <dialog::SharePanel ..props.clone() /> }, in share);
 part!(pub FIGURE_DIALOG: Draw = |props| html! { <figure::FigurePanel ..props.clone() /> }, in embed);
-part!(pub RUNS: Runs = Runs::ALL, in run);
+part!(PREPARE: fn(String) -> Later<Result<Replayer>> = |text| Box::pin(prepare(text)), in run);
 part!(READ_TEXT: fn(&str) -> Result<String> = own_text::read, in run);
 
 /// Returns the lesson or challenge that the page's address contains.
@@ -35,19 +35,9 @@ pub async fn text_of_link() -> Result<String> {
 /// Replays a run in a new cluster of the session.
 pub type Replayer = Box<dyn Fn(&mut PageSession) -> Result<()>>;
 
-#[derive(Clone, Copy)]
-pub struct Runs {
-    /// Writes the current branch as a text.
-    pub record: fn(&PageSession) -> Result<String>,
-    /// Fetches all that the replay of such a text needs.
-    pub prepare: fn(String) -> Later<Result<Replayer>>,
-}
-
-impl Runs {
-    const ALL: Self = Self {
-        record: |session| record_exactly(session)?.to_text(),
-        prepare: |text| Box::pin(prepare(text)),
-    };
+/// Fetches all that the replay of a run needs. `text` has the format of a link.
+pub async fn replayer(text: String) -> Result<Replayer> {
+    PREPARE.load().await?(text).await
 }
 
 async fn prepare(text: String) -> Result<Replayer> {

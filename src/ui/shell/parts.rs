@@ -139,8 +139,6 @@ pub fn use_preload(driver: &Handle, patience: Option<i32>) {
 
 fn preload(driver: &Handle) {
     fetch_once(&saving::CODE, driver);
-    // A lesson saves its run when the page closes, and cannot wait then.
-    fetch_once(&share::RUNS, driver);
     fetch_once(&MENU, driver);
     fetch_once(&ring::MESSAGE_MENU, driver);
     // A stored snapshot may have leaders, and is restored without waiting.
