@@ -62,7 +62,8 @@ pub fn use_size(element: &NodeRef) -> [u32; 2] {
 
 // Scrolls a panel to the result of an action.
 //
-// Only the panel scrolls. `scrollIntoView` would also scroll a page that embeds this one.
+// Only the panel scrolls, or in a low window this page. `scrollIntoView` would also scroll a page that
+// embeds this one.
 
 /// Room that stays free below the element, for pinned buttons, in CSS pixels.
 const MARGIN_PX: f64 = 52.0;
@@ -106,6 +107,9 @@ pub fn reveal_opened(event: MouseEvent) {
 /// Of an element that is higher than the panel, the top is shown.
 fn scroll_to(element: &Element) {
     let Ok(Some(panel)) = element.closest(".panel") else { return };
+    if panel.scroll_height() <= panel.client_height() {
+        return scroll_page_to(element);
+    }
     let (inner, outer) = (element.get_bounding_client_rect(), panel.get_bounding_client_rect());
     let [above, below] = [inner.top() - outer.top(), inner.bottom() - outer.bottom()]
         .map(|it| it / platform::scale_of(&panel));
@@ -116,4 +120,16 @@ fn scroll_to(element: &Element) {
         false => top + (below + MARGIN_PX).min(above - GAP_PX).max(0.0),
     };
     panel.set_scroll_top(to as i32);
+}
+
+/// Does the same where the panel has all the height that it needs. The element gets at most the lower half
+/// of the window, so that its cause stays in view.
+fn scroll_page_to(element: &Element) {
+    let Some(root) = platform::document().document_element() else { return };
+    let (inner, height) = (element.get_bounding_client_rect(), f64::from(root.client_height()));
+    let by = match inner.top() < 0.0 {
+        true => inner.top() - GAP_PX,
+        false => (inner.bottom() + GAP_PX - height).min(inner.top() - height / 2.0).max(0.0),
+    };
+    platform::window().scroll_by_with_x_and_y(0.0, by);
 }
