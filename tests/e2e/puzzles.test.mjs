@@ -76,7 +76,7 @@ test("a move is played before its verdict, which names the missed goal, and can 
   await open(page, "?challenge=no-leader&speed=0.25");
   await make(page, "crash C");
   await click(choice(page, "skip-replay"));
-  await status(page, /The goal is “No write for 2000 ms”\. The result is “\d+ ms”/);
+  await status(page, /The goal is “No write for 2000 ms”\. Now: \d+ ms\./);
   await click(choice(page, "undo"));
   await make(page, "crash B");
   await status(page, "No heartbeats arrive");

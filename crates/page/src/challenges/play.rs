@@ -270,6 +270,7 @@ impl Play {
         Board {
             shows: Shows::Turns,
             moves: self.attack.len(),
+            has_counts: false,
             status: words::status(self, &choices),
             items: self.items(),
             notes: words::notes(self.seen()),

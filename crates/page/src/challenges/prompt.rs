@@ -2,7 +2,7 @@
 
 use super::words::without_value;
 use super::{Solving, tree};
-use crate::story::{Status, Tone};
+use crate::story::{Status, Tone, sentence};
 use crate::text;
 use ringscope_engine::travel::History;
 use ringscope_lab::challenge::puzzle::{Attempt, Clocks, Hashes, Replicas, State};
@@ -135,15 +135,11 @@ fn design(solving: &Solving) -> Status {
     }
     let missed = goals(attempt, &attempt.history).into_iter().find(|(_, holds)| !holds);
     if let Some((words, _)) = missed.filter(|_| !attempt.moves.is_empty()) {
-        let detail =
-            match without_value(&words).and_then(|it| Some((it.0, it.1.split_once(':')?.1))) {
-                Some((words, value)) => text!(
-                    "The goal is “{words}”. The result is “{value}”.",
-                    words,
-                    value = value.trim()
-                ),
-                None => text!("The goal is “{words}”.", words),
-            };
+        let goal = |words| text!("The goal is “{words}”.", words);
+        let detail = match without_value(&words) {
+            Some((words, value)) => format!("{} {}", goal(words), sentence(&value)),
+            None => goal(&words),
+        };
         return Status::new(Tone::Warn, text!("Not solved yet"), detail);
     }
     let (moves, settings) = (solving.moves(), solving.controls_of(false));

@@ -167,6 +167,7 @@ impl Solving {
         Board {
             items,
             shows,
+            has_counts: task.measures("fullest"),
             moves: self.attempt.moves.len(),
             status: prompt::status(self),
             titles: self.members().iter().map(title).collect(),

@@ -282,6 +282,19 @@ fn the_ring_shows_only_the_replicas_that_were_found() {
 }
 
 #[test]
+fn a_missed_goal_is_told_with_the_name_of_its_value() {
+    let (_, session) = show("one-in-few-out.md", "token 105, skip-replay");
+    let detail = &session.board().unwrap().status.detail;
+    assert_eq!(detail, "The goal is “F stores TUS”. Now stored by: D.");
+}
+
+#[test]
+fn nodes_show_their_items_if_a_goal_counts_them() {
+    let has_counts = |choices| Scene::of(&show("one-in-few-out.md", choices).1).shows_load();
+    assert_eq!(["restart", "token 122, second"].map(has_counts), [false, true]);
+}
+
+#[test]
 fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
     let (_, session) = show("hand-it-over.md", "remove C");
     let board = session.board().unwrap();

@@ -318,9 +318,10 @@ impl Scene {
         }
     }
 
-    /// Whether the load of each node is shown: while it changes.
+    /// Whether the load of each node is shown: while it changes, or in a puzzle about it.
     pub fn shows_load(&self) -> bool {
-        !self.served.is_empty() || self.elastic.is_some() && !self.is_plain
+        let is_asked = self.board.as_ref().is_some_and(|it| it.has_counts);
+        is_asked || !self.served.is_empty() || self.elastic.is_some() && !self.is_plain
     }
 
     /// The index entries of the item in focus, if it is selected.

@@ -30,6 +30,8 @@ pub struct Board {
     pub notes: Vec<(ClientId, String)>,
     /// The items whose versions the nodes show. If there are none, they show the item in focus.
     pub items: Vec<ItemKey>,
+    /// Whether each node shows its number of items, because a goal is about that.
+    pub has_counts: bool,
     pub status: Status,
     pub choices: Vec<Choice>,
     /// The titles of the new messages, and of the nodes that have choices.
