@@ -3,8 +3,8 @@
 import assert from "node:assert/strict";
 import { BETWEEN_BARS, LAPTOP, inView, press, rowsInView } from "./in-view.mjs";
 import { PLACES, chooseSpeed, command, editItem, openCommands, pass, rests, show } from "./page.mjs";
-import { loaded } from "./suite.mjs";
-import { NARROW, test } from "./support.mjs";
+import { browser, loaded } from "./suite.mjs";
+import { NARROW, newPage, open, test } from "./support.mjs";
 
 async function opened(tab, viewport = LAPTOP) {
   const page = await loaded({ viewport });
@@ -128,6 +128,19 @@ test("between those bars, the result of Put is in view below its form", async ()
   await press(page, "#put");
   await page.locator("#result", { hasText: "Write succeeded" }).waitFor();
   await inView(page, "#put", "#result");
+});
+
+test("between those bars, the door shows all its ways", async () => {
+  const page = await newPage(browser, { viewport: BETWEEN_BARS, isNew: true });
+  await open(page);
+  await inView(page, ".door h1", ".door .steps", ".door nav a:last-child");
+});
+
+test("where the page scrolls, the inspector of a node comes into view", async () => {
+  const page = await opened("item", { width: 683, height: 330 });
+  await rests(page);
+  await page.click('.ring [aria-label^="Node B,"]');
+  await inView(page, "#inspector h3");
 });
 
 test("on a phone Put and Run are in view, and no field has text below 16 px", async () => {
