@@ -295,6 +295,15 @@ fn nodes_show_their_items_if_a_goal_counts_them() {
 }
 
 #[test]
+fn boxes_keep_the_order_of_their_tokens_on_a_phone() {
+    let scene = Scene::of(&show("one-in-few-out.md", "token 122, second").1);
+    let layout = Layout::of(&scene, [352, 236], &[]);
+    let names: String =
+        layout.clockwise().into_iter().map(|seat| layout.nodes[seat].node.to_string()).collect();
+    assert!(names.repeat(2).contains("CAEBFD"), "{names}");
+}
+
+#[test]
 fn an_action_that_the_cluster_refuses_is_explained_and_costs_no_move() {
     let (_, session) = show("hand-it-over.md", "remove C");
     let board = session.board().unwrap();
