@@ -136,6 +136,16 @@ test("between those bars, the door shows all its ways", async () => {
   await inView(page, ".door h1", ".door .steps", ".door nav a:last-child");
 });
 
+test("on a phone, the goals of a puzzle are in view with its settings and its buttons", async () => {
+  for (const viewport of [NARROW, BETWEEN_BARS]) {
+    const page = await newPage(browser, { viewport });
+    for (const name of ["even-it-out", "nine-replicas"]) {
+      await open(page, `?challenge=${name}`);
+      await inView(page, ".challenge-goals li:last-child", ".puzzle-values:last-child", '[data-choice="restart"]');
+    }
+  }
+});
+
 test("where the page scrolls, the inspector of a node comes into view", async () => {
   const page = await opened("item", { width: 683, height: 330 });
   await rests(page);

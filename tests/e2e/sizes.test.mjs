@@ -82,7 +82,7 @@ for (const [width, height, least] of SIZES) {
       [`?challenge=find-the-replicas${embed}`, "#score", IN_PLAYGROUND],
       [`?challenge=one-in-few-out${embed}`, "#challenge-token", IN_PLAYGROUND],
       [`?challenge=even-it-out${embed}`, ".puzzle-values", IN_PLAYGROUND],
-      [`?challenge=nine-replicas${embed}`, "#overlap", IN_PLAYGROUND],
+      [`?challenge=hot-key${embed}`, ".puzzle-values", IN_PLAYGROUND],
       ["#panel=challenges", ".challenge-map li", 0],
       [`?chapter=repair${embed}`, ".chapter li", 0],
       ["?seed=1#door", "#door-play", 0],
