@@ -297,10 +297,12 @@ fn nodes_show_their_items_if_a_goal_counts_them() {
 #[test]
 fn boxes_keep_the_order_of_their_tokens_on_a_phone() {
     let scene = Scene::of(&show("one-in-few-out.md", "token 122, second").1);
-    let layout = Layout::of(&scene, [352, 236], &[]);
-    let names: String =
-        layout.clockwise().into_iter().map(|seat| layout.nodes[seat].node.to_string()).collect();
-    assert!(names.repeat(2).contains("CAEBFD"), "{names}");
+    for room in [[340, 220], [340, 360]] {
+        let layout = Layout::of(&scene, room, &[]);
+        let names = layout.clockwise().into_iter().map(|at| layout.nodes[at].node.to_string());
+        let names: String = names.collect();
+        assert!(names.repeat(2).contains("CAEBFD"), "{names} in {room:?}");
+    }
 }
 
 #[test]

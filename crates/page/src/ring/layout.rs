@@ -292,18 +292,13 @@ impl Layout {
     /// Places all nodes as boxes outside the band. Returns false if they have no room.
     fn surround_band(&mut self, least_radius: f64) -> bool {
         let order = self.clockwise();
-        let mut tries = TRIES.into_iter().filter_map(|(form, scale)| {
+        let placed = TRIES.into_iter().find_map(|(form, scale)| {
             let scale = scale.max(least_radius / self.band.0);
             let wish = |seat: &usize| (self.nodes[*seat].turn, self.nodes[*seat].size_in(form));
             let track = Track::Around(self.room, self.band.0 * scale + GAP);
             Some((form, scale, track.place_all(order.iter().map(wish).collect(), form)?))
         });
-        let Some(first) = tries.next() else { return false };
-        // In a puzzle, a box that has passed its neighbour would seem to belong to that node's arc.
-        let (form, scale, rects) = match self.stands.is_empty() || are_clockwise(&first.2) {
-            true => first,
-            false => tries.find(|it| are_clockwise(&it.2)).unwrap_or(first),
-        };
+        let Some((form, scale, rects)) = placed else { return false };
         self.band.0 *= scale;
         for (seat, rect) in order.into_iter().zip(rects) {
             self.put(seat, form, rect);
@@ -423,10 +418,4 @@ impl Layout {
         (self.nodes[seat].form, self.nodes[seat].rect) = (Some(form), rect);
         self.taken.add(rect);
     }
-}
-
-/// Whether boxes follow each other clockwise, once around the centre.
-fn are_clockwise(rects: &[Rect]) -> bool {
-    let pairs = rects.iter().zip(rects.iter().cycle().skip(1));
-    pairs.filter(|(it, next)| turn_of(next.centre) < turn_of(it.centre)).count() <= 1
 }

@@ -1,7 +1,7 @@
 //! Finds places for boxes along a closed line, each as near to its own angle as the others allow.
 
 use super::boxes::Form;
-use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
+use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn, turn_of};
 use crate::drawing::labels::Placer;
 use ringscope_engine::base::heap_sort;
 
@@ -9,6 +9,8 @@ use ringscope_engine::base::heap_sort;
 pub const GAP: f64 = 7.0;
 /// The angle between two places that a box tries, in turns.
 const STEP: f64 = 1.0 / 240.0;
+/// The largest angle between boxes that stand side by side, in turns.
+const NEIGHBOURS: f64 = 0.25;
 
 /// The angle that a box would like to have, and its size.
 type Wish = (f64, [f64; 2]);
@@ -61,13 +63,13 @@ impl Track {
     }
 
     /// Places boxes that are given clockwise. Neighbours first push each other apart, which keeps their
-    /// order. Then the largest ones choose first.
+    /// order. Then the largest ones choose first. If a box has passed a neighbour of its size, they swap.
     pub fn place_all(self, mut wishes: Vec<Wish>, form: Form) -> Option<Vec<Rect>> {
         let (count, mut taken) = (wishes.len(), Placer::default());
         let mut rects: Vec<Rect> = wishes.iter().map(|wish| self.at(*wish, 0.0)).collect();
         for one in (0..count).cycle().take(24 * count) {
             let next = (one + 1) % count;
-            let is_ahead = (wishes[next].0 - wishes[one].0 + 2.01).fract() < 0.5;
+            let is_ahead = is_ahead(wishes[next].0, wishes[one].0);
             if one != next && is_ahead && rects[one].grown(GAP).overlaps(rects[next]) {
                 for (at, way) in [(one, -STEP), (next, STEP)] {
                     wishes[at].0 += way;
@@ -82,6 +84,19 @@ impl Track {
             rects[at] = self.free(wishes[at], form, &taken)?;
             taken.add(rects[at]);
         }
+        for (one, next) in (0..count).map(|one| (one, (one + 1) % count)) {
+            let [first, second] = [one, next].map(|at| turn_of(rects[at].centre));
+            let has_passed = is_ahead(wishes[next].0, wishes[one].0)
+                && (first - second + 1.0).fract() < NEIGHBOURS;
+            if has_passed && rects[one].size == rects[next].size {
+                rects.swap(one, next);
+            }
+        }
         Some(rects)
     }
+}
+
+/// Whether an angle is less than half a turn clockwise from another one, or about the same.
+fn is_ahead(turn: f64, other: f64) -> bool {
+    (turn - other + 2.01).fract() < 0.5
 }
