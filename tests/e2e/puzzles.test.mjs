@@ -76,7 +76,7 @@ test("a move is played before its verdict, which names the missed goal, and can 
   await open(page, "?challenge=no-leader&speed=0.25");
   await make(page, "crash C");
   await click(choice(page, "skip-replay"));
-  await status(page, /The goal is “No write for 2000 ms”\. Now: \d+ ms\./);
+  await status(page, /The goal is “No write for 2000 ms”\. Longest pause: \d+ ms\./);
   await click(choice(page, "undo"));
   await make(page, "crash B");
   await status(page, "No heartbeats arrive");
@@ -103,7 +103,7 @@ test("a shared solution names each move, and wins no star", async () => {
 test("a puzzle's ring has one tick for each node with a token, and none of its set-up", async () => {
   const page = await newPage(browser);
   await open(page, "?challenge=one-in-few-out");
-  await page.getByText("F stores TUS (now: D)").waitFor();
+  await page.getByText("F stores TUS (now stored by: D)").waitFor();
   const ticks = await page.locator(".ring-tokens path").evaluateAll((all) => all.map((it) => it.getAttribute("d").match(/M/g).length));
   assert.deepEqual(ticks, [1, 1, 1, 1, 1]);
 });
