@@ -1,6 +1,7 @@
 // The tab Items: the list of a table's items, and the form that it fills.
 
 import assert from "node:assert/strict";
+import { inView } from "./in-view.mjs";
 import { chooseSpeed, commands, digests, editItem, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { newPage, sharedPage, test } from "./support.mjs";
@@ -33,6 +34,7 @@ test.long("3,376 items are searched and scrolled without a change of the run", a
   await show(page, "item");
   await counts(page, "3,376 items");
   await marked(page, "DEN");
+  await inView(page, "#item-rows [aria-current] .item-key");
   assert.deepEqual((await page.locator("#item-rows thead [lang]").allTextContents()).slice(0, 3), ["iata", "state", "city"]);
   await row(page, "DEN").locator(".item-key").press("End");
   await page.locator('#item-rows [aria-rowindex="3377"] .item-key:focus').waitFor();

@@ -1,6 +1,5 @@
 //! A grid of items that scrolls. Only the rows near the view are in the document.
 
-use std::cell::RefCell;
 use std::rc::Rc;
 
 use web_sys::Element;
@@ -59,15 +58,6 @@ pub fn ItemGrid(props: &Props) -> Html {
         let scroller = scroller.cast::<Element>();
         scroller.iter().for_each(|it| it.set_scroll_top(top * ROW_PX + it.scroll_top() % ROW_PX));
     });
-    let awaited = use_mut_ref(|| None::<String>);
-    let selector = Rc::clone(&awaited);
-    use_effect(move || {
-        let found = selector.borrow().as_deref().and_then(platform::find);
-        if found.is_some() {
-            selector.take();
-            platform::focus_on(found);
-        }
-    });
     let on_scroll = props.on_scroll.clone();
     let onscroll = move |event: Event| {
         let now = event.target_dyn_into::<Element>().map(|it| it.scroll_top().max(0) / ROW_PX);
@@ -80,10 +70,12 @@ pub fn ItemGrid(props: &Props) -> Html {
         row(props, it, grid.first + at, marked == Some(at), tab_stop == at)
     };
     let pixels = |rows: usize| rows * ROW_PX as usize;
-    let (above, below) = (grid.first, grid.total - grid.first - grid.rows.len());
+    // The height does not depend on the drawn rows. If it shrank while they are replaced, the browser
+    // would scroll back.
+    let (above, height) = (grid.first, pixels(grid.total + 1));
     html! {
-        <div id={*id} class="item-grid" ref={element} {onscroll} onkeydown={keys(id, grid.total, awaited)}>
-            <div style={format!("padding-block-end:{}px", pixels(below))}>
+        <div id={*id} class="item-grid" ref={element} {onscroll} onkeydown={keys(id, grid.total)}>
+            <div style={format!("min-block-size:{height}px")}>
                 <table aria-label={text!("Items")} aria-rowcount={(grid.total + 1).to_string()}>
                     { head(props) }
                     <tbody aria-hidden="true"><tr style={format!("block-size:{}px", pixels(above))} /></tbody>
@@ -173,12 +165,7 @@ fn replica(replica: &RowReplica) -> Html {
 }
 
 /// The arrow keys, Home and End move the focus to another row, which may have to be drawn first.
-/// `awaited` then has the selector of its key, until the grid is drawn with it.
-fn keys(
-    id: &'static str,
-    total: usize,
-    awaited: Rc<RefCell<Option<String>>>,
-) -> Callback<KeyboardEvent> {
+fn keys(id: &'static str, total: usize) -> Callback<KeyboardEvent> {
     let handle = move |event: KeyboardEvent| {
         let row = event.target_dyn_into::<Element>()?.closest("tbody tr").ok()??;
         let at = row.get_attribute("aria-rowindex")?.parse::<usize>().ok()? - 2;
@@ -191,15 +178,14 @@ fn keys(
         };
         event.prevent_default();
         let selector = format!("#{id} [aria-rowindex='{}'] .item-key", to + 2);
-        let found = platform::find(&selector);
-        awaited.replace(found.is_none().then_some(selector));
-        if found.is_none() {
+        if platform::find(&selector).is_none() {
             let grid = platform::find(&format!("#{id}"))?;
             grid.set_scroll_top(to as i32 * ROW_PX);
             // The browser's own event would come only with the next frame.
             grid.dispatch_event(&Event::new("scroll").ok()?).ok()?;
+            platform::after(0, move || _ = platform::focus_on(platform::find(&selector)));
         } else {
-            platform::focus_on(found);
+            platform::focus_on(platform::find(&selector));
         }
         Some(())
     };
