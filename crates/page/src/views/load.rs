@@ -25,6 +25,8 @@ const LISTED: usize = 3;
 /// The room beside the heat map.
 const LEFT: f64 = 32.0;
 const RIGHT: f64 = 48.0;
+/// The room above it, for the label of the balancer's moves.
+const MOVES_LABEL: f64 = 16.0;
 
 /// Reads and writes per second.
 struct Rates {
@@ -108,9 +110,13 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     rates.rows.truncate(shown);
     heap_sort(&mut rates.rows, |a, b| a.0.cmp(&b.0));
     let (verdict, moves) = (latest_verdict(session), session.journal::<Moves>());
+    let shows_balancer = !is_challenge || world.config().modes.balancer != Policy::Off;
+    if shows_balancer {
+        sheet.row(MOVES_LABEL);
+    }
     heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves);
     hottest(&mut sheet, activity, balancing.as_ref());
-    if !is_challenge || world.config().modes.balancer != Policy::Off {
+    if shows_balancer {
         balancer(&mut sheet, &verdict, &moves);
     }
     let time = match world.has_workload() {
@@ -187,7 +193,7 @@ fn heat_map(sheet: &mut Sheet, world: &World, rates: &Rates, served: &[u32], mov
     let cell =
         (sheet.width - LEFT - if before.is_some() { 2.0 * RIGHT } else { RIGHT }) / COLUMNS as f64;
     let peak = rates.rows.iter().flat_map(|(_, it)| it).fold(1.0, |peak, it| it.max(peak));
-    let (label_y, top) = (sheet.row(16.0), sheet.y);
+    let (label_y, top) = (sheet.y - MOVES_LABEL / 2.0, sheet.y);
     let height = sheet.share(rates.rows.len(), 230.0, [20.0, 36.0]);
     for whole @ (node, row) in &rates.rows {
         let y = sheet.row(height);
