@@ -1,5 +1,6 @@
 //! A grid of items that scrolls. Only the rows near the view are in the document.
 
+use std::cell::Cell;
 use std::rc::Rc;
 
 use web_sys::Element;
@@ -55,8 +56,8 @@ pub fn ItemGrid(props: &Props) -> Html {
     let (Props { id, grid, .. }, element) = (props, use_node_ref());
     let (scroller, top) = (element.clone(), grid.top as i32);
     use_effect_with(grid.moves, move |_| {
-        let scroller = scroller.cast::<Element>();
-        scroller.iter().for_each(|it| it.set_scroll_top(top * ROW_PX + it.scroll_top() % ROW_PX));
+        let watcher = scroller.cast().and_then(|it| scroll_when_shown(it, top));
+        move || drop(watcher)
     });
     let on_scroll = props.on_scroll.clone();
     let onscroll = move |event: Event| {
@@ -85,6 +86,19 @@ pub fn ItemGrid(props: &Props) -> Html {
             </div>
         </div>
     }
+}
+
+/// Scrolls to a row. A hidden grid, such as one behind the form for a new table, cannot scroll. It then
+/// does so when it is shown, unless the result has been dropped.
+fn scroll_when_shown(grid: Element, top: i32) -> Option<platform::Watcher> {
+    let (watched, is_due) = (grid.clone(), Cell::new(true));
+    let scroll = move || {
+        if grid.client_height() > 0 && is_due.take() {
+            grid.set_scroll_top(top * ROW_PX + grid.scroll_top() % ROW_PX);
+        }
+    };
+    scroll();
+    platform::watch_size(&watched, scroll)
 }
 
 fn head(Props { grid, on_toggle, .. }: &Props) -> Html {
