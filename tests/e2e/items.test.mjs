@@ -89,6 +89,19 @@ test("the item in focus fills the form, but never replaces unsent text", async (
   assert.deepEqual([await page.inputValue("#key"), await page.inputValue("#item")], ["", "{}"]);
 });
 
+test("End moves the focus to the last row on a device that draws in several tasks", async () => {
+  const page = await opened({});
+  await marked(page, "DEN");
+  await page.evaluate(() => {
+    // Yew lets other tasks run once this clock has advanced by 16 ms.
+    let now = Date.now();
+    Date.now = () => (now += 20);
+  });
+  await row(page, "DEN").locator(".item-key").press("End");
+  await page.locator('#item-rows [aria-rowindex="41"] .item-key:focus').waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
 test("each key that is typed comes into focus, whether its item exists or not", async () => {
   const page = await opened();
   await page.click("#new-item");

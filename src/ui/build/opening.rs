@@ -301,5 +301,5 @@ impl Build {
 }
 
 fn focus_title() {
-    platform::after(0, || platform::focus("build-title"));
+    platform::focus_when_drawn("build-title");
 }

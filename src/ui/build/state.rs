@@ -93,7 +93,7 @@ impl Open {
 
     pub fn show(&mut self, aside: Aside) {
         (self.aside, self.shows_result) = (Some(aside), true);
-        platform::after(0, || platform::focus("aside-title"));
+        platform::focus_when_drawn("aside-title");
     }
 
     pub fn close_aside(&mut self) {

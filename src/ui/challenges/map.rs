@@ -27,7 +27,7 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
     };
     let lessons = driver.on_click(|driver| {
         driver.open(Destination::Tab(COURSE));
-        platform::after(0, || platform::focus("open-challenges"));
+        platform::focus_when_drawn("open-challenges");
     });
     let export = on(driver, |challenges| {
         let state = challenges.state.borrow();

@@ -282,7 +282,7 @@ impl Challenges {
 
     pub fn move_focus(&self) {
         let Some(id) = self.focus.take() else { return };
-        platform::after(0, move || platform::focus(id));
+        platform::focus_when_drawn(id);
     }
 
     /// Opens what the address names, unless that was done in the current language.

@@ -64,7 +64,7 @@ pub fn TableBar(props: &PanelProps) -> Html {
     });
     let toggle = form.set(|form, _| {
         form.is_open ^= true;
-        platform::after(0, || platform::focus("table-name"));
+        platform::focus_when_drawn("table-name");
     });
     let is_open = form.0.borrow().is_open;
     html! {
@@ -137,7 +137,7 @@ fn finish(form: &Shared<NewTable>, driver: &Handle) -> Callback<Result<()>> {
     show.reform(move |result: Result<()>| {
         result.inspect(|()| {
             driver.open(Destination::Tab(data::ITEM));
-            platform::after(0, || platform::focus_in_place("new-item"));
+            platform::focus_in_place_when_drawn("new-item");
         })
     })
 }

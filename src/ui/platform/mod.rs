@@ -4,6 +4,7 @@ pub mod background;
 mod blobs;
 mod closing;
 mod editor;
+mod focus;
 pub mod parts;
 mod storage;
 mod timers;
@@ -15,8 +16,8 @@ use wasm_bindgen::closure::Closure;
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::JsFuture;
 use web_sys::{
-    Event, FocusOptions, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver,
-    Response, ScrollIntoViewOptions, ScrollLogicalPosition, SubmitEvent, SubmitEventInit,
+    Event, HtmlElement, HtmlFormElement, HtmlTextAreaElement, ResizeObserver, Response,
+    ScrollIntoViewOptions, ScrollLogicalPosition, SubmitEvent, SubmitEventInit,
 };
 use yew::NodeRef;
 
@@ -28,8 +29,12 @@ use web_sys::Storage;
 pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
 pub use closing::{Unsaved, ask_before_closing};
 pub use editor::{load_editor, replace_text, select_line, set_text, type_text};
+pub use focus::{
+    focus, focus_in_place, focus_in_place_when_drawn, focus_on, focus_when_drawn,
+    is_nothing_focused,
+};
 pub use storage::{ask_to_persist, keep, local_storage, text_storage};
-pub use timers::{after, breathe, pause, slice, when_idle};
+pub use timers::{after, breathe, pause, slice, when_drawn, when_idle};
 pub use workers::{PageWorker, worker_without_origin};
 
 pub fn window() -> web_sys::Window {
@@ -284,11 +289,6 @@ pub fn scroll_into_view(element: &web_sys::Element) {
     element.scroll_into_view_with_scroll_into_view_options(&options);
 }
 
-/// Whether no element has the focus.
-pub fn is_nothing_focused() -> bool {
-    document().active_element().is_none_or(|element| element.tag_name() == "BODY")
-}
-
 /// Clicks the element with this id.
 pub fn click(id: &str) {
     if let Some(element) = element::<HtmlElement>(id) {
@@ -328,24 +328,6 @@ pub fn essay() -> &'static str {
 pub fn visit(address: &str) {
     // A browser that blocks the tab says so itself.
     let _ = window().open_with_url_and_target(address, parent().map_or("_self", |_| "_blank"));
-}
-
-/// Moves the focus to the element with this id.
-pub fn focus(id: &str) {
-    focus_on(element(id));
-}
-
-/// Moves the focus to an element of HTML or SVG. Returns false if there is none, or if that fails.
-pub fn focus_on(element: Option<web_sys::Element>) -> bool {
-    element.is_some_and(|it| it.unchecked_into::<HtmlElement>().focus().is_ok())
-}
-
-/// As [`focus`], but does not scroll.
-pub fn focus_in_place(id: &str) {
-    let options = FocusOptions::new();
-    options.set_prevent_scroll(true);
-    // If this fails, the focus stays where it was.
-    let _ = element::<HtmlElement>(id).map(|it| it.focus_with_options(&options));
 }
 
 /// Calls back when the size of an element changes, until the result is dropped.

@@ -34,6 +34,21 @@ pub fn after(ms: i32, callback: impl FnOnce() + 'static) {
     let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(callback, ms);
 }
 
+/// Acts on an element that the current event makes Yew draw. `attempt` returns whether it was there.
+///
+/// On a slow device Yew takes several tasks to draw, so one timer may come too early.
+pub fn when_drawn(attempt: impl Fn() -> bool + 'static) {
+    const MOST_ATTEMPTS: u8 = 8;
+    fn repeat(attempt: Box<dyn Fn() -> bool>, left: u8) {
+        after(0, move || {
+            if !attempt() && left > 1 {
+                repeat(attempt, left - 1);
+            }
+        });
+    }
+    repeat(Box::new(attempt), MOST_ATTEMPTS);
+}
+
 /// Calls back once, when the browser is idle, after two seconds at the latest.
 pub fn when_idle(callback: impl FnOnce() + 'static) {
     let callback = Closure::once_into_js(callback);

@@ -73,11 +73,7 @@ const GAP_PX: f64 = 12.0;
 /// Brings the first element that matches into view, once the page has been drawn again.
 pub fn reveal(selector: &str) {
     let selector = selector.to_owned();
-    platform::after(0, move || {
-        if let Ok(Some(element)) = platform::document().query_selector(&selector) {
-            scroll_to(&element);
-        }
-    });
+    platform::when_drawn(move || platform::find(&selector).inspect(scroll_to).is_some());
 }
 
 /// Opens a disclosure and brings it into view. Waits up to two seconds for the code of its panel.

@@ -117,7 +117,7 @@ fn restore_outcome(name: &str, view: &View, driver: &Handle) -> Html {
         driver.on_click(move |driver| {
             driver.perform(Action::ChooseTable(table.clone()));
             driver.open(Destination::Tab(data::ITEM));
-            platform::after(0, || platform::focus_in_place("new-item"));
+            platform::focus_in_place_when_drawn("new-item");
         })
     });
     html! {

@@ -55,7 +55,7 @@ pub fn conditions(context: &Context) -> Html {
     let add = context.shared.set(|state, _| {
         state.clauses.push(new_clause());
         let id = format!("find-name-{}", state.clauses.len());
-        platform::after(0, move || platform::focus(&id));
+        platform::focus_when_drawn(&id);
     });
     let clear =
         context.shared.set(|state, _| (state.found, state.clauses) = (None, vec![new_clause()]));
@@ -64,7 +64,7 @@ pub fn conditions(context: &Context) -> Html {
         let clauses: Vec<_> = keys.map(|attribute| Clause { attribute, ..new_clause() }).collect();
         let onclick = context.shared.set(move |state, _| {
             state.clauses.clone_from(&clauses);
-            platform::after(0, || platform::focus("find-value-1"));
+            platform::focus_when_drawn("find-value-1");
         });
         html! { <button type="button" class="link" {onclick}>{ text!("Use {index}", index = index.name) }</button> }
     };

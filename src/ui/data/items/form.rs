@@ -27,7 +27,7 @@ pub fn form(
     let add = edit_rows(context, |rows, _| {
         rows.push(Attribute::default());
         let id = format!("item-name-{}", rows.len());
-        platform::after(0, move || platform::focus(&id));
+        platform::focus_when_drawn(&id);
     });
     let switch = context.on(|context, _| {
         let switched = context.state().tab.draft.switch(&context.schema);
@@ -184,7 +184,7 @@ fn ttl(context: &Context, chosen: &str) -> Html {
             let (table, attribute) = (context.schema.name.to_string(), TTL_ATTRIBUTE.to_owned());
             context.driver.begin(&Line::Expire { table, attribute, hide: None });
             // The choice replaces this button.
-            platform::after(0, || platform::focus("item-ttl"));
+            platform::focus_when_drawn("item-ttl");
         });
         let title = text!(
             "Items of this table will expire at the time in their attribute {attribute}",

@@ -197,7 +197,7 @@ fn keys(id: &'static str, total: usize) -> Callback<KeyboardEvent> {
             grid.set_scroll_top(to as i32 * ROW_PX);
             // The browser's own event would come only with the next frame.
             grid.dispatch_event(&Event::new("scroll").ok()?).ok()?;
-            platform::after(0, move || _ = platform::focus_on(platform::find(&selector)));
+            platform::when_drawn(move || platform::focus_on(platform::find(&selector)));
         } else {
             platform::focus_on(platform::find(&selector));
         }

@@ -93,7 +93,7 @@ impl Context {
     /// Changes the mode, and moves the focus to one of its elements.
     fn open(&self, mode: Mode, focus: &'static str) {
         self.state().mode = mode;
-        platform::after(0, move || platform::focus(focus));
+        platform::focus_when_drawn(focus);
     }
 
     fn edit(&self, key: &ItemKey) {

@@ -47,8 +47,8 @@ async fn load(driver: Handle, chosen: File) {
 fn show(driver: &Handle, outcome: Result<String>) {
     Index::of(driver).outcome.replace(Some(outcome));
     driver.redraw();
-    platform::after(0, || {
-        _ = platform::find("#progress-outcome").inspect(platform::scroll_into_view)
+    platform::when_drawn(|| {
+        platform::find("#progress-outcome").inspect(platform::scroll_into_view).is_some()
     });
 }
 

@@ -125,7 +125,7 @@ impl Finder {
             finder.show_progress(Progress { report, ..begun.clone() });
         });
         *self.shared.background.borrow_mut() = Some(Background::start(&task, on_report));
-        platform::after(0, || platform::focus("find-cancel"));
+        platform::focus_when_drawn("find-cancel");
     }
 
     fn show_progress(&self, progress: Progress) {
