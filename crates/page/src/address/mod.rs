@@ -189,7 +189,7 @@ pub fn assignment_of_query(query: &str) -> Option<String> {
 
 /// The challenge in a query, by name or address, and the moves to play.
 pub fn challenge_of_query(query: &str) -> Option<(String, Option<String>)> {
-    let moves = value_of(query, "moves").map(|moves| moves.replace('.', " ").replace('_', ","));
+    let moves = value_of(query, "moves").map(|moves| moves.replace('.', " ").replace('_', ", "));
     Some((value_of(query, "challenge")?, moves))
 }
 
