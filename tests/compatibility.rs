@@ -1,6 +1,6 @@
-//! Files, programs, lines and requests from the commits e3afa22, 59907c1c, 77c48607 and 08ea4a00 and
-//! from each release, which every later version must open, run and answer. Later ones are in a folder
-//! with their name.
+//! Files, programs, lines and requests from the commits e3afa22, 59907c1c, 77c48607, 08ea4a00 and d1764a16
+//! and from each release, which every later version must open, run and answer. Later ones are in a
+//! folder with their name.
 //!
 //! `docs/compatibility.md` lists the promises. Do not change a file in `tests/compatibility` to
 //! make a test pass: a later format gets files of its own beside the old ones.
@@ -27,6 +27,8 @@ mod files_0_5_0;
 mod files_59907c1c;
 #[path = "compatibility/77c48607/files.rs"]
 mod files_77c48607;
+#[path = "compatibility/d1764a16/files.rs"]
+mod files_d1764a16;
 #[path = "compatibility/homework-1/grades.rs"]
 mod homework_1;
 #[path = "compatibility/0.2.0/items.rs"]
@@ -49,6 +51,8 @@ mod offered;
 mod page_08ea4a00;
 #[path = "compatibility/77c48607/page.rs"]
 mod page_77c48607;
+#[path = "compatibility/d1764a16/page.rs"]
+mod page_d1764a16;
 #[path = "compatibility/59907c1c/page_items.rs"]
 mod page_items_59907c1c;
 #[path = "compatibility/paths.rs"]

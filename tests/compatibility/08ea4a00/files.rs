@@ -26,8 +26,8 @@ const EXACT_TAG_OF_FILES: u32 = 16;
 /// The records of each stream, by its ARN.
 type Streams = BTreeMap<String, Vec<Value>>;
 
-fn expected(folder: &str, name: &str) -> Value {
-    serde_json::from_str(&read(&format!("08ea4a00/{folder}/{name}.json"))).expect("JSON")
+pub fn expected(folder: &str, name: &str) -> Value {
+    serde_json::from_str(&read(&format!("{folder}/{name}.json"))).expect("JSON")
 }
 
 fn streams(cluster: &mut Cluster) -> Streams {
@@ -59,18 +59,19 @@ fn sequence_numbers(streams: &Streams) -> Value {
     streams.iter().map(|(arn, all)| (arn, all.iter().map(number).collect::<Value>())).collect()
 }
 
-fn assert_state_file_opens(folder: &str, ending: &str) {
-    let name = format!("08ea4a00/{folder}/{ending}.state");
+/// Opens `closed.state` or `killed.state` twice. `tokens` names the file with its transactions, and
+/// `exact_tag` is that of its writer. Returns the second server.
+pub fn assert_state_file_opens(folder: &str, ending: &str, tokens: &str, exact_tag: u32) -> Server {
+    let name = format!("{folder}/{ending}.state");
     let file = own(&name.replace('/', "-"));
     std::fs::copy(kept(&name), &file).expect("the folder can be written");
-    // The second time, the file is as this version has written it before it was killed.
-    for _ in 0..2 {
+    let open = || {
         let server = Server::with_state(&file);
         let mut cluster = Cluster::Served(&server, "any");
         assert_whole(&mut cluster, &expected(folder, "expected"), &name);
 
         // With its token, a transaction takes effect only once.
-        for transaction in expected(folder, "tokens").as_array().expect("a list") {
+        for transaction in expected(folder, tokens).as_array().expect("a list") {
             cluster.send("TransactWriteItems", transaction);
         }
         assert_whole(&mut cluster, &expected(folder, "expected"), &name);
@@ -78,30 +79,39 @@ fn assert_state_file_opens(folder: &str, ending: &str) {
         let streams = streams(&mut cluster);
         assert_has_records(&streams, folder);
         // Only an engine that behaves as the file's writer did can replay a log exactly.
-        if ending == "closed" || EXACT_TAG == EXACT_TAG_OF_FILES {
+        if ending == "closed" || EXACT_TAG == exact_tag {
             let numbers = expected(folder, &format!("{ending}-numbers"));
             assert_eq!(sequence_numbers(&streams), numbers, "{name}");
         }
-    }
+        server
+    };
+    drop(open());
+    // Now the file is as this version has written it before it was killed.
+    open()
+}
+
+pub fn assert_recording_opens(folder: &str) {
+    let mut cluster = Cluster::recorded(&format!("{folder}/run.ringscope"));
+    assert_whole(&mut cluster, &expected(folder, "expected"), folder);
+    assert_has_records(&streams(&mut cluster), folder);
 }
 
 #[test]
 fn the_state_files_with_quorums_keep_items_records_and_tokens() {
-    assert_state_file_opens("quorum", "closed");
-    assert_state_file_opens("quorum", "killed");
+    for ending in ["closed", "killed"] {
+        assert_state_file_opens("08ea4a00/quorum", ending, "tokens", EXACT_TAG_OF_FILES);
+    }
 }
 
 #[test]
 fn the_state_files_with_leaders_keep_items_records_and_tokens() {
-    assert_state_file_opens("leader", "closed");
-    assert_state_file_opens("leader", "killed");
+    for ending in ["closed", "killed"] {
+        assert_state_file_opens("08ea4a00/leader", ending, "tokens", EXACT_TAG_OF_FILES);
+    }
 }
 
 #[test]
 fn the_recordings_open_whole_with_their_streams() {
-    for folder in ["quorum", "leader"] {
-        let mut cluster = Cluster::recorded(&format!("08ea4a00/{folder}/run.ringscope"));
-        assert_whole(&mut cluster, &expected(folder, "expected"), folder);
-        assert_has_records(&streams(&mut cluster), folder);
-    }
+    assert_recording_opens("08ea4a00/quorum");
+    assert_recording_opens("08ea4a00/leader");
 }

@@ -57,6 +57,11 @@ pub fn assert_whole(cluster: &mut Cluster, tables: &Value, file: &str) {
         assert_eq!(backups, sorted(&expected["backups"]), "{at}");
         let tags = cluster.send("ListTagsOfResource", &json!({"ResourceArn": table["TableArn"]}));
         assert_eq!(pairs(&tags["Tags"], ["Key", "Value"]), sorted(&expected["tags"]), "{at}");
+        if let Some(wanted) = expected.get("stream tags").filter(|it| it.is_array()) {
+            let stream = json!({"ResourceArn": table["LatestStreamArn"]});
+            let tags = cluster.send("ListTagsOfResource", &stream);
+            assert_eq!(pairs(&tags["Tags"], ["Key", "Value"]), sorted(wanted), "stream of {at}");
+        }
 
         assert_eq!(cluster.scan(HOME, name), sorted(&expected["items"]), "{at}");
         for (index, items) in members(&expected["indexes"]) {
