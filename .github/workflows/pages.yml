@@ -17,6 +17,9 @@ concurrency:
   group: pages
   cancel-in-progress: false
 
+env:
+  RUSTUP_TOOLCHAIN: "1.95"
+
 jobs:
   publish:
     runs-on: ubuntu-latest
@@ -28,7 +31,7 @@ jobs:
       - uses: actions/setup-node@v6
         with:
           node-version: 20
-      - run: rustup update stable && rustup default stable
+      - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
       # wasm-split is compiled once and kept until its version changes.
       - uses: actions/cache@v5
         with:
