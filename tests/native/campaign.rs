@@ -13,6 +13,8 @@ use ringscope::scenario::Session;
 use ringscope_engine::base::{Mutation, with_mutation};
 use test_each_file::test_each_path;
 
+use crate::sweep;
+
 const SEEDS: u64 = 2_000;
 
 /// Too rare to be required. Few runs have load for long enough that a topology change evens it out,
@@ -62,7 +64,10 @@ fn campaign(seeds: u64, bounds: &Bounds) -> Tally {
 
 #[test]
 fn a_fixed_campaign_passes_and_reaches_everything() {
-    let tally = campaign(SEEDS, &Bounds::default());
+    let tally = campaign(sweep::count(SEEDS), &Bounds::default());
+    if !sweep::is_whole() {
+        return;
+    }
     let counts = tally.sorted();
     for rare in RARE {
         let runs = counts.iter().find(|(had, _)| *had == rare).map(|(_, runs)| *runs);
@@ -99,8 +104,8 @@ fn a_backup_is_compared_only_after_delayed_writes_have_arrived() {
 
 #[test]
 fn a_fixed_campaign_restores_tables_and_reads_their_past() {
-    let tally = campaign(SEEDS_WITH_BACKUPS, &Bounds { backups: 100, ..Bounds::default() });
-    let rare = tally.rare();
+    let bounds = Bounds { backups: 100, ..Bounds::default() };
+    let rare = campaign(sweep::count(SEEDS_WITH_BACKUPS), &bounds).rare();
     assert!(OF_BACKUPS.iter().all(|had| !rare.contains(had)), "{rare:?}");
 }
 
@@ -123,7 +128,8 @@ fn a_fixed_campaign_makes_and_loses_no_money() {
 #[test]
 fn a_fixed_campaign_with_leaders_passes_and_reaches_everything() {
     let bounds = Bounds { replication: ReplicationMode::Leader, ..Bounds::default() };
-    assert_eq!(campaign(SEEDS_WITH_LEADERS, &bounds).rare(), [], "in less than 1 % of the runs");
+    let rare = campaign(sweep::count(SEEDS_WITH_LEADERS), &bounds).rare();
+    assert!(!sweep::is_whole() || rare.is_empty(), "in less than 1 % of the runs: {rare:?}");
 }
 
 test_each_path! { in "./tests/regressions" => check }

@@ -34,4 +34,6 @@ mod snapshot_3;
 #[path = "../compatibility/snapshot-4/files.rs"]
 mod snapshot_4;
 mod snapshots;
+#[path = "../sweep/mod.rs"]
+mod sweep;
 mod tables;

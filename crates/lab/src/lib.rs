@@ -65,6 +65,9 @@ pub use {
 mod forgotten;
 #[cfg(test)]
 mod mutations;
+#[cfg(test)]
+#[path = "../../../tests/sweep/mod.rs"]
+mod sweep;
 
 pub use coverage::{Coverage, Situation, Tally};
 pub use find::{

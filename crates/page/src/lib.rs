@@ -71,6 +71,9 @@ pub mod share;
 pub mod shell;
 pub mod storage;
 pub mod story;
+#[cfg(test)]
+#[path = "../../../tests/sweep/mod.rs"]
+mod sweep;
 pub mod text;
 pub mod views;
 

@@ -13,6 +13,7 @@ use serde_json::{Value, json};
 use super::client::{Client, value_of};
 use super::tell;
 use crate::server::{Server, table};
+use crate::sweep;
 
 const CLIENTS: usize = 4;
 /// Each test has so many clusters, each with so many histories.
@@ -161,8 +162,8 @@ fn check(work: Work, has_faults: bool) {
     let (server, mut table) = (Server::start(&[]), table());
     table["StreamSpecification"] =
         json!({"StreamEnabled": true, "StreamViewType": "NEW_AND_OLD_IMAGES"});
-    let (mut failed, mut written) = (0, 0);
-    for seed in 0..CLUSTERS {
+    let (clusters, mut failed, mut written) = (sweep::count(CLUSTERS), 0, 0);
+    for seed in 0..clusters {
         tell(&server, &format!("cluster seed={seed}"));
         let created = server.send("CreateTable", &table);
         let (histories, errors) = run(&server, seed, work, has_faults);
@@ -191,7 +192,7 @@ fn check(work: Work, has_faults: bool) {
         }
     }
     assert_eq!(failed > 0, has_faults);
-    assert!(written > CLUSTERS as usize * HISTORIES / 2, "only {written} writes have succeeded");
+    assert!(written > clusters as usize * HISTORIES / 2, "only {written} writes have succeeded");
 }
 
 #[test]

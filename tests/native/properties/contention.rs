@@ -204,7 +204,7 @@ fn settings() -> impl Strategy<Value = &'static str> {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig { cases: 2_000, ..ProptestConfig::default() })]
+    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(2_000)))]
 
     #[test]
     fn the_first_requests_about_an_item_take_effect_once(

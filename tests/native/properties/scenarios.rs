@@ -277,7 +277,7 @@ fn a_snapshot_has_the_topology_that_reached_a_disk_during_a_crash() {
 }
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(96))]
+    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(96)))]
 
     #[test]
     fn a_scenario_ends_and_gives_the_same_run_again(forms in scenario()) {

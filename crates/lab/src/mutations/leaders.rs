@@ -25,11 +25,8 @@ fn campaigns_catch_each_mistake_of_leaders() {
             true
         })
     };
-    let missed: Vec<_> = Mutation::OF_LEADERS
-        .into_iter()
-        .chain([Mutation::UncommittedRead])
-        .filter(|it| !is_caught(*it))
-        .collect();
+    let mistakes = Mutation::OF_LEADERS.into_iter().chain([Mutation::UncommittedRead]);
+    let missed: Vec<_> = sweep::sample(mistakes).filter(|it| !is_caught(*it)).collect();
     assert_eq!(missed, []);
 }
 

@@ -48,10 +48,11 @@ pub(super) fn catch(
         // A replica that coordinates votes at once, which some mistakes need.
         plan.config.coordinator = Coordinators::Replica;
         adapt(&mut plan);
-        let correct = run(&plan);
-        assert_eq!(correct.verdict, Ok(()), "seed {seed} fails without {mutation:?}");
-        let Err(violation) = with_mutation(mutation, || run(&plan)).verdict else { continue };
-        if expected.contains(&violation.invariant) {
+        let verdict = with_mutation(mutation, || run(&plan)).verdict;
+        if verdict.is_err() || sweep::is_whole() {
+            assert_eq!(run(&plan).verdict, Ok(()), "seed {seed} fails without {mutation:?}");
+        }
+        if verdict.is_err_and(|violation| expected.contains(&violation.invariant)) {
             return;
         }
     }

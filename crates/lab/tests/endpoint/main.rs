@@ -26,8 +26,9 @@ mod judge;
 mod mistakes;
 mod run;
 mod settings;
+#[path = "../../../../tests/sweep/mod.rs"]
+mod sweep;
 
-use std::ops::Range;
 use std::panic::catch_unwind;
 use std::sync::Mutex;
 
@@ -62,13 +63,14 @@ fn in_parallel<T, F: Send>(
     })
 }
 
-fn campaign(replication: ReplicationMode, subject: Subject, seeds: Range<u64>) {
+fn campaign(replication: ReplicationMode, subject: Subject, runs: u64) {
     let number =
         |text: &str| text.parse::<u64>().expect("SEEDS is a number, or two with .. between");
-    let seeds = std::env::var("SEEDS").map_or(seeds, |text| match text.split_once("..") {
-        Some((first, end)) => number(first)..number(end),
-        None => number(&text)..number(&text) + 1,
-    });
+    let seeds =
+        std::env::var("SEEDS").map_or(0..sweep::count(runs), |text| match text.split_once("..") {
+            Some((first, end)) => number(first)..number(end),
+            None => number(&text)..number(&text) + 1,
+        });
     let is_loud = seeds.end - seeds.start == 1;
     let failures = in_parallel(seeds, |seed| {
         failure(replication, subject, seed, is_loud).map(|text| format!("seed {seed}: {text}"))
@@ -78,7 +80,7 @@ fn campaign(replication: ReplicationMode, subject: Subject, seeds: Range<u64>) {
 
 #[test]
 fn quorums_keep_their_promises() {
-    campaign(Quorum, Subject::Requests, 0..60);
+    campaign(Quorum, Subject::Requests, 60);
 }
 
 #[test]
@@ -101,30 +103,30 @@ fn a_backup_does_not_wait_for_the_pauses_of_recovery_after_an_outage() {
 
 #[test]
 fn leaders_keep_their_promises() {
-    campaign(Leader, Subject::Requests, 0..60);
+    campaign(Leader, Subject::Requests, 60);
 }
 
 #[test]
 fn applications_work_with_quorums() {
-    campaign(Quorum, Subject::Applications, 0..20);
+    campaign(Quorum, Subject::Applications, 20);
 }
 
 #[test]
 fn changes_of_settings_work_with_quorums() {
-    campaign(Quorum, Subject::Settings, 0..20);
+    campaign(Quorum, Subject::Settings, 20);
 }
 
 #[test]
 fn contested_writes_work_with_quorums() {
-    campaign(Quorum, Subject::Contests, 0..40);
+    campaign(Quorum, Subject::Contests, 40);
 }
 
 #[test]
 fn applications_work_with_leaders() {
-    campaign(Leader, Subject::Applications, 0..20);
+    campaign(Leader, Subject::Applications, 20);
 }
 
 #[test]
 fn changes_of_settings_work_with_leaders() {
-    campaign(Leader, Subject::Settings, 0..20);
+    campaign(Leader, Subject::Settings, 20);
 }

@@ -118,7 +118,7 @@ const LINES: [&str; 14] = [
 ];
 
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(32))]
+    #![proptest_config(ProptestConfig::with_cases(crate::sweep::count(32)))]
 
     #[test]
     fn a_cluster_reopens_bit_for_bit(steps in prop::collection::vec((0..LINES.len(), 0..5), 1..16)) {

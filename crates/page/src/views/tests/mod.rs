@@ -7,12 +7,15 @@ mod protocols;
 mod queries;
 mod timeline;
 
+use std::collections::BTreeSet;
+
 use super::{Fitting, Frame, Kind, picture_of};
 use crate::drawing::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, width_of};
 use crate::drawing::svg;
 use crate::ring::scene::Scene;
 use crate::session::pace::Speed;
 use crate::session::{PageSession, Query, opening};
+use crate::sweep;
 
 /// The room of a view at 1280 × 720, on a phone, and on a tablet.
 const SIZES: [[f64; 2]; 3] = [[320.0, 400.0], [340.0, 160.0], [740.0, 300.0]];
@@ -232,7 +235,8 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
     let files =
         [folder.to_owned(), format!("{folder}/api")].map(|it| std::fs::read_dir(it).unwrap());
     let mut filled = Vec::new();
-    for file in files.into_iter().flatten().map(|it| it.unwrap().path()).filter(|it| it.is_file()) {
+    let files: BTreeSet<_> = files.into_iter().flatten().map(|it| it.unwrap().path()).collect();
+    for file in sweep::sample(files.into_iter().filter(|it| it.is_file())) {
         let (script, mut session) = (std::fs::read_to_string(&file).unwrap(), opening::session());
         println!("{}", file.display());
         for (_, line) in crate::session::script::commands(&script) {
@@ -249,7 +253,7 @@ fn each_view_can_be_drawn_throughout_the_golden_scenarios() {
             }
         }
     }
-    assert!(mechanisms().all(|kind| filled.contains(&kind)));
+    assert!(!sweep::is_whole() || mechanisms().all(|kind| filled.contains(&kind)));
 }
 
 #[test]
