@@ -1,4 +1,4 @@
-// Optimises wasm files in place: `node optimise.mjs GOAL KEPT FILE…`, as src/page/mod.rs starts it.
+// Makes wasm files smaller, in place: `node optimise.mjs KEPT FILE…`, as src/page/mod.rs starts it.
 //
 // One process takes all files, because starting `wasm-opt` in Node takes longer than most of them need. The results of
 // the last build stay in the folder KEPT, so the next build optimises only the files that have changed.
@@ -12,8 +12,7 @@ import { join } from "node:path";
 import { argv } from "node:process";
 import { namedBySimilarity } from "./similar.mjs";
 
-const [goal, kept, ...files] = argv.slice(2);
-const isSmall = goal === "Small";
+const [kept, ...files] = argv.slice(2);
 
 // Exactly the features that Rust's wasm32-unknown-unknown uses. With all features, Binaryen writes imports that
 // browsers reject.
@@ -28,14 +27,14 @@ const FEATURES =
   Features.SignExt |
   Features.CallIndirectOverlong;
 
-// `-Oz` or `-O3`.
-binaryen.setOptimizeLevel(isSmall ? 2 : 3);
-binaryen.setShrinkLevel(isSmall ? 2 : 0);
+// `-Oz`.
+binaryen.setOptimizeLevel(2);
+binaryen.setShrinkLevel(2);
 binaryen.setGenerateStackIR(true);
 binaryen.setOptimizeStackIR(true);
 // The lowest memory is the far end of the stack, where no address is ever used, so offsets may be folded into
 // instructions.
-binaryen.setLowMemoryUnused(isSmall);
+binaryen.setLowMemoryUnused(true);
 
 /**
  * @param {Uint8Array} input
@@ -46,7 +45,7 @@ function changed(input, change) {
   module.setFeatures(FEATURES);
   change(module);
   // Functions compress better beside similar ones.
-  if (isSmall) module.runPasses(["reorder-functions-by-name"]);
+  module.runPasses(["reorder-functions-by-name"]);
   const output = { wasm: module.emitBinary(), functions: module.getNumFunctions() };
   module.dispose();
   return output;
@@ -55,11 +54,11 @@ function changed(input, change) {
 /** @param {Uint8Array} input */
 function optimised(input) {
   const { wasm, functions } = changed(input, (module) => module.optimize());
-  return isSmall ? changed(namedBySimilarity(wasm, functions), () => {}).wasm : wasm;
+  return changed(namedBySimilarity(wasm, functions), () => {}).wasm;
 }
 
 // The lock file stands for the version of Binaryen, and these scripts for its options.
-const version = createHash("sha256").update(goal);
+const version = createHash("sha256");
 for (const file of ["../package-lock.json", "optimise.mjs", "similar.mjs"]) version.update(readFileSync(new URL(file, import.meta.url)));
 
 mkdirSync(kept, { recursive: true });

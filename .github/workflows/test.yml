@@ -21,9 +21,12 @@ jobs:
         command:
           - .ci/run
           - cargo xtask test --only api
+          - cargo xtask test --only dates
+          - cargo xtask test --only dist,e2e-all
           - cargo xtask test --only doc
           - cargo xtask test --only release
           - cargo xtask test --only release-local
+          - cargo xtask test --only sweeps
           - cargo xtask test --only systems
     runs-on: ubuntu-latest
     # Debian has the three browsers as packages. Ubuntu has Chromium and Firefox only as snaps.
@@ -45,7 +48,7 @@ jobs:
           path: |
             /var/cache/ringscope
             /usr/local/cargo/registry
-          key: 1.95 ${{ matrix.command }} ${{ hashFiles('Cargo.*', 'xtask/src/setup/*') }}
+          key: 1.95 ${{ strategy.job-index }} ${{ hashFiles('Cargo.*', 'xtask/src/setup/*') }}
       - run: ${{ matrix.command }}
 
   # The README's two commands. `dist --quick` builds the page of `play`, and ends instead of serving it.

@@ -1,7 +1,7 @@
 //! `cargo xtask dist`: builds the static files, and prints their sizes as they are sent.
 //!
-//! Hosts compress with gzip or brotli. The sizes are those of the strongest level of each, which
-//! hosts use that compress their files in advance.
+//! Hosts compress with gzip or brotli. The sizes are those of gzip's strongest level, and of
+//! brotli's level 5 of 11: its strongest level would take minutes.
 
 use crate::compress::gzip;
 use crate::page::Build;
@@ -33,8 +33,9 @@ pub fn quick(project: &Project) -> Result<()> {
 }
 
 /// Prints the size of each file after brotli, which Node has built in.
-const BROTLI: &str = "for (const file of process.argv.slice(1)) \
-                      console.log(zlib.brotliCompressSync(fs.readFileSync(file)).length)";
+const BROTLI: &str = "const params = { [zlib.constants.BROTLI_PARAM_QUALITY]: 5 }; \
+                      for (const file of process.argv.slice(1)) \
+                      console.log(zlib.brotliCompressSync(fs.readFileSync(file), { params }).length)";
 
 fn sizes(project: &Project, folder: &Path, files: &[PathBuf]) -> Result<String> {
     let row = |name: &str, size: [usize; 3]| {

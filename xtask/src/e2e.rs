@@ -2,13 +2,15 @@
 //! the page. The scripts get its address in `RINGSCOPE_URL`, the folder in `RINGSCOPE_DIST` and the
 //! browsers in the variables of [`setup::browsers`].
 
+use crate::hosts::read_text;
 use crate::page::Build;
 use crate::project::{Project, run as run_command};
 use crate::server::Server;
 use crate::{page, setup};
 use anyhow::{Result, bail};
+use std::collections::BTreeSet;
 use std::fs;
-use std::path::Path;
+use std::path::{Path, PathBuf};
 use std::process::Command;
 
 /// Path of the page on the server. Not the root, so that the tests find addresses that are not
@@ -27,6 +29,23 @@ pub fn node(project: &Project, dist: &Path) -> Result<Command> {
     command.envs(setup::browsers());
     server.serve_beside();
     Ok(command)
+}
+
+/// Whether one of these scripts, or one that they import, has a word such as the name of a variable.
+pub fn any_mentions(scripts: &[PathBuf], word: &str) -> Result<bool> {
+    let (mut left, mut seen) = (scripts.to_vec(), BTreeSet::new());
+    while let Some(script) = left.pop() {
+        let text = read_text(&script)?;
+        if text.split(|it: char| !it.is_alphanumeric() && it != '_').any(|it| it == word) {
+            return Ok(true);
+        }
+        let imports = text.lines().filter_map(|it| it.strip_suffix("\";")?.split_once(" from \""));
+        for (_, name) in imports.filter(|(_, name)| name.starts_with('.')) {
+            let imported = script.with_file_name(name).canonicalize()?;
+            left.extend(seen.insert(imported.clone()).then_some(imported));
+        }
+    }
+    Ok(false)
 }
 
 /// `cargo xtask opening`: regenerates the messages and pictures that the page shows until the
@@ -54,4 +73,21 @@ pub fn shots(project: &Project, states: &[String]) -> Result<()> {
     let mut script = node(project, &dist)?;
     script.arg("tests/e2e/shots.mjs").arg(&folder).args(states);
     run_command(&mut script)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn only_some_tests_need_the_native_program() {
+        let needs_it = |name| {
+            let file = format!("{}/../tests/e2e/{name}.test.mjs", env!("CARGO_MANIFEST_DIR"));
+            any_mentions(&[file.into()], "RINGSCOPE").unwrap()
+        };
+        assert_eq!(
+            ["homework", "attack", "live", "items"].map(needs_it),
+            [true, true, true, false]
+        );
+    }
 }

@@ -50,3 +50,39 @@ fn with_packages(project: &Project, folder: &Path) -> Result<Project> {
     prepare(npm.current_dir(folder))?;
     Ok(Project { packages: folder.join("node_modules"), ..project.clone() })
 }
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use std::{env, fs, process};
+
+    /// The package has only our settings and our build script, which warns when it should build the page and cannot.
+    #[test]
+    fn an_installation_does_not_reuse_the_result_of_a_build_without_the_page() {
+        let folder = env::temp_dir().join(format!("ringscope-install-{}", process::id()));
+        let root = folder.join("clone");
+        let project = Project { cache: folder.clone(), packages: folder.clone(), root };
+        ["src", ".cargo"].iter().for_each(|it| empty(&project.at(it)).unwrap());
+        for (name, text) in [
+            ("Cargo.toml", "[package]\nname = \"program\"\nedition = \"2024\""),
+            ("build.rs", include_str!("../../build.rs")),
+            (".cargo/config.toml", include_str!("../../.cargo/config.toml")),
+            ("src/main.rs", "fn main() {}"),
+        ] {
+            write(&project.at(name), text).unwrap();
+        }
+        for git in ["init -q", "add .", "-c user.name=a -c user.email=a@example.org commit -qm a"] {
+            prepare(project.command("git").args(git.split(' '))).unwrap();
+        }
+        let has_warned = |arguments: &[&str]| {
+            let mut cargo = project.cargo(arguments);
+            cargo.env("CARGO_TARGET_DIR", folder.join("target"));
+            let output = cargo.env("CARGO_HOME", folder.join("home")).output().unwrap();
+            assert!(output.status.success(), "{output:?}");
+            String::from_utf8_lossy(&output.stderr).contains("will have no page")
+        };
+        assert!(!has_warned(&["build", "--release"]));
+        assert!(has_warned(&["install", "--git", &format!("file://{}", project.root.display())]));
+        fs::remove_dir_all(folder).unwrap();
+    }
+}

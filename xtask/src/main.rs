@@ -6,6 +6,8 @@
 //! the page in one file) and [`server`] (a static file server). The commands that drive a browser
 //! keep the browser side in `tests/e2e/*.mjs`; here is only what starts it.
 //!
+//! `xtask/start` starts this program, and `xtask/xz` compresses for it.
+//!
 //! No command needs a terminal or asks a question. None changes anything outside the repository and
 //! the cache folder, except `rustup target add`, the folders of `include` and `publish`, and, for
 //! the tests, `apt-get install` of missing programs.

@@ -12,12 +12,8 @@ use std::fs::{self, File, TryLockError};
 use std::path::Path;
 
 pub fn run(project: &Project, port: u16, is_release: bool) -> Result<()> {
-    let (how, estimate) = match is_release {
-        true => (Build::Release, "about 6 minutes on two cores"),
-        false => (Build::Quick, "2 to 3 minutes on two cores, and less after the first time"),
-    };
+    let how = if is_release { Build::Release } else { Build::Quick };
     setup::for_page(project, how)?;
-    setup::say(&format!("Building the page ({estimate})"));
     let (server, _lock) = prepare(project, port, |folder| {
         page::build_into(project, how, folder)?;
         hosts::remove_worker(&project.at("www"), folder)

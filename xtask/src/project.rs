@@ -133,6 +133,11 @@ pub fn copy(from: &Path, to: &Path) -> Result<()> {
     Ok(())
 }
 
+/// Announces a step.
+pub fn say(what: &str) {
+    eprintln!("── {what}");
+}
+
 /// Runs a command. Its output goes to this program's output.
 pub fn run(command: &mut Command) -> Result<()> {
     let status = command.status().with_context(|| cannot_start(command))?;

@@ -18,8 +18,8 @@ use crate::project::{Project, copy, empty, output};
 use anyhow::{Context, Result, anyhow, ensure};
 use serde_json::{Value, json};
 use std::collections::BTreeMap;
+use std::fs;
 use std::path::{Path, PathBuf};
-use std::{fs, thread};
 
 /// Files and folders that the page fetches while it runs, and their places beside the page.
 const COPIED: [(&str, &str); 13] = [
@@ -47,8 +47,8 @@ const ENTRANCE_PARTS: &str = "engine_parts.json";
 /// The dictionary with which links to runs are compressed.
 const DICTIONARY: &str = "crates/page/src/share/dictionary.txt";
 
-/// Compresses with xz.
-pub type Pack = fn(&[u8]) -> Result<Vec<u8>>;
+/// Writes `NAME.xz` beside each of these files of the page.
+pub type Pack<'a> = &'a dyn Fn(&[String]) -> Result<()>;
 
 /// Writes the page into a folder that already holds the engine. `pack` compresses the engine's
 /// files; without it, no file is compressed. `bundle` returns the text of a style sheet
@@ -145,15 +145,6 @@ fn lesson_paths(lessons: &Path) -> Result<BTreeMap<String, Vec<String>>> {
     Ok(paths)
 }
 
-/// Writes a compressed copy of a wasm file, and returns its size. Many hosts do not compress wasm, or not
-/// well, so the page unpacks this copy itself.
-pub fn write_packed(folder: &Path, name: &str, pack: Pack) -> Result<usize> {
-    let packed = pack(&read(&folder.join(name))?)?;
-    fs::write(folder.join(format!("{name}.xz")), &packed)
-        .with_context(|| format!("compressing {name}"))?;
-    Ok(packed.len())
-}
-
 /// Reads and removes [`ENTRANCE_PARTS`].
 fn take_entrance_parts(folder: &Path) -> Result<BTreeMap<String, Vec<String>>> {
     let file = folder.join(ENTRANCE_PARTS);
@@ -202,17 +193,13 @@ impl Engine {
             let bytes = read(&folder.join(&main))?.len();
             return Ok(Self { stem, main, bytes, ..Self::default() });
         };
-        let bytes = thread::scope(|scope| -> Result<usize> {
-            let largest = scope.spawn(|| write_packed(folder, &renamed(&main), pack));
-            for part in wasm_files.filter(|file| **file != main) {
-                write_packed(folder, &renamed(part), pack)?;
-            }
-            largest.join().map_err(|_| anyhow!("compressing {main} panicked"))?
-        })?;
+        pack(&wasm_files.map(|file| renamed(file)).collect::<Vec<_>>())?;
+        let main = renamed(&main) + ".xz";
+        let bytes = read(&folder.join(&main))?.len();
         let all_renamed = |files: &[String]| files.iter().map(|file| renamed(file)).collect();
         let parts =
             needed.iter().map(|(entrance, files)| (entrance.clone(), all_renamed(files))).collect();
-        Ok(Self { main: renamed(&main) + ".xz", stem, bytes, parts })
+        Ok(Self { stem, main, bytes, parts })
     }
 
     /// Returns links that make the browser fetch the engine at once, before the page's scripts ask
@@ -367,8 +354,10 @@ mod tests {
         ] {
             write(&folder.join(name), text).unwrap();
         }
-        let Engine { stem, main, bytes, parts } =
-            Engine::name(&folder, Some(|_| Ok(vec![0; 3]))).unwrap();
+        let pack = |names: &[String]| {
+            names.iter().try_for_each(|name| write(&folder.join(format!("{name}.xz")), "\0\0\0"))
+        };
+        let Engine { stem, main, bytes, parts } = Engine::name(&folder, Some(&pack)).unwrap();
         let text = read_text(&folder.join(format!("{stem}.js"))).unwrap();
         assert_eq!(text, glue.replace("engine_panels", &format!("{stem}_panels")));
         assert_eq!((main, bytes), (format!("{stem}_bg.wasm.xz"), 3));

@@ -6,8 +6,7 @@
 //! | `quickjs.wasm` | the interpreter, from npm |
 //! | `judge/worker.js`, `judge/terminal.js` | the scripts of `www/judge` |
 
-use super::assets::write_packed;
-use super::{ENGINE, Goal, MESSAGES, NAMES, STANDALONE, bind, optimise, run_cargo};
+use super::{ENGINE, MESSAGES, NAMES, STANDALONE, bind, run_cargo};
 use crate::compress::xz;
 use crate::hosts::{read_text, write};
 use crate::project::{Project, WASM_TARGET, copy, prepare};
@@ -25,12 +24,12 @@ const MODULES: [&str; 2] = ["judge.wasm", "quickjs.wasm"];
 pub fn compile(project: &Project, options: &[&str], folder: &Path) -> Result<()> {
     let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET, NAMES]);
     cargo.args(["--package=ringscope", "--package=ringscope-js", "--bin", PROGRAM]).args(options);
-    bind(&mut Bindgen::new(), &run_cargo(&mut cargo, PROGRAM)?, folder)
+    let [compiled] = run_cargo(&mut cargo, [PROGRAM])?;
+    bind(Bindgen::new().remove_name_section(true), &compiled, folder)
 }
 
 pub fn compile_small(project: &Project, folder: &Path) -> Result<()> {
-    compile(project, &["--profile=page", "--features=ringscope/parts"], folder)?;
-    optimise(project, folder, Goal::Judge)
+    compile(project, &["--profile=page", "--features=ringscope/parts"], folder)
 }
 
 pub fn write_into(project: &Project, is_packed: bool, folder: &Path) -> Result<()> {
@@ -39,7 +38,9 @@ pub fn write_into(project: &Project, is_packed: bool, folder: &Path) -> Result<(
     let modules = [compiled.join(format!("{ENGINE}_bg.wasm")), quickjs.join("quickjs.wasm")];
     for (from, name) in modules.iter().zip(MODULES) {
         copy(from, &folder.join(name))?;
-        is_packed.then(|| write_packed(folder, name, xz)).transpose()?;
+    }
+    if is_packed {
+        xz(project, folder, &MODULES.map(str::to_owned))?;
     }
     let mut esbuild = project.esbuild();
     esbuild.args(["www/judge/worker.js", "www/judge/terminal.js"]).args(STANDALONE);

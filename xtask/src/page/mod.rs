@@ -21,7 +21,7 @@ mod translation;
 
 use crate::compress::xz;
 use crate::hosts::read_text;
-use crate::project::{Project, WASM_TARGET, copy, output, prepare, prepare_without};
+use crate::project::{Project, WASM_TARGET, copy, output, prepare, prepare_without, say};
 use crate::{hosts, manual};
 use anyhow::{Context, Result, anyhow};
 use serde_json::Value;
@@ -33,7 +33,7 @@ use wasm_bindgen_cli_support::Bindgen;
 /// Base name of the files that wasm-bindgen writes.
 const ENGINE: &str = "engine";
 
-/// Names each instance of a generic function after its types, which [`Goal::Small`] sorts by.
+/// Names each instance of a generic function after its types, which [`optimise`] sorts by.
 const NAMES: &str =
     "--config=target.wasm32-unknown-unknown.rustflags=['-Csymbol-mangling-version=v0']";
 
@@ -86,42 +86,47 @@ pub fn build(project: &Project, how: Build) -> Result<PathBuf> {
 /// Builds the page and the JavaScript API into a folder that holds no older build.
 pub fn build_all_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     let apart = project.at(&format!("target/api/{how:?}"));
-    // At the same time, because each of the two keeps only one core busy most of the time.
-    let (page, api) = thread::scope(|scope| {
-        let api = scope.spawn(|| build_api(project, how, &apart));
-        (build_into(project, how, folder), api.join())
-    });
-    api.map_err(|_| anyhow!("building the JavaScript API panicked"))??;
-    page?;
+    both(|| build_into(project, how, folder), || build_api(project, how, &apart))?;
     copy(&apart, &folder.join("api"))
 }
 
 /// Builds the page into a folder that holds no older build.
 pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
+    say("Compiling the engine and the page (the longest step)");
     match how {
         Build::Release => {
             let pieces = parts::build_engine(project, folder)?;
             let apart = project.at("target/judge");
-            // Each of the two keeps one core busy.
-            thread::scope(|scope| {
-                let judge = scope.spawn(|| judge::compile_small(project, &apart));
-                optimise(project, folder, Goal::Small)?;
-                judge.join().map_err(|_| anyhow!("building the judge panicked"))?
-            })?;
+            say("Making the page smaller");
+            both(|| optimise(project, folder), || judge::compile_small(project, &apart))?;
             copy(&apart, &folder.join(judge::COMPILED))?;
             groups::join(folder, &pieces)?;
         }
         Build::Quick => {
-            build_quickly(project, "ringscope", folder)?;
-            build_quickly(project, judge::PROGRAM, &folder.join(judge::COMPILED))?;
+            let [page, judge] = compile_quickly(project, ["ringscope", judge::PROGRAM])?;
+            say("Binding the page to JavaScript");
+            both(
+                || bind(&mut Bindgen::new(), &page, folder),
+                || bind(&mut Bindgen::new(), &judge, &folder.join(judge::COMPILED)),
+            )?;
         }
     }
     write_around(project, how, folder)
 }
 
+/// Runs two jobs at the same time, each of which keeps only one core busy most of the time.
+fn both(one: impl FnOnce() -> Result<()>, other: impl FnOnce() -> Result<()> + Send) -> Result<()> {
+    thread::scope(|scope| {
+        let other = scope.spawn(other);
+        one().and(other.join().map_err(|_| anyhow!("a part of the build panicked"))?)
+    })
+}
+
 /// Writes everything around the engine.
 fn write_around(project: &Project, how: Build, folder: &Path) -> Result<()> {
-    let pack = (how == Build::Release).then_some(xz as assets::Pack);
+    say("Writing the page's files");
+    let pack: assets::Pack = &|names| xz(project, folder, names);
+    let pack = (how == Build::Release).then_some(pack);
     assets::write_page(project, folder, pack, |source| assets::bundled(project, how, source))?;
     write_from_packages(project, how, folder)?;
     hosts::finish(project, folder)
@@ -177,14 +182,13 @@ pub fn build_api_alone(project: &Project) -> Result<PathBuf> {
 /// Builds the JavaScript API: the files of `www/api`, and the engine that they import.
 pub fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
     if how == Build::Release {
-        build_module(
-            project,
-            ["--profile=dist", "--package=ringscope-js", "--bin=ringscope-js"],
-            folder,
-        )?;
-        optimise(project, folder, Goal::Fast)?;
+        let what = ["--profile=dist", "--package=ringscope-js", "--bin=ringscope-js"];
+        // Only the judge needs the default features.
+        let api = compile(project, what, &["--no-default-features"])?;
+        bind(Bindgen::new().remove_name_section(true), &api, folder)?;
     } else {
-        build_quickly(project, "ringscope-js", folder)?;
+        let [api] = compile_quickly(project, ["ringscope-js"])?;
+        bind(&mut Bindgen::new(), &api, folder)?;
     }
     copy(&project.at("www/api"), folder)
 }
@@ -195,10 +199,10 @@ fn build_module(project: &Project, what: [&str; 3], folder: &Path) -> Result<()>
     bind(&mut Bindgen::new(), &compile(project, what, &[])?, folder)
 }
 
-/// Does the same for a program of [`Build::Quick`].
-fn build_quickly(project: &Project, program: &str, folder: &Path) -> Result<()> {
-    let mut cargo = project.cargo(["build", "--profile=quick", MESSAGES, "--bin", program]);
-    bind(&mut Bindgen::new(), &run_cargo(cargo.args(IN_WASM), program)?, folder)
+/// Compiles programs of [`Build::Quick`], and returns the paths of their files.
+fn compile_quickly<const N: usize>(project: &Project, programs: [&str; N]) -> Result<[PathBuf; N]> {
+    let mut cargo = project.cargo(["build", "--profile=quick", MESSAGES]);
+    run_cargo(cargo.args(programs.map(|it| format!("--bin={it}"))).args(IN_WASM), programs)
 }
 
 /// Compiles one target for wasm32 and returns the path of its file. `options` are passed to `cargo
@@ -206,15 +210,15 @@ fn build_quickly(project: &Project, program: &str, folder: &Path) -> Result<()> 
 fn compile(project: &Project, what: [&str; 3], options: &[&str]) -> Result<PathBuf> {
     let mut cargo = project.cargo(["rustc", MESSAGES, "--target", WASM_TARGET, NAMES]);
     let (_, target) = what[2].split_once('=').context("the last option names no target")?;
-    run_cargo(cargo.args(what).args(options), target)
+    run_cargo(cargo.args(what).args(options), [target]).map(|[file]| file)
 }
 
-fn run_cargo(cargo: &mut Command, target: &str) -> Result<PathBuf> {
+fn run_cargo<const N: usize>(cargo: &mut Command, targets: [&str; N]) -> Result<[PathBuf; N]> {
     let messages = output(cargo)
         .context("the engine did not build for wasm32; the compiler's message is above")?;
-    let built =
-        built_wasm(&messages, target).context("cargo did not report the path of the engine")?;
-    Ok(PathBuf::from(built))
+    let built: Vec<_> =
+        targets.iter().filter_map(|it| built_wasm(&messages, it)).map(PathBuf::from).collect();
+    built.try_into().map_err(|_| anyhow!("cargo did not report the paths of {targets:?}"))
 }
 
 /// Writes wasm-bindgen's `engine.js` and `engine_bg.wasm` into a folder.
@@ -269,22 +273,13 @@ fn manual_script(project: &Project) -> Result<String> {
     Ok(script + &bundle.context("esbuild failed on the manual's script")?)
 }
 
-#[derive(Clone, Copy, Debug)]
-enum Goal {
-    /// For the page, whose bytes a reader waits for.
-    Small,
-    /// For the JavaScript API, whose speed matters more than its size.
-    Fast,
-    /// The same for the judge. Each goal keeps the results of its last build.
-    Judge,
-}
-
-/// Optimises all of the engine's wasm files in place.
-fn optimise(project: &Project, folder: &Path, goal: Goal) -> Result<()> {
+/// Makes all of the engine's wasm files smaller, in place. The JavaScript API and the judge do without
+/// this: it would take minutes, and save at most 2% of their compressed bytes.
+fn optimise(project: &Project, folder: &Path) -> Result<()> {
     let files = engine_files(folder)?.into_iter().filter(|file| file.ends_with(".wasm"));
     let mut node = project.command("node");
-    node.arg(project.at("xtask/optimise.mjs")).arg(format!("{goal:?}"));
-    node.arg(project.at(&format!("target/optimised/{goal:?}"))).args(files).current_dir(folder);
+    node.arg(project.at("xtask/optimise.mjs")).arg(project.at("target/optimised/page"));
+    node.args(files).current_dir(folder);
     // Binaryen warns about the names of labels in each part, and drops them.
     prepare_without("unknown name subsection", &mut node).context("Binaryen failed on the engine")
 }

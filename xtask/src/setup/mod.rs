@@ -25,7 +25,7 @@ mod python;
 mod system;
 
 use crate::page::Build;
-use crate::project::{Project, WASM_TARGET, prepare, probe};
+use crate::project::{Project, WASM_TARGET, prepare, probe, say};
 use anyhow::{Context, Result, bail};
 use serde_json::Value;
 use std::collections::BTreeMap;
@@ -50,6 +50,7 @@ struct Tool {
     options: &'static [&'static str],
     /// `opt-level`. A low one compiles faster, but the tool runs slower.
     optimised: &'static str,
+    /// The time of its compilation on two fast cores.
     minutes: u32,
 }
 
@@ -66,7 +67,12 @@ const WASM_SPLIT: Tool = Tool {
     package: "wasm_split_cli_support",
     program: "wasm-split-cli",
     version: "0.2.4",
-    options: &["--features=build-binary"],
+    options: &[
+        "--features=build-binary",
+        // Of its libraries, only this one has much to do.
+        "--config=profile.release.package.\"*\".opt-level=0",
+        "--config=profile.release.package.wasmparser.opt-level=1",
+    ],
     optimised: "1",
     minutes: 1,
 };
@@ -172,11 +178,6 @@ pub fn scorm_schemas(project: &Project) -> Result<PathBuf> {
     Ok(archive)
 }
 
-/// Announces a step.
-pub fn say(what: &str) {
-    eprintln!("── {what}");
-}
-
 /// Installs the standard library for a target.
 pub fn rust_target(project: &Project, target: &str) -> Result<()> {
     let mut query = project.command("rustc");
@@ -219,8 +220,9 @@ fn cargo_tool(project: &Project, tool: &Tool) -> Result<PathBuf> {
         return Ok(path);
     }
     say(&format!(
-        "Installing {package} {version} into {} (compiled here, once: about {minutes} min)",
-        project.tools().display()
+        "Installing {package} {version} into {} (compiled here, once: {minutes} to {} min)",
+        project.tools().display(),
+        3 * minutes
     ));
     create_tools_folder(project)?;
     let mut install = project.cargo(["install", "--locked", "--force", "--root"]);
@@ -249,7 +251,7 @@ fn npm_packages(project: &Project, oldest_node: u32) -> Result<()> {
     if npm_is_current(project) {
         return Ok(());
     }
-    say("Installing development packages from npm (10 seconds, and the download)");
+    say("Installing development packages from npm");
     let arguments = ["ci", "--no-audit", "--no-fund", "--loglevel=error"];
     prepare(project.command("npm").args(arguments)).context(
         "npm could not install the packages of package-lock.json: check that its registry is \
@@ -314,6 +316,18 @@ mod tests {
             let ours = format!("[workspace.package]\nversion = {}", manifest["version"]);
             assert!(repository("Cargo.toml").contains(&ours), "{file}");
         }
+    }
+
+    #[test]
+    fn every_workflow_builds_with_the_rust_of_the_manifest() {
+        let manifest = repository("Cargo.toml");
+        let version = manifest.lines().find_map(|it| it.strip_prefix("rust-version = ")).unwrap();
+        for name in ["pages", "release", "test"] {
+            let workflow = repository(&format!(".github/workflows/{name}.yml"));
+            assert!(workflow.contains(&format!("RUSTUP_TOOLCHAIN: {version}")), "{name}");
+        }
+        let image = format!("image: rust:{}-", version.trim_matches('"'));
+        assert!(repository(".github/workflows/test.yml").contains(&image));
     }
 
     #[test]

@@ -1,8 +1,7 @@
 //! Virtual environments of Python in the cache folder, each with its packages in fixed versions.
 
-use super::say;
 use super::system::apt_install;
-use crate::project::{Project, prepare, probe};
+use crate::project::{Project, prepare, probe, say};
 use anyhow::{Context, Result, bail};
 use std::path::PathBuf;
 

@@ -1,7 +1,6 @@
 //! Finds browsers and other programs of the system, and installs missing ones with `apt-get`.
 
-use super::say;
-use crate::project::{Project, prepare, probe};
+use crate::project::{Project, prepare, probe, say};
 use anyhow::{Context, Result, bail};
 use std::collections::BTreeMap;
 use std::fs::File;

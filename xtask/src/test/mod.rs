@@ -5,9 +5,9 @@
 //! |---|---|---|
 //! | `--quick` | formatting, lints, unit and golden tests, a first visit of the page | each edit |
 //! | without an option | `cargo test`, lints, SDKs, wasm32, and each feature's main way on the page of `play` | each commit |
-//! | `--ci` | lints, SDKs, wasm32, a first visit of that page, and the published page in three browsers | `.ci/run`, after `cargo test` |
-//! | `--published` | the builds that are published: the page, the JavaScript API, the program, the documentation | changes of these builds |
-//! | `--long` | the last three of these, the slowest tests, soaks, campaigns over many seeds | each release |
+//! | `--ci` | lints, SDKs, wasm32, a first visit of that page, and the published page in three browsers, without its slow tests | `.ci/run`, after `cargo test` |
+//! | `--published` | the builds that are published: the page, the JavaScript API, the program, the documentation; all cases of the sweeps | each pull request |
+//! | `--long` | these without the page, the slowest tests, soaks, campaigns over many seeds | each release |
 //! | `--packages` | each package, built and installed outside the checkout | each release |
 //!
 //! Two steps run at the same time, one from each [`plan::Lane`]: half of the work, such as linking
@@ -150,8 +150,9 @@ mod tests {
     fn a_pull_request_gets_each_check_of_a_commit_and_of_the_published_builds() {
         let workflow = include_str!("../../../.github/workflows/test.yml");
         let ci = names("--ci").unwrap();
-        let is_run =
-            |name: &&str| ci.contains(name) || workflow.contains(&format!("--only {name}\n"));
+        let jobs = workflow.lines().filter_map(|line| Some(line.split_once("--only ")?.1));
+        let named: Vec<_> = jobs.flat_map(|names| names.split(',')).collect();
+        let is_run = |name: &&str| ci.contains(name) || named.contains(name);
         let all = [names("").unwrap(), names("--published").unwrap()].concat();
         let others: Vec<_> = all.into_iter().filter(|name| !is_run(name)).collect();
         // `.ci/run` begins with `cargo test`, and `e2e-all` has the tests of `e2e`.
@@ -160,7 +161,7 @@ mod tests {
 
     #[test]
     fn each_step_is_in_a_run() {
-        let all = ["--quick", "", "--published", "--long", "--packages"]
+        let all = ["--quick", "", "--ci", "--published", "--long", "--packages"]
             .map(|line| names(line).unwrap())
             .concat();
         assert!(STEPS.iter().all(|step| all.contains(&step.name)));

@@ -47,6 +47,7 @@ const EACH_PUSH: &[Run] = &[Run::Ci, Run::Published];
 const QUICK: &[Run] = &[Run::Quick];
 const NORMAL: &[Run] = &[Run::Normal];
 const PUBLISHED: &[Run] = &[Run::Published, Run::Long];
+const DATES: &[Run] = &[Run::Normal, Run::Long];
 const LONG: &[Run] = &[Run::Long];
 const PACKAGES: &[Run] = &[Run::Packages];
 
@@ -91,6 +92,7 @@ pub const STEPS: &[Step] = &[
     step("tidy", "imports, dependencies, lengths, texts", Native, EACH_EDIT, tidy::run),
     step("clippy", "lints, natively and for wasm32", Native, EACH_EDIT, steps::clippy)
         .with(&[Clippy, WasmTarget]),
+    step("dates", "no virtual time in the place of a date", Native, DATES, steps::dates),
     // Most of it uses one core, so it runs early, while the other lane has work.
     step("dist", "the published page", Browser, EACH_PUSH, steps::dist).with(DIST),
     step("page", "the page of `play`", Browser, EACH_EDIT, steps::build_page)
@@ -103,7 +105,10 @@ pub const STEPS: &[Step] = &[
     step("e2e", "each feature's typical use in Chromium", Browser, NORMAL, steps::e2e)
         .with(&[Node, Python, Chromium, ScormSchemas])
         .after("page"),
-    step("e2e-all", "the published page in three browsers", Browser, EACH_PUSH, steps::e2e_all)
+    step("e2e-ci", "the published page in three browsers", Browser, &[Run::Ci], steps::e2e_ci)
+        .with(BROWSERS)
+        .after("dist"),
+    step("e2e-all", "the same, with its slow tests", Browser, &[Run::Published], steps::e2e_all)
         .with(BROWSERS)
         .after("dist"),
     step("api", "the published JavaScript API", Browser, PUBLISHED, steps::api)
@@ -116,6 +121,7 @@ pub const STEPS: &[Step] = &[
     step("doc", "documentation and its links", Native, PUBLISHED, steps::doc).with(&[WasmTarget]),
     step("systems", "lints of the code for Windows and macOS", Native, PUBLISHED, steps::systems)
         .with(&[Clippy]),
+    step("sweeps", "`cargo test` with all seeds and files", Native, PUBLISHED, steps::sweeps),
     step("release-local", "the program of `--release`", Native, LONG, steps::release_local),
     step("native-long", "the slowest native tests", Native, LONG, steps::native_long),
     step("properties", "property tests with new cases", Native, LONG, steps::properties),

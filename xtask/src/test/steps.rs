@@ -24,6 +24,7 @@ use std::time::{Duration, UNIX_EPOCH};
 
 /// The folder of the page that the steps `smoke` and `e2e` test.
 const QUICK_PAGE: &str = "target/test/page";
+const ALL_SIZES: &str = "main,published,full,long";
 
 pub fn fmt(project: &Project) -> Result<()> {
     run_command(&mut project.cargo(["fmt", "--all", "--check"]))
@@ -34,15 +35,18 @@ pub fn clippy(project: &Project) -> Result<()> {
     let deny = ["--", "-D", "warnings"];
     let native = ["clippy", "--workspace", "--all-targets"];
     run_command(project.cargo(native).args(deny))?;
-    // No virtual time may stand in the place of a date: see `base/date.rs` in the engine.
-    let dates = ["check", "--package=ringscope", "--features=ringscope-engine/distinct-dates"];
-    run_command(&mut project.cargo(dates))?;
     run_command(project.cargo(["clippy", "--lib", "--bins"]).args(page::IN_WASM).args(deny))
+}
+
+/// Checks that no virtual time stands in the place of a date: see `base/date.rs` in the engine.
+pub fn dates(project: &Project) -> Result<()> {
+    let check = ["check", "--package=ringscope", "--features=ringscope-engine/distinct-dates"];
+    run_command(&mut project.cargo(check))
 }
 
 /// Needs no linker, and so no tools of those systems.
 pub fn systems(project: &Project) -> Result<()> {
-    let mut clippy = project.cargo(["clippy", "--package=ringscope", "--package=xtask"]);
+    let mut clippy = project.cargo(["clippy", "--package=ringscope", "--package=xtask*"]);
     for target in ["x86_64-pc-windows-msvc", "aarch64-apple-darwin"] {
         setup::rust_target(project, target)?;
         clippy.args(["--target", target]);
@@ -66,18 +70,26 @@ fn cargo_test(project: &Project, arguments: &[&str]) -> Command {
 
 /// These tests are apart from `cargo test`, because they can reuse the build of this program.
 pub fn xtask(project: &Project) -> Result<()> {
-    run_command(&mut project.cargo(["test", "--profile=quick", "--package=xtask"]))
+    // One by one, because together they would have other features than when they are run.
+    ["xtask", "xtask-start", "xtask-xz"].iter().try_for_each(|package| {
+        run_command(&mut project.cargo(["test", "--profile=quick", "--package", package]))
+    })
 }
 
 pub fn unit(project: &Project) -> Result<()> {
     // The lab's tests are campaigns.
-    let others = ["--workspace", "--exclude=xtask", "--exclude=ringscope-lab", "--lib"];
+    let others = ["--workspace", "--exclude=xtask*", "--exclude=ringscope-lab", "--lib"];
     run_command(&mut cargo_test(project, &others))?;
     run_command(&mut cargo_test(project, &["--test=native", "scenarios::"]))
 }
 
 pub fn native(project: &Project) -> Result<()> {
     run_command(&mut cargo_test(project, &[]))
+}
+
+/// Runs `cargo test` with all cases of its sweeps: `tests/sweep/mod.rs`.
+pub fn sweeps(project: &Project) -> Result<()> {
+    run_command(cargo_test(project, &["--tests"]).env("RINGSCOPE_SWEEPS", "whole"))
 }
 
 pub fn native_long(project: &Project) -> Result<()> {
@@ -193,8 +205,16 @@ pub fn e2e(project: &Project) -> Result<()> {
     test_page(project, QUICK_PAGE, "main", &[])
 }
 
-/// Tests the page in `dist`. If that has no JavaScript API, a copy of it gets the quick build of the API.
+pub fn e2e_ci(project: &Project) -> Result<()> {
+    test_published(project, "main,published")
+}
+
 pub fn e2e_all(project: &Project) -> Result<()> {
+    test_published(project, "main,published,full")
+}
+
+/// Tests the page in `dist`. If that has no JavaScript API, a copy of it gets the quick build of the API.
+fn test_published(project: &Project, sizes: &str) -> Result<()> {
     const COPY: &str = "target/test/published";
     let folder = project.at(COPY);
     empty(&folder)?;
@@ -202,7 +222,7 @@ pub fn e2e_all(project: &Project) -> Result<()> {
     if !folder.join("api").exists() {
         page::build_api(project, Build::Quick, &folder.join("api"))?;
     }
-    test_page(project, COPY, "main,published", &[])
+    test_page(project, COPY, sizes, &[])
 }
 
 /// Tests the published build of the JavaScript API, beside the quick build of the page.
@@ -231,13 +251,13 @@ pub fn openedx(project: &Project) -> Result<()> {
     page::build_all(project)?;
     let mut node = e2e_command(project, "dist")?;
     node.env("RINGSCOPE_SIZES", "long").env("OPENEDX_PYTHON", setup::openedx(project)?);
-    run_command(node.arg("tests/e2e/openedx.mjs"))
+    run_command(node.env("RINGSCOPE", built(project)?).arg("tests/e2e/openedx.mjs"))
 }
 
 /// Finds what works only if the parts of the page load at once: in the page, and in its tests.
 pub fn slow(project: &Project) -> Result<()> {
     page::build_all(project)?;
-    test_page(project, "dist", "main,published,long", &[("RINGSCOPE_SLOW", "1")])
+    test_page(project, "dist", ALL_SIZES, &[("RINGSCOPE_SLOW", "1")])
 }
 
 /// Runs the end-to-end tests of some sizes, which `tests/e2e/support.mjs` explains.
@@ -253,7 +273,10 @@ fn test_page(project: &Project, folder: &str, sizes: &str, more: &[(&str, &str)]
     if let Ok(names) = std::env::var("E2E") {
         files =
             names.split(',').map(|it| project.at(&format!("tests/e2e/{it}.test.mjs"))).collect();
-        node.env("RINGSCOPE_SIZES", "main,published,long");
+        node.env("RINGSCOPE_SIZES", ALL_SIZES);
+    }
+    if e2e::any_mentions(&files, "RINGSCOPE")? {
+        node.env("RINGSCOPE", built(project)?);
     }
     run_command(node.args(files))
 }
@@ -261,8 +284,7 @@ fn test_page(project: &Project, folder: &str, sizes: &str, more: &[(&str, &str)]
 /// Like [`node_test`], for tests that need more than a browser.
 fn e2e_command(project: &Project, folder: &str) -> Result<Command> {
     let mut node = node_test(project, folder)?;
-    // Some tests start a server and its clients, and watch its cluster in the page.
-    node.env("RINGSCOPE", built(project)?).env("PYTHON", setup::python(project)?);
+    node.env("PYTHON", setup::python(project)?);
     node.env("SCORM_SCHEMAS", setup::scorm_schemas(project)?);
     Ok(node)
 }
@@ -297,7 +319,8 @@ pub fn campaigns(project: &Project) -> Result<()> {
 pub fn properties(project: &Project) -> Result<()> {
     let seed = UNIX_EPOCH.elapsed()?.as_secs().to_string();
     for targets in [&["--lib"][..], &["--test", "native", "properties"]] {
-        run_command(cargo_test(project, targets).env("PROPTEST_RNG_SEED", &seed))
+        let mut command = cargo_test(project, targets);
+        run_command(command.env("PROPTEST_RNG_SEED", &seed).env("RINGSCOPE_SWEEPS", "whole"))
             .with_context(|| format!("with PROPTEST_RNG_SEED={seed}"))?;
     }
     Ok(())

@@ -30,7 +30,7 @@ use anyhow::{Result, bail};
 use source::File;
 
 pub fn run(project: &Project) -> Result<()> {
-    let files = read_files(project, &["src", "crates", "xtask/src", "tests", "benches"])?;
+    let files = read_files(project, &["src", "crates", "xtask", "tests", "benches"])?;
     let mut complaints = Vec::new();
     for of in paths::crates(&files) {
         complaints
