@@ -57,7 +57,7 @@ async function findingsInBoth(page) {
   return found;
 }
 
-test("axe finds no problems at the door, which also fits 320 pixels", async () => {
+test.full("axe finds no problems at the door, which also fits 320 pixels", async () => {
   const page = await newPage(browser);
   await STATES.door(page);
   assert.deepEqual(await findingsInBoth(page), []);
@@ -99,7 +99,7 @@ test.long("axe finds no problems in homework and in the essay", async () => {
   await check("#repair .embedded");
 });
 
-for (const [sized, viewport] of [[test, NARROW], [test.long, { width: 1280, height: 720 }]]) {
+for (const [sized, viewport] of [[test.full, NARROW], [test.long, { width: 1280, height: 720 }]]) {
   sized(`axe finds no problems in the challenges at ${viewport.width} px`, async () => {
     const page = await newPage(browser, { viewport, reducedMotion: "reduce" });
     const check = async (selector) => {
@@ -132,7 +132,7 @@ for (const state of ["start", "failed", "stale", "split", "siblings", "snapshots
   });
 }
 
-test("axe finds no problems on a phone, and every button is large enough to touch", async () => {
+test.full("axe finds no problems on a phone, and every button is large enough to touch", async () => {
   const page = await loaded({ viewport: NARROW, hasTouch: true });
   await inEveryPanel(page, async (panel) => {
     assert.deepEqual(await findings(page), [], panel);

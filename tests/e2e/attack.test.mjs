@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { LEVELS, attack, levelText, named, passes, right, ringscope, solution, start, wrong } from "./build/programs.mjs";
 import { judgeInBrowser } from "./build/worker.mjs";
-import { fromXtask, launch, test } from "./support.mjs";
+import { fromXtask, launch, sweep, test } from "./support.mjs";
 
 const inPut = (text) => ({ level: "ring", code: solution("ring").replace("\n", () => `\n  ${text}\n`) });
 
@@ -21,20 +21,20 @@ test.main("a counterexample is told with its lines, and a pass claims no proof",
 });
 
 test("each wrong program is caught, nine in ten with at most four moves", async () => {
-  let short = 0;
-  for (const program of wrong) {
+  let long = 0;
+  for (const program of sweep(wrong)) {
     const { verdict, moves } = await attack(program);
     assert.equal(verdict, "broken", program.name);
-    short += moves <= 4;
+    long += !(moves <= 4);
   }
-  assert.ok(short >= 0.9 * wrong.length, `${short} of ${wrong.length}`);
+  assert.ok(long <= wrong.length / 10, `${long} of ${wrong.length}`);
 });
 
 test("each right program survives the stored attacks and some random ones", async () => {
-  for (const program of right) await passes(program, "50");
+  for (const program of sweep(right)) await passes(program, "50");
 });
 
-test("each limit ends a program with a message and its line", async () => {
+test.full("each limit ends a program with a message and its line", async () => {
   for (const [text, message] of [
     ["while (now()) try { for (;;); } catch {}", /million steps/],
     ["await new Promise(() => { for (;;); });", /million steps/],
@@ -61,7 +61,7 @@ test("a program that is only slow is undecided", async () => {
   assert.deepEqual([status, verdict], [2, "undecided"]);
 });
 
-test("a beginner's mistakes get advice", async () => {
+test.full("a beginner's mistakes get advice", async () => {
   for (const [text, advice] of [
     ["await ask('A', 'stroe');", /no function stroe/],
     ["await ask(replicas(key), 'store');", /name of one node/],
@@ -121,7 +121,7 @@ test("Chromium gives the same verdicts as Node", async () => {
   }
 });
 
-test("a lecturer's level is checked, and an earlier attack runs first", async () => {
+test.full("a lecturer's level is checked, and an earlier attack runs first", async () => {
   const files = { "own.md": levelText("disk"), "easy.md": levelText("disk").replace("=> fresh", "=> at most 1 copy") };
   const checked = await ringscope(["lesson", "own.md", "easy.md"], files);
   assert.equal(checked.status, 1);

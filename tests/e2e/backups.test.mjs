@@ -157,7 +157,7 @@ test("point-in-time recovery is unavailable for a table that keeps siblings, and
   assert.deepEqual(page.complaints, []);
 });
 
-test("the tab and the view Table history have one cursor", async () => {
+test.full("the tab and the view Table history have one cursor", async () => {
   const page = await loaded();
   await story(page);
   await page.selectOption("#choose-view", "history");

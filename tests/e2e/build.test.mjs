@@ -133,7 +133,7 @@ test("a student's own move breaks the code, and a link shows it without replacin
   assert.deepEqual(page.complaints, []);
 });
 
-test("an endless loop leaves the page usable, and a slow one can be stopped", async () => {
+test.full("an endless loop leaves the page usable, and a slow one can be stopped", async () => {
   const page = await opened("?build=disk");
   await attackWith(page, "function put() { while (true); }", /endless loop/);
   await type(page, "function put() { for (const all = Array(2e5).fill(1); ; ) all.indexOf(2); }");
@@ -167,7 +167,7 @@ test("the README's node returns a stale value, and on a phone the result leads t
   await page.locator("#attack").waitFor();
 });
 
-test("the manual's level passes its check, and opens by its address in a course page, and as a file", async () => {
+test.full("the manual's level passes its check, and opens by its address in a course page, and as a file", async () => {
   const level = readFileSync(new URL("../../docs/build.md", import.meta.url), "utf8").split(/````\w*\n/)[1];
   assert.equal((await ringscope(["lesson", "own.md"], { "own.md": level })).status, 0);
   await site.add("own.md", level);
@@ -186,7 +186,7 @@ test("the manual's level passes its check, and opens by its address in a course 
   await titled(reader, "Everywhere");
 });
 
-test("both themes and languages pass axe, and on a phone code and picture take turns", async () => {
+test.full("both themes and languages pass axe, and on a phone code and picture take turns", async () => {
   for (const [rest, viewport] of [["", { width: 1280, height: 720 }], ["&theme=dark&lang=de", NARROW]]) {
     const page = await opened(`?build=versions${rest}`, { viewport, reducedMotion: "reduce" });
     await page.evaluate(axe.source);
@@ -205,7 +205,7 @@ test("both themes and languages pass axe, and on a phone code and picture take t
   }
 });
 
-test("Build loads only when it is opened, and then works offline", async () => {
+test.full("Build loads only when it is opened, and then works offline", async () => {
   const page = await newPage(browser, { serviceWorkers: "allow" });
   const fetched = [];
   page.on("request", (request) => fetched.push(request.url()));
@@ -238,7 +238,7 @@ test("where workers are denied, Build says so", async () => {
   assert.match(await page.textContent("#build-problem"), /web worker/);
 });
 
-test("the page in one file runs Build from a disk in Chromium and Firefox, and Code too", async () => {
+test.full("the page in one file runs Build from a disk in Chromium and Firefox, and Code too", async () => {
   const firefox = await launchFirefox();
   try {
     for (const within of [firefox, browser]) {
@@ -256,7 +256,7 @@ test("the page in one file runs Build from a disk in Chromium and Firefox, and C
   }
 });
 
-test("in WebKit, a level is lost and won from a disk", async () => {
+test.full("in WebKit, a level is lost and won from a disk", async () => {
   const webkit = await launchWebKit();
   try {
     await webkit.goto(ON_DISK);
@@ -273,7 +273,7 @@ test("in WebKit, a level is lost and won from a disk", async () => {
   }
 });
 
-test("a level is homework in a course system, and grading attacks the code again", async () => {
+test.full("a level is homework in a course system, and grading attacks the code again", async () => {
   const week = (await ringscope(["assign", "build-disk", "build-ring", "--html", site.path("week.html")])).out;
   const system = `<!doctype html><script>
     const values = { "cmi.core.student_name": "Ada", "cmi.core.student_id": "1" }, yes = () => "true";

@@ -17,7 +17,7 @@ function isSeen(element) {
 }
 
 for (const [at, name] of GAMES.entries()) {
-  (at % 7 === 6 ? test : test.long)(`${name} is played to three stars`, async () => {
+  (at % 7 === 6 ? test.full : test.long)(`${name} is played to three stars`, async () => {
     const page = await sharedPage(browser);
     await open(page, `?challenge=${name}&speed=16`);
     await win(page, name);
@@ -118,7 +118,7 @@ test("a node has its moves in a menu on the ring, and Back returns to the player
   assert.deepEqual(page.complaints, []);
 });
 
-test("the attack on a fix can be watched, own settings are judged, and a shared solution wins no star", async () => {
+test.full("the attack on a fix can be watched, own settings are judged, and a shared solution wins no star", async () => {
   const page = await newPage(browser);
   await open(page, "?challenge=yesterdays-news&speed=16");
   await win(page, "yesterdays-news");

@@ -62,7 +62,7 @@ test.main("History lists DynamoDB's requests as readable commands", async () => 
   assert.match(page.complaints.join(), /not in words/, "the check itself must notice Base64");
 });
 
-test("an endless loop can be stopped while the page keeps working, and errors name their line", async () => {
+test.full("an endless loop can be stopped while the page keeps working, and errors name their line", async () => {
   const page = await newPage(browser);
   await open(page);
   await show(page, "code");

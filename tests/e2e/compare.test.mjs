@@ -43,7 +43,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
   assert.deepEqual(page.complaints, []);
 });
 
-test("a link reopens a comparison, on a phone too", async () => {
+test.full("a link reopens a comparison, on a phone too", async () => {
   const page = await newPage(browser, { viewport: NARROW });
   await open(page, `#panel=compare&compare=${encodeURIComponent(SLOW_DISKS)}`);
   await page.locator("#compare-summary").waitFor();

@@ -89,7 +89,7 @@ test("a rewritten lesson starts again and says so, stays finished, and keeps its
   assert.deepEqual(page.complaints, []);
 });
 
-test("a lecturer links to a chapter, embeds it, and sets it as homework", async (context) => {
+test.full("a lecturer links to a chapter, embeds it, and sets it as homework", async (context) => {
   const site = await startSite();
   context.after(site.close);
   const page = await newPage(browser, { home: site.url });

@@ -76,7 +76,7 @@ test.main("the logo leads to the door, which leaves the reader's work alone, als
   assert.deepEqual(page.complaints, []);
 });
 
-test("the playground's first write is not left paused by a challenge or a lesson", async () => {
+test.full("the playground's first write is not left paused by a challenge or a lesson", async () => {
   for (const [way, task] of [["#door-play", "#play-yesterdays-news"], ["#door-learn", "#lesson-01-ring"]]) {
     const page = await newPage(browser, { isNew: true });
     await open(page);
@@ -108,7 +108,7 @@ test("a file that is dragged over the door is opened in the playground", async (
   assert.equal(await page.inputValue("#import-table"), "Dropped");
 });
 
-test("an address with parameters has no door, and a later visit goes on where the reader was", async () => {
+test.full("an address with parameters has no door, and a later visit goes on where the reader was", async () => {
   const page = await newPage(browser, { isNew: true });
   await page.addInitScript(() => {
     const look = () => document.querySelector(".door") && console.error("the door was shown");

@@ -41,7 +41,7 @@ test.main("a crashed node is suspected once time passes, and trusted again when 
   assert.deepEqual(page.complaints, []);
 });
 
-test("a write with a sloppy quorum leaves hints, which are delivered when their owners are back", async () => {
+test.full("a write with a sloppy quorum leaves hints, which are delivered when their owners are back", async () => {
   const page = await loaded();
   const [, second, third] = await owners(page, "DEN");
   await show(page, "settings");
@@ -154,7 +154,7 @@ test("a read detects a stale replica, and repairs it after the response", async 
   assert.deepEqual(page.complaints, []);
 });
 
-test("the shopping cart: two clients' writes are siblings until one has seen both", async () => {
+test.full("the shopping cart: two clients' writes are siblings until one has seen both", async () => {
   const page = await loaded();
   await command(page, "table Carts id resolve=siblings");
   await show(page, "item");
@@ -221,7 +221,7 @@ test("the form pauses a node, wipes its disk, sets its clock, and schedules a cr
   assert.deepEqual(page.complaints, []);
 });
 
-test("no animation frame is requested while only background work happens", async () => {
+test.full("no animation frame is requested while only background work happens", async () => {
   const page = await newPage(browser);
   const requested = await countFrames(page);
   await openLoaded(page);
@@ -257,7 +257,7 @@ test("with reduced motion the wait before a timeout is skipped", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("a rule from the Faults tab fails one request, and a stale table hides a write until it is healed", async () => {
+test.full("a rule from the Faults tab fails one request, and a stale table hides a write until it is healed", async () => {
   const page = await loaded();
   await show(page, "faults");
   await page.click("#stale");

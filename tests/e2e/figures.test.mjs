@@ -110,7 +110,7 @@ test("<ring-scope> finds a file beside its page, or else beside the simulator", 
   await page.frameLocator("[lesson] iframe").locator("#lesson-step").waitFor();
 });
 
-test("Share makes a figure of the screen, with a preview", async () => {
+test.full("Share makes a figure of the screen, with a preview", async () => {
   const page = await newPage(browser, { permissions: ["clipboard-read", "clipboard-write"] });
   await openLoaded(page);
   for (const line of ["crash A", "get Airports SEA r=3", "run"]) await command(page, line);

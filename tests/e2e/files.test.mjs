@@ -119,7 +119,7 @@ test.main("losses in a CSV export are listed before the file is saved", async ()
   assert.match(bytes.toString(), /^iata,/);
 });
 
-test("rejected rows are listed with their lines, and the others are imported", async () => {
+test.full("rejected rows are listed with their lines, and the others are imported", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);
   const csv = "id,n,name\na,1,x\nb,two,y\nc\nd,4,\"say \"\"hi\"\"\"\n";
@@ -195,7 +195,7 @@ test("the data files of an export become one table", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("items with a definition get its keys, index, capacity and stream", async () => {
+test.full("items with a definition get its keys, index, capacity and stream", async () => {
   const page = await sharedPage(browser);
   const keys = (...names) => names.map((AttributeName, at) => ({ AttributeName, KeyType: ["HASH", "RANGE"][at] }));
   const ProvisionedThroughput = { ReadCapacityUnits: 7, WriteCapacityUnits: 9 };
@@ -285,7 +285,7 @@ function fakeSdk(at) {
   );
 }
 
-test("a long script shows its progress, and can be cancelled", async () => {
+test.full("a long script shows its progress, and can be cancelled", async () => {
   const page = await sharedPage(browser);
   await open(page);
   await openDialog(page, "import");
@@ -376,7 +376,7 @@ for (const [name, where] of [["with a worker", "worker"], ["where workers are de
   });
 }
 
-test("a cancelled import keeps the items so far, and reports their number", async () => {
+test.full("a cancelled import keeps the items so far, and reports their number", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);
   const { path } = largeFile("Half.json.gz", 12);
@@ -391,7 +391,7 @@ test("a cancelled import keeps the items so far, and reports their number", asyn
 });
 
 for (const colorScheme of ["light", "dark"]) {
-  test(`axe finds no problems in the form and in its results, ${colorScheme}`, async () => {
+  test.full(`axe finds no problems in the form and in its results, ${colorScheme}`, async () => {
     const page = await newPage(browser, { colorScheme });
     await openLoaded(page);
     const look = async () => {

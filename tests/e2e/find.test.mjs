@@ -91,7 +91,7 @@ test("without workers, the page searches between its frames", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("a lesson about a failure ends with a search with the settings of the user's cluster", async () => {
+test.full("a lesson about a failure ends with a search with the settings of the user's cluster", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=10-clock-skew");
   await page.locator("#lesson-title").waitFor();

@@ -71,7 +71,7 @@ async function aRun(browser) {
   return digests(page);
 }
 
-test("in Firefox the cluster is saved", async () => {
+test.full("in Firefox the cluster is saved", async () => {
   const page = await newPage(firefox);
   await open(page);
   await write(await usable(page), "Mine", "first");

@@ -21,7 +21,7 @@ for (const [sized, form, isSite, address] of [
   [test, "the site", true, () => `${site.url}ringscope/`],
   [test.main, "the page in one file", false, () => pathToFileURL(FILE).href],
   [test.main, "ringscope play", true, play],
-  [test, "ringscope serve", false, async () => `${(await start("--page", FILE)).endpoint}/ringscope/`],
+  [test.full, "ringscope serve", false, async () => `${(await start("--page", FILE)).endpoint}/ringscope/`],
 ]) {
   sized(`the tour works in ${form}`, async () => {
     const home = await address();
@@ -40,7 +40,7 @@ test("Code on the page of a server runs against the cluster of its region and ke
   assert.deepEqual([await scan(scope), await scan("")], [true, false]);
 });
 
-test("the tour works offline", async () => {
+test.full("the tour works offline", async () => {
   const host = await startSite();
   const home = `${host.url}ringscope/`;
   const page = await newPage(browser, { home, serviceWorkers: "allow" });
@@ -57,7 +57,7 @@ async function played(file) {
   return page;
 }
 
-test("play opens a recording, a snapshot, a challenge and a level", async () => {
+test.full("play opens a recording, a snapshot, a challenge and a level", async () => {
   for (const [file, selector, hasText] of [
     ["tests/compatibility/0.4.0/run.ringscope", "#file-told, #panel-events", /recording|put/],
     ["tests/compatibility/77c48607/snapshots/page-leader.ringscope", "#cluster-chip summary", "Leaders"],

@@ -82,7 +82,7 @@ for (const [system, { path, head, line }] of Object.entries(SYSTEMS)) {
   }
 }
 
-test("each sheet replaces the earlier one, even if it is refused, and the lecturer can start again", async () => {
+test.full("each sheet replaces the earlier one, even if it is refused, and the lecturer can start again", async () => {
   const page = await newPage(browser, { home: site.url });
   await page.goto(`${site.url}ringscope/#panel=grade`);
   await site.add("renamed.csv", read("canvas.csv").replace("Week 3", "Quorums"));

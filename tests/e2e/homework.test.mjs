@@ -86,7 +86,7 @@ test("the command line makes the same files", async () => {
   assert.match(ringscope("assign", "no-eggs", ...options).stderr, /no-eggs: there is no such/);
 });
 
-test("the page in one file makes the same files from a disk", async () => {
+test.full("the page in one file makes the same files from a disk", async () => {
   const page = await visit(pathToFileURL(site.path("ringscope/ringscope.html")) + "#panel=assign");
   await page.setInputFiles("#add-task-files", site.path("week.json"));
   await page.locator("#assigned li").nth(1).waitFor();
@@ -116,7 +116,7 @@ test.main("Ada drops the assignment onto the page, and solves all of it", async 
   await hasScore(elsewhere, 7);
 });
 
-test("Bob follows a link in Firefox, answers wrongly, and hands in a link", async () => {
+test.full("Bob follows a link in Firefox, answers wrongly, and hands in a link", async () => {
   const firefox = await launchFirefox();
   try {
     const page = await visit("ringscope/?assignment=../week.json", firefox);
@@ -130,7 +130,7 @@ test("Bob follows a link in Firefox, answers wrongly, and hands in a link", asyn
   }
 });
 
-test("Eve opens the web page from her disk, and forges her score with Ada's run", async () => {
+test.full("Eve opens the web page from her disk, and forges her score with Ada's run", async () => {
   const page = await visit(pathToFileURL(site.path("week.html")));
   await begin(page, "=Eve<i>");
   await page.click("#task-1");
@@ -143,7 +143,7 @@ test("Eve opens the web page from her disk, and forges her score with Ada's run"
   await site.add("eve.json", JSON.stringify(eve));
 });
 
-test("the page and the command line give the same grades, and name a damaged file", async () => {
+test.full("the page and the command line give the same grades, and name a damaged file", async () => {
   await site.add("cut.json", read("ada.json").slice(0, 200));
   const files = ["week.json", "ada.json", "cut.json", "bob.txt", "eve.json"];
   const page = await visit("ringscope/");
@@ -209,7 +209,7 @@ const COURSE_SYSTEM = `<!doctype html>
 </script>
 <iframe name="content" src="unpacked/index.html" width="1400" height="860"></iframe>`;
 
-test("a course system gets score and completion, and the work resumes after a reload", async () => {
+test.full("a course system gets score and completion, and the work resumes after a reload", async () => {
   const page = await visit(await site.add("course.html", COURSE_SYSTEM));
   const record = async () => {
     const { core, suspend_data } = await page.evaluate(() => JSON.parse(sessionStorage.record).cmi);

@@ -108,7 +108,7 @@ async function openBlank(site) {
   return page;
 }
 
-test("in a sandboxed frame the page works if its server allows such frames to load it", async () => {
+test.full("in a sandboxed frame the page works if its server allows such frames to load it", async () => {
   const files = { "course.html": course('sandbox="allow-scripts" src="./?theme=dark"') };
   const { address } = await host({ files, headers: { "access-control-allow-origin": "*" } });
   const { page, frame } = await openFrame(address);
@@ -120,7 +120,7 @@ test("in a sandboxed frame the page works if its server allows such frames to lo
   assert.deepEqual(page.complaints, []);
 });
 
-test("in a sandboxed frame from any other server the page explains the problem, and links to the single-file page", async () => {
+test.full("in a sandboxed frame from any other server the page explains the problem, and links to the single-file page", async () => {
   const { address } = await host({ files: { "course.html": course('sandbox="allow-scripts" src="./"') } });
   const { page, frame } = await openFrame(address);
   const words = frame.locator("#loading-words[role=alert]");
@@ -135,7 +135,7 @@ test("in a sandboxed frame from any other server the page explains the problem, 
   assert.deepEqual(page.complaints, []);
 });
 
-test("opened from disk, the page links to the single-file page, which sends no requests", async () => {
+test.full("opened from disk, the page links to the single-file page, which sends no requests", async () => {
   const home = pathToFileURL(DIST).href;
   const page = await newPage(browser, { home });
   await page.goto(`${home}/index.html?theme=dark`);
@@ -200,7 +200,7 @@ test("the page works on a host that refuses the compressed engine, and reports o
   await page.locator("#loading-words", { hasText: "could not be loaded" }).waitFor();
 });
 
-test("embedded in another site, the page explains that its snapshots are stored separately", async () => {
+test.full("embedded in another site, the page explains that its snapshots are stored separately", async () => {
   const { address } = await host();
   const files = { "course.html": course(`src="${address}"`) };
   const other = (await host({ files })).address.replace("127.0.0.1", "localhost");
@@ -249,7 +249,7 @@ test.long("after one visit the page works offline, and a new version waits until
   assert.ok(await fetchesPicture());
 });
 
-test("after a visit of the door alone, the door and the essay work offline", async () => {
+test.full("after a visit of the door alone, the door and the essay work offline", async () => {
   const site = await host();
   const page = await newPage(browser, { home: site.address, serviceWorkers: "allow", isNew: true });
   await page.goto(site.address);
@@ -375,7 +375,7 @@ test("a browser that is too old is told which versions work", async () => {
   assert.match(await page.locator(".too-old").textContent(), /zu alt.*Firefox \d+ oder Safari/);
 });
 
-test("a page from a temporary server removes the service worker at its address", async () => {
+test.full("a page from a temporary server removes the service worker at its address", async () => {
   const site = await host();
   const page = await newPage(browser, { home: site.address, serviceWorkers: "allow" });
   const workers = () => page.evaluate(async () => (await navigator.serviceWorker.getRegistrations()).length);

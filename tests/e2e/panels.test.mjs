@@ -30,7 +30,7 @@ test("the URL shows, hides and opens tabs, and is updated with them", async () =
   assert.deepEqual(page.complaints, []);
 });
 
-test("every panel name in a URL opens its panel", async () => {
+test.full("every panel name in a URL opens its panel", async () => {
   const page = await sharedPage(browser);
   const contents = {
     trace: "#view-request",

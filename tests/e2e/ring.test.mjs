@@ -55,7 +55,7 @@ test.long("a message can be dropped by a click, and an error is shown beside it"
   assert.deepEqual(page.complaints, []);
 });
 
-test("by keyboard, m opens a message and Escape closes it", async () => {
+test.full("by keyboard, m opens a message and Escape closes it", async () => {
   const page = await standing();
   await page.locator('[data-node="0"]').focus();
   await page.keyboard.press("m");
@@ -118,7 +118,7 @@ test.main("the saved picture of a stale read is well-formed, and has no patterns
   assert.equal((await saved(page, "ring")).toString(), svg);
 });
 
-test("the current picture is saved as SVG and as PNG", async () => {
+test.full("the current picture is saved as SVG and as PNG", async () => {
   const page = await standing({ acceptDownloads: true });
   const svg = (await saved(page, "svg")).toString();
   assert.ok(svg.startsWith("<svg xmlns=") && svg.includes("put Airports/DEN"));

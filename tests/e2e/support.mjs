@@ -7,11 +7,12 @@
 //
 //   size        written as   runs
 //   main        test.main    in `cargo xtask test`, on the page of `play`, and with the next size
-//   published   test         in `.ci/run` and `cargo xtask test --published`, on the published page
+//   published   test         in `.ci/run`, on the published page, and with the next size
+//   full        test.full    in `cargo xtask test --published` and for each pull request
 //   long        test.long    in `cargo xtask test --long`
 
 import { mkdir, mkdtemp, readFile, writeFile } from "node:fs/promises";
-import { tmpdir } from "node:os";
+import { tmpdir, userInfo } from "node:os";
 import { join } from "node:path";
 import { test as nodeTest } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -23,7 +24,7 @@ export const NARROW = { width: 390, height: 844 };
 // Time after which anything counts as hung, in milliseconds; generous, because machines are slow at times.
 export const PATIENCE = 120_000;
 
-const SIZES = (process.env.RINGSCOPE_SIZES ?? "main,published").split(",");
+const SIZES = (process.env.RINGSCOPE_SIZES ?? "main,published,full").split(",");
 
 /** Such a test fails if its page hangs. A script inside that page never returns, and Node would wait forever. */
 const ofSize = (size) => (name, run) => SIZES.includes(size) && nodeTest(name, { timeout: 5 * PATIENCE }, run);
@@ -33,7 +34,13 @@ export const test = ofSize("published");
 /** The main way through a feature. It may need neither parts, a service worker, nor another browser than Chromium. */
 test.main = ofSize("main");
 
-/** A test that takes too long for each push. */
+/** A test that takes too long for `.ci/run`: over ten seconds on two busy cores. */
+test.full = ofSize("full");
+
+/** Returns the cases of a sweep: all of them with the size `full`, and otherwise a fixed quarter. */
+export const sweep = (cases) => cases.filter((_, at) => SIZES.includes("full") || at % 4 === 0);
+
+/** A test that takes too long for each pull request. */
 test.long = ofSize("long");
 
 // Headless, as root, in a container, without background traffic of the browser.
@@ -98,7 +105,9 @@ export async function launchOwned(profile) {
  */
 export async function launchFirefox() {
   const executablePath = fromXtask("FIREFOX");
-  const options = { executablePath, channel: "moz-firefox", headless: true, timeout: PATIENCE };
+  // As root, Firefox refuses a home folder of another user. GitHub sets such a folder in a container.
+  const env = process.getuid?.() === 0 ? { ...process.env, HOME: userInfo().homedir } : process.env;
+  const options = { executablePath, channel: "moz-firefox", headless: true, timeout: PATIENCE, env };
   return closing(await firefox.launch(options));
 }
 
