@@ -303,7 +303,7 @@ test("a name in decomposed Unicode is composed, unless the browser has work unde
   assert.equal(await page.textContent("#student-name"), decomposed);
 });
 
-test("a lecturer adds a lesson's image, and gives the point for any prediction", async () => {
+test.full("a lecturer adds a lesson's image, and gives the point for any prediction", async () => {
   await site.add("pictured.md", LESSON.replace("```predict\n", "```predict\n![The ring](figures/my%20ring.svg)\n"));
   await site.add("my ring.svg", '<svg xmlns="http://www.w3.org/2000/svg" width="40" height="40"/>');
   const page = await visit("ringscope/#panel=assign");

@@ -40,7 +40,7 @@ test("by default the page uses the browser's language, even before the engine ha
   assert.match(mistakes, /lang=nope.*en, de/);
 });
 
-test("every text of the page is in the catalogues", async () => {
+test.full("every text of the page is in the catalogues", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lang=ar-XB");
   await command(page, "crash B");

@@ -22,7 +22,7 @@ test.main("the cluster chip creates a cluster with leaders, whose log shows a wr
   assert.deepEqual(page.complaints, []);
 });
 
-test("the suggested crash of a leader plays the election, and then the write that waits", async () => {
+test.full("the suggested crash of a leader plays the election, and then the write that waits", async () => {
   const page = await loaded({ viewport: { width: 1280, height: 720 } });
   await chooseSpeed(page, "max");
   await commands(page, "cluster replication=leader", `put Seats 12A '{"name":"Ann"}'`);
@@ -34,7 +34,7 @@ test("the suggested crash of a leader plays the election, and then the write tha
   assert.deepEqual(page.complaints, []);
 });
 
-test("a wrong clock loses writes without a leader, and after a crash they wait for the lease with one", async () => {
+test.full("a wrong clock loses writes without a leader, and after a crash they wait for the lease with one", async () => {
   const page = await loaded({ permissions: ["clipboard-read", "clipboard-write"] });
   await show(page, "compare");
   await page.click("#both-protocols");

@@ -15,7 +15,7 @@ function controls() {
   return [...all].filter((it) => it.checkVisibility({ visibilityProperty: true }) && !it.closest(".ring-room, .skip-link")).map((it) => it.outerHTML);
 }
 
-test("each bundled lesson begins with at most 12 controls, and one button leads to its end", async () => {
+test.full("each bundled lesson begins with at most 12 controls, and one button leads to its end", async () => {
   const page = await sharedPage(browser);
   await open(page);
   assert.ok(LESSONS.length >= 31);
@@ -31,7 +31,7 @@ test("each bundled lesson begins with at most 12 controls, and one button leads 
   assert.deepEqual(page.complaints, []);
 });
 
-test("the lessons of earlier versions can be finished, with the playground if their goals need it", async () => {
+test.full("the lessons of earlier versions can be finished, with the playground if their goals need it", async () => {
   const folder = new URL("../compatibility/", import.meta.url);
   const names = (await readdir(folder, { recursive: true })).filter((name) => name.endsWith(".md"));
   const page = await sharedPage(browser);

@@ -207,7 +207,7 @@ test("errors in a lesson name the file and line, and a failed download says what
   await until(page, "#goal-1.is-reached");
 });
 
-test("the lesson editor reports errors at once", async () => {
+test.full("the lesson editor reports errors at once", async () => {
   const page = await sharedPage(browser);
   await open(page);
   await show(page, "lessons");

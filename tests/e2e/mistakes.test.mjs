@@ -6,7 +6,7 @@ import { browser, loaded } from "./suite.mjs";
 import { newPage, sharedPage, test } from "./support.mjs";
 import { command, digests, newTable, openLoaded, problem, put, refused } from "./page.mjs";
 
-test("invalid input is reported beside its field, and stays there", async () => {
+test.full("invalid input is reported beside its field, and stays there", async () => {
   const page = await loaded();
   const before = (await digests(page)).state;
   const cases = [

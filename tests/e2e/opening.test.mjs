@@ -10,7 +10,7 @@ import { NARROW, PARTS, WIDE, address, newPage, ready, test } from "./support.mj
 
 const FOLDER = new URL("../../www/opening/", import.meta.url);
 
-test("the stored picture equals what the page draws", async () => {
+test.full("the stored picture equals what the page draws", async () => {
   let drawn = "";
   for (const language of ["en", "de"]) drawn += await recorded(language);
   const file = new URL("picture.html", FOLDER);

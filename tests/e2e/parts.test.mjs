@@ -177,7 +177,7 @@ test("a command can be typed before the code of the command bar has loaded", asy
   assert.equal(await page.locator("html[data-projector]").count(), 0, "the p was no shortcut");
 });
 
-test("a query says that the API is loading, and then that this has failed", async () => {
+test.full("a query says that the API is loading, and then that this has failed", async () => {
   const page = await newPage(browsers.chromium);
   const deliver = await hold(page, /_api\.wasm/, (route) => route.abort());
   await open(page, "#panel=query");

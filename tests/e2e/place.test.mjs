@@ -41,7 +41,7 @@ async function begin() {
   return page;
 }
 
-test("a reload keeps the place in a lesson from the list, and the reader can finish it", async () => {
+test.full("a reload keeps the place in a lesson from the list, and the reader can finish it", async () => {
   const page = await begin();
   assert.equal(lessonInAddress(page), "05-stale-read");
   const before = await place(page);
@@ -55,7 +55,7 @@ test("a reload keeps the place in a lesson from the list, and the reader can fin
   assert.deepEqual(page.complaints, []);
 });
 
-test("Back returns to the list and the reader's own cluster, and Forward to the place, also after a reload", async () => {
+test.full("Back returns to the list and the reader's own cluster, and Forward to the place, also after a reload", async () => {
   const page = await begin();
   const before = await place(page);
   for (const between of [async () => {}, reload]) {
@@ -72,7 +72,7 @@ test("Back returns to the list and the reader's own cluster, and Forward to the 
   assert.deepEqual(page.complaints, []);
 });
 
-test("Back returns to a lesson from the list, from another lesson and from another page", async () => {
+test.full("Back returns to a lesson from the list, from another lesson and from another page", async () => {
   const page = await begin();
   const before = await place(page);
   await page.click("#all-lessons");
@@ -100,7 +100,7 @@ test("a click in the list continues the lesson, and Start again begins it again"
   assert.deepEqual(page.complaints, []);
 });
 
-test("a lesson continues after its tab was closed, where the tab that came furthest was", async () => {
+test.full("a lesson continues after its tab was closed, where the tab that came furthest was", async () => {
   const page = await begin();
   const [before, context] = [await place(page), page.context()];
   await page.close({ runBeforeUnload: true });

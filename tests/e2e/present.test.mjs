@@ -74,7 +74,7 @@ test("the command bar takes letters, nodes can be clicked, and views are legible
   }
 });
 
-test("a key shows the solution of a challenge and its fixes, which win no star", async () => {
+test.full("a key shows the solution of a challenge and its fixes, which win no star", async () => {
   const page = await projector();
   await open(page, "?challenge=missing-eggs&projector=true&speed=16");
   await page.keyboard.press("PageDown");

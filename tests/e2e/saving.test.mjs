@@ -28,7 +28,7 @@ test.main("a closed tab's cluster opens as it was left, with its history", async
   assert.equal(await has(next, "Mine", "first"), false);
 });
 
-test("a Reset can be undone after a reload, and so can the deletion of a saved cluster", async () => {
+test.full("a Reset can be undone after a reload, and so can the deletion of a saved cluster", async () => {
   const page = await withTable();
   // The write is still being played.
   await chooseSpeed(page, "¼×");
@@ -46,7 +46,7 @@ test("a Reset can be undone after a reload, and so can the deletion of a saved c
   assert.deepEqual(page.complaints, []);
 });
 
-test("two tabs that change one cluster each keep their version, and say so", async () => {
+test.full("two tabs that change one cluster each keep their version, and say so", async () => {
   const one = await withTable();
   const other = await newTab(one.context());
   await write(other, "Mine", "other");
@@ -72,7 +72,7 @@ test("code that another tab has replaced can be brought back", async () => {
   assert.deepEqual([await one.inputValue("#code-text"), await other.inputValue("#code-text")], ["// one", "// one"]);
 });
 
-test("a changed link opens as it was shared, and leads to the reader's copy", async () => {
+test.full("a changed link opens as it was shared, and leads to the reader's copy", async () => {
   const page = await loaded({}, "?nodes=4");
   await write(page, "Mine", "first");
   await savedClusters(page);
@@ -85,7 +85,7 @@ test("a changed link opens as it was shared, and leads to the reader's copy", as
   assert.ok(await has(page, "Mine", "first"));
 });
 
-test("the branch from before a change in the past opens at its end in a later visit", async () => {
+test.full("the branch from before a change in the past opens at its end in a later visit", async () => {
   const page = await withTable();
   await commands(page, "undo", "crash B");
   await isSaved(page);
@@ -112,7 +112,7 @@ test.long("50,000 imported items are there after a reload, in a grid that scroll
   assert.deepEqual(page.complaints, []);
 });
 
-test("an embed neither shows nor replaces the reader's cluster", async () => {
+test.full("an embed neither shows nor replaces the reader's cluster", async () => {
   const page = await withTable();
   await page.route("**/host.html", (route) => route.fulfill({ contentType: "text/html", body: '<iframe src="./" width="1300" height="800"></iframe>' }));
   await page.goto(address("host.html"));
@@ -160,7 +160,7 @@ test("blocked storage is announced before any work, and again at the first chang
   }
 });
 
-test("a cluster is saved and found although snapshots fill localStorage", async () => {
+test.full("a cluster is saved and found although snapshots fill localStorage", async () => {
   const page = await loaded({});
   await command(page, "snapshot kept");
   await page.evaluate(() => {
@@ -194,7 +194,7 @@ test("a damaged cluster stays in the list, and the page works", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
-test("after a failure of the page, the cluster opens only on request", async () => {
+test.full("after a failure of the page, the cluster opens only on request", async () => {
   const page = await withTable();
   await assert.rejects(page.evaluate(() => window.wasmBindings.fail_on_purpose()));
   await page.reload();
