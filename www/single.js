@@ -75,7 +75,7 @@
 
   try {
     const query = new URLSearchParams(location.search);
-    if (query.has("essay")) showPage("essay/index.html", ["essay/terms.js"]);
+    if (query.has("essay")) showPage("essay/index.html", ["essay/terms.js", "essay/results.js"]);
     await (query.has("manual") ? showManual(query.get("manual")) : START({ module_or_path: wasm("engine") }));
     if (query.has("essay")) startFigures();
   } catch (error) {

@@ -209,3 +209,19 @@ test("the essay shows its figures and the playground on a phone, under a strict 
   assert.deepEqual([await page.locator("[role=alert]").count(), page.complaints], [0, []]);
   await strict.close();
 });
+
+test("the essay tells a result once the reader has acted, and prints it anyway", async () => {
+  const page = await newPage(browser, { home: site.url });
+  await page.goto(`${site.url}ringscope/essay/`);
+  const isShown = (id) => page.locator(`#${id} ~ .result p`).first().evaluate((it) => it.checkVisibility());
+  const slider = page.locator("#stale input[name=r]");
+  await page.locator("#stale").scrollIntoViewIfNeeded();
+  await slider.waitFor();
+  assert.equal(await isShown("stale"), false);
+  await slider.fill("2");
+  assert.deepEqual([await isShown("stale"), await isShown("votes")], [true, false]);
+  await page.locator("#votes + .try-first button").click();
+  assert.deepEqual([await isShown("votes"), await isShown("hot")], [true, false]);
+  await page.emulateMedia({ media: "print" });
+  assert.equal(await isShown("hot"), true);
+});

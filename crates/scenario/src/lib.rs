@@ -41,7 +41,7 @@ mod session;
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,
 };
-pub use interpret::{cluster_config, commands};
+pub use interpret::{cluster_config, commands, filter_and_projection};
 pub use keys::item_key;
 pub use log::{log_by, log_head, log_of, session_log};
 pub use report::report;

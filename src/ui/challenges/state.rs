@@ -425,6 +425,10 @@ impl Challenges {
         let file =
             challenge::File::parse(&text).map_err(|all| Error::invalid(joined(all, "\n")))?;
         let (texts, mut playing) = (file.texts().clone(), Playing::new(file)?);
+        let stars = self.state.borrow().record(origin.name());
+        if matches!(playing, Playing::Puzzle(_)) && stars.is_par && !stars.is_fixed {
+            playing.choose("second");
+        }
         let watched = moves.map_or(Ok(()), |moves| playing.watch(&moves));
         let view = Kind::named(playing.view());
         self.state.borrow_mut().open = Some(Open {

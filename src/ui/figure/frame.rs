@@ -12,13 +12,11 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::views;
 use crate::browser::widgets::hooks::use_size;
 use crate::browser::widgets::rate_slider::rate_slider;
-use crate::browser::widgets::{PAUSE, PLAY, PanelProps, tone_class};
+use crate::browser::widgets::{PAUSE, PLAY, PanelProps, overlap, tone_class};
 use crate::sim::ClusterConfig;
-use ringscope_page::drawing::palette;
 use ringscope_page::figure::{Control, Player, Subject};
 use ringscope_page::load::traffic::controls::Slider;
 use ringscope_page::shell::view::View;
-use ringscope_page::story::{Status, Tone};
 use ringscope_page::text;
 use ringscope_page::views::Kind;
 use web_sys::HtmlInputElement;
@@ -45,7 +43,10 @@ pub fn Frame(driver: &Handle) -> Html {
                 LOWEST_RING,
             )
         }
-        Subject::Quorum => (picture(&view), 1.0),
+        Subject::Quorum => {
+            let replicas = view.scene.focus.iter().flat_map(|focus| &focus.replicas);
+            (overlap::diagram(replicas.map(|it| it.node), quorums(&view.config), true), 1.0)
+        }
         Subject::View(kind) => (views::body(&props, kind, &Callback::noop()), LOWEST_VIEW),
     };
     let scale = if height == 0 { 1.0 } else { (f64::from(height) / lowest).min(1.0) };
@@ -64,12 +65,16 @@ pub fn Frame(driver: &Handle) -> Html {
     }
 }
 
+fn quorums(config: &ClusterConfig) -> [u8; 3] {
+    [config.n, config.r, config.w]
+}
+
 fn caption(player: &Player, view: &View) -> Html {
     let status = match player.figure.subject {
         Subject::Ring | Subject::Nodes | Subject::View(Kind::Request | Kind::Item) => {
             Some(view.headline.status.clone())
         }
-        Subject::Quorum => Some(status(&view.config)),
+        Subject::Quorum => Some(overlap::status(quorums(&view.config))),
         // The other views have their own.
         Subject::View(_) => None,
     };
@@ -170,43 +175,5 @@ fn control(control: Control, player: &Player, playback: Rc<Playback>, driver: &H
         Control::Reset => html! {
             <button type="button" class="ghost" name="reset" onclick={move |_| playback.change(&Player::restart)}>{ text!("Reset") }</button>
         },
-    }
-}
-
-/// The width for each replica.
-const STEP: usize = 80;
-
-fn status(&ClusterConfig { n, r, w, .. }: &ClusterConfig) -> Status {
-    let (tone, title, sign) = match r.saturating_add(w) > n {
-        true => (Tone::Good, text!("Every read sees the write"), '>'),
-        false => (Tone::Warn, text!("A read can miss the write"), '≤'),
-    };
-    Status::new(tone, title, format!("R + W {sign} N: {r} + {w} {sign} {n}"))
-}
-
-fn picture(View { scene, config, .. }: &View) -> Html {
-    let [n, r, w] = [config.n, config.r, config.w].map(usize::from);
-    let replicas = scene.focus.iter().flat_map(|focus| &focus.replicas).take(n).enumerate().map(|(at, replica)| {
-        html! {
-            <g class={if at < w { "is-new" } else { "is-old" }} style={palette::style(replica.node)}
-                transform={format!("translate({} 0)", at * STEP + STEP / 2)}>
-                <circle cy="66" r="23" /><text class="overlap-name" y="72">{ replica.node.to_string() }</text>
-                <rect x="-26" y="96" width="52" height="24" rx="6" />
-                <text y="113">{ if at < w { text!("new") } else { text!("old") } }</text>
-            </g>
-        }
-    });
-    let [written, read, left, right] =
-        [w * STEP - 6, r * STEP - 6, (n - r) * STEP + 5, n * STEP - 10].map(|it| it.to_string());
-    html! {
-        <svg class="overlap" viewBox={format!("-8 0 {} 164", n * STEP + 16)} role="img" aria-label={status(config).title}>
-            { for replicas }
-            <g class="overlap-write">
-                <rect x="1" y="25" width={written} height="104" rx="13" /><text x="10" y="17">{ text!("written to W = {w}", w) }</text>
-            </g>
-            <g class="overlap-read">
-                <rect x={left} y="34" width={read} height="104" rx="13" /><text x={right} y="156">{ text!("read from R = {r}", r) }</text>
-            </g>
-        </svg>
     }
 }

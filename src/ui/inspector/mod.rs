@@ -8,6 +8,7 @@ mod request;
 
 use yew::prelude::*;
 
+use crate::browser::platform;
 use crate::browser::platform::parts::part;
 use crate::browser::widgets::hooks::reveal;
 use crate::browser::widgets::links::{node_link, request_link};
@@ -16,6 +17,8 @@ use item::ItemDetails;
 use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
+
+const PHONE: &str = "(max-width: 599.98px)";
 
 part!(
     pub INSPECTOR: Draw =
@@ -26,7 +29,15 @@ part!(
 #[component]
 fn InspectPanel(props: &PanelProps) -> Html {
     // A link far down leads to another selection, which is read from its top.
-    use_effect_with(props.view.scene.selected.clone(), |_| reveal("#inspector .panel > *"));
+    use_effect_with(props.view.scene.selected.clone(), |selected| {
+        reveal("#inspector .panel > *");
+        // On a phone, only the heading is in view below the ring.
+        if matches!(selected, Some(Selection::Node(_))) && platform::matches_media(PHONE) {
+            platform::when_drawn(|| {
+                platform::find("#inspector .buttons").inspect(platform::scroll_into_view).is_some()
+            });
+        }
+    });
     if props.is_hidden {
         return Html::default();
     }
@@ -64,7 +75,7 @@ fn overview(props: &PanelProps) -> Html {
     html! {
         <section class="details" aria-label={text!("Nodes and requests")}>
             <p class="hint">
-                { text!("Click a node, message or item in the diagram to see its details, or select one below.") }
+                { text::for_pointer(text!("Click a node, message or item in the diagram to see its details, or select one below.")) }
             </p>
             <h3>{ text!("Nodes") }</h3>
             <div class="links">{ for nodes.map(|node| node_link(driver, node)) }</div>

@@ -51,9 +51,10 @@ pub fn use_news() {
     use_effect(move || {
         let [first, news] = [platform::find("#lesson-step .part"), newest()];
         let before = last.replace((first.clone(), news.clone()));
-        // A new step is read from its top.
-        if let Some(news) = news.filter(|news| before.0 == first && before.1.as_ref() != Some(news))
-        {
+        // A new step is read from its top, but a resumed one goes on at its verdict.
+        let is_resumed = before.0.is_none() && platform::find("#lesson-step .why").is_some();
+        let is_news = |news: &Element| before.0 == first && before.1.as_ref() != Some(news);
+        if let Some(news) = news.filter(|news| is_resumed || is_news(news)) {
             reveal(&news);
         }
     });

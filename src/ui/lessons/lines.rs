@@ -98,7 +98,7 @@ fn button(open: &LessonProgress, group: usize, button: &Button, driver: &Handle)
             if button.is_turn {
                 <div>
                     { mark }
-                    <p><b>{ text!("Your turn") }{ ": " }</b>{ button.words.clone() }{ aloud }</p>
+                    <p><b>{ text!("Your turn") }{ ": " }</b>{ text::for_pointer(&button.words) }{ aloud }</p>
                     // The button below the step does this for a turn that later steps build on.
                     if is_next && open.next_commands().is_none() {
                         <button type="button" class="link" {onclick}>{ text!("Do it for me") }</button>

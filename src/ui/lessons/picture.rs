@@ -2,6 +2,7 @@
 //! of a node.
 
 use gloo::events::EventListener;
+use web_sys::HtmlInputElement;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
@@ -12,8 +13,8 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::platform;
 use crate::browser::ring::menu::{beside, escape};
 use crate::browser::views::{self, Views};
-use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::hooks::use_size;
+use crate::browser::widgets::{PanelProps, overlap, tone_class};
 use ringscope_page::address::{Address, Panel};
 use ringscope_page::drawing::geometry::CENTRE;
 use ringscope_page::lessons::LessonProgress;
@@ -32,12 +33,45 @@ fn has_views() -> bool {
 
 /// The view, if it is shown instead of the ring or may be beside it. The style sheet decides on the room.
 pub fn view(open: &LessonProgress, props: &PanelProps) -> Html {
+    if let Some(given) = open.overlap() {
+        return html! { <Overlap key={format!("{given:?}")} {given} has_read={!open.has_open_question()} /> };
+    }
     let Pictures { is_view_first, needs_both } = open.pictures();
     let class = classes!(is_view_first.then_some("is-first"), needs_both.then_some("is-beside"));
     html! {
         if (is_view_first || needs_both) && has_views() {
             <views::Alone kind={Views::of(&props.driver).shown(&props.view)} panel={props.clone()} {class} />
         }
+    }
+}
+
+/// Covers the cluster with a diagram of other quorums. Its read could answer a question.
+#[autoprops]
+#[component]
+fn Overlap(given: &[u8; 3], has_read: bool) -> Html {
+    let quorums = use_state(|| *given);
+    let slider = |at: usize, name: &'static str| {
+        let (value, quorums) = (quorums[at], quorums.clone());
+        let oninput = move |event: InputEvent| {
+            let mut changed = *quorums;
+            changed[at] = event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u8;
+            quorums.set(changed);
+        };
+        html! {
+            <label><b>{ format!("{name} = {value}") }</b>
+                <input type="range" {name} min="1" max={given[0].to_string()} value={value.to_string()} {oninput} />
+            </label>
+        }
+    };
+    let status = overlap::status(*quorums);
+    html! {
+        <div id="lesson-overlap" class="is-first">
+            { overlap::diagram((0..).map(NodeId), *quorums, has_read) }
+            if has_read {
+                <p aria-live="polite"><b class={tone_class(status.tone)}>{ status.title }</b>{ status.detail }</p>
+                <div>{ slider(2, "W") }{ slider(1, "R") }</div>
+            }
+        </div>
     }
 }
 

@@ -41,7 +41,7 @@ pub fn question(open: &LessonProgress, number: usize, terms: &Terms, driver: &Ha
     html! {
         <fieldset class="question" {id} disabled={!open.has_open_question()}>
             <legend class="asked">{ text }</legend>
-            if let Some(instruction) = instruction { <p class="hint">{ instruction }</p> }
+            if let Some(instruction) = instruction { <p class="hint">{ text::for_pointer(instruction) }</p> }
             { fields }
         </fieldset>
     }

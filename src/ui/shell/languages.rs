@@ -16,6 +16,7 @@ const STORAGE_KEY: &str = "ringscope/language";
 
 /// Loads the language that `www/language.js` has chosen.
 pub async fn begin() {
+    text::set_touch(platform::matches_media("(hover: none) and (pointer: coarse)"));
     let root = platform::document().document_element();
     let code = root.and_then(|root| root.get_attribute("lang")).unwrap_or_default();
     if let Some(language) = language::named(&code) {

@@ -21,7 +21,7 @@ use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
-use ringscope_page::views::{Draw, Drawn, Frame, Kind, timeline};
+use ringscope_page::views::{Draw, Filling, Frame, Kind, timeline};
 
 /// The least width and height for which a view is laid out.
 const SMALLEST: [u32; 2] = [240, 120];
@@ -49,7 +49,7 @@ type Problem = UseStateHandle<Option<String>>;
 /// The controls of a view. They are passed in, so that their code stays out of the main file.
 #[derive(Clone, Copy)]
 struct Controls {
-    slider: fn(&Slider, Rc<Views>) -> Html,
+    slider: fn(&Slider, f64, Rc<Views>) -> Html,
     offer: fn(&Offer, Kind, &Handle, &UseStateHandle<bool>, &Problem) -> Html,
 }
 
@@ -80,9 +80,10 @@ fn Figure(props: &FigureProps) -> Html {
     let measured = use_size(&room);
     let size = [0, 1].map(|side| f64::from(measured[side].max(SMALLEST[side])));
     let frame = Frame { scene: &props.panel.view.scene, size, instant: views.instant() };
-    let picture = Rc::new(driver.ask(Drawn(props.draw, frame)));
+    let (picture, scale) = driver.ask(Filling(props.draw, frame));
+    let (picture, width) = (Rc::new(picture), size[0] / scale);
     let saved = Rc::clone(&picture);
-    let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], size[0]));
+    let saved = Callback::from(move |()| (vec![Picture::clone(&saved)], width));
     let guide = &props.panel.view.scene.guide;
     let takes_turn = |offer: &&Offer| {
         guide
@@ -109,8 +110,8 @@ fn Figure(props: &FigureProps) -> Html {
                     { facts(&picture.facts) }
                 } else if measured[0] > 0 && !picture.is_empty() {
                     <div class="figure-drawing">
-                        { shapes(&picture, size[0], driver, props.on_node.as_ref()) }
-                        { props.controls.zip(picture.slider.as_ref()).map(|(it, slider)| (it.slider)(slider, views)) }
+                        { shapes(&picture, [width, scale], driver, props.on_node.as_ref()) }
+                        { props.controls.zip(picture.slider.as_ref()).map(|(it, slider)| (it.slider)(slider, scale, views)) }
                     </div>
                 }
             </div>
@@ -127,17 +128,18 @@ fn Figure(props: &FigureProps) -> Html {
 /// Draws a picture of another cluster than the page's, in which nothing can be selected.
 pub fn still(picture: &Picture, width: f64, driver: &Handle) -> Html {
     let spots = picture.spots.iter().map(|it| Spot { subject: None, ..it.clone() }).collect();
-    html! { <div class="figure-drawing">{ shapes(&Picture { spots, ..picture.clone() }, width, driver, None) }</div> }
+    html! { <div class="figure-drawing">{ shapes(&Picture { spots, ..picture.clone() }, [width, 1.0], driver, None) }</div> }
 }
 
 fn shapes(
     picture: &Picture,
-    width: f64,
+    [width, scale]: [f64; 2],
     driver: &Handle,
     on_node: Option<&Callback<NodeId>>,
 ) -> Html {
     html! {
-        <svg width={tenths(width)} height={tenths(picture.height)} aria-hidden="true" translate="no">
+        <svg width={tenths(width * scale)} height={tenths(picture.height * scale)} aria-hidden="true" translate="no"
+            viewBox={format!("0 0 {} {}", tenths(width), tenths(picture.height))}>
             { element(svg::elements(&picture.shapes)) }
             <g class="figure-spots">{ for picture.spots.iter().map(|it| spot(it, driver, on_node.cloned())) }</g>
         </svg>
@@ -171,7 +173,7 @@ fn spot(
 
 /// An unseen range input over the picture, for pointer, touch and keyboard. At its end, the cursor follows
 /// the present.
-fn slider(slider: &Slider, views: Rc<Views>) -> Html {
+fn slider(slider: &Slider, scale: f64, views: Rc<Views>) -> Html {
     let Slider { area: [from, to], stops, position, words } = slider.clone();
     let last = stops.len() - 1;
     let oninput = move |event: InputEvent| {
@@ -182,7 +184,8 @@ fn slider(slider: &Slider, views: Rc<Views>) -> Html {
             stops[..=wanted].iter().rfind(|it| wanted >= position || **it < stops[position]);
         views.choose_instant(earlier.or(stops.first()).copied().filter(|_| wanted < last));
     };
-    let [left, width, height] = [from.x - THUMB / 2.0, to.x - from.x + THUMB, to.y].map(tenths);
+    let [left, width, height] =
+        [from.x * scale - THUMB / 2.0, (to.x - from.x) * scale + THUMB, to.y * scale].map(tenths);
     html! {
         <input type="range" id="view-cursor" min="0" max={last.to_string()} value={position.to_string()} {oninput}
             style={format!("left:{left}px;width:{width}px;height:{height}px")}

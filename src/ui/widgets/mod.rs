@@ -8,6 +8,7 @@ pub mod goals;
 pub mod hooks;
 pub mod links;
 pub mod manual;
+pub mod overlap;
 mod panel;
 pub mod popovers;
 pub mod rate_slider;

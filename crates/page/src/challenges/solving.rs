@@ -168,8 +168,9 @@ impl Solving {
             items,
             shows,
             has_counts: task.measures("fullest"),
+            has_shares: task.measures("share"),
             moves: self.attempt.moves.len(),
-            status: prompt::status(self),
+            status: prompt::status(self).for_pointer(),
             titles: self.members().iter().map(title).collect(),
             choices: [self.controls(has_replay), self.moves()].concat(),
             ..Board::default()

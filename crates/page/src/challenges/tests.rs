@@ -300,6 +300,16 @@ fn a_missed_goal_is_told_with_the_name_of_its_value() {
 }
 
 #[test]
+fn nodes_show_their_shares_if_a_goal_limits_them() {
+    let texts = crate::ring::layout::Layout::of(
+        &Scene::of(&show("even-it-out.md", "restart").1),
+        [360, 200],
+        &[],
+    );
+    assert!(texts.nodes.iter().any(|it| it.position == "40%"));
+}
+
+#[test]
 fn nodes_show_their_items_if_a_goal_counts_them() {
     let has_counts = |choices| Scene::of(&show("one-in-few-out.md", choices).1).shows_load();
     assert_eq!(["restart", "token 122, second"].map(has_counts), [false, true]);

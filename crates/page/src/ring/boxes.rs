@@ -272,8 +272,12 @@ pub(super) fn nodes(scene: &Scene) -> Vec<NodeBox> {
             rows.push(Row { texts, ..Row::new(Kind::Load, Tone::Plain, "") });
         }
         let token = only_token(scene.lists.ring(), node).filter(|_| !scene.is_stage);
+        let share = scene.board.as_ref().filter(|it| it.has_shares).and_then(|_| {
+            let percent = (scene.lists.shares().first.get(node.index())? * 100.0).round() as u32;
+            Some(text!("{percent}%", percent))
+        });
         NodeBox {
-            position: token.map(|it| it.to_string()).unwrap_or_default(),
+            position: share.or(token.map(|it| it.to_string())).unwrap_or_default(),
             role,
             rows,
             vote: story.and_then(|story| vote(story, node)),

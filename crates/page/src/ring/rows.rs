@@ -223,7 +223,8 @@ pub fn load(load: Load, zone: Option<u8>) -> Row {
     Row { bar: load.has_bar().then(|| load.share()), ..row }
 }
 
-/// The last write and the last read of a client, in the order in which it sent them.
+/// The last write and the last read of a client, in the order in which it sent them. A lesson also shows
+/// two reads that differ, and a stale read before a write.
 pub fn notes(scene: &Scene, item: &ItemState, client: ClientId) -> Vec<Row> {
     let shown = |story: &&Story| scene.story.as_ref().is_none_or(|it| story.request <= it.request);
     // A note from before a transaction would seem to be its result.
@@ -231,11 +232,18 @@ pub fn notes(scene: &Scene, item: &ItemState, client: ClientId) -> Vec<Row> {
         item.log.requests.rsplit(|it| it.client_request.client == ClientId::TRANSACTIONS).next();
     let own =
         since.into_iter().flatten().filter(shown).filter(|it| it.client_request.client == client);
-    let last = |is_write: bool| own.clone().rfind(|story| story.is_write() == is_write);
-    // A read before the last write says nothing about the item as it is now.
-    let read =
-        last(false).filter(|read| last(true).is_none_or(|write| write.request < read.request));
-    last(true).into_iter().chain(read).filter_map(|story| note(scene, item, story)).collect()
+    let noted = |story: Option<&Story>| note(scene, item, story?);
+    let (write, mut latest) = (own.clone().rfind(|story| story.is_write()), own.clone().rev());
+    let (Some(newest), before) = (latest.next(), latest.next()) else { return Vec::new() };
+    let earlier_read = before.filter(|it| !it.is_write() && scene.guide.is_some());
+    let rows = match newest.is_write() {
+        // Any other read before the write says nothing about the item as it is now.
+        true => [earlier_read.filter(|it| scene.stale_reads.contains(&it.request)), write],
+        false => [write.or(earlier_read), Some(newest)],
+    };
+    let mut rows = Vec::from_iter(rows.into_iter().filter_map(noted));
+    rows.dedup_by(|later, earlier| later.texts == earlier.texts && later.tag == earlier.tag);
+    rows
 }
 
 /// Notes for little room: only the last one, and a stale read in one word.
@@ -270,7 +278,10 @@ fn note(scene: &Scene, item: &ItemState, story: &Story) -> Option<Row> {
         }
         Some(answer) => (Tone::Good, text!("read:"), item.read_in(answer)?),
     };
-    Some(Row::of(Kind::Note, tone, verb.to_owned(), [value.short.clone(), value.short]))
+    // Without its quotes, a word would read as a part of the sentence: "Ann wrote Ann".
+    let is_word = story.is_write() && value.short.chars().all(char::is_alphabetic);
+    let full = if is_word { format!("“{}”", value.short) } else { value.short.clone() };
+    Some(Row::of(Kind::Note, tone, verb.to_owned(), [full, value.short]))
 }
 
 /// The badges of a node: suspicion by other nodes, pause, hints, lost disk, clock error, slowdown.

@@ -32,6 +32,8 @@ pub struct Board {
     pub items: Vec<ItemKey>,
     /// Whether each node shows its number of items, because a goal is about that.
     pub has_counts: bool,
+    /// The same for its share of the ring.
+    pub has_shares: bool,
     pub status: Status,
     pub choices: Vec<Choice>,
     /// The titles of the new messages, and of the nodes that have choices.

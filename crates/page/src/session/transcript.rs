@@ -126,6 +126,12 @@ impl Transcript {
         }
     }
 
+    /// Returns the command that has sent a request.
+    pub(crate) fn line_of(&self, branch: BranchId, request: RequestId) -> Option<&str> {
+        let entry = self.entries().find(|it| it.request == Some(request) && it.branch == branch);
+        entry.map(|it| it.line.as_str())
+    }
+
     /// The number of the next entry.
     pub fn next_number(&self) -> u64 {
         self.count + 1

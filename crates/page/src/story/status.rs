@@ -36,6 +36,15 @@ pub struct Status {
 }
 
 impl Status {
+    /// See [`text::for_pointer`].
+    pub(crate) fn for_pointer(self) -> Self {
+        Self {
+            title: text::for_pointer(&self.title),
+            detail: text::for_pointer(&self.detail),
+            ..self
+        }
+    }
+
     pub fn new(tone: Tone, title: impl Into<String>, detail: impl Into<String>) -> Self {
         Self { tone, title: title.into(), detail: detail.into() }
     }

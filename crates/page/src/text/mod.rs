@@ -36,6 +36,7 @@ struct Translation {
 
 thread_local! {
     static TRANSLATION: Cell<Option<&'static Translation>> = const { Cell::new(None) };
+    static IS_TOUCH: Cell<bool> = const { Cell::new(false) };
 }
 
 /// The code of the current language: `en`, `de`, …
@@ -86,6 +87,22 @@ macro_rules! later {
 
 /// A sample number. Its translation shows how the language writes numbers.
 const NUMBER: &str = later!("1,234.5");
+
+/// The words for a mouse, each with its word for a finger.
+const TAPS: &str = later!("Click=Tap, click=tap");
+
+/// Sets whether the reader points with a finger.
+#[doc(hidden)]
+pub fn set_touch(is_touch: bool) {
+    IS_TOUCH.set(is_touch);
+}
+
+/// Lets a translated instruction say "tap" on a touch screen.
+#[doc(hidden)]
+pub fn for_pointer(instruction: &str) -> String {
+    let pairs = of(TAPS).split(", ").filter(|_| IS_TOUCH.get()).filter_map(|it| it.split_once('='));
+    pairs.fold(instruction.to_owned(), |text, (click, tap)| text.replace(click, tap))
+}
 
 /// Translates a text without placeholders.
 pub fn of(english: &'static str) -> &'static str {
@@ -171,6 +188,14 @@ fn localize_number(text: &mut String, start: usize, [thousands, decimal]: [char;
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_touch_screen_says_tap() {
+        let turn = "Click C, then click “Crash”.";
+        assert_eq!(for_pointer(turn), turn);
+        set_touch(true);
+        assert_eq!(for_pointer(turn), "Tap C, then tap “Crash”.");
+    }
 
     #[test]
     fn a_value_that_ends_a_sentence_gets_no_second_mark() {

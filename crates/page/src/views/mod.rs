@@ -137,7 +137,7 @@ impl Kind {
             Self::Versions => text!("Show the versions"),
             Self::Consensus | Self::Transaction => text!("Show the phases"),
             Self::Regions => text!("Show the regions"),
-            Self::Gossip => text!("Show who knows what"),
+            Self::Gossip => text!("Show the suspicions"),
             Self::Log => text!("Show the logs"),
             Self::Traffic => text!("Show the charts"),
         }
@@ -169,6 +169,33 @@ impl Query for Drawn<'_> {
             true => draw(session, &frame),
             false => draw(session, &Frame { scene: &Scene::of(session), ..frame }),
         }
+    }
+}
+
+/// A picture that fills less than this share of a wide room's height is enlarged, unless it would lose a text.
+const FILLED: f64 = 0.92;
+const ENLARGED: f64 = 1.25;
+const LEAST_ENLARGED_WIDTH: f64 = 640.0;
+
+/// A view at the cursor, and the scale at which it fills its room.
+#[doc(hidden)]
+pub struct Filling<'a>(pub Draw, pub Frame<'a>);
+
+impl Query for Filling<'_> {
+    type View = (Picture, f64);
+
+    fn view(self, session: &PageSession) -> (Picture, f64) {
+        let Self(draw, Frame { scene, size, instant }) = self;
+        let at = |scale: f64| {
+            let frame = Frame { scene, size: size.map(|it| it / scale), instant };
+            (Drawn(draw, frame).view(session), scale)
+        };
+        let plain = at(1.0);
+        let has_room = size[0] >= LEAST_ENLARGED_WIDTH && plain.0.height <= FILLED * size[1];
+        let is_whole = |(it, _): &(Picture, f64)| {
+            it.height * ENLARGED <= size[1] + 0.5 && it.texts().count() >= plain.0.texts().count()
+        };
+        has_room.then(|| at(ENLARGED)).filter(is_whole).unwrap_or(plain)
     }
 }
 

@@ -13,7 +13,7 @@ mod settings;
 mod topology;
 mod workloads;
 
-pub(crate) use pages::filter_and_projection;
+pub use pages::filter_and_projection;
 pub use settings::cluster_config;
 pub(crate) use topology::change_of;
 

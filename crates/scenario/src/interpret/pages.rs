@@ -159,9 +159,8 @@ fn replace_word(text: &str, word: &str, by: &str) -> String {
 }
 
 /// Parses the arguments of a line that say which of its results are shown, and how.
-pub(crate) fn filter_and_projection(
-    line: &Line,
-) -> Result<(Option<Condition>, Option<Projection>)> {
+#[doc(hidden)]
+pub fn filter_and_projection(line: &Line) -> Result<(Option<Condition>, Option<Projection>)> {
     let (filter, project) = match line {
         Line::Query { filter, project, .. } | Line::Scan { filter, project, .. } => {
             (filter.as_deref(), project.as_deref())

@@ -172,8 +172,13 @@ impl Reading {
                 view.shows.extend(self.pattern((number, text)));
             } else if let Some(text) = after(line, "ring:") {
                 view.ring.extend(self.pattern((number, text)));
+            } else if let Some(text) = after(line, "overlap:") {
+                match StepView::quorums(text) {
+                    Ok(quorums) => view.overlap = Some(quorums),
+                    Err(error) => self.refuse(number, error.message),
+                }
             } else if !line.is_empty() {
-                self.refuse(number, "a line of a view must begin with shows: or ring:");
+                self.refuse(number, "a line of a view must begin with overlap:, shows: or ring:");
             }
         }
         self.lesson.views.push(view);

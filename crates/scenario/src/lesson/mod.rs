@@ -189,6 +189,8 @@ pub struct StepView {
     pub shows: Vec<Pattern>,
     /// Texts on the ring or in the status, at the same time.
     pub ring: Vec<Pattern>,
+    /// N, R and W of a diagram of two quorums, which takes the place of the ring and the view.
+    pub overlap: Option<[u8; 3]>,
 }
 
 impl StepView {
@@ -228,5 +230,18 @@ impl StepView {
             }
         };
         Ok(Self { block, name, item, ..Self::default() })
+    }
+
+    /// Parses what follows `overlap:`, such as `n=5 r=4 w=2`.
+    fn quorums(text: &str) -> Result<[u8; 3]> {
+        let text = text.to_ascii_lowercase().replace(" = ", "=").replace(',', " ");
+        let number =
+            |name| text.split_whitespace().find_map(|it| it.strip_prefix(name)?.parse().ok());
+        match ["n=", "r=", "w="].map(number) {
+            [Some(n @ 2..=9), Some(r @ 1..), Some(w @ 1..)] if r.max(w) <= n => Ok([n, r, w]),
+            _ => Err(Error::invalid(
+                "give n from 2 to 9, and r and w from 1 to n, as in: n=5 r=4 w=2",
+            )),
+        }
     }
 }

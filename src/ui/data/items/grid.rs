@@ -159,7 +159,7 @@ fn head(Props { grid, on_toggle, .. }: &Props) -> Html {
             <tr aria-rowindex="1">
                 { for grid.columns.keys.iter().map(key) }
                 { for grid.columns.others.iter().enumerate().map(other) }
-                <td class="rest">if is_cut { { text!("Click a row for its other attributes") } }</td>
+                <td class="rest">if is_cut { { text::for_pointer(text!("Click a row for its other attributes")) } }</td>
                 <th scope="col" class="item-replicas">{ text!("replicas") }</th>
             </tr>
         </thead>

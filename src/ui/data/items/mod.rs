@@ -224,7 +224,7 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
                 if state.mode == Mode::List { { list::reason(&context) } }
                 <div class="buttons pinned spread">
                     { button("new-item", if is_empty { "primary" } else { "" }, text!("New item"), new_item) }
-                    if !is_empty { <span class="hint">{ text!("Click a row to edit it") }</span> }
+                    if !is_empty { <span class="hint">{ text::for_pointer(text!("Click a row to edit it")) }</span> }
                     if state.mode == Mode::List && find::is_possible(&context.schema) {
                         { button("open-find", "", text!("Find"), open_find) }
                     } else {

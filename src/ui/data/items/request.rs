@@ -77,33 +77,12 @@ impl Options {
             false => (votes.filter(|_| condition.is_none()), condition, None),
         };
         let (table, key) = (table.to_owned(), key.to_owned());
-        let (n, old, wait) = (None, None, None);
+        let (n, w_level, old, via, wait) = (None, None, None, None, None);
         match verb {
-            Verb::Put => Line::Put {
-                table,
-                key,
-                item,
-                n,
-                w,
-                w_level: None,
-                context,
-                condition,
-                old,
-                via: None,
-                wait,
-            },
-            _ => Line::Delete {
-                table,
-                key,
-                n,
-                w,
-                w_level: None,
-                context,
-                condition,
-                old,
-                via: None,
-                wait,
-            },
+            Verb::Put => {
+                Line::Put { table, key, item, n, w, w_level, context, condition, old, via, wait }
+            }
+            _ => Line::Delete { table, key, n, w, w_level, context, condition, old, via, wait },
         }
     }
 }

@@ -45,10 +45,12 @@ fn no_bundled_lesson_tells_a_result_before_its_picture_or_needs_more_than_its_sc
         let (mut lesson, mut session) = at_step(&name, 0);
         assert!(!needs_playground(&lesson.lesson), "{name}");
         for step in 0..lesson.sheet.steps.len() {
+            let seen = lesson.view().filter(|_| lesson.pictures().is_view_first);
             lesson.go_to_step(step, &mut session);
             if lesson.has_open_question() {
-                let ring_alone = Pictures { is_view_first: false, needs_both: false };
-                assert_eq!(lesson.pictures(), ring_alone, "{name} {step}");
+                // Only a view that the reader has just seen cannot reveal the answer.
+                let Pictures { is_view_first, needs_both } = lesson.pictures();
+                assert!(!needs_both && (!is_view_first || lesson.view() == seen), "{name} {step}");
                 answer(&mut lesson, &mut session);
                 assert_eq!(lesson.shows_verdict(), lesson.commands().is_empty(), "{name} {step}");
                 at_once += usize::from(lesson.shows_verdict());

@@ -30,6 +30,11 @@ impl LessonProgress {
         Kind::named(&self.step_view().filter(|_| !self.is_solution)?.name)
     }
 
+    /// Returns N, R and W of the diagram that the step shows instead of its cluster.
+    pub fn overlap(&self) -> Option<[u8; 3]> {
+        self.step_view().filter(|_| !self.is_solution)?.overlap
+    }
+
     /// Selects the item that the `view` block names.
     pub(super) fn focus_item(&self, session: &mut PageSession) {
         if let Some((table, key)) = self.step_view().and_then(|view| view.item.as_ref())
@@ -45,7 +50,18 @@ impl LessonProgress {
         match (self.due_turn().as_ref().map(Turn::tool), self.view()) {
             (Some(tool), _) => tool != Tool::View,
             // A lesson opens on its cluster, and a view could answer the question.
-            _ if self.step == 0 && self.commands().is_empty() || self.has_open_question() => true,
+            _ if self.step == 0 && self.commands().is_empty() => true,
+            // The reader has just seen such a view. With traffic, only the ring shows the queues.
+            (_, kind) if self.has_open_question() => {
+                !self.keeps_view()
+                    || matches!(
+                        kind,
+                        None | Some(Kind::Request | Kind::Item | Kind::Movement)
+                            | Some(Kind::Traffic | Kind::Load)
+                    )
+            }
+            // This view is empty before the first transaction.
+            (_, Some(Kind::Transaction)) if !self.keeps_view() => !self.has_run_step(),
             // A lecturer with a clicker cannot open the timeline that the step speaks of.
             (_, Some(Kind::Request)) if self.is_presented => !self.has_run_step() || self.step == 0,
             // The ring shows the same messages and versions.
@@ -54,6 +70,15 @@ impl LessonProgress {
             (_, Some(Kind::Movement)) => !self.has_run_step() || self.only_asks(),
             _ => false,
         }
+    }
+
+    /// Whether the previous step has ended with the same view. The first step does not count,
+    /// because it can end on the ring.
+    fn keeps_view(&self) -> bool {
+        let start = self.sheet.steps[self.step].start;
+        let before = self.lesson.views.iter().rfind(|view| view.block < start);
+        let is_same = |(a, b): (&StepView, &StepView)| a.name == b.name;
+        self.step > 1 && before.zip(self.step_view()).is_some_and(is_same)
     }
 
     /// Whether the step's commands, if it has any, only write and read.

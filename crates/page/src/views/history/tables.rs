@@ -1,5 +1,5 @@
-//! The tables below the axis of the view Table history: what a backup contains, what a restore gives, and
-//! the table as it is now. An arrow joins each to its time.
+//! The tables below the axis of the view Table history: the content of a backup, the result of a restore, and
+//! the present table. An arrow joins each to its time.
 
 use super::{Axis, Lane, time};
 use crate::drawing::geometry::Point;

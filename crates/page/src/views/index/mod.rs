@@ -14,12 +14,13 @@ use crate::ring::rows;
 use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Duration, NodeId, heap_sort};
+use ringscope_engine::base::{Duration, NodeId, RequestId, heap_sort};
 use ringscope_engine::data::{IndexSchema, KeyValue, TableName, TableSchema};
 use ringscope_engine::index::{base_of, decode_key, entry};
 use ringscope_engine::protocol::{Answer, Note, Page, PageRequest};
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
+use ringscope_scenario::{filter_and_projection, parse};
 
 /// The most items that are drawn, and the most entries of one.
 const MOST_ITEMS: usize = 16;
@@ -80,6 +81,8 @@ struct Index<'a> {
     name: TableName,
     /// The query or scan in focus with its response, if it has read this table or one of its indexes.
     read: Option<(&'a PageRequest, &'a Page)>,
+    /// The items that its filter has kept, if it has one.
+    kept: Option<Vec<&'a ItemKey>>,
     /// The nodes that it has asked.
     asked: Vec<NodeId>,
     focus: Option<&'a ItemKey>,
@@ -101,7 +104,11 @@ impl Index<'_> {
     fn ink(&self, node: NodeId, key: &ItemKey, is_marked: bool) -> Ink {
         let unread = if is_marked { Ink::Good } else { Ink::Plain };
         let is_read = self.asked.contains(&node) && self.keys_read().any(|it| it == key);
-        if is_read { Ink::Accent } else { unread }
+        match &self.kept {
+            _ if !is_read => unread,
+            Some(kept) if kept.contains(&key) => Ink::Good,
+            _ => Ink::Accent,
+        }
     }
 
     /// The entry that the newest version of an item requires.
@@ -202,7 +209,8 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
         let name =
             schema.map_or(table.name.clone(), |it| TableName::of_index(&table.name, &it.name));
         let asked = read.map_or(Vec::new(), |_| asked.clone());
-        Index { world, table, schema, name, read, asked, focus }
+        let kept = read.zip(story).and_then(|((_, page), it)| kept(session, it.request, page));
+        Index { world, table, schema, name, read, kept, asked, focus }
     };
     // Among equals, the last one is chosen: the first index of a table.
     let indexes = session.current_table().into_iter().flat_map(|table| {
@@ -211,9 +219,9 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     let chosen = indexes.max_by_key(|it| {
         (request.map(|page| page.source == it.name), updates.index.as_ref() == Some(&it.name))
     });
-    // Without an index, a scan shows why one is needed.
-    let scanned = || Some(of(session.current_table()?, None)).filter(|it| it.read.is_some());
-    let Some(index) = chosen.or_else(scanned) else {
+    // Without an index, the scattered items show why one is needed.
+    let filled = session.current_table().filter(|it| keys_of(world, &it.name).next().is_some());
+    let Some(index) = chosen.or_else(|| Some(of(filled?, None))) else {
         return Picture::empty(
             text!("No global secondary index"),
             text!(
@@ -237,7 +245,8 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     let Some(schema) = index.schema else {
         sheet.offers.push(example(world));
         let title = text!("{table} has no index", table = index.table.name);
-        return sheet.finish(title, cost.unwrap_or_default());
+        let placed = || text!("Only the partition key tells which node has an item.").into();
+        return sheet.finish(title, cost.unwrap_or_else(placed));
     };
     let (name, queued, entries) = (&schema.name, index.queued().count(), &shown.entries);
     let outdated = [Lack::Remove, Lack::Add, Lack::Change].map(Some);
@@ -281,12 +290,25 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     sheet.finish(title, sentence)
 }
 
+/// Applies the filter of a request's command. The nodes do not know it, so it is not in the trace.
+fn kept<'a>(session: &PageSession, request: RequestId, page: &'a Page) -> Option<Vec<&'a ItemKey>> {
+    let text = session.transcript.line_of(session.history().branch().id, request)?;
+    let filter = filter_and_projection(&parse(text).ok()?.0).ok()?.0?;
+    Some(page.items.iter().filter(|(_, item)| filter.holds(Some(item))).map(|it| &it.0).collect())
+}
+
 /// Says what the query or scan in focus has cost, compared with a scan of the whole table.
 fn cost(index: &Index) -> Option<String> {
     let (request, read) = index.read.map(|(request, page)| (request, page.items.len()))?;
     let total = counts::items(index.world.extent_of(&index.table.name, |_| true).items as usize);
     let (items, nodes) = (counts::items(read), counts::nodes(index.asked.len()));
     Some(match request.is_scan() {
+        true if let Some(kept) = &index.kept => text!(
+            "This scan has read {items} on {nodes}. Its filter has kept {count}.",
+            items,
+            nodes,
+            count = kept.len()
+        ),
         true => text!("This scan has read {items} on {nodes}, before any filter.", items, nodes),
         false => text!(
             "This query has read {items} on {nodes}. A scan reads all {total}.",

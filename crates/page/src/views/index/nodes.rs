@@ -36,15 +36,17 @@ pub(super) fn answer(sheet: &mut Sheet, index: &Index, is_stale: bool) {
     let Some((request, page)) = index.read else { return };
     let item =
         |key: &ItemKey| base_of(index.table, key).filter(|_| key.is_entry()).unwrap_or(key.clone());
-    let names = page.items.iter().map(|(key, _)| shortened(&item(key).in_table(), 14));
-    let items = match page.items.len() {
-        1..=NAMED if !request.is_scan() && page.items.len() as f64 * 110.0 < sheet.width - 90.0 => {
+    let is_raw = request.is_scan() && index.kept.is_none();
+    let keys = index.kept.clone().unwrap_or_else(|| page.items.iter().map(|it| &it.0).collect());
+    let names = keys.iter().map(|key| shortened(&item(key).in_table(), 14));
+    let items = match keys.len() {
+        1..=NAMED if !is_raw && keys.len() as f64 * 110.0 < sheet.width - 90.0 => {
             Vec::from_iter(names).join(", ")
         }
         count => counts::items(count),
     };
     let (words, ink) = match () {
-        () if request.is_scan() => (text!("The scan has read {items}", items), Ink::Accent),
+        () if is_raw => (text!("The scan has read {items}", items), Ink::Accent),
         () if is_stale => (text!("Stale answer: {items}", items), Ink::Warn),
         () => (text!("Answer: {items}", items), Ink::Good),
     };
@@ -161,7 +163,7 @@ impl<'a> Room<'a> {
         sheet.row(height_of(&headings));
         let (rows, least) = (self.rows(shown), self.least_line(shown));
         let line = self.line(&rows).min(TALLEST_CARD + PADDING).max(least);
-        // What the cards cannot use goes between the nodes.
+        // Spare height makes the rows of the nodes taller.
         let lines: usize = rows.iter().map(Row::lines).sum();
         let spare = (self.line(&rows) - line).max(0.0) * lines as f64 / rows.len() as f64;
         let mut cards: Vec<(NodeId, &ItemKey, Area)> = Vec::new();

@@ -193,6 +193,16 @@ fn each_view_goes_back_with_the_cursor() {
 }
 
 #[test]
+fn a_small_picture_is_enlarged_only_in_a_wide_room() {
+    let session = staged("cluster nodes=3\ntable Flights id\nput Flights 47 '{}'");
+    let scale = |size| {
+        let frame = Frame { scene: &Scene::of(&session), size, instant: None };
+        Filling(super::index::draw, frame).view(&session).1
+    };
+    assert_eq!([[800.0, 500.0], [340.0, 500.0], [800.0, 120.0]].map(scale), [1.25, 1.0, 1.0]);
+}
+
+#[test]
 fn the_view_follows_what_happens() {
     let mut session = staged("cluster data=airports vnodes=4 handoff=off");
     for (script, kind) in [
