@@ -63,7 +63,7 @@ const EXEMPT_TESTS = [
   "tests/packages/site.mjs",
 ];
 
-const BUILD_API = ["ask", "atLeast", "disk", "me", "nodes", "now", "replicas", "ring", "sleep"];
+const BUILD_API = ["ask", "atLeast", "crypto", "disk", "me", "nodes", "now", "replicas", "ring", "sleep", "structuredClone"];
 
 export default [
   { ignores: [...types.exclude.filter((path) => path !== "tests"), ...EXEMPT_TESTS] },
@@ -73,7 +73,7 @@ export default [
   { files: ["packages/npm/**", "src/cli/shake/hooks/**"], languageOptions: { globals: globals.node } },
   // Programs for Build are scripts with its API.
   {
-    files: ["tests/e2e/build/styles/**"],
+    files: ["tests/e2e/build/{styles,written}/**"],
     languageOptions: { sourceType: "script", globals: Object.fromEntries(BUILD_API.map((name) => [name, "readonly"])) },
   },
   // Tests run in Node, and pass callbacks to a browser.

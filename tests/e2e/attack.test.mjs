@@ -9,6 +9,13 @@ import { fromXtask, launch, sweep, test } from "./support.mjs";
 
 const inPut = (text) => ({ level: "ring", code: solution("ring").replace("\n", () => `\n  ${text}\n`) });
 
+const CAUSES = [
+  ["versions/overwrite", /overwrites "\$\d+" on its disk/, "disk.set"],
+  ["repair/start", /get succeeds while "\$\d+" is only on \w\. The later get hears only from/, '"load"'],
+  ["remove/expire", /deletes the remove from its disk/, "disk.delete"],
+  ["carts/keep-all", /keeps "\w+" beside "\w+"/, "disk.set"],
+];
+
 test.main("a counterexample is told with its lines, and a pass claims no proof", async () => {
   const broken = await ringscope(["attack", "a.js", "--level", "Versions"], { "a.js": start("versions") });
   assert.equal(broken.status, 1);
@@ -69,11 +76,17 @@ test.full("a beginner's mistakes get advice", async () => {
     ["return (disk[key] = value);", /call disk\.set/],
     ["disk.put(key, value);", /disk has no “put”/],
     ["key.push(value);", /TypeError/],
+    ["new TextEncoder();", /TextEncoder exists in browsers or in Node, but not here/],
+    ["return disk.set(key, new Set([value]));", /a Set becomes \{\}/],
+    ["const disk = new Map(); return disk.set(key, value);", /hides the node’s disk/],
+    ["return atLeast(1, nodes.map(() => {}));", /lack its return/],
   ]) {
     const report = await attack(inPut(text));
     assert.match(report.advice[0].text, advice);
     assert.equal(report.advice[0].line, 2, text);
   }
+  const silent = await attack({ level: "ring", code: solution("ring").replace("return disk.get", "disk.get") });
+  assert.deepEqual(silent.advice, [{ line: 13, text: "load has no return, so its result is undefined." }]);
   assert.match((await attack(named("ring/no-await"))).advice[0].text, /without waiting for store/);
   for (const [text, advice] of [["nodes.map((it) => await ask(it));", /begins with async/], ["ask(key;", /bracket/]]) {
     const { status, verdict, line, message } = await attack(inPut(text));
@@ -97,6 +110,27 @@ test("a program has the API, a simulated clock, and nothing else", async () => {
   const declared = [...types.matchAll(/^declare \w+ (\w+)/gm)].map((it) => it[1]);
   assert.equal(declared.length, 9);
   await passes(inPut(`[${declared}];`), "0");
+});
+
+test("crypto is seeded, and structuredClone copies collections and cycles", async () => {
+  const code = `const own = { all: new Map([[1, new Set([new Date(5)])]]) };
+    own.self = own;
+    const copy = structuredClone(own);
+    const put = () => {
+      console.log(copy !== own && copy.self === copy, +[...copy.all.get(1)][0], crypto.randomUUID(), ...crypto.getRandomValues(new Uint32Array(2)));
+      throw 0;
+    };`;
+  const logged = async () => (await attack({ level: "disk", code })).story.find((it) => it.text.includes("logs")).text;
+  assert.match(await logged(), /logs: true 5 [\da-f]{8}-[\da-f]{4}-4[\da-f]{3}-[89ab][\da-f]{3}-[\da-f]{12} \d{4,} \d{4,}$/);
+  assert.equal(await logged(), await logged());
+});
+
+test("a verdict names the event that has lost the promise, with its line", async () => {
+  for (const [name, text, code] of CAUSES) {
+    const { cause } = await attack(named(name));
+    assert.match(cause.text, text, name);
+    assert.ok(named(name).code.split("\n")[cause.line - 1].includes(code), `${name}: line ${cause.line}`);
+  }
 });
 
 test("no variable survives a reboot, even in a memory that has grown", async () => {

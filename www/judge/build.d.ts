@@ -1,7 +1,8 @@
 // The API of a node in Ringscope's Build. For an editor, begin your program with:
 // /// <reference path="build.d.ts" />
 //
-// `console.log`, `Date`, `Math.random`, `setTimeout` and `setInterval` work too, and are simulated.
+// `console.log`, `Date`, `Math.random`, `crypto.randomUUID`, `crypto.getRandomValues`, `setTimeout` and `setInterval` work
+// too, and are simulated. So does `structuredClone`.
 
 /** The name of this node, such as "A". */
 declare const me: string;

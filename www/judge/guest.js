@@ -11,7 +11,7 @@
  */
 export function guest(ringOf) {
   // A program may give its own functions these names.
-  const { Array, Error, Map, Math, Object, Promise, String, eval: evaluate } = globalThis;
+  const { Array, Error, Map, Math, Object, Promise, Set, String, eval: evaluate } = globalThis;
   const { parse, stringify } = JSON;
 
   /** @type {[Action, number][]} */
@@ -32,7 +32,12 @@ export function guest(ringOf) {
   class AskError extends Error {}
 
   /** @param {unknown} value */
-  const pack = (value) => stringify(value) ?? null;
+  const pack = (value) => stringify(value, wantsLines ? noticeCollection : undefined) ?? null;
+  /** @type {(key: string, value: unknown) => unknown} */
+  const noticeCollection = (_, value) => {
+    if (value instanceof Map || value instanceof Set) act({ Advise: { Collection: value instanceof Map ? "Map" : "Set" } });
+    return value;
+  };
   /** @param {Value | undefined} json */
   const unpack = (json) => (json ? parse(json) : undefined);
   /** @param {unknown} value */
@@ -87,10 +92,22 @@ export function guest(ringOf) {
       if (!handler) throw new Error(`there is no function ${name}`);
       const result = handler(...args.map(unpack));
       // A synchronous result is copied before other code can change it.
-      act({ Return: { id, outcome: { Ok: pack(result?.then ? await result : result) } } }, 0);
+      const value = pack(result?.then ? await result : result);
+      if (wantsLines && value === null && lacksReturn(name, String(handler))) act({ Advise: { NoReturn: name } }, handler.lineNumber ?? 0);
+      act({ Return: { id, outcome: { Ok: value } } }, 0);
     } catch (error) {
       act({ Return: { id, outcome: { Err: shown(error) } } }, lineOf(error));
     }
+  }
+
+  /**
+   * Whether a function in braces has no `return`, although it is a get or only reads the disk.
+   * @param {string} name
+   * @param {string} source
+   */
+  function lacksReturn(name, source) {
+    const onlyReads = source.includes("disk.get") && !/disk\.(set|delete)|\bif\b/.test(source);
+    return (name === "get" || onlyReads) && /^(async\s+)?function|^[^{]*=>\s*\{/.test(source) && !/\breturn\b|\[native code\]/.test(source);
   }
 
   /** Waits for the answer to the latest ask or sleep. */
@@ -154,6 +171,7 @@ export function guest(ringOf) {
       throw new TypeError("atLeast takes a number and an array of promises");
     }
     const all = [...promises];
+    if (wantsLines && all.some((it) => it === undefined)) act({ Advise: { NoReturn: "" } });
     if (all.length < count) return Promise.reject(new Error(`atLeast needs ${count} results, but has ${all.length} promises`));
     if (wantsLines && all.every((it) => asked.has(Object(it)))) showGathered(count, /** @type {Promise<unknown>[]} */ (all));
     return new Promise((resolve, reject) => {
@@ -229,6 +247,38 @@ export function guest(ringOf) {
     return () => ((next() >>> 0) * 2 ** 21 + (next() >>> 11)) / 2 ** 53;
   }
 
+  let random = Math.random;
+
+  const crypto = {
+    randomUUID: () =>
+      "xxxxxxxx-xxxx-4xxx-yxxx-xxxxxxxxxxxx".replace(/[xy]/g, (it) => Math.floor(it === "x" ? random() * 16 : 8 + random() * 4).toString(16)),
+    /** @param {ArrayBufferView} array */
+    getRandomValues(array) {
+      new Uint8Array(array.buffer, array.byteOffset, array.byteLength).forEach((_, at, bytes) => (bytes[at] = random() * 256));
+      return array;
+    },
+  };
+
+  /**
+   * @param {any} value
+   * @param {Map<unknown, unknown>} copies of the objects so far, so that cycles end
+   * @returns {any}
+   */
+  function clone(value, copies) {
+    if (typeof value === "function" || value instanceof Promise) throw new TypeError("structuredClone cannot copy a function or a promise");
+    if (value !== Object(value)) return value;
+    if (copies.has(value)) return copies.get(value);
+    if (value instanceof ArrayBuffer) return value.slice(0);
+    if (value instanceof Date || value instanceof RegExp || ArrayBuffer.isView(value)) return new (/** @type {any} */ (value).constructor)(value);
+    const inner = (/** @type {unknown} */ it) => clone(it, copies);
+    const copy = value instanceof Map ? new Map() : value instanceof Set ? new Set() : Array.isArray(value) ? Array(value.length) : {};
+    copies.set(value, copy);
+    if (copy instanceof Map) for (const [key, it] of value) copy.set(inner(key), inner(it));
+    else if (copy instanceof Set) for (const it of value) copy.add(inner(it));
+    else Object.assign(copy, Object.fromEntries(Object.entries(value).map(([key, it]) => [key, inner(it)])));
+    return copy;
+  }
+
   /**
    * The host runs the program's own text after this, and then the pending jobs.
    * @param {Start} start
@@ -238,7 +288,7 @@ export function guest(ringOf) {
     names = Array.from({ length: start.nodes }, (_, at) => String.fromCharCode(65 + at));
     stored = new Map(Object.entries(start.disk));
     wantsLines = start.lines;
-    Math.random = randomFrom(start.seed);
+    random = Math.random = randomFrom(start.seed);
     Object.assign(globalThis, { me: names[node], nodes: [...names] });
     Promise.resolve().then(() => find("start")?.(start.wiped));
   }
@@ -259,6 +309,8 @@ export function guest(ringOf) {
     setInterval: timer(true),
     clearTimeout: clearTimer,
     clearInterval: clearTimer,
+    crypto,
+    structuredClone: (/** @type {unknown} */ value) => clone(value, new Map()),
   });
   const builtIns = new Set(Object.getOwnPropertyNames(globalThis).map((name) => /** @type {any} */ (globalThis)[name]));
 
@@ -282,10 +334,11 @@ export function guest(ringOf) {
   Object.setPrototypeOf(ownDisk, new Proxy({}, diskWatcher));
 
   return {
-    /** @param {string} json the node's number, its input, and the variables to show */
+    /** @param {string} json the node's number, its input, the variables to show, and the line that declares a `disk` */
     take(json) {
-      /** @type {{ node: number, input: Input, shown?: string[] }} */
-      const { node, input, shown } = parse(json);
+      /** @type {{ node: number, input: Input, shown?: string[], diskLine?: number }} */
+      const { node, input, shown, diskLine } = parse(json);
+      if (diskLine) act({ Advise: "ShadowedDisk" }, diskLine);
       shown?.forEach((name) => variables.set(name, undefined));
       if ("Call" in input) answer(input.Call.id, input.Call.call);
       else if ("Resume" in input) resume(input.Resume.id, input.Resume.outcome);

@@ -82,7 +82,7 @@ export class Nodes {
     const instance = this.#instances[node];
     const isTold = starts && JSON.parse(input).Start.lines;
     if (isTold) instance.reportRejections();
-    const shown = isTold ? `,"shown":${JSON.stringify(this.code.match(VARIABLES)?.slice(0, 8) ?? [])}` : "";
+    const shown = isTold ? `,"shown":${JSON.stringify(this.code.match(VARIABLES)?.slice(0, 8) ?? [])},"diskLine":${this.#diskLine()}` : "";
     const text = instance.string(`{"node":${node},"input":${input}${shown}}`);
     instance.free(instance.call(api.take, text), text);
     if (starts) instance.free(instance.run(bytecode));
@@ -94,6 +94,11 @@ export class Nodes {
     const actions = instance.text(result);
     instance.free(result);
     return actions;
+  }
+
+  /** Returns the line in which the program declares its own `disk`, or 0. */
+  #diskLine() {
+    return this.code.split("\n").findIndex((line) => /^\s*(const|let|var) disk\s*=(?!.*\bdisk\b)/.test(line)) + 1;
   }
 
   /**

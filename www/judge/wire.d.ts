@@ -16,6 +16,16 @@ export type Action =
   | { Write: { key: string; value: Value } }
   | { Log: string }
   | { Uncaught: string }
-  | { Advise: "PromiseAsValue" | "PropertyOfDisk" | { UnknownFunction: string } | { UnknownNode: string } | { UnknownOfDisk: string } };
+  | { Advise: Advice };
+
+export type Advice =
+  | "PromiseAsValue"
+  | "PropertyOfDisk"
+  | "ShadowedDisk"
+  | { UnknownFunction: string }
+  | { UnknownNode: string }
+  | { UnknownOfDisk: string }
+  | { Collection: string }
+  | { NoReturn: string };
 
 export type Stop = "Steps" | "Memory" | "Recursion" | { Syntax: string } | { Threw: string };

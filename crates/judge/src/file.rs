@@ -3,14 +3,20 @@
 use std::rc::Rc;
 
 use crate::case::Case;
-use crate::level::{Level, Promise};
-use ringscope_engine::base::{Error, NodeId, Result};
+use crate::level::{DELAY, Level, Promise};
+use ringscope_engine::base::{Duration, Error, NodeId, Result};
 use ringscope_lab::adversary::MoveKind;
 use ringscope_lab::challenge::{Texts, arrow, field, has_block};
 use ringscope_scenario::lesson::{Mistake, pieces};
 
 const MOST_NODES: u16 = 6;
 const MOST_ATTACKS: usize = 50;
+const MOST_VALUES: usize = 64;
+/// The limits of a wide search.
+const MOST_MOVES: u8 = 60;
+/// The engine lets a message expire after ten seconds.
+const LONGEST_DELAY: Duration = Duration::from_ms(9_000);
+const LONGEST_WAIT: Duration = Duration::from_ms(7 * 24 * 3_600_000);
 const LONGEST_WORD: usize = 16;
 
 #[derive(Clone, Debug, Default)]
@@ -21,6 +27,10 @@ pub struct LevelFile {
     pub attacks: Vec<Case>,
     /// The program that a student begins with, if they have none.
     pub start: String,
+    /// Whether they begin with it even if they have one, because the level needs a new design.
+    pub starts_anew: bool,
+    /// Empty functions that the level calls, and earlier levels do not.
+    pub shells: Vec<String>,
     pub solution: String,
 }
 
@@ -59,9 +69,11 @@ impl LevelFile {
                 "tips" => file.tips.extend(lines.map(|(_, tip)| tip.to_owned())),
                 "attack" => attacks.push((line, whole)),
                 "js start" => file.start = whole,
+                "js start anew" => (file.start, file.starts_anew) = (whole, true),
+                "js shell" => file.shells.push(whole),
                 "js solution" => file.solution = whole,
                 other => {
-                    let kinds = "rules, promises, tips, attack, js start, js solution or js";
+                    let kinds = "rules, promises, tips, attack, js start, js start anew, js shell, js solution or js";
                     let what = format!("unknown block {other:?}: choose {kinds}");
                     mistakes.push(Mistake { line, what });
                 }
@@ -84,6 +96,19 @@ impl LevelFile {
         if mistakes.is_empty() { Ok(file) } else { Err(mistakes) }
     }
 
+    /// Returns the program to begin with, given the student's code from an earlier level.
+    pub fn beginning(&self, earlier: Option<&str>) -> String {
+        let code = earlier.filter(|_| !self.starts_anew).unwrap_or(&self.start);
+        let is_missing = |shell: &&String| {
+            let name = names_in(shell).skip_while(|it| *it != "function").nth(1);
+            // Comments speak of "remove" and "start" too.
+            let lines = code.lines().filter_map(|line| line.split("//").next());
+            lines.flat_map(names_in).all(|it| Some(it) != name)
+        };
+        let shells = self.shells.iter().filter(is_missing);
+        shells.fold(code.to_owned(), |code, shell| format!("{}\n\n{shell}", code.trim_end()))
+    }
+
     fn gaps(&self) -> impl Iterator<Item = &'static str> {
         use Promise::{Agreement, Available, AvailableWithFirstReplica, Fresh, Linearizable};
         let level = &self.level;
@@ -100,15 +125,24 @@ impl LevelFile {
             ),
             (
                 level.has_siblings() && (is_register || level.has_removes),
-                "either siblings (kept, replaced) or one value (fresh, agreement, linearizable, remove)",
+                "either siblings (kept, replaced, once) or one value (fresh, agreement, linearizable, remove)",
             ),
             (
                 level.counts_copies() && !level.values.iter().all(is_word),
                 "values that are words of four or more letters, to find their copies on the disks",
             ),
+            (level.counts_copies() && level.repeats, "either a count of copies or repeat: yes"),
+            (
+                !level.is_wide && (level.repeats || level.longest_delay != DELAY),
+                "the rule search: wide, for other delays and for repeated values",
+            ),
         ];
         gaps.into_iter().filter_map(|(is_missing, what)| is_missing.then_some(what))
     }
+}
+
+fn names_in(code: &str) -> impl Iterator<Item = &str> {
+    code.split(|it: char| !it.is_alphanumeric() && it != '_').filter(|it| !it.is_empty())
 }
 
 fn read_promise(level: &mut Level, line: &str) -> Result<()> {
@@ -136,16 +170,24 @@ fn read_rule(level: &mut Level, line: &str) -> Result<()> {
             }
         }
         "keys" => level.keys = words(value, 4)?,
-        "values" => level.values = words(value, 12)?,
+        "values" => level.values = words(value, MOST_VALUES)?,
         "remove" => level.has_removes = yes_or_no(value)?,
         "rest" => level.has_rests = yes_or_no(value)?,
         "overlap" => level.overlaps = yes_or_no(value)?,
         "overwrite" => level.overwrites = yes_or_no(value)?,
+        "repeat" => level.repeats = yes_or_no(value)?,
+        "delay" => level.longest_delay = span(value, [DELAY, LONGEST_DELAY])?,
+        "wait" => level.longest_wait = span(value, [Duration::from_ms(10_000), LONGEST_WAIT])?,
+        "search" => match value.to_ascii_lowercase().as_str() {
+            "wide" => (level.is_wide, level.rules.moves) = (true, MOST_MOVES),
+            "plain" => {}
+            _ => return Err(Error::invalid("write wide or plain")),
+        },
         "moves" => level.rules.kinds = list(value).map(move_kind).collect::<Result<_>>()?,
         _ => {
             return Err(Error::invalid(
                 "a rule begins with nodes:, clients:, keys:, values:, remove:, rest:, overlap:, \
-                 overwrite: or moves:",
+                 overwrite:, repeat:, moves:, delay:, wait: or search:",
             ));
         }
     }
@@ -176,6 +218,11 @@ fn words(text: &str, most: usize) -> Result<Vec<String>> {
         )));
     }
     Ok(words)
+}
+
+fn span(text: &str, [least, most]: [Duration; 2]) -> Result<Duration> {
+    let span = text.replace(' ', "").parse().ok().filter(|it| (least..=most).contains(it));
+    span.ok_or_else(|| Error::invalid(format!("give a time from {least} to {most}")))
 }
 
 fn yes_or_no(text: &str) -> Result<bool> {

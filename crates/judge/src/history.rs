@@ -6,12 +6,13 @@ use std::ops::Range;
 use serde::{Deserialize, Serialize};
 
 use crate::case::{Case, Request};
+use crate::level::DELAY;
 use crate::program::requests::value_in;
 use crate::program::{Line, Remark, Value};
 use ringscope_engine::base::NodeId;
 use ringscope_engine::protocol::{Address, Answer, Failure, Note};
 use ringscope_engine::sim::{Command, EventKind, Loss};
-use ringscope_lab::adversary::Run;
+use ringscope_lab::adversary::{Hop, Move, Run};
 
 /// A request with its result.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
@@ -69,6 +70,7 @@ impl History {
         let rests = run.rests.iter().map(|(events, _)| events.start.0..events.end.0).collect();
         let mut history = Self { rests, ..Self::default() };
         let (mut requests, mut down, mut isolated) = (case.requests(), Vec::new(), Vec::new());
+        let mut moves = run.log.iter().filter_map(|entry| entry.made);
         for event in run.world.trace().events() {
             let (now, mut dropped) = (event.seq.0, Vec::new());
             history.end_rest(now);
@@ -85,9 +87,20 @@ impl History {
                     let operation = &mut history.operations[at.expect("it was sent")];
                     (operation.response, operation.ended) = (response(answer), now);
                 }
-                EventKind::Commanded(command) => {
+                EventKind::Commanded(command) if is_move(command) => {
                     history.first_move.get_or_insert(now);
+                    let made = moves.next();
                     match &**command {
+                        Command::Delay { by, .. } if *by > DELAY => {
+                            if let Some(Move::Delay(Hop {
+                                from: Address::Node(from),
+                                to: Address::Node(to),
+                                ..
+                            })) = made
+                            {
+                                dropped = vec![from, to];
+                            }
+                        }
                         Command::Crash(node) => down.push(*node),
                         Command::Restart(node) => down.retain(|it| it != node),
                         Command::Split(split) => isolated.extend(&split.nodes),
@@ -128,6 +141,11 @@ impl History {
     fn end_rest(&mut self, now: u64) {
         self.wiped.take_if(|_| self.rests.iter().any(|rest| rest.end == now));
     }
+}
+
+/// Whether a command is a move, and does not skip a part of a wait. No level has pauses as moves.
+pub fn is_move(command: &Command) -> bool {
+    !matches!(command, Command::Pause(_) | Command::Resume(_))
 }
 
 fn response(answer: &Answer) -> Response {

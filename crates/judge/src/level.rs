@@ -8,10 +8,12 @@ use ringscope_engine::base::{Duration, Error, NodeId, Result, named};
 use ringscope_engine::ring::Token;
 use ringscope_lab::adversary::{MoveKind, Rules};
 
-/// The time that a delay adds to a message.
+/// The time that a delay adds to a message, unless its run has another. A longer delay troubles nodes.
 pub const DELAY: Duration = Duration::from_ms(50);
 /// The length of a rest, in which all nodes run and reach each other.
 pub const REST: Duration = Duration::from_ms(3_000);
+/// In a longer wait, the nodes can be paused if the program has timers. They run for this last part of it.
+pub const LONG_WAIT: Duration = Duration::from_ms(1_000);
 /// The number of replicas of a key.
 const REPLICAS: usize = 3;
 
@@ -28,7 +30,7 @@ pub struct Level {
     pub nodes: u16,
     pub clients: Vec<String>,
     pub keys: Vec<String>,
-    /// Each put of a run writes another one of these.
+    /// Each put of a run writes another one of these, unless the level `repeats` them.
     pub values: Vec<String>,
     pub has_removes: bool,
     pub has_rests: bool,
@@ -36,6 +38,12 @@ pub struct Level {
     pub overlaps: bool,
     /// Whether a key can be written more than once.
     pub overwrites: bool,
+    pub repeats: bool,
+    /// Whether runs vary in length and timing. Without it, a level has the search of version 0.5, on which
+    /// grades depend.
+    pub is_wide: bool,
+    pub longest_delay: Duration,
+    pub longest_wait: Duration,
     pub rules: Rules,
     /// Each with its words for the student.
     pub promises: Vec<(String, Promise)>,
@@ -49,6 +57,7 @@ pub enum Promise {
     Linearizable,
     Kept { only_after_rest: bool },
     Replaced,
+    Once,
     Available { troubled: usize },
     AvailableWithFirstReplica,
     AtMostCopies { copies: usize, only_without_faults: bool },
@@ -68,6 +77,10 @@ impl Default for Level {
             has_rests: false,
             overlaps: false,
             overwrites: true,
+            repeats: false,
+            is_wide: false,
+            longest_delay: DELAY,
+            longest_wait: Duration::from_ms(10_000),
             rules: Rules { kinds, moves: 16, wipes: u8::MAX, delay: Some(DELAY) },
             promises: Vec::new(),
         }
@@ -86,7 +99,14 @@ impl Level {
 
     /// Whether a get returns siblings with a context, which its client passes to the next put.
     pub fn has_siblings(&self) -> bool {
-        self.promises.iter().any(|(_, it)| matches!(it, Promise::Kept { .. } | Promise::Replaced))
+        let is_of_siblings =
+            |it| matches!(it, Promise::Kept { .. } | Promise::Replaced | Promise::Once);
+        self.promises.iter().any(|(_, it)| is_of_siblings(*it))
+    }
+
+    /// The largest number of requests and rests in a run.
+    pub fn most_steps(&self) -> usize {
+        if self.is_wide { 100 } else { 24 }
     }
 
     pub fn counts_copies(&self) -> bool {
@@ -119,6 +139,7 @@ impl FromStr for Promise {
             ["kept"] => Self::Kept { only_after_rest: false },
             ["kept", "after", "a", "rest"] => Self::Kept { only_after_rest: true },
             ["replaced"] => Self::Replaced,
+            ["once"] => Self::Once,
             ["available", "with", count, "troubled"] => {
                 Self::Available { troubled: number(count)? }
             }
@@ -132,8 +153,8 @@ impl FromStr for Promise {
             _ => {
                 return Err(Error::invalid(format!(
                     "unknown promise {text:?}: choose fresh, agreement, linearizable, kept, kept \
-                     after a rest, replaced, available with 1 troubled, available with replica 1, \
-                     at least 2 copies, at most 3 copies, or at most 3 copies without faults"
+                     after a rest, replaced, once, available with 1 troubled, available with \
+                     replica 1, at least 2 copies, at most 3 copies, or at most 3 copies without faults"
                 )));
             }
         })

@@ -16,6 +16,7 @@
 //! | `program` | the trait [`Interpreter`], and the protocol that drives it |
 //! | `history`, `promises` | what the clients saw; whether that keeps the promises |
 //! | `trial` | a case as the adversary's target |
+//! | `wide`, `dice` | the runs of the wide search; random choices |
 //! | `search` | the order of the runs, and the verdict |
 //! | `replay` | one run in full, for a story or a picture |
 //!
@@ -24,6 +25,7 @@
 //! Must not depend on: JavaScript, the source of a program, threads, files, real time, the page.
 
 mod case;
+mod dice;
 mod file;
 mod history;
 mod level;
@@ -34,6 +36,7 @@ mod search;
 #[cfg(test)]
 mod tests;
 mod trial;
+mod wide;
 
 pub use case::{Case, Request, Step};
 pub use file::LevelFile;

@@ -5,13 +5,13 @@ use std::collections::BTreeMap;
 use serde::{Deserialize, Serialize};
 
 use crate::case::Case;
-use crate::history::{History, Operation};
-use crate::level::{REST, Verb};
+use crate::history::{History, Operation, is_move};
+use crate::level::{DELAY, REST, Verb};
 use crate::program::requests::call_of;
 use crate::program::{Content, Detail, Line, Remark};
 use crate::promises::{Breach, Check};
 use crate::trial::Trial;
-use ringscope_engine::base::{MessageId, NodeId, VirtualTime};
+use ringscope_engine::base::{Duration, MessageId, NodeId, VirtualTime};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Command, EventKind, Loss};
 use ringscope_lab::adversary::{Move, Point, Run};
@@ -23,7 +23,10 @@ const MOST_EVENTS_BEFORE_STOP: u64 = 200;
 pub struct Replay {
     /// The case as text, with those of its moves that were possible.
     pub case: String,
+    /// The number of moves before its end.
     pub moves: usize,
+    /// The length of its delays.
+    pub delay: Duration,
     pub operations: Vec<Operation>,
     pub messages: Vec<Message>,
     pub events: Vec<(VirtualTime, Event)>,
@@ -42,6 +45,8 @@ pub struct Message {
     pub line: Line,
     /// Its name in an attack, if it can be moved.
     pub point: Option<Point>,
+    /// The place of the operation that has caused it, if it crosses the network between nodes.
+    pub operation: Option<usize>,
 }
 
 /// Its numbers are the places of operations and messages.
@@ -63,14 +68,11 @@ pub enum Event {
 }
 
 impl Replay {
-    /// Returns the mean number of messages between nodes for a put, and for a get, in a run without rests.
+    /// Returns the mean number of messages between nodes for a put, and for a get.
     pub fn messages_per_request(&self) -> [f64; 2] {
         [Verb::Put, Verb::Get].map(|verb| {
             let is_it = |it: &&Operation| it.request.verb == verb;
-            let causes = self.messages.iter().filter_map(|it| match it.point? {
-                Point::Sent { request, .. } => self.operations.get(usize::from(request?)),
-                _ => None,
-            });
+            let causes = self.messages.iter().filter_map(|it| self.operations.get(it.operation?));
             causes.filter(is_it).count() as f64
                 / self.operations.iter().filter(is_it).count().max(1) as f64
         })
@@ -103,8 +105,13 @@ impl Replay {
                 .events
                 .push((end.at, Event::Remark(*node, Remark::Stopped(stop.clone()), *line)));
         }
+        let mut moves = run.attack.iter().peekable();
+        for (_, event) in &recorder.events {
+            moves.next_if(|(_, made)| matches!(event, Event::Moved(shown, _) if shown == made));
+        }
         Self {
-            moves: run.attack.len(),
+            moves: run.attack.len() - moves.len(),
+            delay: trial.case.delay.unwrap_or(DELAY),
             case: Case { attack: run.attack, ..trial.case.clone() }.notation(level),
             operations: history.operations,
             messages: recorder.messages,
@@ -141,7 +148,9 @@ impl Recorder {
                     Event::Began(at)
                 }),
                 EventKind::Answered { request, .. } => operation(*request).map(Event::Ended),
-                EventKind::Sent { message, .. } => Some(self.sent(*message)),
+                EventKind::Sent { message, request, .. } => {
+                    Some(self.sent(*message, request.and_then(operation)))
+                }
                 EventKind::Delivered { message, .. } => place(message).map(Event::Arrived),
                 EventKind::Lost { message, why: Loss::Split, .. } => place(message).map(Event::Cut),
                 EventKind::Refused { message, .. }
@@ -152,15 +161,17 @@ impl Recorder {
                     self.duplicated(*message, *copy);
                     None
                 }
-                EventKind::Commanded(command) => moves.next().and_then(|made| match &**command {
-                    // A move with two commands is one event.
-                    Command::Duplicate(_) => None,
-                    Command::Restart(_) if !matches!(made, Move::Restart(_)) => None,
-                    Command::Drop(message) | Command::Delay { message, .. } => {
-                        Some(Event::Moved(made, place(message)))
-                    }
-                    _ => Some(Event::Moved(made, None)),
-                }),
+                EventKind::Commanded(command) if is_move(command) => {
+                    moves.next().and_then(|made| match &**command {
+                        // A move with two commands is one event.
+                        Command::Duplicate(_) => None,
+                        Command::Restart(_) if !matches!(made, Move::Restart(_)) => None,
+                        Command::Drop(message) | Command::Delay { message, .. } => {
+                            Some(Event::Moved(made, place(message)))
+                        }
+                        _ => Some(Event::Moved(made, None)),
+                    })
+                }
                 EventKind::Noted { .. } => remarks
                     .next()
                     .and_then(|(_, node, remark, line)| self.remark(*node, remark, *line)),
@@ -171,7 +182,7 @@ impl Recorder {
     }
 
     fn add(&mut self, [from, to]: [Address; 2], content: Content, line: Line) -> usize {
-        self.messages.push(Message { from, to, content, line, point: None });
+        self.messages.push(Message { from, to, content, line, point: None, operation: None });
         self.messages.len() - 1
     }
 
@@ -184,12 +195,12 @@ impl Recorder {
     }
 
     /// The event before this one has added the message.
-    fn sent(&mut self, id: MessageId) -> Event {
+    fn sent(&mut self, id: MessageId, cause: Option<usize>) -> Event {
         let place = self.messages.len() - 1;
-        if let Message { from: Address::Node(_), to: Address::Node(_), point, .. } =
+        if let Message { from: Address::Node(_), to: Address::Node(_), point, operation, .. } =
             &mut self.messages[place]
         {
-            *point = self.points.get(&id).copied();
+            (*point, *operation) = (self.points.get(&id).copied(), cause);
         }
         self.places.insert(id, place);
         Event::Sent(place)

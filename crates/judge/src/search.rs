@@ -12,8 +12,9 @@ use crate::program::{Detail, Interpreter, Line, Stop};
 use crate::promises::Breach;
 use crate::replay::Replay;
 use crate::trial::Trial;
+use crate::wide;
 use ringscope_engine::base::Error;
-use ringscope_lab::adversary::{Run, Shortening, by_rounds};
+use ringscope_lab::adversary::{Run, Shortening};
 
 /// The number of random runs that a program has to survive.
 pub const RUNS: u32 = 2_000;
@@ -130,7 +131,7 @@ impl Search {
                 cases.extend(earlier.iter().flat_map(|case| Case::parse(case, level)));
                 search.earlier = cases.len();
                 cases.push(Case::example(level));
-                cases.extend((0..RUNS_WITHOUT_FAULTS).map(|seed| Case::random(level, seed)));
+                cases.extend((0..RUNS_WITHOUT_FAULTS).map(|seed| wide::case(level, seed)));
                 cases.extend(file.attacks.iter().flat_map(|case| case.variants(level)));
                 search.all = runs.saturating_add(cases.len() as u32);
             }
@@ -158,9 +159,9 @@ impl Search {
         let (level, number) = (self.trial.level.clone(), self.done as usize);
         self.done += 1;
         let seed = number.checked_sub(self.cases.len()).map(|it| it as u64);
-        let case = seed.map_or_else(|| self.cases[number].clone(), |it| Case::random(&level, it));
+        let case = seed.map_or_else(|| self.cases[number].clone(), |it| wide::case(&level, it));
         let trial = self.trial.with(case);
-        match seed.map_or_else(|| trial.play(), |seed| by_rounds(&trial, &level.rules, seed)) {
+        match seed.map_or_else(|| trial.play(), |seed| wide::attack(&trial, seed)) {
             // Such a run takes as long as the limits allow, and its last step says it all.
             Some(run) if run.world.failure().is_some() => {
                 self.found(trial, run);
@@ -180,7 +181,8 @@ impl Search {
         let case = Case { attack: run.attack, ..trial.case };
         let is_short = case.attack.len() <= FEW_MOVES || self.done as usize <= self.cases.len();
         self.all = self.all.min(self.done + if is_short { 0 } else { RUNS_FOR_SHORTER });
-        if self.best.as_ref().is_none_or(|best| case.attack.len() < best.attack.len()) {
+        let length = |case: &Case| (case.attack.len(), case.steps.len());
+        if self.best.as_ref().is_none_or(|best| length(&case) < length(best)) {
             // As text, its steps get the labels by which a reader of the replay finds them.
             self.best = Case::parse(&case.notation(&trial.level), &trial.level).ok().or(Some(case));
         }

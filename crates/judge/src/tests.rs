@@ -1,13 +1,14 @@
 //! The judge without JavaScript. `tests/e2e/attack.test.mjs` has the real programs.
 
 use std::collections::BTreeMap;
+use std::sync::atomic::{AtomicU32, Ordering};
 use std::sync::{Arc, Mutex};
 
 use crate::history::History;
-use crate::program::{Action, Call, Disk, Input, Remark, Turn};
+use crate::program::{Action, Call, Content, Disk, Input, Remark, Turn};
 use crate::promises::Check;
 use crate::*;
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{Digest, NodeId};
 
 fn names() -> Vec<&'static str> {
     let lines = include_str!("../../../lessons/index.txt").lines();
@@ -166,6 +167,73 @@ fn a_wiped_node_is_troubled_until_a_rest_ends_and_a_second_wipe_needs_one() {
 }
 
 #[test]
+fn a_long_delay_troubles_its_nodes_and_a_rest_waits_for_it() {
+    let delayed = |span| {
+        let case = format!("Ann put lunch soup via D\ndelay call D A 1\nrest\ndelays {span}");
+        let level = Level { has_rests: true, ..(*file("ring").level).clone() };
+        let file = LevelFile { level: level.into(), ..file("ring") };
+        let Verdict::Run(replay) = judge(&file, true, Task::Play(case + "\nBob get lunch via A"))
+        else {
+            panic!()
+        };
+        let rest = replay.events.iter().find(|it| it.1 == replay::Event::Rest).unwrap().0;
+        (replay.operations[0].troubled.clone(), rest.0 / 1_000_000)
+    };
+    assert_eq!([delayed("50ms"), delayed("9s")], [(vec![], 0), (vec![NodeId(0)], 9)]);
+}
+
+/// A program whose only work is a timer of 10 ms. A request returns the node's clock as an error.
+struct Ticker(AtomicU32);
+
+impl Interpreter for Ticker {
+    fn turn(&self, _: NodeId, clock_ms: u64, input: &Input) -> Turn {
+        let id = self.0.fetch_add(1, Ordering::Relaxed);
+        let action = match *input {
+            Input::Call { id, .. } => Action::Return { id, outcome: Err(clock_ms.to_string()) },
+            _ => Action::Sleep { id, ms: 10 },
+        };
+        Ok(vec![(action, 0)])
+    }
+}
+
+#[test]
+fn hours_pass_on_the_clock_at_the_cost_of_some_hundred_timer_events() {
+    let ticker = Arc::new(Ticker(0.into()));
+    let task = Task::Play("wait 6h\nBob get lunch via A".into());
+    let Report::Verdict(Verdict::Run(replay)) =
+        Search::new(&file("ring"), &task, ticker.clone()).unwrap().step()
+    else {
+        panic!()
+    };
+    let answer = &replay.messages.last().unwrap().content;
+    assert_eq!(*answer, Content::Return("get".into(), Err("21610001".into())));
+    assert_eq!(replay.moves, 0);
+    assert!(ticker.0.load(Ordering::Relaxed) < 2_000);
+}
+
+#[test]
+fn a_level_of_version_0_5_keeps_its_runs() {
+    let level = LevelFile::parse(include_str!("../../../tests/compatibility/0.5.0/level.md"))
+        .unwrap()
+        .level;
+    let cases: String = (0..100).map(|seed| wide::case(&level, seed).notation(&level)).collect();
+    assert_eq!(Digest::of(cases.as_bytes()).short(), "e326a75b");
+    for line in ["delays 60ms", "wait 11s"] {
+        assert!(Case::parse(line, &level).unwrap_err().what.starts_with("this level has no"));
+    }
+}
+
+#[test]
+fn a_new_function_gets_a_shell_unless_the_code_has_it() {
+    let (level, own) = (file("remove"), "const remove = 1;\n");
+    assert_eq!(
+        level.beginning(Some("// remove")),
+        "// remove\n\nasync function remove(key) {\n}\n"
+    );
+    assert_eq!(level.beginning(Some(own)), own);
+}
+
+#[test]
 fn a_duplicate_arrives_on_time_and_again_later() {
     let replay = play(
         "copies",
@@ -180,8 +248,8 @@ fn a_duplicate_arrives_on_time_and_again_later() {
 
 /// Reads operations such as `0 put soup 1 2`: client, verb, value, beginning and end. `fail` is a put that failed.
 fn breach(promise: &str, operations: &str, writes: &[(u64, u16, Option<&str>)]) -> Option<Breach> {
-    let level =
-        &Level { promises: vec![(String::new(), promise.parse().unwrap())], ..Level::default() };
+    let promises = promise.split(", ").map(|it| (String::new(), it.parse().unwrap())).collect();
+    let level = &Level { promises, ..Level::default() };
     let operation = |text: &str| {
         let [client, verb, value, began, ended] = text.split(' ').collect::<Vec<_>>()[..] else {
             panic!()
@@ -220,7 +288,8 @@ fn breach(promise: &str, operations: &str, writes: &[(u64, u16, Option<&str>)]) 
 
 #[test]
 fn each_promise_forbids_no_more_than_it_says() {
-    use Breach::{Disagreement, Invented, Lost, Reordered, Stale, Unreplaced};
+    use Breach::{Disagreement, Doubled, Invented, Lost, Reordered, Returned, Stale, Unreplaced};
+    const SIBLINGS: &str = "kept, replaced, once";
     let flicker = "0 fail soup 1 2, 1 get soup 3 4, 1 get - 5 6";
     let tie = "0 put soup 1 4, 1 put pasta 2 3, 1 get soup 5 6, 1 get pasta 7 8";
     let chain = |read| {
@@ -228,7 +297,33 @@ fn each_promise_forbids_no_more_than_it_says() {
             "0 put soup 1 2, 0 get soup 3 4, 0 put pasta 5 6, 1 get pasta 7 8, 1 fail curry 9 10, 0 get {read} 11 12"
         )
     };
+    let again = "0 put soup 1 2, 0 get soup 3 4, 0 put pasta 5 6, 0 get pasta 7 8, 0 put soup 9 10";
+    let twins = "0 put soup 1 2, 1 put soup 3 4";
     for (promise, operations, expected) in [
+        ("fresh", &*format!("{again}, 1 get soup 11 12"), None),
+        ("linearizable", &format!("{again}, 1 get pasta 11 12"), Some(Stale { get: 5, write: 4 })),
+        (
+            "linearizable",
+            "0 fail soup 1 2, 1 get soup 3 4, 0 put pasta 5 6, 1 get soup 7 8",
+            Some(Returned { get: 3, write: 2 }),
+        ),
+        (SIBLINGS, &format!("{again}, 1 get soup 11 12"), None),
+        (SIBLINGS, &format!("{again}, 1 get pasta 11 12"), Some(Lost { get: 5, put: 4 })),
+        (
+            SIBLINGS,
+            &format!("{again}, 1 get soup+soup 11 12"),
+            Some(Unreplaced { get: 5, old: 0, new: 4 }),
+        ),
+        (SIBLINGS, &format!("{twins}, 1 get soup+soup 5 6"), None),
+        (SIBLINGS, &format!("{twins}, 1 get soup 5 6, 1 put pasta 7 8, 0 get pasta 9 10"), None),
+        // Only the second get tells that the first one has not returned the failed put.
+        (
+            SIBLINGS,
+            "0 put soup 1 2, 1 fail soup 3 4, 0 get soup 5 6, 0 put pasta 7 8, 0 get pasta+soup 9 10",
+            None,
+        ),
+        (SIBLINGS, &format!("{twins}, 1 get soup+soup+soup 5 6"), Some(Doubled { get: 2, put: 0 })),
+        ("kept, replaced", "0 put soup 1 2, 1 get soup+soup 3 4", None),
         ("fresh", flicker, None),
         ("agreement", flicker, None),
         ("linearizable", flicker, Some(Reordered { get: 2, other: 1 })),
@@ -273,8 +368,8 @@ fn each_case_keeps_the_rules_of_its_level_and_can_be_read_again() {
     for file in names().into_iter().map(file) {
         let level = &*file.level;
         let stored = file.attacks.iter().flat_map(|it| it.variants(level));
-        for case in (0..200)
-            .map(|seed| Case::random(level, seed))
+        for case in (0..2_000)
+            .map(|seed| wide::case(level, seed))
             .chain(stored)
             .chain([Case::example(level)])
         {
@@ -286,7 +381,9 @@ fn each_case_keeps_the_rules_of_its_level_and_can_be_read_again() {
 #[test]
 fn each_level_begins_with_the_solution_before_it() {
     for pair in names().windows(2) {
-        assert_eq!(file(pair[1]).start, file(&pair[0].replace("wipe", "remove")).solution);
+        let (before, level) = (file(&pair[0].replace("wipe", "remove")).solution, file(pair[1]));
+        assert_eq!(level.beginning(None), level.beginning(Some(&before)));
+        assert_eq!(level.start == before, pair[1] != "carts");
     }
 }
 
@@ -299,6 +396,8 @@ fn a_mistake_in_a_level_is_named_with_its_line() {
         ("drop call B A 1", "drop call B Q 1", "has no node Q"),
         ("Bob get lunch via C", "Bob put lunch pasta via C", "no second write"),
         ("```tips", "```hints", "unknown block"),
+        ("delay: 9s", "delay: 2h", "from 50ms to"),
+        ("crash A", "delays 10s", "no delays of more than 9s"),
     ] {
         let text = text("copies").replacen(old, new, 1);
         let mistake = LevelFile::parse(&text).unwrap_err().remove(0);

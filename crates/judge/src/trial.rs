@@ -5,7 +5,7 @@ use std::sync::Arc;
 
 use crate::case::{Case, Request, Step};
 use crate::history::History;
-use crate::level::{Level, REST, Verb};
+use crate::level::{LONG_WAIT, Level, REST, Verb};
 use crate::program::{Detail, Interpreter, ProgramNode, Setup, requests};
 use crate::promises::Check;
 use ringscope_engine::base::{Date, Duration, NodeId, VirtualTime};
@@ -16,6 +16,10 @@ use ringscope_lab::adversary::{Attack, Move, Next, Run, Target};
 const TIMEOUT: Duration = Duration::from_ms(500);
 /// The first reading of a correct clock. One that is behind must not be negative.
 const FIRST_DATE: Date = Date(10_000_000);
+/// In a wide search, the nodes pause after this many events of a wait, until shortly before its end.
+const EVENTS_OF_WAIT: usize = 150;
+/// The time that a message takes without a delay.
+const LATENCY: Duration = Duration::from_ms(1);
 
 #[derive(Clone)]
 pub struct Trial {
@@ -53,7 +57,16 @@ impl Trial {
             ref kind => matches!(kind, EventKind::Asked { .. }),
         });
         let since = previous.map(|it| it.at).max(run.rests.last().map(|(_, end)| *end));
-        Some(since.unwrap_or_default() + step.wait)
+        let at = since.unwrap_or_default() + step.wait;
+        if !self.level.is_wide || step.request.is_some() {
+            return Some(at);
+        }
+        let late = run.world.flights().filter(|it| it.arrives_at.since(it.sent_at) > LATENCY);
+        late.map(|it| it.arrives_at).chain([at]).max()
+    }
+
+    fn next_step(&self, run: &Run) -> Option<&Step> {
+        self.case.steps.get(run.requests.len() + run.rests.len())
     }
 
     fn command(&self, request: &Request, run: &Run) -> Command {
@@ -82,7 +95,8 @@ impl Target for Trial {
             timeout: TIMEOUT,
             ..ClusterConfig::default()
         };
-        let setup = Setup { interpreter: Arc::clone(&self.interpreter), detail: self.detail };
+        let (interpreter, counts_by_second) = (Arc::clone(&self.interpreter), self.level.is_wide);
+        let setup = Setup { interpreter, detail: self.detail, counts_by_second };
         let mut world =
             World::with_setup::<ProgramNode>(config, setup).expect("the level was checked");
         let date = Command::SetDate { date: FIRST_DATE, stands: false };
@@ -106,11 +120,15 @@ impl Target for Trial {
         if run.world.failure().is_some() {
             return Next::End;
         }
-        let Some(step) = self.case.steps.get(run.requests.len() + run.rests.len()) else {
+        let Some(step) = self.next_step(run) else {
             return if run.world.outstanding_count() > 0 { Next::Wait } else { Next::End };
         };
+        let is_busy = self.level.is_wide && run.steps_waited >= EVENTS_OF_WAIT && !step.overlaps;
         match (self.beginning(step, run), &step.request) {
             (None, _) => Next::Wait,
+            (Some(at), _) if is_busy && run.world.now() + LONG_WAIT < at => {
+                Next::Skip(VirtualTime(at.0 - LONG_WAIT.0))
+            }
             (Some(at), _) if run.world.now() < at => Next::WaitUntil(at),
             (_, Some(request)) => Next::Send(step.label, self.command(request, run).into()),
             (_, None) => Next::RestAs(step.label, run.world.now() + REST),
@@ -122,7 +140,7 @@ impl Target for Trial {
     }
 
     fn simpler(&self) -> Vec<Self> {
-        self.case.simpler().into_iter().map(|case| self.with(case)).collect()
+        self.case.simpler(&self.level).into_iter().map(|case| self.with(case)).collect()
     }
 
     fn adapt(&self, attack: &Attack) -> Attack {
@@ -130,12 +148,23 @@ impl Target for Trial {
     }
 
     fn detail(&self, _: &Run) -> usize {
-        let of = |it: &Step| 2 + usize::from(it.overlaps) + usize::from(it.wait.0 > 0);
-        self.case.steps.iter().map(of).sum()
+        self.case.detail(&self.level)
+    }
+
+    fn delay(&self) -> Option<Duration> {
+        self.case.delay
     }
 
     fn allows(&self, run: &Run, made: Move) -> bool {
-        !matches!(made, Move::Wipe(_)) || History::of(&self.case, run).wiped.is_none()
+        match made {
+            Move::Wipe(_) => History::of(&self.case, run).wiped.is_none(),
+            // Each would put off a rest that is due.
+            Move::Delay(_) | Move::Duplicate(_) if self.level.is_wide => {
+                run.world.outstanding_count() > 0
+                    || self.next_step(run).is_none_or(|it| it.request.is_some())
+            }
+            _ => true,
+        }
     }
 
     /// All latencies are the same here, but a removed request changes the random numbers of the others.

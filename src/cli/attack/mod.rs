@@ -68,7 +68,7 @@ fn carry_out(options: &Options) -> Result<ExitCode> {
     let Some(program) = &options.program else {
         match options.print {
             Some(Print::Task) => out!("{}", report::task(&level()?.1)),
-            Some(Print::Start) => out!("{}", level()?.1.start),
+            Some(Print::Start) => out!("{}", level()?.1.beginning(None)),
             _ => out!("{}", page.of_judge("build.d.ts")?),
         }
         return Ok(ExitCode::SUCCESS);

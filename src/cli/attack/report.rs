@@ -5,7 +5,7 @@ use serde_json::{Value, json};
 use crate::cli::output::printable;
 use ringscope_judge::program::Line;
 use ringscope_judge::{Level, LevelFile, Verdict};
-use ringscope_page::build::{story, words};
+use ringscope_page::build::{cause::cause, story, words};
 
 /// Of a longer story, the terminal shows this many turns at each end.
 const TURNS: usize = 40;
@@ -14,7 +14,7 @@ pub fn task(LevelFile { texts, level, .. }: &LevelFile) -> String {
     let promises: String =
         level.promises.iter().flat_map(|(words, _)| ["- ", words, "\n"]).collect();
     let (title, story, moves) = (&texts.title, texts.story.trim(), words::faults(level));
-    format!("# {title}\n\n{story}\n\n{promises}\n{moves}\n\n{}\n", words::troubled())
+    format!("# {title}\n\n{story}\n\n{promises}\n{moves}\n\n{}\n", words::troubled(level))
 }
 
 pub fn text(verdict: &Verdict, level: &Level, code: &str) -> String {
@@ -22,6 +22,7 @@ pub fn text(verdict: &Verdict, level: &Level, code: &str) -> String {
     if let Verdict::Run(replay) = verdict {
         let at = |line: Line| if line > 0 { format!("  (line {line})") } else { String::new() };
         lines.extend(replay.promise.map(|at| format!("The promise was: {}", level.promises[at].0)));
+        lines.extend(cause(replay, level).map(|it| format!("Cause: {}{}", it.text, at(it.line))));
         lines.extend(words::advice(replay).into_iter().map(|(line, words)| words + &at(line)));
         lines.push(String::new());
         let turns = story::turns(replay, level);
@@ -33,7 +34,7 @@ pub fn text(verdict: &Verdict, level: &Level, code: &str) -> String {
                 );
                 continue;
             }
-            let mut time = format!("{} ms", turn.at.0 / 1_000);
+            let mut time = turn.time().replace('\u{a0}', " ");
             for it in &turn.sentences {
                 lines.push(format!("{:>8}  {}{}", std::mem::take(&mut time), it.text, at(it.line)));
             }
@@ -68,6 +69,10 @@ pub fn json(verdict: &Verdict, level: &Level, code: &str) -> Value {
                 "promise": replay.promise.map(|at| &level.promises[at].0),
                 "moves": replay.moves,
                 "attack": replay.case,
+                "cause": cause(replay, level).map(|it| {
+                    let ms = replay.events[it.event].0.0 as f64 / 1_000.0;
+                    json!({ "ms": ms, "line": known(it.line), "text": it.text })
+                }),
                 "advice": advice.collect::<Value>(),
                 "story": story.collect::<Value>(),
             })

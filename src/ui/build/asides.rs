@@ -14,7 +14,8 @@ use ringscope_page::{later, text};
 
 /// The names that the editor completes, each with its parameters.
 pub const COMPLETIONS: &str = "ask(node, name, ...args);atLeast(count, promises);replicas(key);ring(key);nodes;\
-    disk.get(key);disk.set(key, value);disk.delete(key);disk.keys();now();sleep(ms);console.log(...values);Math.random()";
+    disk.get(key);disk.set(key, value);disk.delete(key);disk.keys();now();sleep(ms);console.log(...values);Math.random();\
+    crypto.randomUUID();structuredClone(value)";
 
 const API: [(&str, &str); 9] = [
     (
@@ -49,9 +50,9 @@ const API: [(&str, &str); 9] = [
         later!("All nodes in the order for this key, and the first three of them."),
     ),
     (
-        "now()\nawait sleep(ms)\nMath.random()",
+        "now()\nawait sleep(ms)\nMath.random()\ncrypto.randomUUID()",
         later!(
-            "This node’s clock in milliseconds, a wait, and a random number. All are simulated."
+            "This node’s clock in milliseconds, a wait, a random number, and a random id. All are simulated."
         ),
     ),
     ("console.log(...values)", later!("Shows values in the run, at their node and turn.")),

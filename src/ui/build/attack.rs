@@ -28,6 +28,7 @@ impl Build {
     pub fn attack(self: &Rc<Self>) {
         self.spawn(async |work| {
             work.begin()?;
+            work.change(|open| open.has_attacked = true)?;
             if let Some(repetition) = work.change(|open| open.results.repetition())?
                 && !work.show(Role::After, repetition).await?
             {

@@ -71,7 +71,7 @@ fn asides(open: &Open, class: &'static str, driver: &Handle) -> Html {
 }
 
 fn menu(open: &Open, driver: &Handle) -> Html {
-    let (start, code) = (open.file.start.clone(), open.code.clone());
+    let (start, code) = (open.file.beginning(None), open.code.clone());
     let reset = on(driver, move |build| {
         popovers::close_all();
         build.change(|open| open.shows_result = false);

@@ -59,7 +59,7 @@ impl Open {
             home: BUILD,
             text,
             author: Author::Reader,
-            code: file.start.clone(),
+            code: file.beginning(None),
             replaced: None,
             results: Results::new(Rc::clone(&file.level)),
             file,
@@ -67,6 +67,7 @@ impl Open {
             aside: None,
             shows_timeline: false,
             shows_result: false,
+            has_attacked: false,
         })
     }
 
@@ -195,7 +196,7 @@ impl Build {
         let own = before.and_then(|it| {
             draft::read(&passed_key(it.name())).or_else(|| draft::read(&draft_key(it.name())))
         });
-        open.code = own.unwrap_or(open.code);
+        open.code = open.file.beginning(own.as_deref());
         Ok(open)
     }
 

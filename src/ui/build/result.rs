@@ -10,11 +10,10 @@ use crate::browser::driver::{Feature, Handle};
 use crate::browser::lessons::markdown;
 use crate::browser::ring::status::sign;
 use crate::browser::widgets::tone_class;
-use ringscope_judge::DELAY;
 use ringscope_page::build::playback::{Playback, Subject};
 use ringscope_page::build::results::{Results, Role};
 use ringscope_page::build::story;
-use ringscope_page::build::values::value;
+use ringscope_page::build::values::whole;
 use ringscope_page::challenges::words::verb;
 use ringscope_page::lessons::index::Kind;
 use ringscope_page::text;
@@ -36,6 +35,7 @@ pub fn card(open: &Open, state: &State, driver: &Handle) -> Html {
                 <div class="build-run">
                     { problem(state.problem.as_ref()) }
                     if results.has_passed() { { win(open, state, driver) } }
+                    if let Some(run) = run { { cause(run, driver) } }
                     if results.runs.len() > 1 { { roles(results, driver) } }
                     if !has_timeline {
                         <Stage run={run.cloned()} level={level.clone()} has_ring={results.role() == Some(Role::Finale)} driver={driver.clone()} />
@@ -76,6 +76,20 @@ fn status(results: &Results, driver: &Handle) -> Html {
                 <button type="button" id="stop-attack" onclick={stop}>{ text!("Stop") }</button>
             }
         </div>
+    }
+}
+
+fn cause(run: &Playback, driver: &Handle) -> Html {
+    let Some((turn, cause)) = run.cause.clone() else { return Html::default() };
+    let label = match cause.line {
+        0 => text!("Show that turn").to_owned(),
+        line => text!("Show that turn and line {line}", line),
+    };
+    html! {
+        <p id="build-cause">
+            <b>{ text!("Cause") }{ ": " }</b>{ cause.text }{ " " }
+            <button type="button" class="link" onclick={on_run(driver, move |it| it.go_to(turn))}>{ label }</button>
+        </p>
     }
 }
 
@@ -140,7 +154,7 @@ fn selection(run: &Playback, open: &Open, driver: &Handle) -> Html {
                         "Disk of {nodes}: {key} = {value}.",
                         nodes,
                         key,
-                        value = value(Some(json))
+                        value = whole(Some(json))
                     )
                 })
                 .collect(),
@@ -150,7 +164,7 @@ fn selection(run: &Playback, open: &Open, driver: &Handle) -> Html {
     let disabled = open.results.progress.is_some();
     let moves = run.moves(level).into_iter().map(|(made, case)| {
         let onclick = on(driver, move |it| it.make_move(Some(case.clone())));
-        html! { <button type="button" class="small" data-move={made.verb()} {disabled} {onclick}>{ verb(made, DELAY) }</button> }
+        html! { <button type="button" class="small" data-move={made.verb()} {disabled} {onclick}>{ verb(made, run.replay.delay) }</button> }
     });
     html! {
         <div class="build-selection" id="build-selection">

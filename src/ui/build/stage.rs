@@ -40,7 +40,7 @@ pub fn Stage(run: &Option<Playback>, level: &Rc<Level>, has_ring: bool, driver: 
                     { for scene.chips.iter().zip(&layout.chips).map(|(chip, area)| painter.way(chip, area)) }
                 </svg>
                 { for scene.clients.iter().zip(&layout.clients).map(client) }
-                { for level.members().zip(&layout.nodes).filter_map(|(id, area)| Some(painter.node(id, area.as_ref()?))) }
+                { for level.members().zip(&layout.nodes).map(|(id, area)| painter.node(id, area)) }
                 <div>{ for scene.chips.iter().zip(&layout.chips).map(|(chip, area)| painter.chip(chip, area)) }</div>
             </div>
         </div>
@@ -120,12 +120,12 @@ impl Painter<'_> {
             html! {
                 <span class={classes!("build-row", tone_class(*tone))}>
                     <span>{ key.clone() }{ ": " }<b>{ gist.main.clone() }</b>if *tone == Tone::Warn { <span class="is-roomy">{ " " }{ text!("(older)") }</span> }</span>
-                    if rows.len() == 1 { <small>{ gist.rest.clone() }</small> }
+                    if rows.len() == 1 { <small>{ gist.fields.join(", ") }</small> }
                 </span>
             }
         };
         html! {
-            <button type="button" class={classes!("build-node", (node.is_down || node.is_isolated).then_some("is-away"))}
+            <button type="button" class={classes!("build-node", (node.is_down || node.is_isolated).then_some("is-away"), (!node.is_involved).then_some("is-idle"))}
                 data-node={id.to_string()} aria-pressed={self.is_selected(subject)} onclick={self.selects(subject)}
                 style={format!("{};width:{}px;{}", place(area.at), tenths(area.size[0]), palette::style(id))}>
                 <span class="build-name">

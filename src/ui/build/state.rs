@@ -64,6 +64,8 @@ pub struct Open {
     pub aside: Option<Aside>,
     pub shows_timeline: bool,
     pub shows_result: bool,
+    /// From then on, the task is folded, and the code has its room.
+    pub has_attacked: bool,
 }
 
 /// Whose code the editor has.

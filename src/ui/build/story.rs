@@ -32,13 +32,16 @@ pub fn Story(run: &Playback, level: &Rc<Level>, has_timeline: bool, driver: &Han
     let listed = run.turn.saturating_sub(NEAR)..run.turns.len().min(run.turn + NEAR);
     let rows = listed.clone().filter_map(|at| {
         let (turn, is_current) = (&run.turns[at], at == run.turn);
-        let mut sentences = turn.sentences.iter().filter(|it| it.is_main || is_current || has_timeline).peekable();
+        let cause = run.cause.as_ref().filter(|it| it.0 == at);
+        let is_whole = is_current || has_timeline || cause.is_some();
+        let mut sentences = turn.sentences.iter().filter(|it| it.is_main || is_whole).peekable();
         sentences.peek()?;
         Some(html! {
-            <button type="button" key={at} aria-current={is_current.then_some("step")} tabindex={if is_current { "0" } else { "-1" }}
+            <button type="button" key={at} class={cause.map(|_| "is-cause")} aria-current={is_current.then_some("step")} tabindex={if is_current { "0" } else { "-1" }}
                 style={has_timeline.then(|| format!("grid-row:{}", at - listed.start + 2))} onclick={on_run(driver, move |it| it.go_to(at))}>
-                <small>{ format!("{}\u{a0}ms", turn.at.0 / 1_000) }</small>
-                <span>{ for sentences.map(|it| html! { <span class={tone_class(it.tone)}>{ it.text.clone() }{ " " }</span> }) }</span>
+                <small>{ turn.time() }</small>
+                <span>{ for sentences.map(|it| html! { <span class={tone_class(it.tone)}>{ it.text.clone() }{ " " }</span> }) }
+                    if let Some((_, cause)) = cause { <b class="is-bad">{ text!("Cause") }{ ": " }{ cause.text.clone() }</b> }</span>
             </button>
         })
     });

@@ -30,14 +30,14 @@ pub fn card(open: &Open, driver: &Handle) -> Html {
     html! {
         <section class="card build-task" aria-label={text!("Task and code")}>
             <div class="build-text" id="build-text">
-                <details open=true class="build-brief">
+                <details open={!open.has_attacked} class="build-brief">
                     <summary>{ text!("Task") }</summary>
                     <div class="lesson">{ markdown(&open.file.texts.story, driver) }</div>
-                    if level.nodes > 1 {
+                    if level.nodes > 1 || level.is_wide {
                         <details class="hint">
                             <summary>{ text!("Faults, and when a node is troubled") }</summary>
                             <p>{ words::faults(level) }</p>
-                            <p>{ words::troubled() }</p>
+                            if level.nodes > 1 { <p>{ words::troubled(level) }</p> }
                         </details>
                     }
                 </details>
@@ -96,7 +96,11 @@ fn marks(open: &Open, advice: &[(u32, String)]) -> String {
                 run.replay.messages[at].from.to_string(),
             ));
         } else if let Some(turn) = run.turns.get(run.turn) {
-            marks.extend(turn.sentences.iter().map(|it| (it.line, "step", it.actors.clone())));
+            // The editor scrolls to the first mark.
+            let cause = run.cause.as_ref().filter(|it| it.0 == run.turn).map(|it| it.1.line);
+            marks.extend(cause.map(|line| (line, "error", "!".to_owned())));
+            let others = turn.sentences.iter().filter(|it| Some(it.line) != cause);
+            marks.extend(others.map(|it| (it.line, "step", it.actors.clone())));
         }
     }
     marks.extend(advice.iter().map(|(line, _)| (*line, "error", "!".to_owned())));

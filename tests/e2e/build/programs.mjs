@@ -12,7 +12,7 @@ const COURSE = readFileSync(new URL("../../../lessons/index.txt", import.meta.ur
 export const LEVELS = COURSE.match(/(?<=^levels\/build-)[\w-]+/gm);
 
 export const levelText = (level) => readFileSync(new URL(`../../../lessons/levels/build-${level}.md`, import.meta.url), "utf8");
-const block = (level, kind) => levelText(level).split(`\`\`\`js ${kind}\n`)[1].split("```")[0];
+const block = (level, kind) => levelText(level).split(new RegExp(`\`\`\`js ${kind}.*\n`))[1].split("```")[0];
 export const solution = (level) => block(level, "solution");
 export const start = (level) => block(level, "start");
 
@@ -26,9 +26,17 @@ function edited([name, edits]) {
 }
 
 const ofLevels = (code) => LEVELS.map((level) => ({ name: `${level}/${code.name}`, level, code: code(level) }));
-const STYLES = new URL("styles/", import.meta.url);
-const inOtherStyle = (file) => ({ name: `styles/${file}`, level: file.split(".")[0], code: readFileSync(new URL(file, STYLES), "utf8") });
-export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited), ...readdirSync(STYLES).map(inOtherStyle)];
+
+/** Returns the programs in a folder. The name of each begins with its level. */
+function filesIn(folder) {
+  const read = (name) => readFileSync(new URL(name, import.meta.url), "utf8");
+  const files = readdirSync(new URL(folder, import.meta.url));
+  return files.map((file) => ({ name: `${folder}/${file}`, level: file.split(".")[0], code: read(`${folder}/${file}`) }));
+}
+
+/** Programs with `.right-` or `.wrong-` in their names. No level has a stored attack for the wrong ones. */
+export const written = filesIn("written");
+export const right = [...ofLevels(solution), ...Object.entries(RIGHT).map(edited), ...filesIn("styles")];
 export const wrong = [...ofLevels(start), ...Object.entries(WRONG).map(edited)];
 export const named = (name) => wrong.find((it) => it.name === name);
 
@@ -52,9 +60,10 @@ export async function ringscope(args, files = {}, env = process.env) {
   return result;
 }
 
-/** Returns the verdict as JSON, with the exit status. */
-export async function attack({ level, code }, ...options) {
-  const { status, out } = await ringscope(["attack", "node.js", "--level", level, "--json", ...options], { "node.js": code });
+/** Returns the verdict as JSON, with the exit status. `text` takes the place of the level's file. */
+export async function attack({ level, code, text }, ...options) {
+  const files = { "node.js": code, "level.md": text ?? "" };
+  const { status, out } = await ringscope(["attack", "node.js", "--level", text ? "level.md" : level, "--json", ...options], files);
   return { status, ...JSON.parse(out) };
 }
 

@@ -1,8 +1,9 @@
-//! The requests of a run without stored moves.
+//! The requests of a plain run: a few, with short waits. The grades of old levels depend on each draw.
 
 use super::{Case, Request, Step};
+use crate::dice::Dice;
 use crate::level::{Level, Verb};
-use ringscope_engine::base::{Duration, NodeId, RandomStream};
+use ringscope_engine::base::{Duration, NodeId};
 
 impl Case {
     /// Returns the level's plainest run, in which each get follows a write via another node.
@@ -29,7 +30,7 @@ impl Case {
     pub(crate) fn random(level: &Level, seed: u64) -> Self {
         let mut draw = Draw {
             level,
-            stream: RandomStream::new(seed, "clients"),
+            dice: Dice::new(seed, "clients"),
             case: Self { seed, ..Self::default() },
             values: (0..level.values.len()).collect(),
         };
@@ -59,7 +60,7 @@ impl Case {
 
 struct Draw<'a> {
     level: &'a Level,
-    stream: RandomStream,
+    dice: Dice,
     case: Case,
     /// Those that were not written yet. They come in any order, so that none tells its age.
     values: Vec<usize>,
@@ -67,7 +68,7 @@ struct Draw<'a> {
 
 impl Draw<'_> {
     fn below(&mut self, bound: usize) -> usize {
-        self.stream.below(bound as u64) as usize
+        self.dice.below(bound)
     }
 
     fn one_in(&mut self, count: usize) -> bool {

@@ -18,6 +18,8 @@ pub struct Case {
     /// Their labels ascend.
     pub steps: Vec<Step>,
     pub attack: Attack,
+    /// The length of all its delays, unless that is [`DELAY`](crate::DELAY).
+    pub delay: Option<Duration>,
     /// Decides the results of `Math.random()`.
     pub seed: u64,
 }
@@ -48,11 +50,16 @@ impl Case {
         self.steps.iter().flat_map(|step| &step.request)
     }
 
-    fn push(&mut self, step: Step) {
+    pub(crate) fn push(&mut self, step: Step) {
         self.steps.push(Step { label: self.steps.len() as Label, ..step });
     }
 
-    fn has_written(&self, key: usize) -> bool {
+    /// Returns the step with a label.
+    pub(crate) fn step(&self, label: Label) -> Option<&Step> {
+        self.steps.iter().find(|it| it.label == label)
+    }
+
+    pub(crate) fn has_written(&self, key: usize) -> bool {
         self.requests().any(|it| it.key == key && it.verb != Verb::Get)
     }
 }

@@ -10,18 +10,16 @@
 //!   wait 60ms
 //!   rest
 //!   background delay call D A 1     a message for no request
+//!   delays 300ms                    the length of all delays
 //!   seed 3
 //! ```
 
 use super::{Case, Request, Step};
-use crate::level::{Level, Verb};
-use ringscope_engine::base::{Duration, Error, NodeId, Result};
+use crate::level::{DELAY, Level, Verb};
+use ringscope_engine::base::{Error, NodeId, Result};
 use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_lab::adversary::{Hop, Label, Move, Point};
 use ringscope_scenario::lesson::Mistake;
-
-const MOST_STEPS: usize = 24;
-const LONGEST_WAIT: Duration = Duration::from_ms(10_000);
 
 impl Case {
     /// # Errors
@@ -67,6 +65,7 @@ impl Case {
             lines.extend(on_messages(Some(step.label)).map(|line| format!("  {line}")));
         }
         lines.extend(on_messages(None).map(|line| format!("background {line}")));
+        lines.extend(self.delay.map(|span| format!("delays {span}")));
         lines.extend((self.seed > 0).then(|| format!("seed {}", self.seed)));
         lines.join("\n") + "\n"
     }
@@ -94,10 +93,17 @@ impl Reader<'_> {
             }
             ["rest"] => allowed(self.level.has_rests, "rests").and_then(|()| self.step(None))?,
             ["seed", seed] => self.case.seed = seed.parse().map_err(|_| unknown())?,
+            ["delays", span] => {
+                let (span, longest) = (span.parse()?, self.level.longest_delay);
+                allowed(self.level.is_wide, &format!("other delays than {DELAY}"))?;
+                allowed(span <= longest, &format!("delays of more than {longest}"))?;
+                self.case.delay = Some(span).filter(|it| *it != DELAY);
+            }
             [word @ ("wait" | "meanwhile"), span] => {
                 (self.next.wait, self.next.overlaps) = (span.parse()?, word == "meanwhile");
                 allowed(self.level.overlaps || !self.next.overlaps, "requests that overlap")?;
-                allowed(self.next.wait <= LONGEST_WAIT, "waits of more than 10 s")?;
+                let longest = self.level.longest_wait;
+                allowed(self.next.wait <= longest, &format!("waits of more than {longest}"))?;
             }
             [_] | [_, _] => self.add(Point::Before(label), self.on_node(words)?)?,
             ["background", ref rest @ ..] => self.at_message(None, rest)?,
@@ -107,7 +113,8 @@ impl Reader<'_> {
     }
 
     fn step(&mut self, request: Option<Request>) -> Result<()> {
-        allowed(self.case.steps.len() < MOST_STEPS, "attacks with more than 24 steps")?;
+        let most = self.level.most_steps();
+        allowed(self.case.steps.len() < most, &format!("attacks with more than {most} steps"))?;
         allowed(request.is_some() || !self.next.overlaps, "rests during a request")?;
         self.case.push(Step { request, ..std::mem::take(&mut self.next) });
         Ok(())
@@ -132,7 +139,7 @@ impl Reader<'_> {
             _ => return Err(unknown()),
         };
         let is_new = value.is_none() || case.requests().all(|it| it.value != value);
-        allowed(is_new, "second put of the same value")?;
+        allowed(is_new || level.repeats, "second put of the same value")?;
         let overwrites = verb != Verb::Get && case.has_written(key);
         allowed(level.overwrites || !overwrites, "second write of a key")?;
         Ok(Request { client, verb, key, value, via: self.node(via)? })

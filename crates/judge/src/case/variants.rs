@@ -1,10 +1,10 @@
 //! Cases that are like a given one: for other programs with the same mistake, and simpler ones.
 
-use super::{Case, Step};
+use super::{Case, Request, Step};
 use crate::level::{Level, Verb};
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::protocol::Address;
-use ringscope_lab::adversary::{Attack, Hop, Label, Point};
+use ringscope_lab::adversary::{Attack, Hop, Label, Point, without_parts};
 
 /// The orders in which a program may ask the replicas.
 const ORDERS: [[u16; 3]; 6] = [[0, 1, 2], [2, 1, 0], [1, 0, 2], [0, 2, 1], [1, 2, 0], [2, 0, 1]];
@@ -15,6 +15,11 @@ const ROUND: Duration = Duration::from_ms(2);
 /// Each variant adds this much to the waits of a case that moves background messages. The period of
 /// a program's background work is unknown, and a delay keeps each exchange open for longer than this.
 const SWEEP: Duration = Duration::from_ms(40);
+
+/// A longer case first loses whole parts.
+const FEW_STEPS: usize = 14;
+/// The waits that are easiest to follow, in milliseconds.
+const PLAIN_WAITS: [u64; 6] = [60, 1_000, 10_000, 60_000, 600_000, 3_600_000];
 
 impl Case {
     /// Returns this case, and the same for programs that differ in their order, their rounds or their timers.
@@ -56,7 +61,7 @@ impl Case {
         let mut case = self.clone();
         for (point, _) in &mut case.attack {
             if let Point::Sent { request: Some(label), repeat, .. } = point {
-                *repeat += self.steps.iter().find(|it| it.label == *label).map_or(0, of);
+                *repeat += self.step(*label).map_or(0, of);
             }
         }
         for (previous, step) in self.steps.iter().zip(&mut case.steps[1..]) {
@@ -75,25 +80,51 @@ impl Case {
     }
 
     /// Returns this case with fewer steps, or with a plainer one.
-    pub(crate) fn simpler(&self) -> Vec<Self> {
+    pub(crate) fn simpler(&self, level: &Level) -> Vec<Self> {
         let with = |steps: Vec<Step>| Self { steps, ..self.clone() };
-        let mut all = Vec::new();
+        let mut all = Vec::from_iter(without_parts(&self.steps, FEW_STEPS).map(with));
+        all.push(Self { delay: None, ..self.clone() });
+        let unused =
+            (0..level.values.len()).find(|at| self.requests().all(|it| it.value != Some(*at)));
         for (at, step) in self.steps.iter().enumerate().rev() {
             let (before, after) = (&self.steps[..at], &self.steps[at + 1..]);
             all.push(with([before, after].concat()));
             // The removed step may have served only to let time pass, or to be overlapped.
             if let Some((next, rest)) = after.split_first() {
                 let (wait, overlaps) = (step.wait + next.wait, step.overlaps && next.overlaps);
+                let wait = wait.min(level.longest_wait);
                 all.push(with([before, &[Step { wait, overlaps, ..*next }], rest].concat()));
             }
-            for plainer in [Step { wait: Duration(0), ..*step }, Step { overlaps: false, ..*step }]
-            {
+            let waits = PLAIN_WAITS.map(Duration::from_ms).into_iter();
+            let waits = waits.filter(|it| level.is_wide && *it < step.wait);
+            let waits = [Duration(0)].into_iter().chain(waits).map(|wait| Step { wait, ..*step });
+            let renewed = step.request.filter(|it| unused.is_some() && self.is_repeated(it));
+            let renewed =
+                renewed.map(|it| Step { request: Some(Request { value: unused, ..it }), ..*step });
+            for plainer in waits.chain([Step { overlaps: false, ..*step }]).chain(renewed) {
                 all.push(with([before, &[plainer], after].concat()));
             }
         }
         all.retain(|it| it != self && !it.steps.is_empty());
         all.dedup();
         all
+    }
+
+    /// Measures how hard the case is to follow, apart from the number of its requests and moves.
+    pub(crate) fn detail(&self, level: &Level) -> usize {
+        let of = |step: &Step| {
+            let longer = PLAIN_WAITS
+                .iter()
+                .filter(|it| level.is_wide && Duration::from_ms(**it) < step.wait);
+            let is_repeated = step.request.is_some_and(|it| self.is_repeated(&it));
+            let flaws = [step.overlaps, step.wait.0 > 0, is_repeated];
+            2 + longer.count() + flaws.into_iter().filter(|it| *it).count()
+        };
+        self.steps.iter().map(of).sum::<usize>() + usize::from(self.delay.is_some())
+    }
+
+    fn is_repeated(&self, put: &Request) -> bool {
+        put.value.is_some() && self.requests().filter(|it| it.value == put.value).count() > 1
     }
 
     /// Gives the moves on nodes at removed steps to the steps that follow them.

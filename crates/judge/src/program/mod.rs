@@ -105,6 +105,12 @@ pub enum Advice {
     UnknownOfDisk(String),
     /// A request has ended in the same turn in which it asked for this function.
     NotAwaited(String),
+    /// A Map or a Set was copied as JSON, which made it `{}`.
+    Collection(String),
+    /// The program has its own variable `disk`.
+    ShadowedDisk,
+    /// A function without `return`, whose result is needed. The name is empty for a callback of `map`.
+    NoReturn(String),
 }
 
 /// Why a program cannot go on.
@@ -118,7 +124,7 @@ pub enum Stop {
     Recursion,
     /// Too many asks and sleeps at once.
     Waits,
-    /// Too many actions since the node's start, or too many bytes in them.
+    /// Too many actions, or too many bytes in them.
     Flood,
     /// Too many bytes in one action.
     Size,

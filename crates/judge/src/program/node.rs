@@ -33,6 +33,8 @@ type Context<'a> = protocol::Context<'a, ProgramNode>;
 pub struct Setup {
     pub interpreter: Arc<dyn Interpreter>,
     pub detail: Detail,
+    /// Whether the limits on actions hold for each second, and not for a node's life: a run can last hours.
+    pub counts_by_second: bool,
 }
 
 /// The remarks that the trace gets. Each includes those before it.
@@ -59,6 +61,8 @@ pub struct ProgramNode {
     outbox: Vec<(Outgoing, Line)>,
     /// For each record that is not durable yet, the messages that wait for it.
     held: VecDeque<Vec<(Outgoing, Line)>>,
+    /// The second in which the counts have begun, if they go by seconds.
+    second: u64,
     actions: usize,
     bytes: usize,
 }
@@ -202,6 +206,10 @@ impl ProgramNode {
     }
 
     fn take_turns(&mut self, node: &mut Context<'_>) -> Result<(), (Stop, Line)> {
+        let second = node.now().0 / 1_000_000;
+        if setup(node).counts_by_second && second > self.second {
+            (self.second, self.actions, self.bytes) = (second, 0, 0);
+        }
         while let Some((input, request)) = self.inputs.pop_front() {
             let clock_ms = node.clock().clock_us() / 1_000;
             let actions = setup(node).interpreter.turn(node.id(), clock_ms, &input)?;

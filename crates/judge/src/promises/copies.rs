@@ -5,7 +5,7 @@
 
 use std::collections::BTreeSet;
 
-use super::{Breach, Check};
+use super::{Breach, Causality, Check};
 use crate::history::Operation;
 use crate::level::Verb;
 use crate::program::Remark;
@@ -33,9 +33,9 @@ impl<'a> Check<'a> {
     }
 
     /// Counts the disks with a value from its acknowledgement on, until a write begins that may replace it.
-    pub(super) fn too_few(self, least: usize) -> Option<Breach> {
+    pub(super) fn too_few(self, least: usize, causality: &Causality) -> Option<Breach> {
         self.puts().filter(|it| it.1.has_succeeded()).find_map(|(put, operation, value)| {
-            let end = self.replaced_at(put, operation);
+            let end = self.replaced_at(put, operation, causality);
             let has = |key: &str, json: &str| key.contains(value) || json.contains(value);
             let mut places: BTreeSet<(NodeId, &str)> = BTreeSet::new();
             let mut remarks = self.history.remarks.iter().take_while(|it| it.0 < end).peekable();
@@ -70,12 +70,12 @@ impl<'a> Check<'a> {
         })
     }
 
-    fn replaced_at(self, at: usize, put: &Operation) -> u64 {
+    fn replaced_at(self, at: usize, put: &Operation, causality: &Causality) -> u64 {
         let mut writes = self.operations().filter(|(other, it)| {
             *other != at && it.request.verb != Verb::Get && it.request.key == put.request.key
         });
         let successor = writes.find(|(other, it)| match self.level.has_siblings() {
-            true => self.has_seen(*other, at),
+            true => causality.seen_by(*other).has(at),
             false => !it.precedes(put.began),
         });
         successor.map_or(u64::MAX, |(_, it)| it.began)

@@ -1,5 +1,6 @@
 //! The checks of a level's promises.
 
+mod causality;
 mod copies;
 mod register;
 mod versions;
@@ -7,6 +8,8 @@ mod versions;
 pub use versions::siblings;
 
 use serde::{Deserialize, Serialize};
+
+use causality::Causality;
 
 use crate::history::{History, Operation};
 use crate::level::{Level, Promise, Verb};
@@ -31,10 +34,15 @@ pub enum Breach {
         get: usize,
         other: usize,
     },
-    /// No order of the writes explains both gets.
+    /// No order of the writes explains both gets. They are the same if no earlier one has another value.
     Reordered {
         get: usize,
         other: usize,
+    },
+    /// A get has returned a value again, although this write was acknowledged since the last time.
+    Returned {
+        get: usize,
+        write: usize,
     },
     /// The result has no list of values.
     Malformed {
@@ -48,6 +56,11 @@ pub enum Breach {
         get: usize,
         old: usize,
         new: usize,
+    },
+    /// The get has returned the value of this put more often than it was put.
+    Doubled {
+        get: usize,
+        put: usize,
     },
     TooManyCopies {
         put: usize,
@@ -75,6 +88,8 @@ impl Breach {
             | Self::Stale { get, .. }
             | Self::Disagreement { get, .. }
             | Self::Reordered { get, .. }
+            | Self::Returned { get, .. }
+            | Self::Doubled { get, .. }
             | Self::Malformed { get }
             | Self::Lost { get, .. }
             | Self::Unreplaced { get, .. } => Some(get),
@@ -106,24 +121,27 @@ impl<'a> Check<'a> {
                 ));
             }
         }
-        let mut promises = self.level.promises.iter().enumerate();
-        promises.find_map(|(at, (_, promise))| Some((self.breach_of(*promise)?, Some(at))))
+        let (causality, mut promises) =
+            (Causality::of(self), self.level.promises.iter().enumerate());
+        promises
+            .find_map(|(at, (_, promise))| Some((self.breach_of(*promise, &causality)?, Some(at))))
     }
 
-    fn breach_of(self, promise: Promise) -> Option<Breach> {
+    fn breach_of(self, promise: Promise, causality: &Causality) -> Option<Breach> {
         match promise {
             Promise::Fresh => self.stale(),
             Promise::Agreement => self.disagreement(),
             Promise::Linearizable => self.stale().or_else(|| self.reordered()),
-            Promise::Kept { only_after_rest } => self.lost(only_after_rest),
-            Promise::Replaced => self.unreplaced(),
+            Promise::Kept { only_after_rest } => self.lost(only_after_rest, causality),
+            Promise::Replaced => self.unreplaced(causality),
+            Promise::Once => self.doubled(),
             Promise::Available { troubled } => self.unavailable(|it| it.troubled.len() <= troubled),
             Promise::AvailableWithFirstReplica => self
                 .unavailable(|it| !it.troubled.contains(&self.level.replicas(it.request.key)[0])),
             Promise::AtMostCopies { copies, only_without_faults } => {
                 self.too_many(copies, only_without_faults)
             }
-            Promise::AtLeastCopies(copies) => self.too_few(copies),
+            Promise::AtLeastCopies(copies) => self.too_few(copies, causality),
         }
     }
 

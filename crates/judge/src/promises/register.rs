@@ -46,8 +46,22 @@ impl Check<'_> {
         let keys = 0..self.level.keys.len();
         let key = keys.into_iter().find(|key| !self.is_linearizable(*key, usize::MAX))?;
         let (at, get) = self.gets().find(|(at, _)| !self.is_linearizable(key, *at))?;
+        if let Some(write) = self.write_since_same_read(get) {
+            return Some(Breach::Returned { get: at, write });
+        }
         let other = self.gets().rfind(|(other, it)| *other < at && self.differ(get, it));
         Some(Breach::Reordered { get: at, other: other.map_or(at, |it| it.0) })
+    }
+
+    /// Finds an acknowledged write of another value, between a get and an earlier one with the same result.
+    fn write_since_same_read(self, get: &Operation) -> Option<usize> {
+        let is_same = |it: &Operation| it.request.key == get.request.key && !self.differ(get, it);
+        let (write, _) = self.writes_for(get).rfind(|(_, write)| {
+            write.precedes(get.began)
+                && Some(write.request.value) != self.read_by(get)
+                && self.gets().any(|(_, it)| is_same(it) && it.precedes(write.began))
+        })?;
+        Some(write)
     }
 
     fn differ(self, get: &Operation, other: &Operation) -> bool {

@@ -21,12 +21,12 @@ mod rules;
 mod run;
 mod shortening;
 
-pub use moves::{Attack, Hop, Move, Point};
+pub use moves::{Attack, Hop, Move, Point, recoveries};
 pub use random::at_random;
 pub use rounds::by_rounds;
 pub use rules::{MoveKind, Rules};
 pub use run::{Entry, Label, Next, Request, Run, Target};
-pub use shortening::Shortening;
+pub use shortening::{Shortening, without_parts};
 
 /// An iterator over the runs. It yields those that break the promise, and `None` for each other one.
 ///

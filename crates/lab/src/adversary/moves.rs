@@ -132,7 +132,8 @@ impl Move {
     }
 
     /// Whether it ends a fault.
-    pub(super) fn is_recovery(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_recovery(self) -> bool {
         matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal)
     }
 
@@ -189,7 +190,8 @@ impl Point {
 }
 
 /// Returns the moves after which all nodes run, and reach each other.
-pub(super) fn recoveries(world: &World) -> Vec<Move> {
+#[doc(hidden)]
+pub fn recoveries(world: &World) -> Vec<Move> {
     let of_node = |node| match world.is_up(node) {
         true => world.faults().is_paused(node).then_some(Move::Resume(node)),
         false => Some(Move::Restart(node)),

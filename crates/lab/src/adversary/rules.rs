@@ -34,7 +34,8 @@ impl MoveKind {
         Self::Wipe,
     ];
 
-    pub(super) fn is_on_message(self) -> bool {
+    #[doc(hidden)]
+    pub fn is_on_message(self) -> bool {
         matches!(self, Self::Delay | Self::Drop | Self::Duplicate)
     }
 

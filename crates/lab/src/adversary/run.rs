@@ -53,6 +53,11 @@ pub trait Target: Clone {
         true
     }
 
+    /// Returns the length of this target's delays, in the place of that of the rules.
+    fn delay(&self) -> Option<Duration> {
+        None
+    }
+
     /// Returns the same target with other latencies; for 0, with the same.
     fn variant(&self, _number: u64) -> Self {
         self.clone()
@@ -65,6 +70,8 @@ pub enum Next {
     Wait,
     /// The same, but a client acts at this time.
     WaitUntil(VirtualTime),
+    /// All running nodes are paused until then, so that their timers cost nothing. This is no move.
+    Skip(VirtualTime),
     /// All nodes run and reach each other again, and time passes undisturbed until then.
     Rest(VirtualTime),
     /// One of several rests, which has a label as a request does.
@@ -99,6 +106,8 @@ pub struct Run {
     pub has_rested: bool,
     /// The events of each rest with a label, and the time at its end.
     pub rests: Vec<(Range<EventSeq>, VirtualTime)>,
+    /// The number of simulation steps since the last request was sent, or the last rest ended.
+    pub steps_waited: usize,
     /// The messages that can be moved at the current point.
     pub movable: Vec<(Hop, MessageId)>,
     turn: u16,
@@ -116,7 +125,8 @@ impl Run {
     #[doc(hidden)]
     pub fn new<T: Target>(target: &T, rules: &Rules) -> Self {
         let world = target.start();
-        let (nodes, delay) = (target.nodes(&world), rules.delay_in(world.config()));
+        let delay = target.delay().unwrap_or(rules.delay_in(world.config()));
+        let nodes = target.nodes(&world);
         let (requests, attack, log, sent, movable, turn) = Default::default();
         Self {
             world,
@@ -124,6 +134,7 @@ impl Run {
             attack,
             log,
             has_rested: false,
+            steps_waited: 0,
             movable,
             turn,
             nodes,
@@ -177,13 +188,15 @@ impl Run {
                 self.recover();
                 self.world.run_until(until);
                 self.rests.push((first..self.world.trace().end(), until));
+                self.steps_waited = 0;
             }
             Next::WaitUntil(at) if self.world.next_at().is_none_or(|next| at < next) => {
                 self.world.run_until(at);
             }
+            Next::Skip(until) => self.skip(until),
             Next::End => return false,
             _ if T::IN_TURNS && self.begin_turn() => adversary(self, Point::Turn(self.turn)),
-            _ if self.world.step() => {}
+            _ if self.world.step() => self.steps_waited += 1,
             _ => return false,
         }
         while !T::IN_TURNS
@@ -203,6 +216,18 @@ impl Run {
         let id = id.expect("clients send valid requests");
         self.requests.push(Request { label, id, began, ended: None });
         self.log.push(Entry { step: began, command, made: None });
+        self.steps_waited = 0;
+    }
+
+    fn skip(&mut self, until: VirtualTime) {
+        let mut nodes = Vec::from_iter((0..self.world.config().nodes).map(NodeId));
+        nodes.retain(|node| {
+            self.world.is_up(*node) && self.world.apply(Command::Pause(*node)).is_ok()
+        });
+        self.world.run_until(until);
+        for node in nodes {
+            self.world.apply(Command::Resume(node)).expect("it is paused");
+        }
     }
 
     /// The messages that the adversary has not seen. Background work that repeats itself is left alone,

@@ -5,6 +5,9 @@
 use super::moves::{Attack, Move};
 use super::{MoveKind, Rules, Run, Target};
 
+/// A longer attack first loses whole parts.
+const FEW_MOVES: usize = 16;
+
 pub struct Shortening<T> {
     pub target: T,
     pub run: Run,
@@ -21,7 +24,8 @@ impl<T: Target> Shortening<T> {
             (it, attack)
         });
         let weaker = weaker(&run.attack, &rules).into_iter().map(|it| (target.clone(), it));
-        let candidates = simpler.chain(weaker).collect();
+        let parts = without_parts(&run.attack, FEW_MOVES).map(|it| (target.clone(), it));
+        let candidates = parts.chain(simpler).chain(weaker).collect();
         Self { target, run, rules, candidates, tried: 0 }
     }
 
@@ -53,6 +57,17 @@ fn length(target: &impl Target, run: &Run) -> [usize; 5] {
     // A lost disk would distract from any other cause, so it goes even at the price of a longer run.
     let wipes = run.attack.iter().filter(|(_, made)| made.kind() == MoveKind::Wipe).count();
     [wipes, run.requests.len(), run.attack.len(), severity, target.detail(run)]
+}
+
+/// Returns a list without all of it, without each half, each quarter and each eighth. Returns nothing for a
+/// list of at most `few`.
+#[doc(hidden)]
+pub fn without_parts<T: Clone>(all: &[T], few: usize) -> impl Iterator<Item = Vec<T>> {
+    let sizes = [1, 2, 4, 8].into_iter().filter(move |_| all.len() > few);
+    sizes.map(|parts| all.len().div_ceil(parts)).flat_map(move |size| {
+        let without = move |at: usize| [&all[..at], &all[all.len().min(at + size)..]].concat();
+        (0..all.len()).step_by(size).rev().map(without)
+    })
 }
 
 /// Returns the attack without a move, with delays instead of drops, and as it is. The end of a

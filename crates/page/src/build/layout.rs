@@ -30,8 +30,7 @@ pub struct Area {
 }
 
 pub struct Layout {
-    /// `None` for a node that has no part in the run.
-    pub nodes: Vec<Option<Area>>,
+    pub nodes: Vec<Area>,
     pub clients: Vec<Area>,
     pub chips: Vec<Area>,
 }
@@ -77,10 +76,8 @@ impl Layout {
             };
             Area { at: [0, 1].map(along), size }
         };
-        let mut places = PLACES[scene.nodes.iter().filter(|it| it.is_involved).count()].iter();
         let size = [(room[0] * 0.24).clamp(108.0, 190.0), NODE_HEIGHT];
-        let nodes =
-            scene.nodes.iter().map(|it| Some(area(it.is_involved.then(|| places.next())??, size)));
+        let nodes = PLACES[scene.nodes.len()].iter().map(|place| area(place, size));
         let corners = [[0.0, 0.0], [1.0, 0.0]].iter().take(scene.clients.len());
         let clients = corners.map(|it| area(it, CLIENT)).collect();
         let mut layout = Self { nodes: nodes.collect(), clients, chips: Vec::new() };
@@ -96,7 +93,7 @@ impl Layout {
 
     fn of_address(&self, address: Address) -> Area {
         match address {
-            Address::Node(node) => self.nodes[node.index()].expect("a message involves its nodes"),
+            Address::Node(node) => self.nodes[node.index()],
             Address::Client(client) => self.clients[usize::from(client.0)],
         }
     }
@@ -109,7 +106,7 @@ impl Layout {
 
     /// Returns the place near the middle of a line that hides least.
     fn free_area(&self, [from, to]: [Point; 2], size: Point, room: Point) -> Area {
-        let taken = || self.nodes.iter().flatten().chain(&self.clients).chain(&self.chips);
+        let taken = || self.nodes.iter().chain(&self.clients).chain(&self.chips);
         let shifts = (-4..=4)
             .flat_map(|x| (-6..=6).map(move |y| [f64::from(x) * 20.0, f64::from(y) * 13.0]));
         let options =

@@ -2,6 +2,7 @@
 
 use std::rc::Rc;
 
+use super::cause::{Cause, cause};
 use super::scene::Scene;
 use super::story::{Turn, turns};
 use crate::text;
@@ -14,6 +15,8 @@ use ringscope_lab::{Move, Point};
 pub struct Playback {
     pub replay: Rc<Replay>,
     pub turns: Rc<[Turn]>,
+    /// With its turn.
+    pub cause: Option<(usize, Cause)>,
     pub code: String,
     pub turn: usize,
     pub is_playing: bool,
@@ -40,8 +43,22 @@ pub struct Arrow {
 
 impl Playback {
     pub fn new(replay: Replay, level: &Level, code: &str) -> Self {
-        let (turns, replay, code) = (turns(&replay, level).into(), replay.into(), code.to_owned());
-        Self { replay, turns, code, turn: 0, is_playing: true, selected: None, undo: Vec::new() }
+        let turns: Rc<[Turn]> = turns(&replay, level).into();
+        let cause = cause(&replay, level).map(|it| {
+            let turn = turns.partition_point(|turn| turn.end <= it.event);
+            (turn.min(turns.len().saturating_sub(1)), it)
+        });
+        let (replay, code) = (replay.into(), code.to_owned());
+        Self {
+            replay,
+            turns,
+            cause,
+            code,
+            turn: 0,
+            is_playing: true,
+            selected: None,
+            undo: Vec::new(),
+        }
     }
 
     pub fn is_at_end(&self) -> bool {

@@ -224,10 +224,18 @@ impl Scene {
         moves
     }
 
-    /// Returns the keys on a disk. Those with the clients' values come first.
+    /// Returns the keys on a disk. Those with the clients' values come first. Where disks differ, a key has only
+    /// the fields that do.
     pub fn rows(&self, node: NodeId, level: &Level) -> Vec<Row> {
         let row = |(key, json): (&String, &String)| {
-            let gist = Gist::of(json, &level.values);
+            let mut gist = Gist::of(json, &level.values);
+            let others =
+                self.nodes.iter().filter_map(|it| it.disk.get(key)).filter(|it| *it != json);
+            let others = Vec::from_iter(others.map(|it| Gist::of(it, &level.values).fields));
+            let differs = |field: &String| others.iter().any(|other| !other.contains(field));
+            if gist.fields.iter().any(differs) {
+                gist.fields.retain(differs);
+            }
             let latest = self
                 .latest
                 .iter()

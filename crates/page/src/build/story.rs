@@ -1,19 +1,19 @@
 //! A run in sentences. What several nodes do alike in one turn is one sentence.
 
 use super::sentence::{Fact, Sentence, sentence};
-use super::values::{Gist, call, carried_by, value, writers};
-use super::words::read_by;
+use super::values::{Gist, call, carried_by, whole, writers};
+use super::words::{duration, read_by};
 use crate::challenges::words::fault;
 use crate::drawing::labels::shortened;
 use crate::story::Tone;
 use crate::text;
-use crate::text::counts::{all, span};
-use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime};
+use crate::text::counts::all;
+use ringscope_engine::base::{Duration, NodeId, SortedMap, VirtualTime, joined};
 use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Call, Content, Insight, Line, Remark};
 use ringscope_judge::replay::{Event, Message};
-use ringscope_judge::{Breach, DELAY, Level, Operation, Replay, Response, Verb};
-use ringscope_lab::{Move, Point};
+use ringscope_judge::{Breach, Level, Operation, REST, Replay, Response, Verb};
+use ringscope_lab::Move;
 
 /// Events that are closer differ only by syncs of disks. A message takes twice as long.
 const TURN: Duration = Duration(500);
@@ -47,6 +47,10 @@ pub fn turns(replay: &Replay, level: &Level) -> Vec<Turn> {
         }
         if replay.events[place.saturating_sub(1)].0 + TURN <= *at {
             teller.readers = SortedMap::default();
+        }
+        let silence = at.since(replay.events[place.saturating_sub(1)].0);
+        if silence > REST {
+            teller.say(text!("{time} later:", time = duration(silence)), 0, Tone::Plain);
         }
         teller.read(event);
         let goes_on = replay.events.get(place + 1).is_some_and(|(at, next)| {
@@ -128,7 +132,7 @@ impl<'a> Teller<'a> {
             }
             Event::Moved(moved, None) => self.say(fault(moved, &[]) + ".", 0, Tone::Warn),
             Event::Moved(moved, Some(at)) => {
-                let (message, span) = (name(&messages[at]), span(DELAY));
+                let (message, span) = (name(&messages[at]), duration(self.replay.delay));
                 let text = match moved {
                     Move::Drop(_) => text!("The network drops {message}.", message),
                     Move::Delay(_) => {
@@ -206,8 +210,7 @@ impl<'a> Teller<'a> {
     }
 
     fn reader_behind(&self, message: &Message) -> Option<&'a str> {
-        let Point::Sent { request, .. } = message.point? else { return None };
-        let request = self.replay.operations.get(usize::from(request?))?.request;
+        let request = self.replay.operations[message.operation?].request;
         (request.verb == Verb::Get).then(|| self.level.clients[request.client].as_str())
     }
 
@@ -316,6 +319,17 @@ impl<'a> Teller<'a> {
     }
 }
 
+impl Turn {
+    /// Its time since the start of the run.
+    pub fn time(&self) -> String {
+        let since = self.at.since(VirtualTime::ZERO);
+        match since < Duration::from_ms(10_000) {
+            true => format!("{}\u{a0}ms", since.0 / 1_000),
+            false => duration(since),
+        }
+    }
+}
+
 /// Returns the tone of an operation's result. A failure that the promises allow is only a warning.
 pub(super) fn tone_of(operation: usize, replay: &Replay) -> Tone {
     match replay.operations[operation].has_succeeded() {
@@ -332,9 +346,11 @@ pub fn in_full(Message { from, to, content, .. }: &Message, level: &Level) -> St
         Address::Client(client) => level.clients[usize::from(client.0)].clone(),
     };
     let content = match content {
-        Content::Call(it) => call(it),
+        Content::Call(Call { name, args }) => {
+            format!("{name}({})", joined(args.iter().map(|it| whole(it.as_deref())), ", "))
+        }
         Content::Return(name, Ok(json)) => {
-            text!("{name} returns {value}", name, value = value(json.as_deref()))
+            text!("{name} returns {value}", name, value = whole(json.as_deref()))
         }
         Content::Return(name, Err(error)) => {
             text!("{name} throws: {error}", name, error = shortened(error, 200))

@@ -9,6 +9,7 @@ use super::results::{Results, Role};
 use super::scene::Fate;
 use super::stored::{Programs, draft_key, passed_key};
 use super::values::Gist;
+use super::words;
 use crate::course;
 use crate::homework::{Assignment, Gradebook, Point, Student, Submission, Task, proof_of_code};
 use crate::storage::{MemoryTexts, TextStorage};
@@ -94,7 +95,7 @@ fn no_message_hides_a_node_a_client_or_another_message() {
         {
             run.go_to(turn);
             let Layout { nodes, clients, chips } = Layout::of(&run.scene(&file().level), room);
-            let all: Vec<_> = nodes.into_iter().flatten().chain(clients).chain(chips).collect();
+            let all: Vec<_> = nodes.into_iter().chain(clients).chain(chips).collect();
             for (at, area) in all.iter().enumerate() {
                 assert!(
                     all[..at].iter().all(|it| it.overlap(area) < 50.0),
@@ -137,6 +138,33 @@ fn an_edit_repeats_the_last_counterexample_beside_its_first_run() {
 }
 
 #[test]
+fn the_cause_is_a_turn_with_a_line() {
+    let lost = "Ann put price $7 via D; drop call D A 1; wait 60ms; Bob get price via A";
+    for (case, cause) in [
+        (
+            lost,
+            r#"This message does not bring "$7" to A in time. The later get hears only from A."#,
+        ),
+        (
+            "Ann put price $7 via D; wait 60ms; Bob get price via A",
+            r#"The get hears of "$7" from A, but prefers another answer."#,
+        ),
+    ] {
+        let run = playback(case);
+        let (turn, found) = run.cause.clone().unwrap();
+        assert_eq!(found.text, cause);
+        assert!(found.event < run.turns[turn].end && run.turns[turn - 1].end <= found.event);
+    }
+}
+
+#[test]
+fn only_the_moves_before_the_end_of_a_run_count() {
+    let case =
+        "Ann put price $7 via D; wait 60ms; Bob get price via A; crash B; Bob get price via A";
+    assert_eq!(words::run(&playback(case).replay, &file().level)[0], "Broken without a fault");
+}
+
+#[test]
 fn a_move_is_shown_at_once() {
     let (mut results, calm) = (Results::new(file().level), "Ann put price $7 via D; wait 60ms");
     results.take(Role::Own, verdict(&format!("{calm}; Bob get price via A")));
@@ -148,9 +176,15 @@ fn a_move_is_shown_at_once() {
 #[test]
 fn a_value_of_a_client_leads_whatever_surrounds_it() {
     let gist = Gist::of(r#"{"version":2,"id":0.123456789,"value":"$7"}"#, &file().level.values);
-    assert_eq!([gist.main, gist.rest, gist.short], ["$7", "version 2, id 0.123…", "{$7, 2, …}"]);
+    assert_eq!(
+        [gist.main, gist.fields.join(", "), gist.short],
+        ["$7", "version 2, id 0.123…", "{$7, 2, …}"]
+    );
     let gist = Gist::of(r#"{"value":null,"version":3}"#, &file().level.values);
-    assert_eq!([gist.main, gist.rest, gist.short], ["value null", "version 3", "{null, 3}"]);
+    assert_eq!(
+        [gist.main, gist.fields.join(", "), gist.short],
+        ["value null", "version 3", "{null, 3}"]
+    );
 }
 
 #[test]

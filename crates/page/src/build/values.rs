@@ -1,30 +1,71 @@
 //! A program's values and messages, as short text in the style of JavaScript.
 
 use crate::drawing::labels::shortened;
+use crate::text;
 use ringscope_judge::program::{Call, Content};
 use ringscope_judge::{Level, Replay, Verb};
 
 const LONGEST: usize = 160;
+const LONGEST_WHOLE: usize = 2_000;
+/// Of a longer list or object, the rest is folded.
+const MOST_ENTRIES: usize = 4;
+/// The length of a string that is probably an id, and the part of it that is shown.
+const ID: [usize; 2] = [20, 7];
 const SIGNS: [char; 6] = ['{', '}', '[', ']', ',', ':'];
 
-/// Writes JSON without the quotes around plain names, and with three decimals of a long fraction.
+/// Writes JSON without the quotes around plain names. Long lists, ids and fractions are folded.
 pub fn value(json: Option<&str>) -> String {
-    let Some(json) = json else { return "undefined".to_owned() };
-    let (mut text, mut tokens) = (String::new(), tokens(json).take(LONGEST + 1).peekable());
-    while let Some(token) = tokens.next() {
+    json.map_or("undefined".to_owned(), |json| shortened(&written(&folded(json)), LONGEST))
+}
+
+/// The same, without folding.
+pub fn whole(json: Option<&str>) -> String {
+    let all = |json| Vec::from_iter(tokens(json).take(LONGEST_WHOLE).map(str::to_owned));
+    json.map_or("undefined".to_owned(), |json| shortened(&written(&all(json)), LONGEST_WHOLE))
+}
+
+fn folded(json: &str) -> Vec<String> {
+    // For each open bracket, its entries so far.
+    let (mut shown, mut entries): (Vec<String>, Vec<usize>) = Default::default();
+    for token in tokens(json).take(LONGEST_WHOLE) {
+        let closed = matches!(token, "]" | "}").then(|| entries.pop()).flatten();
+        if let (",", Some(count)) = (token, entries.last_mut()) {
+            *count += 1;
+        }
+        if entries.iter().all(|count| *count <= MOST_ENTRIES) {
+            let more = closed.and_then(|it| it.checked_sub(MOST_ENTRIES)).filter(|it| *it > 0);
+            shown.extend(more.map(|count| text!(", … {count} more", count)));
+            shown.push(abridged(token));
+        }
+        entries.extend(matches!(token, "[" | "{").then_some(1));
+    }
+    shown
+}
+
+fn abridged(token: &str) -> String {
+    let start = |end: usize| &token[..token.floor_char_boundary(end)];
+    match token.find('.').filter(|at| token.len() > at + 7 && !token.contains(['"', 'e'])) {
+        Some(point) => format!("{}…", start(point + 4)),
+        None if token.len() > ID[0] + 2 && token.starts_with('"') && !token.contains(' ') => {
+            format!("{}…\"", start(ID[1]))
+        }
+        None => token.to_owned(),
+    }
+}
+
+fn written(tokens: &[String]) -> String {
+    let mut text = String::new();
+    for (at, token) in tokens.iter().enumerate() {
         let inner = token.trim_matches('"');
         let is_name =
             !inner.is_empty() && inner.chars().all(|it| it.is_alphanumeric() || it == '_');
-        let fraction =
-            token.find('.').filter(|at| token.len() > at + 7 && !token.contains(['"', 'e']));
-        match (token, fraction) {
-            ("," | ":", _) => text.extend([token, " "]),
-            (_, Some(point)) => text.extend([&token[..token.floor_char_boundary(point + 4)], "…"]),
-            _ if is_name && tokens.peek() == Some(&":") => text += inner,
+        match token.as_str() {
+            "," | ":" => text.extend([token, " "]),
+            _ if is_name && tokens.get(at + 1).is_some_and(|it| it == ":") => text += inner,
             _ => text += token,
         }
     }
-    shortened(&text, LONGEST)
+    text
 }
 
 pub fn call(Call { name, args }: &Call) -> String {
@@ -64,7 +105,7 @@ pub struct Gist {
     /// These values, or else its first field, or the whole.
     pub main: String,
     /// Its other fields.
-    pub rest: String,
+    pub fields: Vec<String>,
     /// The same for a message: `{$7, 2, …}`.
     pub short: String,
 }
@@ -74,7 +115,7 @@ impl Gist {
         let all: Vec<&str> = tokens(json).take(4 * LONGEST).collect();
         let (mut values, mut others, mut fields) = (Vec::new(), Vec::new(), Vec::new());
         for (at, token) in all.iter().enumerate() {
-            let text = plain(&value(Some(token)));
+            let text = plain(&abridged(token));
             if known.contains(&text) {
                 values.extend((!values.contains(&text)).then_some(text));
             } else if !token.starts_with(SIGNS) && all.get(at + 1) != Some(&":") {
@@ -88,10 +129,10 @@ impl Gist {
         // As in a tombstone, whose version the names would push out of the picture.
         if values.is_empty() && fields.len() > 1 && all[0] == "{" {
             let (main, short) = (fields.remove(0), format!("{{{}}}", others.join(", ")));
-            return Self { values, main, rest: fields.join(", "), short };
+            return Self { values, main, fields, short };
         }
         if values.is_empty() || all.len() == 1 {
-            return Self { values, short: whole.clone(), main: whole, rest: String::new() };
+            return Self { values, short: whole.clone(), main: whole, fields: Vec::new() };
         }
         let mut shown = values.clone();
         // A random number says little.
@@ -101,7 +142,7 @@ impl Gist {
         shown.extend((shown.len() < values.len() + others.len()).then(|| "…".to_owned()));
         let short =
             format!("{}{}{}", all[0], shown.join(", "), if all[0] == "[" { ']' } else { '}' });
-        Self { main: values.join(", "), rest: fields.join(", "), short, values }
+        Self { main: values.join(", "), fields, short, values }
     }
 }
 
@@ -128,6 +169,15 @@ fn tokens(mut json: &str) -> impl Iterator<Item = &str> {
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn long_lists_and_ids_are_folded() {
+        let json = r#"{"seen":[1,[2,3],4,5,[6,7],8],"id":"9b1deb4d-3b7d-4bad-9bdd-2b0d7b3dcb6d"}"#;
+        assert_eq!(value(Some(json)), r#"{seen: [1, [2, 3], 4, 5, … 2 more], id: "9b1deb…"}"#);
+        assert!(
+            whole(Some(json)).starts_with(r#"{seen: [1, [2, 3], 4, 5, [6, 7], 8], id: "9b1deb4d-"#)
+        );
+    }
 
     #[test]
     fn strings_keep_their_signs_and_digits() {

@@ -4,16 +4,23 @@ use super::values::value;
 use crate::challenges::words::allowed;
 use crate::drawing::labels::shortened;
 use crate::text;
-use crate::text::counts::{all, grouped};
+use crate::text::counts::{all, grouped, span};
+use ringscope_engine::base::{Duration, joined};
 use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Advice, Content, Line, Remark, Stop};
 use ringscope_judge::replay::{Event, Message};
 use ringscope_judge::{
-    Breach, Level, Operation, Promise, Replay, Request, Response, Verdict, siblings,
+    Breach, DELAY, Level, Operation, Promise, Replay, Request, Response, Verdict, siblings,
 };
 use ringscope_lab::MoveKind;
 
 const MOST_ADVICE: usize = 3;
+const MINUTE_US: u64 = 60_000_000;
+const HOUR_US: u64 = 60 * MINUTE_US;
+/// The globals of browsers and of Node that a student may expect.
+const MISSING: &str = "AbortController AbortSignal Blob Buffer EventTarget Event Intl TextDecoder TextEncoder \
+    URL URLSearchParams WebSocket Worker XMLHttpRequest alert atob btoa document exports fetch global indexedDB \
+    localStorage module navigator process require self sessionStorage setImmediate window";
 
 /// Returns a verdict's title and its details.
 pub fn verdict(verdict: &Verdict, level: &Level, code: &str) -> [String; 2] {
@@ -83,6 +90,28 @@ fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
             first = read(other),
             second = read(get)
         ),
+        Breach::Reordered { get, other } if get == other => text!(
+            "{client} read {read}. No order of the puts explains that and the earlier gets.",
+            client = client(get),
+            read = read(get)
+        ),
+        Breach::Returned { get, write } => match written(write) {
+            Some(value) => text!(
+                "A get returned {read}. Then {value} was saved, but a later get went back to {read}.",
+                read = read(get),
+                value
+            ),
+            None => text!(
+                "A get returned {read}. Then the key was removed, but a later get went back to {read}.",
+                read = read(get)
+            ),
+        },
+        Breach::Doubled { get, put } => text!(
+            "{client} read {read}, which has {value} more often than it was put.",
+            client = client(get),
+            read = read(get),
+            value = put_of(put)
+        ),
         Breach::Reordered { get, other } => text!(
             "A get returned {first}, and a later one went back to {second}.",
             first = read(other),
@@ -93,8 +122,9 @@ fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
             read = read(get)
         ),
         Breach::Unreplaced { get, old, new } => text!(
-            "{client} read {old} beside {new}, which had replaced it.",
+            "{client} read {old} beside {new}. But {writer} had read {old}, or a successor, before putting {new} in its place.",
             client = client(get),
+            writer = client(new),
             old = put_of(old),
             new = put_of(new)
         ),
@@ -158,7 +188,8 @@ fn unavailable(operation: &Operation, replay: &Replay, level: &Level) -> String 
 
 fn stopped(stop: &Stop) -> String {
     let words = match stop {
-        Stop::Syntax(error) | Stop::Threw(error) => return error.clone(),
+        Stop::Syntax(error) => return error.clone(),
+        Stop::Threw(error) => return exception(error),
         Stop::Steps => text!("It took a million steps without waiting. Is there an endless loop?"),
         Stop::Memory => text!("It needed more than 12 MB of memory."),
         Stop::Recursion => {
@@ -226,10 +257,14 @@ pub fn advice(replay: &Replay) -> Vec<(Line, String)> {
 }
 
 fn exception(error: &str) -> String {
-    if error.contains("call stack size") {
-        stopped(&Stop::Recursion)
-    } else {
-        shortened(error, 200)
+    let undefined = error.strip_prefix("ReferenceError: ").and_then(|it| it.split(' ').next());
+    match undefined.filter(|name| MISSING.split(' ').any(|it| it == *name)) {
+        Some(name) => text!(
+            "{name} exists in browsers or in Node, but not here. The API lists what a node has.",
+            name
+        ),
+        None if error.contains("call stack size") => stopped(&Stop::Recursion),
+        None => shortened(error, 200),
     }
 }
 
@@ -250,12 +285,27 @@ fn advised(advice: &Advice) -> String {
             "The disk has no “{name}”. Its functions are get, set, delete and keys.",
             name = shortened(name, 40)
         ),
+        Advice::Collection(kind) => text!(
+            "Messages and disks copy values as JSON, where a {kind} becomes {}. Convert it with [...value] first.",
+            kind = shortened(kind, 8)
+        ),
+        Advice::ShadowedDisk => text!(
+            "This variable hides the node’s disk, and a crash loses it. Give it another name."
+        )
+        .to_owned(),
+        Advice::NoReturn(name) if name.is_empty() => text!(
+            "atLeast got undefined instead of a promise. Does a function in braces lack its return?"
+        )
+        .to_owned(),
+        Advice::NoReturn(name) => {
+            text!("{name} has no return, so its result is undefined.", name = shortened(name, 40))
+        }
         Advice::PromiseAsValue => {
             text!("A promise is used in the place of its result. Is an await missing?").to_owned()
         }
         Advice::NotAwaited(name) => {
             text!(
-                "The request ends without waiting for {name}. Is an await missing here, or where this function is called?",
+                "The request ends without waiting for {name}. Is an await or a return missing here, or where this function is called?",
                 name = shortened(name, 40)
             )
         }
@@ -264,15 +314,66 @@ fn advised(advice: &Advice) -> String {
 
 /// Says what the adversary can do.
 pub fn faults(level: &Level) -> String {
-    let times = text!("A message takes 1 ms. Any number of them can be delayed, each by 50 ms.");
-    let has_delays = level.rules.kinds.contains(&MoveKind::Delay);
-    format!("{}. {}", allowed(&level.rules.kinds), if has_delays { times } else { "" })
+    let has = |kind| level.rules.kinds.contains(&kind);
+    let (delay, wait) = (duration(level.longest_delay), duration(level.longest_wait));
+    let delays = match level.is_wide {
+        true => text!(
+            "A message takes 1 ms. Any number of them can be late, by up to {delay}: a call can run long after its ask has failed.",
+            delay
+        ),
+        false => text!("A message takes 1 ms. Any number of them can be delayed, each by 50 ms.")
+            .to_owned(),
+    };
+    let wide = [
+        (
+            true,
+            text!(
+                "Up to {wait} can pass between two requests, also while a node is down. Timers can stand still meanwhile, but clocks go on.",
+                wait
+            ),
+        ),
+        (
+            level.overwrites,
+            text!("A key can be written dozens of times, also after a request for it has failed.")
+                .to_owned(),
+        ),
+        (level.has_removes, text!("Clients also call remove.").to_owned()),
+        (level.repeats, text!("A value can be put more than once.").to_owned()),
+        (level.has_rests, text!("A rest begins when all late messages have arrived.").to_owned()),
+        (
+            has(MoveKind::Wipe),
+            text!("All disks can be wiped in turn, with a rest after each.").to_owned(),
+        ),
+    ];
+    let wide = wide.into_iter().filter(|it| level.is_wide && it.0).map(|it| it.1);
+    let first = [allowed(&level.rules.kinds) + "."]
+        .into_iter()
+        .chain(has(MoveKind::Delay).then_some(delays));
+    joined(first.chain(wide), " ")
 }
 
 /// Defines a word of the promises.
-pub fn troubled() -> &'static str {
-    text!(
-        "A node is troubled if it is down, cut off from the others, or loses a message. A request has one \
-         second to succeed. It may always fail if the node that the client calls is itself down or cut off."
-    )
+pub fn troubled(level: &Level) -> String {
+    let late = text!("A message that is more than 50 ms late counts as lost.");
+    let sentences = [
+        Some(text!(
+            "A node is troubled if it is down, cut off from the others, or loses a message."
+        )),
+        (level.longest_delay > DELAY).then_some(late),
+        Some(text!(
+            "A request has one second to succeed. It may always fail if the node that the client calls is itself down or cut off."
+        )),
+    ];
+    joined(sentences.into_iter().flatten(), " ")
+}
+
+/// Writes a time in the largest unit that leaves at least two, or exactly one.
+pub fn duration(time: Duration) -> String {
+    let fits = |unit: u64| time.0 == unit || time.0 >= 2 * unit;
+    let count = |unit: u64| (time.0 + unit / 2) / unit;
+    match () {
+        () if fits(HOUR_US) => text!("{count} h", count = count(HOUR_US)),
+        () if fits(MINUTE_US) => text!("{count} min", count = count(MINUTE_US)),
+        () => text::number(span(time)),
+    }
 }

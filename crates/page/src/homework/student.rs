@@ -51,8 +51,12 @@ impl Student {
             .rev()
             .find_map(|it| code_in(self.submission.given(&it.name, Point::Proof(0))?));
         let first = || Some(LevelFile::parse(&levels().next()?.text).ok()?.start);
+        let is_passed = self.submission.given(&own.name, Point::Proof(0)).is_some();
+        let code = passed.map(|(_, code)| code.to_owned()).or_else(first)?;
+        let code =
+            if is_passed { code } else { LevelFile::parse(&own.text).ok()?.beginning(Some(&code)) };
         let name = format!("{}/{}/{}", self.assignment.id(), self.submission.identity(), own.name);
-        Some((name, passed.map(|(_, code)| code.to_owned()).or_else(first)?))
+        Some((name, code))
     }
 
     /// Adds an answer, or a proof that the lecturer's replay will accept. A review adds nothing.

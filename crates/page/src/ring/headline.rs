@@ -154,7 +154,7 @@ fn placement(scene: &Scene, key: &ItemKey) -> String {
             node
         ),
         (_, None) => text!(
-            "The hash of {key} is {hash}, at {share} of the circle. It belongs to {node}.",
+            "The hash of {key} is {hash}, at {share} of the ring. It belongs to {node}.",
             key = key.in_table(),
             hash,
             share,
@@ -235,7 +235,7 @@ fn of_archive(progress: &ArchiveProgress) -> Status {
             plain(text!("Restoring {table}", table), count(items))
         }
         ArchiveProgress::Restored { table, items } => {
-            Status::new(Tone::Good, text!("Restored {table}", table), count(items))
+            Status::new(Tone::Good, text!("Restored into table {table}", table), count(items))
         }
         ArchiveProgress::Failed { table, failure } => Status::new(
             Tone::Bad,

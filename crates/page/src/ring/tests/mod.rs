@@ -141,7 +141,7 @@ fn news_replaces_the_request_also_after_travel() {
         ("split A", "Network partitioned", true),
         ("table New k", "Table New created", false),
         ("add", "Adding node F: complete", false),
-        ("backup Airports as=old\nrestore old as=Copy", "Restored Copy", false),
+        ("backup Airports as=old\nrestore old as=Copy", "Restored into table Copy", false),
     ] {
         let mut session = played(&format!("{AIRPORTS}\nput Airports DEN '{{}}'\n{line}"));
         for _ in 0..2 {

@@ -63,15 +63,11 @@ impl Lane {
             let expired = expires.filter(|at| *at <= now && next.is_none_or(|next| *at < next));
             let is_swept = periods.last().and_then(|it| it.expires).is_some_and(|at| at <= since);
             let mut value = values.of_item(item.as_deref());
-            let ink = match item {
-                None if is_swept => {
-                    value.long = text!("deleted by TTL").into();
-                    Ink::Warn
-                }
-                None => Ink::Bad,
-                // Not green: the newest version can be the mistake that a restore undoes.
-                Some(_) => Ink::Plain,
-            };
+            if item.is_none() && is_swept {
+                value.long = text!("deleted by TTL").into();
+            }
+            // Not green: the newest version can be the mistake that a restore undoes.
+            let ink = if item.is_some() { Ink::Plain } else { Ink::Bad };
             let sign = if item.is_none() { "✗" } else { "" };
             periods.push(Period {
                 since,
@@ -140,8 +136,15 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let backups: Vec<_> = world.backups().filter(|it| it.schema.name == schema.name).collect();
     let can_restore = recorded.is_some() || !backups.is_empty();
     let with_tables = sheet.fitting_rows(ROW + tables::ROW, AXIS + tables::ABOVE);
-    let has_tables = can_restore && with_tables >= lives.len().clamp(2, 3);
-    let most = if has_tables { with_tables } else { sheet.fitting_rows(ROW, BELOW).max(2) };
+    let has_all_lanes = !can_restore || with_tables >= lives.len().clamp(2, 3);
+    // On a phone, the tables matter more than a second lane.
+    let beside_one_lane = sheet.fitting_rows(tables::ROW, ROW + AXIS + tables::ABOVE).min(2);
+    let has_tables = can_restore && (has_all_lanes || beside_one_lane > 0);
+    let most = match has_tables {
+        true if has_all_lanes => with_tables,
+        true => beside_one_lane,
+        false => sheet.fitting_rows(ROW, BELOW).max(2),
+    };
     let lanes = lanes(world, schema, lives, most);
     let times = || lanes.iter().flat_map(|it| &it.periods).map(|it| it.since);
     let Some(first) = times().min() else { return empty(world) };
@@ -154,8 +157,12 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let position = stops.partition_point(|stop| *stop <= at) - 1;
 
     let below = BELOW + if has_tables { tables::height(lanes.len()) } else { 0.0 };
-    let height = sheet.share(lanes.len(), below, [ROW, TALLEST_ROW]);
-    lanes.iter().for_each(|it| lane(&mut sheet, it, &axis, height, [at, now], recorded.is_some()));
+    let drawn = match has_tables && !has_all_lanes {
+        true => Vec::from_iter(lanes.iter().rev().max_by_key(|it| it.periods.len())),
+        false => lanes.iter().collect(),
+    };
+    let height = sheet.share(drawn.len(), below, [ROW, TALLEST_ROW]);
+    drawn.iter().for_each(|it| lane(&mut sheet, it, &axis, height, [at, now], recorded.is_some()));
     let axis_y = time_axis(&mut sheet, &axis, &backups);
     let x = if at == now { axis.right } else { axis.x(at) };
     sheet.line([cursor_y, axis_y].map(|y| Point::new(x, y)), Ink::Accent, true);
@@ -307,7 +314,12 @@ fn words(
 ) -> (String, String) {
     let table = &schema.name;
     let Some(past) = past else {
-        let sentence = text!("Point-in-time recovery is off: the nodes keep no old versions.");
+        let sentence = match schema.expiry {
+            Some(_) => text!(
+                "Each row is an item over time. An expired item stays until a node deletes it."
+            ),
+            None => text!("Point-in-time recovery is off: the nodes keep no old versions."),
+        };
         return (text!("{table}: latest changes", table), sentence.into());
     };
     let items = counts::items(past.items_at(at));

@@ -106,7 +106,7 @@ impl Index<'_> {
         let is_read = self.asked.contains(&node) && self.keys_read().any(|it| it == key);
         match &self.kept {
             _ if !is_read => unread,
-            Some(kept) if kept.contains(&key) => Ink::Good,
+            Some(kept) if !kept.contains(&key) => Ink::Plain,
             _ => Ink::Accent,
         }
     }
@@ -159,7 +159,14 @@ impl Index<'_> {
         let item_of = |key: &ItemKey| {
             if key.is_entry() { base_of(self.table, key) } else { Some(key.clone()) }
         };
-        let candidates = candidates.chain(self.keys_read().chain(updated).filter_map(item_of));
+        // The other entries of a partition key show what a range of sort keys leaves out.
+        let own = focus.and_then(|it| self.wanted(it)).map(|it| it.key.position);
+        let position = self.keys_read().next().map(|it| it.position).or(own);
+        let neighbours = keys_of(self.world, &self.name)
+            .take(SEARCHED)
+            .filter(|it| Some(it.position) == position);
+        let candidates =
+            candidates.chain(self.keys_read().chain(neighbours).chain(updated).filter_map(item_of));
         let mut shown = Shown::default();
         for item in candidates.chain(keys_of(self.world, &self.table.name).cloned()) {
             if shown.items.contains(&item) {

@@ -97,7 +97,8 @@ impl<'a> Room<'a> {
             None => [[left, right.min(left + 260.0)]; 2],
         };
         let mut room = Self { index, scene, width: sheet.width, height: 0.0, columns };
-        room.height = sheet.height - sheet.y - height_of(&room.headings(false)) - BELOW;
+        let below = if index.queued().next().is_some() { BELOW } else { GAP };
+        room.height = sheet.height - sheet.y - height_of(&room.headings(false)) - below;
         room
     }
 
@@ -113,10 +114,18 @@ impl<'a> Room<'a> {
             entries: shown.entries.iter().filter(|it| has_entry(it, node)).collect(),
         };
         let mut rows = Vec::from_iter(self.scene.seated().map(|it| row(it.node)));
-        if rows.len() > FEW_NODES || self.line(&rows) < self.least_line(shown) {
+        // An empty row must mean an empty node.
+        if rows.len() > FEW_NODES
+            || self.line(&rows) < self.least_line(shown)
+            || !self.is_whole(shown)
+        {
             rows.retain(|it| it.lines() > 0);
         }
         rows
+    }
+
+    fn is_whole(&self, shown: &Shown) -> bool {
+        keys_of(self.index.world, &self.index.table.name).all(|it| shown.items.contains(it))
     }
 
     /// The height of a line in which no card is cut.
@@ -153,9 +162,7 @@ impl<'a> Room<'a> {
     }
 
     pub fn draw(&self, sheet: &mut Sheet, shown: &Shown) {
-        let Index { world, table, .. } = *self.index;
-        let headings =
-            self.headings(keys_of(world, &table.name).all(|it| shown.items.contains(it)));
+        let headings = self.headings(self.is_whole(shown));
         for (row, x, line, ink) in &headings {
             let at = Point::new(*x, sheet.y + (*row as f64 + 0.5) * HEADING);
             sheet.text(at, Anchor::Start, line, *ink, self.width - x);
@@ -233,7 +240,7 @@ impl<'a> Room<'a> {
         if is_asked && self.width >= WIDE {
             sheet.left(29.0, y, text!("asked"), Ink::Accent);
         } else if self.is_cut_off(node) && self.width >= WIDE {
-            sheet.left(29.0, y, text!("cut off"), Ink::Bad);
+            sheet.left(29.0, y, text!("isolated"), Ink::Bad);
         }
     }
 

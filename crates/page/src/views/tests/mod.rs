@@ -9,7 +9,7 @@ mod timeline;
 
 use std::collections::BTreeSet;
 
-use super::{Fitting, Frame, Kind, picture_of};
+use super::{Filling, Fitting, Frame, Kind, picture_of};
 use crate::drawing::picture::{Anchor, Ink, LINE, PILL, Picture, Shape, pill_width, width_of};
 use crate::drawing::svg;
 use crate::ring::scene::Scene;
@@ -199,7 +199,7 @@ fn a_small_picture_is_enlarged_only_in_a_wide_room() {
         let frame = Frame { scene: &Scene::of(&session), size, instant: None };
         Filling(super::index::draw, frame).view(&session).1
     };
-    assert_eq!([[800.0, 500.0], [340.0, 500.0], [800.0, 120.0]].map(scale), [1.25, 1.0, 1.0]);
+    assert_eq!([[800.0, 500.0], [340.0, 500.0], [800.0, 70.0]].map(scale), [1.25, 1.0, 1.0]);
 }
 
 #[test]

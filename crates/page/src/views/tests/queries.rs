@@ -32,7 +32,7 @@ fn index_marks_what_was_read_and_compares_it_with_a_scan() {
         (ROCK, [0, 2], "This query has read 2 items on 1 node. A scan reads all 4 items."),
         (r#"query Songs 'artist = "Queen"'"#, [1, 0], "Answer: Queen/"),
         ("scan Songs", [4, 0], "The scan has read 4 items"),
-        (r#"scan Songs filter='genre = "pop"'"#, [3, 0], "Its filter has kept 1."),
+        (r#"scan Songs filter='genre = "pop"'"#, [1, 0], "Its filter has kept 1."),
     ] {
         run(&mut session, request);
         assert_eq!(Fitting(&Scene::of(&session)).view(&session), Kind::Index);
