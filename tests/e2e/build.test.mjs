@@ -5,7 +5,7 @@ import { readFileSync } from "node:fs";
 import { after } from "node:test";
 import { pathToFileURL } from "node:url";
 import axe from "axe-core";
-import { LEVELS, ringscope, solution, start } from "./build/programs.mjs";
+import { LEVELS, named, ringscope, solution, start } from "./build/programs.mjs";
 import { attackWith, codeOf, type, verdict } from "./build/screen.mjs";
 import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
@@ -309,4 +309,17 @@ test.full("a level is homework in a course system, and grading attacks the code 
   await lecturer.click("#grades button.is-lost");
   await verdict(lecturer, /endless loop/);
   assert.deepEqual(lecturer.complaints, []);
+});
+
+test("a level adds a shell, folds its task after an attack, and leads to the cause", async () => {
+  const page = await newPage(browser);
+  await open(page, "?build=remove");
+  assert.match(await codeOf(page), /async function remove\(key\) \{\n\}\n$/);
+  const isOpen = () => page.locator(".build-brief").evaluate((it) => it.open);
+  assert.equal(await isOpen(), true);
+  await attackWith(page, named("remove/expire").code, "Broken");
+  assert.deepEqual([await isOpen(), await page.locator(".build-node").count()], [false, 5]);
+  await page.locator("#build-cause button").click();
+  await page.locator("#build-story .is-cause[aria-current]", { hasText: "deletes the remove" }).waitFor();
+  assert.match(await page.locator(".build [data-mark=error]").textContent(), /disk\.delete/);
 });

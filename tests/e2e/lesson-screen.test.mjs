@@ -83,6 +83,20 @@ test.main("the verdict on a prediction comes after the picture has shown the res
   assert.deepEqual(page.complaints, []);
 });
 
+test("a step about other quorums draws them, and shows the read after the answer", async () => {
+  const page = await newPage(browser);
+  await open(page, "?lesson=04-overlap");
+  while (!(await page.locator("#lesson-overlap").count())) {
+    await page.locator(".lesson input[type=radio]").first().check({ timeout: 100, force: true }).catch(() => {});
+    await page.locator("#step-next").click();
+  }
+  assert.deepEqual([await page.locator("#lesson-overlap circle").count(), await page.locator(".overlap-read").count()], [5, 0]);
+  await page.locator(".question input").fill("4");
+  await page.locator("#step-next").click();
+  await page.locator("#lesson-overlap input[name=R]").fill("3");
+  await page.locator("#lesson-overlap p", { hasText: "A read can miss the write" }).waitFor();
+});
+
 test("the ring takes only the step's turn, and the playground has all tools on the same cluster", async () => {
   const page = await sharedPage(browser);
   await open(page, "?lesson=04-overlap");

@@ -260,7 +260,7 @@ fn exception(error: &str) -> String {
     let undefined = error.strip_prefix("ReferenceError: ").and_then(|it| it.split(' ').next());
     match undefined.filter(|name| MISSING.split(' ').any(|it| it == *name)) {
         Some(name) => text!(
-            "{name} exists in browsers or in Node, but not here. The API lists what a node has.",
+            "{name} exists in browsers or in Node, but not here. See “What a node can do”.",
             name
         ),
         None if error.contains("call stack size") => stopped(&Stop::Recursion),
