@@ -323,3 +323,12 @@ test("a level adds a shell, folds its task after an attack, and leads to the cau
   await page.locator("#build-story .is-cause[aria-current]", { hasText: "deletes the remove" }).waitFor();
   assert.match(await page.locator(".build [data-mark=error]").textContent(), /disk\.delete/);
 });
+
+test("the caret lands where one clicks, also after a wrapped line", async () => {
+  const page = await newPage(browser);
+  await open(page, "?build=repair");
+  const word = page.locator(".build .pce-line .token", { hasText: /^await$/ }).first();
+  const { x, y, height } = await word.boundingBox();
+  await page.mouse.click(x + 1, y + height / 2);
+  assert.equal(await page.locator(".build .pce-textarea").evaluate((it) => it.selectionStart), start("repair").indexOf("await"));
+});

@@ -40,7 +40,10 @@ test("the search forgives a typo, works by keyboard, and examples have the site'
   await page.goto(`${home}manual/`);
   await page.fill("#search-words", "<qqq (");
   await page.getByText("Nothing found").waitFor();
+  await page.fill("#search-words", "how do I embed a lesson in Moodle");
+  assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^embed\.html/);
   await page.fill("#search-words", "hostng");
+  await page.getByText("No section has “hostng”").waitFor();
   for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);
   await page.locator("pre", { hasText: `<script src="${home}ring-scope.js"` }).first().waitFor();
   assert.deepEqual(page.complaints, []);

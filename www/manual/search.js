@@ -8,8 +8,16 @@ const MOST_RESULTS = 12;
 /** @type {MiniSearch<Section> | undefined} */
 let index;
 
-/** @param {string} words */
-function find(words) {
+/** The words of a question that say nothing about its subject. */
+const FILLERS = /\b(a|an|the|how|what|where|why|do|does|can|i|my|is|are|in|on|to|of|for|with)\b/gi;
+
+/**
+ * Returns the sections, and the status that says how well they match.
+ * @param {string} question
+ * @returns {[import("minisearch").SearchResult[], string]}
+ */
+function find(question) {
+  const words = question.replace(FILLERS, "").trim() || question;
   if (!index) {
     const fields = ["chapter", "title", "text"];
     index = new MiniSearch({ fields, storeFields: fields, tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u) });
@@ -17,7 +25,11 @@ function find(words) {
   }
   const options = { prefix: true, boost: { title: 4 }, weights: { prefix: 0.1, fuzzy: 0.1 } };
   const exact = index.search(words, { ...options, combineWith: "AND" });
-  return exact.length > 0 ? exact : index.search(words, { ...options, fuzzy: 0.2 });
+  if (exact.length > 0) return [exact, `Sections found: ${exact.length}`];
+  const partial = index.search(words, options);
+  if (partial.length > 0) return [partial, `No section has all of these words. Sections with some: ${partial.length}`];
+  const similar = index.search(words, { ...options, fuzzy: 0.2 });
+  return [similar, similar.length > 0 ? `No section has “${words}”. Sections with similar words: ${similar.length}` : "Nothing found"];
 }
 
 /**
@@ -48,8 +60,8 @@ export function offerSearch(box) {
   const [status, list] = box.querySelectorAll("p, ul");
   /** @param {string} words */
   const show = (words) => {
-    const found = words ? find(words) : [];
-    status.textContent = words && (found.length > 0 ? `Sections found: ${found.length}` : "Nothing found");
+    const [found, summary] = words ? find(words) : [[], ""];
+    status.textContent = summary;
     list.replaceChildren(...found.slice(0, MOST_RESULTS).map(result));
   };
   field.oninput = field.onfocus = () => show(field.value.trim());

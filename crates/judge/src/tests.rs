@@ -365,7 +365,12 @@ fn copies_are_counted_in_favour_of_the_program() {
 
 #[test]
 fn each_case_keeps_the_rules_of_its_level_and_can_be_read_again() {
-    for file in names().into_iter().map(file) {
+    let smallest =
+        "nodes: 1\nclients: Ann\nkeys: one\nvalues: only\nsearch: wide\noverlap: yes\nrest: yes";
+    let smallest = format!(
+        "# One\n```rules\n{smallest}\n```\n```promises\nUp => available with 0 troubled\n```\n```js solution\n;\n```"
+    );
+    for file in names().into_iter().map(file).chain([LevelFile::parse(&smallest).unwrap()]) {
         let level = &*file.level;
         let stored = file.attacks.iter().flat_map(|it| it.variants(level));
         for case in (0..2_000)

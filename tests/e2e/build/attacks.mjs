@@ -1,9 +1,8 @@
-// Long attacks on the programs of Build, without a browser: `cargo xtask test --only attacks`.
+// Long attacks on the programs of Build, without a browser: `cargo xtask test --only attacks`. The judge has its own time limits.
 
 import assert from "node:assert/strict";
 import { availableParallelism } from "node:os";
-import { describe } from "node:test";
-import { test } from "../support.mjs";
+import { describe, test } from "node:test";
 import { STILL_RIGHT, mutants } from "./mutants.mjs";
 import { attack, levelText, named, passes, rewritten, right, written } from "./programs.mjs";
 

@@ -1,5 +1,5 @@
-//! The requests of a run. Each run first draws the habits of its clients, so that runs
-//! differ in all that a program could tune itself to.
+//! The requests of a run. Each run first draws the habits of its clients, so that runs differ in
+//! all that a program could tune itself to.
 
 use super::Theme;
 use crate::case::{Case, Request, Step};

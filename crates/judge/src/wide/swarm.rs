@@ -19,7 +19,7 @@ use ringscope_lab::adversary::{Hop, Label, Move, MoveKind, Point, Run, recoverie
 #[derive(Clone, Copy)]
 struct Pressure {
     chance: usize,
-    /// The number of rounds that each sender has in peace, so that a request gets under way.
+    /// The number of first rounds that miss at most one node, so that a request gets under way.
     spared: usize,
     /// The numbers of nodes that a round can miss.
     misses: &'static [usize],

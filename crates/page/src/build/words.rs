@@ -10,7 +10,7 @@ use ringscope_engine::protocol::Address;
 use ringscope_judge::program::{Advice, Content, Line, Remark, Stop};
 use ringscope_judge::replay::{Event, Message};
 use ringscope_judge::{
-    Breach, DELAY, Level, Operation, Promise, Replay, Request, Response, Verdict, siblings,
+    Breach, DELAY, Level, Operation, Promise, Replay, Request, Response, Verb, Verdict, siblings,
 };
 use ringscope_lab::MoveKind;
 
@@ -122,9 +122,10 @@ fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
             read = read(get)
         ),
         Breach::Unreplaced { get, old, new } => text!(
-            "{client} read {old} beside {new}. But {writer} had read {old}, or a successor, before putting {new} in its place.",
+            "{client} read {old} beside {new}. But {writer} had read {seen} before putting {new}, which therefore replaces {old}.",
             client = client(get),
             writer = client(new),
+            seen = read(read_before(new, replay).unwrap_or(get)),
             old = put_of(old),
             new = put_of(new)
         ),
@@ -149,6 +150,16 @@ fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
             text!("{node} has stopped. {why}", node, why = stopped(stop))
         }
     }
+}
+
+/// Returns the get whose context a put has.
+pub(super) fn read_before(put: usize, replay: &Replay) -> Option<usize> {
+    let Operation { request, began, .. } = &replay.operations[put];
+    replay.operations.iter().rposition(|it| {
+        (it.request.client, it.request.key, it.request.verb) == (request.client, request.key, Verb::Get)
+            && it.has_succeeded()
+            && it.ended < *began
+    })
 }
 
 /// A broken run ends with this operation, so its answer is the last one to its client.

@@ -325,7 +325,7 @@ fn words(
     let items = counts::items(past.items_at(at));
     if at == now {
         let sentence = text!("Drag the cursor to see an earlier state of the table.");
-        return (text!("{table} now: {items}", table, items), sentence.into());
+        return (text!("{table} now: {items}, with recovery", table, items), sentence.into());
     }
     let changed = counts::items(past.lives.iter().filter(|it| it.at(at) != it.now()).count());
     (

@@ -20,7 +20,7 @@ use ringscope_engine::index::{base_of, decode_key, entry};
 use ringscope_engine::protocol::{Answer, Note, Page, PageRequest};
 use ringscope_engine::sim::{Event, EventKind, World};
 use ringscope_engine::storage::ItemKey;
-use ringscope_scenario::{filter_and_projection, parse};
+use ringscope_scenario::{Line, filter_and_projection, parse};
 
 /// The most items that are drawn, and the most entries of one.
 const MOST_ITEMS: usize = 16;
@@ -159,12 +159,11 @@ impl Index<'_> {
         let item_of = |key: &ItemKey| {
             if key.is_entry() { base_of(self.table, key) } else { Some(key.clone()) }
         };
-        // The other entries of a partition key show what a range of sort keys leaves out.
+        // The other entries of a partition key show what a query has skipped, or an update has left.
         let own = focus.and_then(|it| self.wanted(it)).map(|it| it.key.position);
-        let position = self.keys_read().next().map(|it| it.position).or(own);
-        let neighbours = keys_of(self.world, &self.name)
-            .take(SEARCHED)
-            .filter(|it| Some(it.position) == position);
+        let positions = self.keys_read().take(1).chain(updated.clone().take(2)).map(|it| it.position);
+        let positions = Vec::from_iter(positions.chain(own));
+        let neighbours = keys_of(self.world, &self.name).take(SEARCHED).filter(|it| positions.contains(&it.position));
         let candidates =
             candidates.chain(self.keys_read().chain(neighbours).chain(updated).filter_map(item_of));
         let mut shown = Shown::default();
@@ -211,12 +210,13 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     };
     let is_asked = |node: &NodeId| story.is_some_and(|it| rows::asked(it, *node).is_some());
     let asked = Vec::from_iter(frame.scene.seated().map(|it| it.node).filter(is_asked));
+    let command = story.filter(|_| read.is_some()).and_then(|it| command(session, it.request));
     let of = |table: &'a TableSchema, schema: Option<&'a IndexSchema>| {
         let read = read.filter(|(request, _)| request.source.belongs_to(&table.name));
         let name =
             schema.map_or(table.name.clone(), |it| TableName::of_index(&table.name, &it.name));
         let asked = read.map_or(Vec::new(), |_| asked.clone());
-        let kept = read.zip(story).and_then(|((_, page), it)| kept(session, it.request, page));
+        let kept = read.zip(command.as_ref()).and_then(|((_, page), command)| kept(command, page));
         Index { world, table, schema, name, read, kept, asked, focus }
     };
     // Among equals, the last one is chosen: the first index of a table.
@@ -251,7 +251,10 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     let cost = cost(&index);
     let Some(schema) = index.schema else {
         sheet.offers.push(example(world));
-        let title = text!("{table} has no index", table = index.table.name);
+        let title = match command {
+            Some(Line::Scan { filter: Some(filter), .. }) => text!("Scan with the filter {filter}", filter),
+            _ => text!("{table} has no index", table = index.table.name),
+        };
         let placed = || text!("Only the partition key tells which node has an item.").into();
         return sheet.finish(title, cost.unwrap_or_else(placed));
     };
@@ -279,6 +282,9 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
         _ if index.read.is_some_and(|it| it.0.source != index.name) => {
             text!("Index {name} was not used", name)
         }
+        _ if let Some(Line::Query { condition, .. }) = &command => {
+            text!("Query for {condition}", condition)
+        }
         (false, false) => text!("Index {name} is up to date", name),
     };
     let sentence = match outdated.map(|it| (it.lack, &it.value, it.item.in_table())) {
@@ -297,10 +303,14 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     sheet.finish(title, sentence)
 }
 
-/// Applies the filter of a request's command. The nodes do not know it, so it is not in the trace.
-fn kept<'a>(session: &PageSession, request: RequestId, page: &'a Page) -> Option<Vec<&'a ItemKey>> {
+/// Returns the command of a request. The trace has neither its filter nor the text of its condition.
+fn command(session: &PageSession, request: RequestId) -> Option<Line> {
     let text = session.transcript.line_of(session.history().branch().id, request)?;
-    let filter = filter_and_projection(&parse(text).ok()?.0).ok()?.0?;
+    Some(parse(text).ok()?.0)
+}
+
+fn kept<'a>(command: &Line, page: &'a Page) -> Option<Vec<&'a ItemKey>> {
+    let filter = filter_and_projection(command).ok()?.0?;
     Some(page.items.iter().filter(|(_, item)| filter.holds(Some(item))).map(|it| &it.0).collect())
 }
 
