@@ -11,7 +11,7 @@ const inPut = (text) => ({ level: "ring", code: solution("ring").replace("\n", (
 
 const CAUSES = [
   ["versions/overwrite", /overwrites "\$\d+" on its disk/, "disk.set"],
-  ["repair/start", /get succeeds while "\$\d+" is only on \w\. The later get hears only from/, '"load"'],
+  ["repair/start", /get succeeds while "\$\d+" is only on \w\. The later get hears only from/, "newest(key)"],
   ["remove/expire", /deletes the remove from its disk/, "disk.delete"],
   ["carts/keep-all", /keeps "\w+" beside "\w+"/, "disk.set"],
 ];

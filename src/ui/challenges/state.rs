@@ -428,6 +428,9 @@ impl Challenges {
         let stars = self.state.borrow().record(origin.name());
         if matches!(playing, Playing::Puzzle(_)) && stars.is_par && !stars.is_fixed {
             playing.choose("second");
+            platform::when_drawn(|| {
+                platform::find("#challenge-task").inspect(platform::scroll_into_view).is_some()
+            });
         }
         let watched = moves.map_or(Ok(()), |moves| playing.watch(&moves));
         let view = Kind::named(playing.view());

@@ -366,12 +366,15 @@ impl<'a> Trail<'a> {
             let changes = self.changes(node, usize::MAX);
             let &(event, line, _) =
                 changes.last().filter(has_both).and(changes.iter().find(has_both))?;
-            let is_missed = |put: &usize| changes.iter().all(|it| !self.knows(&it.2, Wanted::Value(*put)));
-            let between = read_before(new, self.replay).and_then(|get| self.source_of(get)).filter(is_missed);
+            let is_missed =
+                |put: &usize| changes.iter().all(|it| !self.knows(&it.2, Wanted::Value(*put)));
+            let between =
+                read_before(new, self.replay).and_then(|get| self.source_of(get)).filter(is_missed);
             let [old, new] = [old, new].map(|it| self.name(Wanted::Value(it)));
             let mut text = text!("{node} keeps {old} beside {new} on its disk.", node, old, new);
             if let Some(what) = between.map(|put| self.name(Wanted::Value(put))) {
-                text += &format!(" {}", text!("It has missed {what}, which came between them.", what));
+                text +=
+                    &format!(" {}", text!("It has missed {what}, which came between them.", what));
             }
             Some(Cause { event, line, text })
         });

@@ -156,7 +156,8 @@ fn breach(breach: &Breach, replay: &Replay, level: &Level) -> String {
 pub(super) fn read_before(put: usize, replay: &Replay) -> Option<usize> {
     let Operation { request, began, .. } = &replay.operations[put];
     replay.operations.iter().rposition(|it| {
-        (it.request.client, it.request.key, it.request.verb) == (request.client, request.key, Verb::Get)
+        (it.request.client, it.request.key, it.request.verb)
+            == (request.client, request.key, Verb::Get)
             && it.has_succeeded()
             && it.ended < *began
     })

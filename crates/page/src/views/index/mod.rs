@@ -161,9 +161,12 @@ impl Index<'_> {
         };
         // The other entries of a partition key show what a query has skipped, or an update has left.
         let own = focus.and_then(|it| self.wanted(it)).map(|it| it.key.position);
-        let positions = self.keys_read().take(1).chain(updated.clone().take(2)).map(|it| it.position);
+        let positions =
+            self.keys_read().take(1).chain(updated.clone().take(2)).map(|it| it.position);
         let positions = Vec::from_iter(positions.chain(own));
-        let neighbours = keys_of(self.world, &self.name).take(SEARCHED).filter(|it| positions.contains(&it.position));
+        let neighbours = keys_of(self.world, &self.name)
+            .take(SEARCHED)
+            .filter(|it| positions.contains(&it.position));
         let candidates =
             candidates.chain(self.keys_read().chain(neighbours).chain(updated).filter_map(item_of));
         let mut shown = Shown::default();
@@ -252,7 +255,9 @@ pub fn draw<'a>(session: &'a PageSession, frame: &'a Frame) -> Picture {
     let Some(schema) = index.schema else {
         sheet.offers.push(example(world));
         let title = match command {
-            Some(Line::Scan { filter: Some(filter), .. }) => text!("Scan with the filter {filter}", filter),
+            Some(Line::Scan { filter: Some(filter), .. }) => {
+                text!("Scan with the filter {filter}", filter)
+            }
             _ => text!("{table} has no index", table = index.table.name),
         };
         let placed = || text!("Only the partition key tells which node has an item.").into();
