@@ -24,7 +24,7 @@ impl Piece<'_> {
         let begins = |words: &[&str]| words.iter().any(|word| line.starts_with(word));
         match self.kind() {
             "" => begins(&["Source:", "Lesson:"]),
-            "solution" | "rules" | "options" | "attack" | "js" => true,
+            "solution" | "rules" | "options" | "attack" | "js" | "view" => true,
             "setup" => !begins(&["#"]),
             "try" => !begins(&["button:", "turn:"]),
             "goal" => begins(&["see ", "spoil ", "hold ", "lack "]),
@@ -89,9 +89,9 @@ pub fn join(english: &str, translation: &str) -> Result<String, String> {
     let mut translated = pieces(translation).into_iter();
     let mut joined = Vec::new();
     for mut piece in pieces(english) {
-        // Its lines check the English texts of the view.
+        // Its other lines check the English texts of the view.
         if piece.kind() == "view" {
-            piece.entries.clear();
+            piece.entries.retain(|it| it[0].starts_with("overlap:"));
         }
         let mut texts = Vec::new().into_iter();
         let place = piece.entries.iter().map(|it| it[0]).find(|line| !piece.is_shared(line));

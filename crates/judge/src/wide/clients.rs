@@ -19,7 +19,7 @@ struct Habits {
     vias: Vec<NodeId>,
     /// To be picked from, so that some come twice.
     verbs: Vec<Verb>,
-    /// Whether a client reads before each put, and so replaces what is there.
+    /// Whether a client reads before each put, and so replaces the stored values.
     reads_first: bool,
     /// Whether half of the writes are followed by two gets.
     reads_twice: bool,
@@ -28,7 +28,7 @@ struct Habits {
     /// The chance that a client sends its write again.
     retry: usize,
     overlap: usize,
-    /// The request that a second client works beside, until the last gets.
+    /// The place of a request that all later ones overlap, until the last gets.
     lingering: Option<usize>,
     rest: usize,
     wait: usize,

@@ -29,7 +29,7 @@ struct Pressure {
 #[derive(Clone, Copy, PartialEq)]
 enum Victims {
     Any,
-    /// Always the same one.
+    /// Always the same node.
     One,
     /// One after the other, as in maintenance.
     InTurn,

@@ -45,7 +45,7 @@ pub fn cause(replay: &Replay, level: &Level) -> Option<Cause> {
     }
 }
 
-/// What a disk shows if it knows of a write. The numbers are places of puts.
+/// The sign of a write on a disk. The numbers are places of puts.
 #[derive(Clone, Copy)]
 enum Wanted {
     Value(usize),
@@ -292,12 +292,13 @@ impl<'a> Trail<'a> {
             | Event::Refused(at)
                 if carriers.contains(&at) =>
             {
-                let Message { to: node, line, .. } = self.replay.messages[at];
+                let Message { from, to: node, line, .. } = self.replay.messages[at];
                 Some(Cause {
                     event,
                     line,
                     text: text!(
-                        "This message does not bring {what} to {node} in time.",
+                        "The message from {from} does not bring {what} to {node} in time.",
+                        from,
                         what = self.name(wanted),
                         node
                     ),

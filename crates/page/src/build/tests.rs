@@ -143,7 +143,7 @@ fn the_cause_is_a_turn_with_a_line() {
     for (case, cause) in [
         (
             lost,
-            r#"This message does not bring "$7" to A in time. The later get hears only from A."#,
+            r#"The message from D does not bring "$7" to A in time. The later get hears only from A."#,
         ),
         (
             "Ann put price $7 via D; wait 60ms; Bob get price via A",
