@@ -156,7 +156,7 @@ test("Chromium gives the same verdicts as Node", async () => {
 });
 
 test.full("a lecturer's level is checked, and an earlier attack runs first", async () => {
-  const files = { "own.md": levelText("disk"), "easy.md": levelText("disk").replace("=> fresh", "=> at most 1 copy") };
+  const files = { "own.md": levelText("disk"), "easy.md": levelText("disk").replace("=> fresh", "=> at most 1 copy").replace("repeat: yes\n", "") };
   const checked = await ringscope(["lesson", "own.md", "easy.md"], files);
   assert.equal(checked.status, 1);
   assert.match(checked.out, /own\.md: Disk\nok .*\nok .*\neasy\.md: Disk\nWRONG the adversary breaks/);

@@ -98,7 +98,7 @@ export class Nodes {
 
   /** Returns the line in which the program declares its own `disk`, or 0. */
   #diskLine() {
-    return this.code.split("\n").findIndex((line) => /^\s*(const|let|var) disk\s*=(?!.*\bdisk\b)/.test(line)) + 1;
+    return this.code.split("\n").findIndex((line) => /^\s*(const|let|var) disk\s*=(?!\s*globalThis)/.test(line)) + 1;
   }
 
   /**
