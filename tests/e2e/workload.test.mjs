@@ -33,7 +33,7 @@ test.main("the slider overloads the nodes, new nodes relieve them, and Stop retu
   // A new node in each frame would restyle the whole page.
   const clock = await page.evaluateHandle(() => document.querySelector("#clock").firstChild);
   for (let presses = 0; presses < 10; presses++) await page.keyboard.press("ArrowRight");
-  assert.equal(await page.getAttribute("#traffic-rate", "aria-valuetext"), "200 requests/s");
+  await page.locator('#traffic-rate[aria-valuetext="200 requests/s"]').waitFor();
   await pass(page, "10s");
   await says(page, /^No request succeeds\. Each node gets about 1\d0 operations/);
   assert.equal(await page.locator(".ring .node-overloaded").count(), 5);
