@@ -32,6 +32,8 @@ test.main("the slider overloads the nodes, new nodes relieve them, and Stop retu
   assert.deepEqual([await page.locator(".ring .queue").count(), await page.evaluate(misplaced)], [5, []]);
   // A new node in each frame would restyle the whole page.
   const clock = await page.evaluateHandle(() => document.querySelector("#clock").firstChild);
+  // The charts mark only what happens after their first sample.
+  await page.locator("#clock", { hasText: /^([2-9]|\d\d+)\.\d+\ss$/ }).waitFor();
   for (let presses = 0; presses < 10; presses++) await page.keyboard.press("ArrowRight");
   await page.locator('#traffic-rate[aria-valuetext="200 requests/s"]').waitFor();
   await pass(page, "10s");
