@@ -1,6 +1,6 @@
 // Mistake: a replica makes the version's id, and the coordinator tries the next replica after a timeout. One put
 // can get two ids. A request id stops repeats on each replica, and get merges equal values, which hides most cases.
-// Run: Ann puts "milk" through node 4 of the ring. The call to replica 1 is 10 s late, so replica 2 makes the id,
+// Run: Ann puts "milk" through node 4 of the ring. The call to replica 1 is 5 s late, so replica 2 makes the id,
 // and the put is saved. Ann gets "milk" and puts "eggs". The late call arrives, and replica 1 stores "milk" with
 // a second id. A get hears from replica 1, and returns "milk" beside "eggs".
 // Broken promise: a value is never returned beside one that has replaced it.
