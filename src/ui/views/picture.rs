@@ -29,7 +29,7 @@ const SMALLEST: [u32; 2] = [240, 120];
 const THUMB: f64 = 16.0;
 const TABLE: &str = "M3 4h14v12H3zM3 8h14M3 12h14M8 4v12";
 
-// Offers need the parser, which pictures do not.
+// Offers need the parser, which most pictures do not.
 part!(TAKE_OFFER: fn(Handle, Offer) -> Later<Result<()>> = |driver, offer| Box::pin(take(driver, offer)), in history);
 
 pub fn figure(panel: &PanelProps, kind: Kind, draw: Draw) -> Html {

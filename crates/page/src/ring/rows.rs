@@ -237,7 +237,7 @@ pub fn notes(scene: &Scene, item: &ItemState, client: ClientId) -> Vec<Row> {
     let (Some(newest), before) = (latest.next(), latest.next()) else { return Vec::new() };
     let earlier_read = before.filter(|it| !it.is_write() && scene.guide.is_some());
     let rows = match newest.is_write() {
-        // Any other read before the write says nothing about the item as it is now.
+        // The write has outdated any other earlier read.
         true => [earlier_read.filter(|it| scene.stale_reads.contains(&it.request)), write],
         false => [write.or(earlier_read), Some(newest)],
     };
