@@ -3,8 +3,11 @@
 
 use std::sync::Arc;
 
-use crate::data::Item;
+use crate::base::{NodeId, Result};
+use crate::data::{Item, Json, MAX_NESTING};
 use crate::protocol::{Action, Change, Condition, Guard, Modes, ReplicationMode, Write};
+use crate::quorum::anti_entropy::{Forest, MerkleTree};
+use crate::ring::PreferenceLists;
 use crate::storage::{Ancestor, Origin, RoundMark, Version};
 
 pub mod backup {
@@ -125,5 +128,34 @@ impl Version {
 impl Modes {
     pub fn has_leaders(&self) -> bool {
         self.replication == ReplicationMode::Leader
+    }
+}
+
+#[doc(hidden)]
+impl Item {
+    /// Reads a line of an exported table: `{"Item": {…}}`, or the bare item in either notation.
+    pub fn of_export(text: &str) -> Result<Self> {
+        // DynamoDB JSON takes two levels for each nested value, three for an item with a set, and one
+        // for the wrapper.
+        match Json::read_within(text, 2 * MAX_NESTING + 4)? {
+            Json::Object(mut members) if matches!(&members[..], [(name, Json::Object(_))] if &**name == "Item") => {
+                Self::from_parsed(members.remove(0).1, true)
+            }
+            json => Self::from_parsed(json, false),
+        }
+    }
+}
+
+#[doc(hidden)]
+impl Forest {
+    /// The ranges that `other` owns too, each with its tree.
+    pub fn trees_shared_with(
+        &mut self,
+        lists: &PreferenceLists,
+        other: NodeId,
+    ) -> impl Iterator<Item = (u32, &mut MerkleTree)> {
+        let (owned, shared) = (self.owned().to_vec(), self.shared_with(lists, other));
+        let all = owned.into_iter().zip(Arc::make_mut(&mut self.trees));
+        all.filter(move |(range, _)| shared.binary_search(range).is_ok())
     }
 }

@@ -37,17 +37,6 @@ impl Item {
         checked(read::typed_item(Json::read(text)?))
     }
 
-    /// Reads a line of an exported table: `{"Item": {…}}` in DynamoDB JSON, or the bare item in
-    /// either notation. Checks DynamoDB's limits.
-    pub fn of_export(text: &str) -> Result<Self> {
-        match Json::read_within(text, syntax::MAX_DEPTH + 1)? {
-            Json::Object(mut members) if matches!(&members[..], [(name, Json::Object(_))] if &**name == "Item") => {
-                checked(read::typed_item(members.remove(0).1))
-            }
-            json => Self::from_parsed(json, false),
-        }
-    }
-
     /// Reads an item from a part of a larger text, in either notation. Checks DynamoDB's limits.
     ///
     /// In a request or response (`is_wrapped`), it is DynamoDB JSON if each attribute has one

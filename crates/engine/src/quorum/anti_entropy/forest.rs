@@ -15,7 +15,7 @@ pub struct Forest {
     /// Ascending.
     owned: Arc<[u32]>,
     /// In the order of `owned`. Copies of a forest share them until one changes.
-    trees: Arc<Vec<MerkleTree>>,
+    pub(crate) trees: Arc<Vec<MerkleTree>>,
 }
 
 impl Forest {
@@ -38,16 +38,6 @@ impl Forest {
     /// The ranges that `other` owns too, ascending. `other` computes the same list for this node.
     pub fn shared_with(&self, lists: &PreferenceLists, other: NodeId) -> Vec<u32> {
         self.owned.iter().copied().filter(|range| owns(lists, other, *range)).collect()
-    }
-
-    /// The same ranges, each with its tree.
-    pub fn trees_shared_with(
-        &mut self,
-        lists: &PreferenceLists,
-        other: NodeId,
-    ) -> impl Iterator<Item = (u32, &mut MerkleTree)> {
-        let all = self.owned.iter().copied().zip(Arc::make_mut(&mut self.trees));
-        all.filter(move |(range, _)| owns(lists, other, *range))
     }
 
     /// The same ranges, each with the root of its tree.
