@@ -7,6 +7,7 @@
 
 #[cfg(test)]
 mod tests;
+mod words;
 
 use super::table::{Attributes, stored};
 use super::tables::{Clause, Object, PlaceholderWriter, Request, Source, TESTS, literal};
@@ -71,13 +72,6 @@ impl Term {
 
     fn is_equality(&self) -> bool {
         self.clause.test == "="
-    }
-
-    /// Whether this compares the order of a text that looks like a number.
-    fn orders_digits(&self) -> bool {
-        let Clause { test, value, .. } = &self.clause;
-        let is_order = matches!(&**test, "<" | "<=" | ">" | ">=" | "between");
-        is_order && self.kind == Some(KeyKind::S) && value.trim().parse::<i64>().is_ok()
     }
 
     /// Whether DynamoDB accepts this as the condition on a key.
@@ -159,8 +153,8 @@ fn flaw(
     }
 }
 
-/// Returns the keys of an index for these conditions: an equality, and another comparison if any.
-fn wanted_index(terms: &[Term]) -> Option<Vec<KeyAttribute>> {
+/// Returns the keys of a new index for these conditions: an equality, and another comparison if any.
+fn wanted_index(schema: &TableSchema, terms: &[Term]) -> Option<Vec<KeyAttribute>> {
     let key = |term: &Term| {
         let key = KeyAttribute::new(&*term.clause.attribute, term.kind?);
         let is_alone = terms.iter().filter(|it| *it.clause.attribute == *key.name).count() == 1;
@@ -168,7 +162,100 @@ fn wanted_index(terms: &[Term]) -> Option<Vec<KeyAttribute>> {
     };
     let partition = terms.iter().filter(|term| term.is_equality()).find_map(key)?;
     let sort = terms.iter().filter_map(key).find(|key| *key != partition);
-    Some([partition].into_iter().chain(sort).collect())
+    let keys: Vec<_> = [partition].into_iter().chain(sort).collect();
+    let mut whole = schema.indexes.iter().filter(|it| it.projection == Projected::All);
+    let exists = keys[0] == schema.partition_key || whole.any(|it| it.key_attributes().eq(&keys));
+    (!exists).then_some(keys)
+}
+
+/// How the items are read: by which key of the table or of an index, and with which filter.
+struct Access<'a> {
+    schema: &'a TableSchema,
+    index: Option<&'a IndexSchema>,
+    /// The key condition, which a Scan lacks.
+    keys: Vec<&'a Term>,
+    filter: Vec<&'a Term>,
+    /// Why a longer key condition cannot be used.
+    obstacle: Option<String>,
+}
+
+impl<'a> Access<'a> {
+    /// Chooses the longest key condition, and among equals that of the table.
+    fn choose(world: &World, schema: &'a TableSchema, terms: &'a [Term]) -> Self {
+        let mut best = Self { schema, index: None, keys: vec![], filter: vec![], obstacle: None };
+        for index in [None].into_iter().chain(schema.indexes.iter().map(Some)) {
+            let source = Source::of(schema, index.map_or("", |it| it.name.as_str()));
+            match key_terms(&source, terms) {
+                _ if best.has_primary_key() => break,
+                Some(Ok(keys)) if keys.len() > best.keys.len() => {
+                    match index.and_then(|it| flaw(world, schema, it, &keys)) {
+                        None => (best.index, best.keys) = (index, keys),
+                        flaw => best.obstacle = flaw,
+                    }
+                }
+                Some(Err(why)) => best.obstacle = best.obstacle.or(Some(why)),
+                _ => {}
+            }
+        }
+        best.filter = terms.iter().filter(|term| !best.keys.contains(term)).collect();
+        best
+    }
+
+    fn has_primary_key(&self) -> bool {
+        self.index.is_none()
+            && self.keys.len() == self.schema.key_attributes().count()
+            && self.keys.iter().all(|term| term.is_equality())
+    }
+
+    fn is_get(&self) -> bool {
+        self.has_primary_key() && self.filter.is_empty()
+    }
+
+    fn is_scan(&self) -> bool {
+        self.keys.is_empty()
+    }
+
+    fn operation(&self) -> &'static str {
+        match self {
+            it if it.is_get() => "GetItem",
+            it if it.is_scan() => "Scan",
+            _ => "Query",
+        }
+    }
+
+    /// Whether updates of the chosen index are pending.
+    fn lags(&self, world: &World) -> bool {
+        let entries = self.index.map(|index| TableName::of_index(&self.schema.name, &index.name));
+        world.index_updates().any(|(.., key, _)| Some(key.table()) == entries.as_ref())
+    }
+
+    /// Whether a backfill may turn this Scan into a Query.
+    fn awaits_backfill(&self, world: &World) -> bool {
+        let is_filling = |index: &IndexSchema| world.is_backfilling(&self.schema.name, &index.name);
+        self.is_scan() && self.obstacle.is_some() && self.schema.indexes.iter().any(is_filling)
+    }
+
+    /// Returns the request's body. `attributes` are the names that the table is known to have.
+    fn body(&self, attributes: impl Iterator<Item = String>) -> Result<Object> {
+        let mut body = Object::new();
+        body.text("TableName", self.schema.name.as_str());
+        body.some_text("IndexName", self.index.map_or("", |it| it.name.as_str()));
+        if self.is_get() {
+            let key = self.keys.iter().filter_map(|it| Some((&*it.clause.attribute, it.value()?)));
+            body.member("Key", &key.collect::<Item>().to_dynamodb_json());
+        } else {
+            let mut writer = PlaceholderWriter::knowing(attributes);
+            for (name, terms) in
+                [("KeyConditionExpression", &self.keys), ("FilterExpression", &self.filter)]
+            {
+                let terms = terms.iter().map(|it| it.clause.expression(&mut writer, it.kind));
+                body.some_text(name, &terms.collect::<Result<Vec<_>>>()?.join(" AND "));
+            }
+            writer.write(&mut body);
+        }
+        body.text("ReturnConsumedCapacity", "TOTAL");
+        Ok(body)
+    }
 }
 
 /// Plans the search for the items that meet all conditions. Rows without an attribute are ignored.
@@ -183,85 +270,15 @@ impl Query for Find<'_> {
         let clauses = clauses.iter().filter(|it| !it.attribute.trim().is_empty());
         let mut terms: Vec<Term> = clauses.map(|it| Term::of(it, &attributes)).collect();
         join_bounds(&mut terms);
-
-        // The longest key condition wins, and among equals the table.
-        let (mut index, mut keys, mut obstacle) = (None, Vec::new(), None);
-        let is_item = |keys: &[&Term]| {
-            keys.len() == schema.key_attributes().count() && keys.iter().all(|it| it.is_equality())
-        };
-        for candidate in [None].into_iter().chain(schema.indexes.iter().map(Some)) {
-            let source = Source::of(schema, candidate.map_or("", |it| it.name.as_str()));
-            match key_terms(&source, &terms) {
-                _ if index.is_none() && is_item(&keys) => break,
-                Some(Ok(found)) if found.len() > keys.len() => {
-                    match candidate.and_then(|it| flaw(world, schema, it, &found)) {
-                        None => (index, keys) = (candidate, found),
-                        flaw => obstacle = flaw,
-                    }
-                }
-                Some(Err(why)) => obstacle = obstacle.or(Some(why)),
-                _ => {}
-            }
-        }
-
-        let entries = index.map(|index| TableName::of_index(&schema.name, &index.name));
-        let lags = world.index_updates().any(|(.., key, _)| Some(key.table()) == entries.as_ref());
-        let is_filling =
-            schema.indexes.iter().any(|it| world.is_backfilling(&schema.name, &it.name));
-        let is_early = lags || (keys.is_empty() && obstacle.is_some() && is_filling);
-
-        let mut body = Object::new();
-        body.text("TableName", schema.name.as_str());
-        body.some_text("IndexName", index.map_or("", |it| it.name.as_str()));
-        let filter: Vec<&Term> = terms.iter().filter(|term| !keys.contains(term)).collect();
-        let (operation, mut reason) = if index.is_none() && is_item(&keys) && filter.is_empty() {
-            let key = keys.iter().filter_map(|it| Some((&*it.clause.attribute, it.value()?)));
-            body.member("Key", &key.collect::<Item>().to_dynamodb_json());
-            ("GetItem", text!("The conditions give the whole primary key.").to_owned())
-        } else {
-            let mut writer = PlaceholderWriter::knowing(attributes.into_iter().map(|it| it.0));
-            for (name, terms) in [("KeyConditionExpression", &keys), ("FilterExpression", &filter)]
-            {
-                let terms = terms.iter().map(|it| it.clause.expression(&mut writer, it.kind));
-                body.some_text(name, &terms.collect::<Result<Vec<_>>>()?.join(" AND "));
-            }
-            writer.write(&mut body);
-            let no_key = || {
-                text!("A Query needs = on the partition key of the table or of an index.")
-                    .to_owned()
-            };
-            let names = keys.iter().map(|it| &*it.clause.attribute).collect::<Vec<_>>().join(", ");
-            match index {
-                None if keys.is_empty() => ("Scan", obstacle.unwrap_or_else(no_key)),
-                None => ("Query", text!("The table finds items by “{names}”.", names)),
-                _ if lags => (
-                    "Query",
-                    text!(
-                        "The index finds items by “{names}”. It may lack the latest writes.",
-                        names
-                    ),
-                ),
-                _ => ("Query", text!("The index finds items by “{names}”.", names)),
-            }
-        };
-        let is_quoted = |it: &Term| it.clause.value.starts_with(['\'', '"']);
-        if terms.iter().any(|it| it.kind == Some(KeyKind::S) && is_quoted(it)) {
-            reason = reason + " " + text!("Quotation marks count as a part of the value.");
-        }
-        if let Some(name) =
-            terms.iter().find(|it| it.orders_digits()).map(|it| &it.clause.attribute)
-        {
-            reason = reason + " " + &text!("{name} is a String, so 10 comes before 5.", name);
-        }
-        body.text("ReturnConsumedCapacity", "TOTAL");
-
-        let exists = |keys: &[KeyAttribute]| {
-            let mut whole = schema.indexes.iter().filter(|it| it.projection == Projected::All);
-            keys[0] == schema.partition_key || whole.any(|it| it.key_attributes().eq(keys))
-        };
-        let wanted_index = wanted_index(&terms).filter(|it| keys.is_empty() && !exists(it));
-        let source = index.map_or(schema.name.as_str(), |it| it.name.as_str());
-        let title = text!("{operation} on {source}", operation, source);
-        Ok(Plan { title, reason, wanted_index, is_early, operation, body })
+        let access = Access::choose(world, schema, &terms);
+        let lags = access.lags(world);
+        Ok(Plan {
+            title: words::title(&access),
+            reason: words::reason(&access, lags) + &words::warnings(&terms),
+            wanted_index: wanted_index(schema, &terms).filter(|_| access.is_scan()),
+            is_early: lags || access.awaits_backfill(world),
+            operation: access.operation(),
+            body: access.body(attributes.into_iter().map(|(name, _)| name))?,
+        })
     }
 }

@@ -1,0 +1,46 @@
+//! The texts of a plan: its operation, why it was chosen, and what may surprise in the conditions.
+
+use super::{Access, Term};
+use crate::data::tables::Clause;
+use crate::text;
+use ringscope_engine::data::KeyKind;
+
+pub(super) fn title(access: &Access) -> String {
+    let operation = access.operation();
+    let source = access.index.map_or(access.schema.name.as_str(), |it| it.name.as_str());
+    text!("{operation} on {source}", operation, source)
+}
+
+/// Says why this operation was chosen. `lags` is whether updates of its index are pending.
+pub(super) fn reason(access: &Access, lags: bool) -> String {
+    let names = access.keys.iter().map(|it| &*it.clause.attribute).collect::<Vec<_>>().join(", ");
+    let no_key =
+        || text!("A Query needs = on the partition key of the table or of an index.").to_owned();
+    match access.index {
+        None if access.is_get() => text!("The conditions give the whole primary key.").to_owned(),
+        None if access.is_scan() => access.obstacle.clone().unwrap_or_else(no_key),
+        None => text!("The table finds items by “{names}”.", names),
+        Some(_) if lags => {
+            text!("The index finds items by “{names}”. It may lack the latest writes.", names)
+        }
+        Some(_) => text!("The index finds items by “{names}”.", names),
+    }
+}
+
+/// Returns sentences about texts that were probably meant otherwise, each after a space.
+pub(super) fn warnings(terms: &[Term]) -> String {
+    let texts = || terms.iter().filter(|it| it.kind == Some(KeyKind::S)).map(|it| &it.clause);
+    let mut warnings = String::new();
+    if texts().any(|it| it.value.starts_with(['\'', '"'])) {
+        warnings = warnings + " " + text!("Quotation marks count as a part of the value.");
+    }
+    if let Some(name) = texts().find(|it| orders_digits(it)).map(|it| &it.attribute) {
+        warnings = warnings + " " + &text!("{name} is a String, so 10 comes before 5.", name);
+    }
+    warnings
+}
+
+/// Whether a condition compares the order with something that looks like a number.
+fn orders_digits(Clause { test, value, .. }: &Clause) -> bool {
+    matches!(&**test, "<" | "<=" | ">" | ">=" | "between") && value.trim().parse::<i64>().is_ok()
+}
