@@ -1,4 +1,8 @@
 //! Slices of work, and timers: after a delay, or when the browser is idle.
+//!
+//! These timers have no owner, and free their callback when it has run. A timer that can be cancelled is
+//! `gloo::timers`. Its `forget` would leak a callback at each call, and its futures need the feature
+//! `futures` of `gloo`, which brings in `gloo-worker`.
 
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
