@@ -6,7 +6,7 @@ use crate::hosts::read_text;
 use crate::page::Build;
 use crate::project::{Project, run as run_command};
 use crate::server::Server;
-use crate::{page, setup};
+use crate::{page, program, setup};
 use anyhow::{Result, bail};
 use std::collections::BTreeSet;
 use std::fs;
@@ -64,14 +64,19 @@ pub fn opening(project: &Project) -> Result<()> {
 }
 
 /// `cargo xtask shots`: pictures of named states of the page, to look at before calling a screen
-/// done. The states and how to reach them are in `tests/e2e/shots.mjs`.
+/// done. The states and how to reach them are in `tests/e2e/shots.mjs`. `shots manual` replaces the
+/// pictures in `docs`, by `tests/e2e/pictures.mjs`.
 pub fn shots(project: &Project, states: &[String]) -> Result<()> {
     setup::for_chromium(project, Build::Release)?;
-    let dist = page::build(project, Build::Release)?;
-    let folder = project.at("target/shots");
-    fs::create_dir_all(&folder)?;
-    let mut script = node(project, &dist)?;
-    script.arg("tests/e2e/shots.mjs").arg(&folder).args(states);
+    let mut script = node(project, &page::build(project, Build::Release)?)?;
+    if let Some((_, names)) = states.split_first().filter(|(first, _)| *first == "manual") {
+        script.env("RINGSCOPE", program::built(project)?).env("PYTHON", setup::python(project)?);
+        script.arg("tests/e2e/pictures.mjs").arg(project.at("docs")).args(names);
+    } else {
+        let folder = project.at("target/shots");
+        fs::create_dir_all(&folder)?;
+        script.arg("tests/e2e/shots.mjs").arg(&folder).args(states);
+    }
     run_command(&mut script)
 }
 

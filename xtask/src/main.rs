@@ -24,6 +24,7 @@ mod manual;
 mod package;
 mod page;
 mod play;
+mod program;
 mod project;
 mod publish;
 mod server;
@@ -81,7 +82,8 @@ enum Task {
     /// Build the static files and copy them into a folder that a web server serves: once as the
     /// latest version, and once under the version's name, where they never change
     Publish { folder: PathBuf },
-    /// Take screenshots of named states into target/shots (all of them if none is named)
+    /// Take screenshots of named states into target/shots (all of them if none is named);
+    /// `manual` retakes the pictures in docs
     Shots { states: Vec<String> },
     /// Measure speed, memory and sizes, each beside its goal (all of them if none is named)
     Bench(bench::Options),

@@ -13,10 +13,10 @@
 //! Lints and documentation share one analysis for each target.
 
 use crate::page::Build;
+use crate::program::{built, optimised};
 use crate::project::{Project, WASM_TARGET, copy, empty, run as run_command};
 use crate::{bounded, e2e, page, setup};
 use anyhow::{Context, Result, bail, ensure};
-use std::env::consts::EXE_EXTENSION;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -108,22 +108,6 @@ pub fn wasm(project: &Project) -> Result<()> {
     command.env("WASM_BINDGEN_TEST_TIMEOUT", "300");
     // The test runner itself waits for the browser's driver without a limit.
     bounded::run(&mut command, Duration::from_secs(15 * 60))
-}
-
-/// Returns the path of the program in the folder of a profile, such as `debug`.
-fn program(project: &Project, profile: &str) -> Result<PathBuf> {
-    Ok(project.target()?.join(profile).join("ringscope").with_extension(EXE_EXTENSION))
-}
-
-fn built(project: &Project) -> Result<PathBuf> {
-    // With a test among the targets, the features are those of `cargo test`, whose build is reused.
-    run_command(&mut project.cargo(["build", "--bin=ringscope", "--test=determinism"]))?;
-    program(project, "debug")
-}
-
-fn optimised(project: &Project, profile: &str) -> Result<PathBuf> {
-    run_command(&mut project.cargo(["build", "--package=ringscope", "--profile", profile]))?;
-    program(project, profile)
 }
 
 const PROTOCOLS: [&str; 2] = ["quorum", "leader"];
