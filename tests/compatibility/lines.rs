@@ -59,6 +59,7 @@ fn every_line_is_accepted_and_has_its_effect() {
     run("0.2.0/lines.txt");
     run("59907c1c/lines.txt");
     run("0.3.0/lines.txt");
+    run("0.6.0/lines.txt");
 }
 
 fn run(file: &str) {

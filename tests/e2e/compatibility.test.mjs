@@ -405,3 +405,37 @@ test.main("<ring-scope> shows a level by both attributes of version 0.5.0", asyn
     await frame.getByRole("button", { name: "Attack my code" }).waitFor();
   }
 });
+
+test.main("a level of version 0.6.0 begins with its shell, and its solution passes", async () => {
+  const [page, body] = [await newPage(browser), await kept("0.6.0/level.md", "utf8")];
+  await page.route("**/course/level.md", (route) => route.fulfill({ body, contentType: "text/plain" }));
+  await open(page, "?build=course/level.md");
+  await page.waitForSelector("#attack");
+  assert.match(await codeOf(page), /^const put.*function get\(key\) \{/s);
+  await attackWith(page, /```js solution\n(.*?)```/s.exec(body)[1], /survived/);
+});
+
+test.main("the JavaScript API takes the settings of version 0.6.0, and reports the load", async () => {
+  const page = await newPage(browser);
+  await page.goto(address("lecturers/"));
+  const { queues, requests } = await page.evaluate(async (module) => {
+    const settings = { placement: "even", capacity: 10, service: "fixed", queue: 2, late: "drop" };
+    const cluster = await (await import(module)).Cluster.new(settings);
+    for (const line of ["workload 1s rate=200 reads=100 retries=1", "run 5s"]) await cluster.command(line);
+    return cluster.load();
+  }, address("api/ringscope.js"));
+  for (const member of ["node", "capacity", "waiting", "busy", "refused", "skipped"]) assert.ok(member in queues[0], member);
+  assert.ok(queues[0].capacity === 10 && queues[0].refused > 0, JSON.stringify(queues));
+  assert.ok(requests.failed > 0 && requests.retries > 0 && requests.failedAttempts.overloaded > 0, JSON.stringify(requests));
+});
+
+test.main("a figure of version 0.6.0 draws an exercise from its attributes", async () => {
+  const page = await newPage(browser);
+  await page.goto(site);
+  await page.addScriptTag({ url: address("ring-figure.js") });
+  await page.evaluate((html) => void (document.querySelector("main").innerHTML = html), await kept("0.6.0/figure.html", "utf8"));
+  await page.getByRole("button", { name: "Add E at 55" }).click();
+  await page.getByRole("button", { name: /answer/ }).click();
+  await page.locator("#view-keys figcaption", { hasText: "1 of 3 keys has moved" }).waitFor();
+  await page.getByRole("button", { name: /SVG/ }).waitFor();
+});

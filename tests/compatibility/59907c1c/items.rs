@@ -20,3 +20,24 @@ use ringscope::vector::floats::{component as _, rounded as _, to_list as _};
 use ringscope::vector::{
     Distance as _, Element as _, Ranking as _, Vector as _, VectorField as _, VectorSearch as _,
 };
+
+#[test]
+fn a_line_of_an_export_is_read() {
+    use ringscope::data::Item;
+    let item = Item::from_json(r#"{"id":"a"}"#).expect("it is valid");
+    for line in [r#"{"Item":{"id":{"S":"a"}}}"#, r#"{"id":{"S":"a"}}"#, r#"{"id":"a"}"#] {
+        assert_eq!(Item::of_export(line).expect(line), item);
+    }
+}
+
+#[test]
+fn a_forest_gives_the_trees_of_shared_ranges() {
+    use ringscope::sim::{ClusterConfig, World};
+    use ringscope::{anti_entropy::Forest, base::NodeId};
+    let world = World::new(ClusterConfig::default()).expect("a cluster");
+    let (lists, own, other) = (world.preference_lists(), NodeId(0), NodeId(1));
+    let mut forest = Forest::new(own, lists);
+    let ranges: Vec<u32> = forest.trees_shared_with(lists, other).map(|(range, _)| range).collect();
+    assert!(!ranges.is_empty() && ranges.len() < forest.owned().len());
+    assert_eq!(ranges, forest.shared_with(lists, other));
+}
