@@ -15,9 +15,9 @@ mod workload;
 
 const ITEMS_PER_TABLE: usize = 10;
 
-pub fn workload_script(puts: usize) -> String {
+pub fn workload_script(puts: usize, settings: &str) -> String {
     let workload = format!("workload 5s rate={} reads=0 items={puts}", puts / 5);
-    format!("cluster nodes=5 seed=7\ntrace off\n{workload}\nrun 6s\n---\n")
+    format!("cluster nodes=5 seed=7 {settings}\ntrace off\n{workload}\nrun 6s\n---\n")
 }
 
 /// Does what `ringscope run` does, which does not free its session.
@@ -40,7 +40,7 @@ pub fn collect_tombstones(items: usize) {
 }
 
 pub fn puts_with_checkpoints(puts: usize) {
-    let script = workload_script(puts);
+    let script = workload_script(puts, "");
     counted(&mut || drop(Session::keeping(Keep::PAGE).run_script(&script).expect("it runs")));
 }
 

@@ -39,12 +39,15 @@ const ROWS: [(&str, usize, Job); 21] = [
     ("growth.age.restore", 50_000, age::restore_after_tests),
 ];
 
+/// The puts of `work.put.script`, on nodes that they keep 60% busy.
+const WITH_CAPACITY: &str = "work.put.capacity";
+
 fn main() {
     let names: Vec<String> = std::env::args().skip(1).filter(|it| it != "--bench").collect();
     let size_of_job = std::env::var("RINGSCOPE_JOB_SIZE").ok().and_then(|size| size.parse().ok());
     let is_wanted = |row: &str| names.is_empty() || names.iter().any(|name| name == row);
-    if is_wanted("work.put.script") {
-        report("work.put.script", 50_000, in_program);
+    for row in ["work.put.script", WITH_CAPACITY].into_iter().filter(|row| is_wanted(row)) {
+        report(row, 50_000, in_program);
     }
     for (row, size, job) in ROWS.into_iter().filter(|(row, ..)| is_wanted(row)) {
         size_of_job.map_or_else(|| report(row, size, in_job), job);
@@ -64,7 +67,8 @@ fn report(row: &str, size: usize, count: fn(&str, usize) -> f64) {
 /// unwinding.
 fn in_program(row: &str, puts: usize) -> f64 {
     let script = format!("{}/{row}.txt", env!("CARGO_TARGET_TMPDIR"));
-    std::fs::write(&script, jobs::workload_script(puts)).expect("the folder is ours");
+    let settings = if row == WITH_CAPACITY { "capacity=10000" } else { "" };
+    std::fs::write(&script, jobs::workload_script(puts, settings)).expect("the folder is ours");
     instructions(row, puts, [env!("CARGO_BIN_EXE_ringscope"), "run", &script])
 }
 

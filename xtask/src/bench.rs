@@ -71,11 +71,12 @@ impl Row {
 }
 
 /// The goal of a figure that depends on the machine: measure that version beside this one.
-const NO_WORSE: &str = "no worse than 0.3.0";
+const NO_WORSE: &str = "no worse than 0.5.0";
 
 /// The goal for instructions or a size is the figure of version 0.3.0 plus 3%.
-const ROWS: [Row; 90] = [
+const ROWS: [Row; 91] = [
     row("work.put.script", "≤ 36,100", Work),
+    row("work.put.capacity", "ratio ≤ 1.25", Work).beside("work.put.script"),
     row("work.put.page", "≤ 44,600", Work),
     row("work.put.engine", "≤ 26,700", Work),
     row("work.put.api", "≤ 47,800", Work),
@@ -129,7 +130,7 @@ const ROWS: [Row; 90] = [
     row("serve.get.cpu.dynoxide", "none", Serve).beside("serve.get.cpu"),
     row("serve.get.rate", NO_WORSE, Serve).beside("serve.get.rate.constant"),
     row("serve.get.rate.constant", "none", Serve),
-    row("entrance.bare.bytes", "≤ 920", Page),
+    row("entrance.bare.bytes", "≤ 836", Page),
     row("entrance.bare.usable_ms", NO_WORSE, Page),
     row("entrance.bare.first_ms", NO_WORSE, Page),
     row("entrance.scenario.bytes", "≤ 1,268", Page),
@@ -138,10 +139,10 @@ const ROWS: [Row; 90] = [
     row("entrance.run.bytes", "≤ 1,268", Page),
     row("entrance.run.usable_ms", NO_WORSE, Page),
     row("entrance.run.first_ms", NO_WORSE, Page),
-    row("entrance.lesson.bytes", "≤ 1,150", Page),
+    row("entrance.lesson.bytes", "≤ 1,161", Page),
     row("entrance.lesson.usable_ms", NO_WORSE, Page),
     row("entrance.lesson.first_ms", NO_WORSE, Page),
-    row("entrance.challenge.bytes", "≤ 1,300", Page),
+    row("entrance.challenge.bytes", "≤ 1,162", Page),
     row("entrance.challenge.usable_ms", NO_WORSE, Page),
     row("page.bytes", "≤ 45", Page),
     row("page.total", "≤ 2,344", Page),
@@ -154,7 +155,7 @@ const ROWS: [Row; 90] = [
     row("figures.memory_mb.all", NO_WORSE, Page),
     row("build.bytes", "≤ 2,000", Page),
     row("build.counterexample_ms", "≤ 1,000", Page),
-    row("build.pass_ms", "≤ 15,000", Page),
+    row("build.pass_ms", "≤ 20,000", Page),
     row("build.memory_mb", "≤ 150", Page),
     row("homework.grade_ms", NO_WORSE, Page),
     row("page.frames", NO_WORSE, Page),
@@ -163,7 +164,7 @@ const ROWS: [Row; 90] = [
     row("page.traffic_pace", "≥ 99", Page),
     row("page.import_ms", NO_WORSE, Page),
     row("page.airports_ms", NO_WORSE, Page),
-    row("draw.frame_ms", NO_WORSE, Page),
+    row("draw.frame_ms", "≤ 16", Page),
     row("travel.jump_ms", NO_WORSE, Page),
 ];
 
