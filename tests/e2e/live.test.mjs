@@ -83,6 +83,7 @@ async function watch() {
 test.main("an application's requests appear on the ring, and a failed one can be shared", async () => {
   const page = await watch();
   await page.locator("#endpoint", { hasText: `AWS_ENDPOINT_URL=${server.endpoint}` }).waitFor();
+  assert.ok(await page.$eval("#endpoint", (card) => card.scrollWidth <= card.clientWidth), "the address fits into its card");
 
   await stock("tea", 5);
   await page.locator("#endpoint li", { hasText: /PutItem Stock · aws-sdk-js/ }).waitFor();

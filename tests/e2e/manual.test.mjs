@@ -42,6 +42,10 @@ test("the search forgives a typo, works by keyboard, and examples have the site'
   await page.getByText("Nothing found").waitFor();
   await page.fill("#search-words", "how do I embed a lesson in Moodle");
   assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^embed\.html/);
+  for (const term of ["hinted handoff", "replication factor"]) {
+    await page.fill("#search-words", term);
+    assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^model\.html#(hinted-handoff|replicas)/, term);
+  }
   await page.fill("#search-words", "hostng");
   await page.getByText("No section has “hostng”").waitFor();
   for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);

@@ -51,6 +51,8 @@ test.main("the form makes the exercise, its pictures, and its line for a course 
 
   const html = await page.inputValue("#own-html");
   assert.ok(html.endsWith(GUIDE.match(/<ring-figure.*/)[0]) && !html.includes("\n"), html);
+  await page.check("#own-hidden");
+  assert.match(await page.inputValue("#own-frame"), /^<iframe src=".*figure\.html#.*controls=answer/);
   const course = await coursePage(html);
   await says(course, "5 keys on 3 nodes");
   await course.getByRole("button", { name: "Add D at 55" }).click();

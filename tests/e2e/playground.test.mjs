@@ -197,3 +197,16 @@ test("the replicas of a grid leave no sliver of a column", async () => {
   });
   assert.deepEqual([left.some((width) => Math.abs(width) < 1), left.filter((width) => width >= 1 && width < 63)], [true, []]);
 });
+
+test("Settings leads to N, in a form that begins with the running cluster", async () => {
+  const page = await explored(NARROW);
+  for (const [line, n] of [["cluster nodes=4 n=2", "2"], ["cluster nodes=6 n=5", "5"]]) {
+    await commands(page, line);
+    await show(page, "settings");
+    await page.click("#other-n");
+    await page.waitForSelector("#new-n:focus");
+    assert.equal(await page.inputValue("#new-n"), n);
+    await page.keyboard.press("Escape");
+  }
+  assert.deepEqual(page.complaints, []);
+});

@@ -30,7 +30,7 @@ async function clickMessage(page, kind) {
       if ((await page.locator(".ring[data-over-message]").count()) > 0) {
         await page.mouse.click(x + right, y + down);
         if (kind.test(await menu.textContent())) {
-          return;
+          return { clientX: x + right, clientY: y + down };
         }
         await page.keyboard.press("Escape");
         await menu.waitFor({ state: "detached" });
@@ -39,6 +39,19 @@ async function clickMessage(page, kind) {
   }
   assert.fail(`there is no message on the ring that says ${kind}`);
 }
+
+test.full("a click on a message does not select the item below it", async () => {
+  const page = await standing();
+  const place = await clickMessage(page, /write [A-E] → [A-E]Store this version/);
+  await page.keyboard.press("Escape");
+  const selected = page.locator(".ring .walk-key");
+  const dot = page.locator(".ring [data-item]").first();
+  await dot.dispatchEvent("click", place);
+  await page.locator(".message-menu").waitFor();
+  assert.match(await selected.textContent(), /DEN/);
+  await dot.dispatchEvent("click");
+  await selected.filter({ hasNotText: "DEN" }).waitFor();
+});
 
 test.long("a message can be dropped by a click, and an error is shown beside it", async () => {
   const page = await standing();

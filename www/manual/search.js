@@ -23,7 +23,7 @@ function find(question) {
     index = new MiniSearch({ fields, storeFields: fields, tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u) });
     index.addAll(/** @type {any} */ (globalThis).sections);
   }
-  const options = { prefix: true, boost: { title: 4 }, weights: { prefix: 0.1, fuzzy: 0.1 } };
+  const options = { prefix: (/** @type {string} */ word) => word.length > 1, boost: { title: 4 }, weights: { prefix: 0.1, fuzzy: 0.1 } };
   const exact = index.search(words, { ...options, combineWith: "AND" });
   if (exact.length > 0) return [exact, `Sections found: ${exact.length}`];
   const partial = index.search(words, options);

@@ -15,7 +15,7 @@ use crate::ring::Placement;
 use crate::scenario::{Line, parse};
 use crate::sim::{ClusterConfig, NetworkPreset, SampleData};
 use ringscope_engine::protocol::{Capability, ReplicationMode};
-use ringscope_page::session::Action;
+use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};
 
 /// The number fields: their labels and ids.
@@ -31,8 +31,13 @@ const FIELDS: [(&str, &str); 6] = [
 /// The text in each of these fields.
 type Values = [String; FIELDS.len()];
 
+/// With its key, the form begins again with the settings of each new cluster.
+pub fn of_running_cluster(props: &PanelProps) -> Html {
+    html! { <ClusterMenu key={props.driver.ask(cursor).cluster} ..props.clone() /> }
+}
+
 #[component]
-pub fn ClusterMenu(props: &PanelProps) -> Html {
+fn ClusterMenu(props: &PanelProps) -> Html {
     let (view, driver) = (&props.view, &props.driver);
     let default = view.config;
     let values = use_state(|| {

@@ -40,7 +40,7 @@ part!(
     in cluster
 );
 part!(OWN_RING: Draw = |props| html! { <own_ring::OwnRingPanel ..props.clone() /> }, in own_ring);
-part!(pub MENU: Draw = |props| html! { <menu::ClusterMenu ..props.clone() /> }, in cluster);
+part!(pub MENU: Draw = menu::of_running_cluster, in cluster);
 
 /// Number of faults that are named. The Faults tab lists all of them.
 const MAX_NAMED: usize = 3;

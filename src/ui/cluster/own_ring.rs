@@ -91,6 +91,7 @@ fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
     let markup = markup
         .map(|it| Markup { controls: Vec::from_iter(hides_answer.then_some("answer")), ..it });
     let page = platform::page_address();
+    let folder = page.trim_end_matches(|it| it != '/');
     html! {
         <>
             <form class="own-join" onsubmit={add}>
@@ -107,7 +108,8 @@ fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
             </div>
             if let Some(markup) = markup {
                 { check("own-hidden", &hides_answer, text!("Hide the answer until a student asks for it")) }
-                <CopyBlock id="own-html" name={text!("HTML for a course page")} rows="3" text={markup.element(page.trim_end_matches(|it| it != '/'))} />
+                <CopyBlock id="own-html" name={text!("HTML for a course page")} rows="3" text={markup.element(folder)} />
+                <CopyBlock id="own-frame" name={text!("HTML iframe")} rows="2" text={markup.frame(folder)} />
             }
         </>
     }

@@ -4,8 +4,9 @@ use yew::prelude::*;
 
 use super::modes::modes;
 use crate::browser::driver::Handle;
-use crate::browser::widgets::PanelProps;
+use crate::browser::platform;
 use crate::browser::widgets::fields::{chosen_value, options, unlabelled};
+use crate::browser::widgets::{PanelProps, popovers};
 use crate::protocol::{Capability, Coordinators, ReplicationMode};
 use crate::scenario::parse;
 use crate::sim::{ClusterConfig, NetworkPreset, Routing};
@@ -24,6 +25,7 @@ pub fn settings(props: &PanelProps) -> Html {
         <form class="settings">
             { replication(props) }
             { quorum(&view.config, view.network, driver, "set") }
+            if view.live.is_none() { { replicas(view.config.n) } }
             { setting("set", (text!("Routing"), "routing", ""), &routing, routings, driver) }
             if view.config.modes.has(Capability::Quorums) {
                 { setting("set", (text!("Coordinator"), "coordinator", coordinators), &coordinator, unlabelled(Coordinators::ALL), driver) }
@@ -59,6 +61,20 @@ fn replication(PanelProps { view, driver, .. }: &PanelProps) -> Html {
     };
     let others = ReplicationMode::ALL.iter().filter(|it| **it != protocol && view.live.is_none());
     html! { <p><b>{ protocol_name(protocol) }</b><br />{ for others.filter_map(offer) }</p> }
+}
+
+/// Says that N is fixed, and opens the form for a new cluster.
+fn replicas(n: u8) -> Html {
+    let onclick = |_| {
+        popovers::open_by_id("cluster-chip");
+        platform::focus_when_drawn("new-n");
+    };
+    html! {
+        <p>
+            { text!("N = {n} is fixed for a cluster.", n) }<br />
+            <button type="button" class="link" id="other-n" {onclick}>{ text!("Create a cluster with another N") }</button>
+        </p>
+    }
 }
 
 /// Fields for R, W and the network. `id` is the prefix of their ids.

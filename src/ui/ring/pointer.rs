@@ -2,8 +2,8 @@
 //! network.
 //!
 //! Messages are painted on a canvas and have no elements, so the painter finds the one under the
-//! pointer. The listeners run in the capture phase, before those of the elements below. So if a
-//! message covers a node, the message is selected.
+//! pointer. Yew's handlers run before these listeners, at the root of the page. So a handler of
+//! something that a message can cover asks [`is_on_message`] itself.
 
 use std::cell::Cell;
 use std::rc::Rc;
@@ -38,6 +38,11 @@ pub(super) type Pressed = Rc<Cell<Option<(Point, bool)>>>;
 
 pub(super) fn is_on(event: &Event, selector: &str) -> bool {
     closest(event, selector).is_some()
+}
+
+pub(super) fn is_on_message(event: &MouseEvent, driver: &Handle) -> bool {
+    let canvas = RingCanvas::of(driver);
+    canvas.message_at(canvas.point_under(event)).is_some()
 }
 
 /// Listens to the pointer on the ring while the component is mounted.

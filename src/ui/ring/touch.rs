@@ -7,7 +7,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use super::pointer::is_on;
+use super::pointer::{is_on, is_on_message};
 use super::{Layout, RingCanvas};
 use crate::base::NodeId;
 use crate::browser::driver::{Feature, Handle};
@@ -105,10 +105,11 @@ impl Toucher {
         let _ = self.square.cast::<Element>().map(|it| it.set_pointer_capture(event.pointer_id()));
     }
 
-    /// The node of the arc that was clicked, unless the click places a token.
+    /// The node of the arc that was clicked, unless the click places a token or hits a message.
     pub fn node_of_arc(&self, event: &MouseEvent) -> Option<NodeId> {
         let point = || RingCanvas::of(&self.driver).point_under(event);
-        (is_on(event, ".band") && self.token_control().is_none())
+        let is_free = self.token_control().is_none() && !is_on_message(event, &self.driver);
+        (is_on(event, ".band") && is_free)
             .then(|| Touch::node_of_arc(point(), self.scene.lists.ring()))
     }
 
@@ -140,6 +141,9 @@ impl Toucher {
 
     /// Selects the item or the index entry that was clicked, or inspects the item in focus.
     pub fn click(&self, event: &MouseEvent) {
+        if is_on_message(event, &self.driver) {
+            return;
+        }
         let entry = number_in(event, "data-entry");
         if let Some(position) = number_in(event, "data-item") {
             self.select(ItemNear::Nearest(Token(u128::from(position) << 64)));

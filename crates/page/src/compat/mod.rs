@@ -1,4 +1,4 @@
-//! Former methods of [`PageSession`], whose code now belongs to a feature. The former paths are in
+//! Former methods, mostly of [`PageSession`], whose code now belongs to a feature. The former paths are in
 //! `src/compat` of the package `ringscope`.
 
 mod fields_of_request;
@@ -13,8 +13,10 @@ use crate::ring::messages::flights;
 use crate::ring::scene::Scene;
 use crate::session::forecast::Plan;
 use crate::session::motion::Motion;
+use crate::session::pace::Pace;
 use crate::session::{Done, PageSession, Query};
 use ringscope_engine::base::{ClientId, Result};
+use ringscope_engine::sim::NetworkPreset;
 use ringscope_lab::Finding;
 use ringscope_scenario::{Line, parse};
 
@@ -51,5 +53,12 @@ impl PageSession {
     /// For the table `late::Late`.
     pub fn carry_out_any(&mut self, line: &Line, client: ClientId) -> Result<Done> {
         self.carry_out(line, client)
+    }
+}
+
+#[doc(hidden)]
+impl Pace {
+    pub fn set_network(&mut self, network: NetworkPreset) {
+        self.network = network;
     }
 }

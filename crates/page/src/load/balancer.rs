@@ -55,7 +55,8 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
         }
         Some((Reason::Quiet, _)) => return plain(text!("Too little load to balance.")),
         Some((Reason::LacksCapacity, _)) => {
-            let words = text!("All nodes are overloaded. Only more capacity helps.").to_owned();
+            let words =
+                text!("The whole cluster is at its limit. Only more capacity helps.").to_owned();
             return Verdict { words, ink: Ink::Bad, busiest: None };
         }
         Some((Reason::Away, _)) => return plain(text!("Paused while a node is down.")),

@@ -201,11 +201,13 @@ fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status
     let of_item = || item_words(scene).unwrap_or_default();
     Some(match &event.kind {
         EventKind::Crashed { .. } => {
-            let detail = item_words(scene).unwrap_or_else(|| text!("Its disk is intact.").into());
+            let detail =
+                item_words(scene).unwrap_or_else(|| text!("Data on disk is intact.").into());
             Status::new(Tone::Warn, text!("Crashed: {nodes}", nodes = together()), detail)
         }
         EventKind::Restarted { .. } => {
-            plain(text!("Restarted: {nodes}", nodes = together()), of_item())
+            let detail = hint_words(scene).unwrap_or_else(of_item);
+            plain(text!("Restarted: {nodes}", nodes = together()), detail)
         }
         EventKind::Wiped { node, .. } => {
             Status::new(Tone::Warn, text!("{node} has lost its disk", node), of_item())
@@ -318,6 +320,17 @@ fn at_rest(session: &PageSession, scene: &Scene) -> Status {
         status.detail = text!("Paused. Press Play to see what happens next.").into();
     }
     status
+}
+
+/// Says that a replica of the item in focus waits for a hint. Time stands still until the reader skips it.
+fn hint_words(scene: &Scene) -> Option<String> {
+    let replicas = &scene.focus.as_ref().filter(|_| !scene.is_live)?.replicas;
+    let mut running = replicas.iter().filter(|it| it.up);
+    let waits = |owner: &NodeId| replicas.iter().any(|it| it.node == *owner && it.up && it.stale);
+    let (keeper, owner) = running.find_map(|keeper| {
+        Some((keeper.node, keeper.hints.iter().map(|(owner, _)| *owner).find(waits)?))
+    })?;
+    Some(text!("{owner} is stale. Let time pass, and {keeper} delivers its hint.", owner, keeper))
 }
 
 /// Describes the replicas of the item in focus.

@@ -4,12 +4,13 @@ use super::headline::names;
 use super::scene::Scene;
 use crate::drawing::labels::shortened;
 use crate::item::{keys_of, newest};
-use crate::session::opening::FLIGHTS;
+use crate::session::opening::{FIRST_FLIGHT, FLIGHTS};
 use crate::session::{Act, PageSession, lines};
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId};
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyAttribute, KeyKind, Number, TableName};
 use ringscope_engine::protocol::Capability;
+use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
 
@@ -65,7 +66,7 @@ pub(super) fn subject(session: &PageSession) -> Subject {
     let key = match recent.find(|key| key.table().in_region(None) == table.name) {
         Some(key) => key.clone(),
         _ if table.name == *seattle().table() && session.live().is_none() => seattle(),
-        _ => keys_of(world, &table.name).next().cloned().unwrap_or_else(|| {
+        _ => any_item(world, &table.name).unwrap_or_else(|| {
             let key = Key::new(one(&table.partition_key), table.sort_key.as_ref().map(one));
             table.item_key(key.expect("a short key"))
         }),
@@ -75,6 +76,13 @@ pub(super) fn subject(session: &PageSession) -> Subject {
         table.key_attributes().for_each(|key| drop(item.remove(&key.name)));
     }
     (key, item)
+}
+
+/// Returns the flight that Explore begins with, if the table has it, or else the table's first item.
+fn any_item(world: &World, table: &TableName) -> Option<ItemKey> {
+    let flight = ItemKey::new(table.clone(), Key::from_text(FIRST_FLIGHT).expect("a short key"));
+    let has_it = table.as_str() == FLIGHTS && newest(world, &flight).is_some();
+    has_it.then_some(flight).or_else(|| keys_of(world, table).next().cloned())
 }
 
 /// The item that a suggestion is about.

@@ -69,7 +69,7 @@ impl Speed {
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub struct Pace {
     pub speed: Speed,
-    network: NetworkPreset,
+    pub(crate) network: NetworkPreset,
     /// While traffic flows, normal speed is real time.
     is_traffic: bool,
 }
@@ -77,10 +77,6 @@ pub struct Pace {
 impl Pace {
     pub fn new(network: NetworkPreset) -> Self {
         Self { speed: Speed::Normal, network, is_traffic: false }
-    }
-
-    pub fn set_network(&mut self, network: NetworkPreset) {
-        self.network = network;
     }
 
     /// Takes normal speed from the state of a world.

@@ -14,6 +14,7 @@
 //! Both tests fail if the stored files are out of date. `cargo xtask opening` writes them again.
 
 use crate::ring::scene::Scene;
+use crate::session::opening::FIRST_FLIGHT;
 use crate::session::{PageSession, lines, opening};
 use crate::text;
 use ringscope_engine::base::{ClientId, NodeId};
@@ -26,7 +27,6 @@ use ringscope_scenario::Line;
 
 const TABLE: &str = "Flights";
 /// Its replicas are B, C and D.
-const KEY: &str = "Flight 47";
 /// The new nodes, by the token whose range each of them halves. More have no room on a phone.
 const HALVED: [Token; 3] =
     [Token(u128::MAX / 5 * 4), Token(u128::MAX / 5 * 2), Token(u128::MAX / 5)];
@@ -128,7 +128,10 @@ impl Door {
         match step {
             Step::Write(gate) => {
                 self.gate = gate;
-                run(session, &lines::put(TABLE, KEY, &format!("{{\"gate\":{gate}}}"), None));
+                run(
+                    session,
+                    &lines::put(TABLE, FIRST_FLIGHT, &format!("{{\"gate\":{gate}}}"), None),
+                );
             }
             Step::Crash(node) => {
                 let node = node.or(replicas(&scene, true).pop());
@@ -195,7 +198,7 @@ impl Door {
 
 fn flight() -> ItemKey {
     let table = TableName::new(TABLE).expect("a table can have this name");
-    ItemKey::new(table, Key::from_text(KEY).expect("a short key"))
+    ItemKey::new(table, Key::from_text(FIRST_FLIGHT).expect("a short key"))
 }
 
 /// The flight's replicas that are up, or those that are down.

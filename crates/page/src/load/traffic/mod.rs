@@ -23,12 +23,13 @@ use ringscope_engine::sim::{QueueStatus, Workload, World};
 
 const LONGEST_RUSH: Duration = Duration::from_ms(10_000);
 
-/// Whether a node has had no rest for a second, or has work for half a second.
+/// Whether a node has work for half a second, or for a quarter after a second without rest. A node
+/// with time to spare often has a shorter queue for a second.
 pub fn is_overloaded(queue: QueueStatus) -> bool {
     let QueueStatus { waiting, busy_percent, refused, capacity, .. } = queue;
     // A queue with a limit runs empty now and then, even if it has to refuse requests.
-    refused > 0 && busy_percent >= 97
-        || waiting >= LONG_QUEUE && (busy_percent >= 99 || waiting >= capacity / 2)
+    let longest = if busy_percent >= 99 { capacity / 4 } else { capacity / 2 };
+    refused > 0 && busy_percent >= 97 || waiting >= longest.max(LONG_QUEUE)
 }
 
 /// Whether a workload is so short that it is a rush, if it runs beside another one.

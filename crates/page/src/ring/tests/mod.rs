@@ -22,6 +22,7 @@ use crate::views::log;
 use ringscope_engine::base::ClientId;
 use ringscope_engine::protocol::MessageKind;
 use ringscope_engine::ring::{Ring, Token};
+use ringscope_engine::sim::World;
 use ringscope_engine::travel::feed::{Message, RECORDING};
 
 const AIRPORTS: &str = "cluster vnodes=8 seed=7 data=airports";
@@ -152,6 +153,24 @@ fn news_replaces_the_request_also_after_travel() {
             session.act("goto end").unwrap();
         }
     }
+}
+
+#[test]
+fn a_restarted_replica_waits_for_its_hint_until_time_passes() {
+    let mut session = opening::flights();
+    play(&mut session, "run\ncrash D\nput Flights 'Flight 47' '{\"gate\":1}'\nrestart D");
+    let detail = |session: &PageSession| Headline::of(session, &Scene::of(session)).status.detail;
+    assert_eq!(detail(&session), "D is stale. Let time pass, and E delivers its hint.");
+    play(&mut session, "run 10s");
+    assert!(Scene::of(&session).focus.unwrap().replicas.iter().all(|it| !it.stale));
+}
+
+#[test]
+fn without_a_request_the_suggestions_are_about_the_first_flight() {
+    let mut first = opening::flights();
+    play(&mut first, "run");
+    let session = PageSession::new(World::restore(&first.world().snapshot()).unwrap());
+    assert_eq!(Scene::of(&session).subject.0.in_table(), "Flight 47");
 }
 
 #[test]

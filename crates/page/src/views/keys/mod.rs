@@ -234,7 +234,11 @@ impl<'a> Content<'a> {
                 nodes = counts::nodes(self.ring.members().len())
             ),
         };
-        [title, if self.shows_answer { rule } else { self.event() }]
+        let given = || match n {
+            1 => self.event(),
+            _ => format!("N = {n}. {}", self.event()).trim_end().to_owned(),
+        };
+        [title, if self.shows_answer { rule } else { given() }]
     }
 
     fn movement(&self) -> [String; 2] {
