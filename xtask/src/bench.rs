@@ -73,7 +73,7 @@ impl Row {
 /// The goal of a figure that depends on the machine: measure that version beside this one.
 const NO_WORSE: &str = "no worse than 0.5.0";
 
-/// The goal for instructions or a size is the figure of version 0.3.0 plus 3%.
+/// The goal for instructions or a size is the figure of version 0.3.0 or 0.5.0, plus 3%.
 const ROWS: [Row; 91] = [
     row("work.put.script", "≤ 36,100", Work),
     row("work.put.capacity", "ratio ≤ 1.25", Work).beside("work.put.script"),

@@ -31,6 +31,9 @@ pub fn footer(context: &Context, page: &Page, fitting: usize) -> Html {
     let is_filtered = context.read().tab.list.has_only_differing();
     let toggle = context.on(|context, _: MouseEvent| context.state().tab.list.toggle_differing());
     let search = context.read().tab.list.search().to_owned();
+    let has_question = context.read().mode == Mode::Item;
+    // Beside both links, the search would take a second line from the item's form.
+    let has_room = !(has_question && page.differing > 0);
     html! {
         <>
             <p id="item-count">
@@ -43,8 +46,8 @@ pub fn footer(context: &Context, page: &Page, fitting: usize) -> Html {
                     </button>
                 }
             </p>
-            if context.read().mode == Mode::Item { { question(context) } }
-            if page.grid.total > fitting.max(FEW) || !search.is_empty() {
+            if has_question { { question(context) } }
+            if has_room && page.grid.total > fitting.max(FEW) || !search.is_empty() {
                 { input("find-key", [text!("Search keys"); 2], &search, None,
                     context.shared.set(|state, search| state.tab.list.set_search(search))) }
             }
