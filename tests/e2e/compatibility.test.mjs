@@ -434,8 +434,9 @@ test.main("a figure of version 0.6.0 draws an exercise from its attributes", asy
   await page.goto(site);
   await page.addScriptTag({ url: address("ring-figure.js") });
   await page.evaluate((html) => void (document.querySelector("main").innerHTML = html), await kept("0.6.0/figure.html", "utf8"));
-  await page.getByRole("button", { name: "Add E at 55" }).click();
-  await page.getByRole("button", { name: /answer/ }).click();
-  await page.locator("#view-keys figcaption", { hasText: "1 of 3 keys has moved" }).waitFor();
-  await page.getByRole("button", { name: /SVG/ }).waitFor();
+  const figure = page.frameLocator("iframe");
+  await figure.getByRole("button", { name: "Add E at 55" }).click();
+  await figure.getByRole("button", { name: /answer/ }).click();
+  await figure.locator("#view-keys figcaption", { hasText: "1 of 3 keys has moved" }).waitFor();
+  await figure.getByRole("button", { name: /SVG/ }).waitFor();
 });
