@@ -67,7 +67,9 @@ function unmarked() {
   const walker = document.createTreeWalker(document.getElementById("app"), NodeFilter.SHOW_TEXT);
   while (walker.nextNode()) {
     const parent = walker.currentNode.parentElement;
-    if (!parent.closest(asItIs) && parent.getClientRects().length > 0) texts.push(walker.currentNode.nodeValue);
+    // The terms of the glossary divide a text into several nodes.
+    const whole = [parent, parent.parentElement].find((it) => it.querySelector(":scope > .term") && (it === parent || parent.matches(".term")));
+    if (!parent.closest(asItIs) && parent.getClientRects().length > 0) texts.push(whole?.textContent ?? walker.currentNode.nodeValue);
   }
   for (const element of document.querySelectorAll("#app [aria-label]")) {
     if (!element.closest(asItIs)) texts.push(element.getAttribute("aria-label"));
