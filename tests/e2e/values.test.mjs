@@ -43,8 +43,10 @@ async function misplacedAtEverySize(page) {
 
 for (const nodes of [3, 5, 12, 100]) {
   test.long(`no two labels overlap with ${nodes} nodes and 1, 40 and 3,376 items`, async () => {
-    const page = await loaded({ sample: "whole" }, "?view=item");
+    const page = await loaded({ sample: "whole" });
     await chooseSpeed(page, "max");
+    // Not by the address, with which a phone would show the view in the place of the ring.
+    for (const button of ["#show-timeline", "#choose-item"]) await page.click(button);
     const put = (key, runways) => `put Airports ${key} '{"runways":${runways}}'`;
     await commands(page, `cluster nodes=${nodes} vnodes=8`, put("SEA", 3));
     assert.deepEqual(await misplacedAtEverySize(page), [], "1 item");

@@ -12,7 +12,7 @@ use ringscope_scenario::Line;
 const ITEM: &str = r#"{"name":"Denver Intl","city":"Denver","state":"CO","latitude":39.85841,"longitude":-104.667,"runways":6}"#;
 
 pub(crate) const FLIGHTS: &str = "Flights";
-/// The flight that the door and Explore write first.
+/// The flight that the door and Explore write first. Its replicas are B, C and D.
 pub(crate) const FIRST_FLIGHT: &str = "Flight 47";
 /// The number, the destination and the gate of each flight. Every node is replica 1 for some of them.
 const TIMETABLE: [(u8, &str, u8); 12] = [

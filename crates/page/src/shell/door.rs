@@ -26,7 +26,6 @@ use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
 
 const TABLE: &str = "Flights";
-/// Its replicas are B, C and D.
 /// The new nodes, by the token whose range each of them halves. More have no room on a phone.
 const HALVED: [Token; 3] =
     [Token(u128::MAX / 5 * 4), Token(u128::MAX / 5 * 2), Token(u128::MAX / 5)];

@@ -27,8 +27,8 @@ const LONGEST_RUSH: Duration = Duration::from_ms(10_000);
 /// with time to spare often has a shorter queue for a second.
 pub fn is_overloaded(queue: QueueStatus) -> bool {
     let QueueStatus { waiting, busy_percent, refused, capacity, .. } = queue;
-    // A queue with a limit runs empty now and then, even if it has to refuse requests.
     let longest = if busy_percent >= 99 { capacity / 4 } else { capacity / 2 };
+    // A queue with a limit runs empty now and then, even if it has to refuse requests.
     refused > 0 && busy_percent >= 97 || waiting >= longest.max(LONG_QUEUE)
 }
 
