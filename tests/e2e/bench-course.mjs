@@ -27,7 +27,9 @@ async function readEssay() {
   await page.goto(await site.add("essay.html", html));
   for (const figure of await page.locator("ring-figure").all()) {
     await figure.scrollIntoViewIfNeeded();
-    await figure.locator("[data-plays=false]").waitFor();
+    // A figure with a slider for traffic never ends.
+    const runsOn = /traffic/.test(await figure.getAttribute("controls"));
+    await figure.locator(`[data-plays=${runsOn}]`).waitFor();
   }
   const [own, all] = (await megabytesOf(browser, page)).map((size, at) => size - blank[at]);
   await Promise.all([browser.close(), site.close()]);
