@@ -74,6 +74,21 @@ test("the command bar takes letters, nodes can be clicked, and views are legible
   }
 });
 
+test("traffic is presented with its charts and all its choices, and the view returns after it", async () => {
+  const page = await projector();
+  await openLoaded(page, "?projector=true");
+  await page.click("#send-traffic");
+  await page.waitForSelector("#traffic-charts");
+  await page.getByRole("button", { name: "At most 20" }).click();
+  await page.getByRole("button", { name: "At most 20", pressed: true }).waitFor();
+  for (const box of ["#panel-workload", ".traffic-bar"]) {
+    assert.ok(await page.locator(box).evaluate((it) => it.scrollHeight <= it.clientHeight && it.scrollWidth <= it.clientWidth), box);
+  }
+  await assertLegible(page);
+  await page.click("#traffic-stop");
+  await page.waitForSelector("#choose-view");
+});
+
 test.full("a key shows the solution of a challenge and its fixes, which win no star", async () => {
   const page = await projector();
   await open(page, "?challenge=missing-eggs&projector=true&speed=16");

@@ -72,7 +72,7 @@ pub fn next_steps(props: &PanelProps, last: Html) -> Html {
 }
 
 /// The actions for a lecture, with their keys. Reading is always among them.
-pub fn present_steps(props: &PanelProps) -> Html {
+pub fn present_steps(props: &PanelProps, last: Html) -> Html {
     let buttons = actions(&props.view.scene)
         .into_iter()
         .map(|suggestion| button(props, suggestion, false, true));
@@ -81,6 +81,7 @@ pub fn present_steps(props: &PanelProps) -> Html {
         <div class="steps is-presented" role="group" aria-label={text!("Actions")}>
             { for buttons }
             <button type="button" onclick={step}>{ text!("Step") }{ " " }<kbd>{ "." }</kbd></button>
+            { last }
         </div>
     }
 }

@@ -167,7 +167,7 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
             } else if let Some(bar) = load::BAR.get().filter(|_| has_traffic) {
                 { bar(&props) }
             } else if *layout.presents {
-                if !layout.has_side() { { present_steps(&props) } }
+                if !layout.has_side() { { present_steps(&props, send_traffic(page)) } }
             } else {
                 { next_steps(&props, send_traffic(page)) }
             }

@@ -18,6 +18,8 @@ use ringscope_page::address::{
     Address, Destination, Panel, Place, Tab, challenge_of_query, chapter_of_query, explores,
     lesson_of_query, level_of_query, with_tab,
 };
+use ringscope_page::load::traffic::is_flowing;
+use ringscope_page::session::PageSession;
 use ringscope_page::shell::places::{PLACES, opens_of_fragment, place_of};
 use ringscope_page::shell::view::View;
 use ringscope_page::views::Kind;
@@ -90,7 +92,8 @@ impl Layout {
         PLACES.into_iter().filter(|place| !self.tabs_of(*place).is_empty()).collect()
     }
 
-    /// The open tab. None if the page has no tabs. Present mode has one only for a lesson or challenge.
+    /// The open tab. None if the page has no tabs. Present mode has one only for a lesson, a challenge
+    /// or traffic.
     pub fn tab(&self) -> Option<Tab> {
         let places = self.places();
         let place = if places.contains(&self.open.0) { self.open.0 } else { *places.first()? };
@@ -100,6 +103,9 @@ impl Layout {
                 Some(lessons::LESSONS)
             }
             tab if self.driver.open_in(tab).is_some() => Some(tab),
+            load::WORKLOAD if self.driver.ask(|it: &PageSession| is_flowing(it.world())) => {
+                Some(load::WORKLOAD)
+            }
             _ if *self.presents => None,
             // The other tabs of Learn lead to solutions.
             _ if place == lessons::PLACE && homework::is_under_way() => Some(lessons::HOMEWORK),
