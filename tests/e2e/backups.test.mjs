@@ -78,6 +78,25 @@ test.long("a table's past can be previewed without changes, and a faulty deploym
   assert.deepEqual(page.complaints, []);
 });
 
+test("the outcome of a restore is not told of a snapshot, nor of a table that was deleted later", async () => {
+  const page = await loaded();
+  await story(page);
+  await commands(page, "snapshot early");
+  for (const [name, line] of [["First", `call DeleteTable '{"TableName": "First"}'`], ["Second", "restore early"]]) {
+    await showBackups(page);
+    await page.selectOption("#table", "Music");
+    await page.press("#pitr-slider", "Home");
+    await page.fill("#pitr-name", name);
+    await page.click("#pitr-restore");
+    await reports(page, /is restored and ready/);
+    await show(page, "nodes");
+    await commands(page, line);
+    await showBackups(page);
+    await page.locator("#table option", { hasText: name }).waitFor({ state: "detached" });
+    assert.equal(await textOf(page, "backups-told"), "", line);
+  }
+});
+
 test.main("a backup outlives its table, and a deleted backup can be restored with Undo", async () => {
   const page = await loaded({ viewport: NARROW });
   await story(page);

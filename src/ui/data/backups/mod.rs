@@ -40,13 +40,22 @@ pub fn BackupsPanel(props: &PanelProps) -> Html {
     // A hidden panel is not updated, but keeps what was typed and chosen.
     let shown = use_mut_ref(|| None::<Rc<View>>);
     let restored_name = use_message();
+    let jobs = driver.ask(running_jobs);
+    // The outcome of a restore says nothing about another cluster, or about a table that is deleted later.
+    let forget = restored_name.setter();
+    use_effect_with(props.view.scene.cluster, move |_| forget.set(None));
+    let (forget, has_ended) = (restored_name.setter(), jobs.is_empty());
+    use_effect_with(*is_hidden, move |is_hidden| {
+        if *is_hidden && has_ended {
+            forget.set(None);
+        }
+    });
     if !is_hidden {
         shown.replace(Some(Rc::clone(&props.view)));
     }
     let Some(view) = &*shown.borrow() else { return Html::default() };
     let schema = driver.ask(current_table);
     let restored = edit(&restored_name, |last, name| *last = Some(name));
-    let jobs = driver.ask(running_jobs);
     html! {
         <section id="recovery">
             if let Some(schema) = &schema { { past(schema, view, driver, &restored) } }
