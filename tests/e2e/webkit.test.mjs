@@ -156,6 +156,9 @@ test("in WebKit a view has the colours of the theme", async () => {
 
 test("in WebKit the first figure of the essay plays, in its colours", async () => {
   await webkit.goto(address("essay/#one"));
+  // A frame or a message in its place says that the engine did not start.
+  const drawn = await webkit.waitFor(() => document.querySelector("#one").shadowRoot?.querySelector(".embedded, iframe, [role=alert]")?.outerHTML);
+  assert.match(drawn, /^<div[^>]* class="embedded"/);
   const [width, fill] = await webkit.waitFor(() => {
     const disc = document.querySelector("#one").shadowRoot?.querySelector("[data-plays=false] .node-rim");
     return disc && [disc.getBoundingClientRect().width, getComputedStyle(disc).stroke];
