@@ -68,6 +68,13 @@ test("the page in one file has the manual's pictures, and its links stay in the 
   assert.deepEqual(page.complaints, []);
 });
 
+test("on a phone the search and the way back stay in view, above the heading that a link leads to", async () => {
+  const page = await newPage(browser, { home, viewport: { width: 320, height: 720 } });
+  await page.goto(`${home}manual/page.html#present`);
+  const [brand, search, heading] = await Promise.all([".brand", "#search-words", "#present"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(brand.y >= 0 && search.y >= 0 && search.width > 120 && heading.y >= search.y + search.height, JSON.stringify({ brand, search, heading }));
+});
+
 for (const [sized, width, colorScheme] of [[test, 320, "dark"], [test.long, 1280, "light"]]) {
   sized(`axe finds no problems in the manual, which fits ${width} pixels`, async () => {
     const page = await newPage(browser, { home, colorScheme, viewport: { width, height: 720 } });

@@ -189,7 +189,7 @@ test("on a phone the status is whole, and the switch is beside it", async () => 
     window.cut = new Set();
     const status = document.querySelector("#status .told");
     const isCut = (it) => it.scrollWidth > it.clientWidth || it.scrollHeight > it.clientHeight + 2;
-    const look = () => [...status.children].filter(isCut).forEach((it) => window.cut.add(it.textContent));
+    const look = () => [status, ...status.children].filter(isCut).forEach((it) => window.cut.add(it.textContent));
     new MutationObserver(look).observe(status, { subtree: true, characterData: true, childList: true });
   });
   for (const key of ["w", "c", "s"]) {
@@ -200,6 +200,16 @@ test("on a phone the status is whole, and the switch is beside it", async () => 
   assert.deepEqual(await page.evaluate(() => [...window.cut]), []);
   const [button, ring] = await Promise.all(["#show-timeline", ".ring-room"].map((it) => page.locator(it).boundingBox()));
   assert.ok(button.y + button.height <= ring.y);
+});
+
+test("on a phone a long title of the status takes two lines", async () => {
+  const page = await newPage(browser, { viewport: NARROW });
+  await open(page, `?scenario=${encodeURIComponent("cluster nodes=3\nput Departures_of_the_week Flight_47 '{}' wait=false")}`);
+  const fits = await page.locator("#status b", { hasText: /^Writing Departures/ }).evaluate((title) => {
+    const [own, room] = [title, title.closest("#status")].map((it) => it.getBoundingClientRect());
+    return { lines: Math.round(own.height / Number.parseFloat(getComputedStyle(title).lineHeight)), isInside: own.top >= room.top && own.bottom <= room.bottom };
+  });
+  assert.deepEqual(fits, { lines: 2, isInside: true });
 });
 
 test("a script that waits for Play says so", async () => {
