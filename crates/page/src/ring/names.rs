@@ -89,12 +89,8 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
         name(layout, Subject::Entry, [&entry.index, ""], Ink::Accent, turn);
     }
     let item = |layout: &mut Layout, position: Token, [key, suffix]: [&str; 2], ink: Ink| {
-        let subject = Subject::Item(position);
-        let is_named = scene.focus.as_ref().is_some_and(|it| it.key.position == position)
-            || layout.names.iter().any(|it| it.subject == subject);
-        let (suffix, turn) =
-            (position_after(key, position, layout) + suffix, layout.turn_of_item(position));
-        is_named || name(layout, subject, [key, &suffix], ink, turn)
+        let suffix = position_after(key, position, layout) + suffix;
+        name_item(layout, scene, position, [key, &suffix], ink)
     };
     for key in scene.guide.iter().flat_map(|it| &it.items) {
         if dots.iter().any(|dot| dot.key == *key) {
@@ -127,9 +123,36 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
     let others =
         dots.iter().step_by(spaced(dots.len(), few)).filter(|_| lit.is_empty() || is_exercise);
     let notable = notable.iter().copied().step_by(spaced(notable.len(), MOST_NOTABLE));
-    for (dot, ink) in notable.chain(others.map(|dot| (dot, Ink::Plain))) {
-        item(layout, dot.key.position, [&dot.key.key().partition().to_string(), suffix(dot)], ink);
+    let chosen = Vec::from_iter(notable.chain(others.map(|dot| (dot, Ink::Plain))));
+    let name_all = |layout: &mut Layout, has_positions: bool| {
+        let is_left_out = |(dot, ink): &&(&Dot, Ink)| {
+            let (key, at) = (dot.key.key().partition().to_string(), dot.key.position);
+            let position =
+                if has_positions { position_after(&key, at, layout) } else { String::new() };
+            !name_item(layout, scene, at, [&key, &(position + suffix(dot))], *ink)
+        };
+        chosen.iter().filter(is_left_out).count() == 0
+    };
+    let before = is_exercise.then(|| (layout.taken.clone(), layout.names.clone()));
+    // In an exercise, it matters more that each key has its name than its position.
+    if let (false, Some(before)) = (name_all(layout, true), before) {
+        (layout.taken, layout.names) = before;
+        name_all(layout, false);
     }
+}
+
+/// Names an item, unless it has its name already. Returns false if it is left out.
+fn name_item(
+    layout: &mut Layout,
+    scene: &Scene,
+    position: Token,
+    text: [&str; 2],
+    ink: Ink,
+) -> bool {
+    let (subject, turn) = (Subject::Item(position), layout.turn_of_item(position));
+    let is_named = scene.focus.as_ref().is_some_and(|it| it.key.position == position)
+        || layout.names.iter().any(|it| it.subject == subject);
+    is_named || name(layout, subject, text, ink, turn)
 }
 
 /// Returns the position that follows an item's name on a numbered ring, unless the name is that number.
@@ -212,7 +235,7 @@ pub(super) fn name(
     let (lengths, slides) = match ink {
         _ if is_needed => (LENGTHS.len(), SLIDES.len()),
         Ink::Bad => (1, 7),
-        Ink::Plain => (1, 3),
+        Ink::Plain if layout.positions.is_none() => (1, 3),
         _ => (1, 5),
     };
     let beyond = if layout.is_crowd() { layout.orbit() } else { layout.band.0 };

@@ -55,7 +55,8 @@ pub(super) fn place_tokens(layout: &mut Layout, scene: &Scene) {
             continue;
         }
         // A box's stem leaves the band at its token.
-        let has_stem = layout.node(vnode.node).is_some_and(|it| it.turn == turn);
+        let stem = layout.node(vnode.node).and_then(|it| it.stem);
+        let has_stem = stem.is_some_and(|it| it.distance_to(at_turn(turn, layout.band.0)) < 1.0);
         let slides: &[f64] = if has_stem { &[-22.0, 22.0] } else { &[0.0, -8.0, 8.0] };
         if !slides.iter().any(|it| outside(layout, &text, ink, turn + it / (TAU * layout.band.0))) {
             name(layout, Subject::Number, [&text, ""], ink, turn);

@@ -2,6 +2,7 @@
 //! figures call [`misdrawn`] for each of their steps.
 
 use super::{AIRPORTS, STALE_READ, play, played, watch};
+use crate::cluster::exercise::Exercise;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
 use crate::drawing::picture::{FONT, Ink, width_of};
@@ -324,4 +325,29 @@ fn a_join_marks_and_counts_the_items_that_have_moved() {
         shown(&session, PHONE).join(" ").replace('\u{a0}', " ").contains(&caption),
         "{caption}"
     );
+}
+
+#[test]
+fn an_exercise_names_all_its_keys_also_if_their_positions_have_no_room() {
+    let [positions, tokens, keys, n] =
+        ["64", "A:8,40 B:20 C:33 D:55", "apple:3 pear:20 fig:21 plum:38 kiwi:47 lime:60 0", "2"]
+            .map(str::to_owned);
+    let exercise = Exercise { positions, tokens, keys, n, zones: String::new() };
+    let mut session = opening::session();
+    exercise.offer("").unwrap().take(&mut session).unwrap();
+    watch(&mut session, |_| {});
+    let scene = Scene::of(&session);
+    for size in [LAPTOP, IN_PLAYGROUND[0].0] {
+        let layout = Layout::of(&scene, size, &[]);
+        let of_items = layout
+            .names
+            .iter()
+            .filter(|it| matches!(it.subject, Subject::Item(_) | Subject::Focus));
+        assert_eq!(of_items.count(), 7, "{:?}", layout.names);
+        let number = layout.names.iter().find(|it| it.text == "A 8").unwrap();
+        let node = layout.node(NodeId(0)).unwrap();
+        let mut stem = (0..=20)
+            .map(|step| node.stem.unwrap().toward(node.rect.centre, f64::from(step) / 20.0));
+        assert!(stem.all(|at| number.rect.nearest(at) > 0.0), "the stem crosses the number");
+    }
 }
