@@ -58,7 +58,8 @@ pub fn next_steps(props: &PanelProps, last: Html) -> Html {
     let is_stale =
         props.view.scene.story.as_ref().is_some_and(|it| props.view.metrics.is_stale(it.request));
     let is_any_down = props.view.scene.focus.iter().flat_map(|it| &it.replicas).any(|it| !it.up);
-    let has_fault = is_any_down || !props.view.scene.trouble.splits.is_empty();
+    // The second button ends a fault, or its effects.
+    let has_fault = is_any_down || all.iter().any(|it| it.key == "h");
     let next =
         all.iter().position(|it| is_stale && it.key == "r").unwrap_or(usize::from(has_fault));
     let next = (!props.view.is_demonstrating).then_some(next);

@@ -94,12 +94,21 @@ impl Preview {
     }
 }
 
-/// An item then and now, as JSON. If it exists at both times, only the attributes that differ.
+/// An item then and now, as JSON. If it exists at both times, only the attributes that differ, or
+/// else those that it lacks.
 fn contents(was: Option<&Arc<Item>>, is: Option<&Arc<Item>>) -> [Option<String>; 2] {
     let differing_attributes = |item: &Item, other: Option<&Arc<Item>>| {
         let differing =
             item.iter().filter(|(name, value)| other.and_then(|it| it.get(name)) != Some(value));
-        differing.map(|(name, value)| (name, value.clone())).collect::<Item>().to_json()
+        let differing: Item = differing.map(|(name, value)| (name, value.clone())).collect();
+        match other.filter(|_| differing.is_empty()) {
+            // `{}` would read as an empty item.
+            Some(other) => {
+                let added = other.iter().map(|(name, _)| name).filter(|it| item.get(it).is_none());
+                text!("without {attributes}", attributes = Vec::from_iter(added).join(", "))
+            }
+            None => differing.to_json(),
+        }
     };
     [was.map(|item| differing_attributes(item, is)), is.map(|item| differing_attributes(item, was))]
 }
@@ -187,6 +196,14 @@ run 10s
             assert_eq!(recorded_items, scanned, "as of {at}");
             assert_eq!(past.items_at(at), scanned.len());
         }
+    }
+
+    #[test]
+    fn an_item_that_only_lacks_attributes_is_not_shown_as_empty() {
+        let [fewer, more] = [r#"{"id":"a"}"#, r#"{"id":"a","gate":1,"to":"Oslo"}"#]
+            .map(|it| Arc::new(Item::from_json(it).unwrap()));
+        let shown = contents(Some(&fewer), Some(&more)).map(Option::unwrap);
+        assert_eq!(shown, ["without gate, to", r#"{"gate":1,"to":"Oslo"}"#]);
     }
 
     #[test]

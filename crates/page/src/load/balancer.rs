@@ -86,7 +86,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
         (Reason::Even, Some(old)) => (Ink::Good, text!("Balanced, down from {old}.", old)),
         (Reason::Even, _) => (Ink::Good, text!("Up to {limit}, no move is needed.", limit)),
         (Reason::Waits, _) => (Ink::Warn, text!("Ranges move if it stays over {limit}.", limit)),
-        _ => (Ink::Warn, text!("At present, no move gets closer to {goal}.", goal)),
+        _ => (
+            Ink::Warn,
+            text!("At present, no move brings it closer to the goal of {goal} ×.", goal),
+        ),
     };
     let words = match policy {
         Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),

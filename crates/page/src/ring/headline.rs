@@ -324,12 +324,7 @@ fn at_rest(session: &PageSession, scene: &Scene) -> Status {
 
 /// Says that a replica of the item in focus waits for a hint. Time stands still until the reader skips it.
 fn hint_words(scene: &Scene) -> Option<String> {
-    let replicas = &scene.focus.as_ref().filter(|_| !scene.is_live)?.replicas;
-    let mut running = replicas.iter().filter(|it| it.up);
-    let waits = |owner: &NodeId| replicas.iter().any(|it| it.node == *owner && it.up && it.stale);
-    let (keeper, owner) = running.find_map(|keeper| {
-        Some((keeper.node, keeper.hints.iter().map(|(owner, _)| *owner).find(waits)?))
-    })?;
+    let (keeper, owner) = scene.awaited_hint()?;
     Some(text!("{owner} is stale. Let time pass, and {keeper} delivers its hint.", owner, keeper))
 }
 

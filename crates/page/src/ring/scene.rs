@@ -192,6 +192,16 @@ impl Scene {
         self.board.as_ref().is_some_and(|board| board.has_secret())
     }
 
+    /// A hint for the item in focus that only needs time: the node that keeps it, and its stale owner.
+    pub(super) fn awaited_hint(&self) -> Option<(NodeId, NodeId)> {
+        let replicas = &self.focus.as_ref().filter(|_| !self.is_live)?.replicas;
+        let waits =
+            |owner: &NodeId| replicas.iter().any(|it| it.node == *owner && it.up && it.stale);
+        replicas.iter().filter(|it| it.up).find_map(|keeper| {
+            Some((keeper.node, keeper.hints.iter().map(|(owner, _)| *owner).find(waits)?))
+        })
+    }
+
     /// Whether it is that of a game, or the stage of a lesson.
     pub(super) fn is_played(&self) -> bool {
         self.board.is_some() || self.is_stage && self.guide.is_some()

@@ -16,6 +16,8 @@ use ringscope_scenario::Line;
 
 /// Time after an item's expiry within which it is deleted.
 const SWEPT_WITHIN: Duration = Duration::from_ms(2_000);
+/// Time within which the keeper of a hint notices that its owner is back, and delivers it.
+const DELIVERED_WITHIN: Duration = Duration::from_ms(10_000);
 
 const GATE: &str = "gate";
 
@@ -45,6 +47,10 @@ impl Suggestion {
 
 fn act(title: impl Into<String>, caption: impl Into<String>, lines: Vec<Line>) -> Act {
     Act { title: title.into(), caption: caption.into(), lines }
+}
+
+fn run_for(span: Duration) -> Line {
+    Line::Run { span: Some(span), until: None, after: None }
 }
 
 /// An item's key, and its other attributes if it exists.
@@ -206,6 +212,9 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
             Suggestion::of(text!("Heal the network"), "h", Line::Heal)
         }
         Some(node) => Suggestion::of(text!("Restart {node}", node), "c", lines::restart(&[*node])),
+        None if scene.story.is_none() && scene.awaited_hint().is_some() => {
+            Suggestion::of(text!("Let time pass"), "h", run_for(DELIVERED_WITHIN))
+        }
         None => crash(&asked),
     };
     if scene.is_live {
@@ -256,14 +265,13 @@ fn read(target: &Target) -> Suggestion {
 fn expire(scene: &Scene) -> Option<Suggestion> {
     let item = scene.item.as_ref()?;
     let left = item.time_to_live(item.content()?)?;
-    let line =
-        Line::Run { span: Some(Duration(left.0 + SWEPT_WITHIN.0)), until: None, after: None };
+    let line = run_for(Duration(left.0 + SWEPT_WITHIN.0));
     (left.0 <= 3_600_000_000).then(|| Suggestion::of(text!("Skip to its expiry"), "s", line))
 }
 
 fn failover(target: &Target) -> Suggestion {
     let node = target.replicas()[0];
-    let wait = |ms| Line::Run { span: Some(Duration::from_ms(ms)), until: None, after: None };
+    let wait = |ms| run_for(Duration::from_ms(ms));
     let acts = [
         act(
             text!("A write before the crash"),

@@ -161,8 +161,12 @@ fn a_restarted_replica_waits_for_its_hint_until_time_passes() {
     play(&mut session, "run\ncrash D\nput Flights 'Flight 47' '{\"gate\":1}'\nrestart D");
     let detail = |session: &PageSession| Headline::of(session, &Scene::of(session)).status.detail;
     assert_eq!(detail(&session), "D is stale. Let time pass, and E delivers its hint.");
-    play(&mut session, "run 10s");
+    let second = |session: &PageSession| suggestions(&Scene::of(session)).remove(1);
+    let Suggestion { title, lines, .. } = second(&session);
+    assert_eq!(title, "Let time pass");
+    play(&mut session, &lines[0].to_string());
     assert!(Scene::of(&session).focus.unwrap().replicas.iter().all(|it| !it.stale));
+    assert_eq!(second(&session).title, "Crash replica D");
 }
 
 #[test]
