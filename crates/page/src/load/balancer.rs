@@ -6,12 +6,14 @@ use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{Duration, VirtualTime, hundredths};
 use ringscope_engine::protocol::Note;
-use ringscope_engine::protocol::load::{OfMean, Policy, Reason, Step};
+use ringscope_engine::protocol::load::{Change, OfMean, Policy, Reason, Step};
 use ringscope_engine::quorum::balancer::{BEGIN, REST};
 use ringscope_engine::sim::{Event, EventKind};
 
 /// The time after which the balancer has forgotten an earlier workload.
 const SETTLED: Duration = Duration::from_ms(40_000);
+/// The time for which the status names a move.
+const NAMED: Duration = Duration::from_ms(3_000);
 
 /// The balancer's moves since the latest workload began.
 #[derive(Default)]
@@ -32,6 +34,14 @@ impl Journal for Moves {
             _ => {}
         }
     }
+}
+
+/// Names the move that the balancer has just decided on.
+pub(super) fn latest_move(session: &PageSession) -> Option<String> {
+    let (at, Step { change, from, .. }) = *session.journal::<Moves>().steps.last()?;
+    let (Change::Move { to, .. } | Change::Split { to, .. }) = change;
+    (session.world().now().since(at) < NAMED)
+        .then(|| text!("The balancer moves a token range from {from} to {to}.", from, to))
 }
 
 pub struct Verdict {

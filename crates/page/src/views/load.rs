@@ -110,15 +110,15 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let shown = sheet.fitting_rows(20.0, 34.0).clamp(FEWEST_NODES, MOST_NODES);
     rates.rows.truncate(shown);
     heap_sort(&mut rates.rows, |a, b| a.0.cmp(&b.0));
-    let (verdict, moves) = (latest_verdict(session), session.journal::<Moves>());
+    let (verdict, moves) = (latest_verdict(session), || session.journal::<Moves>());
     let shows_balancer = !is_challenge || world.config().modes.balancer != Policy::Off;
     if shows_balancer {
         sheet.row(MOVES_LABEL);
     }
-    heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves);
+    heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves());
     hottest(&mut sheet, activity, balancing.as_ref());
     if shows_balancer {
-        balancer(&mut sheet, &verdict, &moves);
+        balancer(&mut sheet, &verdict, &moves());
     }
     let time = match world.has_workload() {
         true => Offer::to_wait(Duration::from_ms(30_000)),
@@ -137,10 +137,10 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     };
     let sentence = match count > shown {
         true => text!("Requests/s on the {count} busiest nodes.", count = shown),
-        _ if traffic::is_flowing(world) && rates.before(&moves).is_none() => {
+        _ if traffic::is_flowing(world) && rates.before(&moves()).is_none() => {
             text!("Requests/s that each node serves. An overloaded node gets more.").into()
         }
-        _ if rates.before(&moves).is_some() => text!("Requests/s before the moves → now.").into(),
+        _ if rates.before(&moves()).is_some() => text!("Requests/s before the moves → now.").into(),
         _ => text!("Requests/s on each node. A stronger colour is a higher load.").into(),
     };
     sheet.finish(title, sentence)

@@ -3,6 +3,7 @@
 use super::arrivals::Arrivals;
 use super::{has_rush, is_overloaded, marks, queues};
 use crate::item::is_running;
+use crate::load::balancer;
 use crate::session::PageSession;
 use crate::story::{Status, Tone};
 use crate::text;
@@ -30,7 +31,8 @@ pub fn of(session: &PageSession) -> Status {
     let overloaded = Vec::from_iter(running.iter().copied().filter(|it| is_overloaded(it.1)));
     let (tone, title) = result(&slot, !overloaded.is_empty(), world);
     let is_unnoticed = slot.failed_attempts.iter().next().is_none() && is_fast(&slot, world);
-    let detail = with_overload(session, &overloaded, &running, is_unnoticed)
+    let detail = balancer::latest_move(session)
+        .or_else(|| with_overload(session, &overloaded, &running, is_unnoticed))
         .unwrap_or_else(|| without_overload(world, &slot, &running));
     Status::new(tone, title, detail)
 }

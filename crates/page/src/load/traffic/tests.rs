@@ -228,7 +228,11 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     assert_eq!(session.world().now().0, 4_000_000);
     play(&mut session, 1);
     assert_status(&session, Tone::Bad, "D: about 1");
-    play(&mut session, 30);
+    let is_named = |_: &u32| {
+        play(&mut session, 1);
+        status(&session).detail.starts_with("The balancer moves a token range from D to ")
+    };
+    assert!((2..15).contains(&(0..30).filter(is_named).count()));
     assert_status(&session, Tone::Good, "All requests succeed");
     assert_eq!(overloaded(&session), 0);
     assert!(chart_texts(&session).iter().any(|it| it == "range moves"));
