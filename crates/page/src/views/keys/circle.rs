@@ -169,6 +169,7 @@ impl Circle<'_> {
             self.taken.add(Rect::at(at).grown(3.0));
             self.add(Element::circle(at, radius).fill(&colour));
         }
+        let mut names = Vec::new();
         for row in content.shown() {
             let (turn, name) = (f64::from(row.position) / count, shortened(&row.name, 16));
             let size = [width_of(&name, Ink::Strong) + 2.0, LINE];
@@ -177,7 +178,12 @@ impl Circle<'_> {
             if rect.nearest(dot) > 14.0 {
                 self.add(Element::line(&format!("M{dot}L{}", rect.edge(dot)), "edge", 0.8));
             }
-            self.text(rect.centre, Anchor::Middle, &name, Ink::Strong);
+            names.push((rect.centre.plus(self.offset, 1.0), name));
+        }
+        // Where keys are close, a line has to pass another key's name, and then runs behind it.
+        for (at, text) in names {
+            let (ink, anchor) = (Ink::Strong, Anchor::Middle);
+            self.sheet.add(Shape::Text { at, text, ink, anchor, has_halo: true });
         }
     }
 
