@@ -97,7 +97,9 @@ fn caption(player: &Player, view: &View) -> Html {
 fn controls(player: &Player, playback: &Rc<Playback>, driver: &Handle) -> Html {
     let buttons = player.figure.script.labels().enumerate().map(|(at, label)| {
         let playback = Rc::clone(playback);
-        html! { <button type="button" onclick={move |_| playback.change(&|it, session| it.press(at, session))}>{ label }</button> }
+        let onclick = move |_| playback.change(&|it, session| it.press(at, session));
+        // With `disabled`, the button would lose the keyboard's focus.
+        html! { <button type="button" aria-disabled={player.is_spent(at).then_some("true")} {onclick}>{ label }</button> }
     });
     let others =
         player.figure.controls.iter().map(|it| control(*it, player, Rc::clone(playback), driver));

@@ -44,8 +44,8 @@ pub struct Player {
     queue: VecDeque<ScriptStep>,
     /// The time until the next caption may appear.
     reading_ms: f64,
-    /// Whether the reader has pressed a button since the script began.
-    has_pressed: bool,
+    /// The latest button that the reader has pressed since the script began.
+    pressed: Option<usize>,
     /// The last value of `{next}`.
     counter: u32,
 }
@@ -69,7 +69,7 @@ impl Player {
             position_ms: 0.0,
             length_ms: 0.0,
             reading_ms: 0.0,
-            has_pressed: false,
+            pressed: None,
             counter: 0,
         };
         let mut session = PageSession::new(World::new(player.config())?);
@@ -137,11 +137,14 @@ impl Player {
     /// Plays the commands of a button, after those that are still running. If earlier buttons have made
     /// that impossible, as with a second crash of one node, it begins without their effects.
     pub fn press(&mut self, button: usize, session: &mut PageSession) {
+        if self.is_spent(button) {
+            return;
+        }
         self.finish(session);
         self.queue.extend(self.figure.script.buttons[button].1.clone());
         (self.caption, self.problem, self.is_playing) = (String::new(), None, true);
         self.begin_next(session);
-        if std::mem::replace(&mut self.has_pressed, true) && self.problem.is_some() {
+        if self.pressed.replace(button).is_some() && self.problem.is_some() {
             self.rewind(session);
             self.press(button, session);
         }
@@ -151,9 +154,17 @@ impl Player {
         }
     }
 
+    /// Whether an exercise already shows the result of a button, so that another press would show nothing new.
+    pub fn is_spent(&self, button: usize) -> bool {
+        let first = self.figure.script.buttons[button].1.first();
+        self.pressed == Some(button)
+            && self.figure.subject == Subject::View(Kind::Keys)
+            && matches!(first, Some(ScriptStep::Command(command)) if works_once(command))
+    }
+
     /// Goes to a time of the script, and pauses.
     pub fn seek(&mut self, to_ms: f64, session: &mut PageSession) {
-        if to_ms < self.position_ms || self.has_pressed {
+        if to_ms < self.position_ms || self.pressed.is_some() {
             self.rewind(session);
         }
         while self.position_ms < to_ms && !self.is_over(session) {
@@ -177,7 +188,8 @@ impl Player {
             return updates(-self.reading_ms) != updates(-self.reading_ms - elapsed_ms);
         }
         let has_changed = self.pass(elapsed_ms, session, time_left);
-        let loops = self.figure.play == Play::Loop && !self.has_pressed && self.problem.is_none();
+        let loops =
+            self.figure.play == Play::Loop && self.pressed.is_none() && self.problem.is_none();
         match (self.is_over(session), loops) {
             _ if self.runs_on(session) => self.caption.clear(),
             (true, false) => self.is_playing = false,
@@ -206,7 +218,7 @@ impl Player {
     }
 
     fn rewind(&mut self, session: &mut PageSession) {
-        (self.caption, self.problem, self.has_pressed, self.counter) = Default::default();
+        (self.caption, self.problem, self.pressed, self.counter) = Default::default();
         self.queue = self.figure.script.setup.clone().into();
         match World::new(self.config()) {
             Ok(world) => *session = PageSession::new(world),
@@ -331,6 +343,16 @@ impl Player {
             }
         })
     }
+}
+
+/// Whether a command names a change that cannot be made twice in a row.
+fn works_once(command: &str) -> bool {
+    parse(command).is_ok_and(|(line, _)| match line {
+        Line::Add { node, at, .. } => node.is_some() || at.is_some(),
+        Line::Remove(_) | Line::Shift { .. } => true,
+        Line::Crash(_) | Line::Restart(_) | Line::Zone { .. } => true,
+        _ => false,
+    })
 }
 
 /// The session plays a `run` with a duration, but skips to the end of one with a time.

@@ -77,6 +77,19 @@ fn captions_follow_the_setup_once_or_in_a_loop() {
 }
 
 #[test]
+fn a_button_of_an_exercise_is_spent_while_its_result_is_shown() {
+    let changes = encoded("add D at=55; remove B; add");
+    let (player, session) = &mut open(&format!("tokens=3&keys=5&changes={changes}"), "");
+    for (button, nodes, spent) in
+        [(0, 4, Some(0)), (1, 3, Some(1)), (1, 3, Some(1)), (2, 4, None), (2, 5, None)]
+    {
+        player.press(button, session);
+        assert_eq!(session.world().preference_lists().members().len(), nodes);
+        assert_eq!((0..3).find(|it| player.is_spent(*it)), spent);
+    }
+}
+
+#[test]
 fn the_slider_for_time_goes_both_ways() {
     let (player, session) = &mut open("controls=time", SCRIPT);
     let [early, end, again] = [1_000.0, player.length_ms, 1_000.0].map(|ms| {
