@@ -40,8 +40,10 @@ impl Journal for Moves {
 pub(super) fn latest_move(session: &PageSession) -> Option<String> {
     let (at, Step { change, from, .. }) = *session.journal::<Moves>().steps.last()?;
     let (Change::Move { to, .. } | Change::Split { to, .. }) = change;
-    (session.world().now().since(at) < NAMED)
-        .then(|| text!("The balancer moves a token range from {from} to {to}.", from, to))
+    (session.world().now().since(at) < NAMED).then(|| match session.world().is_changing() {
+        true => text!("The balancer is moving a token range from {from} to {to}.", from, to),
+        false => text!("The balancer has moved a token range from {from} to {to}.", from, to),
+    })
 }
 
 pub struct Verdict {

@@ -3,6 +3,9 @@
 //! The replicas of the item in focus stand at the tokens that make them replicas. Every other node takes
 //! the one nearest to its place in an even circle, among those with room. A puzzle's search ends before the
 //! replica that it asks for, so that node stands as any other does.
+//!
+//! While traffic flows, nodes stand in an even circle, so that their queues stay in place when the balancer
+//! moves their tokens.
 
 use super::scene::Scene;
 use crate::drawing::geometry::{DETAILED_NODES, node_turn};
@@ -21,13 +24,17 @@ const ANGLES: usize = 24;
 #[derive(Clone, Copy)]
 pub(super) struct Stand {
     pub turn: f64,
-    /// False for a node that is joining, and has no token yet.
+    /// False in traffic, and for a node that is joining and has no token yet.
     pub is_token: bool,
 }
 
 /// Returns the stand of each seat.
 pub(super) fn choose(scene: &Scene, seats: Seats) -> Vec<Stand> {
     let (mut choices, count) = (tokens(scene, seats), seats.count());
+    if scene.queues.is_some() && scene.lists.ring().positions().is_none() {
+        let stand = |seat| Stand { turn: node_turn(seat, count), is_token: false };
+        return (0..count).map(stand).collect();
+    }
     let mut taken = Vec::new();
     for step in scene.focus.iter().flat_map(|focus| &focus.walk) {
         if let (Verdict::Owner { .. }, Some(seat)) = (step.verdict, seats.seat(step.vnode.node)) {

@@ -9,7 +9,7 @@ use crate::story::{Status, Tone};
 use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::NodeId;
-use ringscope_engine::protocol::{FailureCause, MESSAGE_LIFETIME};
+use ringscope_engine::protocol::{Capability, FailureCause, MESSAGE_LIFETIME};
 use ringscope_engine::sim::{QueueStatus, World};
 use ringscope_engine::travel::Slot;
 
@@ -19,6 +19,8 @@ const FULL: f64 = 0.88;
 const SLOW: u64 = 4;
 /// A key with this share of all requests, in percent, is named as the cause.
 const HOT: f64 = 30.0;
+/// A share of the ring that is so many times the mean is named as the cause.
+const LARGE: f64 = 1.3;
 
 pub fn of(session: &PageSession) -> Status {
     let world = session.world();
@@ -134,6 +136,15 @@ fn with_overload(
             demand,
             capacity
         )
+    } else if let Some(percent) = large_share(world, overloaded) {
+        let [demand, capacity] = own.figures();
+        text!(
+            "{node} has {percent}% of the ring, and gets about {demand} operations/s for a capacity of {capacity}.",
+            node = nodes,
+            percent,
+            demand,
+            capacity
+        )
     } else {
         let [demand, capacity] = own.figures();
         text!(
@@ -143,6 +154,15 @@ fn with_overload(
             capacity
         )
     })
+}
+
+/// Returns the share of the ring that the only overloaded node stores, in percent, if that explains its load.
+fn large_share(world: &World, overloaded: &[(NodeId, QueueStatus)]) -> Option<u32> {
+    let ([(node, _)], true) = (overloaded, world.has(Capability::Tokens)) else { return None };
+    let lists = world.preference_lists();
+    let (share, even) =
+        (lists.shares().any[node.index()], lists.n() as f64 / lists.members().len() as f64);
+    (share > LARGE * even).then(|| (100.0 * share).round() as u32)
 }
 
 fn draining(seconds: f64) -> String {

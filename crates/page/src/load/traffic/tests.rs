@@ -2,6 +2,7 @@
 
 use super::controls::{self, Slider};
 use super::{is_flowing, is_overloaded};
+use crate::drawing::geometry::Rect;
 use crate::drawing::picture::Offer;
 use crate::load::comparison::Draft;
 use crate::ring::flow::dots;
@@ -159,15 +160,14 @@ fn the_picture_of_a_storm_tells_retries_and_abandoned_work_from_first_attempts()
     assert!(many.len() > few.len() * 3 / 2 && (60..90).contains(&(100 * retries / many.len())));
 }
 
+fn places(session: &PageSession) -> [Vec<Rect>; 3] {
+    [LAPTOP, [880, 460], [360, 220]].map(|size| {
+        Vec::from_iter(Layout::of(&Scene::of(session), size, &[]).nodes.iter().map(|it| it.rect))
+    })
+}
+
 #[test]
 fn boxes_stay_where_they_are_while_queues_grow() {
-    let places = |session: &PageSession| {
-        [LAPTOP, [880, 460], [360, 220]].map(|size| {
-            Vec::from_iter(
-                Layout::of(&Scene::of(session), size, &[]).nodes.iter().map(|it| it.rect),
-            )
-        })
-    };
     assert_eq!(places(&sending(opening::flights())), places(&storm()));
 }
 
@@ -227,10 +227,12 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     take(&mut session, &example);
     assert_eq!(session.world().now().0, 4_000_000);
     play(&mut session, 1);
-    assert_status(&session, Tone::Bad, "D: about 1");
+    assert_status(&session, Tone::Bad, "D has 51% of the ring, and gets about 1");
+    let first_places = places(&session);
     let is_named = |_: &u32| {
         play(&mut session, 1);
-        status(&session).detail.starts_with("The balancer moves a token range from D to ")
+        assert_eq!(places(&session), first_places);
+        status(&session).detail.starts_with("The balancer has moved a token range from D to ")
     };
     assert!((2..15).contains(&(0..30).filter(is_named).count()));
     assert_status(&session, Tone::Good, "All requests succeed");
