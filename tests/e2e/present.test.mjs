@@ -89,6 +89,17 @@ test("traffic is presented with its charts and all its choices, and the view ret
   await page.waitForSelector("#choose-view");
 });
 
+test("the example of the balancer starts in Present mode, whose status names a move", async () => {
+  const page = await projector();
+  await openLoaded(page, "?projector=true");
+  await page.click("#present-overload");
+  await page.waitForSelector("#traffic-charts");
+  const [notice, bar] = await Promise.all(["#new-cluster-notice", ".traffic-bar"].map((it) => page.locator(it).boundingBox()));
+  assert.ok(notice.x >= bar.x + bar.width, "the notice is beside the ring's card");
+  await page.getByText("has moved a token range from D").first().waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
 test.full("a key shows the solution of a challenge and its fixes, which win no star", async () => {
   const page = await projector();
   await open(page, "?challenge=missing-eggs&projector=true&speed=16");

@@ -4,6 +4,7 @@ use yew::prelude::*;
 
 use crate::browser::driver::Handle;
 use crate::browser::platform;
+use crate::browser::views::picture::take_offer;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::rate_slider::rate_slider;
 use crate::scenario::parse;
@@ -35,6 +36,18 @@ pub(super) fn send(driver: &Handle) {
     driver.open(Destination::Tab(WORKLOAD));
     // The button that was pressed is gone.
     platform::focus_in_place_when_drawn("traffic-rate");
+}
+
+/// Opens the example of the balancer, and its charts.
+pub(super) fn overload(driver: &Handle) {
+    let Some(offer) = driver.ask(controls::overload_a_node) else { return };
+    driver.spawn(async move |driver| {
+        take_offer(driver.clone(), offer).await?;
+        driver.perform(Action::SetPlaying(true));
+        driver.open(Destination::Tab(WORKLOAD));
+        platform::focus_in_place_when_drawn("traffic-rate");
+        Ok(())
+    });
 }
 
 pub(super) fn bar(props: &PanelProps) -> Html {

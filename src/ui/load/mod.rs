@@ -37,6 +37,7 @@ pub static PANELS: PlacePanels = PlacePanels {
 part!(WORKLOAD: Draw = |props| html! { <workload::WorkloadPanel ..props.clone() /> }, in load);
 part!(pub BAR: Draw = bar::bar, in load);
 part!(pub SEND: fn(&Handle) = bar::send, in load);
+part!(pub OVERLOAD: fn(&Handle) = bar::overload, in load);
 part!(RESULTS: Draw = |props| html! { <charts::ChartsPanel ..props.clone() /> }, in load);
 part!(COMPARE: Draw = |props| html! { <compare::ComparePanel ..props.clone() /> }, in compare);
 part!(

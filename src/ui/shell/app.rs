@@ -175,7 +175,7 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
     }
 }
 
-/// The button that starts traffic. The nodes of a server keep the speed that its application expects.
+/// The buttons that start traffic. The nodes of a server keep the speed that its application expects.
 fn send_traffic(page: &Page) -> Html {
     if page.view.live.is_some() || !page.layout.shows(Panel::Workload) {
         return Html::default();
@@ -186,7 +186,21 @@ fn send_traffic(page: &Page) -> Html {
             load::SEND.load().await.map(|send| send(driver))
         });
     });
-    html! { <button type="button" id="send-traffic" {onclick}>{ text!("Send traffic") }</button> }
+    let overload = page.driver.on_click(|driver| {
+        driver.spawn(async |driver| {
+            load::BAR.load().await?;
+            load::OVERLOAD.load().await.map(|overload| overload(driver))
+        });
+    });
+    html! {
+        <>
+            <button type="button" id="send-traffic" {onclick}>{ text!("Send traffic") }</button>
+            // Present mode has no tab that offers the example.
+            if *page.layout.presents {
+                <button type="button" id="present-overload" onclick={overload}>{ text!("Overload a node") }</button>
+            }
+        </>
+    }
 }
 
 /// The state from which every part of the page is drawn.

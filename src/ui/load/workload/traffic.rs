@@ -6,8 +6,6 @@ use yew_autoprops::autoprops;
 use crate::base::tenths;
 use crate::browser::driver::Handle;
 use crate::browser::load::{bar, charts::without_capacity};
-use crate::browser::platform;
-use crate::browser::views::picture::take_offer;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::drawing::{element, save_button};
 use crate::browser::widgets::hooks::use_size;
@@ -18,7 +16,6 @@ use ringscope_page::drawing::svg;
 use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::load::traffic::charts::Charts;
 use ringscope_page::load::traffic::controls::{self, Choice};
-use ringscope_page::session::Action;
 use ringscope_page::text;
 
 /// The size of the charts in a saved file.
@@ -58,19 +55,6 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
 }
 
 fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
-    let example = driver.ask(controls::overload_a_node).map(|offer| {
-        let title = offer.title.clone();
-        let onclick = driver.on_click(move |driver| {
-            let offer = offer.clone();
-            driver.spawn(async move |driver| {
-                take_offer(driver.clone(), offer).await?;
-                driver.perform(Action::SetPlaying(true));
-                platform::focus_in_place_when_drawn("traffic-rate");
-                Ok(())
-            });
-        });
-        html! { <button type="button" id="overload-a-node" {onclick}>{ title }</button> }
-    });
     html! {
         <>
             <p class="hint">
@@ -79,8 +63,8 @@ fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
             <div class="buttons">
                 if view.live.is_none() {
                     <button type="button" id="start-traffic" class="primary" onclick={driver.on_click(bar::send)}>{ text!("Send traffic") }</button>
+                    <button type="button" id="overload-a-node" onclick={driver.on_click(bar::overload)}>{ text!("Overload a node") }</button>
                 }
-                { example }
             </div>
         </>
     }
