@@ -1,6 +1,7 @@
 //! Plays the script of a figure. Its time is that of the reader: milliseconds of animation and of reading.
 
 use std::collections::VecDeque;
+use std::ops::RangeInclusive;
 
 use super::controls::possible;
 use super::{Control, Figure, Play, ScriptStep, Setting, Subject};
@@ -140,18 +141,29 @@ impl Player {
         if self.is_spent(button) {
             return;
         }
-        self.finish(session);
-        self.queue.extend(self.figure.script.buttons[button].1.clone());
-        (self.caption, self.problem, self.is_playing) = (String::new(), None, true);
-        self.begin_next(session);
-        if self.pressed.replace(button).is_some() && self.problem.is_some() {
+        let has_pressed = self.pressed.is_some();
+        self.begin_buttons(button..=button, session);
+        if has_pressed && self.problem.is_some() {
             self.rewind(session);
-            self.press(button, session);
+            self.begin_buttons(button..=button, session);
         }
-        // That view shows no messages, so there would be nothing to watch.
         if self.figure.subject == Subject::View(Kind::Keys) {
+            // A change can need those before it, such as the removal of a node that the exercise adds.
+            if self.problem.is_some() {
+                self.rewind(session);
+                self.begin_buttons(0..=button, session);
+            }
+            // That view shows no messages, so there would be nothing to watch.
             self.finish(session);
         }
+    }
+
+    fn begin_buttons(&mut self, buttons: RangeInclusive<usize>, session: &mut PageSession) {
+        self.finish(session);
+        self.pressed = Some(*buttons.end());
+        self.queue.extend(self.figure.script.buttons[buttons].iter().flat_map(|it| it.1.clone()));
+        (self.caption, self.problem, self.is_playing) = (String::new(), None, true);
+        self.begin_next(session);
     }
 
     /// Whether an exercise already shows the result of a button, so that another press would show nothing new.

@@ -90,6 +90,15 @@ fn a_button_of_an_exercise_is_spent_while_its_result_is_shown() {
 }
 
 #[test]
+fn a_change_of_an_exercise_runs_after_those_that_it_needs() {
+    let changes = encoded("add D at=55; remove D");
+    let (player, session) = &mut open(&format!("tokens=3&keys=5&changes={changes}"), "");
+    player.press(1, session);
+    let picture = picture_of(Kind::Keys, session, [680.0, 400.0]).unwrap();
+    assert!(player.problem.is_none() && picture.sentence.starts_with("D leaves."));
+}
+
+#[test]
 fn the_slider_for_time_goes_both_ways() {
     let (player, session) = &mut open("controls=time", SCRIPT);
     let [early, end, again] = [1_000.0, player.length_ms, 1_000.0].map(|ms| {

@@ -33,7 +33,7 @@ struct Circle<'a> {
 }
 
 pub(super) fn draw(sheet: &mut Sheet, content: &Content, room: Rect) {
-    let vnodes = content.ring.vnodes();
+    let vnodes = [content.ring.vnodes(), &content.gone].concat();
     let widest = vnodes.iter().map(|it| label_width(content, it)).fold(0.0, f64::max);
     let radius = (room.size[1] / 2.0 - LABEL - 14.0).min(room.size[0] / 2.0 - widest - 10.0);
     // In a narrow room, labels at the sides slide towards the corners.
@@ -122,7 +122,8 @@ impl Circle<'_> {
     }
 
     fn token(&mut self, content: &Content, vnode: &Vnode) {
-        let (node, turn, is_up) = (vnode.node, vnode.token.turn(), content.is_up(vnode.node));
+        let (node, turn) = (vnode.node, vnode.token.turn());
+        let is_up = content.is_up(node) && !content.gone.contains(vnode);
         let own = if is_up { colour(node) } else { "edge".into() };
         let mut tick = String::new();
         push_tick(&mut tick, turn, self.radius - BAND - 4.0, self.radius + 3.0);
@@ -196,7 +197,7 @@ impl Circle<'_> {
             let size = [width_of(&text, Ink::Plain) + 4.0, LINE];
             let away = at_turn(token.turn(), 1.0).minus(CENTRE);
             let rect = Rect::outside(self.radius + 5.0, away, size);
-            let mut tokens = content.ring.vnodes().iter().map(|it| it.token);
+            let mut tokens = content.ring.vnodes().iter().chain(&content.gone).map(|it| it.token);
             let is_near =
                 |it: Token| at_turn(it.turn(), self.radius).distance_to(rect.centre) < 20.0;
             if !tokens.any(is_near) && self.taken.claim(rect) {

@@ -20,7 +20,9 @@ use crate::session::forecast::title;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, heap_sort};
-use ringscope_engine::ring::{Change, Positions, PreferenceLists, Ring, Token, Weight, Zone};
+use ringscope_engine::ring::{
+    Change, Positions, PreferenceLists, Ring, Token, Vnode, Weight, Zone,
+};
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
 
@@ -56,6 +58,8 @@ struct Content<'a> {
     ring: Ring,
     /// The parts of the ring that the latest change has given to another node.
     taken: Vec<Taken>,
+    /// The tokens of the node that the latest change has removed.
+    gone: Vec<Vnode>,
     change: Option<Change>,
     rows: Vec<Row<'a>>,
     shows_answer: bool,
@@ -160,6 +164,12 @@ impl<'a> Content<'a> {
             scene,
             positions,
             taken: latest.as_ref().map_or(Vec::new(), |it| taken(&it.1, &ring)),
+            gone: match &latest {
+                Some((Change::Remove { node }, before)) => {
+                    before.vnodes().iter().filter(|it| it.node == *node).copied().collect()
+                }
+                _ => Vec::new(),
+            },
             change: latest.map(|it| it.0),
             rows: keys.into_iter().map(row).collect(),
             ring,

@@ -48,6 +48,12 @@ fn a_range_can_change_hands_across_position_0() {
 }
 
 #[test]
+fn the_question_of_a_node_that_leaves_shows_its_positions() {
+    let picture = drawn(&session(DEGREES, &["remove A"]), false);
+    assert!(["10", "190"].iter().all(|at| picture.texts().any(|it| it == *at)));
+}
+
+#[test]
 fn named_keys_have_their_positions_and_replicas() {
     let expected = "apple 17 B, C | pear 80 C, A | plum 200 B, C | fig 359 A, B";
     assert_eq!(rows(&drawn(&session(DEGREES, &[]), true)), expected);
