@@ -58,6 +58,7 @@ test.main("the form makes the exercise, its pictures, and its line for a course 
   await course.getByRole("button", { name: "Add D at 55" }).click();
   await says(course, "1 of 5 keys has moved");
   await course.getByRole("button", { name: "Add D at 55", disabled: true }).waitFor();
+  assert.match(await course.locator("#view-keys").ariaSnapshot(), /row "50 C D"/);
   await course.getByRole("button", { name: "Reset" }).click();
   await says(course, "5 keys on 3 nodes");
   await course.getByRole("button", { name: "Add D at 55", disabled: false }).waitFor();

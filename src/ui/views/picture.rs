@@ -115,6 +115,10 @@ fn Figure(props: &FigureProps) -> Html {
                     </div>
                 }
             </div>
+            // A figure in another page has no button for its table.
+            if props.panel.view.scene.is_figure && !picture.is_empty() {
+                <div class="aloud">{ facts(&picture.facts) }</div>
+            }
             if let Some(problem) = &*problem { <p class="problem" role="alert">{ problem }</p> }
             if let (Some(Controls { offer, .. }), None) = (props.controls, &props.panel.view.scene.board) {
                 <div class="figure-offers" aria-busy={is_busy.to_string()}>

@@ -132,7 +132,7 @@ pub struct Scene {
     /// See [`PageSession::is_plain`].
     #[doc(hidden)]
     pub is_plain: bool,
-    pub(crate) is_figure: bool,
+    pub is_figure: bool,
     /// Whether the cluster is a server's.
     pub(crate) is_live: bool,
     /// False in a figure or a lesson with N = 1, whose readers may not know replicas and votes yet.

@@ -115,7 +115,9 @@ impl PageSession {
             }
             kind if is_first && is_logged(kind) => {
                 self.transcript.happened(event.to_string().trim_start().to_owned());
-                if is_announced(kind) {
+                if matches!(kind, EventKind::WorkloadEnded { .. }) {
+                    self.announcement = format!("{}.", text!("Workload ended"));
+                } else if is_announced(kind) {
                     self.announcement = format!("{kind}.");
                 }
             }
