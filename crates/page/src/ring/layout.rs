@@ -273,8 +273,7 @@ impl Layout {
             return 0.0;
         }
         for (it, stand) in self.nodes.iter_mut().zip(stands::choose(scene, self.seats)) {
-            (it.turn, it.stem) =
-                (stand.turn, stand.is_token.then(|| at_turn(stand.turn, self.band.0)));
+            (it.turn, it.stem) = (stand.turn, stand.token.map(|turn| at_turn(turn, self.band.0)));
         }
         STEM
     }

@@ -6,6 +6,7 @@ use crate::story::Tone;
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::NodeId;
+use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::sim::{QueueStatus, Waiting, World};
 
 /// The operations of a queue from its head to its tail, and then free places. Of a longer queue, a sample.
@@ -16,6 +17,7 @@ pub struct Queues {
     /// By node number.
     blocks: Vec<Blocks>,
     has_retries: bool,
+    pub(super) has_balancer: bool,
 }
 
 impl Queues {
@@ -28,6 +30,7 @@ impl Queues {
         is_flowing(world).then(|| Self {
             blocks: (0..world.config().nodes).map(blocks).collect(),
             has_retries: world.workloads().iter().any(|it| world.retries(it.id).times > 0),
+            has_balancer: world.config().modes.balancer != Policy::Off,
         })
     }
 

@@ -4,8 +4,8 @@
 //! the one nearest to its place in an even circle, among those with room. A puzzle's search ends before the
 //! replica that it asks for, so that node stands as any other does.
 //!
-//! While traffic flows, nodes stand in an even circle, so that their queues stay in place when the balancer
-//! moves their tokens.
+//! In traffic with a balancer, nodes stand in an even circle, so that their queues stay in place while their
+//! tokens move. Each is joined to its nearest token.
 
 use super::scene::Scene;
 use crate::drawing::geometry::{DETAILED_NODES, node_turn};
@@ -24,16 +24,20 @@ const ANGLES: usize = 24;
 #[derive(Clone, Copy)]
 pub(super) struct Stand {
     pub turn: f64,
-    /// False in traffic, and for a node that is joining and has no token yet.
-    pub is_token: bool,
+    /// The angle of the token that it is joined to. None for a node that is joining, and has no token yet.
+    pub token: Option<f64>,
 }
 
 /// Returns the stand of each seat.
 pub(super) fn choose(scene: &Scene, seats: Seats) -> Vec<Stand> {
     let (mut choices, count) = (tokens(scene, seats), seats.count());
-    if scene.queues.is_some() && scene.lists.ring().positions().is_none() {
-        let stand = |seat| Stand { turn: node_turn(seat, count), is_token: false };
-        return (0..count).map(stand).collect();
+    if scene.queues.as_ref().is_some_and(|it| it.has_balancer) {
+        let stand = |(seat, own): (usize, Vec<f64>)| {
+            let turn = node_turn(seat, count);
+            let token = own.into_iter().min_by(|a, b| apart(*a, turn).total_cmp(&apart(*b, turn)));
+            Stand { turn, token }
+        };
+        return choices.into_iter().enumerate().map(stand).collect();
     }
     let mut taken = Vec::new();
     for step in scene.focus.iter().flat_map(|focus| &focus.walk) {
@@ -48,7 +52,7 @@ pub(super) fn choose(scene: &Scene, seats: Seats) -> Vec<Stand> {
     let key = |seat: &usize| (choices[*seat].len().wrapping_sub(1), *seat);
     heap_sort(&mut order, |one, other| key(one).cmp(&key(other)));
     let anywhere: Vec<f64> = (0..ANGLES).map(|at| node_turn(at, ANGLES)).collect();
-    let mut stands = vec![Stand { turn: 0.0, is_token: false }; count];
+    let mut stands = vec![Stand { turn: 0.0, token: None }; count];
     for seat in order {
         let is_token = !choices[seat].is_empty();
         // The discs of a crowd are spaced out afterwards.
@@ -61,7 +65,7 @@ pub(super) fn choose(scene: &Scene, seats: Seats) -> Vec<Stand> {
         let rated = turns.iter().map(|turn| (merit(*turn), *turn));
         let turn =
             rated.reduce(|best, it| if it > best { it } else { best }).map_or(0.0, |it| it.1);
-        stands[seat] = Stand { turn, is_token };
+        stands[seat] = Stand { turn, token: is_token.then_some(turn) };
         taken.push(turn);
     }
     stands

@@ -232,6 +232,7 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     let is_named = |_: &u32| {
         play(&mut session, 1);
         assert_eq!(places(&session), first_places);
+        assert_eq!(misdrawn(&session, &Scene::of(&session)), [""; 0]);
         status(&session).detail.starts_with("The balancer has moved a token range from D to ")
     };
     assert!((2..15).contains(&(0..30).filter(is_named).count()));
