@@ -136,6 +136,6 @@ test("on a phone, one click overloads a node, and requests fail until the balanc
   await pass(page, "10s");
   await pass(page, "10s");
   await says(page, /^All requests succeed/);
-  assert.match(await page.textContent("#traffic-charts"), /range moves/);
+  assert.match(await page.textContent("#traffic-charts"), /range D → [A-E]/);
   assert.deepEqual(page.complaints, []);
 });

@@ -49,7 +49,7 @@ fn result(props: &PanelProps) -> Html {
     strip(&cluster(&props.view), None, Html::default())
 }
 
-/// Describes a change of the ring in progress, or else the active faults.
+/// Describes a change of the ring in progress, or else the active faults, or else the latest change.
 fn cluster(view: &View) -> Status {
     let scene = &view.scene;
     if let Some(elastic) = &scene.elastic {
@@ -60,7 +60,7 @@ fn cluster(view: &View) -> Status {
     let faults = scene.trouble.in_force(&scene.nodes);
     if faults.is_empty() {
         return match &view.outcome {
-            Some(outcome) => Status::new(Tone::Good, text!("Done:"), outcome.clone()),
+            Some(outcome) => Status::new(Tone::Plain, text!("Latest change:"), outcome.clone()),
             None => Status::new(Tone::Good, text!("Active faults:"), text!("none")),
         };
     }

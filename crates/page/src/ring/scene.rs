@@ -14,6 +14,7 @@ use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
+use crate::load::balancer::moved_range;
 use crate::session::selection::Selection;
 use crate::session::{Board, Guide, PageSession, Shows, Tool};
 use crate::story::Story;
@@ -178,6 +179,8 @@ pub struct Scene {
     /// The node that is joining, or whose join is the latest news.
     #[doc(hidden)]
     pub newcomer: Option<NodeId>,
+    /// The token range that the balancer has just moved.
+    pub(crate) balanced: Option<Span>,
     /// With leaders: the replicas of the partition in focus.
     #[doc(hidden)]
     pub roles: Vec<(NodeId, ReplicaRole)>,
@@ -260,6 +263,7 @@ impl Scene {
                     it.shows == Shows::Stage || it.shows == Shows::Turns && nodes.len() <= FEW_NODES
                 }),
             newcomer: newcomer(session),
+            balanced: moved_range(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
             stale_reads: requests.iter().filter(is_stale).map(|story| story.request).collect(),
             clients: clients(session, requests),

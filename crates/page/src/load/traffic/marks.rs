@@ -1,7 +1,7 @@
 //! The marks on the time axis of the charts: what the reader and the balancer have done.
 
 use super::is_short;
-use crate::load::balancer::Moves;
+use crate::load::balancer::{Moves, move_label};
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts::grouped;
@@ -43,7 +43,7 @@ pub(super) fn since(session: &PageSession, from: VirtualTime) -> Vec<Mark> {
     }
     let moves = session.journal::<Moves>();
     let moves = moves.steps.iter().filter(|it| it.0 > from);
-    marks.extend(moves.map(|it| Mark { at: it.0, span: None, words: text!("range moves").into() }));
+    marks.extend(moves.map(|&(at, step)| Mark { at, span: None, words: move_label(step) }));
     marks
 }
 

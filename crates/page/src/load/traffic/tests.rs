@@ -10,6 +10,7 @@ use crate::ring::headline::Headline;
 use crate::ring::layout::Layout;
 use crate::ring::scene::Scene;
 use crate::ring::tests::geometry::{LAPTOP, misdrawn};
+use crate::ring::touch::{Span, token_at};
 use crate::session::{Action, PageSession, opening};
 use crate::story::{Status, Tone};
 use crate::views::tests::misdrawn_views;
@@ -228,17 +229,26 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     assert_eq!(session.world().now().0, 4_000_000);
     play(&mut session, 1);
     assert_status(&session, Tone::Bad, "D has 51% of the ring, and gets about 1");
-    let first_places = places(&session);
+    let (first_places, first_lists) = (places(&session), session.ranges());
     let is_named = |_: &u32| {
         play(&mut session, 1);
         assert_eq!(places(&session), first_places);
         assert_eq!(misdrawn(&session, &Scene::of(&session)), [""; 0]);
-        status(&session).detail.starts_with("The balancer has moved a token range from D to ")
+        let (detail, lit) = (status(&session).detail, Scene::of(&session).balanced);
+        let taker = detail.strip_prefix("The balancer has moved a token range from D to ");
+        assert_eq!(taker, lit.map(|it| format!("{}.", it.node)).as_deref());
+        if let Some(Span { from, to, node }) = lit {
+            let middle = token_at(from.midpoint(to));
+            let owners =
+                [&first_lists, session.world().preference_lists()].map(|it| it.at(middle)[0]);
+            assert_eq!(owners, [NodeId(3), node]);
+        }
+        taker.is_some()
     };
     assert!((2..15).contains(&(0..30).filter(is_named).count()));
     assert_status(&session, Tone::Good, "All requests succeed");
     assert_eq!(overloaded(&session), 0);
-    assert!(chart_texts(&session).iter().any(|it| it == "range moves"));
+    assert!(chart_texts(&session).iter().any(|it| it.starts_with("range D → ")));
     session.perform(Action::BringBack);
     assert_eq!(session.cluster(), own);
 }

@@ -147,8 +147,8 @@ pub(super) fn texture(shape: Element, node: NodeId) -> Element {
 /// Everything on the band that changes more often than the topology.
 pub(super) fn marks(scene: &Scene, layout: &Layout, highlight: &Highlight) -> Element {
     let band = layout.band;
-    let newcomer = scene.newcomer.filter(|_| highlight.words.is_empty());
-    let new = newcomer.map(|node| Span::of_replica(&scene.lists, node, 1));
+    let joined = scene.newcomer.map(|node| Span::of_replica(&scene.lists, node, 1));
+    let new = joined.or(scene.balanced.map(|it| vec![it])).filter(|_| highlight.words.is_empty());
     let mut all =
         Element::new("g").child(arcs("lit-arc", new.as_ref().unwrap_or(&highlight.arcs), band));
     all.children
