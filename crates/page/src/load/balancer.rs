@@ -1,15 +1,14 @@
 //! The balancer's verdict in words, with the figure and the limit that it rests on.
 
 use crate::drawing::picture::Ink;
-use crate::ring::touch::Span;
 use crate::session::{Journal, PageSession};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{Duration, NodeId, VirtualTime, hundredths};
+use ringscope_engine::base::{Duration, VirtualTime, hundredths};
 use ringscope_engine::protocol::Note;
 use ringscope_engine::protocol::load::{Change, OfMean, Policy, Reason, Step};
 use ringscope_engine::quorum::balancer::{BEGIN, REST};
-use ringscope_engine::ring::{Token, Vnode};
+use ringscope_engine::ring::Vnode;
 use ringscope_engine::sim::{Event, EventKind};
 
 /// The time after which the balancer has forgotten an earlier workload.
@@ -39,13 +38,13 @@ impl Journal for Moves {
 }
 
 /// Returns the last token of the range that a move gives away, and the node that gets it.
-fn destination(step: Step) -> (Token, NodeId) {
-    let (Change::Move { token: end, to } | Change::Split { at: end, to, .. }) = step.change;
-    (end, to)
+pub(crate) fn destination(step: Step) -> Vnode {
+    let (Change::Move { token, to } | Change::Split { at: token, to, .. }) = step.change;
+    Vnode { token, node: to }
 }
 
 /// Returns the move that the balancer has just decided on.
-fn latest_step(session: &PageSession) -> Option<Step> {
+pub(crate) fn latest_step(session: &PageSession) -> Option<Step> {
     // Each scene asks, and a journal reads all events.
     if session.world().config().modes.balancer == Policy::Off {
         return None;
@@ -57,24 +56,16 @@ fn latest_step(session: &PageSession) -> Option<Step> {
 /// Names the move that the balancer has just decided on.
 pub(super) fn latest_move(session: &PageSession) -> Option<String> {
     let step = latest_step(session)?;
-    let (from, to) = (step.from, destination(step).1);
+    let (from, to) = (step.from, destination(step).node);
     Some(match session.world().is_changing() {
         true => text!("The balancer is moving a token range from {from} to {to}.", from, to),
         false => text!("The balancer has moved a token range from {from} to {to}.", from, to),
     })
 }
 
-/// Returns the range of that move, once its new node has it.
-pub(crate) fn moved_range(session: &PageSession) -> Option<Span> {
-    let (end, to) = destination(latest_step(session)?);
-    let ring = session.world().preference_lists().ring();
-    let at = ring.successor(end);
-    (ring.vnodes()[at] == Vnode { token: end, node: to }).then(|| Span::of(ring, at, to))
-}
-
 /// The label of a move on a time axis.
 pub(super) fn move_label(step: Step) -> String {
-    text!("range {from} → {to}", from = step.from, to = destination(step).1)
+    text!("range {from} → {to}", from = step.from, to = destination(step).node)
 }
 
 pub struct Verdict {

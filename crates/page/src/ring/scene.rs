@@ -14,7 +14,7 @@ use crate::drawing::clients::{Clients, is_load};
 use crate::drawing::seats::Seats;
 use crate::item::{ItemState, count_on};
 use crate::load::activity::per_second;
-use crate::load::balancer::moved_range;
+use crate::load::balancer::{destination, latest_step};
 use crate::session::selection::Selection;
 use crate::session::{Board, Guide, PageSession, Shows, Tool};
 use crate::story::Story;
@@ -401,6 +401,14 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
         },
     };
     change.added().filter(|_| world.has(Capability::Tokens))
+}
+
+/// Returns the range that the balancer has just moved, once its new node has it.
+fn moved_range(session: &PageSession) -> Option<Span> {
+    let moved = destination(latest_step(session)?);
+    let ring = session.world().preference_lists().ring();
+    let at = ring.successor(moved.token);
+    (ring.vnodes()[at] == moved).then(|| Span::of(ring, at, moved.node))
 }
 
 /// The clients to draw: that of the request in focus, those of workloads, and those of the latest
