@@ -89,6 +89,30 @@ test("in WebKit the page loads with its parts, writes, reads with a crashed repl
   await webkit.click("#more-reset");
 });
 
+test("in WebKit a page that is left while it reads the saved clusters does not keep the next one from saving", async () => {
+  await open("#explore");
+  await webkit.click('.steps [data-step="c"]');
+  await textOf('#saved[data-state="saved"]');
+  await webkit.evaluate(() => {
+    // No reading ends: neither this one, nor one that begins when the page is hidden.
+    const { getAllKeys } = IDBObjectStore.prototype;
+    IDBObjectStore.prototype.getAllKeys = function () {
+      const count = () => (this.count().onsuccess = count);
+      window.isReading = Boolean(count());
+      return getAllKeys.call(this);
+    };
+    document.dispatchEvent(new Event("visibilitychange"));
+  });
+  await webkit.waitFor(() => window.isReading);
+  await open("?seed=7&speed=16");
+  await webkit.click('.steps [data-step="c"]');
+  await says("Crashed");
+  await textOf('#saved[data-state="saved"]');
+  await open();
+  await webkit.click("#more > summary");
+  await webkit.click("#more-reset");
+});
+
 test("in WebKit no part compiles in the background, from where it could reach the next page", async () => {
   await open();
   await webkit.evaluate(() => {

@@ -152,7 +152,11 @@ impl Database {
     fn begin(&self, mode: IdbTransactionMode) -> Result<Transaction> {
         let names: Array = STORES.into_iter().map(JsValue::from).collect();
         let inner = self.0.transaction_with_str_sequence_and_mode(&names, mode)?;
+        let left = inner.clone();
         Ok(Transaction {
+            _leaving: EventListener::once(&platform::window(), "pagehide", move |_| {
+                let _ = left.abort();
+            }),
             summaries: inner.object_store(STORES[0])?,
             pieces: inner.object_store(STORES[1])?,
             inner,
@@ -160,8 +164,10 @@ impl Database {
     }
 }
 
-/// Dropping it before its commit undoes its writes.
+/// Dropping it or leaving the page before its commit undoes its writes.
 struct Transaction {
+    /// In a page that WebKit keeps for its Back button, an open transaction blocks all later writes.
+    _leaving: EventListener,
     inner: IdbTransaction,
     summaries: IdbObjectStore,
     pieces: IdbObjectStore,

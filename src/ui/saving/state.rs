@@ -61,8 +61,10 @@ impl Feature for Saving {
             // The browser's Back can show this page again without loading it.
             this.is_leaving.update(|it| it && platform::document().hidden());
             this.save(Occasion::Progress);
-            // Other tabs may have saved clusters meanwhile.
-            spawn_local(async move { _ = this.refresh().await });
+            if !platform::document().hidden() {
+                // Other tabs may have saved clusters meanwhile.
+                spawn_local(async move { _ = this.refresh().await });
+            }
         })
         .forget();
         let handle = driver.clone();
