@@ -53,7 +53,11 @@ function changed(input, change) {
 
 /** @param {Uint8Array} input */
 function optimised(input) {
-  const { wasm, functions } = changed(input, (module) => module.optimize());
+  const { wasm, functions } = changed(input, (module) => {
+    module.optimize();
+    // If one library enables SIMD, link-time optimisation uses it everywhere. Safari 16.2 cannot run that.
+    if (!module.validate()) throw new Error("the code needs more than FEATURES: bytecount, for example, has SIMD after 0.6.4");
+  });
   return changed(namedBySimilarity(wasm, functions), () => {}).wasm;
 }
 
