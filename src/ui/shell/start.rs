@@ -21,7 +21,6 @@ use ringscope_page::text::language::Language;
 /// Mounts the page, with the door or with what the address names.
 pub fn mount() {
     failure::install();
-    reserve_heap();
     let Some(root) = platform::document().get_element_by_id("app") else {
         panic!("index.html has no element with the id app");
     };
@@ -44,12 +43,6 @@ pub fn mount() {
         yew::Renderer::<LocalizedApp>::with_root_and_props(root, AppProps { driver, messages })
             .render();
     });
-}
-
-/// Grows the memory at once by more than loading needs. In WebKit 2.50, about one load in 200 ends
-/// with a damaged heap. The cause is unknown, but it was seen only while the memory grew page by page.
-fn reserve_heap() {
-    drop(std::hint::black_box(Vec::<u8>::with_capacity(4_000_000)));
 }
 
 /// Opens a shared link in a page that is already open.
