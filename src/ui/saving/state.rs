@@ -148,7 +148,7 @@ impl Saving {
         self.is_leaving.set(self.unsaved().is_empty());
     }
 
-    /// A link always opens as it was shared. If the reader has changed it before, the page says where that is.
+    /// A link opens unchanged. Offers the copy that the reader has changed earlier, if there is one.
     fn offer_copy(&self) {
         let is_copy = |it: &&Listed| {
             let saver = self.saver.borrow();
