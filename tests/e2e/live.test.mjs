@@ -19,6 +19,7 @@ import {
 } from "@aws-sdk/client-dynamodb";
 import { settings, start } from "../clients/server.mjs";
 import { breakNode, chooseSpeed, closeDialog, command, findItems, node, openDialog, show, words } from "./page.mjs";
+import { startSite } from "./site.mjs";
 import { address, closePages, fromXtask, launch, newPage, ready, test } from "./support.mjs";
 
 let browser, runs, server, shop;
@@ -238,4 +239,10 @@ test("a dropped recording with a rule opens at its fault, without the dialog", a
   await page.locator("#dialog").waitFor({ state: "hidden" });
   assert.doesNotMatch(await node(page, "B"), /down/);
   assert.deepEqual(page.complaints, []);
+});
+
+test.main("a page of another origin cannot put the server's page into a frame", async () => {
+  const [site, page] = [await startSite(), await newPage(browser)];
+  await page.goto(await site.add("framing.html", `<iframe src="${server.endpoint}/ringscope/"></iframe>`)).finally(site.close);
+  assert.match(page.complaints.join(), /Refused to frame|Framing .* violates/);
 });

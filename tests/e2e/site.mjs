@@ -10,10 +10,10 @@ import { fromXtask } from "./support.mjs";
 
 const TYPES = { ".html": "text/html", ".js": "text/javascript", ".css": "text/css", ".svg": "image/svg+xml" };
 
-/** `headers` are added to each response. `site.bytes` counts their bodies, which are compressed. */
-export async function startSite(headers = {}) {
+/** `headers` are added to each response. `site.bytes` counts their bodies, which are compressed. `copies` are further folders with the page. */
+export async function startSite(headers = {}, copies = []) {
   const folder = await mkdtemp(join(tmpdir(), "ringscope-site-"));
-  await symlink(fromXtask("RINGSCOPE_DIST"), join(folder, "ringscope"));
+  for (const name of ["ringscope", ...copies]) await symlink(fromXtask("RINGSCOPE_DIST"), join(folder, name));
   await symlink(fileURLToPath(new URL("../../node_modules", import.meta.url)), join(folder, "npm"));
   await writeFile(join(folder, "favicon.ico"), "");
   const server = createServer(async (request, response) => {

@@ -91,6 +91,34 @@ fn regions_can_have_clusters_of_their_own() {
 }
 
 #[test]
+fn a_foreign_web_page_can_neither_read_nor_delete_a_table() {
+    let server = Running::start(&["serve", "--port=0", "--allow-origin=https://app.example.org"]);
+    let here = format!("Host: localhost:{}\r\n", server.1);
+    server.ask("POST /ringscope", &here, "table Orders id");
+    let call = |method: &str, origin: &str, operation: &str| {
+        let headers = format!(
+            "{here}Origin: {origin}\r\nContent-Type: application/x-amz-json-1.0\r\n\
+             X-Amz-Target: DynamoDB_20120810.{operation}\r\nX-Amz-Date: 20260101T000000Z\r\n\
+             Authorization: AWS4-HMAC-SHA256 Credential=a/20260101/us-east-1/dynamodb/aws4_request, \
+             SignedHeaders=host, Signature=0\r\n"
+        );
+        server.ask(&format!("{method} /"), &headers, r#"{"TableName":"Orders"}"#)
+    };
+    for origin in ["https://example.org", "null"] {
+        for method in ["OPTIONS", "POST"] {
+            let refused = call(method, origin, "DeleteTable");
+            assert!(refused.starts_with("HTTP/1.0 403"), "{refused}");
+            assert!(refused.contains("--allow-origin") && !refused.contains("access-control"));
+        }
+    }
+    for origin in ["https://app.example.org", "http://localhost:5173"] {
+        let read = call("POST", origin, "Scan");
+        assert!(read.starts_with("HTTP/1.0 200"), "{read}");
+        assert!(read.contains(&format!("access-control-allow-origin: {origin}\r\n")), "{read}");
+    }
+}
+
+#[test]
 fn a_server_shows_its_cluster_to_its_own_page_alone() {
     let folder = folder("serve");
     let (page, runs) = (folder.join("page.html"), folder.join("runs"));
@@ -99,6 +127,7 @@ fn a_server_shows_its_cluster_to_its_own_page_alone() {
     let here = format!("Host: localhost:{}\r\n", server.1);
     let shown = server.ask("GET /ringscope/", &here, "");
     assert!(shown.contains("ringscope-live") && shown.contains("<title>Ringscope"), "{shown}");
+    assert!(shown.contains("content-security-policy: frame-ancestors 'self'"), "{shown}");
     assert!(server.ask("GET /ringscope", &here, "").contains("location: /ringscope/"));
     let feed = server.ask("GET /ringscope/live", &here, "");
     assert!(feed.starts_with("HTTP/1.0 200") && feed.contains("RINGSCOP"), "{feed}");

@@ -15,7 +15,7 @@ use clap::Args;
 use percent_encoding::percent_decode_str;
 
 use super::serve::listen::{listen, say};
-use super::serve::origin::is_from_here;
+use super::serve::origin::{OWN_FRAMES, is_from_here};
 use super::serve::page;
 use crate::base::{Error, Result};
 use given::Given;
@@ -63,5 +63,7 @@ fn answer(head: &Parts, site: &Site, given: Option<&Given>) -> Response {
     // Other web pages must not read the user's file.
     let is_own = is_from_here(&head.headers, &["localhost", "127.0.0.1", "::1"].map(str::to_owned));
     let found = site.file(&path).or_else(|| given.filter(|_| is_own)?.file(&path));
-    found.unwrap_or_else(|| StatusCode::NOT_FOUND.into_response())
+    // A page in a frame would open that file, and show its items to the parent.
+    let frames = given.map(|_| [OWN_FRAMES]);
+    found.map_or_else(|| StatusCode::NOT_FOUND.into_response(), |it| (frames, it).into_response())
 }

@@ -7,7 +7,7 @@
 //! Lines of the scenario language are sent to `/ringscope`.
 
 use std::sync::atomic::{AtomicU32, Ordering};
-use std::sync::{Arc, Mutex, PoisonError};
+use std::sync::{Arc, Mutex, Once, PoisonError};
 use std::time::Duration;
 
 use axum::ServiceExt;
@@ -18,7 +18,7 @@ use axum::http::header::{
     ACCESS_CONTROL_ALLOW_HEADERS, ACCESS_CONTROL_ALLOW_METHODS, ACCESS_CONTROL_ALLOW_ORIGIN,
     ACCESS_CONTROL_EXPOSE_HEADERS, ACCESS_CONTROL_MAX_AGE, ACCESS_CONTROL_REQUEST_HEADERS,
     ACCESS_CONTROL_REQUEST_METHOD, CACHE_CONTROL, CONTENT_ENCODING, CONTENT_TYPE, HOST, ORIGIN,
-    SERVER, USER_AGENT,
+    SERVER, USER_AGENT, VARY,
 };
 use axum::http::request::Parts;
 use axum::http::{HeaderMap, HeaderName, HeaderValue, Method, StatusCode};
@@ -31,7 +31,7 @@ use super::clusters::{Cluster, Clusters, Scope};
 use super::engine::Ask;
 use super::followers::Stream;
 use super::listen::Listening;
-use super::origin::{host_name, is_from_here};
+use super::origin::{AllowedOrigin, OWN_FRAMES, host_name, is_from_here, may_use_api, origin};
 use super::packing::Packing;
 use super::page::{self, MISSING};
 use super::request_log::{self, Logged};
@@ -84,6 +84,8 @@ pub enum Page {
 pub struct Settings {
     /// Further host names under which it accepts lines of the scenario language.
     pub hosts: Vec<String>,
+    /// Further origins whose web pages may use DynamoDB's API.
+    pub origins: Vec<AllowedOrigin>,
     /// Whether each request is logged.
     pub logs: bool,
     /// Start of the random ids of requests.
@@ -174,6 +176,9 @@ async fn answer(State(server): State<Arc<Server>>, request: Request) -> Response
         Some(file) if file.starts_with('/') => return server.show(&head, file).await,
         _ => {}
     }
+    if !may_use_api(&head.headers, &server.settings.hosts, &server.settings.origins) {
+        return refuse_origin(origin(&head.headers).unwrap_or_default());
+    }
     let mut response = match head.method {
         Method::OPTIONS if head.headers.contains_key(ORIGIN) => preflight(&head.headers),
         _ if let Some(refusal) = refuse_other_service(&head) => refusal,
@@ -185,11 +190,25 @@ async fn answer(State(server): State<Arc<Server>>, request: Request) -> Response
     };
     let headers = response.headers_mut();
     headers.insert(REQUEST_ID, server.next_id());
-    if head.headers.contains_key(ORIGIN) {
-        headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, HeaderValue::from_static("*"));
+    if let Some(origin) = head.headers.get(ORIGIN) {
+        headers.insert(ACCESS_CONTROL_ALLOW_ORIGIN, origin.clone());
+        headers.insert(VARY, ORIGIN.into());
         headers.insert(ACCESS_CONTROL_EXPOSE_HEADERS, HeaderValue::from_static(EXPOSED));
     }
     response
+}
+
+/// Refuses a request of a foreign web page. A browser hides the response from that page, so the
+/// terminal gets the first such message too.
+fn refuse_origin(origin: &str) -> Response {
+    static SAID: Once = Once::new();
+    let message = format!(
+        "A web page of the origin {origin} may not use this server. If the page is yours, start \
+         the server with --allow-origin and that origin."
+    );
+    SAID.call_once(|| notice!("{message}"));
+    let body = ApiError::new(ErrorName::AccessDenied, message).to_json();
+    (StatusCode::FORBIDDEN, [(CONTENT_TYPE, AMZ_JSON)], body).into_response()
 }
 
 /// Returns an empty body of unknown length, which is sent in chunks.
@@ -428,7 +447,7 @@ impl Server {
             // Not compressed: that takes longer than a local transfer, and other clients would
             // wait.
             ("/", Page::There(page)) => match self.named(head) {
-                Ok(_) => Html(page::in_scope(page, &scope(head))).into_response(),
+                Ok(_) => ([OWN_FRAMES], Html(page::in_scope(page, &scope(head)))).into_response(),
                 Err(refusal) => refusal,
             },
             ("/", Page::Missing) => (StatusCode::NOT_FOUND, MISSING).into_response(),

@@ -121,6 +121,7 @@ impl Engine {
             ));
         }
         if let Some(config) = served_config(line, self.world().config().modes.replication) {
+            config.layout.check_commas()?;
             self.begin_anew(config)?;
             return Ok(Progress::done(format!("a new cluster of {} nodes\n", config.nodes)));
         }

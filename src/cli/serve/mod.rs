@@ -14,7 +14,7 @@
 //! | module | what it does |
 //! |---|---|
 //! | `http` | DynamoDB's protocol around its JSON: headers, checksums, status codes |
-//! | `origin` | which hosts and web pages may send commands |
+//! | `origin` | which hosts and web pages may send requests and commands |
 //! | `packing` | compresses and decompresses bodies |
 //! | `clusters` | start one cluster for all, or one for each region and access key |
 //! | `watch` | the server inside `ringscope shake` |
@@ -104,6 +104,10 @@ pub struct Serve {
     /// commands to this server.
     #[arg(long, value_name = "NAME")]
     allow_host: Vec<String>,
+    /// Lets the web pages of an origin, such as `https://app.example.org`, read and change all tables. Pages on
+    /// localhost need no permission.
+    #[arg(long, value_name = "ORIGIN", value_delimiter = ',')]
+    allow_origin: Vec<origin::AllowedOrigin>,
     /// quorum: any replica takes a write, as in Dynamo (default); leader: each partition has a leader, as in
     /// DynamoDB.
     #[arg(long, value_name = "PROTOCOL")]
@@ -198,7 +202,7 @@ impl Serve {
 
     fn settings(&self, page: http::Page) -> http::Settings {
         let (hosts, seed) = (self.allow_host.clone(), self.config().seed);
-        http::Settings { hosts, logs: self.log, seed, page }
+        http::Settings { hosts, origins: self.allow_origin.clone(), logs: self.log, seed, page }
     }
 
     fn throttling(&self) -> Switch {
@@ -294,7 +298,7 @@ const FLAGS: [(&str, &str); 10] = [
     ("-dbPath", "use --state FILE"),
     ("-port", "use --port"),
     ("-delayTransientStatuses", "use --lifecycle aws"),
-    ("-cors", "leave it out, as pages of any origin may send requests"),
+    ("-cors", "use --allow-origin, which pages on localhost do not need"),
     ("-optimizeDbBeforeStartup", "leave it out, as --state rewrites its file at each start"),
     ("-disableTelemetry", "leave it out, as nothing is sent anywhere"),
     ("-jar", "leave it out, with its file"),
