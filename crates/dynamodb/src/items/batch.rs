@@ -15,7 +15,7 @@ use super::read::ReadOptions;
 use super::write::check_bytes;
 use super::{consumed, metrics_of, request};
 use crate::error::unexpected;
-use ringscope_engine::base::ClientId;
+use ringscope_engine::base::{ClientId, Mutation, mutated};
 use ringscope_engine::data::{Item, Json, Key, TableSchema, read_units};
 use ringscope_engine::protocol::{Action, Answer, Guard, Write};
 use ringscope_engine::sim::{Command, World};
@@ -263,7 +263,7 @@ impl Work for BatchWrite {
 
     fn finish(&self, answers: &[Answer], _: &World) -> Result<Output> {
         let (mut unprocessed, mut sizes) = (Vec::new(), Vec::new());
-        let (mut capacity, mut failure, mut none_was_written) = (Vec::new(), None, true);
+        let (mut capacity, failure) = (Vec::new(), failure_of_writes(answers));
         let mut answers = answers.iter();
         for TableWrites { schema, writes } in &self.tables {
             let (mut left, mut collections) = (Vec::new(), Vec::new());
@@ -276,14 +276,10 @@ impl Work for BatchWrite {
                 };
                 match answer {
                     None | Some(Answer::Written { .. } | Answer::Changed { .. }) => {
-                        none_was_written = false;
                         total.add(consumed(schema, before, write.item().map(|it| &**it)));
                         collections.extend(self.metrics.then(|| metrics_of(schema, key)).flatten());
                     }
-                    Some(answer) => {
-                        failure = Some(unexpected(answer));
-                        left.push(retry_request(schema, key, write.item()));
-                    }
+                    Some(_) => left.push(retry_request(schema, key, write.item())),
                 }
             }
             if !left.is_empty() {
@@ -296,8 +292,18 @@ impl Work for BatchWrite {
         }
         let sizes = (!sizes.is_empty()).then(|| by_table(sizes));
         let parts = vec![("UnprocessedItems", by_table(unprocessed))];
-        finished(failure.filter(|_| none_was_written), parts, capacity, sizes)
+        finished(failure, parts, capacity, sizes)
     }
+}
+
+/// Returns the error of a batch in which no write has succeeded. A 503 or throttling promises that
+/// nothing was stored, so the error of a write that may have been stored comes first.
+fn failure_of_writes(answers: &[Answer]) -> Option<ApiError> {
+    let is_written = |it: &Answer| matches!(it, Answer::Written { .. } | Answer::Changed { .. });
+    let last = answers.last().filter(|_| !answers.iter().any(is_written))?;
+    let is_unknown = |it: &&Answer| matches!(it, Answer::Failed(why) if why.leaves_write_unknown());
+    let unknown = answers.iter().find(is_unknown).filter(|_| !mutated(Mutation::BatchHasLastError));
+    Some(unexpected(unknown.unwrap_or(last)))
 }
 
 /// Returns the request for an unprocessed write.

@@ -236,6 +236,8 @@ mutations! {
     TableChangePostponesSweep,
     /// Each change of a table restarts the backfill of another table's index.
     TableChangeRestartsBackfill,
+    /// A batch whose writes have all failed gets the error of the last one.
+    BatchHasLastError,
     /// An operation is done however long it has waited in a queue.
     OperationOutlivesMessage,
     /// A timer alone releases the ballots of a missing item: no node is asked, and no floor is raised.

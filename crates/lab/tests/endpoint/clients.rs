@@ -73,7 +73,17 @@ impl Request {
     }
 
     pub fn outcome(&self, endpoint: &Endpoint) -> Outcome {
-        self.exchanges(endpoint).map(Outcome::of).max().expect("it was sent")
+        let of_exchange = |exchange: &Exchange| match exchange.output() {
+            Some(output) if self.is_unprocessed(output) => Outcome::Unknown,
+            _ => Outcome::of(exchange),
+        };
+        self.exchanges(endpoint).map(of_exchange).max().expect("it was sent")
+    }
+
+    /// Whether the response to a batch returns this write, which may have been stored all the same.
+    fn is_unprocessed(&self, output: &Value) -> bool {
+        let mut left = output["UnprocessedItems"][self.table].as_array().into_iter().flatten();
+        left.any(|it| it["PutRequest"]["Item"]["id"] == self.input["Item"]["id"])
     }
 
     pub fn began(&self, endpoint: &Endpoint) -> Moment {
@@ -250,6 +260,34 @@ impl Clients {
             effects,
             attempts,
         });
+    }
+
+    /// Puts both items of a pair by one batch. Each put counts as a request, because a batch is not atomic.
+    pub fn send_batch(&mut self, endpoint: &mut Endpoint) {
+        let (table, operation) = (endpoint.pick(&self.tables), "BatchWriteItem");
+        let (first, pair) = (self.requests.len() as i64 + 1, self.pair(table));
+        let puts = [0, 1].map(|item| {
+            let id = first + item as i64;
+            (id, item, part(endpoint, "Put", table, &id_of(pair, item), id))
+        });
+        let writes =
+            puts.each_ref().map(|(.., (put, _))| json!({"PutRequest": {"Item": put["Item"]}}));
+        let region = endpoint.pick(Self::regions(table));
+        let exchange = endpoint.send(region, operation, &json!({"RequestItems": {table: writes}}));
+        for (id, item, (input, effect)) in puts {
+            let (effects, attempts) =
+                ([0, 1].map(|it| (it == item).then_some(effect)), vec![exchange]);
+            self.requests.push(Request {
+                id,
+                table,
+                region,
+                pair,
+                operation,
+                input,
+                effects,
+                attempts,
+            });
+        }
     }
 
     /// Sends a recent transaction again with its token, as an SDK does after a failure.

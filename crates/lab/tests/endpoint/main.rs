@@ -152,3 +152,13 @@ fn overloaded_nodes_work_with_quorums() {
 fn overloaded_nodes_work_with_leaders() {
     campaign(Leader, Subject::Overload, 40);
 }
+
+#[test]
+fn batches_work_with_quorums() {
+    campaign(Quorum, Subject::Batches, 20);
+}
+
+#[test]
+fn batches_work_with_leaders() {
+    campaign(Leader, Subject::Batches, 20);
+}

@@ -71,6 +71,8 @@ const OF_SETTINGS: &[Mistake] = &[
 const OF_CONTESTS: &[Mistake] =
     &[(Quorum, ProposalStored, "reads", 0), (Quorum, StoredWriteRefused, "reads", 360)];
 
+const OF_BATCHES: &[Mistake] = &[(Quorum, BatchHasLastError, "order", 0)];
+
 #[test]
 fn each_mistake_breaks_its_promise() {
     let all = [
@@ -78,6 +80,7 @@ fn each_mistake_breaks_its_promise() {
         (Subject::Applications, OF_APPLICATIONS),
         (Subject::Settings, OF_SETTINGS),
         (Subject::Contests, OF_CONTESTS),
+        (Subject::Batches, OF_BATCHES),
     ];
     let all = all.into_iter().flat_map(|(subject, all)| all.iter().map(move |it| (subject, *it)));
     let missed = in_parallel(all, |(subject, (replication, mistake, promise, first))| {

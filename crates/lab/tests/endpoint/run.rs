@@ -31,6 +31,8 @@ pub enum Subject {
     Contests,
     /// No further requests, but nodes that are overloaded during each episode with faults.
     Overload,
+    /// Batches of puts, whose items can have different replicas.
+    Batches,
 }
 
 pub struct Run {
@@ -150,6 +152,9 @@ impl Run {
         self.applications.iter_mut().for_each(|all| all.work(&mut self.endpoint, self.latency));
         if self.subject == Subject::Contests {
             self.contest();
+        }
+        if self.subject == Subject::Batches {
+            self.clients.send_batch(&mut self.endpoint);
         }
         for _ in 0..=self.endpoint.random.below(6) {
             match self.endpoint.random.below(24) {
