@@ -7,7 +7,7 @@ use std::sync::{Mutex, PoisonError};
 use serde::{Deserialize, Deserializer, Serialize, Serializer};
 
 use super::numbered::halved;
-use super::{Basis, MOST_NODES, Positions, Ring, Vnode, Zone};
+use super::{Basis, MOST_NODES, MOST_TOKENS, Positions, Ring, Vnode, Zone};
 use crate::base::{Error, NodeId, Result, SortedMap, heap_sort, joined};
 
 /// Limit of the zones in a cluster.
@@ -76,7 +76,33 @@ impl Layout {
         };
         tokens.0.iter().try_for_each(|it| positions.token(it.1).map(drop))?;
         let others = usize::from(nodes - tokens.nodes()) * usize::from(vnodes);
-        positions.check_room(tokens.0.len() + others)
+        match tokens.0.len() + others {
+            all @ ..=MOST_TOKENS => positions.check_room(all),
+            all => Err(Error::invalid(format!(
+                "a ring can have at most {MOST_TOKENS} tokens, not {all}"
+            ))),
+        }
+    }
+
+    /// Refuses tokens that were probably written with separators of thousands, as in `A:1,250 B:4,500` on
+    /// 10,000 positions. Only a typed layout is checked, because a stored one has to open as it is.
+    ///
+    /// # Errors
+    /// If the tokens are all below 1,000, and also give one position for each node in that way.
+    pub fn check_commas(self) -> Result<()> {
+        let Some((Some(positions), NodeTokens(all), _)) = self.0 else { return Ok(()) };
+        let is_one_number = |own: &[(NodeId, u32)]| match *own {
+            [(_, ..1_000)] => true,
+            [(_, high @ 1..1_000), (_, low @ 100..1_000)] => high * 1_000 + low < positions.count(),
+            _ => false,
+        };
+        let mut by_node = all.chunk_by(|one, next| one.0 == next.0);
+        match by_node.clone().all(is_one_number).then(|| by_node.find(|it| it.len() == 2)) {
+            Some(Some([(_, high), (_, low)])) => {
+                Err(thousands(&high.to_string(), &low.to_string()))
+            }
+            _ => Ok(()),
+        }
     }
 
     /// Returns the first ring of a cluster. Nodes without given tokens halve the longest ranges.
@@ -162,6 +188,11 @@ impl NodeTokens {
             let node = node_named(name).ok_or_else(|| unreadable(unknown(name)))?;
             let before = all.len();
             while let Some(word) = words.next_if(|it| !it.starts_with(char::is_alphabetic)) {
+                if let Some((high @ 1..1_000, _)) = all[before..].last()
+                    && is_group_of_thousands(word)
+                {
+                    return Err(thousands(&high.to_string(), word));
+                }
                 let position = word.parse().map_err(|_| format!("{word:?} is not a position"));
                 all.push((position.map_err(unreadable)?, node));
             }
@@ -179,6 +210,18 @@ impl NodeTokens {
         heap_sort(&mut all, Ord::cmp);
         Ok(Self(all))
     }
+}
+
+/// Whether digits such as `000` or `050` make sense only after a separator of thousands.
+fn is_group_of_thousands(word: &str) -> bool {
+    matches!(word.as_bytes(), [b'0', b'0'..=b'9', b'0'..=b'9'])
+}
+
+/// The error for a number with a separator of thousands.
+fn thousands(high: &str, low: &str) -> Error {
+    Error::invalid(format!(
+        "a comma or a space separates two numbers here: write {high}{low} instead of {high},{low}"
+    ))
 }
 
 fn node_named(name: &str) -> Option<NodeId> {
@@ -337,6 +380,8 @@ mod tests {
             ("A:1.5", "\"1.5\" is not a position"),
             ("A:10 B:10", "position 10 is taken twice, by A and by B"),
             ("A:10 C:20", "B has no token"),
+            ("A:1,000 B:4,500", "a comma or a space separates two numbers here: write 1000 "),
+            ("A:12 050", "write 12050 "),
         ] {
             let error = text.parse::<NodeTokens>().unwrap_err().to_string();
             assert!(error.contains(cause), "{text}: {error}");
@@ -350,6 +395,31 @@ mod tests {
             let error = text.parse::<Zones>().unwrap_err().to_string();
             assert!(error.contains(cause), "{text}: {error}");
         }
+    }
+
+    fn layout(positions: &str, tokens: &str) -> Layout {
+        Layout::new(positions.parse().ok(), tokens.parse().unwrap(), Zones::default())
+    }
+
+    #[test]
+    fn commas_are_doubted_only_where_they_can_separate_thousands() {
+        let error = layout("10000", "A:500 B:4,250 C:7,200").check_commas().unwrap_err();
+        assert!(error.message.contains("write 4250 "), "{error}");
+        for (positions, tokens) in [
+            ("1000", "A:1,250 B:4,500"),
+            ("10000", "A:1,250 B:4500"),
+            ("10000", "A:100,250"),
+            ("10000", "A:005 B:045"),
+        ] {
+            assert_eq!(layout(positions, tokens).check_commas(), Ok(()), "{tokens}");
+        }
+    }
+
+    #[test]
+    fn given_tokens_have_the_limit_of_vnodes() {
+        let of = |count| layout("1000000", &format!("A:{}", joined(0..count, ","))).check(1, 1);
+        assert_eq!(of(MOST_TOKENS), Ok(()));
+        assert!(of(MOST_TOKENS + 1).unwrap_err().message.contains("at most 65536 tokens"));
     }
 
     #[test]

@@ -33,7 +33,7 @@ const WORK_IN_A_HURRY: u64 = 50_000;
 /// The end of a wait.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Goal {
-    /// Only background work is left.
+    /// Only background work is left, and the ring has no change left.
     Idle,
     /// The same, or the trace has this many events.
     Events(EventSeq),
@@ -189,8 +189,8 @@ impl Wait {
     fn is_reached(&self, timeline: &dyn Timeline) -> bool {
         let world = timeline.world();
         match &self.goal {
-            Goal::Idle => world.is_idle(),
-            Goal::Events(end) => world.trace().end() >= *end || world.is_idle(),
+            Goal::Idle => world.is_settled(),
+            Goal::Events(end) => world.trace().end() >= *end || world.is_settled(),
             Goal::Time(end) => timeline.next_at().is_none_or(|at| at > *end),
             Goal::Steps(count) => self.budget.steps() >= *count,
             Goal::Completed(request) => !world.awaits(*request) && !world.archives(*request),

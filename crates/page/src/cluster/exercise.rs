@@ -64,7 +64,9 @@ impl Exercise {
             Error::invalid(text!("N is the number of replicas: enter a whole number"))
         })?;
         cluster += &format!(" n={n} r=quorum w=quorum");
-        cluster_config(&parse(&cluster)?.0).iter().try_for_each(|config| config.check())?;
+        if let Some(config) = cluster_config(&parse(&cluster)?.0) {
+            config.layout.check_commas().and(config.check())?;
+        }
 
         let keys = keys_in(&self.keys, positions)?;
         let puts = keys.iter().map(|(key, _)| format!("put {TABLE} {}", quoted(key)));
@@ -181,6 +183,12 @@ type Key = (String, Option<u32>);
 
 /// Parses keys such as `5 30 50`, `apple:17 pear:80` or `New York: 3, Rome`.
 fn keys_in(text: &str, positions: Positions) -> Result<Vec<Key>> {
+    if let Some(number) = text.split_whitespace().find(|it| has_thousands(it)) {
+        return Err(Error::invalid(text!(
+            "A comma separates two keys: write {number} without separators of thousands",
+            number = number.trim_end_matches([',', ';'])
+        )));
+    }
     let text = with_colons(text).unwrap_or(text.replace(DEGREES, ""));
     let text = joined(text.split([':', '=']).map(str::trim), ":");
     let has_commas = text.contains([',', ';']);
@@ -208,6 +216,17 @@ fn keys_in(text: &str, positions: Positions) -> Result<Vec<Key>> {
         }
     }
     Ok(keys)
+}
+
+/// Whether a word has digits such as `1,000` or `12,050`, whose zeros show that they are one number.
+fn has_thousands(word: &str) -> bool {
+    let digits = |text: &str| text.bytes().all(|it| it.is_ascii_digit());
+    let groups: Vec<&str> = word.split([',', ';', ':', '=']).collect();
+    groups.windows(2).any(|it| {
+        let [high, low] = [it[0], it[1]];
+        let is_high = (1..=3).contains(&high.len()) && !high.starts_with('0') && digits(high);
+        is_high && low.len() == 3 && low.starts_with('0') && digits(low) && word.contains(',')
+    })
 }
 
 /// Reads `apple 17, pear 80` as names with positions. In `Flight 47, Flight 48`, the numbers tell the keys
@@ -266,7 +285,12 @@ mod tests {
         );
         assert_eq!(with_keys("apple 17°, pear 80"), with_keys("apple:17 pear:80"));
         assert!(with_keys("Flight 47, Flight 48").unwrap().starts_with("table Keys key; "));
-        for (keys, cause) in [("a:100", "0 to 99"), ("a:b", "a:b is not a key"), ("5 5", "twice")] {
+        for (keys, cause) in [
+            ("a:100", "0 to 99"),
+            ("a:b", "a:b is not a key"),
+            ("5 5", "twice"),
+            ("1,000 2,500", "write 1,000 without separators"),
+        ] {
             assert!(with_keys(keys).unwrap_err().message.contains(cause), "{keys}");
         }
     }

@@ -187,7 +187,7 @@ impl PageSession {
 fn is_over(until: Until, world: &ringscope_engine::sim::World) -> bool {
     match until {
         Until::Answered(request) => !world.awaits(request) && !world.archives(request),
-        Until::Quiet => world.is_idle(),
+        Until::Quiet => world.is_settled(),
         Until::At(at) => world.now() >= at,
     }
 }

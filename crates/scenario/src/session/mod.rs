@@ -139,6 +139,7 @@ impl Session {
     /// If the line is impossible now. Then nothing has changed.
     pub fn execute(&mut self, line: &Line, client: ClientId) -> Result<String> {
         if let Some(config) = cluster_config(line) {
+            config.layout.check_commas()?;
             self.begin(World::new(config)?);
             self.shown = EventSeq(0);
             return Ok(self.show_new_events());

@@ -280,6 +280,16 @@ impl World {
         }
     }
 
+    /// Whether the cluster is idle, and its ring has no change left that can go on. Between two changes, the nodes wait
+    /// for a timer, which is background work. Beside a workload without an end, the balancer may never
+    /// stop, so changes do not count there.
+    pub fn is_settled(&self) -> bool {
+        self.is_idle()
+            && (self.agenda.has_endless_workload()
+                || !self.is_changing()
+                || self.is_last_change_held())
+    }
+
     /// Performs all steps up to and including this time, and moves virtual time there.
     pub fn run_until(&mut self, instant: VirtualTime) {
         while self.step_until(instant) {}

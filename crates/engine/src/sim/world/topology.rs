@@ -148,12 +148,31 @@ impl World {
     /// Whether a change is in progress, waits or was requested, or a node is leaving.
     pub fn is_changing(&self) -> bool {
         let topology = self.lists.topology();
-        let is_pending =
-            self.operator_requests.last().is_some_and(|(id, _)| *id > topology.last_request);
-        is_pending
+        self.has_pending_request()
             || !topology.is_settled()
             || !topology.leaving.is_empty()
             || self.changing_partitions().any(|it| self.directory.is_moving(it))
+    }
+
+    /// Whether the only change left waits for a joining or leaving node that is down or paused.
+    pub(super) fn is_last_change_held(&self) -> bool {
+        let topology = self.lists.topology();
+        let is_silent = |node: &NodeId| !self.is_up(*node) || self.faults.is_paused(*node);
+        let is_held = match topology.underway {
+            Some(_) => self
+                .lists
+                .pending_owners()
+                .iter()
+                .any(|it| is_silent(it) && !topology.is_replaced_as_dead(*it)),
+            None => !topology.leaving.is_empty() && topology.leaving.iter().all(is_silent),
+        };
+        is_held && topology.queue.is_empty() && !self.has_pending_request()
+    }
+
+    fn has_pending_request(&self) -> bool {
+        self.operator_requests
+            .last()
+            .is_some_and(|(id, _)| *id > self.lists.topology().last_request)
     }
 
     /// Records a request for a change, adds its new machine, and informs all nodes.
