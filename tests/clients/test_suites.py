@@ -62,6 +62,15 @@ def test_import_loads_an_existing_table_despite_faults(server, client, tmp_path)
     )
 
 
+def test_import_gives_a_column_the_type_that_it_has_in_the_table(server, client, tmp_path):
+    create_orders(client)
+    put(client, 1, gate=7)
+    file = tmp_path / "Orders.csv"
+    file.write_text("shop,id,gate,floor\na,2,30,4\n")
+    assert ringscope("import", file, "--to", server.endpoint).returncode == 0
+    assert stored(client)[1] == key(2) | {"gate": 30, "floor": "4"}
+
+
 def test_import_names_the_item_that_the_server_refuses(server, client, tmp_path):
     create_orders(client)
     file = tmp_path / "Orders.jsonl"

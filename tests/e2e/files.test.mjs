@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after } from "node:test";
 import { gunzipSync, gzipSync } from "node:zlib";
 import axe from "axe-core";
-import { command, commands, digests, loadAirports, newest, openDialog, openLoaded, show } from "./page.mjs";
+import { command, commands, digests, findItems, loadAirports, newest, openDialog, openLoaded, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { launchFirefox, newPage, open, sharedPage, test } from "./support.mjs";
 
@@ -431,4 +431,38 @@ test.long("Firefox reads and writes files too", async () => {
   } finally {
     await fox.close();
   }
+});
+
+async function importCsv(page, name, text) {
+  await choose(page, name, text);
+  await page.click("#import-begin");
+  return imported(page);
+}
+
+async function found(page, table, condition) {
+  await show(page, "item");
+  await page.selectOption("#table", table);
+  return findItems(page, condition);
+}
+
+test.main("a CSV's numbers can be compared, and later files follow the table's types", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await importCsv(page, "Prices.csv", 'Product,Price,Zip\nPen,9.5,01067\nInk,12.25,10115\nDesk,100.75,80331\nSofa,"1,200.00",04109\n');
+  assert.match(await found(page, "Prices", ["Price", ">", "9.99"]), /^3 items/);
+  assert.match(await found(page, "Prices", ["Price", "=", "cheap"]), /Price is a Number, so “cheap” cannot match it/);
+  await choose(page, "Prices.csv", "Product,Price\nVase,n/a\n");
+  await page.getByText("rows with a text such as “n/a” there will be rejected").waitFor();
+  await importCsv(page, "Prices.csv", "Product,Price,Zip\nLamp,30,10115\n");
+  assert.match(await found(page, "Prices", ["Price", ">", "9.99"]), /^4 items/);
+  assert.match(await found(page, "Prices", ["Zip", "begins_with", "101"]), /^2 items/);
+  assert.deepEqual(page.complaints, []);
+});
+
+test.full("all rows arrive in a cluster with leaders, which throttles them", async () => {
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await commands(page, "cluster replication=leader");
+  const rows = Array.from({ length: 5000 }, (_, at) => `row${at},${at}\n`);
+  assert.match(await importCsv(page, "Rows.csv", `id,size\n${rows.join("")}`), /imported 5,000 of 5,000, rejected 0/);
 });

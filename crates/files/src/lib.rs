@@ -39,6 +39,7 @@
 //! | `csv`, `json` | the rows of a file, in all their forms |
 //! | `reader` | items from the pieces of a file, with the settings in `options` |
 //! | `survey`, `propose` | what whole files have, and the keys that fit |
+//! | `stored_types` | the types that a table's items give to the columns of a CSV |
 //! | `manifest` | the data files of an export to S3, of Data Pipeline, or of dynamodump |
 //! | `description` | the table in a request for CreateTable, or in the response of DescribeTable |
 //! | `model` | data models of NoSQL Workbench |
@@ -71,6 +72,7 @@ mod properties;
 mod propose;
 mod reader;
 mod script;
+mod stored_types;
 mod survey;
 mod unpack;
 mod zstd;
@@ -95,5 +97,6 @@ pub use options::{Decimal, Format, Header, ReadOptions, separator, separator_nam
 pub use propose::{Proposal, propose, table_name};
 pub use reader::{About, Batch, Layout, Reader, Row};
 pub use script::{Program, script};
+pub use stored_types::StoredTypes;
 pub use survey::Survey;
 pub use unpack::Packing;

@@ -6,6 +6,7 @@ use crate::export::typed_attributes;
 use crate::options::{Decimal, Format, ReadOptions};
 use crate::propose::{KeySearch, Proposal};
 use crate::reader::{About, Layout, Row};
+use crate::stored_types::StoredTypes;
 use ringscope_engine::data::{AttributeValue, Item, KeyAttribute, KeyKind, TableSchema};
 
 /// Number of items in the preview.
@@ -45,6 +46,8 @@ struct NumberColumn {
     others: u64,
     /// The first cell that is not a number.
     first_other: Box<str>,
+    /// The first number whose comma can be a decimal sign, or separate thousands.
+    unclear: Option<Box<str>>,
     /// Whether a cell is a list or a map with a value in DynamoDB JSON.
     has_document: bool,
 }
@@ -94,6 +97,10 @@ impl Survey {
         }
     }
 
+    pub fn is_csv(&self) -> bool {
+        self.is_csv
+    }
+
     /// Notes that the rest of a file cannot be read.
     pub fn fail(&mut self, why: &str) {
         self.fault.get_or_insert_with(|| why.to_owned());
@@ -106,7 +113,14 @@ impl Survey {
             let (name, first_other) = (name.into(), "".into());
             self.numbers.insert(
                 at,
-                NumberColumn { name, numbers: 0, others: 0, first_other, has_document: false },
+                NumberColumn {
+                    name,
+                    numbers: 0,
+                    others: 0,
+                    first_other,
+                    unclear: None,
+                    has_document: false,
+                },
             );
             at
         });
@@ -117,9 +131,11 @@ impl Survey {
         }
         let decimal = decimal_of(text);
         let digits = text.trim().trim_start_matches(['-', '+']);
-        // A postal code or an account number such as 01234 is text.
-        let is_code =
-            digits.len() > 1 && digits.starts_with('0') && !digits[1..].starts_with(['.', ',']);
+        // A postal code such as 01234 is text, and so is a phone number such as +4930123456.
+        let is_phone =
+            text.trim().starts_with('+') && digits.len() > 7 && !digits.contains(['.', ',']);
+        let is_code = is_phone
+            || digits.len() > 1 && digits.starts_with('0') && !digits[1..].starts_with(['.', ',']);
         if is_code || decimal.is_none() && !is_ambiguous(text) {
             if column.others == 0 {
                 column.first_other = text.clone();
@@ -128,6 +144,9 @@ impl Survey {
             return;
         }
         column.numbers += 1;
+        if decimal.is_none() && text.contains(',') {
+            column.unclear.get_or_insert_with(|| text.clone());
+        }
         self.decimals.0 += u64::from(decimal == Some(Decimal::Point));
         self.decimals.1 += u64::from(decimal == Some(Decimal::Comma));
     }
@@ -162,20 +181,44 @@ impl Survey {
         numbers.map(|column| KeyAttribute::new(column.name.clone(), KeyKind::N)).collect()
     }
 
-    /// Completes the options with which the surveyed files are read into a table. With `numbers`,
-    /// columns that have only numbers get this type, unless the schema defines another one. So does a TTL attribute.
+    /// Completes the options with which the surveyed files are read into a table. A column gets the type
+    /// that the schema defines, or else the one of the table's items. Any other column that has only numbers
+    /// gets that type with `numbers`, and so does a TTL attribute.
     #[doc(hidden)]
-    pub fn complete(&self, options: &mut ReadOptions, schema: &TableSchema, numbers: bool) {
+    pub fn complete(
+        &self,
+        options: &mut ReadOptions,
+        (schema, stored): (&TableSchema, &StoredTypes),
+        numbers: bool,
+    ) {
         options.decimal = options.decimal.or(self.decimal());
-        options.typed = typed_attributes(schema);
-        let mut columns = self.number_columns();
-        columns.retain(|column| {
-            let is_ttl = schema.expiry.as_ref().is_some_and(|it| it.attribute == column.name);
-            (numbers || is_ttl) && options.typed.iter().all(|key| key.name != column.name)
-        });
-        options.typed.extend(columns);
-        options.documents =
-            self.numbers.iter().filter(|it| it.has_document).map(|it| it.name.clone()).collect();
+        let keys = typed_attributes(schema);
+        (options.typed, options.other_types, options.documents) =
+            (keys.clone(), Vec::new(), Vec::new());
+        for column in self.numbers.iter().filter(|it| keys.iter().all(|key| key.name != it.name)) {
+            let name = column.name.clone();
+            let is_ttl = schema.expiry.as_ref().is_some_and(|it| it.attribute == name);
+            match stored.get(&name) {
+                Some("S") => {}
+                Some("N") => options.typed.push(KeyAttribute::new(name, KeyKind::N)),
+                Some("B") => options.typed.push(KeyAttribute::new(name, KeyKind::B)),
+                Some(other) => options.other_types.push((name, other.into())),
+                None if column.others == 0 && (numbers || is_ttl) => {
+                    options.typed.push(KeyAttribute::new(name, KeyKind::N))
+                }
+                None => options.documents.extend(column.has_document.then_some(name)),
+            }
+        }
+    }
+
+    /// Returns a cell such as `1,234` that these completed options cannot read, because neither they nor the
+    /// file tell the decimal sign.
+    pub fn unclear_number(&self, options: &ReadOptions) -> Option<&str> {
+        let is_number =
+            |name: &str| options.typed.iter().any(|it| it.kind == KeyKind::N && *it.name == *name);
+        let mut columns =
+            self.numbers.iter().filter(|it| options.decimal.is_none() && is_number(&it.name));
+        columns.find_map(|it| it.unclear.as_deref())
     }
 
     /// Returns the first cell of a column of CSV that is not a number.
@@ -241,6 +284,47 @@ mod tests {
         let almost = surveyed("id,n\na,1\nb,2\nc,n/a\nTotal,3\n");
         assert_eq!(almost.almost_numbers().collect::<Vec<_>>(), [("n", "n/a")]);
         assert!(almost.ends_with_total() && !surveyed("id\nTotal\na\nb\n").ends_with_total());
+    }
+
+    /// Returns the first item of a file, as it is read into a table with these items.
+    fn first_item(file: &str, stored: &[&str], numbers: bool) -> Result<String, String> {
+        let stored: Vec<Item> = stored.iter().map(|it| Item::from_json(it).unwrap()).collect();
+        let key = KeyAttribute::new("id", KeyKind::S);
+        let schema = TableSchema::new("Things".parse().unwrap(), key, None, Default::default());
+        let (survey, mut options) = (surveyed(file), ReadOptions::default());
+        survey.complete(&mut options, (&schema, &StoredTypes::of(&stored)), numbers);
+        if let Some(cell) = survey.unclear_number(&options) {
+            return Err(cell.to_owned());
+        }
+        let mut reader = Reader::with(options);
+        reader.feed(file.as_bytes());
+        reader.end();
+        reader.batch().rows.remove(0).item.map(|it| it.to_json())
+    }
+
+    #[test]
+    fn a_column_follows_the_items_of_an_existing_table() {
+        let file = "id,gate,room,open,tags\n7,30,12,TRUE,[1]\n";
+        let stored = [r#"{"gate":1,"room":"B2","open":false,"tags":[]}"#, r#"{"gate":null}"#];
+        for numbers in [false, true] {
+            let item = first_item(file, &stored, numbers).unwrap();
+            assert_eq!(item, r#"{"gate":30,"id":"7","open":true,"room":"12","tags":[1]}"#);
+        }
+        let mixed = [r#"{"gate":1}"#, r#"{"gate":"A"}"#];
+        assert_eq!(
+            first_item("id,gate\na,30\n", &mixed, false).unwrap(),
+            r#"{"gate":"30","id":"a"}"#
+        );
+        assert!(
+            first_item("id,gate\na,A3\n", &stored, false).unwrap_err().contains("column \"gate\"")
+        );
+    }
+
+    #[test]
+    fn codes_stay_text_and_a_decimal_sign_is_not_guessed() {
+        let item = first_item("id,price,zip,phone\na,\"1,200.00\",01067,+4930123456\n", &[], true);
+        assert_eq!(item.unwrap(), r#"{"id":"a","phone":"+4930123456","price":1200,"zip":"01067"}"#);
+        assert_eq!(first_item("id,price\na,\"1,200\"\n", &[], true), Err("1,200".to_owned()));
     }
 
     #[test]

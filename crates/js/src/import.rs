@@ -11,7 +11,8 @@ use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{Item, Json, Resolution, TableName, TableSchema};
 use ringscope_engine::sim::World;
 use ringscope_files::{
-    About, Content, HEAD, Header, ReadOptions, Reader, Row, Survey, separator, table_lines,
+    About, Content, HEAD, Header, ReadOptions, Reader, Row, StoredTypes, Survey, newest_items,
+    separator, table_lines,
 };
 
 /// Rows that are written at one instant.
@@ -131,7 +132,9 @@ impl Cluster {
         }
         let name = table.as_deref().or(about.tables.first().map(|(name, _)| &**name));
         let schema = self.schema(name.unwrap_or("Imported"), (key, sort), &survey)?;
-        survey.complete(&mut reading, &schema, *numbers);
+        let stored =
+            StoredTypes::of(newest_items(self.world(), &schema.name).iter().map(|it| &**it));
+        survey.complete(&mut reading, (&schema, &stored), *numbers);
         let mut report = ImportReport {
             table: schema.name.to_string(),
             keys: schema.key_attributes().map(ToString::to_string).collect(),

@@ -8,7 +8,7 @@ use super::target::Change;
 use super::{Importer, say_left_out};
 use crate::base::{Error, Result, joined};
 use crate::data::{Expiry, Resolution, TableName, TableSchema};
-use crate::files::{Description, ReadOptions, Survey};
+use crate::files::{Description, ReadOptions, StoredTypes, Survey};
 
 /// Number of refused items that are listed. The others are only counted.
 pub const MAX_LISTED: usize = 20;
@@ -32,9 +32,13 @@ impl Importer<'_> {
             }
             (None, _) => self.schema(table, survey)?,
         };
-        survey.complete(&mut options, &schema, self.options.numbers);
+        let stored = match !is_new && survey.is_csv() {
+            true => self.out.stored_types(table)?,
+            false => StoredTypes::default(),
+        };
+        survey.complete(&mut options, (&schema, &stored), self.options.numbers);
         if self.options.numbers {
-            for (column, cell) in survey.almost_numbers() {
+            for (column, cell) in survey.almost_numbers().filter(|it| stored.get(it.0).is_none()) {
                 notice!("column {column} is read as strings, because {cell:?} is not a number");
             }
         }

@@ -5,7 +5,7 @@ use std::io::{BufWriter, StdoutLock, Write};
 use super::table::{Request, Table};
 use crate::base::{ClientId, Error, Region, Result};
 use crate::data::{Item, TableSchema, TableSettings};
-use crate::files::{Model, delete_line, put_line, table_lines};
+use crate::files::{Model, StoredTypes, delete_line, put_line, table_lines};
 use crate::scenario::quoted;
 
 /// An item, or the key of a deleted one.
@@ -19,6 +19,11 @@ pub struct Change {
 pub trait Target {
     /// Returns a table that exists already.
     fn existing(&mut self, table: &str) -> Result<Option<TableSchema>>;
+
+    /// Returns the types of the items in such a table, as far as it can be read.
+    fn stored_types(&mut self, _table: &str) -> Result<StoredTypes> {
+        Ok(StoredTypes::default())
+    }
 
     /// Creates a table that does not exist.
     fn create(&mut self, table: &Table) -> Result<()>;

@@ -10,9 +10,8 @@ use super::table::Table;
 use super::target::{Change, Target};
 use crate::base::{Error, Region, Result, counted};
 use crate::cli::remote::Remote;
-use crate::data::Expiry;
-use crate::data::{Key, TableSchema};
-use crate::files::Description;
+use crate::data::{Expiry, Item, Key, TableSchema};
+use crate::files::{Description, StoredTypes};
 
 /// Limits of a batch. In JSON, an item can take several times its size.
 const BATCH_ITEMS: usize = 25;
@@ -139,6 +138,27 @@ impl Target for Upload {
             .as_str()
             .map(|it| Expiry { attribute: it.into(), hides: false });
         Ok(Some(TableSchema { expiry, ..Description::read(&described.to_string())?.schema }))
+    }
+
+    fn stored_types(&mut self, table: &str) -> Result<StoredTypes> {
+        let scan =
+            serde_json::json!({ "TableName": table, "Limit": StoredTypes::SAMPLE }).to_string();
+        let mut failures = 0;
+        let page = loop {
+            match self.call(None, "Scan", &scan)? {
+                Ok(page) => break page,
+                Err((_, message)) if failures + 1 == ATTEMPTS => {
+                    return Err(Error::refused(format!("table {table} cannot be read: {message}")));
+                }
+                Err(_) => failures += 1,
+            }
+            std::thread::sleep(Duration::from_millis(25 << failures));
+        };
+        let items = page["Items"].as_array().into_iter().flatten();
+        let items = items
+            .map(|it| Item::from_dynamodb_json(&it.to_string()))
+            .collect::<Result<Vec<_>>>()?;
+        Ok(StoredTypes::of(&items))
     }
 
     fn create(&mut self, table: &Table) -> Result<()> {

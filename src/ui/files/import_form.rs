@@ -11,6 +11,7 @@ use crate::browser::widgets::fields::{check, chosen, chosen_value, list, problem
 use crate::browser::widgets::hooks::{use_flag, use_message, use_text};
 use crate::data::{KeyAttribute, KeyKind, TableSchema};
 use ringscope_page::files::preview::{Correction, Preview};
+use ringscope_page::session::PageSession;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
@@ -39,12 +40,12 @@ pub fn ImportForm(props: &FormProps) -> Html {
     let Chosen { preview, name, .. } = &*props.chosen;
     let candidates = &preview.proposal.candidates;
     let text_of = |at: Option<usize>| {
-        at.and_then(|at| candidates.get(at)).map(ToString::to_string).unwrap_or_default()
+        at.and_then(|at| preview.proposed_key(at)).map(ToString::to_string).unwrap_or_default()
     };
     let table = use_text(&props.chosen.table);
     let partition = use_text(&text_of(Some(preview.proposal.partition)));
     let sort = use_text(&text_of(preview.proposal.sort));
-    let (stops, numbers, keeps) = (use_flag(false), use_flag(false), use_flag(false));
+    let (stops, numbers, keeps) = (use_flag(false), use_flag(true), use_flag(false));
     let error = use_message();
     let known = props.view.tables.iter().find(|schema| schema.name.as_str() == table.trim());
     let named = |text: &str| candidates.iter().find(|it| it.to_string() == text).cloned();
@@ -66,11 +67,17 @@ pub fn ImportForm(props: &FormProps) -> Html {
         let chosen = Rc::clone(&props.chosen);
         move |keys| replaced(&chosen.preview, keys)
     });
+    let misfits = use_memo(known.cloned(), |known| {
+        let of =
+            |schema| props.driver.ask(|it: &PageSession| preview.misfits((schema, it.world())));
+        known.as_ref().map(of).unwrap_or_default()
+    });
     html! {
         <form class="import-form" id="import-form" onsubmit={import}>
             <fieldset class="pair">
                 <legend>{ text!("Import {name}", name) }</legend>
-                { looked_at(preview, *numbers) }
+                { looked_at(preview, *numbers, known.is_some()) }
+                { for misfits.iter().map(|it| html! { <p class="notice">{ it }</p> }) }
                 { cells(preview) }
                 if preview.is_csv() {
                     <details class="corrections">
@@ -177,14 +184,19 @@ fn table_field(view: &View, table: &UseStateHandle<String>) -> Html {
 }
 
 /// Describes the items, and lists the rows that were skipped.
-fn looked_at(preview: &Preview, numbers: bool) -> Html {
+fn looked_at(preview: &Preview, numbers: bool, is_known: bool) -> Html {
     let items = grouped(preview.survey.items);
     let mut words =
         vec![text!("Items checked: {items}. Each item is imported as a quorum write.", items)];
-    if preview.is_csv() && !numbers {
+    let columns: Vec<_> = preview.survey.number_columns().into_iter().map(|it| it.name).collect();
+    if preview.is_csv() && is_known {
+        words.push(text!("Each column gets the type that it has in the table’s items.").to_owned());
+    } else if preview.is_csv() && (!numbers || columns.is_empty()) {
         words.push(text!("Columns other than keys are imported as strings.").to_owned());
+    } else if preview.is_csv() {
+        words.push(text!("Imported as numbers: {columns}.", columns = columns.join(", ")));
     }
-    if numbers {
+    if numbers && !is_known {
         words.extend(preview.survey.almost_numbers().map(|(column, cell)| {
             text!(
                 "Column {column} is imported as strings, because “{cell}” is not a number.",

@@ -9,7 +9,11 @@ const TYPES: [&str; 10] = ["S", "N", "B", "BOOL", "NULL", "L", "M", "SS", "NS", 
 /// Returns the name and the type in a heading.
 pub fn heading(text: &str) -> Option<(&str, &'static str)> {
     let (name, kind) = text.trim().strip_suffix(')')?.rsplit_once(" (")?;
-    Some((name, TYPES.into_iter().find(|it| *it == kind)?))
+    Some((name, type_named(kind)?))
+}
+
+pub fn type_named(name: &str) -> Option<&'static str> {
+    TYPES.into_iter().find(|it| *it == name)
 }
 
 /// Reads a cell of a type that no key can have.
@@ -25,14 +29,19 @@ pub fn value(kind: &str, text: &str) -> Result<AttributeValue> {
         _ => text.to_owned(),
     };
     let value = AttributeValue::from_dynamodb_json(&format!("{{\"{kind}\":{json}}}"));
-    value.map_err(|_| Error::invalid(format!("this is not a value of the type {kind}")))
+    let plain = || AttributeValue::from_json(text).ok().filter(|it| it.type_descriptor() == kind);
+    value
+        .ok()
+        .or_else(plain)
+        .ok_or_else(|| Error::invalid(format!("this is not a value of the type {kind}")))
 }
 
 /// Reads a cell of an unknown type, if it is a list or a map.
 pub fn document(text: &str) -> Option<AttributeValue> {
-    match text.trim_start().chars().next()? {
-        '[' => value("L", text).ok(),
-        '{' => value("M", text).ok(),
-        _ => None,
-    }
+    let kind = match text.trim_start().chars().next()? {
+        '[' => "L",
+        '{' => "M",
+        _ => return None,
+    };
+    AttributeValue::from_dynamodb_json(&format!("{{\"{kind}\":{text}}}")).ok()
 }

@@ -41,7 +41,7 @@ pub struct Columns {
 struct Column {
     name: Box<str>,
     kind: KeyKind,
-    /// The type in its heading.
+    /// The type in its heading, or one of an existing table that no key can have.
     stated: Option<&'static str>,
     has_documents: bool,
     use_of: Use,
@@ -124,6 +124,8 @@ impl Columns {
             )));
         }
         let typed = options.typed.iter().find(|key| key.name == name);
+        let other = options.other_types.iter().find(|it| it.0 == name);
+        let stated = stated.or(other.and_then(|it| console::type_named(&it.1)));
         let kind = match stated {
             Some("N") => KeyKind::N,
             Some("B") => KeyKind::B,

@@ -1,11 +1,12 @@
 //! The preview of the items of imported files.
 
 use crate::text;
-use ringscope_engine::base::named;
-use ringscope_engine::data::TableSchema;
+use ringscope_engine::base::{Error, Result, named};
+use ringscope_engine::data::{KeyAttribute, KeyKind, TableSchema};
+use ringscope_engine::sim::World;
 use ringscope_files::{
-    About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, Survey, separator,
-    separator_name,
+    About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, StoredTypes, Survey,
+    newest_items, separator, separator_name,
 };
 
 /// The file name endings for the file dialog.
@@ -102,11 +103,59 @@ impl Preview {
         (names, rows)
     }
 
-    /// Completes the settings with which the files are imported into a table.
-    pub fn options(&self, given: &ReadOptions, schema: &TableSchema, numbers: bool) -> ReadOptions {
+    /// Completes the settings with which the files are imported into a table of this cluster.
+    ///
+    /// # Errors
+    /// If a number has two meanings, and the reader has not chosen the decimal sign.
+    pub fn options(
+        &self,
+        given: &ReadOptions,
+        table: (&TableSchema, &World),
+        numbers: bool,
+    ) -> Result<ReadOptions> {
+        let options = self.completed(given, table, numbers);
+        match self.survey.unclear_number(&options) {
+            None => Ok(options),
+            Some(cell) => Err(Error::invalid(text!(
+                "The comma in “{cell}” can be a decimal sign, or separate thousands. Choose the decimal sign under “Correct how the file is read”.",
+                cell
+            ))),
+        }
+    }
+
+    /// Returns a warning for each column that has a text where an existing table has numbers.
+    pub fn misfits(&self, table: (&TableSchema, &World)) -> Vec<String> {
+        let typed = self.completed(&ReadOptions::default(), table, false).typed;
+        let warning = |column: &str| {
+            let cell = self.survey.first_text_in(column)?;
+            Some(text!(
+                "The table has numbers in {column}, so rows with a text such as “{cell}” there will be rejected.",
+                column,
+                cell
+            ))
+        };
+        typed.iter().filter(|it| it.kind == KeyKind::N).filter_map(|it| warning(&it.name)).collect()
+    }
+
+    fn completed(
+        &self,
+        given: &ReadOptions,
+        (schema, world): (&TableSchema, &World),
+        numbers: bool,
+    ) -> ReadOptions {
         let mut options = given.clone();
-        self.survey.complete(&mut options, schema, numbers);
+        let stored = StoredTypes::of(newest_items(world, &schema.name).iter().map(|it| &**it));
+        self.survey.complete(&mut options, (schema, &stored), numbers);
         options
+    }
+
+    /// Returns a proposed key, as a number if its column has only numbers. As a string, 10 would come before 9.
+    pub fn proposed_key(&self, at: usize) -> Option<&KeyAttribute> {
+        let candidates = &self.proposal.candidates;
+        let (proposed, numbers) = (candidates.get(at)?, self.survey.number_columns());
+        let as_number =
+            candidates.iter().find(|it| it.name == proposed.name && numbers.contains(it));
+        as_number.or(Some(proposed))
     }
 }
 
@@ -297,7 +346,9 @@ mod tests {
         let name = TableName::new("T").expect("a letter");
         let schema = TableSchema::new(name, key, None, Resolution::default());
         let typed = |numbers: bool| {
-            let options = found.options(&ReadOptions::default(), &schema, numbers);
+            let world = World::new(Default::default()).unwrap();
+            let options =
+                found.options(&ReadOptions::default(), (&schema, &world), numbers).unwrap();
             assert_eq!(options.decimal, Some(Decimal::Comma));
             options.typed.iter().map(ToString::to_string).collect::<Vec<_>>()
         };

@@ -4,7 +4,7 @@
 //!
 //! Two rows with the same key are written in order: the second waits until the first was answered.
 //! A row that misses its quorum is retried, and refused after `ATTEMPTS` attempts. The other rows
-//! continue.
+//! continue. If the cluster throttles a row or has no room for it, all rows wait, and it is sent again.
 
 mod rows;
 
@@ -21,7 +21,7 @@ use ringscope_engine::base::{ClientId, Duration, Error, RequestId, Result, Virtu
 use ringscope_engine::data::{
     IndexName, KeyAttribute, KeyKind, Resolution, TableName, TableSchema,
 };
-use ringscope_engine::protocol::{Answer, ClientRequest};
+use ringscope_engine::protocol::{Answer, ClientRequest, Failure};
 use ringscope_engine::sim::{Command, Event, EventKind, World};
 use ringscope_engine::storage::Store;
 use ringscope_engine::travel::History;
@@ -33,6 +33,10 @@ pub const SAMPLE: &str = "data/airports.json";
 
 /// Number of attempts to write a row.
 const ATTEMPTS: u8 = 3;
+/// The first pause after throttling. It doubles while no row is written, up to this many times: in all,
+/// about seven minutes, in which even one write unit a second is enough for the largest item.
+const FIRST_PAUSE: Duration = Duration::from_ms(50);
+const MOST_PAUSES: u32 = 13;
 /// Longest time that the first row waits for new indexes to be backfilled from existing items.
 const PATIENCE: Duration = Duration::from_ms(500);
 
@@ -52,7 +56,14 @@ struct Wire<'a> {
 struct Row {
     request: Arc<ClientRequest>,
     attempts: u8,
+    was_sent: bool,
     origin: Origin,
+}
+
+impl Row {
+    fn new(request: Arc<ClientRequest>, origin: Origin) -> Self {
+        Self { request, attempts: 0, was_sent: false, origin }
+    }
 }
 
 /// Where a row comes from.
@@ -104,6 +115,9 @@ pub struct Loader {
     filling: Vec<TableName>,
     /// When the loader stops waiting for them.
     until: VirtualTime,
+    /// The end of the pause after throttling, and the number of pauses since a row was written.
+    paused_until: VirtualTime,
+    pauses: u32,
     total: usize,
     waiting: VecDeque<Row>,
     under_way: Vec<(RequestId, Row)>,
@@ -145,6 +159,8 @@ impl Loader {
             keeps: false,
             filling: Vec::new(),
             until: VirtualTime::ZERO,
+            paused_until: VirtualTime::ZERO,
+            pauses: 0,
             waiting,
             under_way: Vec::new(),
             written: 0,
@@ -168,7 +184,7 @@ impl Loader {
             .iter()
             .map(|row| {
                 let request = request(&schema, &wire.columns, row)?;
-                Ok(Row { request, attempts: 0, origin: Origin::default() })
+                Ok(Row::new(request, Origin::default()))
             })
             .collect::<Result<VecDeque<Row>>>()?;
         Ok(Self::of(schema, waiting))
@@ -204,7 +220,7 @@ impl Loader {
                 false => checked_request(&import.schema, item),
             });
             match request {
-                Ok(request) => self.waiting.push_back(Row { request, attempts: 0, origin }),
+                Ok(request) => self.waiting.push_back(Row::new(request, origin)),
                 Err(error) => self.refuse(&origin, error.message),
             }
         }
@@ -274,7 +290,11 @@ impl Loader {
             self.until = history.world().now() + PATIENCE;
         }
         while time_left() && !self.is_over() {
-            while self.under_way.len() < Self::WINDOW && !self.is_filling(history.world()) {
+            let is_paused = history.world().now() < self.paused_until;
+            while self.under_way.len() < Self::WINDOW
+                && !is_paused
+                && !self.is_filling(history.world())
+            {
                 let Some(row) = self.waiting.pop_front() else { break };
                 // Two puts of one key must not overlap: the later row has to win.
                 if self.under_way.iter().any(|(_, other)| other.request.key == row.request.key) {
@@ -286,7 +306,7 @@ impl Loader {
                     continue;
                 }
                 if let Some(import) = &mut self.import {
-                    let is_put = row.attempts == 0 && row.request.action.item().is_some();
+                    let is_put = !row.was_sent && row.request.action.item().is_some();
                     import.replaced +=
                         usize::from(is_put && is_stored(history.world(), &row.request.key));
                 }
@@ -297,7 +317,9 @@ impl Loader {
                 return;
             }
             let seen = history.moment().events;
-            if !history.step() {
+            if is_paused && history.next_at().is_none_or(|at| at > self.paused_until) {
+                history.run_until(self.paused_until);
+            } else if !history.step() {
                 // Nothing is left to happen, so no backfill can finish: stop waiting.
                 self.filling.clear();
             }
@@ -321,7 +343,7 @@ impl Loader {
     }
 
     fn put(&mut self, history: &mut History, mut row: Row) {
-        row.attempts += 1;
+        row.was_sent = true;
         if let Some(import) = &mut self.import {
             import.is_fresh = false;
         }
@@ -336,8 +358,13 @@ impl Loader {
     pub fn observe(&mut self, event: &Event) {
         let EventKind::Answered { request, answer, .. } = &event.kind else { return };
         let position = self.under_way.iter().position(|(under_way, _)| under_way == request);
-        let Some((_, row)) = position.map(|at| self.under_way.swap_remove(at)) else { return };
+        let Some((_, mut row)) = position.map(|at| self.under_way.swap_remove(at)) else { return };
+        row.attempts += u8::from(!matches!(answer, Answer::Failed(it) if needs_pause(*it)));
         match answer {
+            Answer::Failed(failure) if needs_pause(*failure) => match self.pause(event.at) {
+                true => self.waiting.push_front(row),
+                false => self.refuse(&row.origin, reason(*failure)),
+            },
             // At the front of the queue: a later row with the same key must still come after it.
             Answer::Failed(_) if row.attempts < ATTEMPTS => self.waiting.push_front(row),
             Answer::Failed(failure) => {
@@ -349,8 +376,19 @@ impl Loader {
                 );
                 self.refuse(&row.origin, why);
             }
-            _ => self.written += 1,
+            _ => (self.written, self.pauses) = (self.written + 1, 0),
         }
+    }
+
+    /// Begins a pause, unless one has begun. Returns false if too many have not helped.
+    fn pause(&mut self, now: VirtualTime) -> bool {
+        if now >= self.paused_until && self.pauses <= MOST_PAUSES {
+            self.pauses += 1;
+            if self.pauses <= MOST_PAUSES {
+                self.paused_until = now + Duration(FIRST_PAUSE.0 << (self.pauses - 1));
+            }
+        }
+        self.pauses <= MOST_PAUSES
     }
 
     /// Stops loading. Items that were written stay.
@@ -380,6 +418,11 @@ impl Loader {
     pub fn progress(&self) -> (usize, usize, usize) {
         (self.written, self.refused, self.total)
     }
+}
+
+/// Whether a write was refused only because too many came at once.
+fn needs_pause(failure: Failure) -> bool {
+    failure.is_throttling() || failure == Failure::QueueFull
 }
 
 #[cfg(test)]

@@ -52,6 +52,32 @@ fn rows_that_cannot_be_written_are_refused_after_all_attempts() {
 }
 
 #[test]
+fn throttled_rows_wait_and_are_repeated() {
+    let load = |rule: Option<&'static str>| {
+        let read = |line| ringscope_scenario::parse(line).unwrap().0;
+        let config =
+            ringscope_scenario::cluster_config(&read("cluster replication=leader throttling=on"));
+        let mut history = history(config.unwrap());
+        for line in ["table T id"].into_iter().chain(rule) {
+            let commands = ringscope_scenario::commands(&history, &read(line), ClientId(0));
+            commands.unwrap().into_iter().for_each(|it| drop(history.apply(it).unwrap()));
+        }
+        let rows: Vec<String> = (0..5_000).map(|at| format!(r#"["k{at}"]"#)).collect();
+        let sample =
+            format!(r#"{{"table":"T","key":"id","columns":["id"],"rows":[{}]}}"#, rows.join(","));
+        let mut loader = Loader::parse(&sample).unwrap();
+        loader.pump(&mut history, &mut || true);
+        loader.progress()
+    };
+    assert_eq!(load(None), (5_000, 0, 5_000));
+    assert_eq!(
+        load(Some("fail PutItem T as=throttle percent=100")),
+        (0, 5_000, 5_000),
+        "the wait has an end"
+    );
+}
+
+#[test]
 fn damaged_sample_data_is_refused() {
     for text in ["", "[]", r#"{"table":"T","key":"id","columns":["id"],"rows":[[""]]}"#] {
         assert!(Loader::parse(text).is_err(), "{text}");

@@ -132,10 +132,14 @@ impl Files {
         }
         let Some(chosen) = files.chosen.clone() else { return Ok(()) };
         let schema = self.schema_for(choice)?;
+        let options = chosen.preview.options(
+            &chosen.options,
+            (&schema, self.driver.session().world()),
+            choice.numbers,
+        )?;
         files.count += 1;
         let number = files.count;
         let given = Rc::clone(&chosen.files);
-        let options = chosen.preview.options(&chosen.options, &schema, choice.numbers);
         let options = ReadOptions { keeps_empty_strings: choice.keeps_empty_strings, ..options };
         let source = Source::open(self, given[0].file.clone(), &options, number);
         let mut loader = Loader::import(schema, choice.stops);

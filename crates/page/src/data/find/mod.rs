@@ -52,6 +52,8 @@ impl Plan {
 struct Term {
     clause: Clause,
     kind: Option<KeyKind>,
+    /// The attribute's own type, if no item can match because the values cannot have it.
+    mismatch: Option<KeyKind>,
 }
 
 impl Term {
@@ -59,11 +61,13 @@ impl Term {
         let named = |name: &str| attributes.iter().find(|(other, _)| other == name);
         let known = named(&clause.attribute).or_else(|| named(clause.attribute.trim()));
         let attribute = known.map_or(clause.attribute.trim(), |it| &it.0).to_owned();
-        let kind = known.and_then(|it| it.1);
-        let kind = kind.filter(|_| clause.expression(&mut Default::default(), kind).is_ok());
+        let own = known.and_then(|it| it.1);
+        let kind = own.filter(|_| clause.expression(&mut Default::default(), own).is_ok());
         let is_text = clause.test == "begins_with" && kind != Some(KeyKind::B);
         let kind = if is_text { Some(KeyKind::S) } else { kind };
-        Self { clause: Clause { attribute, ..clause.clone() }, kind }
+        let is_in_number = clause.test == "contains" && own == Some(KeyKind::N);
+        let mismatch = own.filter(|_| kind != own || is_in_number);
+        Self { clause: Clause { attribute, ..clause.clone() }, kind, mismatch }
     }
 
     fn value(&self) -> Option<AttributeValue> {

@@ -171,3 +171,21 @@ fn every_plan_returns_the_items_of_a_filtered_scan() {
     }
     assert_eq!(titles.len(), 10, "each operation and each index has found items: {titles:?}");
 }
+
+#[test]
+fn a_value_of_another_type_is_named() {
+    let mut session = opening::session();
+    session.act_and_wait(r#"put Goods pen '{"price":9.5,"code":"12.5"}'"#).unwrap();
+    for (condition, warning) in [
+        (
+            "price > cheap",
+            "price is a Number, so “cheap” cannot match it. Write a number such as 1200.5.",
+        ),
+        ("price begins_with 9", "price is a Number, so this operator matches no item."),
+        ("code > 9.99", "code is a String, so 10 comes before 5."),
+        ("price > 9.99", "of the table or of an index."),
+    ] {
+        let reason = plan(&session, condition).reason;
+        assert!(reason.ends_with(warning), "{condition}: {reason}");
+    }
+}

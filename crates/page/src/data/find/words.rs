@@ -3,7 +3,7 @@
 use super::{Access, Term};
 use crate::data::tables::Clause;
 use crate::text;
-use ringscope_engine::data::KeyKind;
+use ringscope_engine::data::{KeyKind, Number};
 
 pub(super) fn title(access: &Access) -> String {
     let operation = access.operation();
@@ -37,10 +37,31 @@ pub(super) fn warnings(terms: &[Term]) -> String {
     if let Some(name) = texts().find(|it| orders_digits(it)).map(|it| &it.attribute) {
         warnings = warnings + " " + &text!("{name} is a String, so 10 comes before 5.", name);
     }
+    for Term { clause: Clause { attribute: name, test, value, other }, mismatch, .. } in terms {
+        let is_first = test != "between" || value.trim().parse::<Number>().is_err();
+        let value = if is_first { value } else { other };
+        warnings += &match mismatch {
+            None => continue,
+            Some(KeyKind::N) if matches!(&**test, "begins_with" | "contains") => {
+                format!(" {}", text!("{name} is a Number, so this operator matches no item.", name))
+            }
+            Some(KeyKind::N) => format!(
+                " {}",
+                text!(
+                    "{name} is a Number, so “{value}” cannot match it. Write a number such as 1200.5.",
+                    name,
+                    value
+                )
+            ),
+            Some(_) => {
+                format!(" {}", text!("{name} is Binary, so write its value in Base64.", name))
+            }
+        };
+    }
     warnings
 }
 
 /// Whether a condition compares the order with something that looks like a number.
 fn orders_digits(Clause { test, value, .. }: &Clause) -> bool {
-    matches!(&**test, "<" | "<=" | ">" | ">=" | "between") && value.trim().parse::<i64>().is_ok()
+    matches!(&**test, "<" | "<=" | ">" | ">=" | "between") && value.trim().parse::<Number>().is_ok()
 }
