@@ -2,9 +2,9 @@
 
 import assert from "node:assert/strict";
 import { inView } from "./in-view.mjs";
-import { chooseSpeed, commands, digests, editItem, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
+import { chooseSpeed, commands, digests, editItem, endsWith, loadAirports, openLoaded, owners, pass, rests, show } from "./page.mjs";
 import { browser } from "./suite.mjs";
-import { newPage, sharedPage, test } from "./support.mjs";
+import { newPage, open, sharedPage, test } from "./support.mjs";
 
 async function opened(options) {
   const page = await (options ? newPage(browser, options) : sharedPage(browser));
@@ -156,4 +156,58 @@ test("Enter leads from the key to the attributes, and in a value writes the item
   await page.locator("#item-value-1").pressSequentially("Anaa\n");
   await row(page, "AAA").getByText("Anaa").waitFor();
   assert.deepEqual(page.complaints, []);
+});
+
+/** Opens the flights of Explore, with the form for a new item. */
+async function newFlight() {
+  const page = await newPage(browser);
+  await open(page, "#explore");
+  await chooseSpeed(page, "max");
+  await show(page, "item");
+  await page.click("#new-item");
+  return page;
+}
+
+async function fillItem(page, key, item) {
+  if (!(await page.isVisible("#item"))) await page.click("#switch-json");
+  await page.fill("#key", key);
+  await page.fill("#item", JSON.stringify(item));
+}
+
+const formOf = async (page) => [await page.inputValue("#key"), JSON.parse(await page.inputValue("#item"))];
+
+test.main("the button below the ring writes the item in the form", async () => {
+  const page = await newFlight();
+  await fillItem(page, "Flight 99", { to: "Quito", gate: 7 });
+  await page.locator(".steps").getByRole("button", { name: "Write Flight 99" }).click();
+  await endsWith(page, /^Write succeeded/);
+  assert.match(await row(page, "Flight 99").textContent(), /Quito/);
+});
+
+test.main("after Get, the form has the item, so that Put keeps its attributes", async () => {
+  const page = await newFlight();
+  await fillItem(page, "Flight 47", {});
+  await page.click("#get");
+  await endsWith(page, /^Read succeeded/);
+  assert.deepEqual(Object.keys((await formOf(page))[1]).sort(), ["gate", "to"]);
+});
+
+test("after Get, the rows of the form keep their order", async () => {
+  const page = await newFlight();
+  const names = () => Promise.all([1, 2].map((at) => page.inputValue(`#item-name-${at}`)));
+  const before = await names();
+  await page.fill("#key", "Flight 47");
+  await page.click("#get");
+  await endsWith(page, /^Read succeeded/);
+  assert.deepEqual([await names(), await page.inputValue("#item-value-1")], [before, "Lyon"]);
+});
+
+test.main("Put and next gives the item back if its write fails", async () => {
+  const page = await newFlight();
+  await run(page, "crash A B C D");
+  await fillItem(page, "Flight 99", { to: "Quito" });
+  await page.getByRole("button", { name: "Put and next" }).click();
+  await page.locator("#result", { hasText: "Write failed" }).waitFor();
+  await rests(page);
+  assert.deepEqual(await formOf(page), ["Flight 99", { to: "Quito" }]);
 });

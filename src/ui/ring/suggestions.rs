@@ -6,6 +6,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::browser::driver::{Access, Feature};
+use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use ringscope_page::ring::suggestions::{Suggestion, actions, suggestions};
 use ringscope_page::session::Action;
@@ -30,7 +31,9 @@ impl Feature for Suggestions {
 impl Suggestions {
     /// Runs the commands of a step, or begins to play them. They end with the first that fails.
     pub fn follow(&self, step: &Suggestion) {
-        if step.acts.is_empty() {
+        if step.submits_form {
+            platform::click("put");
+        } else if step.acts.is_empty() {
             let _ = step.lines.iter().try_for_each(|line| self.driver.run(line));
         } else {
             self.driver.session_mut().begin_demo(step.acts.clone());

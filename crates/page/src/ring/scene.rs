@@ -146,6 +146,7 @@ pub struct Scene {
     /// The item that the buttons below the ring act on.
     #[doc(hidden)]
     pub subject: Subject,
+    pub item_in_form: Option<ItemKey>,
     /// The request in focus.
     pub story: Option<Rc<Story>>,
     pub selected: Option<Selection>,
@@ -251,6 +252,7 @@ impl Scene {
         });
         Self {
             subject: subject(session),
+            item_in_form: session.item_in_form.clone(),
             names_zones: nodes.iter().any(|it| it.zone != nodes[0].zone)
                 && (board.is_none() && session.guide.is_none() && !session.is_figure
                     || world.config().layout.zones().is_given()),

@@ -32,16 +32,18 @@ pub struct Suggestion {
     pub lines: Vec<Line>,
     /// The same commands in captioned steps. Empty if they are run at once.
     pub acts: Vec<Act>,
+    /// Whether it does the same as Put in the item form, and so has no commands of its own.
+    pub submits_form: bool,
 }
 
 impl Suggestion {
     fn of(title: impl Into<String>, key: &'static str, line: Line) -> Self {
-        Self { title: title.into(), key, lines: vec![line], acts: Vec::new() }
+        Self { title: title.into(), key, lines: vec![line], acts: Vec::new(), submits_form: false }
     }
 
     fn played(title: impl Into<String>, key: &'static str, acts: Vec<Act>) -> Self {
         let lines = acts.iter().flat_map(|act| act.lines.clone()).collect();
-        Self { title: title.into(), key, lines, acts }
+        Self { title: title.into(), key, lines, acts, submits_form: false }
     }
 }
 
@@ -241,6 +243,10 @@ pub fn actions(scene: &Scene) -> Vec<Suggestion> {
 fn write(scene: &Scene) -> Suggestion {
     let (key, item) = &scene.subject;
     let name = shortened(&key.in_table(), 12);
+    if scene.item_in_form.as_ref() == Some(&key.in_region(None)) {
+        let put = Suggestion::played(text!("Write {name}", name), "w", Vec::new());
+        return Suggestion { submits_form: true, ..put };
+    }
     let title = match item {
         Some(item) if has_gate(key, item) => text!("Change the gate").to_owned(),
         Some(_) => text!("Update {name}", name),

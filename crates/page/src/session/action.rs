@@ -47,6 +47,8 @@ pub enum Action {
     ResetToFlights,
     /// Whether the page offers to return to the cluster that was replaced.
     OfferUndo(bool),
+    /// Sets [`PageSession::item_in_form`].
+    NoteItemInForm(Option<ItemKey>),
     /// Returns to the cluster that was replaced last.
     BringBack,
     /// Returns from a guest to the reader's own cluster.
@@ -107,6 +109,7 @@ impl PageSession {
             Action::Reset => self.reset(opening::begin_again),
             Action::ResetToFlights => self.reset(opening::begin_flights_again),
             Action::OfferUndo(offers) => self.offers_undo = offers,
+            Action::NoteItemInForm(key) => self.item_in_form = key,
             Action::BringBack => {
                 self.offers_undo = false;
                 self.bring_back();

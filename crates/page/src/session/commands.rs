@@ -106,6 +106,7 @@ impl PageSession {
             return Ok((FollowUp::Done, output, None));
         }
         if let Some(config) = scenario::cluster_config(line) {
+            config.layout.check_commas()?;
             if self.history.is_live() {
                 return Ok(sent());
             }

@@ -144,6 +144,8 @@ pub struct PageSession {
     /// Whether the ring is drawn for a first visit: with few texts, and without technical terms.
     #[doc(hidden)]
     pub is_plain: bool,
+    /// The item for which the open form has attributes that are not written yet.
+    pub item_in_form: Option<ItemKey>,
     /// Set while a lesson has a screen of its own.
     #[doc(hidden)]
     pub guide: Option<Guide>,
@@ -192,6 +194,7 @@ impl PageSession {
             calls: calls::Calls::default(),
             shows_gossip: false,
             is_plain: false,
+            item_in_form: None,
             guide: None,
             client_names: Vec::new(),
             is_figure: false,

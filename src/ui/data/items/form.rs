@@ -13,7 +13,7 @@ use ringscope_page::data::items::{
     Attribute, EXPIRIES, TTL_ATTRIBUTE, cluster_date, text_of, was_refused,
 };
 use ringscope_page::data::table::{WriteCost, retype};
-use ringscope_page::session::{Action, cursor};
+use ringscope_page::session::{Action, PageSession, cursor};
 use ringscope_page::text;
 
 pub fn form(
@@ -42,16 +42,19 @@ pub fn form(
     };
     let options = request.clone();
     let put_and_next = context.on(move |context, _| {
+        let command = context.driver.ask(cursor).next_command;
         send(context, Verb::Put, &options)
             .unwrap_or_else(|error| context.driver.refuse_field(&error));
         let draft = context.read().tab.draft.clone();
         if !draft.has_unsent_key() {
+            context.state().tab.keep_until_written(command);
             let names = draft.rows().iter().map(|row| row.name.clone());
             context.begin_item(names.filter(|name| !name.is_empty()).collect());
         }
     });
     let options = request.clone();
     let onkeydown = context.on(move |context, event| on_enter(context, &options, &event));
+    let failed = context.read().tab.failed_keys().collect::<Vec<_>>().join(", ");
     let (schema, draft) = (&context.schema, &context.read().tab.draft);
     let key = |(at, key): (usize, &KeyAttribute)| {
         let (id, hint) = [("key", text!("Partition key")), ("sort-key", text!("Sort key"))][at];
@@ -78,6 +81,11 @@ pub fn form(
             { further_options(&context.view, request, schema.resolution == Resolution::Siblings) }
             <div class="buttons pinned">
                 if let Some(warning) = draft.warning() { <p class="problem" id="item-contested" role="alert">{ warning }</p> }
+                if !failed.is_empty() {
+                    <p class="problem" id="item-failed" role="alert">
+                        { text!("The write of {keys} failed. It returns to the form after you have put this item.", keys = failed) }
+                    </p>
+                }
                 if let Some(cost) = cost(context) { <p id="write-cost">{ cost }</p> }
                 { button("put", "primary", text!("Put"), act(Verb::Put)) }
                 { button("get", "", text!("Get"), act(Verb::Get)) }
@@ -178,7 +186,11 @@ fn send(context: &Context, verb: Verb, request: &Options) -> Result<()> {
     drop(state);
     driver.begin_as(&line, request.client());
     if !driver.ask(was_refused) {
-        context.state().tab.draft.note_sent(verb == Verb::Put);
+        let draft = &mut context.state().tab.draft;
+        draft.note_sent(verb == Verb::Put);
+        if verb == Verb::Get {
+            driver.ask(|session: &PageSession| draft.note_get(session.world(), schema));
+        }
     }
     Ok(())
 }

@@ -24,8 +24,8 @@ use ringscope_page::address::opened_name;
 use ringscope_page::data::items::{Grid, ItemsTab, Refresh};
 use ringscope_page::data::table::current_table;
 use ringscope_page::data::tables::Clause;
-use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 
@@ -167,6 +167,17 @@ fn state_of(states: &mut States, schema: &TableSchema, cluster: u64) -> Rc<RefCe
     Rc::clone(&states[at].1)
 }
 
+/// Tells the button below the ring which item the form would write.
+#[hook]
+fn use_unwritten_item(driver: &Handle, key: Option<ItemKey>) {
+    let driver = driver.clone();
+    use_effect_with(key, move |key| {
+        if driver.ask(|it: &PageSession| it.item_in_form != *key) {
+            driver.perform(Action::NoteItemInForm(key.clone()));
+        }
+    });
+}
+
 #[component]
 pub fn ItemsPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, is_hidden } = props.clone();
@@ -175,11 +186,20 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
     let schema = driver.ask(current_table).map(Rc::new);
     let (room, rows) = grid::use_room(schema.is_some());
     let attributes = use_attributes(props, schema.as_deref());
-    let Some(schema) = schema else { return no_tables(props) };
-    let state = state_of(&mut states.borrow_mut(), &schema, view.scene.cluster);
-    let clock_ms = platform::clock_ms();
-    let refresh = || driver.ask(Refresh { tab: &mut state.borrow_mut().tab, rows, clock_ms });
-    let page = if is_hidden { None } else { refresh() };
+    let state =
+        schema.as_ref().map(|it| state_of(&mut states.borrow_mut(), it, view.scene.cluster));
+    let (shown, clock_ms) = (state.as_ref().filter(|_| !is_hidden), platform::clock_ms());
+    let page =
+        shown.and_then(|it| driver.ask(Refresh { tab: &mut it.borrow_mut().tab, rows, clock_ms }));
+    let in_form = shown.filter(|it| it.borrow().mode == Mode::Item).zip(schema.as_ref());
+    use_unwritten_item(
+        &driver,
+        in_form.and_then(|(state, schema)| {
+            driver
+                .ask(|it: &PageSession| state.borrow().tab.draft.unwritten_key(it.world(), schema))
+        }),
+    );
+    let Some((schema, state)) = schema.zip(state) else { return no_tables(props) };
     let context = Context { shared: Rc::new(Shared(state, update)), schema, view, driver };
 
     let start =

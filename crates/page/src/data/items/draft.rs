@@ -6,7 +6,7 @@ use super::attribute::{Attribute, guess, in_lines};
 use super::row::{merged, without_key};
 use crate::data::tables::{literal, spaced};
 use crate::{later, text};
-use ringscope_engine::base::{Date, Error, Result};
+use ringscope_engine::base::{Date, Error, Result, heap_sort};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::{AttributeValue, Item, Key, KeyAttribute, KeyKind, TableSchema};
 use ringscope_engine::expiry::unix_s;
@@ -105,8 +105,15 @@ impl Draft {
         Item::from_attributes(attributes.collect::<Result<_>>()?)
     }
 
+    /// The rows that the form already has keep their order, so that a value is not typed into the wrong one.
     fn show(&mut self, item: &Item) {
-        self.rows = item.iter().map(|(name, value)| Attribute::of(name, value)).collect();
+        let place = |name: &str| self.rows.iter().position(|it| it.name == name);
+        let mut all: Vec<_> = item.iter().collect();
+        heap_sort(&mut all, |a, b| {
+            let [a, b] = [a, b].map(|it| (place(it.0).unwrap_or(usize::MAX), it.0));
+            a.cmp(&b)
+        });
+        self.rows = all.into_iter().map(|(name, value)| Attribute::of(name, value)).collect();
         self.json = self.json.as_ref().map(|_| in_lines(text_of(item)));
     }
 
@@ -166,6 +173,41 @@ impl Draft {
             item.insert(expiry.attribute.clone(), at);
         }
         self.show(&item);
+    }
+
+    /// Shows the stored item after a get, so that a put keeps its other attributes. Attributes that were
+    /// typed for this key stay.
+    pub fn note_get(&mut self, world: &World, schema: &TableSchema) -> Option<()> {
+        let key = self.item_key(schema).ok()?;
+        if !self.has_unsent_item {
+            self.stored.get_or_insert((key, None));
+        } else if self.base.is_none() {
+            let held = merged(&world.replicas(&key))?;
+            let (version, theirs) = held.live().last()?;
+            let theirs = without_key(theirs, schema);
+            self.show(&joined(&Item::default(), &self.item(schema).ok()?, &theirs).0);
+            self.base = Some((key, theirs, version.stamp));
+        }
+        Some(())
+    }
+
+    /// Returns the key, if the form has attributes that the stored item lacks, or that differ from it.
+    pub fn unwritten_key(&self, world: &World, schema: &TableSchema) -> Option<ItemKey> {
+        let (key, own) = (self.item_key(schema).ok()?, self.item(schema));
+        let held = merged(&world.replicas(&key));
+        let stored =
+            held.as_ref().and_then(|it| it.live().last()).map(|it| without_key(it.1, schema));
+        (!own.is_ok_and(|own| own.is_empty() || Some(own) == stored)).then_some(key)
+    }
+
+    /// Whether nothing was typed since the form was cleared or sent.
+    pub(super) fn is_untouched(&self) -> bool {
+        !self.has_unsent_key && !self.has_unsent_item
+    }
+
+    /// Returns the text as it was before it was sent.
+    pub(super) fn unsent(self) -> Self {
+        Self { has_unsent_key: true, has_unsent_item: true, ..self }
     }
 
     /// Notes that the key was sent, and with a put the item too.

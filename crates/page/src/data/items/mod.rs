@@ -36,6 +36,7 @@ use crate::session::transcript::Outcome;
 use crate::session::{PageSession, Query};
 use ringscope_engine::base::Date;
 use ringscope_engine::data::TableSchema;
+use ringscope_engine::protocol::Answer;
 use ringscope_engine::storage::ItemKey;
 
 /// The list and the form of one table.
@@ -45,9 +46,40 @@ pub struct ItemsTab {
     pub list: List,
     /// The item that was in focus at the last refresh.
     focus: Option<ItemKey>,
+    /// The texts that the form has left while their puts are under way, each with the number of its command.
+    sent: Vec<(u64, Draft)>,
+    /// Those whose puts have failed. They return to the form as soon as that is free.
+    failed: Vec<Draft>,
 }
 
 impl ItemsTab {
+    /// Keeps the form's text until the put with this number in the command history has succeeded.
+    pub fn keep_until_written(&mut self, command: u64) {
+        self.sent.push((command, self.draft.clone()));
+    }
+
+    /// Returns the keys of the failed puts that wait for the form.
+    pub fn failed_keys(&self) -> impl Iterator<Item = String> {
+        self.failed.iter().map(|it| it.key().join(" ").trim().to_owned())
+    }
+
+    fn bring_back_failed(&mut self, session: &PageSession) {
+        for (number, draft) in std::mem::take(&mut self.sent) {
+            let Some(entry) = session.transcript.entry(number) else { continue };
+            let story = session.stories().find(|it| Some(it.request) == entry.request);
+            let is_refused = story
+                .is_some_and(|it| matches!(it.answer, Some((Answer::ConditionFailed { .. }, _))));
+            match entry.outcome {
+                Outcome::Pending => self.sent.push((number, draft)),
+                Outcome::Done(_) if !is_refused => {}
+                _ => self.failed.push(draft.unsent()),
+            }
+        }
+        if self.draft.is_untouched() && !self.failed.is_empty() {
+            self.draft = self.failed.remove(0);
+        }
+    }
+
     /// Shows the item in focus, if that has changed. Unsent text stays in the form.
     fn follow_focus(&mut self, session: &PageSession, schema: &TableSchema) {
         let focus = session.focused_item().filter(|key| !key.is_entry());
@@ -85,6 +117,7 @@ impl Query for Refresh<'_> {
     fn view(self, session: &PageSession) -> Self::View {
         let Self { tab, rows, clock_ms } = self;
         let schema = session.current_table()?;
+        tab.bring_back_failed(session);
         tab.follow_focus(session, schema);
         tab.draft.follow_item(session.world(), schema);
         if session.live().is_some() {

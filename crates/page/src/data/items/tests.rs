@@ -361,3 +361,62 @@ fn the_example_of_each_operation_succeeds() {
         assert_eq!(tab.session.take_responses()[0].1.status, 200, "{verb:?}");
     }
 }
+
+impl Tab {
+    /// Begins a new item in the form, with one attribute unless its text is empty.
+    fn type_item(&mut self, key: &str, note: &str) {
+        let schema = self.schema();
+        self.tab.draft.clear(&["note".to_owned()]);
+        self.tab.draft.type_key(0, key.to_owned());
+        if !note.is_empty() {
+            self.tab.draft.edit_rows(&schema, |rows| rows[0].text = note.to_owned());
+        }
+    }
+
+    /// Does the same as Put and next.
+    fn put_and_next(&mut self, options: &str) {
+        let (command, key) =
+            (self.session.transcript.next_number(), self.tab.draft.key()[0].clone());
+        self.session.act(&format!("put Notes {key} {} {options}", quoted(&self.item()))).unwrap();
+        self.tab.draft.note_sent(true);
+        self.tab.keep_until_written(command);
+        self.page();
+        self.tab.draft.clear(&[]);
+        self.page();
+    }
+}
+
+#[test]
+fn a_get_shows_the_stored_attributes_beside_the_typed_ones() {
+    let mut tab = Tab::after(&[r#"put Notes a '{"note":"old","rank":1}'"#]);
+    for (typed, shown) in [("", "old"), ("new", "new")] {
+        tab.type_item("a", typed);
+        tab.page();
+        tab.tab.draft.note_sent(false);
+        let schema = tab.schema();
+        tab.tab.draft.note_get(tab.session.world(), &schema);
+        tab.page();
+        assert_eq!(tab.item(), format!(r#"{{"note": "{shown}", "rank": 1}}"#));
+        let unwritten = tab.tab.draft.unwritten_key(tab.session.world(), &schema);
+        assert_eq!(unwritten.is_some(), !typed.is_empty());
+    }
+}
+
+#[test]
+fn the_text_of_a_failed_put_returns_to_the_form() {
+    for (fault, options) in [("crash A B C D", ""), ("run", "if=absent")] {
+        let mut tab = Tab::after(&["put Notes a '{}'", fault]);
+        tab.type_item("a", "lost");
+        tab.put_and_next(options);
+        tab.type_item("b", "next");
+        tab.run(&["run 5s"]);
+        tab.page();
+        assert_eq!(
+            (tab.tab.failed_keys().collect::<String>(), &*tab.item()),
+            ("a".into(), r#"{"note": "next"}"#)
+        );
+        tab.tab.draft.clear(&[]);
+        tab.page();
+        assert_eq!((&*tab.tab.draft.key()[0], &*tab.item()), ("a", r#"{"note": "lost"}"#));
+    }
+}
