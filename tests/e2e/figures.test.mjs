@@ -104,7 +104,7 @@ test("a frame tells Canvas its height", async () => {
 
 test("<ring-scope> finds a file beside its page, or else beside the simulator", async () => {
   await site.add("own.txt", "crash B");
-  const scopes = '<ring-scope scenario="own.txt"></ring-scope><ring-scope lesson="lessons/cap.md"></ring-scope>';
+  const scopes = '<ring-scope scenario="own.txt"></ring-scope><ring-scope lesson="lessons/cap.txt"></ring-scope>';
   const page = await visit(`<script src="ringscope/ring-scope.js"></script>${scopes}`);
   await page.frameLocator("[scenario] iframe").locator(".ring .node-down").waitFor();
   await page.frameLocator("[lesson] iframe").locator("#lesson-step").waitFor();
@@ -224,4 +224,24 @@ test("the essay tells a result once the reader has acted, and prints it anyway",
   assert.deepEqual([await isShown("votes"), await isShown("hot")], [true, false]);
   await page.emulateMedia({ media: "print" });
   assert.equal(await isShown("hot"), true);
+});
+
+test.main("a figure far below the window is drawn, so that it can be printed", async () => {
+  const page = await visit(`${SCRIPT}<div style="height: 9000px"></div><ring-figure tokens="A:20 B:60" keys="15 70"></ring-figure>`);
+  await page.getByText("2 keys on 2 nodes").waitFor();
+  assert.equal(await page.evaluate(() => scrollY), 0);
+});
+
+test.main("in a right-to-left page, a figure's heading keeps its order", async () => {
+  const page = await visit(`${SCRIPT}<html dir="rtl"><ring-figure tokens="A:10 B:45 C:72" keys="5 30 50 60"></ring-figure>`);
+  const heading = page.getByText("4 keys on 3 nodes");
+  const [first, last] = await heading.evaluate(({ firstChild: text }) =>
+    [0, text.length - 1].map((at) => {
+      const range = new Range();
+      range.setStart(text, at);
+      range.setEnd(text, at + 1);
+      return range.getBoundingClientRect().x;
+    }),
+  );
+  assert.ok(first < last);
 });

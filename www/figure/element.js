@@ -10,6 +10,12 @@ const HEIGHT = 480;
 /** The part of a figure that has to be in view for it to play. */
 const SEEN = 0.45;
 
+/** Resolves when the figures so far have been drawn. @type {Promise<unknown>} */
+let farFigures = new Promise((resolve) => (document.readyState === "complete" ? resolve(undefined) : addEventListener("load", resolve)));
+
+/** Safari has no `requestIdleCallback`. */
+const whenIdle = () => new Promise((resolve) => (window.requestIdleCallback ? requestIdleCallback(resolve, { timeout: 500 }) : setTimeout(resolve, 50)));
+
 class RingFigure extends HTMLElement {
   static observedAttributes = [...PASSED, "data-controls", "src", "height", "theme"];
 
@@ -28,7 +34,7 @@ class RingFigure extends HTMLElement {
     const { signal } = (this.#showing = new AbortController());
     // The size is final before the engine loads, so that the text below does not move.
     this.#size.replaceSync(`
-      :host { display: block; height: ${Number(this.getAttribute("height")) || HEIGHT}px }
+      :host { display: block; direction: ltr; height: ${Number(this.getAttribute("height")) || HEIGHT}px }
       :host([hidden]) { display: none }
       :host > * { display: block; width: 100%; height: 100%; border: 0; container-type: size }
       :host > :is(div:empty, [role=alert]) { border-radius: 12px; background: #8881 }
@@ -37,14 +43,20 @@ class RingFigure extends HTMLElement {
     const box = document.createElement("div");
     this.#root.adoptedStyleSheets = [this.#size];
     this.#root.replaceChildren(box);
+    /** @type {Promise<void> | undefined} */
+    let shown;
+    const show = () =>
+      (shown ??= this.#show(box, signal).catch((error) => {
+        box.setAttribute("role", "alert");
+        box.textContent = error.message;
+      }));
     this.#observe({ rootMargin: "100%" }, signal, (entries, observer) => {
       if (!entries.some((entry) => entry.isIntersecting)) return;
       observer.disconnect();
-      this.#show(box, signal).catch((error) => {
-        box.setAttribute("role", "alert");
-        box.textContent = error.message;
-      });
+      show();
     });
+    // Printing waits for nothing, so the figures that are far from the window are drawn too, one after the other.
+    farFigures = farFigures.then(whenIdle).then(() => (signal.aborted ? undefined : show()));
   }
 
   disconnectedCallback() {
