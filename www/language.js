@@ -54,7 +54,7 @@
       rel: "preload",
       as: "fetch",
       crossOrigin: "anonymous",
-      href: `text/${code === "ar-XB" ? "de" : code}.po`,
+      href: `text/${code === "ar-XB" ? "de" : code}.txt`,
     });
     // The single-file version contains the catalogue.
     if (!("oneFile" in root.dataset)) document.head.append(preload);

@@ -75,7 +75,8 @@ fn task(file: &Path, bundled: Option<&Bundled>) -> Result<Task> {
         true => read_text(file)?,
         false => {
             let files = bundled.ok_or_else(|| Error::refused(page::MISSING))?;
-            let in_folder = |folder| files.get(&format!("{folder}/{}.md", file.display())).cloned();
+            let in_folder =
+                |folder| files.get(&format!("{folder}/{}.txt", file.display())).cloned();
             let found =
                 ["lessons", "lessons/challenges", "lessons/levels"].into_iter().find_map(in_folder);
             found.ok_or_else(|| Error::not_found("there is no such file, lesson or challenge"))?

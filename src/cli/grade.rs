@@ -68,8 +68,8 @@ pub fn run(options: &Options) -> Result<()> {
         .for_each(|(file, why)| eprintln!("{}: {}", printable(file), printable(why)));
     if let Some(((sheet, heading), out)) = sheet.zip(options.out.as_ref()) {
         let Filled { csv, summary, notes } = sheet.fill(&book, &heading)?;
-        save(out, csv.as_bytes())?;
         [summary].iter().chain(&notes).for_each(|line| eprintln!("{}", printable(line)));
+        save(out, csv.as_bytes())?;
     }
     match book.refused.len() {
         0 => Ok(()),
@@ -126,6 +126,7 @@ fn add_text(name: &str, text: Result<String>, book: &mut Gradebook, judge: Optio
         Ok(text) if Sender::of_path(name).is_none() && is_assignment(text) => {
             return eprintln!("{}: skipped, since this is the assignment", printable(name));
         }
+        Ok(text) if download::is_empty_text(name, text) => return,
         Ok(text) => Submission::all_in(text),
         Err(error) => vec![Err(error.clone())],
     };

@@ -231,7 +231,7 @@ test("the engine gets the lesson without another request", async () => {
   const fetched = () => performance.getEntriesByType("resource").filter(({ name }) => name.includes("/lessons/")).length;
   // The lesson for the entrance, and the lesson and the list for the engine.
   await page.waitForFunction(`(${fetched})() === 3`);
-  await page.route("**/lessons/**/*.md", (route) => route.abort());
+  await page.route("**/lessons/**/*.txt", (route) => route.abort());
   page.deliver();
   await page.locator("#lesson-step").waitFor();
   assert.deepEqual(page.complaints, []);

@@ -60,8 +60,8 @@ for (const [system, { path, head, line }] of Object.entries(SYSTEMS)) {
   const sheet = (grade) => `\uFEFF${head}\n${CLASS.map((it) => `${line(it, grade(it))}\n`).join("")}`;
   writeFileSync(site.path(`${system}.csv`), sheet(() => ""));
   const filled = sheet(({ points }) => (points === undefined ? "" : (points * 2.5).toFixed(2)));
-  // Canvas gets no byte order mark.
-  const expected = system === "canvas" ? filled.slice(1) : filled;
+  // Canvas gets no byte order mark, and no other assignment's column.
+  const expected = system === "canvas" ? filled.slice(1).replace(/,(Week 2 \(7\)|[45]\.00),/g, ",") : filled;
 
   for (const download of [`${system}.zip`, system]) {
     test.main(`the program, the site and the page on a disk fill in the sheet from ${download}`, async () => {
@@ -77,7 +77,7 @@ for (const [system, { path, head, line }] of Object.entries(SYSTEMS)) {
         const [saved] = await Promise.all([page.waitForEvent("download"), page.click("#save-sheet")]);
         assert.equal(readFileSync(await saved.path(), "utf8"), expected);
         const notes = (await page.locator("#grades th:has(small)").allTextContents()).join("\n");
-        for (const note of [/Eve.*Same file as.*O'Neil/, /O'Neil.*Typed name: sam.*Same file as/, /Müller.*Another attempt/]) assert.match(notes, note);
+        for (const note of [/Eve.*Same work as.*O'Neil/, /O'Neil.*Typed name: sam.*Same work as/, /Müller.*Another attempt/]) assert.match(notes, note);
         assert.deepEqual([notes.split("\n").length, notes.includes("Late."), page.complaints], [3, system === "canvas", []]);
       }
     });

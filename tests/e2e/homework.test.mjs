@@ -9,6 +9,7 @@ import { pathToFileURL } from "node:url";
 import { answer, reachGoal } from "./homework.mjs";
 import { startSite } from "./site.mjs";
 import { fix, win } from "./game.mjs";
+import { chooseSpeed } from "./page.mjs";
 import { browser } from "./suite.mjs";
 import { fromXtask, launchFirefox, newPage, test } from "./support.mjs";
 
@@ -51,8 +52,8 @@ async function begin(page, name) {
 }
 
 async function winChallenge(page) {
-  await page.selectOption("#speed", "16×");
   await page.click("#task-2");
+  await chooseSpeed(page, "16×");
   await win(page, "missing-eggs");
   await fix(page, "missing-eggs");
   assert.equal(await page.locator("#edit-challenge, #solution-link").count(), 0);

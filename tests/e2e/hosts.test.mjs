@@ -34,13 +34,14 @@ afterEach(async () => {
 
 /**
  * A host of the built page. `headers` are sent with every response, `types` replaces the types of files, and
- * `files` are served in addition. While `isDown`, it does not respond.
+ * `files` are served in addition. With `known`, it serves only files with these endings. While `isDown`, it does not respond.
  */
-async function host({ headers = {}, types = {}, files = {} } = {}) {
+async function host({ headers = {}, types = {}, files = {}, known } = {}) {
   const it = { files, isDown: false };
   it.server = createServer(async (request, response) => {
     if (it.isDown) return request.socket.destroy();
     const name = new URL(request.url, "http://host").pathname.replace(/\/$/, "/index.html").slice(1);
+    if (known && !known.includes(extname(name))) return response.writeHead(404).end();
     const given = [request.url.slice(1), name].find((key) => key in it.files);
     const body = given ? it.files[given] : await readFile(join(DIST, name)).catch(() => null);
     const type = { ...TYPES, ...types }[extname(name)] ?? "text/plain";
@@ -192,6 +193,18 @@ test("the page works on a server without the MIME type of WebAssembly", async ()
   assert.deepEqual(page.complaints, []);
 });
 
+test("lessons, levels and German work on a host that serves only known types of files, as IIS does", async () => {
+  const { address } = await host({ known: [".html", ".js", ".css", ".svg", ".png", ".json", ".txt", ".wasm"] });
+  const page = await newPage(browser, { home: address });
+  for (const [query, selector] of [["?lesson=05-stale-read", "#step-next"], ["?challenge=missing-eggs", ".stars"], ["?build=disk&lang=de", "#attack"]]) {
+    await page.goto(address + query);
+    await ready(page);
+    await page.locator(`${selector}, [role=alert]:visible`).first().waitFor();
+    assert.deepEqual(await page.locator("[role=alert]:visible").allTextContents(), [], query);
+  }
+  assert.doesNotMatch(await page.textContent("#attack"), /Attack my code/);
+});
+
 test("the page works on a host that refuses the compressed engine, and reports one that is cut off", async () => {
   const page = await newPage(browser);
   await page.route(/\.xz$/, (route) => route.fulfill({ status: 404 }));
@@ -268,7 +281,7 @@ test.full("after a visit of the door alone, the door and the essay work offline"
 test("the service worker stores nothing while the host sends a file of another version", async () => {
   const site = await host();
   const page = await openBlank(site);
-  for (const stale of [{ "index.html": await pageOfOtherVersion() }, { "lessons/01-ring.md": "# An older lesson" }]) {
+  for (const stale of [{ "index.html": await pageOfOtherVersion() }, { "lessons/01-ring.txt": "# An older lesson" }]) {
     site.files = stale;
     assert.equal(await install(page), "failed");
     assert.deepEqual(await page.evaluate(() => caches.keys()), []);
@@ -345,7 +358,7 @@ test("a tab never gets the judge of a later version, and offers that version ins
 });
 
 test("in Safari, a frame of another site warns before homework or a program depends on its storage", async () => {
-  const assignment = { kind: "ringscope-assignment", format: 1, content: { title: "Week 1", tasks: [{ name: "ring", text: await built("lessons/01-ring.md") }] } };
+  const assignment = { kind: "ringscope-assignment", format: 1, content: { title: "Week 1", tasks: [{ name: "ring", text: await built("lessons/01-ring.txt") }] } };
   const { address } = await host({ files: { "week.json": JSON.stringify(assignment) } });
   const pages = ["?build=disk", "?assignment=week.json"].map((query, at) => [`${at}.html`, course(`src="${address}${query}"`), query]);
   const other = (await host({ files: Object.fromEntries(pages) })).address.replace("127.0.0.1", "localhost");

@@ -7,7 +7,7 @@ const values = {
   "cmi.core.student_id": "s17",
   "cmi.core.student_name": "Hopper, Grace",
   "cmi.core.lesson_status": status,
-  "cmi.core.lesson_mode": status === "completed" ? "review" : "normal",
+  "cmi.core.lesson_mode": status === "completed" ? "review" : (sessionStorage.mode ?? "normal"),
 };
 let sent = { ...values };
 

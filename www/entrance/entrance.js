@@ -36,7 +36,7 @@ function enter() {
   const run = new URLSearchParams(location.hash.slice(1)).get("run")?.trim();
   // The entrance's own text is requested before the parts, so that it does not wait behind them.
   // The engine continues at a saved step, so the first one is not shown.
-  const resumes = lesson && (isSaved(`ringscope/place${location.pathname}?${lesson}`) || isKept(`ringscope/place/${lesson}`));
+  const resumes = lesson && (isSaved(`ringscope/place${location.pathname}?${lesson}`) || hasPlace(lesson));
   if (isAtDoor()) document.documentElement.dataset.opening = "";
   else if (resumes) showFrame(query);
   else if (lesson) showLesson(lesson, query, showFrame(query));
@@ -73,6 +73,15 @@ function hasSavedWork() {
   return isSaved(`ringscope/tab${location.pathname}${others.length > 0 ? "?" : ""}${others.join("&")}`);
 }
 
+/**
+ * Whether an earlier visit has stored its place in a lesson: see crates/page/src/lessons/identity.rs.
+ * @param {string} lesson its name or address
+ */
+function hasPlace(lesson) {
+  const { href } = Object.assign(document.createElement("a"), { href: lesson.split("#")[0] });
+  return [lesson, href].some((name) => isKept(`ringscope/place/${name}`));
+}
+
 /** @param {string} key a key in the storage of this tab */
 function isSaved(key) {
   try {
@@ -102,7 +111,7 @@ async function showLesson(name, query, frame) {
   const paths = build.lessons[listLanguage];
   const at = paths.findIndex((path) => path.split("/").at(-1) === `${name}.md`);
   const isUrl = /[/.:]/.test(name);
-  const fetched = isUrl ? fetchText(name) : at < 0 ? "" : bundledText(`lessons/${paths[at]}`);
+  const fetched = isUrl ? fetchText(name) : at < 0 ? "" : bundledText(`lessons/${paths[at].replace(/md$/, "txt")}`);
   preload(listLanguage === "en" ? "lessons/index.txt" : `lessons/${listLanguage}/index.txt`);
   const [text, drawn] = await Promise.all([fetched, frame]);
   // A list names the English lesson where there is no translation.

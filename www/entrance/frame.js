@@ -45,7 +45,7 @@ function asksForTools(query) {
  */
 export function drawFrame(query, isLesson) {
   const app = /** @type {HTMLElement} */ (document.getElementById("app"));
-  const modes = ["embed", "projector"].filter((name) => ["true", ""].includes(query.get(name) ?? "false"));
+  const modes = ["embed", "projector"].filter((name) => ["true", "1", ""].includes(query.get(name) ?? "false"));
   for (const mode of modes) document.documentElement.toggleAttribute(`data-${mode}`, true);
   const isGame = (query.has("challenge") || query.has("build")) && !query.has("lesson");
   const isTask = isGame || isLesson;

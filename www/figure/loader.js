@@ -45,7 +45,7 @@ async function fetchEngine(language) {
     imported,
     fetchMainFile(imported, FOLDER),
     fetchText(new URL("./embedded.css", FOLDER)),
-    language === "de" ? fetchText(new URL("text/de.po", FOLDER)) : "",
+    language === "de" ? fetchText(new URL("text/de.txt", FOLDER)) : "",
   ]);
   await bindings.default({ module_or_path: wasm });
   if (catalogue) bindings.translateFigures(language, catalogue);

@@ -3,7 +3,8 @@
 use std::rc::Rc;
 
 use crate::case::Case;
-use crate::level::{DELAY, Level, Promise};
+use crate::level::{DELAY, DISHES, Level, Promise};
+use crate::rewrite::Stated;
 use ringscope_engine::base::{Duration, Error, NodeId, Result};
 use ringscope_lab::adversary::MoveKind;
 use ringscope_lab::challenge::{Texts, arrow, field, has_block};
@@ -31,6 +32,7 @@ pub struct LevelFile {
     pub starts_anew: bool,
     /// Empty functions that the level calls, and earlier levels do not.
     pub shells: Vec<String>,
+    /// Empty in the students' copy of an assignment.
     pub solution: String,
 }
 
@@ -45,6 +47,11 @@ impl LevelFile {
     pub fn parse(text: &str) -> std::result::Result<Self, Vec<Mistake>> {
         let (mut file, mut level, mut is_story) = (Self::default(), Level::default(), true);
         let (mut mistakes, mut attacks) = (Vec::new(), Vec::new());
+        let stated = Stated::of(text);
+        if stated.is_wide != Some(false) {
+            (level.is_wide, level.rules.moves) = (true, MOST_MOVES);
+            level.values = DISHES.map(str::to_owned).into();
+        }
         for ((line, head), body) in pieces(text)? {
             let Some(body) = body else {
                 file.texts.read(head.trim_end(), is_story);
@@ -90,7 +97,8 @@ impl LevelFile {
                     }
                 }
             }
-            let what = file.gaps().map(|it| format!("the level needs {it}"));
+            let what =
+                file.gaps(has_block(text, "js solution")).map(|it| format!("the level needs {it}"));
             mistakes.extend(what.map(|what| Mistake { line: 1, what }));
         }
         if mistakes.is_empty() { Ok(file) } else { Err(mistakes) }
@@ -109,7 +117,7 @@ impl LevelFile {
         shells.fold(code.to_owned(), |code, shell| format!("{}\n\n{shell}", code.trim_end()))
     }
 
-    fn gaps(&self) -> impl Iterator<Item = &'static str> {
+    fn gaps(&self, has_solution: bool) -> impl Iterator<Item = &'static str> {
         use Promise::{Agreement, Available, AvailableWithFirstReplica, Fresh, Linearizable};
         let level = &self.level;
         let has = |is_it: fn(&Promise) -> bool| level.promises.iter().any(|(_, it)| is_it(it));
@@ -117,7 +125,7 @@ impl LevelFile {
         let is_word = |it: &String| it.chars().count() > 3 && it.chars().all(char::is_alphabetic);
         let gaps = [
             (self.texts.title.is_empty(), "a title, such as: # Versions"),
-            (self.solution.trim().is_empty(), "a block ```js solution"),
+            (!has_solution, "a block ```js solution"),
             (self.attacks.len() > MOST_ATTACKS, "at most 50 attacks"),
             (
                 !has(|it| matches!(it, Available { .. } | AvailableWithFirstReplica)),
@@ -134,7 +142,7 @@ impl LevelFile {
             (level.counts_copies() && level.repeats, "either a count of copies or repeat: yes"),
             (
                 !level.is_wide && (level.repeats || level.longest_delay != DELAY),
-                "the rule search: wide, for other delays and for repeated values",
+                "the wide search for other delays and for repeated values: remove search: plain",
             ),
         ];
         gaps.into_iter().filter_map(|(is_missing, what)| is_missing.then_some(what))
@@ -178,11 +186,9 @@ fn read_rule(level: &mut Level, line: &str) -> Result<()> {
         "repeat" => level.repeats = yes_or_no(value)?,
         "delay" => level.longest_delay = span(value, [DELAY, LONGEST_DELAY])?,
         "wait" => level.longest_wait = span(value, [Duration::from_ms(10_000), LONGEST_WAIT])?,
-        "search" => match value.to_ascii_lowercase().as_str() {
-            "wide" => (level.is_wide, level.rules.moves) = (true, MOST_MOVES),
-            "plain" => {}
-            _ => return Err(Error::invalid("write wide or plain")),
-        },
+        // The search decides other defaults, so it is read before all rules.
+        "search" if ["wide", "plain"].iter().any(|it| it.eq_ignore_ascii_case(value)) => {}
+        "search" => return Err(Error::invalid("write wide or plain")),
         "moves" => level.rules.kinds = list(value).map(move_kind).collect::<Result<_>>()?,
         _ => {
             return Err(Error::invalid(

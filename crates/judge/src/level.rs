@@ -16,6 +16,47 @@ pub const REST: Duration = Duration::from_ms(3_000);
 pub const LONG_WAIT: Duration = Duration::from_ms(1_000);
 /// The number of replicas of a key.
 const REPLICAS: usize = 3;
+/// The values of a level that names none. A run writes each value once, so long histories need many.
+pub(crate) const DISHES: [&str; 36] = [
+    "soup",
+    "pasta",
+    "salad",
+    "curry",
+    "pizza",
+    "sushi",
+    "tacos",
+    "ramen",
+    "stew",
+    "paella",
+    "risotto",
+    "falafel",
+    "quiche",
+    "omelette",
+    "burger",
+    "goulash",
+    "dumplings",
+    "lasagne",
+    "chili",
+    "pancakes",
+    "gnocchi",
+    "polenta",
+    "biryani",
+    "burrito",
+    "fondue",
+    "hummus",
+    "kebab",
+    "moussaka",
+    "noodles",
+    "pierogi",
+    "porridge",
+    "ravioli",
+    "samosa",
+    "tagine",
+    "tempura",
+    "waffles",
+];
+/// The number of these that the plain search has.
+pub(crate) const FEW_DISHES: usize = 6;
 
 named! {
     /// A request of a client, and the function of the program that handles it.
@@ -39,8 +80,7 @@ pub struct Level {
     /// Whether a key can be written more than once.
     pub overwrites: bool,
     pub repeats: bool,
-    /// Whether runs vary in length and timing. Without it, a level has the search of version 0.5, on which
-    /// grades depend.
+    /// Whether runs vary in length and timing. The plain search never changes, because grades depend on it.
     pub is_wide: bool,
     pub longest_delay: Duration,
     pub longest_wait: Duration,
@@ -72,7 +112,7 @@ impl Default for Level {
             nodes: 5,
             clients: list("Ann Bob"),
             keys: list("lunch dinner"),
-            values: list("soup pasta salad curry pizza sushi"),
+            values: DISHES[..FEW_DISHES].iter().map(|it| (*it).to_owned()).collect(),
             has_removes: false,
             has_rests: false,
             overlaps: false,

@@ -13,6 +13,7 @@
 //! | `level` | a level's rules and promises |
 //! | `case` | the requests and moves of one run: drawn at random, varied, and as text |
 //! | `file` | a level's file: its texts, its stored attacks, its programs |
+//! | `rewrite` | that file in an assignment |
 //! | `program` | the trait [`Interpreter`], and the protocol that drives it |
 //! | `history`, `promises` | what the clients saw; whether that keeps the promises |
 //! | `trial` | a case as the adversary's target |
@@ -32,6 +33,7 @@ mod level;
 pub mod program;
 mod promises;
 pub mod replay;
+mod rewrite;
 mod search;
 #[cfg(test)]
 mod tests;

@@ -212,10 +212,9 @@ fn hours_pass_on_the_clock_at_the_cost_of_some_hundred_timer_events() {
 }
 
 #[test]
-fn a_level_of_version_0_5_keeps_its_runs() {
-    let level = LevelFile::parse(include_str!("../../../tests/compatibility/0.5.0/level.md"))
-        .unwrap()
-        .level;
+fn a_level_in_an_assignment_of_version_0_5_keeps_its_runs() {
+    let text = include_str!("../../../tests/compatibility/0.5.0/level.md");
+    let level = LevelFile::parse(&LevelFile::with_search_before_0_7(text)).unwrap().level;
     let cases: String = (0..100).map(|seed| wide::case(&level, seed).notation(&level)).collect();
     assert_eq!(Digest::of(cases.as_bytes()).short(), "e326a75b");
     for line in ["delays 60ms", "wait 11s"] {

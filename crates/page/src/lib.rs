@@ -37,6 +37,7 @@
 //! | [`item_loader`] | writes sample data and the rows of files by quorum puts |
 //! | [`address`] | the parameters of the page's address, and tabs |
 //! | [`help`] | the section of the manual for each screen |
+//! | [`set_aside`] | texts that another one has displaced from an editor |
 //! | [`drawing`] | the drawing kit |
 //! | [`mod@text`] | texts in the user's language |
 //! | [`storage`] | texts by key, as localStorage keeps them |
@@ -67,6 +68,7 @@ pub mod load;
 pub mod ring;
 pub mod saving;
 pub mod session;
+pub mod set_aside;
 pub mod share;
 pub mod shell;
 pub mod storage;

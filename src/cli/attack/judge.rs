@@ -41,7 +41,7 @@ impl Page {
     /// Returns the names and the texts of its English levels.
     pub fn levels(&self) -> impl Iterator<Item = (&str, &str)> {
         self.files.iter().filter_map(|(path, text)| {
-            let name = path.strip_prefix("lessons/levels/build-")?.strip_suffix(".md")?;
+            let name = path.strip_prefix("lessons/levels/build-")?.strip_suffix(".txt")?;
             Some((name, text.as_str()))
         })
     }

@@ -138,7 +138,9 @@ impl Work {
     async fn celebrate(&self) -> Result<()> {
         self.change(|open| open.win())?;
         let mut costs = Vec::new();
-        for code in self.change(|open| [open.results.code.clone(), open.file.solution.clone()])? {
+        let codes = self.change(|open| [open.results.code.clone(), open.file.solution.clone()])?;
+        // The students' copy of a lecturer's level has no solution.
+        for code in codes.into_iter().filter(|it| !it.trim().is_empty()) {
             if let Verdict::Run(replay) = self.run(&code, self.change(example)?).await? {
                 costs.push(replay.messages_per_request());
             }

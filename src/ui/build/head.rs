@@ -83,7 +83,6 @@ fn menu(open: &Open, driver: &Handle) -> Html {
             build.change(|open| open.replaced = typed.or(open.replaced.take()));
         });
     });
-    // A browser that refuses the download says so itself.
     let save = move |_| drop(platform::save_file("node.js", code.as_bytes()));
     html! {
         <>

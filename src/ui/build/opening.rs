@@ -10,8 +10,8 @@ use yew::Callback;
 use super::state::{Author, Build, Open};
 use crate::base::{Digest, Error, Result, joined};
 use crate::browser::driver::Feature;
-use crate::browser::lessons::Handover;
 use crate::browser::lessons::course::Index;
+use crate::browser::lessons::{Handover, open_task_id};
 use crate::browser::platform;
 use crate::browser::widgets::draft;
 use crate::files::text_of;
@@ -54,7 +54,7 @@ impl Open {
         let file = LevelFile::parse(&text).map_err(|all| Error::invalid(joined(all, "\n")))?;
         Ok(Self {
             number: 0,
-            name: origin.name().to_owned(),
+            name: open_task_id(&origin, &file.texts.title).name().to_owned(),
             origin,
             home: BUILD,
             text,
@@ -186,10 +186,7 @@ impl Build {
             (self.state.borrow().listed.clone(), self.state.borrow().place(&origin));
         let place =
             place.ok_or_else(|| Error::not_found(text!("There is no level “{name}”.", name)))?;
-        let mut open = Open::new(
-            origin,
-            platform::fetch_text(&format!("lessons/{}", listed[place].path)).await?,
-        )?;
+        let mut open = Open::new(origin, platform::fetch_text(&listed[place].address()).await?)?;
         listed[place].name().clone_into(&mut open.name);
         let before =
             listed[..place].iter().rfind(|it| it.kind == Kind::Level { is_optional: false });

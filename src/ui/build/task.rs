@@ -14,7 +14,7 @@ use crate::browser::widgets::draft;
 use crate::browser::widgets::goals::goal;
 use ringscope_page::address::with_lesson;
 use ringscope_page::build::playback::Subject;
-use ringscope_page::build::stored::draft_key;
+use ringscope_page::build::stored::{draft_key, others_key};
 use ringscope_page::build::words;
 use ringscope_page::text;
 
@@ -121,6 +121,7 @@ fn notices(open: &Open, driver: &Handle) -> Html {
                     <button type="button" class="link" id="own-code" onclick={on(driver, Build::open_own)}>{ text!("Open my code") }</button>
                 </p>
             }
+            { other_version(open) }
             if let Some(code) = open.replaced.clone() {
                 <p>
                     { text!("Your code was replaced.") }{ " " }
@@ -129,6 +130,26 @@ fn notices(open: &Open, driver: &Handle) -> Html {
             }
         </div>
     }
+}
+
+/// Offers the code from loaded progress. The versions take turns in the editor, so none is lost.
+fn other_version(open: &Open) -> Option<Html> {
+    let (key, shown) = (others_key(&open.name), open.code.clone());
+    let others = draft::others(&key);
+    let next = others.texts().iter().find(|it| **it != shown)?.clone();
+    let onclick = move |_| {
+        draft::change_others(&key, |others| {
+            others.remove(&next);
+            others.add(&shown);
+        });
+        platform::replace_text(EDITOR, &next);
+    };
+    Some(html! {
+        <p>
+            { text!("Other versions of your code: {count}.", count = others.texts().len()) }{ " " }
+            <button type="button" class="link" id="other-code" {onclick}>{ text!("Switch version") }</button>
+        </p>
+    })
 }
 
 /// Returns the tips that can be shown, and the lesson after them. In homework, the last tip would give the

@@ -32,7 +32,6 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
     let export = on(driver, |challenges| {
         let state = challenges.state.borrow();
         let table = Record::table(&*state.storage, state.listed.iter().map(Listed::name));
-        // A browser that refuses the download says so itself.
         let _ = platform::save_file("challenges.csv", table.as_bytes());
     });
     let challenges = Challenges::of(driver);

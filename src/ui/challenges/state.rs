@@ -12,7 +12,7 @@ use yew::Callback;
 use crate::base::{Error, Result, joined};
 use crate::browser::driver::{Access, Feature};
 use crate::browser::lessons::course::Index;
-use crate::browser::lessons::{Handover, OpenTask};
+use crate::browser::lessons::{Handover, OpenTask, open_task_id};
 use crate::browser::platform::background::Background;
 use crate::browser::views::Views;
 use crate::browser::{platform, share};
@@ -22,7 +22,7 @@ use ringscope_page::address::{Destination, Tab, challenge_of_query, with_challen
 use ringscope_page::challenges::{Phase, Playing, Record};
 use ringscope_page::course::progress;
 use ringscope_page::homework::proof_of_fix;
-use ringscope_page::lessons::{CHALLENGES, COURSE, GRADE, Listed, Origin, origin};
+use ringscope_page::lessons::{CHALLENGES, COURSE, GRADE, Listed, Origin, TaskId, origin};
 use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Report;
 use ringscope_page::session::{Action, Cue};
@@ -60,6 +60,8 @@ pub struct ChallengeState {
 
 pub struct Open {
     pub origin: Origin,
+    /// The name under which its stars are stored, if they are.
+    id: Option<TaskId>,
     pub task: Option<OpenTask>,
     pub text: String,
     pub texts: Texts,
@@ -167,6 +169,11 @@ impl ChallengeState {
         Record::of(|star| stars.get(star) == Some(&true))
     }
 
+    /// Returns the stars that an opened challenge has won before.
+    fn record_of(&self, id: Option<&TaskId>) -> Record {
+        self.record(id.map_or("", TaskId::name))
+    }
+
     fn add(&mut self, record: Record) {
         if let Some(Open { task: Some(task), playing, .. }) = &self.open {
             let [goal, par, second] = playing.proofs();
@@ -180,7 +187,8 @@ impl ChallengeState {
                 proof.into_iter().for_each(|proof| task.on_proof.emit((star, Ok(proof))));
             }
         } else if let Some(open) = &self.open
-            && !record.add_to(&mut *self.storage, open.origin.name())
+            && let Some(id) = &open.id
+            && !record.add_to(&mut *self.storage, id.name())
         {
             self.problem =
                 Some(text!("Your stars were not saved: the browser's storage is full.").into());
@@ -236,7 +244,7 @@ impl Challenges {
 
     /// Shows new stars and verdicts, once the picture has shown their cause.
     fn reward(&self, state: &mut ChallengeState) {
-        let stored = state.open.as_ref().map(|it| state.record(it.origin.name()));
+        let stored = state.open.as_ref().map(|it| state.record_of(it.id.as_ref()));
         let Some((open, stored)) = state.open.as_mut().zip(stored) else { return };
         let (phase, mut is_settled) = (open.playing.phase(), self.is_shown());
         if let Playing::Game(play) = &open.playing {
@@ -384,7 +392,7 @@ impl Challenges {
             let origin = Origin::of(name)?;
             let listed = self.state.borrow().listed.iter().find(|it| it.name() == name).cloned();
             let address = match (&origin, listed) {
-                (_, Some(listed)) => format!("lessons/{}", listed.path),
+                (_, Some(listed)) => listed.address(),
                 (Origin::Own(_), _) => {
                     return Err(Error::not_found(text!("There is no challenge “{name}”.", name)));
                 }
@@ -425,7 +433,8 @@ impl Challenges {
         let file =
             challenge::File::parse(&text).map_err(|all| Error::invalid(joined(all, "\n")))?;
         let (texts, mut playing) = (file.texts().clone(), Playing::new(file)?);
-        let stars = self.state.borrow().record(origin.name());
+        let id = origin.is_kept().then(|| open_task_id(&origin, &texts.title));
+        let stars = self.state.borrow().record_of(id.as_ref());
         if matches!(playing, Playing::Puzzle(_)) && stars.is_par && !stars.is_fixed {
             playing.choose("second");
             platform::when_drawn(|| {
@@ -436,6 +445,7 @@ impl Challenges {
         let view = Kind::named(playing.view());
         self.state.borrow_mut().open = Some(Open {
             origin,
+            id,
             task: None,
             text,
             texts,

@@ -7,7 +7,7 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::fields::{back, files, on, problem, use_homework};
-use super::state::{Homework, read, read_bytes};
+use super::state::{Homework, SLICE_MS, read, read_bytes};
 use crate::base::{Error, Result};
 use crate::browser::driver::{Driver, Feature};
 use crate::browser::lessons::course::Index;
@@ -67,6 +67,9 @@ pub fn Author(props: &PanelProps) -> Html {
             </label>
             <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
             { additions(&options, &homework) }
+            if let Some((words, [done, all])) = &homework.state.borrow().checking {
+                <label id="checking-task">{ words }<progress max={all.to_string()} value={done.to_string()} /></label>
+            }
             { problem(&homework) }
             { stored::warning("assignment-unsaved", DRAFT_KEY, "assignment.json".to_owned()) }
             { checkbox("any-answer", draft.any_answer, text!("Give the point for any prediction, right or wrong"), set_any_answer) }
@@ -125,7 +128,7 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
     };
     let add_draft = on(homework, async |it| {
         let text = Lessons::of(&it.driver).draft().unwrap_or_default();
-        it.add(&platform::file_name(Exercise::parse(&text)?.title(), "md"), Ok(text))
+        it.add(&platform::file_name(Exercise::parse(&text)?.title(), "md"), Ok(text)).await
     });
     html! {
         <>
@@ -167,7 +170,7 @@ fn outputs(homework: &Rc<Homework>) -> Html {
                 { output("zip", text!("Save as a SCORM package"), text!("For Moodle, Canvas, Blackboard or ILIAS. It reports the score.")) }
             </ol></div>
             <div><button type="button" id="try-assignment" onclick={try_it}>{ text!("Try as a student") }</button></div>
-            <p class="hint">{ text!("Solutions are hidden on the page, but they can be read in these files.") }</p>
+            <p class="hint">{ text!("The page hides all solutions, but students can read them in these files. Only the web page and the package leave out the solutions of your own levels.") }</p>
         </>
     }
 }
@@ -223,29 +226,56 @@ impl Homework {
             None => course.entries().filter(|it| it.name() == name).collect(),
         };
         for task in tasks {
-            let text = platform::fetch_text(&format!("lessons/{}", task.path)).await;
+            let text = platform::fetch_text(&task.address()).await;
             Driver::fetch_code(&Code::missing(text.iter().flat_map(|it| it.lines()))).await;
-            self.add(&format!("{}.md", task.name()), text)?;
+            self.add(&format!("{}.md", task.name()), text).await?;
             self.driver.redraw();
         }
         Ok(())
     }
 
     /// Adds a lesson, a challenge, or the title, the rules and the tasks of a saved assignment.
-    fn add(&self, name: &str, text: Result<String>) -> Result<()> {
-        let add = |draft: &mut Assignment| {
+    async fn add(&self, name: &str, text: Result<String>) -> Result<()> {
+        let added = async {
             let text = text?;
             let tasks = match Kind::of(&text) {
                 Some(_) => {
-                    let saved = Assignment::parse(&text)?;
-                    (draft.title, draft.any_answer) = (saved.title, saved.any_answer);
-                    saved.tasks
+                    let Assignment { title, tasks, any_answer } = Assignment::parse(&text)?;
+                    self.change_draft(|draft| {
+                        (draft.title, draft.any_answer) = (title, any_answer)
+                    });
+                    tasks
                 }
                 None => vec![Task::new(name, text)],
             };
-            tasks.into_iter().try_for_each(|task| task.check().and_then(|()| draft.add(task)))
+            for task in tasks {
+                self.check(&task).await?;
+                self.change_draft(|draft| draft.add(task))?;
+            }
+            Ok(())
         };
-        self.change_draft(add).map_err(|error| not_added(name, &error))
+        added.await.map_err(|error| not_added(name, &error))
+    }
+
+    /// Tries the solution with all values, which can take seconds, so the page shows the progress.
+    async fn check(&self, task: &Task) -> Result<()> {
+        let (mut checks, mut drawn_ms, mut result) = (task.checks()?, platform::clock_ms(), Ok(()));
+        let all = checks.len();
+        while result.is_ok()
+            && let Some(checked) = checks.next()
+        {
+            result = checked;
+            if platform::clock_ms() - drawn_ms > SLICE_MS {
+                let words =
+                    text!("Trying the solution of {task} with all values", task = task.name);
+                self.state.borrow_mut().checking = Some((words, [all - checks.len(), all]));
+                self.driver.redraw();
+                platform::breathe().await;
+                drawn_ms = platform::clock_ms();
+            }
+        }
+        self.state.borrow_mut().checking = None;
+        result
     }
 
     /// Adds an image to each task that lacks one of this name. The browser does not tell a file's folder.
@@ -273,7 +303,7 @@ impl Homework {
                 files.into_iter().partition(|(name, _)| image_type(name).is_some());
             let mut results = Vec::new();
             for (name, file) in texts {
-                results.push(it.add(&name, read(&file).await));
+                results.push(it.add(&name, read(&file).await).await);
             }
             for (name, file) in images {
                 results.push(it.add_image(&name, read_bytes(&file).await));

@@ -81,7 +81,7 @@ fn links(homework: &Rc<Homework>) -> Html {
             homework.spawn(async |it| it.grade().await);
         }
     };
-    let label = text!("Or paste the links of students");
+    let label = text!("Or paste the texts that students have handed in");
     html! { <textarea id="submission-links" rows="1" aria-label={label} placeholder={label} {oninput} /> }
 }
 
@@ -110,10 +110,11 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
                 <div class="prose-table" tabindex="0" role="group" aria-label={text!("Points")}>
                     <table id="grades">
                         <thead><tr><th scope="col">{ text!("Student") }</th><th scope="col">{ text!("Points") }</th>{ for titles }</tr></thead>
-                        <tbody>{ for (0..book.rows.len()).map(|at| row(book, at, homework)) }</tbody>
+                        <tbody>{ for book.notes().iter().enumerate().map(|(at, notes)| row(book, at, notes, homework)) }</tbody>
                     </table>
                 </div>
                 <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run.") }</p>
+                <p class="hint">{ text!("“Same work” is no proof of a copy: students can make the same mistake. A copy that has only right answers gets no note.") }</p>
                 if book.assignment.any_answer { <p class="hint">{ text!("(✓) incorrect, but any answer earns the point.") }</p> }
                 { wrong_answers(book, &homework.driver) }
             }
@@ -121,7 +122,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
     }
 }
 
-fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
+fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -> Html {
     let row @ Row { submission, .. } = &book.rows[at];
     let cells = book.assignment.tasks.iter().enumerate().filter_map(|(number, task)| {
         let exercise = Exercise::parse(&task.text_for(&submission.student).ok()?).ok()?;
@@ -148,7 +149,7 @@ fn row(book: &Gradebook, at: usize, homework: &Rc<Homework>) -> Html {
     html! {
         <tr>
             <th scope="row" title={row.file.clone()}>
-                <bdi>{ &row.student }</bdi>{ for row.notes.iter().map(|note| html! { <small>{ note }</small> }) }
+                <bdi>{ &row.student }</bdi>{ for notes.iter().map(|note| html! { <small>{ note }</small> }) }
             </th>
             <td>{ format!("{}\u{a0}/\u{a0}{}", row.score(), row.most()) }</td>
             { for cells }

@@ -3,7 +3,7 @@
 use gloo::file::File;
 use yew::Callback;
 
-use super::state::{Homework, HomeworkState, OpenSheet, about};
+use super::state::{Homework, HomeworkState, OpenSheet, SLICE_MS, about};
 use crate::base::Result;
 use crate::browser::build::judge::Judge;
 use crate::browser::build::{self, Assigned};
@@ -18,9 +18,6 @@ use ringscope_page::homework::{
 use ringscope_page::lessons::{GRADE, Origin};
 use ringscope_page::session::on_demand::{Code, not_loaded};
 use ringscope_page::text;
-
-/// How long the page grades before it draws its progress, in milliseconds.
-const SLICE_MS: f64 = 100.0;
 
 impl HomeworkState {
     /// Returns a job whose verdict the next submission needs, with a sentence about it.
@@ -57,6 +54,9 @@ impl HomeworkState {
 impl Homework {
     /// Takes the submissions in a text. They wait until there is an assignment.
     pub fn receive(&self, name: &str, text: Result<String>) {
+        if text.as_deref().is_ok_and(|it| download::is_empty_text(name, it)) {
+            return;
+        }
         let all = text.map_or_else(|error| vec![Err(error)], |text| Submission::all_in(&text));
         self.state.borrow_mut().submissions.extend(all.into_iter().map(|it| (name.to_owned(), it)));
     }
@@ -175,6 +175,7 @@ impl Homework {
             home: GRADE,
             progress: Box::new(Default::default),
             recorder: proof_of_run,
+            is_preview: false,
             on_answer: Callback::noop(),
             on_proof: Callback::noop(),
         };

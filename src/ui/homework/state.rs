@@ -21,6 +21,8 @@ use ringscope_page::text;
 
 /// The key of an assignment from a file, in the storage of the tab.
 const TAB_KEY: &str = "ringscope/assignment";
+/// How long the page grades or checks before it draws its progress, in milliseconds.
+pub const SLICE_MS: f64 = 100.0;
 
 pub struct Homework {
     pub driver: Access,
@@ -36,9 +38,13 @@ pub struct HomeworkState {
     pub assignment: Option<Rc<Assignment>>,
     /// The address of the assignment, if it has one.
     pub address: String,
+    /// Whether the page contains it.
+    pub is_embedded: bool,
     pub student: Option<Student>,
     /// The assignment that a lecturer is making.
     pub draft: Assignment,
+    /// A sentence about the task that is being added to it, and its checks that are done and planned.
+    pub checking: Option<(String, [usize; 2])>,
     /// All submissions, each with the name of its file, and how many of them are in the gradebook.
     pub submissions: Vec<(String, Result<Submission>)>,
     pub graded: usize,
@@ -100,7 +106,8 @@ impl Homework {
             return Ok(());
         }
         let address = assignment_of_query(&platform::query());
-        let text = match (&address, platform::document().get_element_by_id(EMBEDDED)) {
+        let element = platform::document().get_element_by_id(EMBEDDED);
+        let text = match (&address, &element) {
             (_, Some(element)) => element.text_content(),
             (Some(address), _) => Some(platform::fetch_text(address).await?),
             _ => platform::tab_entry(TAB_KEY, "")
@@ -111,6 +118,7 @@ impl Homework {
         self.set_assignment(Assignment::parse(&text).map_err(|error| about(&address, &error))?)
             .await;
         self.state.borrow_mut().address = address;
+        self.state.borrow_mut().is_embedded = element.is_some();
         if tab == HOMEWORK { self.resume() } else { Ok(()) }
     }
 
@@ -128,7 +136,8 @@ impl Homework {
         }
         let mut state = self.state.borrow_mut();
         (state.book, state.graded) = (Some(Gradebook::new(assignment.clone())), 0);
-        (state.assignment, state.address) = (Some(Rc::new(assignment)), String::new());
+        state.assignment = Some(Rc::new(assignment));
+        (state.address, state.is_embedded) = Default::default();
     }
 
     pub fn open_files(self: &Rc<Self>, files: Vec<(String, File)>) {

@@ -17,9 +17,10 @@ use crate::browser::platform;
 use crate::lab::challenge::File;
 use ringscope_page::address::Destination;
 use ringscope_page::homework::{
-    Assignment, CourseSystem, Point, Student, Submission, proof_of_code, proof_of_run,
+    Assignment, CourseSystem, Home, Point, Student, Submission, proof_of_code, proof_of_run,
+    storage_key,
 };
-use ringscope_page::lessons::{CHALLENGES, HOMEWORK, LESSONS, Origin};
+use ringscope_page::lessons::{CHALLENGES, HOMEWORK, LESSONS, Origin, TaskId};
 use ringscope_page::text;
 
 /// In the fragment, marks the entry of the browser's history that tasks are opened in.
@@ -31,6 +32,18 @@ impl Homework {
         assignment.ok_or_else(|| Error::invalid(text!("this is not an assignment")))
     }
 
+    /// Returns the name under which the browser stores the work.
+    fn id(&self, assignment: &Assignment) -> TaskId {
+        let state = self.state.borrow();
+        let (file, page) = (platform::resolved(&state.address), platform::page_address());
+        let home = match state.is_embedded {
+            true => Home::Page(&page),
+            false if state.address.is_empty() => Home::File,
+            false => Home::Address(&file),
+        };
+        assignment.open_in(&mut *platform::text_storage(), &home)
+    }
+
     /// Continues with the student whom the course system names, or with the last one in this browser.
     pub fn resume(&self) -> Result<()> {
         let assignment = self.assignment()?;
@@ -39,7 +52,7 @@ impl Homework {
             let (course, work) = CourseSystem::open(api, &assignment.title, Date::now() as u64)?;
             return self.begin(work, Some(course));
         }
-        let last = platform::text_storage().read(&assignment.storage_key(""));
+        let last = platform::text_storage().read(&storage_key(&self.id(&assignment), ""));
         last.map_or(Ok(()), |name| self.begin_as(&name))
     }
 
@@ -47,7 +60,10 @@ impl Homework {
     pub fn begin_as(&self, name: &str) -> Result<()> {
         let assignment = self.assignment()?;
         let mut work = Submission::new(&assignment.title, name);
-        if platform::text_storage().read(&assignment.storage_key(&work.identity())).is_none() {
+        if platform::text_storage()
+            .read(&storage_key(&self.id(&assignment), &work.identity()))
+            .is_none()
+        {
             work.student = JsString::from(work.student).normalize("NFC").into();
         }
         self.begin(work, None)
@@ -80,17 +96,18 @@ impl Homework {
 
     fn begin(&self, submission: Submission, course: Option<CourseSystem>) -> Result<()> {
         let assignment = self.assignment()?;
-        platform::keep(&assignment.storage_key(""), &submission.student);
+        let id = self.id(&assignment);
+        platform::keep(&storage_key(&id, ""), &submission.student);
         platform::mark_root(UNDER_WAY, true);
         let storage = platform::local_storage().map(|it| Box::new(it) as _);
-        let student = Student::new(assignment, submission, course, storage);
+        let student = Student::new((assignment, id), submission, course, storage);
         self.state.borrow_mut().student.insert(student).store(false)
     }
 
     /// Ends a student's work. It stays stored under their name.
     pub fn leave(&self) {
         if let Some(student) = self.state.borrow_mut().student.take() {
-            platform::text_storage().remove(&student.assignment.storage_key(""));
+            platform::text_storage().remove(&storage_key(&student.id, ""));
         }
         platform::mark_root(UNDER_WAY, false);
     }
@@ -119,6 +136,13 @@ impl Homework {
                     .unwrap_or_default()
             }),
             recorder: proof_of_run,
+            is_preview: self
+                .state
+                .borrow()
+                .student
+                .iter()
+                .flat_map(|it| &it.course)
+                .any(|it| it.is_preview),
             on_answer: give.reform(|(question, answer)| (Point::Question(question), Ok(answer))),
             on_proof: give.reform(|(goal, proof)| (Point::Proof(goal), proof)),
         };

@@ -14,7 +14,7 @@ use crate::browser::platform;
 use crate::browser::widgets::PanelProps;
 use crate::browser::widgets::fields::typed;
 use crate::browser::widgets::hooks::use_text;
-use ringscope_page::homework::{CourseSystem, Mark, Marks, Student, points};
+use ringscope_page::homework::{CourseSystem, Mark, Marks, Student, Submission, points};
 use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::text;
 
@@ -163,17 +163,24 @@ fn course_status(student: &Student, course: &CourseSystem, homework: &Rc<Homewor
     }
 }
 
+/// Returns the work as one line that survives a course system's editor. On a web server, it is a link.
+fn as_text(submission: &Submission) -> String {
+    let page = platform::page_address();
+    submission.to_link(if page.starts_with("http") { &page } else { "" })
+}
+
 fn hand_in(student: &Student, homework: &Rc<Homework>) -> Html {
     let save = on(homework, async |it| {
         let Some(Student { submission, .. }) = &it.state.borrow().student else { return Ok(()) };
         let title = format!("{} {}", submission.assignment, submission.student);
-        platform::save_file(&platform::file_name(&title, "json"), submission.to_text().as_bytes())
+        let name = platform::file_name(&title, "json");
+        platform::save_file_or_text(&name, submission.to_text().as_bytes(), &as_text(submission))
     });
     let leave = homework.driver.on_click(|driver| {
         Homework::of(driver).leave();
         driver.redraw();
     });
-    let (is_alone, page) = (student.course.is_none(), platform::page_address());
+    let is_alone = student.course.is_none();
     html! {
         <section class="own-lesson">
             if is_alone {
@@ -184,9 +191,9 @@ fn hand_in(student: &Student, homework: &Rc<Homework>) -> Html {
             if student.marks().any(|mark| *mark == Mark::Omitted) {
                 <p class="hint">{ text!("Some of your runs are only in the browser in which you made them. Save the file there.") }</p>
             }
-            if is_alone && page.starts_with("http") {
-                <label>{ text!("Or hand in this link") }
-                    <textarea id="submission-link" readonly=true rows="2" value={student.submission.to_link(&page)}
+            if is_alone {
+                <label>{ text!("Or hand in this text") }
+                    <textarea id="submission-link" readonly=true rows="2" value={as_text(&student.submission)}
                         onclick={|_| platform::select_text("submission-link")} />
                 </label>
             }

@@ -25,9 +25,7 @@ impl Lessons {
     /// Chooses a node as an answer. Returns false if no question asks for it.
     pub(super) fn pick_node(self: &Rc<Self>, node: NodeId) -> bool {
         let asks = |open: &LessonProgress| {
-            let has_nodes =
-                open.question().is_some_and(|at| open.sheet.questions[at].expected.has_nodes());
-            has_nodes && open.has_open_question() && open.nodes.contains(&node)
+            open.has_open_question() && open.offered_nodes().contains(&node)
         };
         let is_asked =
             self.is_here() && self.state(|lessons| lessons.open.as_ref().is_some_and(asks));

@@ -12,6 +12,7 @@ use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
 use ringscope_page::address::Destination;
+use ringscope_page::lessons::origin::DRAFT;
 use ringscope_page::lessons::prose::RingPlace;
 use ringscope_page::lessons::{self, Check, LessonProgress, Origin};
 use ringscope_page::session::Action;
@@ -19,8 +20,8 @@ use ringscope_page::session::selection::Selection;
 
 part!(CHECK: fn(&Lesson) -> Check = Check::of, in editor);
 
-/// The file name of a draft.
-pub(super) const DRAFT: &str = "draft.md";
+/// The id of the field with the draft.
+pub(super) const EDITOR: &str = "lesson-text";
 /// Storage key of the draft.
 pub(super) const DRAFT_KEY: &str = "ringscope/lesson-draft";
 

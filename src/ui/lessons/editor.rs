@@ -5,12 +5,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::Handover;
-use super::authoring::DRAFT_KEY;
+use super::authoring::{DRAFT_KEY, EDITOR};
 use super::claims::Claims;
+use super::drafts::{self, OtherDrafts};
 use super::on;
 use super::preview::preview;
 use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
 use crate::browser::platform;
 use crate::browser::widgets::code_field::CodeField;
 use crate::browser::widgets::fields::edit;
@@ -24,26 +24,29 @@ use ringscope_page::lessons::draft::EXAMPLE;
 use ringscope_page::lessons::{Check, Draft};
 use ringscope_page::text;
 
-const EDITOR: &str = "lesson-text";
 /// The solution runs when nothing has been typed for this long, in milliseconds.
 const PAUSE_MS: i32 = 400;
 /// Names for events that the reader adds with a click.
 const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"];
 
-/// Returns the text that the editor opens with, and the reader's own draft if that is another one.
-fn initial_texts(lessons: &Lessons) -> (String, Option<String>) {
-    let own = lessons.draft();
-    match Handover::of(&lessons.driver).to_edit.take() {
-        Some(text) => (text.clone(), own.filter(|own| *own != text && own != EXAMPLE)),
-        None => (own.unwrap_or_else(|| EXAMPLE.to_owned()), None),
-    }
+/// Returns the text that the editor opens with.
+fn first_text(driver: &Handle) -> String {
+    let given = Handover::of(driver).to_edit.take();
+    given.or_else(|| stored::read(DRAFT_KEY)).unwrap_or_else(|| EXAMPLE.to_owned())
 }
 
 #[component]
 pub fn LessonEditor(props: &PanelProps) -> Html {
-    let initial = use_memo((), |()| initial_texts(&Lessons::of(&props.driver)));
-    let (text, own_draft) = (use_text(&initial.0), use_state(|| initial.1.clone()));
-    let on_change = edit(&text, |text, typed: String| {
+    let first = use_memo((), |()| first_text(&props.driver));
+    let text = use_text(&first);
+    // A copy becomes the draft only with its first change.
+    let is_copy = use_mut_ref(|| stored::read(DRAFT_KEY).is_some_and(|own| own != *first));
+    let own_draft = stored::read(DRAFT_KEY).filter(|_| *is_copy.borrow());
+    let on_change = edit(&text, move |text, typed: String| {
+        if is_copy.replace(false) {
+            drafts::set_aside();
+        }
+        drafts::take_out(&typed);
         stored::keep(DRAFT_KEY, Some(&typed));
         *text = typed;
     });
@@ -51,23 +54,11 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
     let draft = use_memo((*text).clone(), |text| Draft::read(text));
     let check = use_check(&text, &draft);
     let shows_events = use_flag(false);
-    let restore = edit(&own_draft, |own_draft, _| {
-        if let Some(text) = own_draft.take() {
-            platform::replace_text(EDITOR, &text);
-        }
-    });
     html! {
         <div class="lesson-editor" id="lesson-editor">
             { stored::warning("draft-unsaved", DRAFT_KEY, file_name(&draft)) }
             <div class="lesson-draft column">
-                if own_draft.is_some() {
-                    <p class="notice">
-                        { text!("This text has replaced your own draft.") }{ " " }
-                        <button type="button" class="link" id="own-draft" onclick={restore}>
-                            { text!("Back to my draft") }
-                        </button>
-                    </p>
-                }
+                <OtherDrafts own={own_draft} text={(*text).clone()} />
                 <CodeField id={EDITOR} label={text!("Lesson text")} language="lesson" code={(*text).clone()}
                     {on_change} />
                 { buttons(&text, &draft, &props.driver) }
@@ -103,7 +94,6 @@ fn file_name(draft: &Draft) -> String {
 fn save(text: &UseStateHandle<String>, draft: &Rc<Draft>) -> Callback<MouseEvent> {
     let (draft, text) = (Rc::clone(draft), text.clone());
     Callback::from(move |_| {
-        // A browser that refuses to save a file reports that itself.
         let _ = platform::save_file(&file_name(&draft), text.as_bytes());
     })
 }
@@ -113,14 +103,14 @@ fn buttons(text: &UseStateHandle<String>, draft: &Rc<Draft>, driver: &Handle) ->
     let typed = text.clone();
     let open = on(driver, move |it| it.try_lesson(&typed));
     let save = save(text, draft);
-    let new = |_: MouseEvent| platform::replace_text(EDITOR, EXAMPLE);
+    let new = |_: MouseEvent| drafts::replace(EXAMPLE);
     html! {
         <div class="buttons">
             <button type="button" id="try-draft" class="primary" disabled={draft.title().is_none()} onclick={open}>
                 { text!("Open as a reader") }
             </button>
             <button type="button" id="save-draft" onclick={save}>{ text!("Save as a file") }</button>
-            <button type="button" id="new-draft" onclick={new}>{ text!("Start from the example") }</button>
+            <button type="button" id="new-draft" onclick={new}>{ text!("New draft") }</button>
             { manual::link(help::WRITING) }
         </div>
     }

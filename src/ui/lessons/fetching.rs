@@ -92,7 +92,7 @@ impl Lessons {
                 let found =
                     found.ok_or_else(|| LessonError::new(name, text!("Lesson not found.")))?;
                 note_opened(&mut **self.storage.borrow_mut(), found);
-                (Origin::Own(found.name().to_owned()), format!("lessons/{}", found.path))
+                (Origin::Own(found.name().to_owned()), found.address())
             }
             other => (other.clone(), other.name().to_owned()),
         };

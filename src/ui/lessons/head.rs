@@ -78,7 +78,7 @@ pub fn menu(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> H
         html! { <button type="button" class="ghost" {id} {onclick}>{ label }</button> }
     };
     let is_own = !open.origin.is_task();
-    let is_draft = open.origin.name() == super::authoring::DRAFT;
+    let is_draft = open.origin.name() == ringscope_page::lessons::origin::DRAFT;
     let edit = if is_draft { text!("Edit the draft") } else { text!("Edit a copy") };
     html! {
         <>

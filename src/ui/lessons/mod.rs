@@ -4,6 +4,7 @@ mod answering;
 mod authoring;
 mod claims;
 pub mod course;
+mod drafts;
 mod editor;
 mod endpoint;
 mod fetching;
@@ -12,6 +13,7 @@ mod foot;
 mod goal;
 mod handover;
 mod head;
+mod identity;
 mod lesson;
 mod lines;
 mod list;
@@ -26,6 +28,7 @@ mod state;
 use yew::prelude::*;
 
 pub use handover::Handover;
+pub use identity::open_task_id;
 pub use list::open_tab;
 pub use prose::markdown;
 pub use state::Lessons;
@@ -90,6 +93,8 @@ pub struct OpenTask {
     /// Returns the student's answers, and the goals or stars that count.
     pub progress: Box<dyn Fn() -> StoredProgress>,
     pub recorder: Recorder,
+    /// Whether a course system shows it before the attempt.
+    pub is_preview: bool,
     /// Receives the number of a question, and the answer.
     pub on_answer: Callback<(usize, String)>,
     /// Receives the number of a goal or star, and the run that reaches it.

@@ -10,6 +10,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
+use super::identity::id_of;
 use super::state::{Lessons, Opened};
 use crate::base::Error;
 use crate::browser::driver::{Feature, Handle};
@@ -101,7 +102,10 @@ impl Lessons {
         if let Origin::File(_) = open.origin {
             place.file = text.as_deref().map(str::to_owned);
         }
-        let stored = place.write(&mut **self.storage.borrow_mut(), open.origin.name());
+        let stored = match open.origin.is_kept() {
+            true => place.write(&mut **self.storage.borrow_mut(), id_of(open).name()),
+            false => Ok(()),
+        };
         store(open.origin.name(), place);
         self.keep(&lessons, None);
         lessons.is_storage_full.update(|is_full| is_full || stored.is_err());

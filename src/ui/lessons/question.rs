@@ -25,8 +25,7 @@ pub fn question(open: &LessonProgress, number: usize, terms: &Terms, driver: &Ha
     }
     let offered =
         question.answers.iter().enumerate().map(|(at, (it, _))| (at.to_string(), words(it)));
-    let nodes = open.nodes.iter().filter(|_| question.expected.has_nodes());
-    let nodes = nodes.map(|it| (it.to_string(), it.to_string().into()));
+    let nodes = open.offered_nodes().iter().map(|it| (it.to_string(), it.to_string().into()));
     let choices: Html =
         offered.chain(nodes).map(|(id, label)| choice(open, number, id, label, driver)).collect();
     let (instruction, fields) = match question.expected {
@@ -43,6 +42,7 @@ pub fn question(open: &LessonProgress, number: usize, terms: &Terms, driver: &Ha
             <legend class="asked">{ text }</legend>
             if let Some(instruction) = instruction { <p class="hint">{ text::for_pointer(instruction) }</p> }
             { fields }
+            if open.is_preview { <p class="notice" id="preview-only">{ text!("This is a preview. Start an attempt in the course system to answer.") }</p> }
         </fieldset>
     }
 }
@@ -64,7 +64,7 @@ fn in_words(question: &Prediction, answer: &str) -> Html {
 fn choice(open: &LessonProgress, number: usize, id: String, label: Html, driver: &Handle) -> Html {
     let is_in = |answer: &str| answer.split(',').any(|it| it == id);
     let (is_chosen, is_right) =
-        (is_in(&open.asking.draft), open.shows_verdict() && is_in(&open.solutions[number]));
+        (is_in(&open.asking.draft), open.shows_verdict() && is_in(&open.keys[number].solution));
     let kind =
         if open.sheet.questions[number].expected == Expected::One { "radio" } else { "checkbox" };
     let lessons = Lessons::of(driver);
@@ -100,7 +100,7 @@ fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
 pub fn verdict(open: &LessonProgress, terms: &Terms) -> Html {
     let Some(number) = open.question() else { return Html::default() };
     let (question, solution, answer) =
-        (&open.sheet.questions[number], &open.solutions[number], open.answer());
+        (&open.sheet.questions[number], &open.keys[number].solution, open.answer());
     let is_right = answer.as_ref().map(|it| question.expected.is_right(it, solution));
     let chosen =
         answer.iter().flat_map(|it| it.split(',')).filter_map(|it| it.parse::<usize>().ok());

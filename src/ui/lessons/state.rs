@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
+use super::identity::{id_of, open_task_id, task_id};
 use super::prose::LIBRARY;
 use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
@@ -167,7 +168,15 @@ pub struct LessonsState {
 impl Lessons {
     /// The saved progress of a lesson.
     pub(super) fn kept(&self, origin: &Origin, lesson: &Lesson) -> StoredProgress {
-        StoredProgress::of(&**self.storage.borrow(), origin.name(), lesson)
+        if origin.is_kept() {
+            let task = task_id(origin, &lesson.title);
+            return StoredProgress::of(&**self.storage.borrow(), task.name(), lesson);
+        }
+        // A draft keeps its answers only while it is restarted.
+        self.state(|lessons| {
+            let same = lessons.left.iter().find(|it| std::ptr::eq(&*it.0.lesson, lesson));
+            same.map(|it| it.0.kept.clone()).unwrap_or_default()
+        })
     }
 
     /// Whether a lesson is being fetched.
@@ -177,8 +186,8 @@ impl Lessons {
 
     /// Stores the goals and answers of the open lesson. `answered`: the question that has a new answer.
     pub(super) fn keep(&self, lessons: &LessonsState, answered: Option<usize>) {
-        if let Some(open) = lessons.open.as_ref().filter(|open| !open.origin.is_task()) {
-            let stored = open.keep(&mut **self.storage.borrow_mut(), answered);
+        if let Some(open) = lessons.open.as_ref().filter(|open| open.origin.is_kept()) {
+            let stored = open.keep(&mut **self.storage.borrow_mut(), &id_of(open), answered);
             lessons.is_storage_full.set(stored.is_err());
         }
     }
@@ -257,10 +266,8 @@ impl Lessons {
             LIBRARY.load().await.into_iter().for_each(|install| install());
         }
         let is_from_visit = place.is_none();
-        // The author of a draft wants to see all of it.
-        let is_kept = !origin.is_task() && name != super::authoring::DRAFT;
-        let place =
-            place.or_else(|| SavedPlace::read(&**self.storage.borrow(), &name).filter(|_| is_kept));
+        let task = origin.is_kept().then(|| open_task_id(&origin, &lesson.title));
+        let place = place.or_else(|| SavedPlace::read(&**self.storage.borrow(), task?.name()));
         let was_rewritten = place.as_ref().is_some_and(|place| !place.is_in(&lesson));
         let place = place.filter(|_| !was_rewritten);
         // The solutions of the page's own lessons are checked by tests, and those of tasks
@@ -297,6 +304,8 @@ impl Lessons {
         let mut open =
             LessonProgress::begin(origin, lesson, progress, &mut self.driver.session_mut())?;
         (open.is_solution, open.recorder) = (is_solution, recorder);
+        open.is_preview =
+            self.state(|lessons| lessons.task.as_ref().is_some_and(|it| it.is_preview));
         self.show(open, text, None);
         Ok(())
     }
@@ -334,7 +343,7 @@ impl Lessons {
         self.begin_again(false);
         self.change_open(&|open, _| {
             open.ask_again();
-            SavedPlace::forget(&mut **self.storage.borrow_mut(), open.origin.name());
+            SavedPlace::forget(&mut **self.storage.borrow_mut(), id_of(open).name());
         });
     }
 

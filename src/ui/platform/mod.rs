@@ -3,6 +3,7 @@
 pub mod background;
 mod blobs;
 mod closing;
+mod downloads;
 mod editor;
 mod focus;
 pub mod parts;
@@ -26,8 +27,9 @@ use ringscope_page::text;
 use wasm_bindgen::JsValue;
 use web_sys::Storage;
 
-pub use blobs::{blob, blob_of, bytes_of, file_name, save_blob, save_file};
+pub use blobs::{blob, blob_of, bytes_of};
 pub use closing::{Unsaved, ask_before_closing};
+pub use downloads::{file_name, save_blob, save_file, save_file_or_text};
 pub use editor::{load_editor, replace_text, select_line, set_text, type_text};
 pub use focus::{
     focus, focus_in_place, focus_in_place_when_drawn, focus_on, focus_when_drawn,
@@ -238,6 +240,12 @@ pub fn show_loading(text: &str, share: f64) {
 pub fn page_address() -> String {
     let address = window().location().href().unwrap_or_default();
     address.split(['?', '#']).next().unwrap_or_default().to_owned()
+}
+
+/// Returns an address that is relative to the page as an absolute one.
+pub fn resolved(address: &str) -> String {
+    let url = web_sys::Url::new_with_base(address, &page_address());
+    url.map_or_else(|_| address.to_owned(), |it| it.href())
 }
 
 /// Reloads the page at its current address.

@@ -197,7 +197,6 @@ fn save_files(driver: &Handle) {
             &format!("cluster {}", session.history().branch().name),
             "ringscope",
         );
-        // A browser that refuses the download says so itself.
         let _ = platform::save_file(&name, &session.world().snapshot());
     }
     session.change_over_to(shown);

@@ -86,13 +86,15 @@ const FORMS: [Form; 7] = [
     Form {
         id: "share-task-frame",
         name: later!("HTML iframe with this lesson or challenge"),
-        hint: later!("Embeds its text and tasks in your own web page."),
+        hint: later!("Embeds its text and tasks in your own web page, or in Moodle."),
         text: |it, options| task_frame(&page_address(), it.task.as_ref()?, options),
     },
     Form {
         id: "share-task-element",
         name: later!("Web component with this lesson or challenge"),
-        hint: later!("Embeds its text and tasks in your own web page."),
+        hint: later!(
+            "Adjusts its height to the content. Moodle’s editor removes it, so use the iframe there."
+        ),
         text: |it, options| {
             task_element(
                 &page_address(),
@@ -110,7 +112,9 @@ const FORMS: [Form; 7] = [
     Form {
         id: "share-frame",
         name: later!("HTML iframe"),
-        hint: later!("Embeds the simulator in your own web page, with a fixed height."),
+        hint: later!(
+            "Embeds the simulator in your own web page or in Moodle, with a fixed height."
+        ),
         text: |it, options| Some(frame(&page_address(), it.run.as_ref().ok()?, options)),
     },
     Form {
@@ -118,7 +122,7 @@ const FORMS: [Form; 7] = [
         name: later!("Web component"),
         hint: later!(
             "Embeds the simulator and adjusts its height to the content. Include the script only \
-             once per page."
+             once per page. In Moodle, use the iframe."
         ),
         // The page in one file has no script beside it.
         text: |it, options| {

@@ -62,7 +62,8 @@ pub fn FigurePanel(PanelProps { driver, .. }: &PanelProps) -> Html {
                     </label>
                 </div>
             </div>
-            <CopyBlock id="figure-element" name={text!("Web component")} rows="2" text={markup.element(folder)} />
+            <CopyBlock id="figure-element" name={text!("Web component")} rows="2" text={markup.element(folder)}
+                hint={text!("Moodle’s editor removes it, so use the iframe there.")} />
             <CopyBlock id="figure-frame" name={text!("HTML iframe")} rows="2" text={markup.frame(folder)} />
             { local_notice() }
             <p>{ manual::link(help::FIGURES) }</p>

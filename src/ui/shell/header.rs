@@ -56,6 +56,7 @@ pub fn task_header(page: &Page) -> Html {
         <header class="head task-head">
             if !page.is_bare() && page.layout.open_feature().is_none() { { logo(&page.driver) } }
             { page.fill(Slot::Header) }
+            if page.layout.is_homework() { <h1>{ text!("Homework") }</h1><span class="grow"></span> }
             if page.layout.is_course() {
                 <h1>{ text!("Course") }</h1>
                 <span class="grow"></span>

@@ -138,7 +138,7 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
         }
         " " | "k" if layout.is_build() => platform::click("play-run"),
         _ if layout.is_build() => return false,
-        " " | "k" | "." | "u" if layout.is_course() => return false,
+        " " | "k" | "." | "u" if layout.is_course() || layout.is_homework() => return false,
         "," | "[" | "]" | "m" if layout.is_task() => return false,
         "." | "u" if layout.is_lesson() => return false,
         " " | "k" | "." | "u" if layout.is_game() && !driver.ask(is_game) => return false,

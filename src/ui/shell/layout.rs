@@ -141,9 +141,18 @@ impl Layout {
         self.tab() == Some(lessons::COURSE)
     }
 
-    /// Whether the page is the screen of the course, a lesson, a game or Build, and not the playground.
+    /// Whether a student's list of tasks has the page to itself.
+    pub fn is_homework(&self) -> bool {
+        self.tab() == Some(lessons::HOMEWORK)
+    }
+
+    /// Whether the page is the screen of the course, homework, a lesson, a game or Build, and not the playground.
     pub fn is_task(&self) -> bool {
-        self.is_course() || self.is_lesson() || self.is_game() || self.is_build()
+        self.is_course()
+            || self.is_homework()
+            || self.is_lesson()
+            || self.is_game()
+            || self.is_build()
     }
 
     /// The tab that opens with a place: the one that was open there last.

@@ -7,6 +7,7 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::browser::platform::{self, Unsaved};
+use ringscope_page::set_aside::SetAside;
 use ringscope_page::storage::{MemoryTexts, TextStorage};
 use ringscope_page::text;
 
@@ -41,10 +42,22 @@ pub fn keep(key: &str, text: Option<&str>) {
     });
 }
 
+/// Returns the texts that other ones have displaced.
+pub fn others(key: &str) -> SetAside {
+    SetAside::parse(read(key))
+}
+
+pub fn change_others(key: &str, change: impl FnOnce(&mut SetAside)) {
+    let (before, mut after) = (others(key), others(key));
+    change(&mut after);
+    if after != before {
+        keep(key, after.to_text().as_deref());
+    }
+}
+
 /// The warning that the storage has refused a draft, with a button that saves it as a file of this name.
 pub fn warning(id: &'static str, key: &str, file: String) -> Html {
     let Some(text) = unsaved(key) else { return Html::default() };
-    // A browser that refuses the download says so itself.
     let save = move |_| drop(platform::save_file(&file, text.as_bytes()));
     html! {
         <div class="problem unsaved" role="alert" {id}>

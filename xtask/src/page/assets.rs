@@ -22,9 +22,8 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 /// Files and folders that the page fetches while it runs, and their places beside the page.
-const COPIED: [(&str, &str); 13] = [
+const COPIED: [(&str, &str); 12] = [
     ("www/data", "data"),
-    ("www/text", "text"),
     ("www/worker.js", "worker.js"),
     ("www/icon.svg", "icon.svg"),
     ("www/preview.png", PREVIEW),
@@ -94,7 +93,10 @@ pub fn write_page(
     for (from, to) in COPIED {
         copy(&project.at(from), &folder.join(to))?;
     }
-    write_lessons(&project.at("lessons"), &folder.join("lessons"))?;
+    write_texts(&project.at("www/text"), &folder.join("text"), read_text)?;
+    write_texts(&project.at("lessons"), &folder.join("lessons"), |file| {
+        read_whole(file).map_err(|error| anyhow!(error))
+    })?;
     write(&folder.join("essay/essay.css"), &bundle("www/essay/essay.css")?)?;
     write(&folder.join("essay/theme.js"), &classic(&bundle("www/theme.js")?))?;
     write(&folder.join("essay/terms.js"), &classic(&bundle("www/terms/essay.js")?))?;
@@ -107,12 +109,16 @@ pub fn write_page(
     write(&folder.join("ring-figure.js"), &classic(&script))
 }
 
-/// Copies the lessons and challenges, each translation as a whole file.
-fn write_lessons(from: &Path, to: &Path) -> Result<()> {
-    copy(from, to)?;
-    crate::hosts::files(from)?.iter().try_for_each(|file| {
-        write(&to.join(file), &read_whole(&from.join(file)).map_err(|error| anyhow!(error))?)
-    })
+/// Copies a folder of texts. Each gets the ending `.txt`, because some servers, such as IIS, refuse types
+/// that they do not know, like `.md` and `.po`.
+fn write_texts(from: &Path, to: &Path, read: impl Fn(&Path) -> Result<String>) -> Result<()> {
+    empty(to)?;
+    for file in crate::hosts::files(from)? {
+        let target = to.join(&file).with_extension("txt");
+        target.parent().map_or(Ok(()), fs::create_dir_all)?;
+        write(&target, &read(&from.join(&file))?)?;
+    }
+    Ok(())
 }
 
 /// Wraps a classic script, whose top-level names would be global.

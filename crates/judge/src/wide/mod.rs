@@ -24,7 +24,7 @@ const FIRST_PLAIN: u64 = 30;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 enum Theme {
-    /// The only one without `search: wide`: a few requests, and delays of 50 ms.
+    /// The only one with `search: plain`: a few requests, and delays of 50 ms.
     Plain,
     /// Each habit is drawn by itself.
     Mixed,

@@ -319,8 +319,9 @@ fn with_opened(fragment: &str, name: &str) -> String {
 
 fn switch(value: &str) -> Result<bool, String> {
     match value {
-        "true" | "" => Ok(true),
-        "false" => Ok(false),
+        // Moodle appends `?embed=1` to the address of a file.
+        "true" | "1" | "" => Ok(true),
+        "false" | "0" => Ok(false),
         _ => Err(text!("choose true or false").to_owned()),
     }
 }

@@ -248,8 +248,14 @@ fn code_earns_its_point_only_by_a_new_verdict() {
 
 #[test]
 fn homework_shows_no_solution_of_an_earlier_task_and_long_code_keeps_its_point() {
-    let student =
-        |work| Student::new(assignment().into(), work, None, Some(Box::<MemoryTexts>::default()));
+    let student = |work| {
+        Student::new(
+            (assignment().into(), Default::default()),
+            work,
+            None,
+            Some(Box::<MemoryTexts>::default()),
+        )
+    };
     let mut ada = student(Submission::new("", "Ada"));
     assert_eq!(ada.level(1).unwrap().1, LevelFile::parse(DISK).unwrap().start);
     let code: String = (0..2_000_u32).map(|it| Digest::of(&it.to_be_bytes()).short()).collect();

@@ -17,14 +17,17 @@
 //! | module | contents |
 //! |---|---|
 //! | [`progress`] | what the reader has finished, and what comes next |
-//! | [`mod@file`] | that progress as a file, for another browser |
+//! | `work`, [`mod@file`] | all stored work; the same as a file, for another browser |
+//! | [`former`] | the work under a task's former name |
 //!
 //! Must not depend on: DOM elements, the network.
 
 pub mod file;
+pub mod former;
 pub mod progress;
 #[cfg(test)]
 pub(crate) mod tests;
+mod work;
 
 use crate::lessons::index::{Kind, Listed};
 

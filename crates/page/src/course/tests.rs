@@ -9,8 +9,10 @@ use std::path::{Path, PathBuf};
 
 use super::progress::{Progress, Standing, note_opened};
 use super::*;
+use crate::build::stored::{draft_key, others_key, passed_key};
 use crate::challenges::Record;
-use crate::lessons::StoredProgress;
+use crate::lessons::{Origin, StoredProgress, TaskId};
+use crate::set_aside::SetAside;
 use crate::storage::{MemoryTexts, TextStorage};
 use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::File;
@@ -225,4 +227,46 @@ fn another_file_or_a_damaged_one_changes_nothing() {
         assert!(file::add_to(&mut storage, &text).unwrap_err().message.contains(cause), "{text}");
         assert_eq!(storage.keys(), [""; 0]);
     }
+}
+
+#[test]
+fn loaded_code_stays_within_reach_beside_a_draft() {
+    let [mut home, mut laptop] = [(); 2].map(|()| MemoryTexts::default());
+    home.write(&draft_key("build-ring"), "edited").unwrap();
+    home.write(&passed_key("build-ring"), "solved").unwrap();
+    laptop.write(&draft_key("build-ring"), "begun").unwrap();
+    (0..2).for_each(|_| file::add_to(&mut laptop, &file::write(&home)).unwrap());
+    file::add_to(&mut home, &file::write(&laptop)).unwrap();
+    let versions = |it: &MemoryTexts| {
+        let others = SetAside::parse(it.read(&others_key("build-ring")));
+        format!("{}: {}", it.read(&draft_key("build-ring")).unwrap(), others.texts().join(" "))
+    };
+    assert_eq!(
+        [versions(&laptop), versions(&home)],
+        ["begun: solved edited", "edited: solved begun"]
+    );
+}
+
+#[test]
+fn work_under_a_former_name_is_copied_once_and_again_after_loading() {
+    let mut storage = MemoryTexts::default();
+    let [db, ds] = ["db", "ds"].map(|course| {
+        TaskId::of(&Origin::Address("lab1.md".into()), "", &|it| format!("/{course}/{it}"))
+    });
+    for name in ["lab1.md", "lab1.md#a1b2", "lab1.md.txt"] {
+        storage.write(&draft_key(name), "old").unwrap();
+    }
+    former::copy_work(&mut storage, &db);
+    storage.write(&draft_key(db.name()), "new").unwrap();
+    [&db, &ds].iter().for_each(|task| former::copy_work(&mut storage, task));
+    let drafts = ["lab1.md", "/db/lab1.md", "/db/lab1.md#a1b2", "/db/lab1.md.txt", "/ds/lab1.md"];
+    let drafts = drafts.map(|it| storage.read(&draft_key(it)).unwrap_or_default());
+    assert_eq!(drafts, ["old", "new", "old", "", "old"]);
+    assert_eq!(storage.read(&others_key(db.name())), None);
+
+    let mut earlier = MemoryTexts::default();
+    Record::of(|star| star == 0).add_to(&mut earlier, "lab1.md");
+    file::add_to(&mut storage, &file::write(&earlier)).unwrap();
+    former::copy_work(&mut storage, &db);
+    assert_eq!(Record::read(&storage, db.name()).count(), 1);
 }

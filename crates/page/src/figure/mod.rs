@@ -187,6 +187,7 @@ impl Script {
                 }
                 _ if std::mem::take(&mut is_first) && line.starts_with("cluster") => {
                     cluster = cluster_config(&parse(line).map_err(|error| error.about(line))?.0);
+                    cluster.iter().try_for_each(|it| it.layout.check_commas())?;
                 }
                 _ => entries.push(ScriptStep::Command(line.to_owned())),
             }

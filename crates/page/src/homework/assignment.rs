@@ -5,12 +5,11 @@ use serde::{Deserialize, Serialize};
 use super::{Exercise, Kind, package};
 use crate::lessons::origin::LONGEST;
 use crate::text;
-use ringscope_engine::base::{Digest, Error, Result};
-use ringscope_scenario::lesson::varied;
+use ringscope_engine::base::{Digest, Error, Result, joined};
+use ringscope_judge::LevelFile;
+use ringscope_scenario::lesson::{Mistake, Values, Variation, varied};
 
 const MOST_TASKS: usize = 100;
-/// The number of students for whom a task's solution is tried.
-const TRIALS: usize = 20;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Assignment {
@@ -40,7 +39,12 @@ impl Assignment {
         let mut assignment: Self =
             Kind::Assignment.read(package::assignment_in(text).unwrap_or(text))?;
         let tasks = std::mem::take(&mut assignment.tasks);
-        tasks.into_iter().try_for_each(|task| assignment.add(task))?;
+        for mut task in tasks {
+            if task.is_level() {
+                task.text = LevelFile::with_search_before_0_7(&task.text);
+            }
+            assignment.add(task)?;
+        }
         Ok(assignment)
     }
 
@@ -50,7 +54,7 @@ impl Assignment {
 
     /// # Errors
     /// If the task has a mistake, its name is taken, or the assignment is full.
-    pub fn add(&mut self, task: Task) -> Result<()> {
+    pub fn add(&mut self, mut task: Task) -> Result<()> {
         if self.tasks.len() == MOST_TASKS {
             return Err(Error::refused(text!(
                 "an assignment can have up to {count} tasks",
@@ -63,20 +67,18 @@ impl Assignment {
                 name = task.name
             )));
         }
+        if task.is_level() {
+            task.text = LevelFile::with_stated_search(&task.text);
+        }
         Exercise::parse(&task.text_for("")?)?;
         self.tasks.push(task);
         Ok(())
     }
 
-    /// Names the assignment in storage and in packages. It stays when a text is corrected.
+    /// Names the assignment in packages. It stays when a text is corrected.
     pub fn id(&self) -> String {
         let names = self.tasks.iter().fold(self.title.clone(), |all, task| all + "\n" + &task.name);
         Digest::of(names.as_bytes()).short()
-    }
-
-    /// The storage key of a student's work. With an empty name, the key of the last student's name.
-    pub fn storage_key(&self, student: &str) -> String {
-        format!("ringscope/homework/{}/{student}", self.id())
     }
 }
 
@@ -94,41 +96,51 @@ impl Task {
     /// # Errors
     /// If it is too long, or its values are wrong.
     pub fn text_for(&self, student: &str) -> Result<String> {
-        if self.text.len() > LONGEST {
-            return Err(Error::refused(text!("a task can have up to 200 KB")));
-        }
-        varied(&self.text, Some(&identity(student)))
-            .map_err(|mistakes| Error::invalid(mistakes[0].to_string()))
+        varied(self.short_text()?, Some(&identity(student))).map_err(first_mistake)
     }
 
-    /// Runs the task's solution, with the values of several students.
+    /// # Errors
+    /// As [`Task::text_for`].
+    pub(super) fn variation(&self) -> Result<Variation<'_>> {
+        Variation::read(self.short_text()?).map_err(first_mistake)
+    }
+
+    fn short_text(&self) -> Result<&str> {
+        let too_long = || Error::refused(text!("a task can have up to 200 KB"));
+        (self.text.len() <= LONGEST).then_some(&*self.text).ok_or_else(too_long)
+    }
+
+    /// Runs the task's solution with all its values, as far as [`Variation::all`] lists them.
     ///
     /// # Errors
     /// If the task has a mistake, or a student could not win all its points.
     pub fn check(&self) -> Result<()> {
-        for (at, text) in self.variants()?.iter().enumerate() {
-            Exercise::parse(text)?.check().map_err(|error| match at {
-                0 => error,
-                _ => Error::invalid(text!(
-                    "with some of the varying values: {why}",
-                    why = error.message
-                )),
-            })?;
-        }
-        Ok(())
+        self.checks()?.collect()
     }
 
-    /// Returns the different texts that several students get.
-    pub(super) fn variants(&self) -> Result<Vec<String>> {
-        let mut texts = Vec::new();
-        for student in 0..TRIALS {
-            let text = self.text_for(&student.to_string())?;
-            if !texts.contains(&text) {
-                texts.push(text);
-            }
-        }
-        Ok(texts)
+    /// The same as a list of checks, between which a page can draw.
+    ///
+    /// # Errors
+    /// As [`Task::text_for`].
+    pub fn checks(&self) -> Result<impl ExactSizeIterator<Item = Result<()>>> {
+        let variation = self.variation()?;
+        let all: Vec<Values> = variation.all().collect();
+        Ok(all.into_iter().map(move |values| {
+            let checked = Exercise::parse(&variation.text_with(&values)).and_then(|it| it.check());
+            checked.map_err(|error| match values.is_empty() {
+                true => error,
+                false => Error::invalid(text!(
+                    "with the values {values}: {why}",
+                    values = joined(values.iter().map(|(name, it)| format!("{name} = {it}")), ", "),
+                    why = error.message
+                )),
+            })
+        }))
     }
+}
+
+fn first_mistake(mistakes: Vec<Mistake>) -> Error {
+    Error::invalid(mistakes[0].to_string())
 }
 
 /// Returns a name without the differences of case and spacing.

@@ -33,6 +33,8 @@ pub struct CourseSystem {
     pub percent: usize,
     /// Whether the session is a review or a preview, which changes neither work nor score.
     pub is_review: bool,
+    /// Whether it is a preview. That comes before the attempt, so it must reveal no answer.
+    pub is_preview: bool,
     /// Whether the last report has failed.
     pub has_failed: bool,
 }
@@ -54,11 +56,13 @@ impl CourseSystem {
             }
             packed => Submission::unpack(packed)?,
         };
+        let mode = get("cmi.core.lesson_mode");
         let system = Self {
             attempt: work.attempt.unwrap_or(now_ms),
             status: get(STATUS),
             percent: get(SCORE).parse().map_or(0, |it: f64| it.round() as usize),
-            is_review: matches!(&*get("cmi.core.lesson_mode"), "review" | "browse"),
+            is_review: matches!(&*mode, "review" | "browse"),
+            is_preview: mode == "browse",
             has_failed: false,
             api,
         };

@@ -27,6 +27,15 @@ pub fn is_hidden(path: &str) -> bool {
     name.starts_with('.') || ["Thumbs.db", "desktop.ini"].contains(&name)
 }
 
+/// Whether a file is Moodle's page for a text field that the student has left empty.
+pub fn is_empty_text(path: &str, text: &str) -> bool {
+    let is_shown = |piece: &str| {
+        let after_tag = piece.split_once('>').map_or(piece, |it| it.1);
+        piece.contains("href") || !after_tag.replace("&nbsp;", "").trim().is_empty()
+    };
+    path.ends_with("onlinetext.html") && !text.split('<').any(is_shown)
+}
+
 /// Whether a file begins as the download of a course system does.
 pub fn is_in(head: &[u8]) -> bool {
     let Some(([b'P', b'K', .., low, high, _, _], rest)) = head.split_first_chunk::<FIRST_NAME>()

@@ -4,13 +4,12 @@ use std::rc::Rc;
 
 use crate::challenges::Playing;
 use crate::lessons::Check;
-use crate::lessons::progress::set_up;
+use crate::lessons::progress::{keys, set_up, spare_session};
 use crate::load::defence::RUNS;
 use crate::session::PageSession;
 use crate::share::{Run, continue_on, record_since};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
-use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::travel::Moment;
 use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::{Arena, Challenge, Defence, File, Remedy, Verdict};
@@ -122,14 +121,11 @@ impl Exercise {
     pub fn earns(&self, point: Point, given: &str) -> Result<bool> {
         match (point, self) {
             (Point::Question(at), Self::Lesson(lesson)) => {
-                let solutions = set_up(lesson, &mut spare_stage()?)?;
-                Ok(lesson
-                    .questions()
-                    .nth(at)
-                    .is_some_and(|it| it.expected.is_right(given, &solutions[at])))
+                let question = lesson.questions().zip(keys(lesson)?).nth(at);
+                Ok(question.is_some_and(|(it, key)| it.expected.is_right(given, &key.solution)))
             }
             (Point::Proof(goal), Self::Lesson(lesson)) => {
-                Self::replay(lesson, goal, given, &mut spare_stage()?)
+                Self::replay(lesson, goal, given, &mut spare_session()?)
             }
             (Point::Proof(FIX), Self::Challenge(File::Game(challenge))) => {
                 holds(challenge, &remedy(given))
@@ -175,10 +171,6 @@ impl Exercise {
         };
         problem.map_or(Ok(()), |problem| Err(Error::invalid(problem)))
     }
-}
-
-fn spare_stage() -> Result<PageSession> {
-    Ok(PageSession::new(World::new(ClusterConfig { vnodes: 1, ..ClusterConfig::default() })?))
 }
 
 fn remedy(proof: &str) -> Remedy {

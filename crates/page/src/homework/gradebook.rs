@@ -1,10 +1,11 @@
 //! The grades of all students, and their most frequent wrong answers.
 
 use super::assignment::identity;
+use super::equal_work::is_personal;
 use super::names::is_typed;
 use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Sender, Submission, score};
 use crate::text;
-use ringscope_engine::base::{Digest, Error, Result, SortedMap, heap_sort};
+use ringscope_engine::base::{Error, Result, SortedMap, heap_sort};
 use ringscope_files::write_for_spreadsheet;
 
 /// The number of wrong answers that are listed.
@@ -18,8 +19,6 @@ pub struct Gradebook {
     pub refused: Vec<(String, String)>,
     pub attacks: Attacks,
     grader: Grader,
-    /// The keys of the rows that first had each file of a course system, by its digest.
-    firsts: SortedMap<[u8; 16], String>,
     /// How often a wrong answer was given, by the numbers of its task and question.
     wrong: SortedMap<(usize, usize, String), usize>,
 }
@@ -29,12 +28,14 @@ pub struct Row {
     pub student: String,
     pub sender: Option<Sender>,
     /// Orders the rows, and tells namesakes in a course system apart.
-    key: String,
+    pub(super) key: String,
     pub file: String,
     pub submission: Submission,
     pub tasks: Vec<Marks>,
-    /// Anything that the lecturer should look at.
+    /// Anything in this file that the lecturer should look at. [`Gradebook::notes`] adds to it.
     pub notes: Vec<String>,
+    /// Whether the work differs from what any student would give as the right answer.
+    pub(super) is_personal: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -57,12 +58,12 @@ impl Row {
 
 impl Gradebook {
     pub fn new(assignment: Assignment) -> Self {
-        let (grader, (rows, refused, attacks, firsts, wrong)) =
+        let (grader, (rows, refused, attacks, wrong)) =
             (Grader::new(&assignment), Default::default());
-        Self { assignment, rows, refused, attacks, grader, firsts, wrong }
+        Self { assignment, rows, refused, attacks, grader, wrong }
     }
 
-    /// Grades a submission, or notes why that is impossible. A student's second copy of one adds nothing.
+    /// Grades a submission, or notes why that is impossible. A file that was added before adds nothing.
     pub fn add(&mut self, file: &str, submission: Result<Submission>) {
         if let Err(error) = submission.and_then(|submission| self.grade(file, submission)) {
             // The advice for a table in another format does not apply to a student's document.
@@ -86,7 +87,8 @@ impl Gradebook {
         };
         let first = self.rows.partition_point(|row| row.key < key);
         let end = self.rows.partition_point(|row| row.key <= key);
-        if self.rows[first..end].iter().any(|row| row.submission == submission) {
+        if self.rows[first..end].iter().any(|row| row.file == file && row.submission == submission)
+        {
             return Ok(());
         }
         let tasks = self.assignment.tasks.iter().map(|task| {
@@ -105,8 +107,13 @@ impl Gradebook {
             tasks: tasks.collect::<Result<_>>()?,
             submission,
             notes: Vec::new(),
+            is_personal: false,
         };
-        if first < end {
+        let same = self.rows[first..end].iter().find(|it| it.submission == row.submission);
+        let is_repeated = same.is_some();
+        if let Some(same) = same {
+            row.notes.push(text!("Same file as {file}.", file = same.file));
+        } else if first < end {
             let file = &self.rows[first].file;
             row.notes.push(match row.sender {
                 Some(_) => {
@@ -115,29 +122,14 @@ impl Gradebook {
                 None => text!("Same name as in {file}.", file),
             });
         }
-        self.note_sender(&mut row);
-        self.note_failures(&mut row)?;
+        note_sender(&mut row);
+        self.note_failures(&mut row, is_repeated)?;
         self.rows.insert(end, row);
         Ok(())
     }
 
-    fn note_sender(&mut self, row: &mut Row) {
-        let (Some(sender), typed) = (&row.sender, &row.submission.student) else { return };
-        row.notes.extend(sender.is_late.then(|| text!("Late.").to_owned()));
-        row.notes
-            .extend((!is_typed(&sender.name, typed)).then(|| text!("Typed name: {typed}.", typed)));
-        let Digest(digest) = Digest::of(row.submission.to_text().as_bytes());
-        let Some(key) = self.firsts.get(&digest) else {
-            return drop(self.firsts.insert(digest, row.key.clone()));
-        };
-        let at = self.rows.partition_point(|it| it.key < *key);
-        if let Some(first) = self.rows[at..].iter_mut().find(|it| it.submission == row.submission) {
-            first.notes.push(same_file(&row.student));
-            row.notes.push(same_file(&first.student));
-        }
-    }
-
-    fn note_failures(&mut self, row: &mut Row) -> Result<()> {
+    /// The wrong answers of a repeated file are not counted again.
+    fn note_failures(&mut self, row: &mut Row, is_repeated: bool) -> Result<()> {
         let (submission, tasks) = (&row.submission, &self.assignment.tasks);
         if submission.score != row.score() {
             row.notes.push(text!("Stated score: {score}.", score = submission.score));
@@ -149,9 +141,12 @@ impl Gradebook {
         }
         for (at, (task, marks)) in tasks.iter().zip(&row.tasks).enumerate() {
             let exercise = Exercise::parse(&task.text_for(&submission.student)?)?;
+            row.is_personal |=
+                is_personal(&exercise, marks, &|it| submission.given(&task.name, it));
             for (point, mark) in marks {
                 let why = match (mark, *point) {
                     (Mark::Missing | Mark::Earned, _) => continue,
+                    (Mark::Wrong | Mark::Attempted, Point::Question(_)) if is_repeated => continue,
                     (Mark::Wrong | Mark::Attempted, Point::Question(question)) => {
                         let words = submission
                             .given(&task.name, *point)
@@ -195,7 +190,7 @@ impl Gradebook {
         let tasks = self.assignment.tasks.iter().map(|task| &*task.name);
         let head =
             ["student"].into_iter().chain(tasks).chain(["points", "possible", "file", "notes"]);
-        let line = |row: &Row| {
+        let line = |(row, notes): (&Row, Vec<String>)| {
             let mut cells = vec![row.student.clone()];
             cells.extend(
                 row.tasks
@@ -204,10 +199,13 @@ impl Gradebook {
                     .chain([row.score(), row.most()])
                     .map(|it| it.to_string()),
             );
-            cells.extend([row.file.clone(), row.notes.join(" ")]);
+            cells.extend([row.file.clone(), notes.join(" ")]);
             cells
         };
-        [head.map(str::to_owned).collect()].into_iter().chain(self.rows.iter().map(line)).collect()
+        [head.map(str::to_owned).collect()]
+            .into_iter()
+            .chain(self.rows.iter().zip(self.notes()).map(line))
+            .collect()
     }
 
     pub fn to_csv(&self) -> String {
@@ -217,6 +215,9 @@ impl Gradebook {
     }
 }
 
-pub(super) fn same_file(student: &str) -> String {
-    text!("Same file as {student}.", student)
+fn note_sender(row: &mut Row) {
+    let (Some(sender), typed) = (&row.sender, &row.submission.student) else { return };
+    row.notes.extend(sender.is_late.then(|| text!("Late.").to_owned()));
+    row.notes
+        .extend((!is_typed(&sender.name, typed)).then(|| text!("Typed name: {typed}.", typed)));
 }

@@ -29,13 +29,23 @@ impl Task {
     /// Returns the relative addresses of the images that the task shows and does not contain.
     pub fn missing_images(&self) -> Vec<String> {
         let mut missing = Vec::new();
-        for (address, _) in self.variants().unwrap_or_default().iter().flat_map(|it| shown(it)) {
+        for (address, _) in self.texts_with_other_images().iter().flat_map(|it| shown(it)) {
             let is_relative = !address.contains(':') && !address.starts_with('/');
             if is_relative && self.image(&address).is_none() && !missing.contains(&address) {
                 missing.push(address);
             }
         }
         missing
+    }
+
+    /// Returns the text with its first values, and with all others if they change the images' addresses.
+    fn texts_with_other_images(&self) -> Vec<String> {
+        let Ok(variation) = self.variation() else { return Vec::new() };
+        let addresses = |text: &str| Vec::from_iter(shown(text).into_iter().map(|it| it.0));
+        let mut texts = variation.all().map(|values| variation.text_with(&values));
+        let first = texts.next().unwrap_or_default();
+        let vary = addresses(&first) != addresses(&self.text);
+        [first].into_iter().chain(texts.take_while(|_| vary)).collect()
     }
 
     /// Adds an image. `read` is called only if the address is that of an image.
@@ -56,7 +66,7 @@ impl Task {
         } else {
             LONGEST_WITH_IMAGES
         };
-        if self.variants()?.iter().any(|it| self.with_images(it).len() > most) {
+        if self.texts_with_other_images().iter().any(|it| self.with_images(it).len() > most) {
             self.images.pop();
             return Err(Error::refused(text!(
                 "a lesson has room for about 3 MB of images, and a challenge for 140 KB"

@@ -56,6 +56,15 @@ pub(super) fn is_typed(in_path: &str, typed: &str) -> bool {
     sorted(letters(in_path)) == sorted(letters(typed))
 }
 
+/// Returns what the spellings of a name or of a student's ID have in common: its words in alphabetical
+/// order, without case, accents and signs. SCORM's ID in brackets is left out.
+pub(super) fn of_person(name: &str) -> String {
+    let name = name.split(" (").next().unwrap_or_default();
+    let mut words: Vec<String> = name.split([' ', ',', '\u{a0}']).map(letters).collect();
+    heap_sort(&mut words, Ord::cmp);
+    words.concat()
+}
+
 /// Compares a student's name with the end of a path's name, which can begin with the student's group.
 pub(super) fn of_student(in_path: &str, name: &str) -> Option<Likeness> {
     let after_signs = in_path.match_indices([' ', '-']).map(|(at, _)| &in_path[at + 1..]);

@@ -6,9 +6,10 @@ use flate2::Compression;
 use flate2::write::DeflateEncoder;
 use rawzip::{CompressionMethod, ZipArchiveWriter};
 
-use super::Assignment;
+use super::{Assignment, Task};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
+use ringscope_judge::LevelFile;
 
 /// The assignment follows this element, which browsers look for only at the very start of a page.
 const ENCODING: &str = r#"<meta charset="utf-8">"#;
@@ -19,7 +20,7 @@ pub const FOLLOWS: &str = r#"<meta name="ringscope-live" content="live">"#;
 /// The longest title that the schema of a manifest allows.
 const LONGEST_TITLE: usize = 200;
 
-/// Returns the page in one file with an assignment in it.
+/// Returns the page in one file with the students' copy of an assignment in it.
 ///
 /// # Errors
 /// If `page` is another file, or has an assignment already.
@@ -29,8 +30,27 @@ pub fn html(assignment: &Assignment, page: &str) -> Result<String> {
         .split_once(ENCODING)
         .filter(|_| is_plain)
         .ok_or_else(|| Error::invalid(text!("this needs ringscope.html, the page in one file")))?;
-    let json = assignment.to_text().replace('<', "\\u003c");
+    let json = in_script(&for_students(assignment, page).to_text());
     Ok([&start.replace(FOLLOWS, ""), ENCODING, ELEMENT, &json, "</script>", rest].concat())
+}
+
+/// Removes the solutions of a lecturer's own levels. Those of the bundled levels are in the page anyway.
+fn for_students(assignment: &Assignment, page: &str) -> Assignment {
+    let is_bundled = |task: &Task| {
+        let json = serde_json::to_string(&task.text).expect("a text is JSON");
+        page.contains(&in_script(&json))
+    };
+    let mut assignment = assignment.clone();
+    for (at, task) in assignment.tasks.iter_mut().filter(|it| it.is_level()).enumerate() {
+        if !is_bundled(task) {
+            task.text = LevelFile::without_solution(&task.text, at > 0);
+        }
+    }
+    assignment
+}
+
+fn in_script(json: &str) -> String {
+    json.replace('<', "\\u003c")
 }
 
 pub(super) fn assignment_in(page: &str) -> Option<&str> {

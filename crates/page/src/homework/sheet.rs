@@ -1,16 +1,15 @@
-//! A course system's own sheet of grades. It gets the points, and keeps all other cells.
+//! A course system's own sheet of grades. It gets the points of one assignment.
 //!
 //! | system | sheet | source |
 //! |---|---|---|
 //! | Moodle | the grading worksheet of one assignment | `mod/assign/gradingtable.php`, `feedback/offline` |
 //! | Canvas | the export of the gradebook | `lib/gradebook_exporter.rb`, `gradebook_importer.rb` |
 
-use super::gradebook::same_file;
 use super::names::{self, Likeness, words};
 use super::sender::{Sender, System};
 use super::{Gradebook, Row};
 use crate::text;
-use ringscope_engine::base::{Error, Result, SortedMap};
+use ringscope_engine::base::{Error, Result, SortedMap, joined};
 use ringscope_files::{read_cells, write_cells};
 
 // Moodle writes its headings in the user's language. These are the English and the German ones.
@@ -21,6 +20,18 @@ const GRADE: &[&str] = &["grade", "bewertung"];
 const MAXIMUM: &[&str] = &["maximum grade", "bestwertung"];
 const SCALE: &[&str] = &["scale", "skala"];
 const CAN_CHANGE: &[&str] = &["grade can be changed", "bewertung kann geändert werden"];
+const SECTION: &[&str] = &["section"];
+/// The headings of what a student may type in the place of a name.
+const LOGINS: &[&str] = &[
+    "sis user id",
+    "sis login id",
+    "id number",
+    "id-nummer",
+    "username",
+    "anmeldename",
+    "email address",
+    "e-mail-adresse",
+];
 
 pub struct Sheet {
     system: System,
@@ -30,6 +41,8 @@ pub struct Sheet {
     by_id: SortedMap<String, Vec<usize>>,
     /// Those of each group's members: by the same name, and by a similar one.
     by_group: [SortedMap<String, Vec<usize>>; 2],
+    /// Those of the students with each name or login.
+    by_name: SortedMap<String, Vec<usize>>,
     /// The place of Canvas's line with the maximum of each column.
     maxima: Option<usize>,
 }
@@ -54,7 +67,7 @@ enum Owners {
 type Note = (&'static str, Vec<String>);
 
 fn is_among(cell: &str, words: &[&str]) -> bool {
-    words.contains(&&*cell.trim().to_lowercase())
+    words.contains(&&*joined(cell.split_whitespace(), " ").to_lowercase())
 }
 
 /// Reads a number with a decimal point or comma. Canvas also separates thousands, but Moodle never does,
@@ -80,7 +93,7 @@ fn is_digits(text: &str) -> bool {
 fn system_of(head: &[String]) -> Option<System> {
     let has = |names: &[&str]| head.iter().any(|it| is_among(it, names));
     match has(ID) {
-        true if has(&["student", "lastname"]) && has(&["section"]) => Some(System::Canvas),
+        true if has(&["student", "lastname"]) && has(SECTION) => Some(System::Canvas),
         true if has(GRADE) && (has(MAXIMUM) || has(SCALE)) => Some(System::Moodle),
         _ => None,
     }
@@ -96,8 +109,8 @@ impl Sheet {
                 "this is not a sheet of grades. In Moodle, download the assignment’s grading worksheet, in English or German. In Canvas, export the gradebook"
             ))
         })?;
-        let (lines, (by_id, by_group, maxima)) = (rows.collect(), Default::default());
-        let mut sheet = Self { system, head, lines, by_id, by_group, maxima };
+        let (lines, (by_id, by_group, by_name, maxima)) = (rows.collect(), Default::default());
+        let mut sheet = Self { system, head, lines, by_id, by_group, by_name, maxima };
         if system == System::Moodle && sheet.column(MAXIMUM).is_none() {
             return Err(Error::refused(text!(
                 "this assignment has a scale: in Moodle, set its type of grade to points"
@@ -108,8 +121,11 @@ impl Sheet {
             if !id.is_empty() {
                 sheet.by_id.get_or_default(id.to_owned()).push(at);
                 sheet.add_to_group(at);
+                sheet.add_names(at);
             } else if sheet.lines[at].iter().any(|it| is_among(it, &["points possible"])) {
                 sheet.maxima = Some(at);
+                // The upload gets this line as Canvas has written it.
+                sheet.lines[at].iter_mut().for_each(|it| *it = it.replace('\u{a0}', " "));
             }
         }
         Ok(sheet)
@@ -123,6 +139,27 @@ impl Sheet {
                 groups.get_or_default(key).push(line);
             }
         }
+    }
+
+    fn add_names(&mut self, line: usize) {
+        let logins = LOGINS.iter().map(|it| names::of_person(self.cell(line, &[it])));
+        let keys: Vec<String> = logins.chain([names::of_person(&self.name(line))]).collect();
+        for key in keys.into_iter().filter(|it| !it.is_empty()) {
+            self.by_name.get_or_default(key).push(line);
+        }
+    }
+
+    /// Returns the name of the student whom a file names, if that is neither one of its owners nor in their
+    /// group. Its tasks have the values of that student, so it is probably a copy.
+    fn other_author(&self, row: &Row, owners: &[usize]) -> Option<String> {
+        let named = self.by_name.get(&names::of_person(&row.submission.student))?;
+        let is_own = |line: &usize| {
+            let group = self.cell(*line, GROUP);
+            owners
+                .iter()
+                .any(|it| it == line || !group.is_empty() && self.cell(*it, GROUP) == group)
+        };
+        (!named.iter().any(is_own)).then(|| self.name(named[0]))
     }
 
     fn column(&self, names: &[&str]) -> Option<usize> {
@@ -216,32 +253,33 @@ impl Sheet {
     /// Replaces the names from paths, such as `oneilsamantha`, by those of the sheet. Moodle says only
     /// here who is late.
     pub fn name_students(&self, book: &mut Gradebook) {
-        let (mut renamed, late) = (SortedMap::default(), text!("Late.").to_owned());
         for row in &mut book.rows {
             let Owners::Lines(lines, _) = self.owners(row.sender.as_ref()) else { continue };
-            let [line] = lines[..] else { continue };
-            renamed.insert(same_file(&row.student), same_file(&self.name(line)));
-            row.student = self.name(line);
-            let status = words(self.cell(line, &["status"]));
-            if [" late ", " zu spät "].iter().any(|it| status.contains(it))
-                && !row.notes.contains(&late)
-            {
-                row.notes.push(late.clone());
+            let mut notes = Vec::from_iter(self.other_author(row, &lines).map(|name| {
+                text!("No grade in the sheet, because the file has the name of {name}.", name)
+            }));
+            if let [line] = lines[..] {
+                row.student = self.name(line);
+                let status = words(self.cell(line, &["status"]));
+                let is_late = [" late ", " zu spät "].iter().any(|it| status.contains(it));
+                notes.extend(is_late.then(|| text!("Late.").to_owned()));
             }
-        }
-        for note in book.rows.iter_mut().flat_map(|it| &mut it.notes) {
-            renamed.get(note).into_iter().for_each(|new| note.clone_from(new));
+            notes.retain(|it| !row.notes.contains(it));
+            row.notes.append(&mut notes);
         }
     }
 
     /// Returns the best row for each line, and notes on the rows whose owners are not certain.
     fn best_rows<'a>(&self, book: &'a Gradebook) -> (Vec<Option<&'a Row>>, Vec<Note>) {
         let mut best = vec![None::<&Row>; self.lines.len()];
-        let [mut unknown, mut unclear, mut similar] = [const { Vec::new() }; 3];
+        let [mut unknown, mut unclear, mut similar, mut foreign] = [const { Vec::new() }; 4];
         for row in &book.rows {
             match self.owners(row.sender.as_ref()) {
                 Owners::Unknown => unknown.push(row.student.clone()),
                 Owners::SeveralGroups => unclear.push(row.student.clone()),
+                Owners::Lines(lines, _) if let Some(name) = self.other_author(row, &lines) => {
+                    foreign.push(format!("{} ({name})", row.student));
+                }
                 Owners::Lines(lines, likeness) => {
                     for at in lines {
                         best[at] = best[at].filter(|it| it.score() >= row.score()).or(Some(row));
@@ -251,7 +289,14 @@ impl Sheet {
                 }
             }
         }
+        let names =
+            |group: Vec<usize>| joined(group.into_iter().map(|it| &book.rows[it].student), " = ");
         let notes = vec![
+            (text!("No grade for these files, which have the name of another student:"), foreign),
+            (
+                text!("Equal work, so check these grades:"),
+                book.equal_work().into_iter().map(names).collect(),
+            ),
             (text!("Not in the sheet, so enter these yourself:"), unknown),
             (text!("Several groups fit these names, so enter their grades yourself:"), unclear),
             (text!("The file has only a similar name, so check these grades:"), similar),
@@ -315,16 +360,23 @@ impl Sheet {
         let notes = notes.iter().filter(|it| !it.1.is_empty());
         let notes = notes.map(|(why, names)| format!("{why} {}", names.join("; ")));
         Ok(Filled {
-            csv: self.to_csv(&lines),
+            csv: self.to_csv(&lines, column),
             summary: self.summary(heading, count, is_scaled),
             notes: notes.chain(self.warnings(is_scaled).map(str::to_owned)).collect(),
         })
     }
 
-    fn to_csv(&self, lines: &[Vec<String>]) -> String {
+    fn to_csv(&self, lines: &[Vec<String>], column: usize) -> String {
         // By a byte order mark, a spreadsheet knows the encoding. Older versions of Canvas can refuse one.
         let mut csv = String::from(if self.system == System::Moodle { "\u{FEFF}" } else { "" });
-        [&self.head].into_iter().chain(lines).for_each(|it| write_cells(it, &mut csv));
+        // Canvas would import each other column too, and so undo the grading since the export. The columns
+        // up to the section name the student.
+        let last = self.column(SECTION).filter(|_| self.system == System::Canvas);
+        let is_kept = |at: usize| at == column || last.is_none_or(|last| at <= last);
+        for line in [&self.head].into_iter().chain(lines) {
+            let cells = line.iter().enumerate().filter(|it| is_kept(it.0)).map(|it| it.1.clone());
+            write_cells(&cells.collect::<Vec<_>>(), &mut csv);
+        }
         csv
     }
 

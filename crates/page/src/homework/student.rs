@@ -2,7 +2,11 @@
 
 use std::rc::Rc;
 
-use super::{Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Submission, code_in};
+use super::{
+    Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Submission, code_in,
+    storage_key,
+};
+use crate::lessons::TaskId;
 use crate::storage::TextStorage;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -10,6 +14,8 @@ use ringscope_judge::LevelFile;
 
 pub struct Student {
     pub assignment: Rc<Assignment>,
+    /// The assignment's name in the storage.
+    pub id: TaskId,
     pub submission: Submission,
     /// The title and the marks of each task.
     pub tasks: Vec<(String, Marks)>,
@@ -27,13 +33,13 @@ pub fn points(marks: &Marks) -> usize {
 impl Student {
     /// The work has no marks until it is first stored.
     pub fn new(
-        assignment: Rc<Assignment>,
+        (assignment, id): (Rc<Assignment>, TaskId),
         submission: Submission,
         course: Option<CourseSystem>,
         storage: Option<Box<dyn TextStorage>>,
     ) -> Self {
         let grader = Grader::new(&assignment);
-        Self { assignment, submission, tasks: Vec::new(), course, storage, grader }
+        Self { assignment, id, submission, tasks: Vec::new(), course, storage, grader }
     }
 
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {
@@ -55,7 +61,7 @@ impl Student {
         let code = passed.map(|(_, code)| code.to_owned()).or_else(first)?;
         let code =
             if is_passed { code } else { LevelFile::parse(&own.text).ok()?.beginning(Some(&code)) };
-        let name = format!("{}/{}/{}", self.assignment.id(), self.submission.identity(), own.name);
+        let name = format!("{}/{}/{}", self.id.name(), self.submission.identity(), own.name);
         Some((name, code))
     }
 
@@ -91,7 +97,7 @@ impl Student {
     /// # Errors
     /// If neither the browser nor a course system stores the work.
     pub fn store(&mut self, repeats: bool) -> Result<()> {
-        let key = self.assignment.storage_key(&self.submission.identity());
+        let key = storage_key(&self.id, &self.submission.identity());
         let was_handed_in = self.submission.is_handed_in;
         self.merge(&key);
         self.count()?;

@@ -67,6 +67,11 @@ impl Listed {
         file.trim_end_matches(".md")
     }
 
+    /// Returns the address of its text beside the page.
+    pub fn address(&self) -> String {
+        format!("lessons/{}.txt", self.path.trim_end_matches(".md"))
+    }
+
     /// Returns a level's name after `?build=`. Its full name tells it from the chapters.
     #[doc(hidden)]
     pub fn level(&self) -> &str {

@@ -11,6 +11,7 @@
 //! |---|---|
 //! | [`index`] | the lines of the list of all that comes with the page |
 //! | [`origin`] | the source of a lesson, and errors in opening it |
+//! | [`TaskId`] | the name under which the work on any task is stored |
 //! | [`prose`], [`formula`], `links` | Markdown as a tree, its formulas, and its addresses |
 //! | [`glossary`] | the meanings of terms |
 //! | [`view`] | a lesson as the page shows it |
@@ -26,6 +27,7 @@
 pub mod draft;
 pub mod formula;
 pub mod glossary;
+mod identity;
 pub mod index;
 mod links;
 pub mod origin;
@@ -36,6 +38,7 @@ pub mod stored;
 pub mod view;
 
 pub use draft::{Check, Draft};
+pub use identity::TaskId;
 pub use index::Listed;
 pub use origin::{LessonError, Origin};
 pub use progress::{GoalNews, LessonProgress, LineState, SavedPlace, Shown, TryLine};

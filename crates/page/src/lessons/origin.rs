@@ -18,6 +18,9 @@ pub enum Origin {
     },
 }
 
+/// The file name of the text in the editor.
+pub const DRAFT: &str = "draft.md";
+
 /// Maximum length of a lesson in bytes.
 pub const LONGEST: usize = 200_000;
 
@@ -72,6 +75,12 @@ impl Origin {
 
     pub fn is_task(&self) -> bool {
         matches!(self, Self::Task { .. })
+    }
+
+    /// Whether the browser keeps answers and stars for it. An assignment keeps those of its tasks itself,
+    /// and the next draft is another text.
+    pub fn is_kept(&self) -> bool {
+        !self.is_task() && !matches!(self, Self::File(name) if name == DRAFT)
     }
 }
 

@@ -65,6 +65,16 @@ pub struct Run {
     steps: Vec<Step>,
 }
 
+impl Run {
+    /// Returns its lines of the scenario language.
+    pub(crate) fn lines(&self) -> impl Iterator<Item = &str> {
+        self.steps.iter().filter_map(|step| match &step.action {
+            Action::Line(line) => Some(line.as_str()),
+            _ => None,
+        })
+    }
+}
+
 /// The state in which a run begins.
 #[derive(Clone, Debug, PartialEq, Eq)]
 enum Origin {

@@ -31,14 +31,14 @@ pub const ALL: [Language; 3] = [
     Language {
         code: "de",
         name: "Deutsch",
-        file: Some("text/de.po"),
+        file: Some("text/de.txt"),
         lessons: "lessons/de",
         is_right_to_left: false,
     },
     Language {
         code: PSEUDO,
         name: "Pseudo",
-        file: Some("text/de.po"),
+        file: Some("text/de.txt"),
         lessons: "lessons",
         is_right_to_left: true,
     },

@@ -92,7 +92,8 @@ pub use watch::{Standing, Watch};
 // For the page, and for challenges, whose files have the same form.
 #[doc(hidden)]
 pub use {
-    options::Options, pieces::Numbered, pieces::pieces, question::Expected, variation::varied,
+    options::Options, pieces::Numbered, pieces::pieces, question::Expected, variation::Values,
+    variation::Variation, variation::varied,
 };
 
 #[doc(hidden)]

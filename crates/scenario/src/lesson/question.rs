@@ -106,7 +106,7 @@ impl Question {
         (0..self.answers.len()).filter(|at| self.answers[*at].1)
     }
 
-    /// Returns the right answer. `world` is the cluster after the lesson's setup.
+    /// Returns the right answer. `world` is the cluster in which the question is asked.
     ///
     /// # Errors
     /// If the question names an item that cannot be in this cluster.

@@ -62,7 +62,8 @@ impl Moodle {
         let now = self.0.borrow().sessions;
         let (course, work) = CourseSystem::open(api, &assignment.title, now).unwrap();
         let storage = earlier.and_then(|it| it.storage).or(Some(Box::new(MemoryTexts::default())));
-        let mut student = Student::new(assignment.into(), work, Some(course), storage);
+        let mut student =
+            Student::new((assignment.into(), Default::default()), work, Some(course), storage);
         student.store(false).unwrap();
         student
     }

@@ -47,16 +47,79 @@ fn each_student_with_the_same_file_gets_a_row_and_a_note() {
         ("eve_LATE_2_8_a.json", "Ada Byron", 4),
         ("eve_3_9_a.json", "Eve", 3),
     ]);
+    let rows = book.rows.iter().zip(book.notes());
     let rows =
-        book.rows.iter().map(|it| format!("{} {}: {}", it.student, it.score(), it.notes.join(" ")));
+        rows.map(|(it, notes)| format!("{} {}: {}", it.student, it.score(), notes.join(" ")));
     assert_eq!(
         rows.collect::<Vec<_>>(),
         [
-            "byronada 4: Same file as eve.",
-            "eve 4: Late. Typed name: Ada Byron. Same file as byronada.",
+            "byronada 4: Same work as eve.",
+            "byronada 4: Same file as byronada_1_7_a.json.",
+            "eve 4: Late. Typed name: Ada Byron. Same work as byronada.",
             "eve 3: "
         ]
     );
+}
+
+#[test]
+fn equal_work_is_named_unless_it_is_just_right() {
+    let text = "# Two\nSource: Notes\n```predict\nHow many?\nnumber: 1\nwhy: So.\n```";
+    let tasks = vec![Task::new("two", text.to_owned())];
+    let mut book = Gradebook::new(Assignment { tasks, ..quorums() });
+    for (id, (name, answer)) in [
+        ("Ann", "1"),
+        ("Bob", "1"),
+        ("Cy", "17"),
+        ("Di", "17"),
+        ("Ed", "2"),
+        ("Flo", ""),
+        ("Gus", ""),
+    ]
+    .into_iter()
+    .enumerate()
+    {
+        let mut work = Submission::new(&book.assignment.title, name);
+        work.give("two", Point::Question(0), answer);
+        work.score = usize::from(answer == "1");
+        book.add(&format!("{name}_{}_assignsubmission_file/a.json", id + 1), Ok(work));
+    }
+    assert_eq!(book.notes().concat(), ["Same work as Di.", "Same work as Cy."]);
+    let (_, notes) = in_moodle(&[("Ann", ""), ("Bob", ""), ("Cy", ""), ("Di", "")], "1", &book);
+    assert!(notes.contains("Equal work, so check these grades: Cy = Di"), "{notes}");
+}
+
+#[test]
+fn a_file_with_the_name_of_another_student_gets_no_grade_except_in_a_group() {
+    let book = class(&[
+        ("Ada Byron_1_assignsubmission_file/a.json", "Ada Byron", 4),
+        ("Eve_2_assignsubmission_file/a.json", "byron, ada", 4),
+        ("Red_9_assignsubmission_file/a.json", "Di", 4),
+        ("Flo_5_assignsubmission_file/a.json", "Gus", 4),
+    ]);
+    let students = [
+        ("Ada Byron", ""),
+        ("Eve", ""),
+        ("Cy", "Red"),
+        ("Di", "Red"),
+        ("Flo", "Blue"),
+        ("Gus", "Blue"),
+    ];
+    let (grades, notes) = in_moodle(&students, "4", &book);
+    assert_eq!(grades, ["4.00", "", "4.00", "4.00", "4.00", ""]);
+    assert!(notes.contains("the name of another student: Eve (Ada Byron)"), "{notes}");
+}
+
+#[test]
+fn moodles_page_for_an_empty_text_is_no_submission() {
+    let path = "Ada_1_assignsubmission_onlinetext/onlinetext.html";
+    let page = |body: &str| format!("<!DOCTYPE html><html><body>{body}</body></html>");
+    assert!(["", "<p>&nbsp;<br></p>\n"].iter().all(|it| download::is_empty_text(path, &page(it))));
+    assert!(
+        ["<p>#submission=eN</p>", "<a href=x></a>"]
+            .iter()
+            .all(|it| !download::is_empty_text(path, &page(it)))
+    );
+    assert!(!download::is_empty_text("Ada_1_assignsubmission_file/a.json", ""));
 }
 
 #[test]
@@ -88,12 +151,18 @@ fn moodles_sheet_gets_the_best_result_however_it_was_saved() {
 }
 
 #[test]
-fn canvass_sheet_gets_points_only_in_the_column_of_the_assignment() {
+fn canvass_upload_has_only_the_students_and_the_column_of_the_assignment() {
     let mut book = class(&[("byronada_1_7_a.json", "ada", 3), ("eve_2_8_a.json", "eve", 4)]);
     let text = "LastName,FirstName,ID,Section,Week 30 (8),Homework: week 3 (9),Week 3 Final Score (2026)\n\
         ,,,,,Manual Posting,\n\"    Points Possible\",,,,5.00,\"1,000.00\",(read only)\nByron,Ada,1,A,2.00,1.00,3\nE,Eve,2,A,,EX,\n";
     let Filled { csv, notes, .. } = filled(text, &book);
-    assert_eq!(csv, text.replace(",1.00", ",750.00"));
+    let upload = "LastName,FirstName,ID,Section,Homework: week 3 (9)\n,,,,Manual Posting\n\
+        \"    Points Possible\",,,,\"1,000.00\"\nByron,Ada,1,A,750.00\nE,Eve,2,A,EX\n";
+    assert_eq!(csv, upload);
+    assert_eq!(
+        filled(&text.replace("    Points ", "\u{a0}\u{a0}\u{a0}\u{a0}Points\u{a0}"), &book).csv,
+        upload
+    );
     assert!(notes[1].ends_with("Byron, Ada (1.00 → 750.00)"));
     let sheet = Sheet::parse(text).unwrap();
     assert_eq!([sheet.heading_for("week"), sheet.heading_for("8")], [None, Some("Week 30 (8)")]);

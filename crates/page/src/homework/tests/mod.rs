@@ -2,6 +2,7 @@
 
 mod course;
 mod downloads;
+mod storage;
 
 use std::fs;
 use std::path::Path;
@@ -14,6 +15,7 @@ use crate::course::tests::{self as bundled, text_of};
 use crate::lessons::{LessonProgress, Origin, StoredProgress};
 use crate::session::opening;
 use ringscope_engine::base::{Digest, Result};
+use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::File;
 
 fn read(path: &str) -> String {
@@ -67,7 +69,7 @@ fn solutions(exercise: Exercise) -> Vec<String> {
     open.queue(open.solution(), 0..open.lesson.solution.len(), session);
     open.finish_all(session);
     open.proofs.sort_by_key(|(goal, _)| *goal);
-    let answers = open.solutions.iter().map(|it| it.split(' ').next().unwrap().to_owned());
+    let answers = open.keys.iter().map(|it| it.solution.split(' ').next().unwrap().to_owned());
     answers.chain(open.proofs.into_iter().map(|(_, proof)| proof.unwrap())).collect()
 }
 
@@ -160,7 +162,7 @@ fn a_damaged_file_is_named_and_the_others_count() {
     let book = graded(&assignment, &texts);
     assert_eq!(
         book.to_csv(),
-        "student,quorum,points,possible,file,notes\nAda,4,4,4,5,\nBob,4,4,4,5,\n"
+        "student,quorum,points,possible,file,notes\nAda,4,4,4,5,\nAda,4,4,4,6,Same file as 5.\nBob,4,4,4,5,\n"
     );
     let causes = ["damaged", "damaged", "Day <3>", "newer version", "not a submission"];
     assert_eq!(book.refused.len(), causes.len());
@@ -186,7 +188,10 @@ fn names_stay_text_and_wrong_answers_are_counted() {
         });
     let book = graded(&assignment, &texts);
     assert!(
-        book.to_csv().ends_with("\n'=1+1,0,0,4,0,\n'@c,0,0,4,2,\n\"a;'=2, \"\"b\"\"\",0,0,4,1,\n"),
+        book.to_csv().ends_with(
+            "\n'=1+1,0,0,4,0,\n'@c,0,0,4,2,\"Same work as a;'=2, \"\"b\"\".\"\n\
+             \"a;'=2, \"\"b\"\"\",0,0,4,1,Same work as  @c.\n"
+        ),
         "{}",
         book.to_csv()
     );
@@ -202,6 +207,48 @@ fn a_task_must_be_solvable_with_all_its_values() -> Result<()> {
     assert_eq!(task.text_for("Ada  Lovelace"), task.text_for(" ada lovelace"));
     let lucky = Task::new("lucky", task.text.replace("crash A B C D", "crash A B C"));
     assert!(lucky.check().unwrap_err().message.contains("does not reach goal 1"));
+    let rare = "# Fail\nSource: Notes\n```vary\nkey: 0..99\n```\n```setup\n\
+        cluster positions=100 tokens='A:10 B:45 C:72 D:73' n=1\ntable Keys 'id:N' hash=mod\n```\n\
+        ```goal\nFail.\nsee failed => type=answered answer=failed\nbecause: It is down.\n```\n\
+        ```solution\ncrash A B C\nget Keys {{key}}\n```";
+    let refusal = Task::new("rare", rare.to_owned()).check().unwrap_err();
+    assert!(refusal.message.contains("key = 73"), "{refusal}");
+    Ok(())
+}
+
+#[test]
+fn only_a_level_in_an_earlier_assignment_keeps_the_plain_search() -> Result<()> {
+    let level = |it: &Assignment| LevelFile::parse(&it.tasks.last().unwrap().text).unwrap().level;
+    let earlier = Assignment::parse(&read("tests/compatibility/0.6.0/page/assignment.json"))?;
+    let mut new = Assignment::default();
+    new.add(Task::new("prices.md", read("tests/compatibility/0.6.0/page/prices.md")))?;
+    for (assignment, search) in [(earlier, (false, 6)), (new, (true, 36))] {
+        let opened = level(&Assignment::parse(&assignment.to_text())?);
+        assert_eq!(((opened.is_wide, opened.values.len()), opened), (search, level(&assignment)));
+    }
+    Ok(())
+}
+
+#[test]
+fn the_students_page_lacks_the_solution_of_a_lecturers_level() -> Result<()> {
+    let (own, bundled) =
+        (read("tests/compatibility/0.6.0/page/prices.md"), read("lessons/levels/build-ring.md"));
+    let mut assignment = Assignment::default();
+    assignment.add(Task::new("own", own))?;
+    assignment.add(Task::new("ring", bundled.clone()))?;
+    let files = serde_json::to_string(&bundled).unwrap().replace('<', "\\u003c");
+    let page = package::html(
+        &assignment,
+        &format!(r#"<html data-one-file><meta charset="utf-8">{files}"#),
+    )?;
+    assert!(!page.contains("const later") && assignment.to_text().contains("const later"));
+    let handed_out = Assignment::parse(&page)?;
+    let level =
+        |it: &Assignment| LevelFile::parse(&it.tasks[0].text).map(|it| (it.level, it.start));
+    assert_eq!(
+        (level(&handed_out), &handed_out.tasks[1]),
+        (level(&assignment), &assignment.tasks[1])
+    );
     Ok(())
 }
 

@@ -5,6 +5,7 @@
 //! Its explanation refers to events of the branch on which it was reached.
 
 mod buttons;
+mod keys;
 mod question;
 mod saved;
 mod screen;
@@ -16,6 +17,8 @@ use std::rc::Rc;
 use serde::{Deserialize, Serialize};
 
 pub use buttons::needs_playground;
+pub(crate) use keys::spare_session;
+pub use keys::{Key, keys};
 pub use question::Asking;
 pub use saved::SavedPlace;
 pub use screen::Pictures;
@@ -24,7 +27,7 @@ use super::{LessonView, Origin, StoredProgress};
 use crate::session::PageSession;
 use crate::session::transcript::Outcome;
 use crate::text;
-use ringscope_engine::base::{Duration, Error, EventSeq, NodeId, RequestId, Result, VirtualTime};
+use ringscope_engine::base::{Duration, Error, EventSeq, RequestId, Result, VirtualTime};
 use ringscope_engine::sim::EventKind;
 use ringscope_engine::travel::{BranchId, Moment};
 use ringscope_scenario as scenario;
@@ -133,9 +136,10 @@ pub struct LessonProgress {
     swapped: Option<Pictures>,
     /// The last step that the reader has seen in this attempt.
     furthest: usize,
-    /// The right answer to each question, and the nodes that a question offers.
-    pub solutions: Vec<String>,
-    pub nodes: Vec<NodeId>,
+    /// For each question, its right answer and its nodes.
+    pub keys: Vec<Key>,
+    /// Whether it is a preview of homework, in which no question can be answered.
+    pub is_preview: bool,
     /// With a recorder, each goal that is reached adds its number and its run to the proofs.
     pub recorder: Option<Recorder>,
     pub proofs: Vec<(usize, Result<String>)>,
@@ -167,10 +171,21 @@ impl LessonProgress {
     pub fn begin(
         origin: Origin,
         lesson: Rc<Lesson>,
+        kept: StoredProgress,
+        session: &mut PageSession,
+    ) -> Result<Self> {
+        let keys = keys(&lesson)?;
+        Ok(Self { keys, ..Self::set_up(origin, lesson, kept, session)? })
+    }
+
+    /// The same without the keys of its questions.
+    fn set_up(
+        origin: Origin,
+        lesson: Rc<Lesson>,
         mut kept: StoredProgress,
         session: &mut PageSession,
     ) -> Result<Self> {
-        let solutions = set_up(&lesson, session)?;
+        set_up(&lesson, session)?;
         let group = |(at, lines): (usize, &Vec<String>)| -> Vec<TryLine> {
             let mut captions = lesson.captions.get(at).into_iter().flatten();
             let line = |text: &String| TryLine {
@@ -204,8 +219,8 @@ impl LessonProgress {
             asked_again: Vec::new(),
             swapped: None,
             furthest: 0,
-            solutions,
-            nodes: session.world().preference_lists().members().to_vec(),
+            keys: Vec::new(),
+            is_preview: false,
             recorder: None,
             cued: Vec::new(),
             proofs: Vec::new(),
@@ -418,8 +433,8 @@ impl LessonProgress {
     }
 }
 
-/// Runs the setup of a lesson in a new cluster. Returns the right answers to its questions.
-pub(crate) fn set_up(lesson: &Lesson, session: &mut PageSession) -> Result<Vec<String>> {
+/// Runs the setup of a lesson in a new cluster.
+pub(crate) fn set_up(lesson: &Lesson, session: &mut PageSession) -> Result<()> {
     let first = lesson.setup.first().and_then(|line| scenario::parse(line).ok());
     if first.and_then(|(line, _)| scenario::cluster_config(&line)).is_none() {
         return Err(Error::invalid(text!(
@@ -437,8 +452,7 @@ pub(crate) fn set_up(lesson: &Lesson, session: &mut PageSession) -> Result<Vec<S
         session.finish_line();
     }
     session.mark_as_given();
-    let solutions: Result<_> = lesson.questions().map(|it| it.solution(session.world())).collect();
-    solutions.inspect_err(|_| session.bring_back())
+    Ok(())
 }
 
 /// Returns the current branch and event.

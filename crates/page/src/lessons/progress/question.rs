@@ -10,6 +10,7 @@ use std::ops::Range;
 use super::LessonProgress;
 use crate::lessons::Part;
 use crate::session::PageSession;
+use ringscope_engine::base::NodeId;
 
 /// The state of the current step's question, apart from a given answer.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
@@ -30,6 +31,11 @@ impl LessonProgress {
             Part::Question(number) => Some(*number),
             _ => None,
         })
+    }
+
+    /// Returns the nodes that the current step's question offers.
+    pub fn offered_nodes(&self) -> &[NodeId] {
+        self.question().map_or(&[], |at| &self.keys[at].nodes)
     }
 
     /// Returns the indexes of the step's parts that are shown. The text of an experiment may answer its
@@ -78,7 +84,7 @@ impl LessonProgress {
     /// Whether the draft is a possible answer to an open question.
     pub fn can_confirm(&self) -> bool {
         let takes = |at: usize| self.sheet.questions[at].expected.takes(&self.draft());
-        self.has_open_question() && self.question().is_some_and(takes)
+        !self.is_preview && self.has_open_question() && self.question().is_some_and(takes)
     }
 
     /// Makes the draft the answer, and begins the experiment unless that begins with a turn of the

@@ -6,6 +6,7 @@ use crate::ring::scene::Scene;
 use crate::session::{Tool, opening};
 use crate::storage::MemoryTexts;
 use crate::views::Kind;
+use ringscope_engine::base::NodeId;
 
 /// Opens a bundled lesson at a step, counted from 0.
 fn at_step(name: &str, step: usize) -> (LessonProgress, PageSession) {
@@ -16,7 +17,7 @@ fn at_step(name: &str, step: usize) -> (LessonProgress, PageSession) {
 }
 
 fn answer(lesson: &mut LessonProgress, session: &mut PageSession) {
-    lesson.asking.draft.clone_from(&lesson.solutions[lesson.question().unwrap()]);
+    lesson.asking.draft.clone_from(&lesson.keys[lesson.question().unwrap()].solution);
     assert!(lesson.confirm(session).is_some());
 }
 
@@ -71,7 +72,12 @@ fn no_bundled_lesson_tells_a_result_before_its_picture_or_needs_more_than_its_sc
 fn the_picture_offers_only_the_due_turn() {
     let (mut lesson, mut session) = at_step("03-replication", 3);
     let moves = |lesson: &LessonProgress, session: &PageSession| -> Vec<String> {
-        let all = lesson.nodes.iter().flat_map(|node| lesson.moves_of(*node, session.world()));
+        let all = session
+            .world()
+            .preference_lists()
+            .members()
+            .iter()
+            .flat_map(|node| lesson.moves_of(*node, session.world()));
         all.map(|(label, line)| format!("{label}: {line}")).collect()
     };
     assert!(moves(&lesson, &session).is_empty(), "the question is open");
@@ -96,7 +102,11 @@ fn each_turn_on_a_node_is_in_its_menu() {
                 let is_on_node = lesson
                     .due_turn()
                     .is_some_and(|it| matches!(it.tool(), Tool::Node | Tool::Partition));
-                assert_eq!(lesson.nodes.iter().any(has_move), is_on_node, "{name} {step}");
+                assert_eq!(
+                    session.world().preference_lists().members().iter().any(has_move),
+                    is_on_node,
+                    "{name} {step}"
+                );
                 run_next(&mut lesson, &mut session);
             }
         }

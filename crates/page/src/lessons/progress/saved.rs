@@ -10,12 +10,11 @@ use base64::Engine as _;
 use base64::engine::general_purpose::URL_SAFE_NO_PAD as BASE64;
 use serde::{Deserialize, Serialize};
 
-use super::{LessonProgress, LineState, Point, Shown};
-use crate::lessons::{Origin, StoredProgress, stored};
+use super::{LessonProgress, LineState, Point, Shown, spare_session};
+use crate::lessons::{Origin, StoredProgress, TaskId, stored};
 use crate::session::PageSession;
 use crate::storage::TextStorage;
 use ringscope_engine::base::{Duration, EventSeq, RequestId, Result, VirtualTime};
-use ringscope_engine::sim::{ClusterConfig, World};
 use ringscope_engine::travel::BranchId;
 use ringscope_scenario::lesson::Lesson;
 
@@ -130,8 +129,13 @@ impl LessonProgress {
     ///
     /// # Errors
     /// If there is no room.
-    pub fn keep(&self, storage: &mut dyn TextStorage, answered: Option<usize>) -> Result<()> {
-        let name = stored::revised(self.origin.name(), self.lesson.options.revision);
+    pub fn keep(
+        &self,
+        storage: &mut dyn TextStorage,
+        task: &TaskId,
+        answered: Option<usize>,
+    ) -> Result<()> {
+        let name = stored::revised(task.name(), self.lesson.options.revision);
         self.kept.add_to(storage, &name, answered)
     }
 
@@ -205,8 +209,7 @@ impl LessonProgress {
             }
             None => {
                 // The run contains the setup. A spare session shows after which event the goals count.
-                let mut spare = PageSession::new(World::new(ClusterConfig::default())?);
-                let mut progress = Self::begin(origin, lesson, kept, &mut spare)?;
+                let mut progress = Self::begin(origin, lesson, kept, &mut spare_session()?)?;
                 progress.adopt(place, session);
                 progress
             }

@@ -36,7 +36,7 @@ impl LessonProgress {
     }
 
     /// Returns the commands of the current step that have not run, and that later steps build on:
-    /// those of the solution, or else all of an experiment. None are left for a reader who has reached
+    /// those of the solution, or else all of an experiment or before a question about nodes. None are left for a reader who has reached
     /// the step's goals without a button.
     pub fn left_to_run(&self) -> Vec<(usize, Range<usize>)> {
         let goals = self.parts().iter().filter_map(|part| match part {
@@ -49,7 +49,8 @@ impl LessonProgress {
         let is_needed = |(group, lines): &(usize, Range<usize>)| {
             self.lesson.solution.contains(&self.groups[*group][lines.start].text)
         };
-        let needs_all = self.question().is_some() && !left.iter().any(is_needed);
+        let needs_all = (self.question().is_some() || self.precedes_question_about_nodes())
+            && !left.iter().any(is_needed);
         left.retain(|it| !is_own_way && self.is_unused(it) && (needs_all || is_needed(it)));
         left
     }
