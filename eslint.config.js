@@ -73,7 +73,7 @@ export default [
   { files: ["packages/npm/**", "src/cli/shake/hooks/**"], languageOptions: { globals: globals.node } },
   // Programs for Build are scripts with its API.
   {
-    files: ["tests/e2e/build/{styles,written}/**"],
+    files: ["tests/e2e/build/{styles,written}/**", "tests/compatibility/**/*.wrong.js"],
     languageOptions: { sourceType: "script", globals: Object.fromEntries(BUILD_API.map((name) => [name, "readonly"])) },
   },
   // Tests run in Node, and pass callbacks to a browser.

@@ -14,7 +14,7 @@ const SEEN = 0.45;
 let farFigures = new Promise((resolve) => (document.readyState === "complete" ? resolve(undefined) : addEventListener("load", resolve)));
 
 /** Safari has no `requestIdleCallback`. */
-const whenIdle = () => new Promise((resolve) => (window.requestIdleCallback ? requestIdleCallback(resolve, { timeout: 500 }) : setTimeout(resolve, 50)));
+const whenIdle = () => new Promise((resolve) => (typeof requestIdleCallback === "function" ? requestIdleCallback(resolve, { timeout: 500 }) : setTimeout(resolve, 50)));
 
 class RingFigure extends HTMLElement {
   static observedAttributes = [...PASSED, "data-controls", "src", "height", "theme"];

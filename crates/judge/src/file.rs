@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::case::Case;
 use crate::level::{DELAY, DISHES, Level, Promise};
-use crate::rewrite::Stated;
+use crate::stated::Stated;
 use ringscope_engine::base::{Duration, Error, NodeId, Result};
 use ringscope_lab::adversary::MoveKind;
 use ringscope_lab::challenge::{Texts, arrow, field, has_block};

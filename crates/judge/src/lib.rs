@@ -13,7 +13,7 @@
 //! | `level` | a level's rules and promises |
 //! | `case` | the requests and moves of one run: drawn at random, varied, and as text |
 //! | `file` | a level's file: its texts, its stored attacks, its programs |
-//! | `rewrite` | that file in an assignment |
+//! | `stated`, `rewrite` | what that file states about its search, and its text in an assignment |
 //! | `program` | the trait [`Interpreter`], and the protocol that drives it |
 //! | `history`, `promises` | what the clients saw; whether that keeps the promises |
 //! | `trial` | a case as the adversary's target |
@@ -35,6 +35,7 @@ mod promises;
 pub mod replay;
 mod rewrite;
 mod search;
+mod stated;
 #[cfg(test)]
 mod tests;
 mod trial;

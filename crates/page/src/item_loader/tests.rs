@@ -60,7 +60,7 @@ fn throttled_rows_wait_and_are_repeated() {
         let mut history = history(config.unwrap());
         for line in ["table T id"].into_iter().chain(rule) {
             let commands = ringscope_scenario::commands(&history, &read(line), ClientId(0));
-            commands.unwrap().into_iter().for_each(|it| drop(history.apply(it).unwrap()));
+            commands.unwrap().into_iter().for_each(|it| _ = history.apply(it).unwrap());
         }
         let rows: Vec<String> = (0..5_000).map(|at| format!(r#"["k{at}"]"#)).collect();
         let sample =
