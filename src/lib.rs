@@ -101,29 +101,21 @@
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 
-// The name `ui` belongs to the paths of earlier versions.
-#[cfg(target_arch = "wasm32")]
-#[path = "ui/mod.rs"]
-mod browser;
 #[cfg(not(target_arch = "wasm32"))]
 pub mod cli;
-mod compat;
+#[cfg(target_arch = "wasm32")]
+mod ui;
 
 /// The start of the page and of its workers, which the binary calls in a browser as it calls `cli` elsewhere.
 #[cfg(target_arch = "wasm32")]
 pub mod web {
-    pub use crate::browser::files::{Rows, open_rows};
-    pub use crate::browser::platform::background::open_task;
-    pub use crate::browser::shell::mount;
+    pub use crate::ui::files::{Rows, open_rows};
+    pub use crate::ui::platform::background::open_task;
+    pub use crate::ui::shell::mount;
     pub use ringscope_page::load::background::Work;
 }
 
-#[doc(hidden)]
-pub use compat::{transfer, ui};
-
 pub use ringscope_dynamodb as api;
-#[doc(hidden)]
-pub use ringscope_engine::{anti_entropy, balancer, coordinator, membership, node};
 pub use ringscope_engine::{
     backup, base, causality, consensus, data, expiry, expression, global, index, protocol, quorum,
     ring, sim, storage, transaction, travel, vector,

@@ -1,4 +1,4 @@
-//! Files, programs, lines and requests from the commits e3afa22, 59907c1c, 77c48607, 08ea4a00 and d1764a16
+//! Files, lines and requests from the commits e3afa22, 59907c1c, 77c48607, 08ea4a00 and d1764a16
 //! and from each release, which every later version must open, run and answer. Later ones are in a
 //! folder with their name.
 //!
@@ -33,12 +33,6 @@ mod files_77c48607;
 mod files_d1764a16;
 #[path = "compatibility/homework-1/grades.rs"]
 mod homework_1;
-#[path = "compatibility/0.2.0/items.rs"]
-mod items_0_2_0;
-#[path = "compatibility/0.3.0/items.rs"]
-mod items_0_3_0;
-#[path = "compatibility/59907c1c/items.rs"]
-mod items_59907c1c;
 #[path = "compatibility/lesson.rs"]
 mod lesson;
 #[path = "compatibility/lines.rs"]
@@ -55,10 +49,6 @@ mod page_08ea4a00;
 mod page_77c48607;
 #[path = "compatibility/d1764a16/page.rs"]
 mod page_d1764a16;
-#[path = "compatibility/59907c1c/page_items.rs"]
-mod page_items_59907c1c;
-#[path = "compatibility/paths.rs"]
-mod paths;
 #[path = "compatibility/program.rs"]
 mod program;
 #[path = "compatibility/serve.rs"]

@@ -21,7 +21,6 @@ jobs:
         command:
           - .ci/run
           - cargo xtask test --only api
-          - cargo xtask test --only dates
           - cargo xtask test --only dist,e2e-all
           - cargo xtask test --only doc
           - cargo xtask test --only release

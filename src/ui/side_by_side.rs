@@ -17,13 +17,13 @@ use web_sys::{HtmlDialogElement, HtmlInputElement};
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::views::picture::still;
-use crate::browser::widgets::drawing::save_button;
-use crate::browser::widgets::fields::{chosen_value, options};
-use crate::browser::widgets::hooks::{use_flag, use_size};
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::views::picture::still;
+use crate::ui::widgets::drawing::save_button;
+use crate::ui::widgets::fields::{chosen_value, options};
+use crate::ui::widgets::hooks::{use_flag, use_size};
 
 /// Time for the comparison before the browser may paint again, in milliseconds.
 const SLICE_MS: f64 = 12.0;

@@ -109,7 +109,7 @@ def test_a_bug_behind_a_wrapper_is_found_in_spite_of_retries(package, head, endi
     subprocess.run(["npm", "install", "--no-audit", "@aws-sdk/client-dynamodb@3.1189.0", package], check=True)
     [failure] = shake("--", "npx", *command)["failures"]
     assert (failure["signature"], failure["test"]) == ("stale-read GetItem via app.redeem > app.load", f"a.test.{ending} > redeems")
-    assert failure["confirmed"] and failure["former_signature"] == "stale-read GetItem on a table with a random name"
+    assert failure["confirmed"]
 
 
 OUTLIVING = """

@@ -78,7 +78,6 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
         ("test_shop.py::test_a_top_up_raises_the_balance", "test_shop.py:39: AssertionError: assert Decimal('40') == 20"),
         ("test_shop.py::test_a_new_customer_is_greeted", "test_shop.py:48: KeyError: 'Item'"),
     }
-    assert {failure["former_signature"] for failure in report["failures"]} == set(accepted_signatures())
     with_callers = accepted_signatures(ROOT / "tests/compatibility/0.5.0/ringscope-accepted.txt")
     assert {failure["signature"] for failure in report["failures"]} == set(with_callers)
     env = os.environ | {"AWS_ENDPOINT_URL_DYNAMODB": server.endpoint}
@@ -95,6 +94,11 @@ def test_the_five_bugs_of_the_shop_are_named_and_repeat(server):
 def test_the_accepted_reports_of_an_earlier_version_are_read():
     status, report = shake("--accepted", str(ACCEPTED), *script('tell("table Notes id"); put("a")'))
     assert (status, sorted(report["obsolete"])) == (0, sorted(accepted_signatures()))
+
+
+def test_the_reports_that_version_0_4_has_accepted_stay_accepted():
+    status, report = shake("--accepted", str(ACCEPTED), "--", *PYTEST)
+    assert (status, report["obsolete"]) == (0, [])
 
 
 def test_the_files_of_an_earlier_search_are_deleted():

@@ -2,7 +2,8 @@
 
 use ringscope::scenario::{Session, parse, quoted};
 use ringscope::sim::{ClusterConfig, World};
-use ringscope::ui::stage::{Recording, Stage};
+use ringscope_page::files::recording::Recording;
+use ringscope_page::session::PageSession;
 use serde_json::{Value, json};
 
 use super::kept;
@@ -22,9 +23,9 @@ impl Cluster<'_> {
         let bytes = std::fs::read(kept(name)).expect("it is there");
         let mut recording = Recording::read(&bytes).expect("it is whole");
         while !recording.go_on(&mut || true) {}
-        let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+        let mut stage = PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
         // It has a notice if this version's run differs in its details.
-        let _ = stage.show_recording(recording);
+        let _ = recording.show(&mut stage);
         stage.act("goto end").expect("it opens at its first fault");
         Self::of(World::restore(&stage.world().snapshot()).expect("this version wrote it"))
     }

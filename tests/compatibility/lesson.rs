@@ -20,17 +20,6 @@ fn a_lecturers_lesson_is_accepted_and_its_solution_reaches_the_goal() {
     assert!(!lines(&["restart C", solution[0], solution[1]]).watch.is_over(), "it is spoiled");
 }
 
-/// The texts of events and reports may change. Goals with former texts must match the new ones.
-#[test]
-fn a_goal_with_former_texts_is_reached() {
-    let lesson = Lesson::parse(&read("former.md")).expect("it has no mistakes");
-    let solution = || lesson.solution.iter().map(String::as_str);
-    let done = rehearse(&lesson, solution()).expect("the solution can be carried out");
-    assert!(done.watch.is_over(), "{}\n{}", done.told(), done.output);
-    let start = rehearse(&lesson, solution().take(3)).expect("so can its beginning");
-    assert!(!start.watch.is_over(), "the hint was not delivered yet");
-}
-
 /// Addresses, course pages and the progress that browsers store contain these names.
 #[test]
 fn every_bundled_lesson_keeps_its_name() {

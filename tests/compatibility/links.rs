@@ -2,10 +2,10 @@
 //!
 //! In a later engine, the times may differ. Then the page says so, and still shows the run.
 
+use ringscope::files::newest_items;
 use ringscope::scenario::command_line;
 use ringscope::sim::World;
-use ringscope::transfer::newest_items;
-use ringscope::ui::share::{Replay, Run, Shown};
+use ringscope_page::share::{Replay, Run, Shown};
 use serde_json::Value;
 
 use super::read;

@@ -8,8 +8,9 @@ use ringscope::api::Call;
 use ringscope::base::{ClientId, Region};
 use ringscope::lab::Anomaly;
 use ringscope::scenario::{Line, Session, parse};
-use ringscope::ui::places::Tab;
+use ringscope_page::address::Panel;
 use ringscope_page::course::Course;
+use ringscope_page::shell::places::{destination_named, tabs};
 
 use super::read;
 
@@ -56,7 +57,10 @@ fn of_the_package() -> Vec<String> {
 
 fn offered() -> BTreeSet<String> {
     let operations = Call::operations().map(|name| format!("operation {name}"));
-    let tabs = Tab::ALL.map(|tab| format!("address #panel={}", tab.id()));
+    let panels = tabs().map(|it| it.id).chain(Panel::ALL.map(Panel::id)).chain(["query"]);
+    let tabs = panels
+        .filter(|it| destination_named(it).is_some())
+        .map(|it| format!("address #panel={it}"));
     let searches = Anomaly::ALL.map(|anomaly| format!("address #panel=find-{}", anomaly.name()));
     let course = Course::read(&read("../../lessons/index.txt"));
     let chapters = course.chapters.iter().map(|it| format!("address ?chapter={}", it.name));

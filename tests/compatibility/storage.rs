@@ -5,8 +5,9 @@ use std::collections::BTreeMap;
 use ringscope::base::Result;
 use ringscope::scenario::{Session, parse};
 use ringscope::sim::World;
-use ringscope::ui::lessons::Kept;
-use ringscope::ui::snapshots::{SnapshotStore, TextStorage, TextStore};
+use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
+use ringscope_page::lessons::StoredProgress;
+use ringscope_page::storage::TextStorage;
 
 use super::{kept, read};
 
@@ -82,6 +83,6 @@ fn what_the_page_keeps_in_a_browser_is_found_again() {
         assert_eq!(store.get(&entry.id).expect("its bytes"), snapshot, "{}", entry.name);
         assert_eq!(entry.about.quorum, [3, 2, 2]);
     }
-    let lesson = Kept::read(&Browser::open("storage.json"), "05-stale-read");
+    let lesson = StoredProgress::read(&Browser::open("storage.json"), "05-stale-read");
     assert_eq!((lesson.goals, lesson.answers), (vec![true], vec![Some(1), None]));
 }

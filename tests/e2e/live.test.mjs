@@ -16,6 +16,7 @@ import {
   PutItemCommand,
   QueryCommand,
   TransactWriteItemsCommand,
+  UpdateContinuousBackupsCommand,
 } from "@aws-sdk/client-dynamodb";
 import { settings, start } from "../clients/server.mjs";
 import { breakNode, chooseSpeed, closeDialog, command, findItems, node, openDialog, show, words } from "./page.mjs";
@@ -245,4 +246,16 @@ test.main("a page of another origin cannot put the server's page into a frame", 
   const [site, page] = [await startSite(), await newPage(browser)];
   await page.goto(await site.add("framing.html", `<iframe src="${server.endpoint}/ringscope/"></iframe>`)).finally(site.close);
   assert.match(page.complaints.join(), /Refused to frame|Framing .* violates/);
+});
+
+test("point-in-time recovery goes back from the server's date, which is not its virtual time", async () => {
+  await shop.send(new UpdateContinuousBackupsCommand({ TableName: "Stock", PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } }));
+  for (const left of [7, 6]) await sleep(50).then(() => stock("rice", left));
+  const page = await watch();
+  await show(page, "item");
+  await page.selectOption("#table", "Stock");
+  await show(page, "backups");
+  await page.locator("#pitr-words", { hasText: "No changes between" }).waitFor();
+  await page.click("#pitr-before");
+  await page.locator("#pitr-rows", { hasText: /rice.*7.*6/ }).waitFor();
 });

@@ -31,7 +31,7 @@ import { NARROW, WIDE, launch, newPage, open } from "./support.mjs";
 // How to bring a fresh page to each state. The tests of accessibility use some of them too.
 export const STATES = {
   door: async (page) => {
-    await open(page, "#door");
+    await open(page, "#start");
     await page.locator('.door[data-plays="false"]').waitFor();
   },
   build: async (page) => {

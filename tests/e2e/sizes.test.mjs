@@ -87,7 +87,7 @@ for (const [width, height, least] of SIZES) {
       [`?challenge=hot-key${embed}`, ".puzzle-values", SMALLEST],
       ["#panel=challenges", ".challenge-map li", 0],
       [`?chapter=repair${embed}`, ".chapter li", 0],
-      ["?seed=1#door", "#door-play", 0],
+      ["?seed=1#start", "#door-play", 0],
     ]) {
       await open(page, rest);
       await page.waitForSelector(content, { state: "attached" });

@@ -34,7 +34,7 @@ const says = (start) => webkit.waitFor((start) => document.querySelector("#statu
 
 // The first test, because it needs a browser without the database.
 test("in WebKit a page that is left while it creates the database does not block the next one", async () => {
-  await open("#door");
+  await open("#start");
   await webkit.evaluate(() => {
     // The creation never ends, in whichever window it runs.
     const prolong = ({ IDBDatabase: { prototype } }) => {
@@ -51,13 +51,13 @@ test("in WebKit a page that is left while it creates the database does not block
   });
   await webkit.click("#door-explore");
   await webkit.waitFor(() => window.isCreating);
-  await open("#door");
+  await open("#start");
   await webkit.evaluate(() => void (indexedDB.deleteDatabase("ringscope").onsuccess = () => (window.isFree = true)));
   await webkit.waitFor(() => window.isFree);
 });
 
 test("in WebKit the door crashes a node, and leads to the playground", async () => {
-  await open("#door");
+  await open("#start");
   await webkit.click("#door-crash");
   assert.match(await textOf("#door-caption"), /^D is down/);
   await webkit.click("#door-explore");

@@ -23,7 +23,7 @@ export function beginVisit() {
 }
 
 export function isAtDoor() {
-  return parent === window && (history.state === true || ["#start", "#door"].includes(location.hash));
+  return parent === window && (history.state === true || location.hash === "#start");
 }
 
 /** Returns null if the reader has stored nothing at all, or may not. */

@@ -76,7 +76,6 @@ error_names! {
 
 impl ErrorName {
     /// Returns the name under which an error of this type has its reasons.
-    #[doc(hidden)]
     pub fn reasons_member(self) -> &'static str {
         match self {
             Self::ProvisionedThroughputExceeded => "ThrottlingReasons",
@@ -85,7 +84,6 @@ impl ErrorName {
         }
     }
 
-    #[doc(hidden)]
     pub fn is_throttling(self) -> bool {
         matches!(self, Self::ProvisionedThroughputExceeded | Self::Throttling)
     }

@@ -22,7 +22,6 @@ pub trait WorldAccess {
     fn apply(&mut self, command: Command) -> base::Result<Option<RequestId>>;
 
     /// Notes that the commands of one request follow, so that `undo` takes them back together.
-    #[doc(hidden)]
     fn begin_call(&mut self) {}
 }
 

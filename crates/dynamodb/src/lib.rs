@@ -41,7 +41,6 @@ mod arn;
 mod backups;
 mod capacity;
 mod check;
-mod compat;
 mod dates;
 mod description;
 mod error;
@@ -73,14 +72,12 @@ mod vectors;
 use std::sync::Arc;
 
 use arn::TableArns;
-#[doc(hidden)]
 pub use arn::check_region;
 pub use arn::{REGION, is_region};
 use check::{check, has_malformed_value};
 use error::Result;
 pub use error::{ApiError, ErrorName};
 pub use exchange::{Awaiting, WorldAccess, awaits_any, enter, exchange};
-#[doc(hidden)]
 pub use exchange::{Pending, Response};
 use input::Input;
 pub use input::MAX_REQUEST_DEPTH;
@@ -100,9 +97,6 @@ use shape::{Shape, Structure};
 pub use streams::{KinesisDestination, KinesisRecords, retain_versions, stream_specification};
 pub use tables::{ENDPOINT, InsightsMode, add_index_request, create_request, settings_request};
 use value::MessageStyle;
-
-#[doc(hidden)]
-pub use crate::compat::*;
 
 /// A valid request. It returns the commands to carry out, and builds the response from their
 /// answers.

@@ -45,7 +45,6 @@
 pub mod backup;
 pub mod base;
 pub mod causality;
-mod compat;
 pub mod consensus;
 pub mod data;
 pub mod expiry;
@@ -53,18 +52,13 @@ pub mod expression;
 pub mod global;
 pub mod index;
 mod leader;
-#[doc(hidden)]
 pub mod partition;
 pub mod protocol;
 pub mod quorum;
 pub mod ring;
 pub mod sim;
 pub mod storage;
-#[doc(hidden)]
 pub mod stream;
 pub mod transaction;
 pub mod travel;
 pub mod vector;
-
-#[doc(hidden)]
-pub use compat::{anti_entropy, balancer, coordinator, membership, node};

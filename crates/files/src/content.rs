@@ -102,7 +102,6 @@ impl Content {
     }
 
     /// Whether the file is a template of CloudFormation or a list of tables, which only the command line reads.
-    #[doc(hidden)]
     pub fn is_template(&self) -> bool {
         matches!(self, Self::Other(Some(why)) if why == TEMPLATE || why == DEFINITIONS)
     }

@@ -197,7 +197,6 @@ fn write_fields(fields: impl Iterator<Item = Option<String>>, out: &mut String) 
 }
 
 /// Writes a row of CSV in which no text is a formula, also for a spreadsheet that divides at semicolons.
-#[doc(hidden)]
 pub fn write_for_spreadsheet(cells: &[String], out: &mut String) {
     let marked = |part: &str| match is_formula(part.trim_start_matches([' ', '"'])) {
         true => format!("'{part}"),

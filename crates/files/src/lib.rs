@@ -79,16 +79,13 @@ mod zstd;
 
 pub use calls::{Call, Entry, LOADER, calls};
 pub use content::Content;
-#[doc(hidden)]
 pub use csv::{read_cells, write_cells};
-#[doc(hidden)]
 pub use description::Description;
 pub use encoding::{Encoding, HEAD, text_of};
 pub use export::{
     Export, Loss, formulas, losses, newest_items, typed_attributes, write_for_spreadsheet,
 };
 pub use gzip::{Gunzip, Gzip};
-#[doc(hidden)]
 pub use json::unwrapped;
 pub use lines::{delete_line, put_line, table_lines};
 pub use manifest::{DataFiles, Manifest, data_files, is_aside};

@@ -31,7 +31,6 @@ pub struct Manifest {
     /// The names of the data files, without their folders.
     pub files: Vec<Box<str>>,
     /// The table whose items are in the same folder, if the file describes it.
-    #[doc(hidden)]
     pub description: Option<Description>,
 }
 

@@ -36,7 +36,6 @@ pub struct Model {
     /// The items that were refused: which one of which table, and why.
     pub refused: Vec<String>,
     /// Each table with its items.
-    #[doc(hidden)]
     pub contents: Vec<(TableSchema, Vec<Item>)>,
 }
 

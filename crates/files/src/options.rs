@@ -37,10 +37,8 @@ pub struct ReadOptions {
     /// In CSV: the columns that are not strings.
     pub typed: Vec<KeyAttribute>,
     /// In CSV: the columns with lists and maps in DynamoDB JSON.
-    #[doc(hidden)]
     pub documents: Vec<Box<str>>,
     /// In CSV: the columns with a type that no key can have, such as `BOOL`, each with that type.
-    #[doc(hidden)]
     pub other_types: Vec<(Box<str>, Box<str>)>,
     /// In CSV: whether `""` is an empty string. Otherwise it means the same as an empty cell: the
     /// item has no such attribute.

@@ -184,7 +184,6 @@ impl Survey {
     /// Completes the options with which the surveyed files are read into a table. A column gets the type
     /// that the schema defines, or else the one of the table's items. Any other column that has only numbers
     /// gets that type with `numbers`, and so does a TTL attribute.
-    #[doc(hidden)]
     pub fn complete(
         &self,
         options: &mut ReadOptions,
@@ -222,7 +221,6 @@ impl Survey {
     }
 
     /// Returns the first cell of a column of CSV that is not a number.
-    #[doc(hidden)]
     pub fn first_text_in(&self, column: &str) -> Option<&str> {
         self.numbers
             .iter()

@@ -157,7 +157,6 @@ impl Cluster {
     }
 
     /// Returns the state of the queues and, with a record, the totals of the requests.
-    #[doc(hidden)]
     pub fn load(&self) -> LoadObject {
         LoadObject::of(self.world(), self.session.history().map(|it| &**it.metrics()))
     }

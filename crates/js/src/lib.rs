@@ -29,7 +29,6 @@
 //! listeners get only the last ones.
 
 mod cluster;
-mod compat;
 mod config;
 mod event;
 mod import;
@@ -44,11 +43,7 @@ pub use cluster::Cluster;
 pub use config::config;
 pub use event::EventObject;
 pub use import::{ImportError, ImportOptions, ImportReport};
-#[doc(hidden)]
 pub use load::LoadObject;
 #[cfg(target_arch = "wasm32")]
 pub use output::{api_error_to_js, error_to_js, to_js};
 pub use read::{requests, value};
-
-#[doc(hidden)]
-pub use compat::*;

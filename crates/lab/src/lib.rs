@@ -34,7 +34,6 @@ mod bank;
 pub mod challenge;
 mod check;
 pub mod compare;
-mod compat;
 mod coverage;
 mod ending;
 mod find;
@@ -50,9 +49,6 @@ mod shrink;
 mod staleness;
 mod text;
 mod violation;
-
-#[doc(hidden)]
-pub use crate::compat::*;
 
 // For the page and the command line. These change with them.
 #[doc(hidden)]

@@ -32,14 +32,8 @@ pub fn ready() -> String {
     message("ready", &[("version", &quoted(env!("CARGO_PKG_VERSION")))])
 }
 
-/// The height of the content changed, in CSS pixels.
-pub fn resize(height: f64) -> String {
-    message("resize", &[("height", &height)])
-}
-
-/// The same, with the least height at which the page is still whole.
-#[doc(hidden)]
-pub fn resize_down_to(height: f64, least: f64) -> String {
+/// The height of the content changed. `least` is the height at which the page is still whole. Both are in CSS pixels.
+pub fn resize(height: f64, least: f64) -> String {
     message("resize", &[("height", &height), ("least", &least)])
 }
 

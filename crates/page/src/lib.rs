@@ -50,7 +50,6 @@ pub mod address;
 pub mod build;
 pub mod challenges;
 pub mod cluster;
-mod compat;
 pub mod course;
 pub mod data;
 pub mod drawing;
@@ -78,6 +77,3 @@ pub mod story;
 mod sweep;
 pub mod text;
 pub mod views;
-
-#[doc(hidden)]
-pub use compat::{geometry as former_geometry, recent as former_recent};

@@ -29,7 +29,6 @@
 //! Must not depend on: the page, the file system.
 
 mod check;
-mod compat;
 mod interpret;
 mod keys;
 pub mod lesson;
@@ -60,7 +59,4 @@ pub use {
     report::is_report,
 };
 
-#[doc(hidden)]
-pub use compat::{OnlyIf, Passing, plain_commands, plain_line, plain_text, transfer};
-#[doc(hidden)]
 pub use ringscope_syntax::LineKind;

@@ -354,7 +354,8 @@ mod tests {
     /// Returns an engine whose cluster has begun at the computer's date, and that date.
     fn begun_today(config: ClusterConfig) -> (Engine, Date) {
         let date = pace::date();
-        let world = World::begun_at(date, config, TraceMode::Answers).expect("a cluster");
+        let world = World::begun_at(crate::base::VirtualTime(date.0), config, TraceMode::Answers)
+            .expect("a cluster");
         (Engine::new(world, None, Time::Fast), date)
     }
 
@@ -486,7 +487,7 @@ mod tests {
             engine.set_date(true);
             engine.lines(&format!("put Visits {visit} '{{}}'"));
         }
-        assert!(engine.world().now().since(begun) > Duration::from_ms(50_000), "nobody waited");
+        assert!(engine.world().now().0 - begun.0 > Duration::from_ms(50_000).0, "nobody waited");
         let date = engine.world().date();
         assert!((begun..=pace::date()).contains(&date), "{date} is not between then and now");
     }

@@ -25,7 +25,6 @@ pub struct Failure {
     hangs: bool,
     /// Its line in the file of accepted reports.
     pub signature: String,
-    former_signature: String,
     pub test: Option<String>,
     /// The further tests that fail by a fault with this signature.
     pub other_tests: BTreeSet<String>,
@@ -97,7 +96,6 @@ impl Failure {
             confirmed,
             hangs: *outcome == Outcome::Hung,
             signature: joined(signatures.iter().map(|it| &it.text), AND),
-            former_signature: joined(signatures.iter().map(|it| &it.former), AND),
             other_tests: BTreeSet::new(),
             test: failed.map(|(test, _)| test.to_string()),
             assertion: assertion.map(shortened),

@@ -7,7 +7,7 @@ use wasm_bindgen_futures::spawn_local;
 use super::judge::Judge;
 use super::state::{Build, Open};
 use crate::base::{Error, Result};
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_judge::{Case, Job, LONGEST_ATTACK_S, Task, Verdict};
 use ringscope_page::build::results::Role;
 use ringscope_page::text;

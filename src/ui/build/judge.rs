@@ -11,7 +11,7 @@ use wasm_bindgen::JsValue;
 use wasm_bindgen_futures::{JsFuture, future_to_promise};
 
 use crate::base::{Error, Result};
-use crate::browser::platform::{self, PageWorker};
+use crate::ui::platform::{self, PageWorker};
 use ringscope_judge::{Job, LONGEST_RUN_S, Report, Verdict};
 use ringscope_page::data::code::without_packages;
 use ringscope_page::text;

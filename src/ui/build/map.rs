@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::state::{Build, State};
 use super::{on, problem};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::host::controls;
-use crate::browser::lessons::open_tab;
-use crate::browser::platform;
-use crate::browser::widgets::draft;
-use crate::browser::widgets::fields::chosen_files;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::host::controls;
+use crate::ui::lessons::open_tab;
+use crate::ui::platform;
+use crate::ui::widgets::draft;
+use crate::ui::widgets::fields::chosen_files;
 use ringscope_page::build::stored::passed_key;
 use ringscope_page::lessons::index::Kind;
 use ringscope_page::lessons::{BUILD, COURSE, Listed};

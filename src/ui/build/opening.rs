@@ -9,12 +9,12 @@ use yew::Callback;
 
 use super::state::{Author, Build, Open};
 use crate::base::{Digest, Error, Result, joined};
-use crate::browser::driver::Feature;
-use crate::browser::lessons::course::Index;
-use crate::browser::lessons::{Handover, open_task_id};
-use crate::browser::platform;
-use crate::browser::widgets::draft;
 use crate::files::text_of;
+use crate::ui::driver::Feature;
+use crate::ui::lessons::course::Index;
+use crate::ui::lessons::{Handover, open_task_id};
+use crate::ui::platform;
+use crate::ui::widgets::draft;
 use ringscope_judge::LevelFile;
 use ringscope_page::address::{
     Destination, Tab, code_of_fragment, level_of_query, with_level, with_tab,

@@ -7,10 +7,10 @@ use yew_autoprops::autoprops;
 
 use super::on_run;
 use crate::base::{NodeId, tenths};
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::widgets::hooks::use_size;
-use crate::browser::widgets::tone_class;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::widgets::hooks::use_size;
+use crate::ui::widgets::tone_class;
 use ringscope_judge::{DELAY, Level};
 use ringscope_page::build::layout::{Area, Layout, Point};
 use ringscope_page::build::playback::{Playback, Subject};

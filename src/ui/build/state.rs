@@ -9,9 +9,9 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use super::judge::Judge;
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
-use crate::browser::widgets::draft;
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
+use crate::ui::widgets::draft;
 use ringscope_judge::LevelFile;
 use ringscope_page::address::Tab;
 use ringscope_page::build::playback::Playback;

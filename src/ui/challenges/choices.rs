@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
+use crate::ui::driver::Handle;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Board, Choice};
 

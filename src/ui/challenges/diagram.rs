@@ -5,10 +5,10 @@ use yew::prelude::*;
 
 use super::choices::button;
 use super::state::{Challenges, Open};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
 use crate::lab::challenge::puzzle::State;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::challenges::Playing;
 use ringscope_page::challenges::diagram::{Card, cards, middle};
 use ringscope_page::challenges::tree::{Finding, Part};

@@ -6,11 +6,11 @@ use yew::prelude::*;
 
 use super::on;
 use super::state::{ChallengeState, Open};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::host::controls;
-use crate::browser::lessons::Handover;
-use crate::browser::widgets::popovers;
-use crate::browser::widgets::stars::stars;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::host::controls;
+use crate::ui::lessons::Handover;
+use crate::ui::widgets::popovers;
+use crate::ui::widgets::stars::stars;
 use ringscope_page::lessons::GRADE;
 use ringscope_page::session::Action;
 use ringscope_page::text;

@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::state::{ChallengeState, Challenges};
 use super::{on, problem};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::host::controls;
-use crate::browser::platform;
-use crate::browser::widgets::fields::chosen_files;
-use crate::browser::widgets::stars::stars;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::host::controls;
+use crate::ui::platform;
+use crate::ui::widgets::fields::chosen_files;
+use crate::ui::widgets::stars::stars;
 use ringscope_page::address::Destination;
 use ringscope_page::challenges::Record;
 use ringscope_page::lessons::index::Kind;

@@ -5,11 +5,11 @@ use yew_autoprops::autoprops;
 
 use super::choices::buttons;
 use crate::base::tenths;
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::ring::menu::{beside, escape};
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::hooks::use_size;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::ring::menu::{beside, escape};
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::hooks::use_size;
 use ringscope_page::challenges::picture::Standing;
 use ringscope_page::drawing::geometry::{CENTRE, Rect};
 use ringscope_page::ring::layout::Layout;

@@ -8,11 +8,11 @@ use super::puzzle::puzzle;
 use super::reward::{links, reward};
 use super::state::{ChallengeState, Open};
 use super::{goal, on, problem, tips};
-use crate::browser::driver::Handle;
-use crate::browser::host::controls;
-use crate::browser::lessons::markdown;
-use crate::browser::widgets::PanelProps;
 use crate::lab::challenge::{Game, StepState};
+use crate::ui::driver::Handle;
+use crate::ui::host::controls;
+use crate::ui::lessons::markdown;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::challenges::{Phase, Play, Playing, words};
 use ringscope_page::text;
 

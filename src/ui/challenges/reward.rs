@@ -4,11 +4,11 @@ use yew::prelude::*;
 
 use super::state::{ChallengeState, Challenges, Open};
 use super::{goal, on};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::course;
-use crate::browser::platform;
-use crate::browser::share::{CopyBlock, local_notice};
-use crate::browser::widgets::stars::stars;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::course;
+use crate::ui::platform;
+use crate::ui::share::{CopyBlock, local_notice};
+use crate::ui::widgets::stars::stars;
 use ringscope_page::address::{with_challenge, with_lesson};
 use ringscope_page::challenges::Playing;
 use ringscope_page::lessons::Origin;

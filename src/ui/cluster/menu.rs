@@ -6,14 +6,14 @@ use yew::prelude::*;
 
 use super::settings::{protocol_name, quorum};
 use crate::base::{Error, Result};
-use crate::browser::widgets::fields::{
-    attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
-};
-use crate::browser::widgets::hooks::{use_message, use_text};
-use crate::browser::widgets::{PanelProps, popovers};
 use crate::ring::Placement;
 use crate::scenario::{Line, parse};
 use crate::sim::{ClusterConfig, NetworkPreset, SampleData};
+use crate::ui::widgets::fields::{
+    attempt_then, chosen, edit, list, problem, typed_value, unlabelled,
+};
+use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::{PanelProps, popovers};
 use ringscope_engine::protocol::{Capability, ReplicationMode};
 use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};

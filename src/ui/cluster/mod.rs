@@ -13,8 +13,8 @@ use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::result_strip::strip;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::result_strip::strip;
 use ringscope_page::session::forecast::title;
 use ringscope_page::shell::view::View;
 use ringscope_page::story::{Status, Tone};

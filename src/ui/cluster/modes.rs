@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::settings::{Setting, setting};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::unlabelled;
 use crate::protocol::load::Policy;
 use crate::protocol::{Capability, Modes, QuorumMode, ReadRepair, Switch, Timestamps};
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::unlabelled;
 use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::{later, text};
 

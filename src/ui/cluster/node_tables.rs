@@ -3,9 +3,9 @@
 use yew::prelude::*;
 
 use crate::base::NodeId;
-use crate::browser::driver::Handle;
-use crate::browser::widgets::links::{held_html, item_link, node_link};
 use crate::protocol::Phi;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::links::{held_html, item_link, node_link};
 use ringscope_page::cluster::node_state::HintLine;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;

@@ -2,16 +2,16 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::share::CopyBlock;
-use crate::browser::views::Views;
-use crate::browser::views::keys::on_save_exercise;
-use crate::browser::views::picture::take_offer;
-use crate::browser::widgets::fields::{attempt_then, check, edit, problem, typed, typed_value};
-use crate::browser::widgets::hooks::{use_flag, use_message, use_text};
-use crate::browser::widgets::{PanelProps, manual};
 use crate::scenario::{parse, quoted};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::share::CopyBlock;
+use crate::ui::views::Views;
+use crate::ui::views::keys::on_save_exercise;
+use crate::ui::views::picture::take_offer;
+use crate::ui::widgets::fields::{attempt_then, check, edit, problem, typed, typed_value};
+use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
+use crate::ui::widgets::{PanelProps, manual};
 use ringscope_page::cluster::exercise::Exercise;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::figure::markup::{Markup, markup_of_exercise};

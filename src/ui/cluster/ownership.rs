@@ -8,13 +8,13 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{chosen, list, problem, typed, unlabelled};
-use crate::browser::widgets::hooks::{reveal, use_text};
-use crate::browser::widgets::with_nodes;
 use crate::protocol::Capability;
 use crate::ring::ChangeStage;
 use crate::scenario::{Line, parse};
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{chosen, list, problem, typed, unlabelled};
+use crate::ui::widgets::hooks::{reveal, use_text};
+use crate::ui::widgets::with_nodes;
 use ringscope_page::cluster::ownership::{ChangeInProgress, OwnershipChanges, PlanOf};
 use ringscope_page::session::forecast::title;
 use ringscope_page::shell::view::View;

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 
 use super::modes::modes;
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::widgets::fields::{chosen_value, options, unlabelled};
-use crate::browser::widgets::{PanelProps, popovers};
 use crate::protocol::{Capability, Coordinators, ReplicationMode};
 use crate::scenario::parse;
 use crate::sim::{ClusterConfig, NetworkPreset, Routing};
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::widgets::fields::{chosen_value, options, unlabelled};
+use crate::ui::widgets::{PanelProps, popovers};
 use ringscope_page::session::{Action, lines};
 use ringscope_page::text;
 

@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::views::picture::take_offer;
-use crate::browser::widgets::fields::{chosen_value, options, typed_value};
+use crate::ui::driver::Handle;
+use crate::ui::views::picture::take_offer;
+use crate::ui::widgets::fields::{chosen_value, options, typed_value};
 use ringscope_page::data::items::TYPES;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::text;

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use super::controls::{Shared, input, offer, remove, select, types};
 use super::{Start, no_tables, use_attributes};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::PanelProps;
 use crate::data::{IndexSchema, KeyAttribute, KeyKind, Projected, TableName, TableSchema};
+use crate::ui::driver::Handle;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::data::lag::{IndexLag, RegionLag};
 use ringscope_page::data::table::{
     KEY_KINDS, add_index, current_table, delete_index, guess_key_kind,

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::item_loader::{Loader, SAMPLE};
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::Loading;

@@ -5,10 +5,10 @@
 
 use std::cell::{Cell, RefCell};
 
-use crate::browser::platform;
 use crate::scenario;
 use crate::sim::RunLog;
 use crate::travel::BranchId;
+use crate::ui::platform;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
 

@@ -9,7 +9,7 @@ use std::rc::Rc;
 use gloo::render::{AnimationFrame, request_animation_frame};
 
 use super::Driver;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::session::HOP_MS;
 use ringscope_page::session::pace::Speed;
 

@@ -5,7 +5,7 @@ use std::collections::VecDeque;
 use std::rc::Rc;
 
 use super::Driver;
-use crate::browser::platform::parts::part;
+use crate::ui::platform::parts::part;
 use ringscope_engine::base::Result;
 use ringscope_engine::sim::ProtocolCode;
 use ringscope_page::session::on_demand::{self, Code, Interpreter};

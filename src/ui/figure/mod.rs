@@ -11,7 +11,7 @@ use super::driver::{Driver, Feature, Handle};
 use super::platform::parts::{Later, part};
 use super::{platform, views};
 use crate::base::Result;
-use crate::browser::driver::Access;
+use crate::ui::driver::Access;
 use frame::{Frame, FrameProps};
 use gloo::render::{AnimationFrame, request_animation_frame};
 use ringscope_page::figure::{Control, Figure, Play, Player, Subject};

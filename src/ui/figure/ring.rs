@@ -5,9 +5,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::browser::driver::{Feature, Handle, Shell};
-use crate::browser::platform;
-use crate::browser::ring::{RingCanvas, RingPicture};
+use crate::ui::driver::{Feature, Handle, Shell};
+use crate::ui::platform;
+use crate::ui::ring::{RingCanvas, RingPicture};
 use ringscope_page::ring::scene::Scene;
 use ringscope_page::shell::view::View;
 

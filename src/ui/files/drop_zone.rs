@@ -8,12 +8,12 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::folder::Dropped;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::files::state::Files;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::with_nodes;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::files::state::Files;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::hooks::use_flag;
+use crate::ui::widgets::with_nodes;
 use ringscope_page::address::{Destination, SERVED};
 use ringscope_page::text;
 

@@ -4,12 +4,12 @@ use yew::prelude::*;
 
 use super::import_dialog::{MAX_LISTED, working};
 use super::state::Exporting;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::files::state::Files;
-use crate::browser::widgets::fields::{check, chosen, list, problem, unlabelled};
-use crate::browser::widgets::hooks::{use_flag, use_message, use_text};
-use crate::browser::widgets::{PanelProps, with_nodes};
 use crate::files::{Format, Loss, Program};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::files::state::Files;
+use crate::ui::widgets::fields::{check, chosen, list, problem, unlabelled};
+use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
+use crate::ui::widgets::{PanelProps, with_nodes};
 use ringscope_page::text;
 use ringscope_page::text::counts::grouped;
 use ringscope_page::text::number;

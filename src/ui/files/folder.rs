@@ -9,7 +9,7 @@ use wasm_bindgen_futures::JsFuture;
 use web_sys::{DataTransferItem, FileSystemDirectoryEntry, FileSystemEntry, FileSystemFileEntry};
 
 use crate::base::{Error, Result, heap_sort};
-use crate::browser::widgets::fields::path_of;
+use crate::ui::widgets::fields::path_of;
 use ringscope_page::text;
 
 type Attempt<T> = std::result::Result<T, JsValue>;

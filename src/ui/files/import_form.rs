@@ -5,11 +5,11 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::state::{Choice, Chosen};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::files::state::Files;
-use crate::browser::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
-use crate::browser::widgets::hooks::{use_flag, use_message, use_text};
 use crate::data::{KeyAttribute, KeyKind, TableSchema};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::files::state::Files;
+use crate::ui::widgets::fields::{check, chosen, chosen_value, list, problem, typed};
+use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
 use ringscope_page::files::preview::{Correction, Preview};
 use ringscope_page::session::PageSession;
 use ringscope_page::shell::view::View;

@@ -4,8 +4,8 @@ use std::cell::RefCell;
 use std::rc::Rc;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Driver, Feature};
-use crate::browser::platform;
+use crate::ui::driver::{Access, Driver, Feature};
+use crate::ui::platform;
 use ringscope_page::session::Action;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;

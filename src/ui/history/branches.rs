@@ -2,13 +2,13 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::saving;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::typed;
-use crate::browser::widgets::hooks::use_text;
 use crate::scenario::Line;
 use crate::travel::{Comparison, Difference, Side};
+use crate::ui::driver::Handle;
+use crate::ui::saving;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::typed;
+use crate::ui::widgets::hooks::use_text;
 use ringscope_page::history::bar::BranchLine;
 use ringscope_page::history::commands::readable;
 use ringscope_page::session::PageSession;

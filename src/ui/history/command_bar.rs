@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 use super::snapshots::Snapshots;
 use crate::base::{RequestId, Result};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{problem, typed};
-use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::{problem, typed};
+use crate::ui::widgets::hooks::{use_message, use_text};
 use ringscope_page::history::commands::readable_line;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;

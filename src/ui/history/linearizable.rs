@@ -2,9 +2,9 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
 use crate::linearizability::Reason;
 use crate::scenario::{ItemConflict, Line, RequestInConflict, RunCheck, SessionFault};
+use crate::ui::driver::Handle;
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;

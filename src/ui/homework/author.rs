@@ -9,13 +9,13 @@ use yew::prelude::*;
 use super::fields::{back, files, on, problem, use_homework};
 use super::state::{Homework, SLICE_MS, read, read_bytes};
 use crate::base::{Error, Result};
-use crate::browser::driver::{Driver, Feature};
-use crate::browser::lessons::course::Index;
-use crate::browser::lessons::{Handover, Lessons};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::draft as stored;
-use crate::browser::widgets::fields::{checkbox, typed_value};
+use crate::ui::driver::{Driver, Feature};
+use crate::ui::lessons::course::Index;
+use crate::ui::lessons::{Handover, Lessons};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::draft as stored;
+use crate::ui::widgets::fields::{checkbox, typed_value};
 use ringscope_page::address::Destination;
 use ringscope_page::course::{Chapter, Course};
 use ringscope_page::homework::{Assignment, Exercise, Kind, Task, image_type, package};
@@ -236,6 +236,10 @@ impl Homework {
 
     /// Adds a lesson, a challenge, or the title, the rules and the tasks of a saved assignment.
     async fn add(&self, name: &str, text: Result<String>) -> Result<()> {
+        // The tasks keep the order in which they were chosen.
+        while self.state.borrow().checking.is_some() {
+            platform::pause(SLICE_MS as i32).await;
+        }
         let added = async {
             let text = text?;
             let tasks = match Kind::of(&text) {

@@ -7,10 +7,10 @@ use yew::prelude::*;
 
 use super::state::Homework;
 use crate::base::Result;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::open_tab;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{chosen_files, path_of};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::open_tab;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::{chosen_files, path_of};
 use ringscope_page::address::Tab;
 use ringscope_page::lessons::LESSONS;
 use ringscope_page::text;

@@ -5,12 +5,12 @@ use yew::Callback;
 
 use super::state::{Homework, HomeworkState, OpenSheet, SLICE_MS, about};
 use crate::base::Result;
-use crate::browser::build::judge::Judge;
-use crate::browser::build::{self, Assigned};
-use crate::browser::challenges::Challenges;
-use crate::browser::driver::{Driver, Feature};
-use crate::browser::lessons::OpenTask;
-use crate::browser::platform::{self, Unsaved};
+use crate::ui::build::judge::Judge;
+use crate::ui::build::{self, Assigned};
+use crate::ui::challenges::Challenges;
+use crate::ui::driver::{Driver, Feature};
+use crate::ui::lessons::OpenTask;
+use crate::ui::platform::{self, Unsaved};
 use ringscope_judge::{Job, LONGEST_GRADING_S};
 use ringscope_page::homework::{
     Exercise, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,

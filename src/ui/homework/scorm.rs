@@ -4,7 +4,7 @@ use gloo::events::EventListener;
 use js_sys::{Array, Function, Reflect};
 use wasm_bindgen::{JsCast, JsValue};
 
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::homework::Api;
 
 /// The number of frames around the page in which the API is looked for.

@@ -8,7 +8,7 @@ use yew::prelude::*;
 use super::fields::files;
 use super::grading::save;
 use super::state::{Homework, HomeworkState, OpenSheet, about, read};
-use crate::browser::widgets::fields::{chosen_value, list};
+use crate::ui::widgets::fields::{chosen_value, list};
 use ringscope_page::homework::{Filled, Gradebook};
 use ringscope_page::text;
 

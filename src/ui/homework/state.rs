@@ -8,9 +8,9 @@ use gloo::file::File;
 
 use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Driver, Feature};
-use crate::browser::platform;
 use crate::files::text_of;
+use crate::ui::driver::{Access, Driver, Feature};
+use crate::ui::platform;
 use ringscope_page::address::{Destination, Tab, assignment_of_query};
 use ringscope_page::homework::{
     Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, download, too_large,

@@ -9,12 +9,12 @@ use super::scorm::find_api;
 use super::state::Homework;
 use super::{EMBEDDED, UNDER_WAY};
 use crate::base::{Error, Result};
-use crate::browser::build::{self, Assigned};
-use crate::browser::challenges::Challenges;
-use crate::browser::driver::Feature;
-use crate::browser::lessons::{Lessons, OpenTask};
-use crate::browser::platform;
 use crate::lab::challenge::File;
+use crate::ui::build::{self, Assigned};
+use crate::ui::challenges::Challenges;
+use crate::ui::driver::Feature;
+use crate::ui::lessons::{Lessons, OpenTask};
+use crate::ui::platform;
 use ringscope_page::address::Destination;
 use ringscope_page::homework::{
     Assignment, CourseSystem, Home, Point, Student, Submission, proof_of_code, proof_of_run,

@@ -3,10 +3,10 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::popovers;
 use crate::sim::World;
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::popovers;
 use ringscope_page::address::without_embed;
 use ringscope_page::session::Action;
 use ringscope_page::text;

@@ -5,7 +5,7 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
-use crate::browser::platform;
+use crate::ui::platform;
 
 /// The window event after which the page may need another height.
 pub const NEW_CONTENT: &str = "new-content";

@@ -38,9 +38,9 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{IntersectionObserver, KeyboardEvent, MessageEvent, Window};
 
 use crate::base::Error;
-use crate::browser::driver::{Clients, Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
+use crate::ui::driver::{Clients, Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
 use js_sys::{Array, Function};
 use ringscope_page::host as message;
 use ringscope_page::lessons::GoalNews;
@@ -95,7 +95,7 @@ impl Host {
         leave_wheel_to_others();
         hand_on_clicker();
         if controls::is_embedded() {
-            height::watch(|height, least| post(&message::resize_down_to(height, least)));
+            height::watch(|height, least| post(&message::resize(height, least)));
         }
         post(&message::ready());
         Some(host)

@@ -6,11 +6,11 @@ use yew_autoprops::autoprops;
 
 use super::facts;
 use crate::base::{MessageId, Result};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{attempt, problem, typed};
-use crate::browser::widgets::hooks::{use_message, use_text};
-use crate::browser::widgets::links::{address_link, request_link};
 use crate::scenario::Line;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{attempt, problem, typed};
+use crate::ui::widgets::hooks::{use_message, use_text};
+use crate::ui::widgets::links::{address_link, request_link};
 use ringscope_page::inspector::{MessageFacts, meaning};
 use ringscope_page::text;
 use ringscope_page::text::number;

@@ -8,11 +8,11 @@ mod request;
 
 use yew::prelude::*;
 
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::hooks::reveal;
-use crate::browser::widgets::links::{node_link, request_link};
-use crate::browser::widgets::{Draw, PanelProps};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::hooks::reveal;
+use crate::ui::widgets::links::{node_link, request_link};
+use crate::ui::widgets::{Draw, PanelProps};
 use item::ItemDetails;
 use ringscope_page::inspector::{Inspected, inspect};
 use ringscope_page::session::selection::Selection;

@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use super::state::Lessons;
 use crate::base::NodeId;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::lessons::LessonProgress;
 use ringscope_page::lessons::progress::Asking;
 use ringscope_page::session::Cue;

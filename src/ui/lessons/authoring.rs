@@ -4,13 +4,13 @@ use std::rc::Rc;
 
 use super::Handover;
 use super::state::Lessons;
-use crate::browser::driver::Feature;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::draft;
 use crate::lab::challenge::File;
 use crate::lesson::Lesson;
 use crate::scenario;
+use crate::ui::driver::Feature;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::draft;
 use ringscope_page::address::Destination;
 use ringscope_page::lessons::origin::DRAFT;
 use ringscope_page::lessons::prose::RingPlace;

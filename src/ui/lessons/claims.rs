@@ -7,8 +7,8 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::base::Result;
-use crate::browser::platform;
-use crate::browser::platform::background::Background;
+use crate::ui::platform;
+use crate::ui::platform::background::Background;
 use ringscope_page::load::background::Task;
 use ringscope_page::load::defence::Reviewed;
 use ringscope_page::text;

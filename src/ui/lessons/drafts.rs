@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::authoring::{DRAFT_KEY, EDITOR};
-use crate::browser::platform;
-use crate::browser::widgets::draft as stored;
+use crate::ui::platform;
+use crate::ui::widgets::draft as stored;
 use ringscope_page::lessons::draft::EXAMPLE;
 use ringscope_page::text;
 

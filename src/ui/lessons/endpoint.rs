@@ -2,8 +2,8 @@
 
 use yew::prelude::*;
 
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::transcript::{Entry, Outcome};
 use ringscope_page::text;

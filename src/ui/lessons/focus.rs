@@ -9,7 +9,7 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::platform;
+use crate::ui::platform;
 
 /// The focused element of the panel, and the id of the nearest group around it that can take the focus.
 type Focused = Rc<RefCell<Option<(Element, String)>>>;

@@ -7,8 +7,8 @@ use super::head::{is_alone, listed};
 use super::list::choose;
 use super::on;
 use super::state::Lessons;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::course::{self, Index};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::course::{self, Index};
 use ringscope_page::lessons::LessonProgress;
 use ringscope_page::text;
 

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use super::on;
 use super::prose::{with_events, with_terms};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
-use crate::browser::widgets::terms::Terms;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::Lessons;
+use crate::ui::widgets::terms::Terms;
 use ringscope_page::lessons::progress::Point;
 use ringscope_page::lessons::{LessonProgress, Shown};
 use ringscope_page::text;

@@ -3,7 +3,7 @@
 
 use std::cell::RefCell;
 
-use crate::browser::driver::{Access, Feature};
+use crate::ui::driver::{Access, Feature};
 use ringscope_page::address::Destination;
 use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, Origin};
 

@@ -1,6 +1,6 @@
 //! The name under which the browser stores the work on a lesson, a challenge or a level.
 
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::course::former::copy_work;
 use ringscope_page::lessons::{LessonProgress, Origin, TaskId};
 

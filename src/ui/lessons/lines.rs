@@ -3,8 +3,8 @@
 use yew::prelude::*;
 
 use super::on;
-use crate::browser::driver::Handle;
 use crate::lesson::Button;
+use crate::ui::driver::Handle;
 use ringscope_page::lessons::{LessonProgress, LineState, TryLine};
 use ringscope_page::text;
 

@@ -5,11 +5,11 @@ use yew_autoprops::autoprops;
 
 use super::on;
 use super::state::{Lessons, LessonsState};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::course::Index;
-use crate::browser::platform;
-use crate::browser::widgets::fields::{chosen_files, typed};
-use crate::browser::widgets::hooks::use_text;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::course::Index;
+use crate::ui::platform;
+use crate::ui::widgets::fields::{chosen_files, typed};
+use crate::ui::widgets::hooks::use_text;
 use ringscope_page::address::{Destination, Tab, with_lesson};
 use ringscope_page::lessons::Listed;
 use ringscope_page::text;

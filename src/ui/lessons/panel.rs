@@ -6,11 +6,11 @@ use yew_autoprops::autoprops;
 use super::focus::{self, use_focus_in_panel};
 use super::state::{Lessons, LessonsState};
 use super::{endpoint, lesson, list, on};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::course::{self, Index};
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::terms::glossary;
-use crate::browser::{host, platform};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::course::{self, Index};
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::terms::glossary;
+use crate::ui::{host, platform};
 use ringscope_page::lessons::{GoalNews, LessonError, Origin};
 use ringscope_page::text;
 

@@ -5,12 +5,12 @@ use yew_autoprops::autoprops;
 
 use super::goal::link;
 use super::on;
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::side_by_side;
-use crate::browser::widgets::{self, terms::Terms};
 use crate::lab::Anomaly;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::side_by_side;
+use crate::ui::widgets::{self, terms::Terms};
 use ringscope_page::lessons::formula::mathml;
 use ringscope_page::lessons::prose::{self, Document, Passage, RingPlace, Span};
 use ringscope_page::lessons::{LessonProgress, Shown};

@@ -4,12 +4,12 @@
 use yew::prelude::*;
 
 use super::prose::{with_terms, words};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Lessons;
-use crate::browser::widgets::fields::typed_value;
-use crate::browser::widgets::terms::Terms;
-use crate::browser::widgets::with_nodes;
 use crate::lesson::Expected;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::Lessons;
+use crate::ui::widgets::fields::typed_value;
+use crate::ui::widgets::terms::Terms;
+use crate::ui::widgets::with_nodes;
 use ringscope_page::lessons::LessonProgress;
 use ringscope_page::lessons::view::Prediction;
 use ringscope_page::text;

@@ -9,11 +9,11 @@ use super::identity::{id_of, open_task_id, task_id};
 use super::prose::LIBRARY;
 use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
-use crate::browser::driver::{Access, Driver, Feature};
-use crate::browser::views::Views;
-use crate::browser::{host, platform, share};
 use crate::lab::Anomaly;
 use crate::lesson::Lesson;
+use crate::ui::driver::{Access, Driver, Feature};
+use crate::ui::views::Views;
+use crate::ui::{host, platform, share};
 use ringscope_page::address::{Destination, Tab, asks_for_tools};
 use ringscope_page::lessons::progress::{Point, needs_playground};
 use ringscope_page::lessons::{
@@ -270,9 +270,8 @@ impl Lessons {
         let place = place.or_else(|| SavedPlace::read(&**self.storage.borrow(), task?.name()));
         let was_rewritten = place.as_ref().is_some_and(|place| !place.is_in(&lesson));
         let place = place.filter(|_| !was_rewritten);
-        // The solutions of the page's own lessons are checked by tests, and those of tasks
-        // when they are assigned.
-        let is_checked = matches!(origin, Origin::Own(_) | Origin::Task { .. });
+        // Tests check the solutions of the page's own lessons. A task was checked by the version that assigned it.
+        let is_checked = matches!(origin, Origin::Own(_));
         let opened = (origin, Rc::clone(&lesson), text);
         let result = match &place {
             Some(place) => self.resume(opened, place, replayer(place).await),

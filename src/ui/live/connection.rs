@@ -7,10 +7,10 @@ use web_sys::{ReadableStreamDefaultReader, RequestInit, Response};
 
 use crate::api::REGION;
 use crate::base::{Error, Result};
-use crate::browser::driver::Driver;
-use crate::browser::platform;
 use crate::sim::World;
 use crate::travel::feed::{Entry, FeedReader, Message};
+use crate::ui::driver::Driver;
+use crate::ui::platform;
 use ringscope_page::address::value_of;
 use ringscope_page::text;
 

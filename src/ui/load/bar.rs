@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::views::picture::take_offer;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::rate_slider::rate_slider;
 use crate::scenario::parse;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::views::picture::take_offer;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::rate_slider::rate_slider;
 use ringscope_page::address::Destination;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::load::WORKLOAD;

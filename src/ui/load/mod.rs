@@ -12,12 +12,12 @@ use yew::prelude::*;
 
 use super::platform::parts::part;
 use super::widgets::{Draw, PlacePanels, TabPanel};
-use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::result_strip::strip;
 use crate::lab::Anomaly;
 use crate::protocol::Capability;
 use crate::scenario::Term;
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::result_strip::strip;
 use ringscope_page::load::activity;
 use ringscope_page::session::lines;
 use ringscope_page::shell::view::View;

@@ -9,8 +9,8 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use crate::base::{Error, Result};
-use crate::browser::platform::parts::part;
-use crate::browser::platform::{self, PageWorker};
+use crate::ui::platform::parts::part;
+use crate::ui::platform::{self, PageWorker};
 use ringscope_page::load::background::{Task, Work, begin};
 use ringscope_page::session::on_demand::not_loaded;
 use ringscope_page::text;

@@ -44,13 +44,13 @@ impl From<wasm_split_helpers::SplitLoaderError> for NotLoaded {
 macro_rules! part {
     ($(#[$doc:meta])* $vis:vis $name:ident: $type:ty = $value:expr $(, in $file:ident)?) => {
         $(#[$doc])*
-        $vis static $name: $crate::browser::platform::parts::Part<$type> = {
-            use $crate::browser::platform::parts::{NotLoaded, Part, PartState};
+        $vis static $name: $crate::ui::platform::parts::Part<$type> = {
+            use $crate::ui::platform::parts::{NotLoaded, Part, PartState};
             const VALUE: $type = $value;
             const IS_APART: bool = cfg!(feature = "parts") && !stringify!($($file)?).is_empty();
             const FIRST: PartState<$type> = if IS_APART { PartState::Missing } else { PartState::Loaded(VALUE) };
             thread_local!(static STATE: std::cell::Cell<PartState<$type>> = const { std::cell::Cell::new(FIRST) });
-            $crate::browser::platform::parts::part!(@fetch $name: $type $(, $file)?);
+            $crate::ui::platform::parts::part!(@fetch $name: $type $(, $file)?);
             Part { fetch: || Box::pin($name()), state: &STATE }
         };
     };
@@ -64,7 +64,7 @@ macro_rules! part {
         }
 
         #[cfg(not(feature = "parts"))]
-        $crate::browser::platform::parts::part!(@fetch $name: $type);
+        $crate::ui::platform::parts::part!(@fetch $name: $type);
     };
     (@fetch $name:ident: $type:ty) => {
         #[allow(non_snake_case)]

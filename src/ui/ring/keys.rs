@@ -5,8 +5,8 @@ use yew::prelude::*;
 use super::RingCanvas;
 use super::touch::{Toucher, number_in};
 use crate::base::{MessageId, NodeId};
-use crate::browser::driver::Feature;
-use crate::browser::platform;
+use crate::ui::driver::Feature;
+use crate::ui::platform;
 use ringscope_page::later;
 use ringscope_page::ring::items::ItemNear;
 

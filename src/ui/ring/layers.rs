@@ -3,8 +3,8 @@
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::browser::driver::Handle;
-use crate::browser::widgets::drawing::element;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::drawing::element;
 use ringscope_page::ring::boxes::NodeBox;
 use ringscope_page::ring::draw::{self, Dots, Ground};
 use ringscope_page::ring::items::{Items, density};

@@ -3,11 +3,9 @@
 use yew::prelude::*;
 
 use crate::base::tenths;
-use crate::browser::widgets::drawing::element;
 use crate::ring::Placement;
-use ringscope_page::drawing::geometry::Point;
+use crate::ui::widgets::drawing::element;
 use ringscope_page::ring::draw::legend::{self, Key};
-use ringscope_page::ring::marks::Mark;
 use ringscope_page::text;
 
 #[derive(Properties, PartialEq)]
@@ -73,9 +71,4 @@ pub fn keys(keys: Vec<Key>) -> Html {
         }
     };
     html! { <ul class="unmarked legend-keys">{ for keys.into_iter().map(entry) }</ul> }
-}
-
-/// Draws a mark centred on a point. `size` is the distance from its centre to its edge.
-pub fn mark(mark: Mark, x: f64, y: f64, size: f64) -> Html {
-    element(mark.element(Point::new(x, y), size))
 }

@@ -5,12 +5,12 @@ use yew::prelude::*;
 
 use super::RingCanvas;
 use crate::base::{Duration, MessageId, Result, VirtualTime, tenths};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::fields::typed;
 use crate::protocol::MessageKind;
 use crate::scenario::Line;
 use crate::sim::Flight;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::fields::typed;
 use ringscope_page::drawing::geometry::{CENTRE, Point};
 use ringscope_page::ring::messages::FlightOf;
 use ringscope_page::session::selection::Selection;

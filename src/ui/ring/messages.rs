@@ -8,11 +8,10 @@ use wasm_bindgen::JsCast;
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::base::{MessageId, NodeId, heap_sort, tenths};
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::drawing::geometry::{CENTRE, FlightPath, Point};
 use ringscope_page::drawing::palette::{self, COLOURS};
 use ringscope_page::drawing::picture::{FONT, Ink};
-use ringscope_page::ring::draw;
 use ringscope_page::ring::flow::Dot;
 use ringscope_page::ring::layout::Layout;
 use ringscope_page::ring::shapes::Shape;
@@ -152,12 +151,6 @@ impl MessagePainter {
         let before = sprites.iter().position(|sprite| Some(sprite.message) == message);
         let next = before.map_or(0, |before| (before + 1) % sprites.len());
         sprites.get(next).map(|sprite| sprite.message)
-    }
-
-    pub fn to_svg(&self) -> String {
-        let mut svg = String::new();
-        draw::messages(&self.sprites).write(&mut svg, &|name| self.variable(name));
-        svg
     }
 
     /// First attempts are discs and retries are rings, like their blocks in a queue.

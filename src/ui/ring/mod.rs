@@ -18,12 +18,10 @@ pub mod suggestions;
 mod touch;
 
 pub use canvas::RingCanvas;
-pub use legend::{MessageLegend, keys as legend_keys, mark};
-pub use messages::MessagePainter;
+pub use legend::{MessageLegend, keys as legend_keys};
 pub use partition::CALL as PARTITION;
 pub use ringscope_page::ring::boxes::state_words;
 pub use ringscope_page::ring::marks::Mark;
-pub use ringscope_page::ring::sprites::Look;
 
 use std::rc::Rc;
 
@@ -31,11 +29,11 @@ use gloo::events::EventListener;
 use yew::prelude::*;
 
 use crate::base::{MessageId, NodeId};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::drawing::element;
-use crate::browser::widgets::hooks::use_size;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::drawing::element;
+use crate::ui::widgets::hooks::use_size;
 use keys::{KEYS, Keys, node_of};
 use layers::{Content, Layer};
 use menu::{MenuProps, MessageMenu};

@@ -7,11 +7,11 @@ use web_sys::{Blob, CanvasRenderingContext2d, HtmlCanvasElement, HtmlImageElemen
 use yew::{Callback, Html};
 
 use crate::base::{Error, Result};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::ring::RingCanvas;
-use crate::browser::widgets::drawing::{SAVE, colours, tool};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::ring::RingCanvas;
+use crate::ui::widgets::drawing::{SAVE, colours, tool};
 use ringscope_page::ring::draw::File;
 use ringscope_page::text;
 

@@ -14,9 +14,9 @@ use web_sys::{Element, MouseEvent, PointerEvent};
 use yew::prelude::*;
 
 use crate::base::MessageId;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform::closest;
-use crate::browser::ring::RingCanvas;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform::closest;
+use crate::ui::ring::RingCanvas;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::session::is_game;
 

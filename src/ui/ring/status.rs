@@ -3,8 +3,8 @@
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::widgets::{terms, tone_class};
+use crate::ui::driver::Handle;
+use crate::ui::widgets::{terms, tone_class};
 use ringscope_page::ring::headline::Headline;
 use ringscope_page::shell::view::View;
 use ringscope_page::story::Tone;

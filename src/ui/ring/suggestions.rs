@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::ring::suggestions::{Suggestion, actions, suggestions};
 use ringscope_page::session::Action;
 use ringscope_page::session::opening::is_untouched;

@@ -16,7 +16,7 @@ use web_sys::{
 };
 
 use crate::base::Error;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::saving::{Listed, Written};
 use ringscope_page::text;
 

@@ -1,7 +1,7 @@
 //! The work that version 0.4 has left in the storage of a tab: a link, or the reason why it has none.
 
 use crate::base::{Error, Result};
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::address::with_lesson;
 
 /// The prefix of the storage keys, before the address. `www/entrance/entrance.js` looks for it too.

@@ -9,11 +9,11 @@ use yew_autoprops::autoprops;
 
 use super::state::Saving;
 use crate::base::Result;
-use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::fields::problem;
-use crate::browser::widgets::hooks::use_message;
 use crate::scenario::Line;
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::fields::problem;
+use crate::ui::widgets::hooks::use_message;
 use ringscope_page::address::{EXPLORE, explores, with_tab, without_cluster};
 use ringscope_page::history::snapshots::ago;
 use ringscope_page::saving::Listed;

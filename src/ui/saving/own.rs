@@ -1,7 +1,7 @@
 //! The id of the reader's own cluster. A tab keeps its id across reloads, and a new tab takes that of the
 //! tab that saved last. After a Reset the id is empty, until the new cluster has any work.
 
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::storage::TextStorage;
 
 /// The key in both storages. `www/entrance/entrance.js` looks for it too.

@@ -10,9 +10,9 @@ use wasm_bindgen_futures::spawn_local;
 use super::database::{Database, Refusal, Result};
 use super::{former, own};
 use crate::base::{crc32c, heap_sort};
-use crate::browser::driver::{Access, Feature, failure};
-use crate::browser::platform::{self, Unsaved};
 use crate::travel::BranchId;
+use crate::ui::driver::{Access, Feature, failure};
+use crate::ui::platform::{self, Unsaved};
 use ringscope_page::address::{names_cluster, run_of_fragment};
 use ringscope_page::saving::{Listed, Occasion, Reopened, Saver, Write, Written};
 

@@ -6,11 +6,11 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::base::Error;
-use crate::browser::driver::Handle;
-use crate::browser::platform::{self, page_address};
-use crate::browser::ring::picture;
-use crate::browser::widgets::fields::{chosen_value, edit, list};
-use crate::browser::widgets::{PanelProps, manual};
+use crate::ui::driver::Handle;
+use crate::ui::platform::{self, page_address};
+use crate::ui::ring::picture;
+use crate::ui::widgets::fields::{chosen_value, edit, list};
+use crate::ui::widgets::{PanelProps, manual};
 use ringscope_page::address::{Destination, Panel, encoded};
 use ringscope_page::lessons::{CHALLENGES, LESSONS, Origin};
 use ringscope_page::session::cursor;

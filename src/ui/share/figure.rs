@@ -7,12 +7,12 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::dialog::{CopyBlock, local_notice};
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
-use crate::browser::views::Views;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{edit, options};
-use crate::browser::widgets::manual;
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
+use crate::ui::views::Views;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::{edit, options};
+use crate::ui::widgets::manual;
 use ringscope_page::figure::Control;
 use ringscope_page::figure::markup::{Markup, markup_of_screen};
 use ringscope_page::help;

@@ -5,11 +5,11 @@
 use std::cell::RefCell;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Driver, Feature, Handle};
-use crate::browser::platform::parts::{Later, part};
-use crate::browser::{live, platform};
 use crate::scenario;
 use crate::sim::{ClusterConfig, SampleData, World};
+use crate::ui::driver::{Access, Driver, Feature, Handle};
+use crate::ui::platform::parts::{Later, part};
+use crate::ui::{live, platform};
 use ringscope_page::address::run_options::{RunOptions, Scenario};
 use ringscope_page::address::{Address, run_of_fragment};
 use ringscope_page::item_loader::SAMPLE;

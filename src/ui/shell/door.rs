@@ -14,10 +14,10 @@ use super::header::more;
 use super::notices::NewVersion;
 use super::parts::{DOOR_MENU, PATIENCE_MS, use_preload};
 use crate::base::NodeId;
-use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::figure::ring::{Ring, use_own_driver};
-use crate::browser::files::files_of;
-use crate::browser::{platform, saving};
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::figure::ring::{Ring, use_own_driver};
+use crate::ui::files::files_of;
+use crate::ui::{platform, saving};
 use gloo::events::EventListener;
 use ringscope_page::address::{EXPLORE, names_cluster, with_lesson};
 use ringscope_page::session::opening;
@@ -25,14 +25,11 @@ use ringscope_page::shell::door::{Door, Step};
 use ringscope_page::text;
 
 const FRAGMENT: &str = "#start";
-/// The fragment before version 0.5.
-const FORMER_FRAGMENT: &str = "#door";
 
 pub fn is_shown() -> bool {
     let state = platform::window().history().and_then(|history| history.state());
     let is_first = state.is_ok_and(|state| state.as_bool().is_some());
-    platform::parent().is_none()
-        && (is_first || [FRAGMENT, FORMER_FRAGMENT].contains(&&*platform::fragment()))
+    platform::parent().is_none() && (is_first || platform::fragment() == FRAGMENT)
 }
 
 /// Goes to the door. An open lesson or challenge closes, as after Back.

@@ -9,12 +9,12 @@ use web_sys::KeyboardEvent;
 use yew::prelude::*;
 
 use super::layout::{Layout, Overlay, is_choice, use_latest};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::history::mark_here;
-use crate::browser::platform;
-use crate::browser::ring::suggestions::Suggestions;
-use crate::browser::widgets::fields::checkbox;
 use crate::scenario::Line;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::history::mark_here;
+use crate::ui::platform;
+use crate::ui::ring::suggestions::Suggestions;
+use crate::ui::widgets::fields::checkbox;
 use ringscope_page::later;
 use ringscope_page::ring::suggestions::actions;
 use ringscope_page::session::{Action, Cue, cursor, is_game, lines};

@@ -6,8 +6,8 @@
 
 use yew::prelude::*;
 
-use crate::browser::platform;
-use crate::browser::widgets::fields::chosen_value;
+use crate::ui::platform;
+use crate::ui::widgets::fields::chosen_value;
 use ringscope_page::text;
 use ringscope_page::text::language::{self, Language};
 

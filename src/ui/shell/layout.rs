@@ -10,10 +10,10 @@ use yew::prelude::*;
 use super::keys::KEYS_OFF;
 use super::view_card::{ViewCard, use_view_card};
 use super::width::{PanelWidth, use_panel_width};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::load::WantedAnomaly;
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::{build, challenges, homework, platform};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::load::WantedAnomaly;
+use crate::ui::widgets::hooks::use_flag;
+use crate::ui::{build, challenges, homework, platform};
 use ringscope_page::address::{
     Address, Destination, Panel, Place, Tab, challenge_of_query, chapter_of_query, explores,
     lesson_of_query, level_of_query, with_tab,

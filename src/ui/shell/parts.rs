@@ -6,11 +6,11 @@ use yew::prelude::*;
 use super::app::Page;
 use super::layout::{Drawer, Layout, Overlay};
 use super::{dialogs, menu};
-use crate::browser::driver::{Driver, Feature, Handle};
-use crate::browser::platform::parts::{Part, part};
-use crate::browser::views::{self, Views};
-use crate::browser::widgets::{self, Draw, PlacePanels, TabPanel};
-use crate::browser::{
+use crate::ui::driver::{Driver, Feature, Handle};
+use crate::ui::platform::parts::{Part, part};
+use crate::ui::views::{self, Views};
+use crate::ui::widgets::{self, Draw, PlacePanels, TabPanel};
+use crate::ui::{
     build, challenges, cluster, data, files, history, homework, inspector, lessons, load, platform,
     ring, saving, share,
 };

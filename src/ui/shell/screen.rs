@@ -3,7 +3,7 @@
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::lessons::{LESSONS, PLACE};
 use ringscope_page::text;
 

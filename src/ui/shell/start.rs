@@ -7,11 +7,11 @@ use yew::prelude::*;
 use super::app::{App, AppProps};
 use super::door::{self, DoorScreen};
 use super::languages::{self, speak};
-use crate::browser::driver::{Feature, Handle, failure};
-use crate::browser::host::controls::FirstCluster;
-use crate::browser::share::InitialRun;
-use crate::browser::widgets::popovers::use_popovers;
-use crate::browser::{build, challenges, lessons, platform, saving};
+use crate::ui::driver::{Feature, Handle, failure};
+use crate::ui::host::controls::FirstCluster;
+use crate::ui::share::InitialRun;
+use crate::ui::widgets::popovers::use_popovers;
+use crate::ui::{build, challenges, lessons, platform, saving};
 use ringscope_page::address::{
     Address, challenge_of_query, explores, lesson_of_query, level_of_query, run_of_fragment,
 };

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::layout::Layout;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::views::Views;
-use crate::browser::widgets::hooks::use_flag;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::views::Views;
+use crate::ui::widgets::hooks::use_flag;
 use ringscope_page::{text, views};
 
 /// Pages with room for both ring and view: side by side, or one above the other where the page is higher

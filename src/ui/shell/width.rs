@@ -5,7 +5,7 @@ use std::collections::BTreeMap;
 use yew::prelude::*;
 
 use crate::base::inserted;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::address::Tab;
 use ringscope_page::shell::places::{PLACES, place_of};
 use ringscope_page::{data, text};

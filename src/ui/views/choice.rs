@@ -5,8 +5,8 @@ use yew::prelude::*;
 
 use super::Views;
 use crate::base::RequestId;
-use crate::browser::driver::Feature;
-use crate::browser::widgets::PanelProps;
+use crate::ui::driver::Feature;
+use crate::ui::widgets::PanelProps;
 use ringscope_page::session::Action;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::shell::view::StoryLine;

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use crate::base::Result;
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::drawing::colours;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::drawing::colours;
 use ringscope_page::drawing::svg;
 use ringscope_page::session::PageSession;
 use ringscope_page::views::keys::for_print;

@@ -14,8 +14,8 @@ use super::driver::{Access, Feature};
 use super::platform;
 use super::platform::parts::{Part, part};
 use super::widgets::{self, Draw, PanelProps};
-use crate::base::{NodeId, VirtualTime};
-use crate::browser::driver::Handle;
+use crate::base::{Date, NodeId, VirtualTime};
+use crate::ui::driver::Handle;
 use picture::figure;
 use ringscope_page::drawing::paths::translate;
 use ringscope_page::session::{PageSession, lines};
@@ -57,7 +57,7 @@ pub struct Views {
     /// Until the user, the address or a lesson has chosen a view, it follows what happens.
     chosen: Cell<Option<Kind>>,
     /// The cursor in a table's past, with the number of its cluster.
-    instant: Cell<Option<(u64, VirtualTime)>>,
+    instant: Cell<Option<(u64, Date)>>,
 }
 
 impl Feature for Views {
@@ -93,12 +93,12 @@ impl Views {
     }
 
     /// The cursor that the view Table history shares with the tab Backups. None at the present.
-    pub fn instant(&self) -> Option<VirtualTime> {
+    pub fn instant(&self) -> Option<Date> {
         let (cluster, at) = self.instant.get()?;
         (cluster == self.driver.session().cluster()).then_some(at)
     }
 
-    pub fn choose_instant(&self, at: Option<VirtualTime>) {
+    pub fn choose_instant(&self, at: Option<Date>) {
         self.instant.set(at.map(|at| (self.driver.session().cluster(), at)));
         self.driver.redraw();
     }

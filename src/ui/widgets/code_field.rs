@@ -4,7 +4,7 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::fields::typed_value;
-use crate::browser::platform;
+use crate::ui::platform;
 
 const INDENT: &str = "  ";
 

@@ -6,7 +6,7 @@ use std::cell::RefCell;
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use crate::browser::platform::{self, Unsaved};
+use crate::ui::platform::{self, Unsaved};
 use ringscope_page::set_aside::SetAside;
 use ringscope_page::storage::{MemoryTexts, TextStorage};
 use ringscope_page::text;

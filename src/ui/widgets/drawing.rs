@@ -6,9 +6,9 @@ use yew_autoprops::autoprops;
 
 use super::hooks::use_size;
 use crate::base::{Result, tenths};
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
 use ringscope_page::drawing::element::Element;
 use ringscope_page::drawing::picture::Picture;
 use ringscope_page::drawing::svg;

@@ -5,8 +5,8 @@ use web_sys::{HtmlInputElement, HtmlSelectElement};
 use yew::prelude::*;
 
 use crate::base::Result;
-use crate::browser::driver::Handle;
 use crate::scenario::Line;
+use crate::ui::driver::Handle;
 
 /// An error message, next to the field that caused it.
 pub fn problem(id: &'static str, error: Option<&String>) -> Html {

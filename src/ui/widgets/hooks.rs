@@ -5,8 +5,8 @@ use gloo::events::EventListener;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::platform;
-use crate::browser::platform::on_resize;
+use crate::ui::platform;
+use crate::ui::platform::on_resize;
 
 /// State for text, such as the value of a field.
 #[hook]

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use super::with_nodes;
 use crate::base::{NodeId, RequestId};
-use crate::browser::driver::Handle;
 use crate::protocol::Address;
 use crate::storage::{Held, ItemKey, Version};
+use crate::ui::driver::Handle;
 use ringscope_page::address::Destination;
 use ringscope_page::drawing::palette;
 use ringscope_page::inspector::VersionName;

@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::{help, text};
 
 pub fn link(section: &str) -> Html {

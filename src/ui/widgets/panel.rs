@@ -4,8 +4,8 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::platform::parts::Part;
+use crate::ui::driver::Handle;
+use crate::ui::platform::parts::Part;
 use ringscope_page::address::Tab;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;

@@ -5,7 +5,7 @@ use wasm_bindgen::JsCast;
 use web_sys::{Element, KeyboardEvent, Node};
 use yew::prelude::*;
 
-use crate::browser::platform;
+use crate::ui::platform;
 
 /// Closes popovers on Escape and on a click or the focus outside, while the page is open.
 #[hook]

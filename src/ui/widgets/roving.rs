@@ -3,7 +3,7 @@
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::platform;
+use crate::ui::platform;
 
 /// Handles the `keydown` events of an element whose children are the buttons.
 pub fn rove(event: KeyboardEvent) {

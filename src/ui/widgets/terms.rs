@@ -5,9 +5,9 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use crate::browser::driver::Handle;
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
 use ringscope_page::lessons::glossary::{Glossary, Term};
 use ringscope_page::text;
 

@@ -4,7 +4,8 @@
 //! region `eu-west-1` yet. `Docs` has a vector index and point-in-time recovery.
 
 use ringscope::sim::{ClusterConfig, World};
-use ringscope::ui::stage::{Recording, Stage};
+use ringscope_page::files::recording::Recording;
+use ringscope_page::session::PageSession;
 use serde_json::{Value, json};
 
 use super::serve::Server;
@@ -58,8 +59,8 @@ fn a_recording_has_its_whole_run() {
     let bytes = std::fs::read(kept("0.2.0/run.ringscope")).expect("it is there");
     let mut recording = Recording::read(&bytes).expect("it is whole");
     while !recording.go_on(&mut || true) {}
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+    let mut stage = PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
     // It has a notice if this version's run differs in its details.
-    let _ = stage.show_recording(recording);
+    let _ = recording.show(&mut stage);
     assert_eq!(stage.world().summary().items, 4, "two of Docs, and one of Seats in each region");
 }

@@ -2,8 +2,9 @@
 
 use ringscope::scenario::{Session, parse};
 use ringscope::sim::{ClusterConfig, World};
-use ringscope::ui::share::{Replay, Run};
-use ringscope::ui::stage::{Recording, Stage};
+use ringscope_page::files::recording::Recording;
+use ringscope_page::session::PageSession;
+use ringscope_page::share::{Replay, Run};
 use serde_json::{Value, json};
 
 use super::serve::Server;
@@ -22,7 +23,7 @@ fn assert_whole(mut run: impl FnMut(&str) -> String) {
     }
 }
 
-fn assert_shown(stage: &Stage) {
+fn assert_shown(stage: &PageSession) {
     let mut session = Session::default();
     session.begin(World::restore(&stage.world().snapshot()).expect("this version wrote it"));
     assert_whole(|text| {
@@ -45,9 +46,9 @@ fn the_recording_opens_whole() {
     let bytes = std::fs::read(kept("0.3.0/run.ringscope")).expect("it is there");
     let mut recording = Recording::read(&bytes).expect("it is whole");
     while !recording.go_on(&mut || true) {}
-    let mut stage = Stage::new(World::new(ClusterConfig::default()).expect("a cluster"));
+    let mut stage = PageSession::new(World::new(ClusterConfig::default()).expect("a cluster"));
     // It has a notice if this version's run differs in its details.
-    let _ = stage.show_recording(recording);
+    let _ = recording.show(&mut stage);
     stage.act("goto end").expect("it opens at its first fault");
     assert_shown(&stage);
 }

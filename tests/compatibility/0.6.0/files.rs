@@ -3,7 +3,7 @@
 
 use ringscope::lesson::{Lesson, rehearse};
 use ringscope::sim::World;
-use ringscope::ui::share::{Replay, Run};
+use ringscope_page::share::{Replay, Run};
 
 use super::cluster::Cluster;
 use super::serve::Server;

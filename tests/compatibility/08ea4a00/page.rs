@@ -1,7 +1,7 @@
 //! Links, snapshots, stars and homework that the page of commit 08ea4a00 wrote. Its drafts, the work of
 //! a tab and the other links need the page: `tests/e2e/compatibility.test.mjs`.
 
-use ringscope::ui::lessons::Kept;
+use ringscope_page::lessons::StoredProgress;
 
 use super::page_77c48607::{assert_browser_keeps_work, assert_homework_stays, assert_links_run};
 use super::storage::Browser;
@@ -20,7 +20,8 @@ fn a_browser_keeps_its_snapshots_and_stars() {
 
 #[test]
 fn a_browser_keeps_the_goals_and_answers_of_a_lesson() {
-    let lesson = Kept::read(&Browser::open("08ea4a00/page/storage.json"), "05-stale-read");
+    let lesson =
+        StoredProgress::read(&Browser::open("08ea4a00/page/storage.json"), "05-stale-read");
     assert_eq!((lesson.goals, lesson.answers), (vec![true, false], vec![Some(1), None, None]));
 }
 

@@ -7,8 +7,8 @@ use std::process::Command;
 
 use ringscope::scenario::command_line;
 use ringscope::sim::World;
-use ringscope::ui::snapshots::{SnapshotStore, TextStore};
 use ringscope_page::challenges::Record;
+use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
 use ringscope_page::homework::Assignment;
 use serde_json::{Value, json};
 

@@ -6,9 +6,9 @@ use std::collections::BTreeSet;
 
 use ringscope::lab::challenge::File;
 use ringscope::sim::World;
-use ringscope::ui::snapshots::{SnapshotStore, TextStore};
 use ringscope_page::address::challenge_of_query;
 use ringscope_page::challenges::Playing;
+use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
 use ringscope_page::homework::{Assignment, Point, Submission};
 use serde_json::{Value, json};
 

@@ -1,8 +1,8 @@
 //! Links of format 4 contain a digest of their results. Every later version must get the same
 //! results, and compute the same digest from them.
 
-use ringscope::transfer::newest_items;
-use ringscope::ui::share::{Replay, Run, Shown};
+use ringscope::files::newest_items;
+use ringscope_page::share::{Replay, Run, Shown};
 use serde_json::Value;
 
 use super::read;

@@ -179,7 +179,8 @@ proptest! {
                 let shared: Vec<u32> = (0..ring.vnodes().len() as u32)
                     .filter(|range| owns(one, range) && owns(other, range))
                     .collect();
-                prop_assert_eq!(&shared, &forests[one.index()].shared_with(&lists, other));
+                let roots = forests[one.index()].roots_shared_with(&lists, other);
+                prop_assert_eq!(&shared, &roots.iter().map(|it| it.0).collect::<Vec<_>>());
                 for range in shared {
                     let leaves = *forests[other.index()].tree(range).unwrap().leaves();
                     let differs =

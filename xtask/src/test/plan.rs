@@ -47,7 +47,6 @@ const EACH_PUSH: &[Run] = &[Run::Ci, Run::Published];
 const QUICK: &[Run] = &[Run::Quick];
 const NORMAL: &[Run] = &[Run::Normal];
 const PUBLISHED: &[Run] = &[Run::Published, Run::Long];
-const DATES: &[Run] = &[Run::Normal, Run::Long];
 const LONG: &[Run] = &[Run::Long];
 const PACKAGES: &[Run] = &[Run::Packages];
 
@@ -92,7 +91,6 @@ pub const STEPS: &[Step] = &[
     step("tidy", "imports, dependencies, lengths, texts", Native, EACH_EDIT, tidy::run),
     step("clippy", "lints, natively and for wasm32", Native, EACH_EDIT, steps::clippy)
         .with(&[Clippy, WasmTarget]),
-    step("dates", "no virtual time in the place of a date", Native, DATES, steps::dates),
     // Most of it uses one core, so it runs early, while the other lane has work.
     step("dist", "the published page", Browser, EACH_PUSH, steps::dist).with(DIST),
     step("page", "the page of `play`", Browser, EACH_EDIT, steps::build_page)

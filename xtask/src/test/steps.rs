@@ -38,12 +38,6 @@ pub fn clippy(project: &Project) -> Result<()> {
     run_command(project.cargo(["clippy", "--lib", "--bins"]).args(page::IN_WASM).args(deny))
 }
 
-/// Checks that no virtual time stands in the place of a date: see `base/date.rs` in the engine.
-pub fn dates(project: &Project) -> Result<()> {
-    let check = ["check", "--package=ringscope", "--features=ringscope-engine/distinct-dates"];
-    run_command(&mut project.cargo(check))
-}
-
 /// Needs no linker, and so no tools of those systems.
 pub fn systems(project: &Project) -> Result<()> {
     let mut clippy = project.cargo(["clippy", "--package=ringscope", "--package=xtask*"]);

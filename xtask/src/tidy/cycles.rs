@@ -5,18 +5,17 @@
 //! imported through the root counts for the module that it comes from, and for none if it comes
 //! from another crate. `use super::*` of the root would hide such names, and is refused.
 //!
-//! There are two exemptions: test code, and a module named `compat` ([`super::old_names`]).
+//! Test code is exempt.
 //!
 //! Caveat: a method or a `#[macro_use]` macro is called without a path, so the call is not seen.
 
-use super::old_names::is_compat;
-use super::paths::{BROWSER, Crate, Module, Path};
+use super::paths::{Crate, Module, Path};
 use super::resolve::route;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet, VecDeque};
 
 /// Modules of the root package that are checked like crates.
-const LARGE: [&str; 2] = [BROWSER.1, "cli"];
+const LARGE: [&str; 2] = ["ui", "cli"];
 
 /// For each module, the modules that it imports, each with the first path that does so.
 type Graph<'a> = BTreeMap<&'a str, BTreeMap<&'a str, &'a Path<'a>>>;
@@ -32,7 +31,7 @@ pub fn check(of: &Crate) -> Vec<String> {
 fn check_inside(of: &Crate, parent: &[&str]) -> Vec<String> {
     let mut complaints = Vec::new();
     let mut graph = Graph::new();
-    for (module, path) in of.paths().filter(|(module, path)| !path.is_test && !is_compat(module)) {
+    for (module, path) in of.paths().filter(|(_, path)| !path.is_test) {
         let Some(importer) = child(parent, module) else { continue };
         let route = route(of, module, path);
         if path.binds == Some("*") && names_module(module, path, parent) {
@@ -40,8 +39,7 @@ fn check_inside(of: &Crate, parent: &[&str]) -> Vec<String> {
             complaints
                 .push(format!("{place}: `*` hides what `{importer}` imports: list the names"));
         }
-        let imported =
-            route.iter().take_while(|it| !is_compat(it)).find_map(|it| child(parent, it));
+        let imported = route.iter().find_map(|it| child(parent, it));
         if let Some(imported) = imported.filter(|imported| *imported != importer) {
             graph.entry(importer).or_default().entry(imported).or_insert(path);
         }
@@ -140,13 +138,11 @@ mod tests {
 
     #[test]
     fn the_page_and_the_command_line_are_checked_inside() {
-        for (folder, module, number) in
-            [("ui", "browser", 1), ("cli", "cli", 1), ("other", "other", 0)]
-        {
+        for (folder, number) in [("ui", 1), ("cli", 1), ("other", 0)] {
             let file = |name| format!("src/{folder}/{name}.rs");
             let found = complaints(&[
                 (&file("mod"), "pub use a::A;"),
-                (&file("a"), &format!("use crate::{module}::b;")),
+                (&file("a"), &format!("use crate::{folder}::b;")),
                 (&file("b"), "use super::A;"),
             ]);
             assert_eq!(found.len(), number, "{folder}: {found:?}");
@@ -154,14 +150,9 @@ mod tests {
     }
 
     #[test]
-    fn only_tests_and_compat_are_exempt() {
-        let with = |a: &str| {
-            let (b, compat) = ("use crate::a;", "pub use crate::b::B as Old;");
-            complaints(&[("src/a.rs", a), ("src/b.rs", b), ("src/compat.rs", compat)]).len()
-        };
+    fn only_tests_are_exempt() {
+        let with = |a: &str| complaints(&[("src/a.rs", a), ("src/b.rs", "use crate::a;")]).len();
         assert_eq!(with("#[cfg(test)] mod tests { use crate::b; }"), 0);
-        assert_eq!(with("#[doc(hidden)] pub use crate::compat::Old;"), 0);
-        assert_eq!(with("#[doc(hidden)] pub use crate::b::B as Old;"), 1);
         assert_eq!(with("#[cfg(not(test))] use crate::b;"), 1);
     }
 

@@ -2,9 +2,8 @@
 //! left, never from its own layer or from its right. Between crates, Cargo keeps the order.
 //!
 //! A path counts in a `use` as well as in an expression: `crate::…`, `super::…` where it leaves a
-//! top-level module, and every branch of a nested list. Test code counts too. `compat` has no layer.
+//! top-level module, and every branch of a nested list. Test code counts too.
 
-use super::old_names::is_compat;
 use super::paths::{Crate, Module, Path};
 
 const ENGINE: &str = "crates/engine/src";
@@ -27,7 +26,7 @@ pub fn check(of: &Crate) -> Vec<String> {
     if of.folder != ENGINE {
         return Vec::new();
     }
-    let tops = of.modules.keys().filter(|module| module.len() == 1 && !is_compat(module));
+    let tops = of.modules.keys().filter(|module| module.len() == 1);
     let unknown = tops.map(|module| module[0]).filter(|name| layer(name).is_none()).map(|name| {
         format!(
             "{ENGINE}: module `{name}` has no layer: give it one in {ENGINE}/lib.rs and in \
@@ -39,9 +38,9 @@ pub fn check(of: &Crate) -> Vec<String> {
 
 fn check_path(module: &Module, path: &Path) -> Option<String> {
     // The crate's root lists the modules, and may name all of them.
-    let own = *module.first().filter(|_| !is_compat(module))?;
+    let own = *module.first()?;
     let own_layer = layer(own)?;
-    let segment = first_from_root(module, path).filter(|it| !is_compat(&[it]))?;
+    let segment = first_from_root(module, path)?;
     let at = path.place();
     match layer(segment) {
         _ if segment == own => None,
@@ -95,12 +94,6 @@ mod tests {
         let crates = paths::crates(&files);
         let found = crates[0].paths().filter_map(|(module, path)| first_from_root(module, path));
         found.map(str::to_owned).collect()
-    }
-
-    #[test]
-    fn compat_has_no_layer() {
-        assert_eq!(complaints("crates/engine/src/compat.rs", "use crate::sim::World;"), [""; 0]);
-        assert_eq!(complaints("crates/engine/src/ring.rs", "use crate::compat::Old;"), [""; 0]);
     }
 
     #[test]

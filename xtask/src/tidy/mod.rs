@@ -1,7 +1,6 @@
 //! `cargo xtask tidy`: rules of this repository that no other tool checks.
 //!
 //! - [`cycles`]: no import cycles between modules.
-//! - [`old_names`]: only hidden re-exports import from a module named `compat`.
 //! - [`imports`]: the layers of the engine; a module imports only from its left.
 //! - [`browser`]: no browser crate in the native dependency tree, or in that of `crates/page`.
 //! - [`lengths`]: long files and functions. These are reported, not refused.
@@ -17,7 +16,6 @@ mod cycles;
 mod gettext;
 mod imports;
 mod lengths;
-mod old_names;
 mod paths;
 mod resolve;
 mod scale;
@@ -33,8 +31,7 @@ pub fn run(project: &Project) -> Result<()> {
     let files = read_files(project, &["src", "crates", "xtask", "tests", "benches"])?;
     let mut complaints = Vec::new();
     for of in paths::crates(&files) {
-        complaints
-            .extend([cycles::check(&of), old_names::check(&of), imports::check(&of)].concat());
+        complaints.extend([cycles::check(&of), imports::check(&of)].concat());
     }
     complaints.extend(browser::check(project, &files));
     complaints.extend(text::check(project, &files)?);

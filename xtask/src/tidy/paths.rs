@@ -1,16 +1,13 @@
 //! Collects the modules of each crate, the names that they define, and the paths that they contain:
 //! in `use`, in types, in expressions and in calls of macros.
 //!
-//! A file's module follows from its path. `#[path]` is not read: [`BROWSER`] is its only use.
+//! A file's module follows from its path. `#[path]` is not read.
 
 use super::source::{File, Token, folder, starts_with};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// Keywords that are followed by the name of a new item.
 const DEFINITIONS: [&str; 7] = ["const", "enum", "fn", "static", "struct", "trait", "type"];
-
-/// The folder of the page's browser half, and the name of its module.
-pub const BROWSER: (&str, &str) = ("src/ui/", "browser");
 
 /// The names that lead from the crate's root to a module; none for the root.
 pub type Module<'a> = Vec<&'a str>;
@@ -41,8 +38,6 @@ pub struct Path<'a> {
     pub line: usize,
     pub is_test: bool,
     pub is_macro: bool,
-    /// Whether it is in a `pub use` that `#[doc(hidden)]` hides, directly or with an inline module.
-    pub is_hidden_export: bool,
 }
 
 impl Path<'_> {
@@ -68,20 +63,17 @@ impl<'a> Crate<'a> {
             let name = rest.get(1).filter(|it| it.is_name()).map(|it| it.text.as_str());
             let contents = self.contents(&within.module);
             let path = Path { file: within.file, is_test: token.is_test, ..Path::default() };
-            let is_hidden = || within.is_hidden || attributes(before).any(hides);
             at += match (token.text.as_str(), name) {
                 // `use<…>` lists the parameters of an `impl Trait`.
                 ("use", _) if !starts_with(rest, &["use", "<"]) => {
                     let end = rest.iter().position(|it| it.text == ";").unwrap_or(rest.len());
-                    let is_public = before.last().is_some_and(|it| it.text == "pub");
-                    let path = Path { is_hidden_export: is_public && is_hidden(), ..path };
                     branches(&rest[1..end], path, &mut contents.paths);
                     end
                 }
                 ("mod", Some(name)) if starts_with(&rest[2..], &["{"]) => {
                     let module = [&within.module[..], &[name]].concat();
                     self.contents(&module);
-                    let inner = Within { module, is_hidden: is_hidden(), is_top: true, ..*within };
+                    let inner = Within { module, is_top: true, ..*within };
                     self.read(&rest[2].inner, &inner);
                     3
                 }
@@ -124,7 +116,6 @@ impl<'a> Crate<'a> {
 struct Within<'a> {
     file: &'a str,
     module: Module<'a>,
-    is_hidden: bool,
     /// Whether the group is the body of the module itself.
     is_top: bool,
 }
@@ -136,16 +127,12 @@ pub fn crates(files: &[File]) -> Vec<Crate<'_>> {
         let Some(start) = format!("/{}", file.path).find("/src/") else { continue };
         let (root, inside) = file.path.split_at(start + "src".len());
         let depth = folder(&file.path)[root.len() + 1..].matches('/').count();
-        let mut module: Module =
-            inside[1..].trim_end_matches(".rs").split('/').take(depth).collect();
-        if file.path.starts_with(BROWSER.0) {
-            module[0] = BROWSER.1;
-        }
+        let module: Module = inside[1..].trim_end_matches(".rs").split('/').take(depth).collect();
         let of = crates.entry(root).or_insert_with(|| Crate { folder: root, ..Crate::default() });
         for length in 0..=depth {
             of.contents(&module[..length].to_vec());
         }
-        of.read(&file.tokens, &Within { file: &file.path, module, is_hidden: false, is_top: true });
+        of.read(&file.tokens, &Within { file: &file.path, module, is_top: true });
     }
     crates.into_values().collect()
 }
@@ -155,10 +142,6 @@ fn attributes(before: &[Token]) -> impl Iterator<Item = &[Token]> {
     let head = before.iter().rev();
     let head = head.take_while(|it| matches!(it.text.as_str(), "#" | "[" | "pub" | "("));
     head.filter(|it| it.text == "[").map(|it| &it.inner[..])
-}
-
-fn hides(attribute: &[Token]) -> bool {
-    starts_with(attribute, &["doc", "("]) && starts_with(&attribute[1].inner, &["hidden"])
 }
 
 /// Collects each branch of a `use`. `path` has the segments before `tree`.

@@ -28,7 +28,6 @@ pub struct KinesisRecords {
 
 impl KinesisRecords {
     /// Returns the records of these changes, as lines.
-    #[doc(hidden)]
     pub fn lines_of<'a>(
         route: (&TableSchema, &KinesisDestination),
         changes: impl Iterator<Item = &'a Change>,

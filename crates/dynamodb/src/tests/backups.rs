@@ -1,7 +1,7 @@
 //! Backups and restores through DynamoDB's API.
 
 use super::*;
-use ringscope_engine::base::{Duration, VirtualTime};
+use ringscope_engine::base::{Date, Duration};
 use ringscope_engine::sim::{Archiving, Source, UNIX_EPOCH_S};
 
 /// Converts to seconds since 1970, as requests have them.
@@ -45,7 +45,7 @@ fn a_table_is_restored_to_an_instant() {
     world.run_for(Duration(1_000));
     put(&mut world, "Plain", "a", 2);
     put(&mut world, "Plain", "b", 1);
-    let body = |at: VirtualTime, to: &str| {
+    let body = |at: Date, to: &str| {
         format!(
             r#"{{"SourceTableName":"Plain","TargetTableName":"{to}","RestoreDateTime":{}}}"#,
             unix(at.0)

@@ -1,7 +1,7 @@
 //! Exports and imports, without the files.
 
 use super::*;
-use ringscope_engine::base::{Digest, VirtualTime};
+use ringscope_engine::base::{Date, Digest};
 use ringscope_engine::sim::UNIX_EPOCH_S;
 use serde_json::{Value, json};
 
@@ -30,7 +30,7 @@ fn recorded() -> World {
 }
 
 fn pass_hour(world: &mut World) {
-    let date = VirtualTime((world.date().0 / HOUR_US + 1) * HOUR_US);
+    let date = Date((world.date().0 / HOUR_US + 1) * HOUR_US);
     world.apply(Command::SetDate { date, stands: false }).expect("it is in the future");
 }
 

@@ -217,7 +217,6 @@ pub struct ClosedStream {
     pub stream: Stream,
     /// The new version of each change: in the order of the ring, and those of an item oldest first.
     pub versions: Arc<Vec<(ItemKey, Version)>>,
-    #[doc(hidden)]
     pub log: Arc<Log>,
 }
 

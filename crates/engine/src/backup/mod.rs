@@ -71,6 +71,3 @@ pub mod window;
 
 pub use archive::{Archive, Backup, BackupId, ClosedStream, Content, Row, restored};
 pub use job::{Job, JobRequest, NextStep, Response, Task};
-
-#[doc(hidden)]
-pub use crate::compat::backup::*;

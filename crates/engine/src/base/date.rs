@@ -1,50 +1,40 @@
 //! Dates: whole microseconds since 2026-01-01. Clocks show them, and items expire by them.
 //!
-//! A date equals virtual time only until a command sets it, as the endpoint does all the time. So a
-//! virtual time in the place of a date passes every scenario, and fails at the endpoint. Programs may
-//! rely on both being one type, which they are. But with the feature `distinct-dates` they are two, and
-//! `cargo xtask test` checks that everything still compiles.
+//! A date equals virtual time only until a command sets it, as the endpoint does all the time. A virtual
+//! time in the place of a date would pass every scenario, and fail at the endpoint. So they are two types.
 
-#[cfg(not(feature = "distinct-dates"))]
-#[doc(hidden)]
-pub use super::VirtualTime as Date;
+use std::fmt;
+use std::ops::Add;
 
-#[cfg(feature = "distinct-dates")]
-pub use distinct::Date;
+use serde::{Deserialize, Serialize};
 
-#[cfg(feature = "distinct-dates")]
-mod distinct {
-    use std::fmt;
-    use std::ops::Add;
+use crate::base::Duration;
 
-    use serde::{Deserialize, Serialize};
+/// A time on a clock, in microseconds since 2026-01-01.
+#[derive(
+    Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
+)]
+pub struct Date(pub u64);
 
-    use crate::base::Duration;
+impl Date {
+    pub const ZERO: Self = Self(0);
 
-    #[derive(
-        Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord, Hash, Serialize, Deserialize,
-    )]
-    pub struct Date(pub u64);
-
-    impl Date {
-        pub const ZERO: Self = Self(0);
-
-        pub fn since(self, earlier: Self) -> Duration {
-            Duration(self.0.saturating_sub(earlier.0))
-        }
+    /// The duration since `earlier`; zero if `earlier` is in fact later.
+    pub fn since(self, earlier: Self) -> Duration {
+        Duration(self.0.saturating_sub(earlier.0))
     }
+}
 
-    impl Add<Duration> for Date {
-        type Output = Self;
+impl Add<Duration> for Date {
+    type Output = Self;
 
-        fn add(self, span: Duration) -> Self {
-            Self(self.0.saturating_add(span.0))
-        }
+    fn add(self, span: Duration) -> Self {
+        Self(self.0.saturating_add(span.0))
     }
+}
 
-    impl fmt::Display for Date {
-        fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
-            Duration(self.0).fmt(f)
-        }
+impl fmt::Display for Date {
+    fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
+        Duration(self.0).fmt(f)
     }
 }

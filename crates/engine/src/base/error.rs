@@ -32,7 +32,6 @@ impl Error {
     }
 
     /// Returns this error as that of an invalid command or file, which it names first.
-    #[doc(hidden)]
     pub fn about(&self, subject: impl std::fmt::Display) -> Self {
         Self::invalid(format!("{subject}: {}", self.message))
     }

@@ -20,7 +20,6 @@ mod time;
 mod words;
 
 pub use checksum::{crc32, crc32c};
-#[doc(hidden)]
 pub use date::Date;
 pub use decimal::{hundredths, tenths};
 pub use digest::{Digest, DigestChain};
@@ -35,11 +34,9 @@ pub use mutation::{with_asserted_mutation, with_mutation};
 pub use random::{Distribution, RandomStream};
 pub use region::Region;
 pub use sort::heap_sort;
-#[doc(hidden)]
 pub use sort::inserted;
 pub use sorted_map::SortedMap;
 pub(crate) use time::earliest;
 pub use time::{Duration, UNIX_EPOCH_S, VirtualTime, format_us};
-#[doc(hidden)]
 pub use words::{counted, joined, named, quoted};
 pub(crate) use words::{words, written_by_name};

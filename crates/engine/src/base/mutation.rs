@@ -125,7 +125,6 @@ mutations! {
     RepairPassesRounds;
 
     /// Those of the leader protocol.
-    #[doc(hidden)]
     OF_LEADERS:
     /// A new leader serves before the old lease has ended.
     OldLeaseIgnored,
@@ -275,7 +274,6 @@ pub fn with_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T 
 
 /// Does the same, but a broken invariant panics.
 #[cfg(any(test, feature = "mutations"))]
-#[doc(hidden)]
 pub fn with_asserted_mutation<T>(mutation: Mutation, something: impl FnOnce() -> T) -> T {
     MUTATION.set(Some(mutation));
     let outcome = something();

@@ -3,7 +3,6 @@
 use std::fmt::Display;
 
 /// Defines an enumeration whose values have names, with the array `ALL` of its values.
-#[doc(hidden)]
 #[macro_export]
 macro_rules! named {
     ($(#[$doc:meta])* $name:ident: $($(#[$word_doc:meta])* $variant:ident = $word:literal),+) => {
@@ -25,7 +24,6 @@ macro_rules! named {
         impl $name {
             pub const ALL: $list = $all;
 
-            #[doc(hidden)]
             pub fn name(self) -> &'static str {
                 match self {
                     $(Self::$variant => $word,)+
@@ -33,7 +31,6 @@ macro_rules! named {
             }
 
             /// Returns the value with exactly this name.
-            #[doc(hidden)]
             pub fn named(name: &str) -> Option<Self> {
                 Self::ALL.iter().copied().find(|value| value.name() == name)
             }

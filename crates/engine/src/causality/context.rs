@@ -42,7 +42,6 @@ pub struct Context {
 
 impl Context {
     /// Returns each node and incarnation with the first and the last counter of a span.
-    #[doc(hidden)]
     pub fn spans(&self) -> impl Iterator<Item = (NodeId, Incarnation, u32, u32)> {
         self.spans.iter().map(|it| (it.node, it.incarnation, it.first, it.last))
     }

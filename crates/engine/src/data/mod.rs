@@ -78,12 +78,8 @@ pub use key::{Key, KeyValue, MAX_PARTITION_KEY_BYTES, MAX_SORT_KEY_BYTES};
 pub use key_positions::KeyPositions;
 pub use name::TableName;
 pub use number::{MAX_DIGITS, Number, NumberFault};
-#[doc(hidden)]
 pub use recording::OpenShard;
 pub use recording::{Stream, StreamView, VersionRetention};
 pub use table::{Expiry, KeyAttribute, KeyKind, Resolution, TableSchema, TableSettings};
 pub use units::{HalfUnits, read_units, write_units};
 pub use value::{AttributeValue, MAX_NESTING, Set};
-
-#[doc(hidden)]
-pub use crate::compat::data::*;

@@ -16,7 +16,6 @@ pub struct VersionRetention {
     /// The latest stream. It can be read for a day after it was switched off.
     pub stream: Option<Stream>,
     /// Whether a backup is being made.
-    #[doc(hidden)]
     pub is_backed_up: bool,
 }
 
@@ -26,7 +25,6 @@ pub struct Stream {
     /// The time when it was switched on.
     pub created: Date,
     /// The time in its name. It is later if an earlier stream of the table has that millisecond.
-    #[doc(hidden)]
     pub label: Date,
     /// The time of the first changes in the stream.
     pub since: Date,
@@ -36,7 +34,6 @@ pub struct Stream {
 }
 
 /// The dates that a new change can have, so that it is in no closed shard.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct OpenShard {
     pub since: Date,
@@ -71,7 +68,6 @@ impl Stream {
     pub const RETENTION: Duration = Duration::from_ms(86_400_000);
 
     /// AWS closes a shard after about this time.
-    #[doc(hidden)]
     pub const SHARD_LIFETIME: Duration = Duration::from_ms(4 * 3_600_000);
 
     /// Limit on the shards that are open at a time.

@@ -125,14 +125,12 @@ pub struct TableSettings {
     /// shards from then on.
     pub reshardings: Vec<(Date, u8)>,
     /// Whether its changes are kept even without a stream, for a Kinesis destination.
-    #[doc(hidden)]
     pub is_captured: bool,
 }
 
 impl TableSettings {
     /// Returns the read and write units per second that a request has set as the warm throughput of the
     /// table, or of an index; 0 if it has set none. DynamoDB's API stores them as a tag.
-    #[doc(hidden)]
     pub fn warm_throughput(&self, index: Option<&str>) -> (u64, u64) {
         let name = index.map_or("aws:warm".to_owned(), |index| format!("aws:warm/{index}"));
         let tag = self.tags.iter().find(|(key, _)| **key == *name);

@@ -19,7 +19,6 @@ pub fn write_units(bytes: usize) -> HalfUnits {
 impl IndexSchema {
     /// Returns its write units for a change of an item: none if the entry stays the same, and those
     /// of a delete and a put if the key of the entry changes.
-    #[doc(hidden)]
     pub fn write_units(
         &self,
         table: &TableSchema,

@@ -84,8 +84,5 @@ pub use program::{Comparator, Function, Step};
 pub use projection::Projection;
 pub use update::{Action, Change, SetValue, Update};
 
-#[doc(hidden)]
-pub use crate::compat::expression::*;
-
 #[cfg(test)]
 mod tests;

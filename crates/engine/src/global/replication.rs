@@ -74,7 +74,6 @@ pub struct ReplicationLatency {
 }
 
 /// A write on its way to another region. One that is overdue waits for the end of an isolation.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug)]
 pub struct InTransit<'a> {
     pub key: &'a ItemKey,
@@ -183,7 +182,6 @@ impl Replication {
     }
 
     /// Returns the writes on the links between regions.
-    #[doc(hidden)]
     pub fn in_transit(&self) -> impl Iterator<Item = InTransit<'_>> {
         self.items.iter().flat_map(|(key, item)| {
             item.shipments.iter().map(move |Shipment { to, due, change }| InTransit {

@@ -38,14 +38,12 @@ impl ReplicationMode {
         }
     }
 
-    #[doc(hidden)]
     #[inline]
     pub fn has(self, capability: Capability) -> bool {
         self.capabilities().contains(&capability)
     }
 
     /// Returns the error for a setting or a command that only the other protocol has.
-    #[doc(hidden)]
     pub fn refusal(self, what: &str) -> Error {
         Error::invalid(match self {
             Self::Quorum => format!("{what} needs a cluster with replication=leader"),
@@ -57,7 +55,6 @@ impl ReplicationMode {
     }
 }
 
-#[doc(hidden)]
 impl Modes {
     pub fn has(&self, capability: Capability) -> bool {
         self.replication.has(capability)

@@ -67,6 +67,5 @@ pub use settings::{
     ReadRepair, Switch, Tables, Timestamps,
 };
 pub(crate) use stamps::Stamps;
-#[doc(hidden)]
 pub use step::Stored;
 pub use step::{Effect, Effects, NodeInput, Reading};

@@ -39,7 +39,6 @@ pub(crate) trait Node: Any + Send + Sync + UnwindSafe + RefUnwindSafe {
     );
 
     /// Whether a message that has waited needs no operation any more, because the node would only refuse it.
-    #[doc(hidden)]
     fn is_obsolete(&self, _message: &Message) -> bool {
         false
     }

@@ -296,7 +296,6 @@ impl Modes {
     }
 
     /// Whether the mode with this name has a meaning in this protocol.
-    #[doc(hidden)]
     pub fn uses(&self, name: &str) -> bool {
         name == "throttling" || Self::is_about_logs(name) == self.has(Capability::Log)
     }
@@ -375,7 +374,6 @@ pub struct NodeSettings {
     /// All tables of the cluster.
     pub tables: Arc<Tables>,
     /// The operations per second of each node, by number; empty if no node has a limit.
-    #[doc(hidden)]
     pub capacities: Vec<Limit>,
 }
 

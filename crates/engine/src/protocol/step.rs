@@ -25,7 +25,6 @@ pub struct Reading {
     pub steady: VirtualTime,
     /// The time that the node needs to pay for its background work so far; with a message in the
     /// background, also that of the sender. The next batch of such work should wait as long.
-    #[doc(hidden)]
     pub backlog: Duration,
 }
 
@@ -57,13 +56,10 @@ pub enum NodeInput {
     /// This table was dropped.
     Forget(TableName),
     /// All tables, of which only this one is new, changed or gone.
-    #[doc(hidden)]
     TableChanged(TableName, Arc<Tables>),
     /// The directory has changed for these partitions.
-    #[doc(hidden)]
     Partitions(Vec<PartitionId>),
     /// The node cannot handle this message, because it is overloaded. It may tell the sender.
-    #[doc(hidden)]
     NoRoom {
         from: Address,
         message: Message,
@@ -96,18 +92,14 @@ pub enum Effect {
     /// The node owns nothing and holds nothing: end its process, and never start it again.
     Leave,
     /// A replica has stored or accepted a version. Only deletions by TTL, unless a table has a stream.
-    #[doc(hidden)]
     Store(Box<Stored>),
     /// Give the node its own message back, as if another node had sent it: work for its own replica.
-    #[doc(hidden)]
     Work(Box<Message>),
     /// The node has done so many operations in the background, without a message.
-    #[doc(hidden)]
     Charge(u32),
 }
 
 /// A version that a replica has stored, whether or not it is the newest one there.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Stored {
     pub key: ItemKey,

@@ -59,9 +59,6 @@ pub use topology::{Ring, Vnode, Zone};
 pub(crate) use walk::find_owners;
 pub use walk::{SearchStep, Verdict};
 
-#[doc(hidden)]
-pub use crate::compat::ring::*;
-
 #[cfg(test)]
 mod tests;
 

@@ -30,10 +30,8 @@ impl Limits {
     /// suspends background work, or is refused if a workload runs.
     pub const BACKGROUND: u64 = 1_000_000;
     /// The work after which a line stops, in simulation steps.
-    #[doc(hidden)]
     pub const WORK: u64 = 4 * Self::BACKGROUND;
     /// The same for a caller that keeps no events.
-    #[doc(hidden)]
     pub const WORK_WITHOUT_EVENTS: u64 = 16 * Self::WORK;
     /// Maximum N. Every token range has a list of its N owners: with many ranges, a large N takes
     /// long.
@@ -155,7 +153,6 @@ impl ClusterConfig {
 
     /// Returns this cluster with the defaults of the endpoint. DynamoDB's clients notice neither a wrong
     /// clock nor a node that does not answer, and no timeout unless there is a fault.
-    #[doc(hidden)]
     pub fn for_endpoint(self) -> Self {
         let timeout = long_timeout(self.network).unwrap_or(self.timeout);
         let modes = Modes { timestamps: Timestamps::Arrival, ..self.modes };
@@ -245,7 +242,6 @@ impl ClusterConfig {
 
     /// Returns the same nodes and network with this protocol. If that is another one, its own settings have
     /// their defaults.
-    #[doc(hidden)]
     pub fn with_replication(self, replication: ReplicationMode) -> Self {
         if replication == self.modes.replication {
             return self;

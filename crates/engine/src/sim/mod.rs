@@ -54,12 +54,9 @@ mod world;
 pub use crate::base::UNIX_EPOCH_S;
 pub use command::{Alteration, ArchiveProgress, Archiving, Command, RunLog, RunStep, Source};
 pub use config::{ClusterConfig, Limits, Routing};
-#[doc(hidden)]
 pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
 pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
-#[doc(hidden)]
 pub use protocols::ProtocolCode;
-#[doc(hidden)]
 pub use queues::Waiting;
 pub use queues::{Capacity, CapacityChanges, Late, QueueStatus, ServiceTime, Unserved};
 pub use sample::SampleData;
@@ -75,6 +72,3 @@ pub use view::{
 };
 pub use workload::{Exponent, HotSet, KeyPattern, Keys, Retries, Running, Workload};
 pub use world::{Origin, World};
-
-#[doc(hidden)]
-pub use crate::compat::sim::*;

@@ -48,9 +48,7 @@ pub struct Ancestor {
     pub transaction: Option<TransactionMark>,
     pub origin: Option<Origin>,
     pub withdrawn: Vec<Stamp>,
-    #[doc(hidden)]
     pub swept: Option<Date>,
-    #[doc(hidden)]
     pub overwritten: Option<(RequestId, HybridTime)>,
 }
 

@@ -58,10 +58,8 @@ pub enum Record {
     /// Versions that were replaced before this time are dropped from the change log.
     Trimmed(HybridTime),
     /// A version that this owner has accepted in a round, and does not know to be chosen.
-    #[doc(hidden)]
     Proposed { key: ItemKey, version: Version },
     /// No round up to this ballot can succeed: the ballots of a missing item are dropped.
-    #[doc(hidden)]
     Released { key: ItemKey, ballot: Stamp },
 }
 

@@ -52,6 +52,3 @@ pub use proposals::Proposals;
 pub(crate) use ring_map::RingMap;
 pub use store::{IndexBook, Store};
 pub use version::{Applied, Held, Lock, RoundMark, TransactionMark, Version};
-
-#[doc(hidden)]
-pub use crate::compat::storage::*;

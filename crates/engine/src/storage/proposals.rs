@@ -17,7 +17,6 @@ use super::{ItemKey, Version};
 use crate::causality::Stamp;
 
 /// The proposals of each item, lowest first.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Proposals(BTreeMap<ItemKey, Vec<Version>>);
 

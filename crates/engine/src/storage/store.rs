@@ -194,7 +194,6 @@ impl Store {
         self.changes.push(key, version);
     }
 
-    #[doc(hidden)]
     pub fn proposals(&self) -> &Proposals {
         &self.proposals
     }

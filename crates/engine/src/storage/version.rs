@@ -39,11 +39,9 @@ pub struct RoundMark {
     /// The writes that this version includes, its own among them. Change logs do not keep it.
     pub lineage: Option<Lineage<Stamp>>,
     /// In the tombstone of an expired item: the date at which it was deleted.
-    #[doc(hidden)]
     pub swept: Option<Date>,
     /// A transaction that has ended without its lock, which a plain write had replaced, and the time
     /// of its commit.
-    #[doc(hidden)]
     pub overwritten: Option<(RequestId, HybridTime)>,
 }
 
@@ -79,7 +77,6 @@ impl Version {
     }
 
     /// The tombstone of an expired item that is deleted at this date.
-    #[doc(hidden)]
     pub fn of_sweep(stamp: Stamp, date: Date) -> Self {
         let mark = RoundMark { swept: Some(date), ..RoundMark::default() };
         Self { mark: mark.stored(), ..Self::new(stamp, None) }

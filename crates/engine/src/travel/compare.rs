@@ -129,7 +129,6 @@ impl History {
 
 impl World {
     /// Whether both have the same tables and backups by name, and the same content of each item.
-    #[doc(hidden)]
     pub fn has_data_of(&self, other: &World) -> bool {
         let backups = |it: &World| -> Vec<_> {
             it.archive().backups().iter().map(|backup| backup.name.clone()).collect()
@@ -140,7 +139,6 @@ impl World {
     }
 
     /// Returns the items and index entries whose content differs, with that of this world first.
-    #[doc(hidden)]
     pub fn differences_from(&self, other: &World) -> Vec<Difference> {
         differences(&contents(self), &contents(other))
     }

@@ -274,7 +274,6 @@ impl History {
 
     /// Carries out at most so many steps up to and including a time, and returns their number. New
     /// steps are recorded together, which takes less time than one by one.
-    #[doc(hidden)]
     pub fn steps_until(&mut self, instant: VirtualTime, most: u64) -> u64 {
         let mut count = 0;
         while count < most && self.next_at().is_some_and(|at| at <= instant) {

@@ -209,7 +209,6 @@ impl History {
 
     /// Moves forward `count` times. If that takes more work than one command may do, it stops and
     /// returns lines that say so.
-    #[doc(hidden)]
     pub fn forward_times(&mut self, count: u64, most: u32) -> Option<String> {
         let mut budget = Budget::default();
         let _ = (0..count).all(|_| self.forward_within(most, &mut budget));
@@ -259,7 +258,6 @@ impl History {
     ///
     /// # Errors
     /// If fewer notable events precede the cursor. It is before the first one then.
-    #[doc(hidden)]
     pub fn back_times(&mut self, mut count: u64) -> Result<()> {
         while count > 0 {
             self.back()?;

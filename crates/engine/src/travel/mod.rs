@@ -77,6 +77,3 @@ pub use self::{
     timeline::Timeline,
     wait::{Goal, Wait, Waited},
 };
-
-#[doc(hidden)]
-pub use crate::compat::travel::*;

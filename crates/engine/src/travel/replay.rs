@@ -119,7 +119,6 @@ impl History {
 
     /// Replays a copy of the world up to the step of an event. None unless that is between the start
     /// of the run and the cursor.
-    #[doc(hidden)]
     pub fn world_after(&self, event: EventSeq) -> Option<World> {
         (self.start().events..self.moment().events).contains(&event).then(|| {
             let has_begun = |id: &StretchId| self.stretches.get(*id).start.events <= event;

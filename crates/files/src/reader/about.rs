@@ -27,7 +27,6 @@ pub struct About {
     /// The names of the key attributes, if the file has keys by themselves.
     pub keys: Vec<Box<str>>,
     /// The table, if the first row defines it.
-    #[doc(hidden)]
     pub description: Option<Box<Description>>,
 }
 

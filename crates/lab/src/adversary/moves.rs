@@ -65,7 +65,6 @@ type MoveOn<T> = fn(T) -> Move;
 
 impl Move {
     /// The moves on a node, with their verbs in files and links.
-    #[doc(hidden)]
     pub const ON_NODES: [(&str, MoveOn<NodeId>); 9] = [
         ("crash", Self::Crash),
         ("restart", Self::Restart),
@@ -77,25 +76,21 @@ impl Move {
         ("behind", Self::ClockBehind),
         ("wipe", Self::Wipe),
     ];
-    #[doc(hidden)]
     pub const ON_MESSAGES: [(&str, MoveOn<Hop>); 3] =
         [("delay", Self::Delay), ("drop", Self::Drop), ("duplicate", Self::Duplicate)];
 
-    #[doc(hidden)]
     pub fn verb(self) -> &'static str {
         let on_node = Self::ON_NODES.iter().find(|(_, on)| self.node().map(on) == Some(self));
         on_node.map_or(if self == Self::Heal { "heal" } else { self.kind().name() }, |it| it.0)
     }
 
     /// Returns the same move on another message. A move on a node stays.
-    #[doc(hidden)]
     pub fn on_message(self, hop: Hop) -> Self {
         let found = Self::ON_MESSAGES.iter().find(|(verb, _)| *verb == self.verb());
         found.map_or(self, |(_, on)| on(hop))
     }
 
     /// Returns the same move on another node. A move on a message stays.
-    #[doc(hidden)]
     pub fn on_node(self, node: NodeId) -> Self {
         let found = Self::ON_NODES.iter().find(|(verb, _)| *verb == self.verb());
         found.map_or(self, |(_, on)| on(node))
@@ -132,7 +127,6 @@ impl Move {
     }
 
     /// Whether it ends a fault.
-    #[doc(hidden)]
     pub fn is_recovery(self) -> bool {
         matches!(self, Self::Restart(_) | Self::Resume(_) | Self::Heal)
     }
@@ -190,7 +184,6 @@ impl Point {
 }
 
 /// Returns the moves after which all nodes run, and reach each other.
-#[doc(hidden)]
 pub fn recoveries(world: &World) -> Vec<Move> {
     let of_node = |node| match world.is_up(node) {
         true => world.faults().is_paused(node).then_some(Move::Resume(node)),

@@ -34,7 +34,6 @@ impl MoveKind {
         Self::Wipe,
     ];
 
-    #[doc(hidden)]
     pub fn is_on_message(self) -> bool {
         matches!(self, Self::Delay | Self::Drop | Self::Duplicate)
     }

@@ -122,7 +122,6 @@ pub struct Run {
 }
 
 impl Run {
-    #[doc(hidden)]
     pub fn new<T: Target>(target: &T, rules: &Rules) -> Self {
         let world = target.start();
         let delay = target.delay().unwrap_or(rules.delay_in(world.config()));
@@ -149,7 +148,6 @@ impl Run {
 
     /// Runs the clients to their end, and calls the adversary at each point. Returns the run if the
     /// promise is broken.
-    #[doc(hidden)]
     pub fn play(
         mut self,
         target: &impl Target,
@@ -160,7 +158,6 @@ impl Run {
     }
 
     /// Sends a request, takes a turn, or simulates a step. Returns false once the clients have ended.
-    #[doc(hidden)]
     pub fn advance<T: Target>(
         &mut self,
         target: &T,
@@ -297,7 +294,6 @@ impl Run {
     }
 
     /// Whether the rules allow one more such move.
-    #[doc(hidden)]
     pub fn has_left(&self, next: Move, rules: &Rules) -> bool {
         let alike = self.attack.iter().filter(|(_, it)| it.kind() == next.kind());
         self.attack.len() < rules.moves.into()
@@ -305,7 +301,6 @@ impl Run {
     }
 
     /// Makes a move at the current point, unless the engine refuses it.
-    #[doc(hidden)]
     pub fn make(&mut self, point: Point, made: Move) {
         if self.apply(made) {
             self.attack.push((point, made));
@@ -313,7 +308,6 @@ impl Run {
     }
 
     /// Makes those moves of an attack that belong to the current point.
-    #[doc(hidden)]
     pub fn follow(&mut self, point: Point, attack: &Attack) {
         attack.iter().filter(|(at, _)| *at == point).for_each(|(_, made)| self.make(point, *made));
     }

@@ -61,7 +61,6 @@ fn length(target: &impl Target, run: &Run) -> [usize; 5] {
 
 /// Returns a list without all of it, without each half, each quarter and each eighth. Returns nothing for a
 /// list of at most `few`.
-#[doc(hidden)]
 pub fn without_parts<T: Clone>(all: &[T], few: usize) -> impl Iterator<Item = Vec<T>> {
     let sizes = [1, 2, 4, 8].into_iter().filter(move |_| all.len() > few);
     sizes.map(|parts| all.len().div_ceil(parts)).flat_map(move |size| {

@@ -16,12 +16,10 @@ pub struct Game {
     /// Whether the promise is broken, once the game is over.
     pub is_won: Option<bool>,
     /// The turns so far.
-    #[doc(hidden)]
     pub turns: Vec<Turn>,
 }
 
 /// What is new in a turn.
-#[doc(hidden)]
 pub struct Turn {
     pub at: VirtualTime,
     /// The places of the steps that clients have begun.
@@ -30,7 +28,6 @@ pub struct Turn {
 }
 
 /// Why a goal does not hold.
-#[doc(hidden)]
 pub enum Miss {
     /// The step at this place had another result.
     Step(usize),
@@ -118,7 +115,6 @@ impl Game {
     }
 
     /// Returns the words of the first goal that does not hold at the end of the game, and the cause.
-    #[doc(hidden)]
     pub fn miss(&self) -> Option<(String, Miss)> {
         let values = |term: &str| self.arena.value(term, &self.run, true);
         self.arena.challenge.goals.iter().find_map(|(words, goal)| {
@@ -133,7 +129,6 @@ impl Game {
     ///
     /// Each move goes to the turn that is most like its own: in the same step of a client, with the same
     /// kind of message, and nearest. A move on a message keeps its sender and receiver, or is left out.
-    #[doc(hidden)]
     pub fn attack_on(&self, fixed: &Arena) -> Attack {
         let (mut attack, mut previous) = (Attack::new(), [0, 0]);
         for (point, made) in self.attack() {

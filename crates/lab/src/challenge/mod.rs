@@ -90,7 +90,6 @@ pub enum Remedy {
 
 impl Challenge {
     /// Whether a goal is about what the replicas store once all faults have ended.
-    #[doc(hidden)]
     pub fn judges_replicas(&self) -> bool {
         self.goals.iter().flat_map(|(_, goal)| goal.subjects()).any(|it| it.contains('/'))
     }

@@ -163,12 +163,10 @@ impl Trial {
     }
 
     /// Records a film of the run, from now on.
-    #[doc(hidden)]
     pub fn filmed(self) -> Self {
         Self { film: Some(Film::new()), ..self }
     }
 
-    #[doc(hidden)]
     pub fn take_film(&mut self) -> Option<Film> {
         self.film.take()
     }

@@ -51,7 +51,6 @@ pub struct RequestInIncident {
     pub began: VirtualTime,
     pub ended: VirtualTime,
     /// Whether it is a write that was not acknowledged when the anomaly was complete.
-    #[doc(hidden)]
     pub is_open: bool,
 }
 

@@ -59,9 +59,7 @@ pub struct Finding {
     pub requests: Vec<RequestInIncident>,
     /// The run as a scenario. It ends when the anomaly is complete.
     pub scenario: String,
-    #[doc(hidden)]
     pub moves: Vec<Move>,
-    #[doc(hidden)]
     pub advice: Option<Advice>,
 }
 
@@ -119,7 +117,6 @@ impl Search {
     }
 
     /// Returns the rules, or none but the network's own latencies for a search without faults.
-    #[doc(hidden)]
     pub fn within(&self, rules: Rules) -> Rules {
         if self.has_faults { rules } else { Rules::NO_MOVES }
     }

@@ -19,7 +19,6 @@ pub struct Alternative {
 
 impl Anomaly {
     /// Whether these settings guarantee that no run within the rules shows it.
-    #[doc(hidden)]
     pub fn is_ruled_out(self, config: &ClusterConfig, rules: &Rules) -> bool {
         let ClusterConfig { n, r, w, modes, .. } = *config;
         let is_strict = modes.quorum == QuorumMode::Strict;

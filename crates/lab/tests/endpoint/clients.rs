@@ -4,6 +4,7 @@
 
 use ringscope_dynamodb::ErrorName::{ConnectionClosed, InternalServer, NoResponse};
 use ringscope_dynamodb::WorldAccess;
+use ringscope_engine::protocol::ReplicationMode;
 use ringscope_lab::serial::Effect;
 use serde_json::{Value, json};
 
@@ -351,5 +352,5 @@ pub fn scan(endpoint: &mut Endpoint, region: &str, table: &str, index: Option<&s
 }
 
 pub fn has_leaders(endpoint: &Endpoint) -> bool {
-    endpoint.world().config().modes.has_leaders()
+    endpoint.world().config().modes.replication == ReplicationMode::Leader
 }

@@ -2,7 +2,8 @@
 
 use ringscope_dynamodb::{ApiError, Call, WorldAccess, enter};
 use ringscope_engine::base::{
-    ClientId, Duration, NodeId, RandomStream, Region, RequestId, Result, UNIX_EPOCH_S, VirtualTime,
+    ClientId, Date, Duration, NodeId, RandomStream, Region, RequestId, Result, UNIX_EPOCH_S,
+    VirtualTime,
 };
 use ringscope_engine::protocol::Answer;
 use ringscope_engine::sim::{ClusterConfig, Command, EventKind, TraceMode, World};
@@ -78,8 +79,7 @@ impl Endpoint {
     pub fn new(config: ClusterConfig, mut random: RandomStream, is_loud: bool) -> Self {
         let mode = if is_loud { TraceMode::Full } else { TraceMode::Answers };
         let mut world = World::with_trace(config, mode).expect("a valid cluster");
-        let date =
-            VirtualTime((300 + random.below(3_000)) * 86_400 * SECOND + random.below(SECOND));
+        let date = Date((300 + random.below(3_000)) * 86_400 * SECOND + random.below(SECOND));
         world.apply(Command::SetDate { date, stands: true }).expect("a date");
         let (is_fast, exchanges, waiting) = (random.below(4) > 0, Vec::new(), Vec::new());
         Self { world, random, is_fast, is_healthy: true, exchanges, waiting, order: 0, is_loud }

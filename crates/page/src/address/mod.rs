@@ -238,24 +238,15 @@ fn with_parameters(query: &str, removed: &[&str], parameters: &[(&str, Option<&s
     })
 }
 
-/// The panel that a fragment opens, or an error if its name is unknown. None if the fragment names
-/// no panel.
-pub fn panel_of_fragment(fragment: &str) -> Option<Result<Panel, String>> {
-    let value = opened_name(fragment)?;
-    Some(parse_panel("panel", &value))
-}
-
 /// The name of the tab or panel that a fragment opens.
 pub fn opened_name(fragment: &str) -> Option<String> {
     value_of(fragment, "panel")
 }
 
 /// Begins the fragment of Explore.
-#[doc(hidden)]
 pub const EXPLORE: &str = "#explore";
 
 /// Whether a fragment is that of Explore, with any open tab.
-#[doc(hidden)]
 pub fn explores(fragment: &str) -> bool {
     value_of(fragment, &EXPLORE[1..]).is_some()
 }
@@ -303,18 +294,9 @@ pub fn fragment_of_comparison(text: &str, sides: Option<[usize; 2]>) -> String {
 
 /// Returns the fragment with another open tab. Its other parts stay.
 pub fn with_tab(fragment: &str, tab: Tab) -> String {
-    with_opened(fragment, tab.id)
-}
-
-/// Returns the fragment with another open panel. Its other parts stay.
-pub fn with_panel(fragment: &str, panel: Panel) -> String {
-    with_opened(fragment, panel.id())
-}
-
-fn with_opened(fragment: &str, name: &str) -> String {
     let parameters = fragment.trim_start_matches('#').split('&');
     let others = parameters.filter(|it| !it.is_empty() && !it.starts_with("panel="));
-    others.fold("#".to_owned(), |text, parameter| text + parameter + "&") + "panel=" + name
+    others.fold("#".to_owned(), |text, parameter| text + parameter + "&") + "panel=" + tab.id
 }
 
 fn switch(value: &str) -> Result<bool, String> {
@@ -440,13 +422,12 @@ mod tests {
 
     #[test]
     fn the_fragment_names_the_open_panel_and_keeps_the_rest() {
-        assert!(panel_of_fragment("").is_none() && panel_of_fragment("#run=abc").is_none());
-        let open = |fragment| panel_of_fragment(fragment).expect("it names one").map(Panel::id);
-        assert_eq!(open("#panel=faults"), Ok("faults"));
-        assert!(open("#panel=fault").is_err_and(|error| error.contains("panel=fault:")));
+        assert!(opened_name("").is_none() && opened_name("#run=abc").is_none());
+        assert_eq!(opened_name("#panel=faults").as_deref(), Some("faults"));
         assert_eq!(run_of_fragment("#panel=faults&run=a-B_"), Some("a-B_".to_owned()));
-        assert_eq!(with_panel("", Panel::Charts), "#panel=charts");
-        assert!(explores(&with_panel(EXPLORE, Panel::Charts)) && !explores("#panel=explore"));
+        let charts = Tab::new("charts", "", &[]);
+        assert_eq!(with_tab("", charts), "#panel=charts");
+        assert!(explores(&with_tab(EXPLORE, charts)) && !explores("#panel=explore"));
         let moved = with_tab("#run=a%20b&panel=faults&x=1", Tab::new("branches", "", &[]));
         assert_eq!(moved, "#run=a%20b&x=1&panel=branches");
     }

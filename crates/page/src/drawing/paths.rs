@@ -17,11 +17,6 @@ pub fn translate(x: f64, y: f64) -> String {
     format!("translate({})", Point { x, y })
 }
 
-/// Returns a style with the font size, in units of the picture.
-pub fn font_size(size: f64) -> String {
-    format!("font-size:{}px", tenths(size))
-}
-
 /// Adds a sector of the ring, clockwise between two angles in turns and between two radii.
 pub fn push_sector(path: &mut String, from: f64, to: f64, inner: f64, outer: f64) {
     let span = to - from;
@@ -46,15 +41,6 @@ pub fn arc(from: f64, to: f64, radius: f64) -> String {
     let [a, b] = [at_turn(from, radius), at_turn(to, radius)];
     let radius = tenths(radius);
     format!("M{a}A{radius} {radius} 0 {large} 1 {b}")
-}
-
-/// Returns the same arc, drawn anticlockwise.
-pub fn arc_back(from: f64, to: f64, radius: f64) -> String {
-    let from = from.max(to - 0.9999);
-    let large = u8::from(to - from > 0.5);
-    let [a, b] = [at_turn(to, radius), at_turn(from, radius)];
-    let radius = tenths(radius);
-    format!("M{a}A{radius} {radius} 0 {large} 0 {b}")
 }
 
 /// Adds a short line across the ring at an angle in turns.

@@ -9,7 +9,7 @@ use super::geometry::Point;
 use super::labels::text_width;
 use super::strokes::Pen;
 use crate::story::Tone;
-use ringscope_engine::base::{NodeId, VirtualTime};
+use ringscope_engine::base::{Date, NodeId};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::storage::ItemKey;
 
@@ -180,7 +180,7 @@ pub enum Subject {
 pub struct Slider {
     pub area: Area,
     /// The date at each of its positions, which are evenly spaced.
-    pub stops: Vec<VirtualTime>,
+    pub stops: Vec<Date>,
     pub position: usize,
     pub words: String,
 }

@@ -5,7 +5,7 @@ use super::equal_work::is_personal;
 use super::names::is_typed;
 use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Sender, Submission, score};
 use crate::text;
-use ringscope_engine::base::{Error, Result, SortedMap, heap_sort};
+use ringscope_engine::base::{Digest, Error, Result, SortedMap, heap_sort};
 use ringscope_files::write_for_spreadsheet;
 
 /// The number of wrong answers that are listed.
@@ -19,6 +19,8 @@ pub struct Gradebook {
     pub refused: Vec<(String, String)>,
     pub attacks: Attacks,
     grader: Grader,
+    /// Why the solution of a task fails, if it does, by the digest of the task's text with a student's values.
+    flaws: SortedMap<[u8; 16], Option<String>>,
     /// How often a wrong answer was given, by the numbers of its task and question.
     wrong: SortedMap<(usize, usize, String), usize>,
 }
@@ -36,6 +38,8 @@ pub struct Row {
     pub notes: Vec<String>,
     /// Whether the work differs from what any student would give as the right answer.
     pub(super) is_personal: bool,
+    /// Whether it lacks a point in a task whose own solution fails, as one from an earlier version can.
+    pub(super) has_flawed_task: bool,
 }
 
 #[derive(Debug, PartialEq, Eq)]
@@ -58,9 +62,9 @@ impl Row {
 
 impl Gradebook {
     pub fn new(assignment: Assignment) -> Self {
-        let (grader, (rows, refused, attacks, wrong)) =
+        let (grader, (rows, refused, attacks, flaws, wrong)) =
             (Grader::new(&assignment), Default::default());
-        Self { assignment, rows, refused, attacks, grader, wrong }
+        Self { assignment, rows, refused, attacks, grader, flaws, wrong }
     }
 
     /// Grades a submission, or notes why that is impossible. A file that was added before adds nothing.
@@ -108,6 +112,7 @@ impl Gradebook {
             submission,
             notes: Vec::new(),
             is_personal: false,
+            has_flawed_task: false,
         };
         let same = self.rows[first..end].iter().find(|it| it.submission == row.submission);
         let is_repeated = same.is_some();
@@ -140,7 +145,24 @@ impl Gradebook {
             row.notes.push(text!("The assignment has no task {name}.", name = work.name));
         }
         for (at, (task, marks)) in tasks.iter().zip(&row.tasks).enumerate() {
-            let exercise = Exercise::parse(&task.text_for(&submission.student)?)?;
+            let text = task.text_for(&submission.student)?;
+            let exercise = Exercise::parse(&text)?;
+            let is_missed =
+                |it: &(Point, Mark)| matches!(it.0, Point::Proof(_)) && it.1 != Mark::Earned;
+            if marks.iter().any(is_missed) {
+                let Digest(digest) = Digest::of(text.as_bytes());
+                if self.flaws.get(&digest).is_none() {
+                    self.flaws.insert(digest, exercise.check().err().map(|it| it.message));
+                }
+                if let Some(Some(why)) = self.flaws.get(&digest) {
+                    row.has_flawed_task = true;
+                    row.notes.push(text!(
+                        "Check the points for {task} yourself. {why}",
+                        task = task.name,
+                        why
+                    ));
+                }
+            }
             row.is_personal |=
                 is_personal(&exercise, marks, &|it| submission.given(&task.name, it));
             for (point, mark) in marks {

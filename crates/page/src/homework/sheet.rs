@@ -291,7 +291,12 @@ impl Sheet {
         }
         let names =
             |group: Vec<usize>| joined(group.into_iter().map(|it| &book.rows[it].student), " = ");
+        let flawed = book.rows.iter().filter(|it| it.has_flawed_task).map(|it| it.student.clone());
         let notes = vec![
+            (
+                text!("The solution of a task fails, so these students may lack points:"),
+                flawed.collect(),
+            ),
             (text!("No grade for these files, which have the name of another student:"), foreign),
             (
                 text!("Equal work, so check these grades:"),

@@ -36,7 +36,6 @@ pub struct ItemState {
     /// The merge of all copies and hints. None if no node has the item.
     pub newest: Option<Held>,
     /// With leaders: the replica that leads its partition. None during a failover.
-    #[doc(hidden)]
     pub leader: Option<NodeId>,
     /// The same as `newest`, with the acknowledged writes that no node has any more, such as a delete
     /// whose tombstones were collected.

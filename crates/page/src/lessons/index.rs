@@ -13,7 +13,6 @@ pub struct Listed {
     pub about: String,
     /// The title of its chapter.
     pub topic: String,
-    #[doc(hidden)]
     pub kind: Kind,
 }
 
@@ -73,7 +72,6 @@ impl Listed {
     }
 
     /// Returns a level's name after `?build=`. Its full name tells it from the chapters.
-    #[doc(hidden)]
     pub fn level(&self) -> &str {
         self.name().trim_start_matches("build-")
     }

@@ -86,7 +86,6 @@ impl Origin {
 
 impl LessonError {
     /// An error that concerns no single line of the lesson.
-    #[doc(hidden)]
     pub fn new(name: &str, what: impl Into<String>) -> Self {
         Self { name: name.to_owned(), what: what.into(), mistakes: Vec::new() }
     }

@@ -57,7 +57,6 @@ impl StoredProgress {
     }
 
     /// Reads the progress in this revision of a lesson.
-    #[doc(hidden)]
     pub fn of(storage: &dyn TextStorage, name: &str, lesson: &Lesson) -> Self {
         Self::read(storage, &revised(name, lesson.options.revision))
     }

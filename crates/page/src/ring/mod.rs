@@ -27,7 +27,6 @@ pub mod messages;
 pub mod names;
 pub mod numbers;
 pub mod queues;
-#[doc(hidden)]
 pub mod reason;
 pub mod rows;
 pub mod scene;

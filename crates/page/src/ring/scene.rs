@@ -126,25 +126,21 @@ pub struct Scene {
     /// Recent reads and writes per second of each node, by node number. Empty without a workload.
     pub served: Vec<u32>,
     /// Set while traffic flows.
-    #[doc(hidden)]
     pub queues: Option<Queues>,
     /// Whether the load balancer evens out bytes.
     pub weighs_bytes: bool,
     /// See [`PageSession::is_plain`].
-    #[doc(hidden)]
     pub is_plain: bool,
     pub is_figure: bool,
     /// Whether the cluster is a server's.
     pub(crate) is_live: bool,
     /// False in a figure or a lesson with N = 1, whose readers may not know replicas and votes yet.
-    #[doc(hidden)]
     pub names_replicas: bool,
     /// Whether boxes name their zones. In a game or a lesson, those of the network are not the subject.
     pub(crate) names_zones: bool,
     /// The item in focus.
     pub focus: Option<Focus>,
     /// The item that the buttons below the ring act on.
-    #[doc(hidden)]
     pub subject: Subject,
     pub item_in_form: Option<ItemKey>,
     /// The request in focus.
@@ -155,10 +151,8 @@ pub struct Scene {
     /// The versions of the item in focus, and the requests about it.
     pub item: Option<Rc<ItemState>>,
     /// Whether timestamps are counters, and no times.
-    #[doc(hidden)]
     pub counts_versions: bool,
     /// In a game about several items, the versions and the replicas of each.
-    #[doc(hidden)]
     pub at_stake: Vec<(ItemState, Vec<Replica>)>,
     /// The reads of the item in focus that were stale.
     pub stale_reads: Vec<RequestId>,
@@ -172,18 +166,14 @@ pub struct Scene {
     /// The game that is played on the ring.
     pub board: Option<Rc<Board>>,
     /// Set while a lesson has a screen of its own.
-    #[doc(hidden)]
     pub guide: Option<Guide>,
     /// Whether nodes and clients are drawn without the ring, because placement is not the subject.
-    #[doc(hidden)]
     pub is_stage: bool,
     /// The node that is joining, or whose join is the latest news.
-    #[doc(hidden)]
     pub newcomer: Option<NodeId>,
     /// The token range that the balancer has just moved.
     pub(crate) balanced: Option<Span>,
     /// With leaders: the replicas of the partition in focus.
-    #[doc(hidden)]
     pub roles: Vec<(NodeId, ReplicaRole)>,
     /// With leaders, the ranges are the partitions of one table.
     pub lists: Arc<PreferenceLists>,
@@ -319,7 +309,6 @@ impl Scene {
     }
 
     /// Whether the reader may use a tool. A game has its own moves, and a lesson only its turn.
-    #[doc(hidden)]
     pub fn offers(&self, tool: Tool) -> bool {
         self.board.is_none() && self.guide.as_ref().is_none_or(|it| it.offers(tool))
     }
@@ -335,7 +324,6 @@ impl Scene {
     }
 
     /// The parts of the ring whose items get another replica, or have just moved to a new node.
-    #[doc(hidden)]
     pub fn moved(&self) -> Vec<Span> {
         match (self.moving(), self.newcomer) {
             (Some(moving), _) => {

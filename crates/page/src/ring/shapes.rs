@@ -33,10 +33,6 @@ pub enum Shape {
 }
 
 impl Shape {
-    #[doc(hidden)]
-    #[expect(non_upper_case_globals, reason = "a variant of 0.5.0")]
-    pub const Square: Self = Self::Pencil;
-
     pub fn of(flight: &Flight) -> Self {
         match flight.kind {
             _ if flight.refusal => Self::Cross,

@@ -85,7 +85,6 @@ impl Touch {
     }
 
     /// Returns the node of the arc at a point's angle.
-    #[doc(hidden)]
     pub fn node_of_arc(point: Point, ring: &Ring) -> NodeId {
         ring.vnodes()[ring.successor(token_at(turn_of(point)))].node
     }

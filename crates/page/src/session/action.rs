@@ -43,7 +43,6 @@ pub enum Action {
     /// Replaces the cluster with the one that the page opens with, at normal speed, and offers to undo that.
     Reset,
     /// The same with the cluster of Explore.
-    #[doc(hidden)]
     ResetToFlights,
     /// Whether the page offers to return to the cluster that was replaced.
     OfferUndo(bool),

@@ -13,7 +13,6 @@ pub struct Plan {
     /// The share of the ring that moves. It is shown only while there are no items.
     pub moved: f64,
     /// The copies of items that go to another node, and all copies.
-    #[doc(hidden)]
     pub copies: [usize; 2],
     /// Number of token ranges with a new owner.
     pub ranges: usize,

@@ -109,7 +109,6 @@ pub struct PageSession {
     /// The length of that line, if it is played as a time lapse.
     lapse: Option<Duration>,
     /// Whether the view beside the ring changes while nothing moves on the ring.
-    #[doc(hidden)]
     pub shows_waiting: bool,
     pub pace: Pace,
     /// The share of the wanted time that the latest frames of traffic have played.
@@ -142,16 +141,13 @@ pub struct PageSession {
     /// Whether background traffic is drawn.
     pub shows_gossip: bool,
     /// Whether the ring is drawn for a first visit: with few texts, and without technical terms.
-    #[doc(hidden)]
     pub is_plain: bool,
     /// The item for which the open form has attributes that are not written yet.
     pub item_in_form: Option<ItemKey>,
     /// Set while a lesson has a screen of its own.
-    #[doc(hidden)]
     pub guide: Option<Guide>,
     /// The names that a lesson or a figure has for its clients, from the first one on. With names, the
     /// simplest messages show a sign in place of their kind.
-    #[doc(hidden)]
     pub client_names: Vec<String>,
     /// Whether the session is that of a figure.
     pub(crate) is_figure: bool,

@@ -49,7 +49,6 @@ pub fn session_of(config: ClusterConfig) -> PageSession {
 }
 
 /// The session of Explore. It has the ring and the first write of the door, and all mechanisms.
-#[doc(hidden)]
 pub fn flights() -> PageSession {
     let mut session = PageSession::new(world_of_flights());
     write_flights(&mut session);
@@ -57,13 +56,11 @@ pub fn flights() -> PageSession {
 }
 
 /// Whether the session shows a cluster that began as that of Explore.
-#[doc(hidden)]
 pub fn has_flights(session: &PageSession) -> bool {
     session.world().config().placement == Placement::EvenTokens
 }
 
 /// Whether the session shows Explore as it opens, before the reader's first command.
-#[doc(hidden)]
 pub fn is_untouched(session: &PageSession) -> bool {
     // The table, its flights, and the first write.
     has_flights(session) && session.history().branch().run().len() == TIMETABLE.len() + 2

@@ -84,7 +84,6 @@ impl Pace {
         (self.network, self.is_traffic) = (world.network(), traffic::is_flowing(world));
     }
 
-    #[doc(hidden)]
     pub fn follows_traffic(&self) -> bool {
         self.is_traffic
     }

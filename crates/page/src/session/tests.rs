@@ -3,9 +3,13 @@
 use super::selection::Selection;
 use super::transcript::{Entry, Outcome};
 use super::*;
+use crate::cluster::ownership::PlanOf;
+use crate::drawing::seats::Seats;
 use crate::item_loader::Loader;
+use crate::ring::scene::Scene;
 use ringscope_engine::base::NodeId;
 use ringscope_engine::sim::ClusterConfig;
+use ringscope_scenario::parse;
 
 pub(crate) fn session() -> PageSession {
     PageSession::new(World::new(ClusterConfig::default()).unwrap())
@@ -368,9 +372,9 @@ fn a_node_joins_on_the_page_and_leaves_again() {
         session.act(&format!("put T k{number} '{{}}'")).unwrap();
     }
     play_out(&mut session);
-    let plan = session.plan("add").unwrap().expect("it is a change");
+    let plan = PlanOf(&parse("add").unwrap().0).view(&session).unwrap().expect("it is a change");
     assert!(plan.moved > 0.1 && plan.words().starts_with("Would move "), "{}", plan.words());
-    let refused = session.plan("remove Q").unwrap_err();
+    let refused = PlanOf(&parse("remove Q").unwrap().0).view(&session).unwrap_err();
     assert_eq!(refused.message, "there is no node Q");
 
     session.act("add").unwrap();
@@ -379,7 +383,7 @@ fn a_node_joins_on_the_page_and_leaves_again() {
     let mut announcements = Vec::new();
     while session.is_animating() {
         session.frame(16.0, &mut || true);
-        let scene = session.scene();
+        let scene = Scene::of(&session);
         if let Some(moving) = scene.elastic.as_ref().and_then(|it| it.moving.as_ref()) {
             assert!(moving.ranges >= moving.stretches.len() && !moving.stretches.is_empty());
             stages.push(moving.stage);
@@ -395,13 +399,13 @@ fn a_node_joins_on_the_page_and_leaves_again() {
     let outcome = session.outcome().expect("it is done").clone();
     assert!(outcome.starts_with("Adding node F: complete. Moved "), "{outcome}");
     assert!(outcome.contains("; an even share would be "), "{outcome}");
-    assert_eq!(session.seats().count(), 6);
+    assert_eq!(Seats::of(session.world().standings()).count(), 6);
 
     session.act("remove B").unwrap();
     while session.is_animating() {
         session.frame(16.0, &mut || true);
     }
-    let seats = session.seats();
+    let seats = Seats::of(session.world().standings());
     assert_eq!((seats.count(), seats.seat(NodeId(1)), seats.seat(NodeId(5))), (5, None, Some(4)));
 }
 

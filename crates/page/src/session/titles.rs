@@ -30,14 +30,12 @@ impl PageSession {
     }
 
     /// Returns the title of a branch. One that was never shown has only its name.
-    #[doc(hidden)]
     pub fn title_of(&self, branch: BranchId) -> Option<String> {
         let name = self.name_of(branch)?;
         Some(self.tables_of.get(&branch).map(|tables| title(&name, tables)).unwrap_or(name))
     }
 
     /// Returns the title of the cluster that was replaced last.
-    #[doc(hidden)]
     pub fn replaced_title(&self) -> Option<String> {
         self.title_of(self.replaced?)
     }

@@ -43,7 +43,6 @@ impl PageSession {
     }
 
     /// The share of the chosen speed at which traffic is played, in tens of percent, if the device is too slow.
-    #[doc(hidden)]
     pub fn slowed_to(&self) -> Option<u8> {
         let is_slowed = self.playing && self.pace.speed != Speed::Max && self.kept_up < 0.8;
         is_slowed.then(|| ((self.kept_up * 10.0).round() as u8).max(1) * 10)

@@ -153,7 +153,6 @@ impl Transcript {
     }
 
     /// Returns the entry with this number, if it is still kept.
-    #[doc(hidden)]
     pub fn entry(&self, number: u64) -> Option<&Entry> {
         self.entries().find(|entry| entry.number == number)
     }

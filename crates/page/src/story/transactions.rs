@@ -78,7 +78,6 @@ pub(super) struct Steps {
 }
 
 impl Story {
-    #[doc(hidden)]
     pub fn is_transaction(&self) -> bool {
         matches!(self.client_request.action, Action::Transact(_))
     }
@@ -118,7 +117,6 @@ impl Story {
 
     /// The label of one of the arrows. In a transaction, a request has the name of its step, and a
     /// response has none.
-    #[doc(hidden)]
     pub fn label(&self, arrow: &Arrow) -> Option<String> {
         if !self.is_transaction() {
             return Some(arrow.name());

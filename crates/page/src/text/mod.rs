@@ -92,13 +92,11 @@ const NUMBER: &str = later!("1,234.5");
 const TAPS: &str = later!("Click=Tap, click=tap");
 
 /// Sets whether the reader points with a finger.
-#[doc(hidden)]
 pub fn set_touch(is_touch: bool) {
     IS_TOUCH.set(is_touch);
 }
 
 /// Lets a translated instruction say "tap" on a touch screen.
-#[doc(hidden)]
 pub fn for_pointer(instruction: &str) -> String {
     let pairs = of(TAPS).split(", ").filter(|_| IS_TOUCH.get()).filter_map(|it| it.split_once('='));
     pairs.fold(instruction.to_owned(), |text, (click, tap)| text.replace(click, tap))

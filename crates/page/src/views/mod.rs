@@ -38,7 +38,7 @@ use crate::ring::scene::Scene;
 use crate::session::{PageSession, Query};
 use crate::story::Story;
 use crate::text;
-use ringscope_engine::base::VirtualTime;
+use ringscope_engine::base::Date;
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Action, Answer, Capability, Cause, Note, Write};
 use ringscope_engine::sim::{Alteration, ArchiveProgress, Command, EventKind};
@@ -126,7 +126,6 @@ with_views!(kinds);
 
 impl Kind {
     /// The label of a button that opens it, for a reader who does not know the views by name.
-    #[doc(hidden)]
     pub fn invitation(self) -> &'static str {
         match self {
             Self::Request => text!("Show the timeline"),
@@ -153,7 +152,7 @@ pub struct Frame<'a> {
     /// The width and the height of its room, in CSS pixels.
     pub size: [f64; 2],
     /// The date to which the user has dragged the picture's own cursor.
-    pub instant: Option<VirtualTime>,
+    pub instant: Option<Date>,
 }
 
 /// A view at the cursor.
@@ -178,7 +177,6 @@ const ENLARGED: f64 = 1.25;
 const LEAST_ENLARGED_WIDTH: f64 = 640.0;
 
 /// A view at the cursor, and the scale at which it fills its room.
-#[doc(hidden)]
 pub struct Filling<'a>(pub Draw, pub Frame<'a>);
 
 impl Query for Filling<'_> {
@@ -274,7 +272,6 @@ impl Query for Fitting<'_> {
 
 /// Whether the latest action shows its result only in a view: a restore, a query of an index, a failover,
 /// or a step of an exercise.
-#[doc(hidden)]
 pub fn is_result(session: &PageSession) -> bool {
     let action = session.story().map(|story| &story.client_request.action);
     let is_restore = |kind: &EventKind| matches!(kind, EventKind::Archived { news, .. } if !matches!(news, ArchiveProgress::BackedUp { .. }));

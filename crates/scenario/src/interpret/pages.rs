@@ -159,7 +159,6 @@ fn replace_word(text: &str, word: &str, by: &str) -> String {
 }
 
 /// Parses the arguments of a line that say which of its results are shown, and how.
-#[doc(hidden)]
 pub fn filter_and_projection(line: &Line) -> Result<(Option<Condition>, Option<Projection>)> {
     let (filter, project) = match line {
         Line::Query { filter, project, .. } | Line::Scan { filter, project, .. } => {

@@ -1,6 +1,5 @@
 //! Parses lessons, and reports their mistakes line by line.
 
-use super::former::rounded;
 use super::pieces::{Mistake, Numbered, after, after_word, join, pieces};
 use super::{Button, Condition, ExpectedEvent, Goal, Options, Pattern, Question, StepView, varied};
 use ringscope_engine::base::Result;
@@ -21,7 +20,6 @@ pub struct Lesson {
     /// For each `Block::Try`, its buttons in words: for all of its commands, or for none.
     pub buttons: Vec<Vec<Button>>,
     pub views: Vec<StepView>,
-    #[doc(hidden)]
     pub options: Options,
 }
 
@@ -62,7 +60,6 @@ impl Lesson {
         reading.finish()
     }
 
-    #[doc(hidden)]
     pub fn questions(&self) -> impl Iterator<Item = &Question> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Predict(question) => Some(question),
@@ -71,7 +68,6 @@ impl Lesson {
     }
 
     /// Returns the commands of each [`Block::Try`].
-    #[doc(hidden)]
     pub fn tries(&self) -> impl Iterator<Item = &Vec<String>> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Try(lines) => Some(lines),
@@ -353,7 +349,7 @@ impl Condition {
     fn read(line: usize, text: &str, wanted: bool) -> Result<Self> {
         let (look, pattern) = halves(text)?;
         let (look, _): (Line, _) = parse(look)?;
-        Ok(Self { line, look, pattern: Pattern::parse(&rounded(pattern))?, wanted })
+        Ok(Self { line, look, pattern: Pattern::parse(pattern)?, wanted })
     }
 }
 

@@ -61,7 +61,6 @@
 //! | `variation` | values that differ from student to student |
 //! | `question` | the kinds of questions, and their right answers |
 //! | `pattern`, `gaps` | patterns that recognise the events of goals |
-//! | `former` | former texts of events and reports, which older lessons contain |
 //! | `watch` | tracks which goals the reader has reached |
 //! | `rehearsal` | runs a lesson automatically, as its test |
 //! | `diagnosis` | explains to an author why a goal is not reached |
@@ -70,7 +69,6 @@
 
 mod diagnosis;
 mod format;
-mod former;
 mod gaps;
 mod options;
 mod pattern;
@@ -96,11 +94,7 @@ pub use {
     variation::Variation, variation::varied,
 };
 
-#[doc(hidden)]
-pub use crate::compat::lesson::*;
-
 use crate::report::report;
-use former::texts_of_line;
 use gaps::Bound;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::travel::History;
@@ -172,8 +166,7 @@ impl Condition {
     /// Whether the condition holds at the cursor. It does not if the report is impossible.
     pub fn holds(&self, history: &History, bound: &gaps::Bound) -> bool {
         let Ok(Some(printed)) = report(history, &self.look) else { return false };
-        let mut texts = printed.lines().flat_map(texts_of_line);
-        texts.any(|text| self.pattern.matches(&text, bound).is_some()) == self.wanted
+        printed.lines().any(|line| self.pattern.matches(line, bound).is_some()) == self.wanted
     }
 }
 

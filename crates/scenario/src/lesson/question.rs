@@ -21,7 +21,6 @@ pub struct Question {
 }
 
 /// The kind of answer that a question asks for.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub enum Expected {
     #[default]
@@ -110,7 +109,6 @@ impl Question {
     ///
     /// # Errors
     /// If the question names an item that cannot be in this cluster.
-    #[doc(hidden)]
     pub fn solution(&self, world: &World) -> Result<String> {
         let names = |nodes: &[NodeId]| nodes.iter().map(NodeId::to_string).collect();
         Ok(listed(match &self.expected {

@@ -1,6 +1,5 @@
 //! Tracks which goals of a lesson are reached, and by which events.
 
-use super::former::texts_of_event;
 use super::gaps::Bound;
 use super::pattern::TEXT;
 use super::{ExpectedEvent, Goal};
@@ -98,11 +97,11 @@ impl Watch {
     }
 }
 
-/// Returns what patterns can match of an event. Its texts take long to write.
+/// Returns what patterns can match of an event. Its text takes long to write.
 pub(super) fn fields_of(event: &Event, needs_text: bool) -> Fields {
     let mut fields = fields(&event.kind);
     if needs_text {
-        fields.extend(texts_of_event(&event.kind).into_iter().map(|text| (TEXT, text)));
+        fields.push((TEXT, event.kind.to_string()));
     }
     fields
 }

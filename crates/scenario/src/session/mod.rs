@@ -81,7 +81,6 @@ impl Session {
     }
 
     /// Changes the work that each line may do.
-    #[doc(hidden)]
     pub fn with_budget(self, budget: Budget) -> Self {
         Self { budget, ..self }
     }
@@ -191,7 +190,6 @@ impl Session {
     ///
     /// # Errors
     /// If the line is impossible now. Then nothing has changed.
-    #[doc(hidden)]
     pub fn begin_wait(&mut self, line: &Line, client: ClientId) -> Result<Option<Wait>> {
         let Some(history) = &mut self.history else { return Ok(None) };
         let mut goal = goal_of(history.world(), line)?;
@@ -285,7 +283,6 @@ impl Session {
     }
 
     /// Returns the events since the last call or line, as far as `trace` shows them.
-    #[doc(hidden)]
     pub fn show_new_events(&mut self) -> String {
         let Some(history) = &self.history else { return String::new() };
         let end = history.moment().events;

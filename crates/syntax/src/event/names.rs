@@ -168,7 +168,6 @@ names! {
 
 names! {
     /// Returns why a node has not done an operation.
-    #[doc(hidden)]
     pub fn unserved_name(Unserved), UNSERVED:
     QueueFull "queueFull"
     Late "late"

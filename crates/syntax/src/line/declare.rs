@@ -36,7 +36,6 @@ macro_rules! lines {
         pub(crate) const USAGE: &[&str] = &[$($usage),+];
 
         impl Line {
-            #[doc(hidden)]
             pub fn kind(&self) -> LineKind {
                 match self {
                     $(Self::$variant { .. } => LineKind::$kind,)+

@@ -648,7 +648,6 @@ pub fn wait_argument(line: &Line) -> Option<bool> {
 }
 
 /// Returns the settings of capacity that a `cluster` or `set` line names.
-#[doc(hidden)]
 pub fn capacity_in(line: &Line) -> CapacityChanges {
     match *line {
         Line::Cluster { capacity, service, queue, late, .. }

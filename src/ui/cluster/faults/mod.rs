@@ -8,12 +8,12 @@ mod request;
 use yew::prelude::*;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{chosen, options, typed};
-use crate::browser::widgets::hooks::use_text;
-use crate::browser::widgets::{PanelProps, with_nodes};
 use crate::data::{TableName, TableSchema};
 use crate::scenario::Line;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{chosen, options, typed};
+use crate::ui::widgets::hooks::use_text;
+use crate::ui::widgets::{PanelProps, with_nodes};
 use network::{LinkForm, RegionForm, SplitForm};
 use node::NodeForm;
 use request::RequestForm;

@@ -6,9 +6,9 @@ use yew_autoprops::autoprops;
 use super::node::FormProps;
 use super::{Seats, field, send, value};
 use crate::base::{Duration, Error, NodeId, Region, Result};
-use crate::browser::widgets::fields::{check, checkbox, chosen, edit, list, typed, unlabelled};
-use crate::browser::widgets::hooks::{use_flag, use_text};
 use crate::scenario::{Line, NodeNames};
+use crate::ui::widgets::fields::{check, checkbox, chosen, edit, list, typed, unlabelled};
+use crate::ui::widgets::hooks::{use_flag, use_text};
 use ringscope_page::text;
 
 /// Up to this many nodes have checkboxes. In larger clusters the reader types their names.

@@ -4,9 +4,9 @@ use yew::prelude::*;
 
 use super::{Seats, field, send, value};
 use crate::base::{Error, NodeId, Result};
-use crate::browser::widgets::fields::{chosen, options, unlabelled};
-use crate::browser::widgets::hooks::use_text;
 use crate::scenario::Line;
+use crate::ui::widgets::fields::{chosen, options, unlabelled};
+use crate::ui::widgets::hooks::use_text;
 use ringscope_page::{later, text};
 
 #[derive(Properties, PartialEq)]

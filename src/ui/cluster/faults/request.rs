@@ -5,10 +5,10 @@ use yew_autoprops::autoprops;
 
 use super::{field, send};
 use crate::base::{Error, Result};
-use crate::browser::widgets::fields::{chosen, options};
-use crate::browser::widgets::hooks::use_text;
 use crate::scenario::Line;
 use crate::sim::{Operation, RequestFault};
+use crate::ui::widgets::fields::{chosen, options};
+use crate::ui::widgets::hooks::use_text;
 use ringscope_page::text;
 use ringscope_page::text::protocol::fault_name;
 

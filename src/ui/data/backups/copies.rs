@@ -7,11 +7,11 @@ use yew_autoprops::autoprops;
 
 use super::{Restore, problem};
 use crate::backup::Backup;
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{attempt, attempt_then, typed};
-use crate::browser::widgets::hooks::{reveal, use_message, use_text};
 use crate::data::TableSchema;
 use crate::scenario::Line;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{attempt, attempt_then, typed};
+use crate::ui::widgets::hooks::{reveal, use_message, use_text};
 use ringscope_page::data::backups::{all_backups, backup_count};
 use ringscope_page::data::recovery::free_name;
 use ringscope_page::shell::view::View;

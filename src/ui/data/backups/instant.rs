@@ -7,16 +7,17 @@ use yew::prelude::*;
 
 use super::slider::{Chosen, slider};
 use super::{Restore, grouped, pitr, problem};
-use crate::base::{Duration, VirtualTime};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::views::Views;
-use crate::browser::widgets::fields::attempt;
-use crate::browser::widgets::hooks::use_message;
+use crate::base::{Date, Duration};
 use crate::data::TableSchema;
 use crate::sim::TableHistory;
 use crate::travel::{BranchId, Moment};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::views::Views;
+use crate::ui::widgets::fields::attempt;
+use crate::ui::widgets::hooks::use_message;
 use ringscope_page::data::backups::PastOf;
+use ringscope_page::data::items::cluster_date;
 use ringscope_page::data::recovery::{Fate, Preview, Row, free_name};
 use ringscope_page::session::PageSession;
 use ringscope_page::shell::view::View;
@@ -76,7 +77,7 @@ pub fn Instant(props: &InstantProps) -> Html {
     let last = use_mut_ref(|| None::<CachedPast>);
     let error = use_message();
     let Some(past) = read(&last, props) else { return enable_form(driver, schema, &error) };
-    let latest = view.now.max(past.earliest);
+    let latest = driver.ask(cluster_date).max(past.earliest);
     let at = views.instant().unwrap_or(latest).clamp(past.earliest, latest);
     let preview = Preview::of(&past, at, MAX_LISTED);
     let is_taken = |name: &str| view.tables.iter().any(|schema| schema.name.as_str() == name);
@@ -126,7 +127,7 @@ fn enable_form(
 }
 
 /// Describes the preview.
-fn summary(preview: &Preview, at: VirtualTime) -> String {
+fn summary(preview: &Preview, at: Date) -> String {
     if preview.is_same() {
         let items = counts::items(preview.items);
         return text!(

@@ -3,7 +3,7 @@
 use web_sys::HtmlInputElement;
 use yew::prelude::*;
 
-use crate::base::VirtualTime;
+use crate::base::Date;
 use ringscope_page::data::recovery::{before_change, density, next_change};
 use ringscope_page::text;
 use ringscope_page::text::number;
@@ -15,18 +15,18 @@ const HEIGHT: f64 = 24.0;
 
 /// The time window, the chosen time, and the callback that chooses another.
 pub struct Chosen<'a> {
-    pub changes: &'a [VirtualTime],
-    pub earliest: VirtualTime,
-    pub latest: VirtualTime,
-    pub at: VirtualTime,
-    pub choose: Callback<VirtualTime>,
+    pub changes: &'a [Date],
+    pub earliest: Date,
+    pub latest: Date,
+    pub at: Date,
+    pub choose: Callback<Date>,
 }
 
 pub fn slider(chosen: &Chosen<'_>) -> Html {
     let Chosen { changes, earliest, latest, at, choose } = chosen;
     let (before, after) = (before_change(changes, *at), next_change(changes, *at));
     let oninput = choose.reform(|event: InputEvent| {
-        VirtualTime(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64)
+        Date(event.target_unchecked_into::<HtmlInputElement>().value_as_number() as u64)
     });
     // The slider's step of one microsecond is too small for the arrow keys: they go from change to
     // change.
@@ -42,7 +42,7 @@ pub fn slider(chosen: &Chosen<'_>) -> Html {
             to.into_iter().for_each(|to| choose.emit(to));
         }
     };
-    let step = |id: &'static str, label: &'static str, to: Option<VirtualTime>| {
+    let step = |id: &'static str, label: &'static str, to: Option<Date>| {
         let choose = choose.clone();
         let onclick = move |_: MouseEvent| to.into_iter().for_each(|to| choose.emit(to));
         html! { <button type="button" {id} disabled={to.is_none()} {onclick}>{ label }</button> }

@@ -1,7 +1,7 @@
 //! The reader's own program, and their edits of each sample. Choosing one never overwrites another.
 
-use crate::browser::platform;
-use crate::browser::widgets::draft;
+use crate::ui::platform;
+use crate::ui::widgets::draft;
 use ringscope_page::data::code::SAMPLES;
 use ringscope_page::text;
 

@@ -17,12 +17,12 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::browser::host::controls;
-use crate::browser::platform;
-use crate::browser::widgets::code_field::CodeField;
-use crate::browser::widgets::fields::{check, chosen_value, edit, options};
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::{PanelProps, draft};
+use crate::ui::host::controls;
+use crate::ui::platform;
+use crate::ui::widgets::code_field::CodeField;
+use crate::ui::widgets::fields::{check, chosen_value, edit, options};
+use crate::ui::widgets::hooks::use_flag;
+use crate::ui::widgets::{PanelProps, draft};
 use drafts::Drafts;
 use ringscope_page::text;
 use run::{CodeRun, OutputLine, Run, Runs};

@@ -5,9 +5,9 @@ use wasm_bindgen::JsValue;
 use web_sys::{MessageEvent, Worker};
 use yew::Callback;
 
-use crate::browser::driver::{Clients, Feature, Handle};
-use crate::browser::live;
-use crate::browser::platform::{PageWorker, worker_without_origin};
+use crate::ui::driver::{Clients, Feature, Handle};
+use crate::ui::live;
+use crate::ui::platform::{PageWorker, worker_without_origin};
 use ringscope_page::data::code::SYNTAX_CHECKER;
 use ringscope_page::session::transcript::Outcome;
 use ringscope_page::session::{Live, cursor};

@@ -6,8 +6,8 @@ use std::rc::Rc;
 use yew::Callback;
 
 use super::program::{Program, WorkerMessage};
-use crate::browser::driver::Handle;
-use crate::browser::platform;
+use crate::ui::driver::Handle;
+use crate::ui::platform;
 use ringscope_page::data::code::{self, SDK};
 use ringscope_page::session::{Action, cursor};
 use ringscope_page::text;

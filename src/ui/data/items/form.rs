@@ -6,9 +6,9 @@ use super::super::controls::{button, input, offer, remove, select, typed, types}
 use super::request::{Options, Verb, further_options};
 use super::{ATTRIBUTES, Context};
 use crate::base::Result;
-use crate::browser::platform;
 use crate::data::{KeyAttribute, Resolution};
 use crate::scenario::Line;
+use crate::ui::platform;
 use ringscope_page::data::items::{
     Attribute, EXPIRIES, TTL_ATTRIBUTE, cluster_date, text_of, was_refused,
 };

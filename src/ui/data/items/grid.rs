@@ -7,8 +7,8 @@ use wasm_bindgen::JsCast;
 use web_sys::Element;
 use yew::prelude::*;
 
-use crate::browser::platform;
 use crate::storage::ItemKey;
+use crate::ui::platform;
 use ringscope_page::data::items::{Column, Grid, MOST_COLUMNS, Note, Row, RowReplica};
 use ringscope_page::drawing::palette;
 use ringscope_page::text;

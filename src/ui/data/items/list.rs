@@ -4,7 +4,7 @@ use yew::prelude::*;
 
 use super::super::controls::input;
 use super::{Context, Mode};
-use crate::browser::widgets::terms::Terms;
+use crate::ui::widgets::terms::Terms;
 use ringscope_page::data::items::Page;
 use ringscope_page::ring::reason::why;
 use ringscope_page::ring::scene::Focus;

@@ -14,12 +14,12 @@ use yew::prelude::*;
 
 use super::controls::{Shared, button};
 use super::{NextStart, Start, no_tables, use_attributes};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::hooks::reveal;
 use crate::data::{TableName, TableSchema};
 use crate::storage::ItemKey;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::hooks::reveal;
 use ringscope_page::address::opened_name;
 use ringscope_page::data::items::{Grid, ItemsTab, Refresh};
 use ringscope_page::data::table::current_table;

@@ -3,11 +3,11 @@
 use yew::prelude::*;
 
 use crate::base::ClientId;
-use crate::browser::widgets::fields::{check, chosen, list, options};
-use crate::browser::widgets::hooks::{use_flag, use_text};
 use crate::data::{Resolution, TableSchema};
 use crate::protocol::Condition;
 use crate::scenario::{Line, WriteCondition};
+use crate::ui::widgets::fields::{check, chosen, list, options};
+use crate::ui::widgets::hooks::{use_flag, use_text};
 use ringscope_page::session::lines;
 use ringscope_page::shell::view::View;
 use ringscope_page::{later, text};

@@ -6,10 +6,10 @@ use js_sys::{Array, Uint8Array};
 
 use super::Files;
 use crate::base::{Error, Result};
-use crate::browser::platform;
 use crate::data::TableName;
 use crate::files::{Export, Format, Loss, Program, calls, formulas, losses, newest_items, script};
 use crate::scenario;
+use crate::ui::platform;
 use ringscope_page::text;
 
 /// Length of a slice, in milliseconds.

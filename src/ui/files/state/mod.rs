@@ -24,10 +24,10 @@ use gloo::file::Blob;
 
 use super::folder::Given;
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
 use crate::data::{KeyAttribute, Resolution, TableName, TableSchema};
 use crate::files::{Batch, ReadOptions};
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
 pub use export::Exporting;
 pub use opening::{Chosen, Looking};
 use ringscope_page::item_loader::{Loader, Refusal};

@@ -7,14 +7,6 @@ use gloo::file::Blob;
 use super::{Files, bytes_of};
 use crate::api::create_request;
 use crate::base::{Error, Result};
-use crate::browser::driver::{Driver, Feature};
-use crate::browser::files::folder::{Dropped, Given, files_in};
-use crate::browser::files::script::Scripts;
-use crate::browser::history::snapshots::Snapshots;
-use crate::browser::homework::{OPEN_HOMEWORK, is_awaited, is_grading};
-use crate::browser::lessons::Lessons;
-use crate::browser::lessons::course::LOAD_PROGRESS;
-use crate::browser::platform;
 use crate::data::{TableName, TableSchema};
 use crate::files::{
     Content, HEAD, Manifest, Model, ReadOptions, Reader, Survey, data_files, is_aside, table_name,
@@ -22,6 +14,14 @@ use crate::files::{
 };
 use crate::scenario::quoted;
 use crate::travel::feed::RECORDING;
+use crate::ui::driver::{Driver, Feature};
+use crate::ui::files::folder::{Dropped, Given, files_in};
+use crate::ui::files::script::Scripts;
+use crate::ui::history::snapshots::Snapshots;
+use crate::ui::homework::{OPEN_HOMEWORK, is_awaited, is_grading};
+use crate::ui::lessons::Lessons;
+use crate::ui::lessons::course::LOAD_PROGRESS;
+use crate::ui::platform;
 use ringscope_page::address::Destination;
 use ringscope_page::files::preview::Preview;
 use ringscope_page::files::recording::Recording;

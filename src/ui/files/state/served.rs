@@ -4,11 +4,11 @@ use std::rc::Rc;
 
 use super::Files;
 use crate::base::Result;
-use crate::browser::driver::Driver;
-use crate::browser::history::snapshots::MAX_BYTES;
-use crate::browser::platform;
 use crate::sim::World;
 use crate::travel::feed::RECORDING;
+use crate::ui::driver::Driver;
+use crate::ui::history::snapshots::MAX_BYTES;
+use crate::ui::platform;
 use ringscope_page::address::{Destination, encoded, served_of_fragment};
 use ringscope_page::data;
 

@@ -9,9 +9,9 @@ use wasm_bindgen::JsValue;
 use web_sys::MessageEvent;
 
 use super::Files;
-use crate::browser::platform::parts::part;
-use crate::browser::platform::{self, PageWorker};
 use crate::files::{Batch, ReadOptions, Reader};
+use crate::ui::platform::parts::part;
+use crate::ui::platform::{self, PageWorker};
 use ringscope_page::text;
 
 /// Files larger than this are read by a worker.

@@ -5,10 +5,10 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use super::Report;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::history::snapshots::Snapshots;
-use crate::browser::platform;
-use crate::browser::widgets::fields::edit;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::history::snapshots::Snapshots;
+use crate::ui::platform;
+use crate::ui::widgets::fields::edit;
 use ringscope_page::history::snapshots::{
     Listed, SnapshotEntry, UnsavedSnapshot, ago, choose_to_delete,
 };

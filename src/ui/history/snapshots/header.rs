@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::Snapshots;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::history::SnapshotNotice;
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::{PanelProps, popovers};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::history::SnapshotNotice;
+use crate::ui::widgets::hooks::use_flag;
+use crate::ui::widgets::{PanelProps, popovers};
 use ringscope_page::address::Destination;
 use ringscope_page::history::SNAPSHOTS;
 use ringscope_page::history::snapshots::{SnapshotEntry, ago};

@@ -12,11 +12,11 @@ use gloo::file::File;
 use gloo::timers::callback::Interval;
 use yew::prelude::*;
 
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::{chosen_files, problem, typed};
-use crate::browser::widgets::hooks::{use_message, use_text};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::{chosen_files, problem, typed};
+use crate::ui::widgets::hooks::{use_message, use_text};
 use full::Full;
 pub use header::InHeader;
 use ringscope_page::history::snapshots::{Listed, SnapshotsState, ago};

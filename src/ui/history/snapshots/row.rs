@@ -8,9 +8,9 @@ use yew_autoprops::autoprops;
 
 use super::Report;
 use crate::base::tenths;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::history::snapshots::Snapshots;
-use crate::browser::widgets::with_nodes;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::history::snapshots::Snapshots;
+use crate::ui::widgets::with_nodes;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::palette::style;
 use ringscope_page::history::snapshots::{PictureNode, PictureState, SnapshotEntry, picture};

@@ -4,10 +4,10 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{attempt, problem, typed};
-use crate::browser::widgets::hooks::{use_message, use_text};
 use crate::scenario::Line;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{attempt, problem, typed};
+use crate::ui::widgets::hooks::{use_message, use_text};
 use ringscope_page::history::snapshots::Scheduled;
 use ringscope_page::text;
 

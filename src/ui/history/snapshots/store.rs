@@ -14,10 +14,10 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
 use crate::scenario::{ActiveSchedule, Schedule, scheduled_name};
 use crate::sim::World;
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
 use ringscope_page::history::snapshots::entry::About;
 use ringscope_page::history::snapshots::restoring::restore;
 use ringscope_page::history::snapshots::{

@@ -3,13 +3,13 @@
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::lessons::Handover;
-use crate::browser::lessons::list::{CustomLesson, open_tab};
-use crate::browser::platform::parts::part;
-use crate::browser::share::{CopyBlock, local_notice};
-use crate::browser::widgets::manual;
-use crate::browser::{platform, widgets};
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::lessons::Handover;
+use crate::ui::lessons::list::{CustomLesson, open_tab};
+use crate::ui::platform::parts::part;
+use crate::ui::share::{CopyBlock, local_notice};
+use crate::ui::widgets::manual;
+use crate::ui::{platform, widgets};
 use ringscope_page::address::Tab;
 use ringscope_page::help;
 use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};

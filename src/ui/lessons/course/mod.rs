@@ -15,10 +15,10 @@ pub use progress_file::LOAD_PROGRESS;
 
 use super::{CHOOSE, Handover};
 use crate::base::Result;
-use crate::browser::driver::{Access, Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::part;
-use crate::browser::widgets::Draw;
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::part;
+use crate::ui::widgets::Draw;
 use ringscope_page::address::Destination;
 use ringscope_page::course::{Course, progress};
 use ringscope_page::lessons::index::Kind;

@@ -5,11 +5,11 @@ use yew::prelude::*;
 
 use super::Index;
 use crate::base::{Error, Result};
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::platform;
-use crate::browser::platform::parts::{Later, part};
-use crate::browser::widgets::fields::chosen_files;
 use crate::files::text_of;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::platform;
+use crate::ui::platform::parts::{Later, part};
+use crate::ui::widgets::fields::chosen_files;
 use ringscope_page::course::file;
 use ringscope_page::text;
 

@@ -3,10 +3,10 @@
 use yew::prelude::*;
 
 use super::running::Runs;
-use crate::browser::widgets::fields::{chosen_value, edit, list, options, toggle, typed_value};
 use crate::lab::compare::MOST_CONFIGURATIONS;
 use crate::protocol::{Capability, Coordinators, QuorumMode, ReadRepair, ReplicationMode};
 use crate::sim::{ClusterConfig, NetworkPreset};
+use crate::ui::widgets::fields::{chosen_value, edit, list, options, toggle, typed_value};
 use ringscope_page::load::comparison::{self, Draft, FAULTS, Preset, WORKLOADS};
 use ringscope_page::{later, text};
 

@@ -15,11 +15,11 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use yew::prelude::*;
 
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::fields::problem;
-use crate::browser::widgets::hooks::{reveal, use_flag};
-use crate::browser::{platform, side_by_side};
 use crate::sim::ClusterConfig;
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::fields::problem;
+use crate::ui::widgets::hooks::{reveal, use_flag};
+use crate::ui::{platform, side_by_side};
 use ringscope_page::address::{comparison_of_fragment, sides_of_fragment};
 use ringscope_page::load::comparison::Draft;
 use ringscope_page::shell::view::View;

@@ -6,9 +6,9 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use crate::base::Result;
-use crate::browser::platform;
-use crate::browser::side_by_side::run_slice;
 use crate::lab::compare::{Compared, Comparing, Configuration};
+use crate::ui::platform;
+use crate::ui::side_by_side::run_slice;
 use ringscope_page::load::comparison::Draft;
 
 /// The comparison that was started last.

@@ -5,10 +5,10 @@ use std::str::FromStr;
 use yew::prelude::*;
 
 use crate::base::{Error, Result};
-use crate::browser::driver::Handle;
-use crate::browser::widgets::fields::{chosen_value, edit, options, typed_value, unlabelled};
 use crate::scenario::{Line, Term};
 use crate::sim::KeyPattern;
+use crate::ui::driver::Handle;
+use crate::ui::widgets::fields::{chosen_value, edit, options, typed_value, unlabelled};
 use ringscope_page::session::{Action, cursor};
 use ringscope_page::{later, text};
 

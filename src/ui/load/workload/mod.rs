@@ -6,10 +6,10 @@ mod traffic;
 use yew::prelude::*;
 
 use crate::base::Duration;
-use crate::browser::driver::Handle;
-use crate::browser::widgets::PanelProps;
 use crate::scenario::Term;
 use crate::sim::{Running, Workload};
+use crate::ui::driver::Handle;
+use crate::ui::widgets::PanelProps;
 use knobs::Knobs;
 use ringscope_page::session::lines;
 use ringscope_page::text;

@@ -4,13 +4,13 @@ use yew::prelude::*;
 use yew_autoprops::autoprops;
 
 use crate::base::tenths;
-use crate::browser::driver::Handle;
-use crate::browser::load::{bar, charts::without_capacity};
-use crate::browser::widgets::PanelProps;
-use crate::browser::widgets::drawing::{element, save_button};
-use crate::browser::widgets::hooks::use_size;
 use crate::protocol::Capability;
 use crate::protocol::load::Policy;
+use crate::ui::driver::Handle;
+use crate::ui::load::{bar, charts::without_capacity};
+use crate::ui::widgets::PanelProps;
+use crate::ui::widgets::drawing::{element, save_button};
+use crate::ui::widgets::hooks::use_size;
 use ringscope_page::drawing::picture::{Offer, Sheet};
 use ringscope_page::drawing::svg;
 use ringscope_page::load::balancer::latest_verdict;

@@ -6,7 +6,7 @@ use wasm_bindgen::{JsCast, JsValue};
 use web_sys::{CanvasRenderingContext2d, HtmlCanvasElement};
 
 use crate::base::tenths;
-use crate::browser::platform;
+use crate::ui::platform;
 use ringscope_page::drawing::picture::{FONT, Ink, Shape};
 use ringscope_page::drawing::strokes::{Dash, Fill};
 

@@ -8,10 +8,10 @@ use yew::prelude::*;
 use super::screen::Screen;
 use super::{on, select, travel_to};
 use crate::base::EventSeq;
-use crate::browser::driver::{Feature, Handle};
-use crate::browser::widgets::fields::edit;
-use crate::browser::widgets::hooks::use_flag;
-use crate::browser::widgets::roving::rove;
+use crate::ui::driver::{Feature, Handle};
+use crate::ui::widgets::fields::edit;
+use crate::ui::widgets::hooks::use_flag;
+use crate::ui::widgets::roving::rove;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
 

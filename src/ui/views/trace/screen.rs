@@ -12,14 +12,13 @@ use yew::{Callback, NodeRef};
 
 use super::canvas::Canvas;
 use crate::base::{EventSeq, VirtualTime, tenths};
-use crate::browser::driver::{Access, Feature};
-use crate::browser::platform;
-use crate::browser::widgets::drawing::{Saved, colours};
 use crate::sim::Event;
 use crate::travel::{BranchId, Events};
+use crate::ui::driver::{Access, Feature};
+use crate::ui::platform;
+use crate::ui::widgets::drawing::Saved;
 use ringscope_page::drawing::geometry::Point;
 use ringscope_page::drawing::picture::Picture;
-use ringscope_page::drawing::svg;
 use ringscope_page::session::PageSession;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::text::requests::decoded_event;
@@ -246,11 +245,6 @@ impl Screen {
         let Shown { picture, frame, scroller, width, .. } = &*self.shown()?;
         let left = f64::from(scroller.scroll_left());
         Some((vec![with_heads(picture.clone(), &frame.lanes, left, *width)], *width))
-    }
-
-    /// The window as a self-contained SVG.
-    pub fn to_svg(&self) -> Option<String> {
-        self.saved().map(|(pictures, width)| svg::stacked(&pictures, width, &colours()))
     }
 }
 

@@ -30,7 +30,6 @@ pub enum Condition {
     /// The newest version, which may be a tombstone, has this stamp.
     VersionIs(Stamp),
     /// There is not even a tombstone. It is shown like `Absent`.
-    #[doc(hidden)]
     NoVersion,
 }
 

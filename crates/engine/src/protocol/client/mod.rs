@@ -50,7 +50,6 @@ pub enum Freshness {
     Since(HybridTime),
     /// The same for the items that changed up to and including a second time. Most of their later
     /// versions are left out.
-    #[doc(hidden)]
     Between(HybridTime, HybridTime),
 }
 

@@ -68,7 +68,6 @@ pub struct Page {
     /// The size of all items, as DynamoDB counts it.
     pub size: u64,
     /// In a history: the stamps of the deletions by TTL, each with its date.
-    #[doc(hidden)]
     pub swept: Vec<(Stamp, Date)>,
 }
 

@@ -154,18 +154,14 @@ pub enum Body {
     /// A message of another protocol.
     Parcel(OpaqueMessage),
     /// Proposer to owner: this version is chosen, so store it.
-    #[doc(hidden)]
     Chosen { key: ItemKey, version: Version },
     /// A step of a round that belongs to no request.
-    #[doc(hidden)]
     Round { key: ItemKey, step: Box<RoundStep> },
     /// Replica to coordinator: no vote, because its queue had no room for the message of this kind.
-    #[doc(hidden)]
     Overloaded(MessageKind),
 }
 
 /// The steps of a round in the background. They mean the same as those of a request.
-#[doc(hidden)]
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub enum RoundStep {
     /// `undecided`: the sender's highest proposal. An owner that knows its fate sends that instead of
@@ -223,7 +219,6 @@ pub enum Sync {
     /// Tells all nodes to collect these tombstones, because their grace period is over.
     Collect { tombstones: Vec<(ItemKey, Stamp)> },
     /// Tells a node to collect these tombstones, because all have agreed. It answers with an empty `Keep`.
-    #[doc(hidden)]
     CollectAgreed { exchange: u64, tombstones: Vec<(ItemKey, Stamp)> },
     /// Like `Roots`, from a node that is rebuilding: with its disk it has lost its promises as
     /// well.
@@ -247,7 +242,6 @@ pub enum Sync {
     /// were made from.
     MayDisown { exchange: u64, entries: Vec<(ItemKey, Stamp)> },
     /// Asks whether the sender may forget these promises about missing items.
-    #[doc(hidden)]
     MayRelease { exchange: u64, ballots: Vec<(ItemKey, Stamp)> },
 }
 
@@ -335,7 +329,6 @@ impl Body {
 }
 
 /// The past of the items that a node shares with one that has lost its disk.
-#[doc(hidden)]
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
 pub struct SharedPast {
     /// The tables that keep old versions, each with the time from which on these are complete.

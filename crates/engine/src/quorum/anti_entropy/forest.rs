@@ -35,17 +35,9 @@ impl Forest {
         &self.owned
     }
 
-    /// The ranges that `other` owns too, ascending. `other` computes the same list for this node.
-    pub fn shared_with(&self, lists: &PreferenceLists, other: NodeId) -> Vec<u32> {
-        self.owned.iter().copied().filter(|range| owns(lists, other, *range)).collect()
-    }
-
-    /// The same ranges, each with the root of its tree.
-    pub(crate) fn roots_shared_with(
-        &mut self,
-        lists: &PreferenceLists,
-        other: NodeId,
-    ) -> Vec<(u32, u64)> {
+    /// The ranges that `other` owns too, ascending, each with the root of its tree. `other` computes the same
+    /// list for this node.
+    pub fn roots_shared_with(&mut self, lists: &PreferenceLists, other: NodeId) -> Vec<(u32, u64)> {
         let shared = self.owned.iter().enumerate().filter(|(_, range)| owns(lists, other, **range));
         let mut root = |at: usize| {
             let known = self.trees[at].known_root();

@@ -105,7 +105,6 @@ impl MerkleTree {
     }
 
     /// The hashes between the root and the leaves, in clockwise order.
-    #[doc(hidden)]
     pub fn branches(&mut self) -> [u64; FAN_OUT] {
         self.hashes.as_mut().map_or([0; FAN_OUT], |hashes| {
             hashes.refresh();

@@ -114,7 +114,6 @@ impl World {
     /// Returns the command for this action, unless the run has just carried it out, and since then
     /// only other actions of the archive. A session log has such a command on a line of its own,
     /// before the request that would cause it again.
-    #[doc(hidden)]
     pub fn unless_just_done(&self, action: Archiving) -> Option<Command> {
         let command = Command::Archive(action);
         let newest_first = (0..self.run().len()).rev().filter_map(|number| self.run().get(number));

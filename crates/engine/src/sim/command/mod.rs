@@ -191,7 +191,6 @@ commands! {
 
 impl Command {
     /// Returns the command that sends a request with the cluster's N, R and W, and without a context.
-    #[doc(hidden)]
     pub fn plain_request(client: ClientId, key: ItemKey, action: Action) -> Self {
         let overrides = Overrides::default();
         Self::Request(Arc::new(ClientRequest { client, key, action, overrides, context: None }))

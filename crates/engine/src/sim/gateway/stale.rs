@@ -32,7 +32,6 @@ impl StaleCopy {
     }
 
     /// Whether it answers the reads of this table or index.
-    #[doc(hidden)]
     pub fn stands_for(&self, source: &TableName) -> bool {
         self.sources.contains(source)
     }

@@ -33,7 +33,6 @@ impl World {
     }
 
     /// Returns a new cluster with this one's protocol and first configuration, to replay a run on.
-    #[doc(hidden)]
     pub fn afresh(&self) -> Result<Self> {
         Self::of_nodes(self.custom.clone(), VirtualTime::ZERO, self.initial, TraceMode::Full)
     }

@@ -175,7 +175,6 @@ impl World {
         self.custom.as_ref().map_or(built_in, |custom| custom.capabilities)
     }
 
-    #[doc(hidden)]
     pub fn has(&self, capability: Capability) -> bool {
         self.capabilities().contains(&capability)
     }
@@ -222,7 +221,6 @@ impl World {
     }
 
     /// Returns a node's Merkle tree over the token range of a position, if it is a replica there.
-    #[doc(hidden)]
     pub fn merkle_tree(&self, node: NodeId, position: Token) -> Option<MerkleTree> {
         let lists = self.preference_lists();
         let range = lists.ring().successor(position) as u32;

@@ -71,7 +71,6 @@ impl fmt::Display for Unserved {
 }
 
 /// An operation in a queue, as its client sees it.
-#[doc(hidden)]
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Waiting {
     FirstAttempt,

@@ -24,13 +24,11 @@ type Storing<'a> = Option<(NodeId, Option<&'a Version>)>;
 /// Reads.
 impl World {
     /// Returns the recent changes of a table that has a stream or a Kinesis destination.
-    #[doc(hidden)]
     pub fn changes_of(&self, table: &TableName) -> Option<&Log> {
         self.streams.get(table)
     }
 
     /// Returns those of the replica table that serves a client, if the table is a global one.
-    #[doc(hidden)]
     pub fn changes_for(&self, client: ClientId, table: &TableName) -> Option<&Log> {
         match self.global_table(table) {
             Some(global) => {
@@ -93,7 +91,6 @@ impl World {
 
     /// Returns the label of a stream that begins now. Labels show milliseconds, and those of one table
     /// differ.
-    #[doc(hidden)]
     pub fn next_stream_label(&self, table: &TableName) -> Date {
         let closed = self.archive.streams().iter().filter(|closed| closed.schema.name == *table);
         let latest = self.tables.get(table).and_then(|schema| schema.stream(self.date()));

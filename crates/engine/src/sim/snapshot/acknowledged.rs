@@ -70,7 +70,6 @@ impl World {
     }
 
     /// Returns the results of background work since the last call, in order.
-    #[doc(hidden)]
     pub fn take_background(&mut self) -> Vec<Acknowledged> {
         let results = self.results.as_mut().filter(|_| !mutated(Mutation::BackgroundNotLogged));
         results.map(|it| std::mem::take(&mut it.background)).unwrap_or_default()
@@ -150,7 +149,6 @@ impl World {
     ///
     /// # Errors
     /// If the writes do not fit the tables.
-    #[doc(hidden)]
     pub fn amended_with(
         &self,
         now: Date,

@@ -124,7 +124,6 @@ pub struct Opened {
     /// The digest of the saved state.
     pub digest: Digest,
     /// The backups and restores that were in progress, and are left out.
-    #[doc(hidden)]
     pub unfinished: Vec<String>,
 }
 
@@ -175,7 +174,6 @@ impl World {
 
     /// Returns the world that a snapshot taken now would restore, and the summary of that snapshot. Both
     /// worlds share their data until it changes.
-    #[doc(hidden)]
     pub fn snapshot_in_memory(&self) -> (World, Summary) {
         let summary = self.summary();
         debug_assert!(

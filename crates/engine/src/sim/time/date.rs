@@ -116,23 +116,23 @@ mod tests {
     fn a_date_that_stands_still_keeps_the_order_of_times() {
         let mut calendar = Calendar::default();
         assert_eq!(calendar.time(VirtualTime(7)), HybridTime::of_clock(7));
-        calendar.set(VirtualTime(10), VirtualTime(5_000), true, SPAN);
+        calendar.set(VirtualTime(10), Date(5_000), true, SPAN);
         let hour = VirtualTime(3_600_000_000);
         let instants = [10, 11, 12, 1_000, 1 << 20, (1 << 20) + 1, hour.0].map(VirtualTime);
         let times = instants.map(|now| calendar.time(now));
         assert!(times.is_sorted_by(|one, next| one < next), "{times:?}");
         assert_eq!(times[0], HybridTime::of_clock(5_000));
-        assert!(calendar.date(hour) < VirtualTime(10_000), "an hour is some milliseconds");
+        assert!(calendar.date(hour) < Date(10_000), "an hour is some milliseconds");
     }
 
     #[test]
     fn the_date_never_goes_back() {
         let mut calendar = Calendar::default();
-        calendar.set(VirtualTime(100), VirtualTime(40), false, SPAN);
-        assert_eq!(calendar.date(VirtualTime(100)), VirtualTime(101));
-        assert_eq!(calendar.date(VirtualTime(150)), VirtualTime(151));
-        calendar.set(VirtualTime(150), VirtualTime(9_000), true, SPAN);
-        assert_eq!(calendar.date(VirtualTime(150)), VirtualTime(9_000));
+        calendar.set(VirtualTime(100), Date(40), false, SPAN);
+        assert_eq!(calendar.date(VirtualTime(100)), Date(101));
+        assert_eq!(calendar.date(VirtualTime(150)), Date(151));
+        calendar.set(VirtualTime(150), Date(9_000), true, SPAN);
+        assert_eq!(calendar.date(VirtualTime(150)), Date(9_000));
     }
 
     #[test]
@@ -140,10 +140,10 @@ mod tests {
         let mut calendar = Calendar::default();
         assert_eq!(calendar.passed_in(SPAN, VirtualTime(SPAN.0 * 3)), SPAN);
         assert_eq!(calendar.passed_in(SPAN, VirtualTime(5)), SPAN);
-        let mut date = VirtualTime(1 << 40);
+        let mut date = Date(1 << 40);
         for step in 0..100 {
             let now = VirtualTime(step * 300_000);
-            date += Duration(10);
+            date = date + Duration(10);
             calendar.set(now, date, true, SPAN);
             let passed = calendar.passed_in(SPAN, now);
             // At first, the span includes the jump to the first date.
@@ -156,7 +156,7 @@ mod tests {
         let table = TableName::new("Tab").expect("letters");
         let key = || ItemKey::new(table.clone(), Key::from_text("k").expect("short"));
         let mut world = World::new(ClusterConfig::default()).expect("it works");
-        world.apply(Command::SetDate { date: VirtualTime(1 << 40), stands: true }).expect("a date");
+        world.apply(Command::SetDate { date: Date(1 << 40), stands: true }).expect("a date");
         let mut ask = |action| {
             world
                 .apply(Command::plain_request(ClientId(0), key(), action))

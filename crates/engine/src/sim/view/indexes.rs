@@ -144,7 +144,6 @@ impl World {
 
 impl World {
     /// Returns a number that grows with each version that a round of consensus chooses.
-    #[doc(hidden)]
     pub fn announcements(&self) -> u64 {
         self.traffic.of(MessageKind::Chosen).messages
     }
@@ -154,7 +153,6 @@ impl World {
     ///
     /// A round updates indexes only with its response, one round trip later than a plain write does. A
     /// client that takes no time between its requests would often find them stale.
-    #[doc(hidden)]
     pub fn indexed_by(&self, earlier: u64) -> Option<VirtualTime> {
         let has_index = |table: &TableSchema| table.indexes.iter().any(IndexSchema::is_global);
         let is_behind = self.announcements() > earlier && self.tables.values().any(has_index);

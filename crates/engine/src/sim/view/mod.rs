@@ -117,7 +117,6 @@ pub struct Replica {
     /// The ballot below which it accepts nothing, if there were consensus rounds about the item.
     pub promised: Option<Stamp>,
     /// The last version that it has accepted in a round, if it does not know that to be chosen.
-    #[doc(hidden)]
     pub proposal: Option<Version>,
 }
 
@@ -346,20 +345,17 @@ impl World {
         self.agenda.next_motion_at()
     }
 
-    #[doc(hidden)]
     pub fn directory(&self) -> &Directory {
         &self.directory
     }
 
     /// Returns the nodes that store an item: its preference list, or the nodes of its partition with the
     /// leader first.
-    #[doc(hidden)]
     pub fn owners(&self, key: &ItemKey) -> &[NodeId] {
         self.directory.owners(&self.lists, key)
     }
 
     /// Returns the partitions of a table as a ring, to draw it: each is a range of its leader.
-    #[doc(hidden)]
     pub fn ring_of_partitions(&self, table: &TableName) -> Option<PreferenceLists> {
         let ranges: Vec<_> =
             self.directory.of_table(table).map(|it| (it.range.last, &it.nodes[..])).collect();
@@ -368,13 +364,11 @@ impl World {
     }
 
     /// Returns the replicas of a partition, by node.
-    #[doc(hidden)]
     pub fn partition_replicas(&self, id: PartitionId) -> Vec<ReplicaStatus<'_>> {
         self.machines.iter().filter_map(|it| it.node.replica(id, self.reading(it.id))).collect()
     }
 
     /// Returns the replica of a partition that the directory names as its leader.
-    #[doc(hidden)]
     pub fn leader_of(&self, partition: &Partition) -> Option<ReplicaStatus<'_>> {
         self.machines[partition.leader.index()]
             .node

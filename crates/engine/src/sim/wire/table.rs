@@ -96,7 +96,7 @@ impl Stored for IndexName {
 #[cfg(test)]
 mod tests {
     use super::*;
-    use crate::base::VirtualTime;
+    use crate::base::Date;
 
     #[test]
     fn every_part_of_a_table_is_read_back() {
@@ -124,21 +124,21 @@ mod tests {
             settings: TableSettings {
                 reshardings: Vec::new(),
                 is_captured: true,
-                created: VirtualTime(1 << 40),
+                created: Date(1 << 40),
                 throughput: Some((5, 6)),
                 is_protected: true,
                 is_infrequent: true,
                 tags: vec![("k".into(), "v".into())],
             },
             recording: Some(VersionRetention {
-                since: VirtualTime(9),
+                since: Date(9),
                 days: Some(35),
                 stream: None,
                 is_backed_up: true,
             }),
             ..plain.clone()
         };
-        let (created, since, until) = (VirtualTime(7), VirtualTime(8), Some(VirtualTime(1 << 40)));
+        let (created, since, until) = (Date(7), Date(8), Some(Date(1 << 40)));
         let stream =
             Some(Stream { created, label: since, since, until, view: StreamView::OldImage });
         let recording = Some(VersionRetention { stream, ..VersionRetention::default() });

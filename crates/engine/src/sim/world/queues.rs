@@ -10,7 +10,6 @@ use crate::sim::time::ScheduledStep;
 
 impl World {
     /// Returns at most so many of the operations that wait at a node, evenly spaced, the next one first.
-    #[doc(hidden)]
     pub fn waiting(&self, node: NodeId, most: usize) -> impl Iterator<Item = Waiting> {
         let sample = self.queues.get(node.index()).into_iter().flat_map(move |it| it.sample(most));
         sample.map(|work| match work.message.request {

@@ -118,7 +118,6 @@ impl World {
     /// Returns the time in which the present tombstones are collected, each time that reading them has
     /// cost about as much work as that time does. `None` also if a client could tell that it has passed,
     /// because a fault, a workload or replication would go on meanwhile.
-    #[doc(hidden)]
     pub fn take_time_to_collect(&mut self) -> Option<Duration> {
         if self.effects.tombstones_read < TOMBSTONES_PER_SETTLING * u64::from(self.config.nodes) {
             return None;

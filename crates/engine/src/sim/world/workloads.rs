@@ -192,7 +192,6 @@ impl World {
     }
 
     /// Returns how the clients of a running workload retry.
-    #[doc(hidden)]
     pub fn retries(&self, workload: WorkloadId) -> Retries {
         self.retrying.of(workload)
     }

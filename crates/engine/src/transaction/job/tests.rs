@@ -29,8 +29,7 @@ fn the_record_of_a_later_request_is_not_deleted() {
     let mut by = RequestId(100);
     let mut ask = |job: &mut Job| {
         by.0 += 1;
-        let request =
-            job.next_request(by, VirtualTime::ZERO, VirtualTime(9)).expect("there is more");
+        let request = job.next_request(by, Date::ZERO, VirtualTime(9)).expect("there is more");
         (by, request.action)
     };
     let (begins, _) = ask(&mut job);
@@ -52,15 +51,15 @@ fn recovery_keeps_the_record_of_a_later_request() {
     let left = ledger::record(RequestId(1), &transaction, TransactionState::Open, None);
     let others = ledger::record(RequestId(2), &transaction, TransactionState::Committed, None);
     let mut job = Job::recovered(&left, stamp).expect("it is to be aborted");
-    let aborts = job.next_request(RequestId(100), VirtualTime::ZERO, VirtualTime(9));
+    let aborts = job.next_request(RequestId(100), Date::ZERO, VirtualTime(9));
     aborts.expect("that it is aborted is written down");
     let refused = Answer::ConditionFailed { item: Some(others), stamp: Some(stamp) };
     job.on_response(RequestId(100), refused);
-    let unlocks = job.next_request(RequestId(101), VirtualTime::ZERO, VirtualTime(9));
+    let unlocks = job.next_request(RequestId(101), Date::ZERO, VirtualTime(9));
     let unlocks = unlocks.expect("a lock").action;
     assert!(matches!(unlocks, Action::Write(Write::Unlock { committed: None, .. }, None)));
     job.on_response(RequestId(101), Answer::Changed { stamp, before: None, after: None });
-    let ends = job.next_request(RequestId(102), VirtualTime::ZERO, VirtualTime(9));
+    let ends = job.next_request(RequestId(102), Date::ZERO, VirtualTime(9));
     assert_eq!(ends.expect("the end").action, deletes_if(Condition::Absent));
 }
 
@@ -71,7 +70,7 @@ fn a_first_write_with_unknown_outcome_is_repeated() {
     let (transaction, stamp) = (deletion(), Stamp { time: HybridTime::default(), dot });
     let mut job = Job::new(RequestId(1), Arc::clone(&transaction));
     let hear = |job: &mut Job, by, answer| {
-        job.next_request(RequestId(by), VirtualTime::ZERO, VirtualTime(9)).expect("the record");
+        job.next_request(RequestId(by), Date::ZERO, VirtualTime(9)).expect("the record");
         job.on_response(RequestId(by), answer)
     };
     assert_eq!(hear(&mut job, 100, Answer::Failed(Failure::NoAnswer)), Next::Wait);
@@ -94,9 +93,7 @@ fn each_coordinator_gives_the_items_the_same_time() {
     let dot = Dot { node: NodeId(0), incarnation: Incarnation(0), counter: 1 };
     let at = |clock_us| Stamp { time: HybridTime::new(clock_us, 7), dot };
     let ask = |job: &mut Job| {
-        job.next_request(RequestId(9), VirtualTime::ZERO, VirtualTime(9))
-            .expect("there is more")
-            .action
+        job.next_request(RequestId(9), Date::ZERO, VirtualTime(9)).expect("there is more").action
     };
     let mut first = Job::new(RequestId(1), deletion());
     first.enter(CommitPhase::Committing);

@@ -120,7 +120,6 @@ fn highest_load(history: &History) -> Option<u64> {
 }
 
 /// Returns the start and the end of each period without an acknowledged write, up to a time.
-#[doc(hidden)]
 pub fn pauses_us(history: &History, until: VirtualTime) -> Vec<[u64; 2]> {
     let is_written = |event: &&Event| {
         matches!(

@@ -76,7 +76,6 @@ pub struct Attempt {
     pub task: Rc<Task>,
     pub state: State,
     pub moves: Vec<String>,
-    #[doc(hidden)]
     pub history: Rc<History>,
 }
 
@@ -144,7 +143,6 @@ impl Attempt {
 
     /// Returns the value of a goal at the cursor of a replay, and whether the goal holds. It is the value
     /// for the `{}` in its words, or else that of the term that fails.
-    #[doc(hidden)]
     pub fn judge_at(&self, words: &str, goal: &Condition, replay: &History) -> (String, bool) {
         let values = |term: &str| self.value(term, replay);
         match goal.failing_term(&values).filter(|_| !words.contains("{}")) {
@@ -184,7 +182,6 @@ impl Attempt {
 
 impl Task {
     /// Returns the items that the goals are about, as far as their tables exist.
-    #[doc(hidden)]
     pub fn judged_items(&self, world: &World) -> Vec<ItemKey> {
         let names = self.goals.iter().flat_map(|(_, goal)| goal.subjects());
         let names = names.filter_map(|it| it.split_once('/'));
@@ -192,7 +189,6 @@ impl Task {
     }
 
     /// Whether a goal is about this term.
-    #[doc(hidden)]
     pub fn measures(&self, term: &str) -> bool {
         self.goals.iter().flat_map(|(_, goal)| goal.subjects()).any(|it| it == term)
     }

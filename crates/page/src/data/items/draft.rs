@@ -60,7 +60,6 @@ impl Draft {
     }
 
     /// Whether a key was typed, and has not been sent.
-    #[doc(hidden)]
     pub fn has_unsent_key(&self) -> bool {
         self.has_unsent_key
     }

@@ -143,49 +143,6 @@ fn a_page_shows_its_size() {
 }
 
 #[test]
-fn an_edited_request_fills_the_form_if_the_fields_can_express_it() {
-    let mut query =
-        Form { verb: Verb::Query, index: "by-city".to_owned(), reverse: true, ..Form::default() };
-    query.partition[0] = "Columbus".to_owned();
-    query.sort[0] = Clause { other: "Q".to_owned(), ..clause("", "between", "P") };
-    query.clauses = vec![
-        clause("latitude", ">", "39.5"),
-        clause("state", "in", "OH, GA"),
-        clause("a.b[0]", "attribute_exists", ""),
-    ];
-    query.any = true;
-    query.changes.clear();
-    let mut update = Form { verb: Verb::Update, limit: String::new(), ..Form::default() };
-    update.partition[0] = "SEA".to_owned();
-    update.changes = [
-        ["SET", "visits", "=if_not_exists(visits, 0) + 1"],
-        ["SET", "city", "Seattle"],
-        ["REMOVE", "a.b", ""],
-        ["ADD", "tags", "{\"SS\":[\"hub\"]}"],
-    ]
-    .map(|row| row.map(str::to_owned))
-    .to_vec();
-    update.clauses = vec![clause("name", "begins_with", "S")];
-    for form in [query, update] {
-        let request = body(&form);
-        let understood = form.from_request(&pretty(&request), Some(&airports()));
-        assert_eq!(understood.as_ref(), Some(&form));
-        for more in ["\"Select\":\"COUNT\",", "\"TotalSegments\":4,"] {
-            let more = request.replacen('{', &format!("{{{more}"), 1);
-            assert_eq!(form.from_request(&more, Some(&airports())), None, "{more}");
-        }
-        for end in 0..request.len() {
-            form.from_request(&request[..end], Some(&airports()));
-        }
-        for (from, to) in
-            [("=", "("), ("AND", "OR NOT"), (":1", ":9"), (")", ""), ("(", "("), (" ", "")]
-        {
-            form.from_request(&request.replace(from, to), Some(&airports()));
-        }
-    }
-}
-
-#[test]
 fn every_verb_is_in_its_place() {
     for (at, (verb, operation, _)) in VERBS.iter().enumerate() {
         assert_eq!((*verb as usize, verb.operation()), (at, *operation));

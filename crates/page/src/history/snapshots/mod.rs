@@ -22,7 +22,6 @@
 pub mod entry;
 pub mod packed;
 pub mod picture;
-#[doc(hidden)]
 pub mod restoring;
 pub mod space;
 pub mod state;

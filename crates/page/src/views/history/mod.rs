@@ -14,7 +14,7 @@ use crate::text;
 use crate::text::counts;
 use past::Writes;
 use ringscope_engine::backup::Backup;
-use ringscope_engine::base::{Date, Duration, VirtualTime, heap_sort};
+use ringscope_engine::base::{Date, Duration, heap_sort};
 use ringscope_engine::data::{Item, TableName, TableSchema};
 use ringscope_engine::expiry::{expires_at, is_expired, unix_s};
 use ringscope_engine::sim::{ItemHistory, Source, TableHistory, World};
@@ -152,8 +152,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let times = times().chain(backups.iter().map(|it| it.created)).filter(|at| *at > start);
     let axis = Axis::new(times.chain([start]).collect(), now, [8.0, sheet.width - 8.0]);
     let stops = axis.stops();
-    // The slider of a view has times, which are dates here.
-    let at = frame.instant.map_or(now, |at| Date(at.0).max(start).min(now));
+    let at = frame.instant.map_or(now, |at| at.max(start).min(now));
     let position = stops.partition_point(|stop| *stop <= at) - 1;
 
     let below = BELOW + if has_tables { tables::height(lanes.len()) } else { 0.0 };
@@ -206,12 +205,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let (title, sentence) = words(schema, recorded.as_deref(), at, now);
     let area = [Point::new(axis.left, 0.0), Point::new(axis.right, axis_y + 16.0)];
     Picture {
-        slider: Some(Slider {
-            area,
-            stops: stops.iter().map(|it| VirtualTime(it.0)).collect(),
-            position,
-            words: title.clone(),
-        }),
+        slider: Some(Slider { area, stops: stops.to_vec(), position, words: title.clone() }),
         ..sheet.finish(title, sentence)
     }
 }

@@ -1,11 +1,12 @@
 //! The views about where data is: movement, load, index, history and regions.
 
 use super::*;
+use crate::cluster::ownership::PlanOf;
 use crate::item::{count_on, newest};
 use crate::session::Action;
 use crate::views::{Frame, history};
-use ringscope_engine::base::{NodeId, VirtualTime};
-use ringscope_scenario::item_key;
+use ringscope_engine::base::{Date, NodeId};
+use ringscope_scenario::{item_key, parse};
 
 fn counts(session: &PageSession) -> Vec<usize> {
     let nodes = 0..session.world().standings().count() as u16;
@@ -120,11 +121,8 @@ fn history_shows_at_its_cursor_what_a_restore_from_there_gives() {
     assert_shows(&now, "backup daily");
     assert_eq!(facts(&now, "jam"), ["deleted"; 2]);
     for (instant, table, tea) in [(2_500_000, "Prices2", "3"), (3_500_000, "Prices3", "0")] {
-        let frame = Frame {
-            scene: &Scene::of(&session),
-            size: SIZES[0],
-            instant: Some(VirtualTime(instant)),
-        };
+        let frame =
+            Frame { scene: &Scene::of(&session), size: SIZES[0], instant: Some(Date(instant)) };
         let then = history::draw(&session, &frame);
         assert_eq!(facts(&then, "jam"), ["price 5", "deleted"]);
         assert_eq!(facts(&then, "tea")[0], format!("price {tea}"));
@@ -189,7 +187,7 @@ fn history_tells_seconds_apart_on_a_late_date() {
 #[test]
 fn a_join_has_one_figure_and_a_node_one_count() {
     let mut session = staged("run");
-    let plan = session.plan("add").unwrap().unwrap();
+    let plan = PlanOf(&parse("add").unwrap().0).view(&session).unwrap().unwrap();
     take(&mut session, Kind::Movement, "Add node");
     let picture = watch(&mut session, Kind::Movement).pop().unwrap();
     let counts = counts(&session);

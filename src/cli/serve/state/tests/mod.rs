@@ -170,7 +170,7 @@ fn a_failed_write_is_tried_again_later_with_the_whole_state() {
     let first = state.flush(&mut world, 1).expect_err("there is no folder");
     fs::create_dir(&folder).expect("it can be made");
     assert_eq!(state.flush(&mut world, 1), Err(first), "it is too early");
-    state.failed = state.failed.map(|(_, error)| (VirtualTime::ZERO, error));
+    state.failed = state.failed.map(|(_, error)| (Date::ZERO, error));
     state.flush(&mut world, 1).expect("it can be written again");
     drop(state);
     let again = opened(&path);
