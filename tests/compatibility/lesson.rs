@@ -4,9 +4,14 @@ use ringscope::lesson::{Lesson, rehearse};
 
 use super::{kept, read};
 
+/// Returns the lesson after the changelog's upgrade step for version 0.7.
+pub fn upgraded() -> String {
+    read("lesson.md").replace(" owner ", " replica ")
+}
+
 #[test]
 fn a_lecturers_lesson_is_accepted_and_its_solution_reaches_the_goal() {
-    let lesson = Lesson::parse(&read("lesson.md"));
+    let lesson = Lesson::parse(&upgraded());
     let lesson = lesson.unwrap_or_else(|mistakes| panic!("{mistakes:?}"));
     assert_eq!((lesson.title.as_str(), lesson.goals.len()), ("One replica is down", 1));
     let lines = |solution: &[&str]| {

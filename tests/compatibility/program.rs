@@ -3,7 +3,7 @@
 
 use std::process::{Command, Output};
 
-use super::{kept, own};
+use super::own;
 
 fn run(arguments: &[&str]) -> Output {
     let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
@@ -74,8 +74,8 @@ fn campaign_and_lesson_take_their_flags() {
     let words = |text: &'static str| text.split_whitespace().collect::<Vec<_>>();
     printed(&[&seeds[..], &words(shares), &words(cluster)].concat());
     printed(&[&seeds[..], &["--transfers", "100"]].concat());
-    let lesson = kept("lesson.md");
-    let lesson = lesson.to_str().expect("a name in UTF-8");
+    let lesson = &place("lesson.md");
+    std::fs::write(lesson, super::lesson::upgraded()).expect("the folder can be written");
     let short = printed(&["lesson", lesson]);
     let long = printed(&["lesson", lesson, lesson, "--trace"]);
     assert!(short.contains("One replica is down") && long.len() > 2 * short.len());

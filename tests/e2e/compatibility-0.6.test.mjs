@@ -76,8 +76,8 @@ test.main("a program that loses every tenth write is broken, but keeps its point
   assert.match(graded.out, /^Ada,1,1,2,3,submission.json,$/m);
 });
 
-test("a task whose goal has the texts of version 0.1 says that its solution fails", async () => {
-  const content = { title: "Week 1", tasks: [{ name: "hints", text: kept("../former.md") }] };
+test("a task whose goal has a text of version 0.1 says that its solution fails", async () => {
+  const content = { title: "Week 1", tasks: [{ name: "down", text: kept("../lesson.md") }] };
   await site.add("week-1.json", JSON.stringify({ kind: "ringscope-assignment", format: 1, content }));
   const page = await newPage(browser, { home: site.url });
   await open(page, "?assignment=../week-1.json");

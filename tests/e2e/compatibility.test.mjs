@@ -11,6 +11,7 @@ import { after, afterEach, before } from "node:test";
 import { build } from "esbuild";
 import { address, closePages, launch, newPage, open, test } from "./support.mjs";
 import { attackWith, codeOf, verdict } from "./build/screen.mjs";
+import { upgraded } from "./lesson.mjs";
 import { command, newest, show as showTab } from "./page.mjs";
 import { has, store, usable } from "./saving.mjs";
 
@@ -34,7 +35,7 @@ before(async () => {
   });
   const files = {
     "/": ["text/html", COURSE],
-    "/lesson.md": ["text/markdown", await kept("lesson.md", "utf8")],
+    "/lesson.md": ["text/markdown", upgraded(await kept("lesson.md", "utf8"))],
     "/lecture.txt": ["text/plain", "cluster nodes=4 seed=9\nput T k '{\"n\":1}'\ncrash B\n"],
     "/sdk.js": ["text/javascript", sdk.outputFiles[0].text],
     "/handler.js": ["text/javascript", await (await fetch(address("sdk/handler.js"))).text()],
@@ -353,7 +354,7 @@ test.main("a browser of commit 08ea4a00 keeps its theme and its drafts", async (
 
 test.main("a place of format 1 continues its lesson, with its answer and its run", async () => {
   const page = await newPage(browser);
-  const [stored, body] = [JSON.parse(await kept("place-1/storage.json", "utf8")), await kept("lesson.md")];
+  const [stored, body] = [JSON.parse(await kept("place-1/storage.json", "utf8")), upgraded(await kept("lesson.md", "utf8"))];
   await page.route("**/course/lesson.md", (route) => route.fulfill({ body, contentType: "text/plain" }));
   await page.goto(address("icon.svg"));
   await page.evaluate((stored) => void Object.assign(localStorage, stored), stored);

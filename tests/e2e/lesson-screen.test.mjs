@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { readFile, readdir } from "node:fs/promises";
 import { BETWEEN_BARS, LAPTOP, inView } from "./in-view.mjs";
-import { LESSONS, choose, fromMenu, offers, openInPlayground, openMessage, predict, until } from "./lesson.mjs";
+import { LESSONS, choose, fromMenu, offers, openInPlayground, openMessage, predict, until, upgraded } from "./lesson.mjs";
 import { chooseSpeed, commands, node, openLoaded, show } from "./page.mjs";
 import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
@@ -38,7 +38,7 @@ test.full("the lessons of earlier versions can be finished, with the playground 
   const screens = new Set();
   await open(page);
   for (const name of names) {
-    const buffer = await readFile(new URL(name, folder));
+    const buffer = Buffer.from(upgraded(await readFile(new URL(name, folder), "utf8")));
     if (!buffer.includes("```goal") || name.includes("challenges")) continue;
     await page.setInputFiles("#choose-lesson", { name: name.replaceAll("/", "-"), mimeType: "", buffer });
     await until(page, ".lesson-end");

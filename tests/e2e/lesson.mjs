@@ -7,6 +7,9 @@ const INDEX = await readFile(new URL("../../lessons/index.txt", import.meta.url)
 /** The name and the title of each bundled lesson, in the order of the course. */
 export const LESSONS = [...INDEX.matchAll(/^([\w-]+)\.md\t([^\t]+)/gm)].map(([, name, title]) => ({ name, title }));
 
+/** Returns a lesson of version 0.1 after the changelog's upgrade step for version 0.7. */
+export const upgraded = (text) => text.replace("} owner {", "} replica {");
+
 /** Returns a card on the map of the course, after opening its chapter. */
 export async function card(page, id) {
   const chapter = page.locator(".chapter:visible", { has: page.locator(`#${id}`) });

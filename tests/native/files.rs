@@ -281,6 +281,7 @@ fn a_cause_that_concerns_all_items_is_reported_once() {
 fn a_slip_in_a_lesson_is_a_warning_and_a_missed_goal_names_its_line() {
     let folder = Folder::new("slips");
     let lesson = std::fs::read_to_string("tests/compatibility/lesson.md").expect("it is there");
+    let lesson = lesson.replace(" owner ", " replica ");
     let line = lesson.lines().count() + 1;
     folder.file("a.md", format!("{lesson}Visit {{{{town}}}}.\n"));
     for command in ["lesson", "assign"] {
@@ -312,7 +313,8 @@ fn scenarios_and_lessons_are_read_from_any_encoding() {
     ] {
         assert_eq!(folder.file(what, content).run(&["run", what]), expected, "{what}");
     }
-    let lesson = std::fs::read_to_string("tests/compatibility/lesson.md").expect("it is there");
+    let lesson =
+        std::fs::read_to_string("tests/compatibility/0.6.0/lesson.md").expect("it is there");
     let expected = folder.file("lesson.md", &lesson).run(&["lesson", "lesson.md"]);
     assert_eq!(expected.0, 0, "{expected:?}");
     let typed =

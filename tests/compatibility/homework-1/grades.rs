@@ -15,7 +15,7 @@ fn a_file_and_a_link_keep_their_points() {
     assert!(table.ends_with("\nAda,4,3,7,7,submission.json,\nBob,1,0,1,7,link.txt,\n"), "{table}");
 }
 
-/// The patterns of `former.md` have the texts of version 0.1, which events no longer print.
+/// A pattern of this lesson has a text of version 0.1, which its report no longer prints.
 #[test]
 fn grading_says_that_a_task_can_no_longer_be_solved() {
     let file = |kind: &str, content: serde_json::Value| {
@@ -23,12 +23,12 @@ fn grading_says_that_a_task_can_no_longer_be_solved() {
         let text = json!({"kind": name, "format": 1, "content": content}).to_string();
         std::fs::write(&path, text).map(|()| path).expect("the folder can be written")
     };
-    let tasks = json!([{"name": "hints", "text": read("former.md")}]);
+    let tasks = json!([{"name": "down", "text": read("lesson.md")}]);
     let assignment = file("assignment", json!({"title": "Week 1", "tasks": tasks}));
     let work = json!({"assignment": "Week 1", "student": "Ada", "score": 0, "tasks": []});
     let mut command = Command::new(env!("CARGO_BIN_EXE_ringscope"));
     command.arg("grade").args([assignment, file("submission", work)]);
     let table = String::from_utf8(command.output().expect("it starts").stdout).expect("text");
-    let note = "Check the points for hints yourself. The solution does not reach goal 1.";
+    let note = "Check the points for down yourself. The solution does not reach goal 1.";
     assert!(table.contains(note), "{table}");
 }
