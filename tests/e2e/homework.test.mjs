@@ -9,7 +9,7 @@ import { pathToFileURL } from "node:url";
 import { answer, reachGoal } from "./homework.mjs";
 import { startSite } from "./site.mjs";
 import { fix, win } from "./game.mjs";
-import { chooseSpeed } from "./page.mjs";
+import { inView } from "./in-view.mjs";
 import { browser } from "./suite.mjs";
 import { fromXtask, launchFirefox, newPage, test } from "./support.mjs";
 
@@ -53,7 +53,6 @@ async function begin(page, name) {
 
 async function winChallenge(page) {
   await page.click("#task-2");
-  await chooseSpeed(page, "16×");
   await win(page, "missing-eggs");
   await fix(page, "missing-eggs");
   assert.equal(await page.locator("#edit-challenge, #solution-link").count(), 0);
@@ -257,8 +256,7 @@ test("with Moodle's player, a failed commit is shown and sent again, and a revie
   await page.evaluate(() => void (window.isDown = false));
   for (const width of [1000, 360]) {
     await page.locator("iframe").evaluate((it, width) => void (it.width = width), width);
-    const { y, height } = await frame.locator("#finish-homework").boundingBox();
-    assert.ok(y + height < 450, `the button is in view at ${width} px`);
+    await inView(frame, "#finish-homework");
   }
   await frame.getByRole("button", { name: "Send again" }).click();
   await frame.getByRole("button", { name: "Hand in" }).click();
