@@ -249,11 +249,14 @@ test.main("a page of another origin cannot put the server's page into a frame", 
 });
 
 test("point-in-time recovery goes back from the server's date, which is not its virtual time", async () => {
-  await shop.send(new UpdateContinuousBackupsCommand({ TableName: "Stock", PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } }));
-  for (const left of [7, 6]) await sleep(50).then(() => stock("rice", left));
+  const [TableName, AttributeName] = ["Pantry", "id"];
+  const key = { KeySchema: [{ AttributeName, KeyType: "HASH" }], AttributeDefinitions: [{ AttributeName, AttributeType: "S" }] };
+  await shop.send(new CreateTableCommand({ TableName, BillingMode: "PAY_PER_REQUEST", ...key }));
+  await shop.send(new UpdateContinuousBackupsCommand({ TableName, PointInTimeRecoverySpecification: { PointInTimeRecoveryEnabled: true } }));
+  for (const N of ["7", "6"]) await sleep(50).then(() => shop.send(new PutItemCommand({ TableName, Item: { id: text("rice"), left: { N } } })));
   const page = await watch();
   await show(page, "item");
-  await page.selectOption("#table", "Stock");
+  await page.selectOption("#table", TableName);
   await show(page, "backups");
   await page.locator("#pitr-words", { hasText: "No changes between" }).waitFor();
   await page.click("#pitr-before");
