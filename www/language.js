@@ -26,8 +26,6 @@
       script: "Skript",
       aboutScript: "Diese Befehle werden gleich ausgeführt.",
       run: "Geteilte Simulation",
-      aboutRun: "Diese Befehle werden gleich wiederholt.",
-      fromSnapshot: "Sie beginnt mit einem Snapshot.",
       opening: "{name} wird geladen …",
       openingRun: "Die Simulation aus dem Link wird geöffnet.",
       lessons: "Lektionen",

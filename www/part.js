@@ -1,42 +1,47 @@
 
-import { XzReadableStream } from "xz-decompress";
+// Loads the parts of the engine, instead of the loader of wasm-split: many hosts neither compress wasm nor send its MIME
+// type, and our files have several pieces each. xtask/src/page/parts.rs appends a call of `loaderOf` for each part.
 
-// Fetches a piece of the engine. The loader of wasm-split calls this instead of `fetch`: many hosts neither compress wasm
-// nor send its MIME type, and several pieces share one file, of which an address names the range of bytes:
-// "shared.wasm#270-566". xtask/src/page/parts.rs appends this file to that loader.
-async function fetchPart(address) {
-  const [file, range] = address.split("#");
-  return (await partFile(file)).slice(...range.split("-").map(Number));
-}
+import { XzReadableStream } from "xz-decompress";
+import { initSync } from "./engine.js";
+
+// Returns the function that the engine calls for a part. It reports to a callback in the engine's table.
+const loaderOf = (files) => async (callback, data) => {
+  const results = await Promise.allSettled(files.map(instance));
+  const failure = results.find(({ status }) => status === "rejected");
+  if (failure) console.error(failure.reason);
+  initSync().__indirect_function_table.get(callback)(data, !failure);
+};
 
 // If a page is left while WebKit compiles for it in the background, the result can arrive in the next page, in place of
 // another module (bugs.webkit.org, 309590 and 314671). So WebKit, which is also in all browsers on iOS, compiles at once.
 const IS_WEBKIT = /AppleWebKit(?!.*Chrome\/)/.test(globalThis.navigator?.userAgent);
 
-// The loader calls this instead of `WebAssembly.instantiateStreaming`, with the result of `fetchPart`.
-async function instantiatePart(fetched, imports) {
-  const bytes = await fetched;
+function instantiate(bytes) {
+  // A module puts its functions into the table of the main file, and its data into that memory.
+  const imports = { main: initSync(), __wasm_split: initSync() };
   return IS_WEBKIT ? new WebAssembly.Instance(new WebAssembly.Module(bytes), imports) : WebAssembly.instantiate(bytes, imports);
 }
 
 // Delays before the second and the third attempt to fetch a file.
 const RETRY_MS = [400, 1_600];
-const partFiles = new Map();
+const instances = new Map();
 
-function partFile(file) {
-  if (!partFiles.has(file)) {
+function instance(file) {
+  if (!instances.has(file)) {
     let content = fetchWasm(file);
     for (const ms of RETRY_MS) {
       content = content.catch(() => new Promise((resolve) => setTimeout(resolve, ms)).then(() => fetchWasm(file)));
     }
+    content = content.then(instantiate);
     content.catch(() => {
       // The next call fetches the file again. www/offline.js checks whether a new version has replaced it.
-      partFiles.delete(file);
+      instances.delete(file);
       dispatchEvent(new Event("part-failed"));
     });
-    partFiles.set(file, content);
+    instances.set(file, content);
   }
-  return partFiles.get(file);
+  return instances.get(file);
 }
 
 async function fetchWasm(file) {

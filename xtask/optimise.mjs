@@ -10,7 +10,6 @@ import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, readdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { argv } from "node:process";
-import { namedBySimilarity } from "./similar.mjs";
 
 const [kept, ...files] = argv.slice(2);
 
@@ -36,34 +35,23 @@ binaryen.setOptimizeStackIR(true);
 // instructions.
 binaryen.setLowMemoryUnused(true);
 
-/**
- * @param {Uint8Array} input
- * @param {(module: binaryen.Module) => void} change
- */
-function changed(input, change) {
+/** @param {Uint8Array} input */
+function optimised(input) {
   const module = binaryen.readBinary(input);
   module.setFeatures(FEATURES);
-  change(module);
+  module.optimize();
+  // If one library enables SIMD, link-time optimisation uses it everywhere. Safari 16.2 cannot run that.
+  if (!module.validate()) throw new Error("the code needs more than FEATURES: bytecount, for example, has SIMD after 0.6.4");
   // Functions compress better beside similar ones.
   module.runPasses(["reorder-functions-by-name"]);
-  const output = { wasm: module.emitBinary(), functions: module.getNumFunctions() };
+  const output = module.emitBinary();
   module.dispose();
   return output;
 }
 
-/** @param {Uint8Array} input */
-function optimised(input) {
-  const { wasm, functions } = changed(input, (module) => {
-    module.optimize();
-    // If one library enables SIMD, link-time optimisation uses it everywhere. Safari 16.2 cannot run that.
-    if (!module.validate()) throw new Error("the code needs more than FEATURES: bytecount, for example, has SIMD after 0.6.4");
-  });
-  return changed(namedBySimilarity(wasm, functions), () => {}).wasm;
-}
-
-// The lock file stands for the version of Binaryen, and these scripts for its options.
+// The lock file stands for the version of Binaryen, and this script for its options.
 const version = createHash("sha256");
-for (const file of ["../package-lock.json", "optimise.mjs", "similar.mjs"]) version.update(readFileSync(new URL(file, import.meta.url)));
+for (const file of ["../package-lock.json", "optimise.mjs"]) version.update(readFileSync(new URL(file, import.meta.url)));
 
 mkdirSync(kept, { recursive: true });
 const unused = new Set(readdirSync(kept).map((name) => join(kept, name)));

@@ -38,7 +38,7 @@ get Cities rome`;
 const ENTRANCES = {
   bare: { rest: () => "", shows: moves, nodes: 5, use: (page) => crashReplica(page, "#door-crash") },
   scenario: { rest: () => `?scenario=${encodeURIComponent(SCRIPT)}`, shows: showsScript, nodes: 7, use: crashReplica },
-  run: { rest: linkToRun, shows: showsScript, nodes: 7, use: crashReplica },
+  run: { rest: linkToRun, shows: showsRun, nodes: 7, use: crashReplica },
   lesson: { rest: () => "?lesson=01-ring", shows: showsLesson, nodes: 5, use: runLessonCommand },
   challenge: { rest: () => "?challenge=find-the-replicas", shows: showsChallenge, nodes: 6, use: nameReplica },
 };
@@ -350,10 +350,15 @@ function kilobytesUntil(ms) {
   return entries.filter((entry) => entry.responseEnd <= ms).reduce((sum, entry) => sum + entry.transferSize, 0) / 1000;
 }
 
-// In the page, once per frame: these two return the time if their text has been painted, else false.
+// In the page, once per frame: these three return the time if their text has been painted, else false.
 function showsScript() {
   const isPainted = performance.getEntriesByName("first-contentful-paint").length > 0;
   return isPainted && /nodes=7/.test(document.querySelector(".entrance-commands")?.innerText) && performance.now();
+}
+
+function showsRun() {
+  const isPainted = performance.getEntriesByName("first-contentful-paint").length > 0;
+  return isPainted && document.querySelector(".entrance .told") !== null && performance.now();
 }
 
 function showsLesson() {

@@ -3,9 +3,8 @@
 import assert from "node:assert/strict";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
-import { openDialog } from "./page.mjs";
 import { browser } from "./suite.mjs";
-import { NARROW, WIDE, address, fromXtask, newPage, open, ready, test } from "./support.mjs";
+import { NARROW, WIDE, address, fromXtask, newPage, open, test } from "./support.mjs";
 
 const EMBED = { width: 800, height: 640 };
 const MAIN_FILE = /_bg\.wasm(\.xz)?$/;
@@ -35,8 +34,8 @@ async function commands(page) {
 
 // In the page: returns the texts of the lesson's first step, each with its markup and its place.
 function firstStep() {
-  const texts = ".lesson-steps i, h3:not(.aloud), .part :is(h4, p, li, legend, .answer > span, code, em, strong, a)";
-  const isInteractive = (element) => element.closest(".tries, .goal, .lesson-end, details");
+  const texts = "h3:not(.aloud), .part :is(h4, p, code, em, strong)";
+  const isInteractive = (element) => element.closest(".question, .tries, .goal, .lesson-end, details");
   return [...document.querySelectorAll(`.task-head h1, .lesson :is(${texts})`)].filter((it) => !isInteractive(it)).map((element) => {
     const { x, y, width, height } = element.getBoundingClientRect();
     const { font, color } = getComputedStyle(element);
@@ -72,50 +71,25 @@ test("a lesson's first step can be read before the engine has loaded, and does n
   }
 });
 
-const FOREIGN = `# Sets & *stars*
-SOURCE: a lecture
-
-A \`<script>\` is text, as are \\*stars\\*, 2 * 3 * 4 and [this](javascript:alert(1)).
-**Strong *and* more**, a [link](https://example.org/a_(b)) and [the coordinator](node:A):
-- one
-  continued
-- two
-1. first
-
-\`\`\`setup
-cluster nodes=3
-table Sets id
-\`\`\`
-
-\`\`\`predict
-Does it
-work?
-(X) Yes,
-it does.
-reply: Right,
-and more.
-( ) No.
-why: It is a secret.
-\`\`\`
-
-\`\`\`goal
-Put an item.
-see asked => {r} client: put Sets/a
-because: It was there.
-\`\`\`
-
-\`\`\`solution
-put Sets a '{}'
-\`\`\`
-`.replaceAll("\n", "\r\n");
-
-test("a lesson from a URL is shown in the same way, under a strict content security policy", async () => {
+test("a lesson's start is shown under a strict content security policy", async () => {
   const manual = await readFile(new URL("../../docs/embed.md", import.meta.url), "utf8");
   const headers = { "content-security-policy": /^Content-Security-Policy: (.*)$/m.exec(manual)[1] };
-  const files = { "course/sets.md": FOREIGN, "": await built("index.html") };
-  const text = await staysInPlace(await enter("?lesson=course/sets.md", { files, headers }));
-  assert.match(text, /A <script> is text, as are \*stars\*/);
-  assert.doesNotMatch(text, /secret|Right/);
+  assert.match(await staysInPlace(await enter("?lesson=03-replication", { files: { "": await built("index.html") }, headers })), /replica/);
+});
+
+test.full("each bundled lesson begins with the text that its entrance has shown", async () => {
+  const starts = JSON.parse(await built("lessons/starts-en.txt"));
+  assert.ok(Object.keys(starts).length > 30);
+  const page = await newPage(browser);
+  for (const [path, html] of Object.entries(starts)) {
+    await open(page, `?lesson=${path.replace(".md", "")}`);
+    const [early, late] = await page.evaluate((innerHTML) => {
+      const texts = (elements) => [...elements].map((it) => it.textContent).join("\n");
+      const start = Object.assign(document.createElement("div"), { innerHTML });
+      return [texts(start.children), texts(document.querySelectorAll("#lesson-title, #lesson-step .part > *"))];
+    }, html);
+    assert.ok(early.includes("\n") && late.startsWith(early), `${early}\n\n${late}`);
+  }
 });
 
 test("the lesson stays where the reader has scrolled it", async () => {
@@ -151,35 +125,11 @@ test("a script's commands are shown as text, from the address and from a URL", a
   }
 });
 
-test("a link that the page has made shows its cluster and its commands", async () => {
-  const author = await newPage(browser);
-  await open(author, `?scenario=${encodeURIComponent(SCRIPT)}`);
-  await openDialog(author, "share");
-  const page = await enter(await author.locator("#share-link").inputValue());
-  const [cluster, ...others] = await commands(page);
-  assert.match(cluster, /^cluster nodes=7 /);
-  assert.deepEqual(others, ["table Notes id", `put Notes a '{"id":"a","text":"<img src=x> é"}'`]);
-  page.deliver();
-  await ready(page);
+test("a link to a run says what it opens", async () => {
+  const page = await enter("#run=AQ");
+  assert.deepEqual(await commands(page), []);
+  assert.equal(await page.locator(".entrance .told span").textContent(), "Opening the simulation in this link.");
   assert.deepEqual(page.complaints, []);
-});
-
-test("links of earlier versions show their commands, and a damaged link shows a sentence", async () => {
-  for (const file of ["links.json", "0.2.0/links.json", "link-4/links.json"]) {
-    for (const { fragment } of JSON.parse(await readFile(new URL(`../compatibility/${file}`, import.meta.url)))) {
-      const page = await enter(`#${fragment}`);
-      const lines = await commands(page);
-      const about = await page.locator(".entrance .told span").textContent();
-      assert.match(`${about} ${lines[0]}`, /replayed\. cluster nodes=|snapshot\. [a-z]+ /);
-      await page.context().close();
-    }
-  }
-  for (const link of ["AfLyBTAuMS4wmST-948est-BFQYKEHEAygkAALoOANIKAAAAthbDEUEm0AgC", "H_8", "not a link!"]) {
-    const page = await enter(`#run=${link}`);
-    assert.deepEqual(await commands(page), []);
-    assert.equal(await page.locator(".entrance .told span").textContent(), "Opening the simulation in this link.");
-    assert.deepEqual(page.complaints, []);
-  }
 });
 
 test("each entrance has the same text beside its progress bar", async () => {
@@ -229,7 +179,7 @@ test("the engine gets the lesson without another request", async () => {
   const page = await enter("?lesson=01-ring&lang=de");
   await drawn(page, ".lesson");
   const fetched = () => performance.getEntriesByType("resource").filter(({ name }) => name.includes("/lessons/")).length;
-  // The lesson for the entrance, and the lesson and the list for the engine.
+  // The start for the entrance, and the lesson and the list for the engine.
   await page.waitForFunction(`(${fetched})() === 3`);
   await page.route("**/lessons/**/*.txt", (route) => route.abort());
   page.deliver();

@@ -144,7 +144,7 @@ test("a challenge is usable without the code of scripts, lessons and panels", as
 test("DynamoDB's API, files and the lab load when they are first used", async () => {
   const page = await newPage(browsers.chromium);
   const fetched = [];
-  page.on("request", (request) => fetched.push(...(request.url().match(/(?<=_)(api|files|compare|find|lab|editor)(?=\.wasm)/g) ?? [])));
+  page.on("request", (request) => fetched.push(...(request.url().match(/(?<=_)(api|files|encodings|compare|lab|editor)(?=\.wasm)/g) ?? [])));
   await open(page);
   await command(page, "get Airports DEN");
   await page.locator('html[data-parts="loaded"]').waitFor({ state: "attached" });

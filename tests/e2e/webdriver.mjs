@@ -3,11 +3,18 @@
 //
 // `cargo xtask` sets the paths of the programs: WEBKIT_DRIVER (WebKitWebDriver) and XVFB_RUN.
 
-import { spawn } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
 import { createServer } from "node:net";
 import { setTimeout as sleep } from "node:timers/promises";
 import { PATIENCE, WIDE, fromXtask } from "./support.mjs";
+
+/** Before 2.54, a signal of WebKitGTK itself can overwrite the locals of code from its baseline compiler. */
+function damagesHeap() {
+  const { stdout } = spawnSync("dpkg-query", ["--show", "--showformat=${Version}", "webkit2gtk-driver"], { encoding: "utf8" });
+  // An unknown version may be affected.
+  return !(Number(/^2\.(\d+)/.exec(stdout)?.[1]) >= 54);
+}
 
 /** Launches WebKit with a fresh, empty profile and one window. */
 export async function launchWebKit() {
@@ -17,7 +24,7 @@ export async function launchWebKit() {
   const driver = spawn(fromXtask("XVFB_RUN"), ["--auto-servernum", screen, fromXtask("WEBKIT_DRIVER"), `--port=${port}`], {
     detached: true,
     stdio: "ignore",
-    env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1" },
+    env: { ...process.env, WEBKIT_DISABLE_COMPOSITING_MODE: "1", ...(damagesHeap() && { JSC_useBBQJIT: "0" }) },
   });
   await once(driver, "spawn");
   const end = () => driver.exitCode === null && process.kill(-driver.pid);

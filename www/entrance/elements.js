@@ -18,8 +18,6 @@ const ENGLISH = {
   script: "Script",
   aboutScript: "These commands are about to run.",
   run: "Shared simulation",
-  aboutRun: "These commands are about to be replayed.",
-  fromSnapshot: "It starts from a snapshot.",
   opening: "Loading {name}…",
   openingRun: "Opening the simulation in this link.",
   lessons: "Lessons",

@@ -5,9 +5,9 @@
 // The build joins this file and its imports into one classic script: see xtask/src/page/assets.rs.
 
 import { explainTerms } from "../terms/meaning.js";
-import { commandList, commandsOfScript, readRun } from "./commands.js";
+import { commandList, commandsOfScript } from "./commands.js";
 import { element, translate } from "./elements.js";
-import { drawFrame, showFrame } from "./frame.js";
+import { showFrame } from "./frame.js";
 import { lessonStart } from "./lesson.js";
 import { beginVisit, isAtDoor } from "./visit.js";
 
@@ -15,7 +15,6 @@ import { beginVisit, isAtDoor } from "./visit.js";
  * @typedef {object} Build
  * @property {Record<string, string[] | undefined>} parts the files that each kind of entrance needs
  * @property {Record<string, string[]>} lessons for each language, the paths of its lessons below `lessons/`
- * @property {string} dictionary the dictionary of links to runs
  */
 
 /** @type {Build} */
@@ -39,8 +38,8 @@ function enter() {
   const resumes = lesson && (isSaved(`ringscope/place${location.pathname}?${lesson}`) || hasPlace(lesson));
   if (isAtDoor()) document.documentElement.dataset.opening = "";
   else if (resumes) showFrame(query);
-  else if (lesson) showLesson(lesson, query, showFrame(query));
-  else if (run) showRun(run, showFrame(query));
+  else if (lesson) showLesson(lesson, showFrame(query));
+  else if (run) showRun(showFrame(query));
   else if (scenario) showScenario(scenario, showFrame(query));
   else showFrame(query);
   const opensRun = run || scenario || resumes || hasSavedWork() || document.querySelector("meta[name=ringscope-live]");
@@ -102,23 +101,20 @@ function isKept(key) {
 
 /**
  * @param {string} name the name of a bundled lesson, or a URL
- * @param {URLSearchParams} query
  * @param {Promise<import("./frame.js").Frame>} frame
  */
-async function showLesson(name, query, frame) {
+async function showLesson(name, frame) {
   const { lang } = document.documentElement;
   const listLanguage = lang in build.lessons ? lang : "en";
-  const paths = build.lessons[listLanguage];
-  const at = paths.findIndex((path) => path.split("/").at(-1) === `${name}.md`);
-  const isUrl = /[/.:]/.test(name);
-  const fetched = isUrl ? fetchText(name) : at < 0 ? "" : bundledText(`lessons/${paths[at].replace(/md$/, "txt")}`);
+  const path = build.lessons[listLanguage].find((path) => path.split("/").at(-1) === `${name}.md`);
+  const fetched = path ? bundledText(`lessons/starts-${listLanguage}.txt`) : "";
+  // The engine's requests then need no round trip.
+  if (path) preload(`lessons/${path.replace(/md$/, "txt")}`);
   preload(listLanguage === "en" ? "lessons/index.txt" : `lessons/${listLanguage}/index.txt`);
-  const [text, drawn] = await Promise.all([fetched, frame]);
+  const [starts, { ring, panel, title }] = await Promise.all([fetched, frame]);
+  if (!path || !starts.startsWith("{")) return (panel ?? ring).append(element("p", "panel hint", translate("opening", { name })));
   // A list names the English lesson where there is no translation.
-  const language = isUrl ? undefined : paths[at]?.includes("/") ? listLanguage : "en";
-  const start = lessonStart(text, language);
-  const { ring, panel, title } = start?.needsPlayground ? drawFrame(query, false) : drawn;
-  if (!start) return (panel ?? ring).append(element("p", "panel hint", translate("opening", { name })));
+  const start = lessonStart(JSON.parse(starts)[path], path.includes("/") ? listLanguage : "en");
   if (title) title.append(start.title);
   else start.article.prepend(element("div", "lesson-place"), element("h3", "", start.title));
   (panel ?? ring).append(element("h2", "aloud", translate("lessons")), start.article, element("div", "lesson-foot"));
@@ -129,20 +125,17 @@ async function showLesson(name, query, frame) {
  * @param {Promise<import("./frame.js").Frame>} frame
  */
 async function showScenario(scenario, frame) {
-  const commands = commandsOfScript(/\s/.test(scenario) ? scenario : await fetchText(scenario));
+  const isUrl = !/\s/.test(scenario);
+  const commands = commandsOfScript(isUrl ? await fetchText(scenario) : scenario);
+  // The engine's request then needs no round trip, even if the host forbids caching.
+  if (isUrl && commands.length > 0) preload(scenario);
   const about = commands.length > 0 ? translate("aboutScript") : translate("opening", { name: scenario });
   (await frame).ring.append(...commandList(translate("script"), about, commands));
 }
 
-/**
- * @param {string} link
- * @param {Promise<import("./frame.js").Frame>} frame
- */
-async function showRun(link, frame) {
-  // If the link is damaged, the engine says so.
-  const { commands, hasSnapshot } = await readRun(link, build.dictionary).catch(() => ({ commands: [], hasSnapshot: false }));
-  const about = translate(hasSnapshot ? "fromSnapshot" : commands.length > 0 ? "aboutRun" : "openingRun");
-  (await frame).ring.append(...commandList(translate("run"), about, commands));
+/** @param {Promise<import("./frame.js").Frame>} frame */
+async function showRun(frame) {
+  (await frame).ring.append(...commandList(translate("run"), translate("openingRun"), []));
 }
 
 /**
@@ -154,10 +147,7 @@ async function fetchText(url) {
     if (!["http:", "https:"].includes(new URL(url, location.href).protocol)) return "";
     const response = await fetch(url, { priority: "high" });
     if (!response.ok) return "";
-    const text = await response.text();
-    // The engine's request then needs no round trip, even if the host forbids caching.
-    preload(url);
-    return text;
+    return await response.text();
   } catch {
     return "";
   }

@@ -43,7 +43,7 @@ function asksForTools(query) {
  * @param {boolean} isLesson whether it is the frame of a lesson's own screen
  * @returns {Frame}
  */
-export function drawFrame(query, isLesson) {
+function drawFrame(query, isLesson) {
   const app = /** @type {HTMLElement} */ (document.getElementById("app"));
   const modes = ["embed", "projector"].filter((name) => ["true", "1", ""].includes(query.get(name) ?? "false"));
   for (const mode of modes) document.documentElement.toggleAttribute(`data-${mode}`, true);

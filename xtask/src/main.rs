@@ -59,6 +59,9 @@ enum Task {
         /// Build the page with little optimisation, which is the default
         #[arg(long, conflicts_with = "release")]
         quick: bool,
+        /// Only build the page, into this folder
+        #[arg(long, hide = true)]
+        build_into: Option<PathBuf>,
     },
     /// Install what is missing and run every check and test
     Test(test::Options),
@@ -116,7 +119,8 @@ fn main() -> ExitCode {
 
 fn run(project: &Project, task: Task) -> anyhow::Result<()> {
     match task {
-        Task::Play { port, release, quick: _ } => play::run(project, port, release),
+        Task::Play { release, build_into: Some(to), .. } => play::build(project, release, &to),
+        Task::Play { port, release, .. } => play::run(project, port, release),
         Task::Test(options) => test::run(project, &options),
         Task::Dist { quick: true, .. } => dist::quick(project),
         Task::Dist { single_file, .. } => dist::run(project, single_file),

@@ -7,16 +7,25 @@ use crate::page::Build;
 use crate::project::{Project, empty};
 use crate::server::Server;
 use crate::{hosts, page, setup};
-use anyhow::{Context, Result};
+use anyhow::{Context, Result, ensure};
 use std::fs::{self, File, TryLockError};
 use std::path::Path;
+use std::process::Command;
 
-pub fn run(project: &Project, port: u16, is_release: bool) -> Result<()> {
+pub fn build(project: &Project, is_release: bool, folder: &Path) -> Result<()> {
     let how = if is_release { Build::Release } else { Build::Quick };
     setup::for_page(project, how)?;
+    page::build_into(project, how, folder)?;
+    hosts::remove_worker(&project.at("www"), folder)
+}
+
+pub fn run(project: &Project, port: u16, is_release: bool) -> Result<()> {
+    // Another process builds, because the allocator would keep the build's gigabytes while this one serves.
     let (server, _lock) = prepare(project, port, |folder| {
-        page::build_into(project, how, folder)?;
-        hosts::remove_worker(&project.at("www"), folder)
+        let mut build = Command::new(std::env::current_exe()?);
+        build.args(["play", "--build-into"]).arg(folder).args(is_release.then_some("--release"));
+        ensure!(build.status()?.success(), "the page did not build");
+        Ok(())
     })?;
     println!("\nRingscope is at {}  (Ctrl-C stops it)", server.address());
     server.serve()

@@ -17,25 +17,21 @@ pub const NAME: &str = "ringscope.html";
 
 pub fn write_page(www: &Path, folder: &Path) -> Result<()> {
     let html = read_text(&folder.join("index.html"))?;
-    let html = markup::exchange(&html, "link", |link| {
-        let href = link.get("href").unwrap_or_default();
-        let inline = match link.get("rel") {
-            Some("stylesheet") => format!("<style>{}</style>", read_text(&folder.join(href))?),
-            Some("icon") => {
-                let icon = BASE64_STANDARD.encode(read(&folder.join(href))?);
+    let html = markup::exchange(&html, |name, tag| {
+        let get = |name| markup::attribute(tag, name);
+        let file = folder.join(get("href").or(get("src")).unwrap_or_default());
+        Ok(Some(match (name, get("rel").or(get("type"))) {
+            ("link", Some("stylesheet")) => format!("<style>{}</style>", read_text(&file)?),
+            ("link", Some("icon")) => {
+                let icon = BASE64_STANDARD.encode(read(&file)?);
                 format!("<link rel=\"icon\" href=\"data:image/svg+xml;base64,{icon}\">")
             }
-            // Other links name files that do not exist beside a single file.
-            _ => String::new(),
-        };
-        Ok(Some(inline))
-    })?;
-    // Module scripts load the engine from the page's folder; `engine` below writes their
-    // replacement.
-    let html = markup::exchange(&html, "script", |script| match script.get("src") {
-        Some(_) if script.get("type") == Some("module") => Ok(Some(String::new())),
-        Some(file) => Ok(Some(element("", &read_text(&folder.join(file))?))),
-        None => Ok(None),
+            // Other links name files that do not exist beside a single file. Module scripts load the
+            // engine from the page's folder, and `engine` below writes their replacement.
+            ("link", _) | ("script", Some("module")) => String::new(),
+            ("script", None) => element("", &read_text(&file)?),
+            _ => return Ok(None),
+        }))
     })?;
     // So that the page's scripts request nothing.
     let html = html.replacen("<html", "<html data-one-file", 1);

@@ -108,12 +108,6 @@ fn text_of(events: &[Event]) -> String {
     pieces.collect::<String>().split_whitespace().collect::<Vec<_>>().join(" ")
 }
 
-pub fn escaped(text: &str) -> String {
-    let mut html = String::new();
-    push_html(&mut html, [Event::Text(text.into())].into_iter());
-    html
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;

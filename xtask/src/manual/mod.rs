@@ -7,7 +7,8 @@ mod chapter;
 use crate::hosts::{files, read_text, write};
 use crate::project::{Project, copy};
 use anyhow::{Context, Result, ensure};
-use chapter::{Chapter, escaped, page_of};
+use chapter::{Chapter, page_of};
+use quick_xml::escape::escape;
 use serde_json::{Value, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::path::Path;
@@ -43,7 +44,7 @@ pub fn write_into(project: &Project, folder: &Path, script: &str) -> Result<()> 
         let title =
             &chapter.sections.first().with_context(|| format!("{name} has no heading"))?.title;
         let html = template
-            .replace("{title}", &escaped(title))
+            .replace("{title}", &escape(title))
             .replace("{navigation}", &navigation(&contents, name, chapter));
         write(&folder.join(name), &html.replace("{content}", &chapter.html))?;
     }
@@ -65,13 +66,13 @@ fn searched(chapters: &BTreeMap<String, Chapter>) -> Value {
 fn navigation(contents: &str, current: &str, chapter: &Chapter) -> String {
     let item = |line: &str| {
         let (label, rest) = line.strip_prefix("- [")?.split_once("](")?;
-        let (label, page) = (escaped(label), page_of(rest.split_once(')')?.0));
+        let (label, page) = (escape(label), page_of(rest.split_once(')')?.0));
         if page != current {
             return Some(format!("<li><a href=\"{page}\">{label}</a></li>"));
         }
         let main = chapter.sections.iter().filter(|it| it.is_main);
         let links: String = main
-            .map(|it| format!("<li><a href=\"#{}\">{}</a></li>", it.anchor, escaped(&it.title)))
+            .map(|it| format!("<li><a href=\"#{}\">{}</a></li>", it.anchor, escape(&it.title)))
             .collect();
         Some(format!(
             "<li><a href=\"{page}\" aria-current=\"page\">{label}</a><ul>{links}</ul></li>"
@@ -81,7 +82,7 @@ fn navigation(contents: &str, current: &str, chapter: &Chapter) -> String {
     let list = |(reader, lines): (&str, &str)| {
         format!(
             "<b>{}</b><ul>{}</ul>\n",
-            escaped(reader),
+            escape(reader),
             lines.lines().filter_map(item).collect::<String>()
         )
     };

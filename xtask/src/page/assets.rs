@@ -11,6 +11,7 @@
 //! esbuild minifies them. Each name contains a hash of the file, so that browsers may cache it
 //! forever.
 
+use super::lesson_starts::lesson_starts;
 use super::translation::read_whole;
 use super::{Build, ENGINE, engine_files};
 use crate::hosts::{PREVIEW, digest, markup, read, read_text, write};
@@ -43,9 +44,6 @@ const FIGURE_STYLE: &str = "www/style/embedded.css";
 /// engine in one file has none.
 const ENTRANCE_PARTS: &str = "engine_parts.json";
 
-/// The dictionary with which links to runs are compressed.
-const DICTIONARY: &str = "crates/page/src/share/dictionary.txt";
-
 /// Writes `NAME.xz` beside each of these files of the page.
 pub type Pack<'a> = &'a dyn Fn(&[String]) -> Result<()>;
 
@@ -60,43 +58,48 @@ pub fn write_page(
 ) -> Result<()> {
     let engine = Engine::name(folder, pack)?;
     let asset = |source: &str, text: &str| write_asset(folder, source, &engine.put_into(text));
-    let html = without_comments(&read_text(&project.at("index.html"))?);
-    let html = markup::exchange(&html, "link", |link| match link.get("rel") {
-        Some("rust") => Ok(Some(String::new())),
-        Some("stylesheet") => {
-            let source = link.get("href").unwrap_or_default();
-            let name = asset(source, &bundle(source)?)?;
-            Ok(Some(format!("<link rel=\"stylesheet\" href=\"./{name}\">")))
-        }
-        _ => Ok(None),
-    })?;
-    let html = markup::exchange(&html, "script", |script| {
-        if script.get("id") == Some("entrance-data") {
-            let data = entrance_data(project, &engine)?.to_string().replace('<', "\\u003c");
-            return Ok(Some(format!(
-                "<script type=\"application/json\" id=\"entrance-data\">{data}</script>"
-            )));
-        }
-        let source = script.get("src").context("a script of index.html has no src")?;
-        let text = bundle(source)?;
-        let (kind, text) = match script.get("type") {
-            Some(kind) => (format!(" type=\"{kind}\""), text),
-            None => (String::new(), classic(&text)),
-        };
-        Ok(Some(format!("<script{kind} src=\"./{}\"></script>", asset(source, &text)?)))
-    })?;
-    let html = markup::exchange(&html, "include", |piece| {
-        read_text(&project.at(piece.get("src").unwrap_or_default())).map(Some)
+    let html = markup::exchange(&read_text(&project.at("index.html"))?, |name, tag| {
+        let get = |name| markup::attribute(tag, name);
+        let source = get("href").or(get("src")).unwrap_or_default();
+        Ok(Some(match (name, get("rel").or(get("type"))) {
+            ("link", Some("rust")) => String::new(),
+            ("link", Some("stylesheet")) => {
+                format!("<link rel=\"stylesheet\" href=\"./{}\">", asset(source, &bundle(source)?)?)
+            }
+            ("script", Some("application/json")) => {
+                let data = entrance_data(project, &engine)?.to_string().replace('<', "\\u003c");
+                format!("<script type=\"application/json\" id=\"entrance-data\">{data}</script>")
+            }
+            ("script", Some(kind)) => {
+                let name = asset(source, &bundle(source)?)?;
+                format!("<script type=\"{kind}\" src=\"./{name}\"></script>")
+            }
+            ("script", None) => {
+                format!(
+                    "<script src=\"./{}\"></script>",
+                    asset(source, &classic(&bundle(source)?))?
+                )
+            }
+            ("include", _) => read_text(&project.at(source))?,
+            _ => return Ok(None),
+        }))
     })?;
     let (head, body) = html.split_once("</head>").context("index.html has no </head>")?;
     write(&folder.join("index.html"), &[head, &engine.hints(), "</head>", body].concat())?;
     for (from, to) in COPIED {
         copy(&project.at(from), &folder.join(to))?;
     }
-    write_texts(&project.at("www/text"), &folder.join("text"), read_text)?;
+    write_texts(&project.at("www/text"), &folder.join("text"), |file| match file.extension() {
+        Some(ending) if ending == "po" => catalogue(file),
+        _ => read_text(file),
+    })?;
     write_texts(&project.at("lessons"), &folder.join("lessons"), |file| {
         read_whole(file).map_err(|error| anyhow!(error))
     })?;
+    for (language, paths) in lesson_paths(&project.at("lessons"))? {
+        let file = folder.join(format!("lessons/starts-{language}.txt"));
+        write(&file, &lesson_starts(&project.at("lessons"), &paths)?.to_string())?;
+    }
     write(&folder.join("essay/essay.css"), &bundle("www/essay/essay.css")?)?;
     write(&folder.join("essay/theme.js"), &classic(&bundle("www/theme.js")?))?;
     write(&folder.join("essay/terms.js"), &classic(&bundle("www/terms/essay.js")?))?;
@@ -121,6 +124,16 @@ fn write_texts(from: &Path, to: &Path, read: impl Fn(&Path) -> Result<String>) -
     Ok(())
 }
 
+/// Converts a gettext file for `crates/page/src/text/catalogue.rs`.
+fn catalogue(file: &Path) -> Result<String> {
+    let parsed = polib::po_file::parse(file).with_context(|| format!("reading {file:?}"))?;
+    let translated = parsed.messages().filter(|entry| entry.is_translated());
+    let mut pairs: Vec<_> =
+        translated.filter_map(|it| Some((it.msgid(), it.msgstr().ok()?))).collect();
+    pairs.sort_unstable();
+    Ok(json!(pairs).to_string())
+}
+
 /// Wraps a classic script, whose top-level names would be global.
 fn classic(script: &str) -> String {
     format!("(()=>{{\n{script}\n}})();\n")
@@ -131,7 +144,6 @@ fn entrance_data(project: &Project, engine: &Engine) -> Result<Value> {
     Ok(json!({
         "parts": engine.parts,
         "lessons": lesson_paths(&project.at("lessons"))?,
-        "dictionary": read_text(&project.at(DICTIONARY))?,
     }))
 }
 
@@ -288,12 +300,6 @@ fn write_asset(folder: &Path, source: &str, text: &str) -> Result<String> {
     Ok(name)
 }
 
-fn without_comments(html: &str) -> String {
-    let mut pieces = html.split("<!--");
-    let first = pieces.next().unwrap_or_default().to_owned();
-    pieces.fold(first, |text, piece| text + piece.split_once("-->").map_or("", |(_, rest)| rest))
-}
-
 #[cfg(test)]
 mod tests {
     use super::*;
@@ -335,14 +341,6 @@ mod tests {
         let page = joined(&style.join("page.css")).unwrap();
         assert!(!page.contains("@import"));
         assert!(page.contains(&read_text(&style.join("share.css")).unwrap()));
-    }
-
-    #[test]
-    fn comments_are_left_out() {
-        assert_eq!(
-            without_comments("<!doctype html>a<!-- b <i> -->c<!---->d"),
-            "<!doctype html>acd"
-        );
     }
 
     #[test]

@@ -1,29 +1,26 @@
-//! Joins the pieces of the engine into files, by what each entrance of the page needs.
+//! Assigns the pieces of the engine to files, by what each entrance of the page needs.
 //!
-//! Parts share code in hundreds of pieces, and a request for each would take too long. The loader
-//! addresses a joined piece by its range of bytes, `./engine_shared.wasm#270-566`: see `www/part.js`.
+//! Parts share code in hundreds of pieces, and a request for each would take too long.
 
 use super::ENGINE;
-use crate::hosts::{read, read_text, write};
-use anyhow::{Context, Result, ensure};
-use std::collections::BTreeMap;
-use std::fs;
-use std::path::Path;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The entrances that need more than the main file, each with its part. `www/entrance` requests
 /// the files of the first two at once.
-const ENTRANCES: [(&str, &str); 3] = [("lesson", "lessons"), ("run", "run"), ("figure", "figure")];
+pub const ENTRANCES: [(&str, &str); 3] =
+    [("lesson", "lessons"), ("run", "run"), ("figure", "figure")];
 
 /// The names of the parts of `src/ui/views` begin like this. A figure loads them, and must not fetch
 /// lessons, links or panels with them.
 const VIEW: &str = "view_";
 
 /// Size in bytes from which shared code has a file of its own, so that other parts do not fetch it.
-const LARGE: usize = 24 << 10;
+const LARGE: u64 = 32 << 10;
 
 /// A file that `wasm-split-cli` has written.
 pub struct Piece {
     pub file: String,
+    pub bytes: u64,
     /// The parts that need it.
     pub parts: Vec<String>,
 }
@@ -33,23 +30,21 @@ impl Piece {
         self.parts.iter().any(|it| it == part)
     }
 
-    /// Returns the file that a piece of this size goes into. An entrance fetches little that it does not
+    /// Returns the file that this piece goes into. An entrance fetches little that it does not
     /// need.
-    fn group(&self, bytes: usize) -> String {
+    fn group(&self) -> String {
         let entrances: Vec<_> = ENTRANCES.iter().filter(|(_, part)| self.is_for(part)).collect();
         let is_for_view = self.parts.iter().any(|part| part.starts_with(VIEW));
-        let (is_for_game, is_for_text) = (self.is_for("challenges"), self.is_for("markdown"));
-        let is_joined = self.parts.len() > 1 && bytes < LARGE;
+        let is_for_game = self.is_for("challenges");
         let name = match entrances[..] {
-            [_, ..] if is_for_text => "entrances",
             // A link to a challenge is an entrance too, and needs neither scripts nor most of the panels.
             [(_, "lessons")] if is_for_game && !is_for_view => "tasks",
             [(_, "run")] if is_for_game && !is_for_view => "replays",
             [_, ..] if is_for_game => "entrances",
             [(_, part)] if !is_for_view => part,
             [_, ..] => "scripts",
-            [] if !is_joined => return self.file.clone(),
-            [] if is_for_text => "texts",
+            [] if self.parts.len() == 1 => &self.parts[0],
+            [] if self.bytes >= LARGE => self.file.trim_end_matches(".wasm"),
             [] if is_for_view && is_for_game => "entrances",
             [] if is_for_view => "views",
             [] if is_for_game => "games",
@@ -59,35 +54,23 @@ impl Piece {
     }
 }
 
-/// Joins the pieces in a folder, and lists the files of each entrance in `engine_parts.json`.
-pub fn join(folder: &Path, pieces: &[Piece]) -> Result<()> {
-    let script = folder.join(format!("{ENGINE}.js"));
-    let mut loader = read_text(&script)?;
-    let mut files: BTreeMap<String, Vec<u8>> = BTreeMap::new();
-    let mut needs: BTreeMap<&str, Vec<String>> = BTreeMap::new();
+/// Returns the pieces of each file.
+pub fn files(pieces: &[Piece]) -> BTreeMap<String, Vec<&Piece>> {
+    let mut files: BTreeMap<_, Vec<_>> = BTreeMap::new();
+    pieces.iter().for_each(|piece| files.entry(piece.group()).or_default().push(piece));
+    files
+}
+
+/// Returns the files that each part needs.
+pub fn needs(pieces: &[Piece]) -> BTreeMap<&str, BTreeSet<String>> {
+    let mut needs: BTreeMap<&str, BTreeSet<_>> = BTreeMap::new();
     for piece in pieces {
-        let path = folder.join(&piece.file);
-        let bytes = read(&path)?;
-        fs::remove_file(&path).with_context(|| format!("removing {path:?}"))?;
-        let group = piece.group(bytes.len());
-        for (entrance, _) in ENTRANCES.iter().filter(|(_, part)| piece.is_for(part)) {
-            let needed = needs.entry(entrance).or_default();
-            if !needed.contains(&group) {
-                needed.push(group.clone());
-            }
-        }
-        let name = format!("\"./{}\"", piece.file);
-        ensure!(loader.contains(&name), "the loader does not fetch {}", piece.file);
-        let joined = files.entry(group.clone()).or_default();
-        let range = format!("{}-{}", joined.len(), joined.len() + bytes.len());
-        loader = loader.replace(&name, &format!("\"./{group}#{range}\""));
-        joined.extend(bytes);
+        piece
+            .parts
+            .iter()
+            .for_each(|part| _ = needs.entry(part).or_default().insert(piece.group()));
     }
-    for (name, bytes) in files {
-        fs::write(folder.join(&name), bytes).with_context(|| format!("writing {name}"))?;
-    }
-    write(&folder.join(format!("{ENGINE}_parts.json")), &serde_json::to_string(&needs)?)?;
-    write(&script, &loader)
+    needs
 }
 
 #[cfg(test)]
@@ -96,47 +79,24 @@ mod tests {
 
     #[test]
     fn an_entrance_fetches_only_its_own_pieces() {
-        let folder = std::env::temp_dir().join(format!("ringscope-groups-{}", std::process::id()));
-        fs::create_dir_all(&folder).unwrap();
-        let large = "x".repeat(LARGE);
         let all = [
-            ("chunk_1", "lessons run data", "both"),
-            ("chunk_2", "lessons data", "one"),
-            ("chunk_3", "api data", "small"),
-            ("chunk_4", "api editor", &large),
-            ("chunk_5", "challenges data", "turn"),
-            ("chunk_6", "challenges lessons", "goal"),
-            ("chunk_7", "challenges figure lessons run", "all"),
-            ("data", "data", "own"),
-            ("lessons", "lessons", "step"),
-            ("run", "run", "link"),
+            ("lessons run data", 1, "scripts"),
+            ("lessons data", 1, "lessons"),
+            ("api data", 1, "shared"),
+            ("api editor", LARGE, "chunk_4"),
+            ("challenges data", 1, "games"),
+            ("challenges lessons", 1, "tasks"),
+            ("challenges figure lessons run", 1, "entrances"),
+            ("data", 1, "data"),
+            ("run", 1, "run"),
         ];
-        let mut loader = String::new();
-        let pieces = all.map(|(name, parts, text)| {
-            let file = format!("engine_{name}.wasm");
-            write(&folder.join(&file), text).unwrap();
-            loader += &format!("f(\"./{file}\");");
-            Piece { file, parts: parts.split(' ').map(str::to_owned).collect() }
+        let pieces = all.map(|(parts, bytes, group)| {
+            let parts = parts.split(' ').map(str::to_owned).collect();
+            let piece = Piece { file: "chunk_4.wasm".to_owned(), bytes, parts };
+            assert_eq!(piece.group(), format!("engine_{group}.wasm"));
+            piece
         });
-        write(&folder.join("engine.js"), &loader).unwrap();
-        join(&folder, &pieces).unwrap();
-        let text = |name: &str| read_text(&folder.join(name)).unwrap();
-        let contents = ["scripts", "lessons", "run", "shared", "data", "chunk_4"]
-            .map(|name| text(&format!("engine_{name}.wasm")));
-        assert_eq!(contents, ["both", "onestep", "link", "small", "own", &large]);
-        let of_game =
-            ["games", "tasks", "entrances"].map(|name| text(&format!("engine_{name}.wasm")));
-        assert_eq!(of_game, ["turn", "goal", "all"]);
-        assert!(text("engine.js").contains("f(\"./engine_lessons.wasm#3-7\");"));
-        assert_eq!(
-            text("engine_parts.json"),
-            concat!(
-                r#"{"figure":["engine_entrances.wasm"],"#,
-                r#""lesson":["engine_scripts.wasm","engine_lessons.wasm","engine_tasks.wasm","engine_entrances.wasm"],"#,
-                r#""run":["engine_scripts.wasm","engine_entrances.wasm","engine_run.wasm"]}"#
-            )
-        );
-        assert!(!folder.join("engine_chunk_1.wasm").exists());
-        fs::remove_dir_all(folder).unwrap();
+        let expected = ["engine_entrances.wasm", "engine_run.wasm", "engine_scripts.wasm"];
+        assert!(needs(&pieces)["run"].iter().eq(expected));
     }
 }

@@ -13,8 +13,8 @@
 
 mod assets;
 mod groups;
-mod imports;
 mod judge;
+mod lesson_starts;
 mod parts;
 mod sdk;
 mod translation;
@@ -95,12 +95,11 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
     say("Compiling the engine and the page (the longest step)");
     match how {
         Build::Release => {
-            let pieces = parts::build_engine(project, folder)?;
+            parts::build_engine(project, folder)?;
             let apart = project.at("target/judge");
             say("Making the page smaller");
             both(|| optimise(project, folder), || judge::compile_small(project, &apart))?;
             copy(&apart, &folder.join(judge::COMPILED))?;
-            groups::join(folder, &pieces)?;
         }
         Build::Quick => {
             let [page, judge] = compile_quickly(project, ["ringscope", judge::PROGRAM])?;

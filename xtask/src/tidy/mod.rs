@@ -13,7 +13,6 @@
 
 mod browser;
 mod cycles;
-mod gettext;
 mod imports;
 mod lengths;
 mod paths;

@@ -4,11 +4,13 @@
 //!
 //! The English text is the key, as with gettext, so a changed text needs a new translation.
 
-use super::gettext::{self, Catalogue, Translation};
 use super::source::{File, Token, starts_with, visit};
 use crate::hosts::{self, read_text};
 use crate::project::Project;
 use anyhow::{Context, Result};
+use polib::catalog::Catalog;
+use polib::message::{Message, MessageMutView};
+use polib::po_file;
 use std::path::{Path, PathBuf};
 
 const FOLDER: &str = "www/text";
@@ -23,7 +25,7 @@ pub fn check(project: &Project, files: &[File]) -> Result<Vec<String>> {
     let mut complaints = Vec::new();
     for path in catalogues(project)? {
         let name = path.file_name().unwrap_or_default().to_string_lossy().into_owned();
-        complaints.extend(compare(&used, &read(&path)?.entries, &format!("{FOLDER}/{name}")));
+        complaints.extend(compare(&used, &read(&path)?, &format!("{FOLDER}/{name}")));
         let code = name.trim_end_matches(".po");
         if !is_listed(files, code) {
             complaints.push(format!(
@@ -43,10 +45,9 @@ pub fn check(project: &Project, files: &[File]) -> Result<Vec<String>> {
 pub fn write(project: &Project, files: &[File]) -> Result<()> {
     let used = used(files);
     for path in catalogues(project)? {
-        let Catalogue { header, entries } = read(&path)?;
-        let entries = renewed(&used, &entries);
-        let open = entries.iter().filter(|entry| entry.words.is_empty()).count();
-        hosts::write(&path, &gettext::write(&Catalogue { header, entries }))?;
+        let catalogue = renewed(&used, read(&path)?);
+        let open = catalogue.messages().filter(|entry| !entry.is_translated()).count();
+        po_file::write_to_file(&catalogue, &path).with_context(|| format!("writing {path:?}"))?;
         println!("{}: {} texts, {open} to translate (msgstr \"\")", path.display(), used.len());
     }
     Ok(())
@@ -58,8 +59,8 @@ fn catalogues(project: &Project) -> Result<Vec<PathBuf>> {
     Ok(paths.filter(|path| path.extension().is_some_and(|ending| ending == "po")).collect())
 }
 
-fn read(path: &Path) -> Result<Catalogue> {
-    gettext::read(&read_text(path)?).with_context(|| format!("reading {path:?}"))
+fn read(path: &Path) -> Result<Catalog> {
+    po_file::parse(path).with_context(|| format!("reading {path:?}"))
 }
 
 /// Visits the page's tokens outside its tests, each with its file and the rest of its group.
@@ -81,16 +82,23 @@ fn is_listed(files: &[File], code: &str) -> bool {
     is_listed
 }
 
-/// Returns the texts of the page in the order of its files, without translations.
-fn used(files: &[File]) -> Vec<Translation> {
-    let mut used: Vec<Translation> = Vec::new();
+/// An English text of the page.
+struct Used {
+    english: String,
+    /// Paths of the files that have it.
+    places: Vec<String>,
+}
+
+/// Returns the texts of the page in the order of its files.
+fn used(files: &[File]) -> Vec<Used> {
+    let mut used: Vec<Used> = Vec::new();
     visit_page(files, |file, rest| {
         if ["text", "later"].iter().any(|name| starts_with(rest, &[name, "!", "("]))
             && let Some(english) = rest[2].inner.first().and_then(Token::string)
         {
             let at = used.iter().position(|entry| entry.english == english);
             let at = at.unwrap_or_else(|| {
-                used.push(Translation { english, ..Translation::default() });
+                used.push(Used { english, places: Vec::new() });
                 used.len() - 1
             });
             if !used[at].places.contains(&file.path) {
@@ -101,39 +109,40 @@ fn used(files: &[File]) -> Vec<Translation> {
     used
 }
 
-fn renewed(used: &[Translation], old: &[Translation]) -> Vec<Translation> {
-    let new = used.iter().map(|entry| {
-        let known = old.iter().find(|other| other.english == entry.english);
-        Translation { places: entry.places.clone(), ..known.unwrap_or(entry).clone() }
-    });
-    new.collect()
+fn renewed(used: &[Used], mut old: Catalog) -> Catalog {
+    let mut new = Catalog::new(old.metadata.clone());
+    new.preheader = std::mem::take(&mut old.preheader);
+    for Used { english, places } in used {
+        let known = old.detach_message(None, english, None);
+        let mut entry =
+            known.unwrap_or_else(|| Message::build_singular().with_msgid(english.clone()).done());
+        *entry.source_mut() = places.join(" ");
+        new.append_or_update(entry);
+    }
+    new
 }
 
-fn compare(used: &[Translation], catalogue: &[Translation], name: &str) -> Vec<String> {
+fn compare(used: &[Used], catalogue: &Catalog, name: &str) -> Vec<String> {
     let mut complaints = Vec::new();
-    for Translation { english, places, .. } in used {
+    for Used { english, places } in used {
         let place = places.first().map_or("", String::as_str);
-        match catalogue.iter().find(|entry| entry.english == *english) {
+        let entry = catalogue.find_message(None, english, None);
+        match entry.map(|entry| entry.msgstr().unwrap_or_default()) {
             None => complaints.push(format!(
                 "{name} lacks {english:?} of {place}: `{WRITE}` adds it, then translate it"
             )),
-            Some(entry) if entry.words.is_empty() => {
-                complaints.push(format!("{name}: {english:?} of {place} is not translated"));
+            Some("") => {
+                complaints.push(format!("{name}: {english:?} of {place} is not translated"))
             }
-            Some(entry) if gaps(&entry.words) != gaps(english) => complaints.push(format!(
-                "{name}: the translation of {english:?} has other placeholders: {:?}",
-                entry.words
+            Some(words) if gaps(words) != gaps(english) => complaints.push(format!(
+                "{name}: the translation of {english:?} has other placeholders: {words:?}"
             )),
             Some(_) => {}
         }
     }
-    let is_unused = |entry: &&Translation| !used.iter().any(|other| other.english == entry.english);
-    complaints.extend(
-        catalogue
-            .iter()
-            .filter(is_unused)
-            .map(|entry| format!("{name}: unused text {:?}: `{WRITE}` removes it", entry.english)),
-    );
+    let listed = catalogue.messages().map(|entry| entry.msgid());
+    let unused = listed.filter(|english| !used.iter().any(|other| other.english == *english));
+    complaints.extend(unused.map(|it| format!("{name}: unused text {it:?}: `{WRITE}` removes it")));
     complaints
 }
 
@@ -156,13 +165,12 @@ mod tests {
         parse(&[("src/ui/a.rs", text)]).unwrap()
     }
 
-    fn catalogue(pairs: &[(&str, &str)]) -> Vec<Translation> {
-        let entry = |(english, words): &(&str, &str)| Translation {
-            english: (*english).to_owned(),
-            words: (*words).to_owned(),
-            ..Translation::default()
-        };
-        pairs.iter().map(entry).collect()
+    fn catalogue(pairs: &[(&str, &str)]) -> Catalog {
+        let entries =
+            pairs.iter().map(|(english, words)| format!("msgid {english:?}\nmsgstr {words:?}\n\n"));
+        let file =
+            "msgid \"\"\nmsgstr \"Language: de\"\n\n".to_owned() + &entries.collect::<String>();
+        po_file::parse_from_reader(file.as_bytes()).unwrap()
     }
 
     #[test]
@@ -183,8 +191,9 @@ mod tests {
     #[test]
     fn renewing_keeps_translations() {
         let used = used(&files("text!(\"new\"); text!(\"old\")"));
-        let renewed = renewed(&used, &catalogue(&[("gone", "weg"), ("old", "alt")]));
-        let pairs: Vec<_> = renewed.iter().map(|it| (&*it.english, &*it.words)).collect();
+        let renewed = renewed(&used, catalogue(&[("gone", "weg"), ("old", "alt")]));
+        let pairs: Vec<_> =
+            renewed.messages().map(|it| (it.msgid(), it.msgstr().unwrap())).collect();
         assert_eq!(pairs, [("new", ""), ("old", "alt")]);
     }
 

@@ -1,6 +1,7 @@
-//! Parses gettext catalogues, as far as the page needs them.
+//! The translations of one language, as the build writes them from its gettext file: a JSON array of
+//! pairs, sorted by the English text.
 
-/// Pairs of an English text and its translation, sorted by the English text.
+/// Pairs of an English text and its translation.
 pub type Catalogue = Vec<(String, String)>;
 
 /// Returns the translation of an English text, or the text itself if there is none.
@@ -9,83 +10,15 @@ pub fn translated<'a>(catalogue: &'a Catalogue, english: &'a str) -> &'a str {
     at.map_or(english, |at| &catalogue[at].1)
 }
 
-/// Reads the pairs of a file that have a translation.
+/// Reads a catalogue. A damaged one has no translations.
 pub fn read(file: &str) -> Catalogue {
-    let mut pairs = pairs(file);
-    pairs.retain(|(key, translation)| !key.is_empty() && !translation.is_empty());
-    pairs
+    serde_json::from_str(file).unwrap_or_default()
 }
 
-/// Reads the English texts of a file with marks around them (`⟦Crash⟧`), for the pseudo language.
+/// Reads the English texts of a catalogue with marks around them (`⟦Crash⟧`), for the pseudo language.
 /// Text without marks on the page did not come from the catalogue.
 pub fn marked(file: &str) -> Catalogue {
-    let mut pairs = pairs(file);
-    pairs.retain(|(key, _)| !key.is_empty());
-    for (key, translation) in &mut pairs {
-        *translation = format!("⟦{key}⟧");
-    }
+    let mut pairs = read(file);
+    pairs.iter_mut().for_each(|(key, translation)| *translation = format!("⟦{key}⟧"));
     pairs
-}
-
-fn pairs(file: &str) -> Catalogue {
-    let mut pairs: Catalogue = Vec::new();
-    let mut is_key = true;
-    for line in file.lines() {
-        let quoted = match line.split_once(' ') {
-            Some(("msgid", quoted)) => {
-                pairs.push(Default::default());
-                is_key = true;
-                quoted
-            }
-            Some(("msgstr", quoted)) => {
-                is_key = false;
-                quoted
-            }
-            _ => line,
-        };
-        let inner = quoted.trim().strip_prefix('"').and_then(|it| it.strip_suffix('"'));
-        if let (Some((key, translation)), Some(inner)) = (pairs.last_mut(), inner) {
-            *if is_key { key } else { translation } += &unescaped(inner);
-        }
-    }
-    pairs.sort_unstable();
-    pairs
-}
-
-fn unescaped(text: &str) -> String {
-    let mut plain = String::with_capacity(text.len());
-    let mut characters = text.chars();
-    while let Some(character) = characters.next() {
-        plain.push(match character {
-            '\\' => match characters.next() {
-                Some('n') => '\n',
-                Some(other) => other,
-                None => '\\',
-            },
-            other => other,
-        });
-    }
-    plain
-}
-
-#[cfg(test)]
-mod tests {
-    use super::*;
-
-    #[test]
-    fn a_catalogue_is_a_gettext_file() {
-        let file = "msgid \"\"\nmsgstr \"Language: de\\n\"\n\n#: src/ui/app.rs\nmsgid \"Say \\\"no\\\"\"\n\
-                    msgstr \"Sag \\\"nein\\\"\"\n\nmsgid \"\"\n\"two \"\n\"lines\"\nmsgstr \"zwei Zeilen\"\n\n\
-                    msgid \"Crash\"\nmsgstr \"\"\n";
-        let catalogue = read(file);
-        assert_eq!(translated(&catalogue, "Say \"no\""), "Sag \"nein\"");
-        assert_eq!(translated(&catalogue, "two lines"), "zwei Zeilen");
-        assert_eq!(
-            translated(&catalogue, "Crash"),
-            "Crash",
-            "what has no translation stays English"
-        );
-        assert_eq!(catalogue.len(), 2);
-        assert_eq!(translated(&marked(file), "Crash"), "⟦Crash⟧");
-    }
 }

@@ -44,7 +44,7 @@ pub fn language() -> &'static str {
     TRANSLATION.get().map_or("en", |translation| translation.code)
 }
 
-/// Sets the language to that of a gettext catalogue, or to English without one. Texts that were
+/// Sets the language to that of a catalogue, or to English without one. Texts that were
 /// already returned do not change.
 pub fn speak(code: &'static str, catalogue: Option<&str>) {
     let translation = catalogue.map(|file| {
@@ -204,7 +204,7 @@ mod tests {
 
     #[test]
     fn a_duration_gets_its_separators_once() {
-        speak("de", Some("msgid \"1,234.5\"\nmsgstr \"1.234,5\"\n"));
+        speak("de", Some(r#"[["1,234.5", "1.234,5"]]"#));
         let span = ringscope_engine::base::Duration(1_730);
         let both = filled("{one}; {other}", &[("one", &counts::span(span)), ("other", &span)]);
         speak("en", None);
@@ -234,7 +234,7 @@ mod tests {
 
     #[test]
     fn a_page_can_change_its_language() {
-        let file = "msgid \"Crash\"\nmsgstr \"Absturz\"\n\nmsgid \"1,234.5\"\nmsgstr \"1.234,5\"\n";
+        let file = r#"[["1,234.5", "1.234,5"], ["Crash", "Absturz"]]"#;
         assert_eq!((language(), text!("Crash")), ("en", "Crash"));
         speak("de", Some(file));
         assert_eq!((language(), text!("Crash")), ("de", "Absturz"));

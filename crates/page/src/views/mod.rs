@@ -53,31 +53,31 @@ macro_rules! with_views {
             /// All requests about one item, and the version that each replica holds.
             Item item in view_events: text!("Item"),
             /// The items of each node, and the copies that a change of the ring moves.
-            Movement movement in view_movement: text!("Data movement"),
+            Movement movement in view_others: text!("Data movement"),
             /// Requests for each node over time, hot keys, and the balancer.
-            Load load in view_load: text!("Load"),
+            Load load in view_others: text!("Load"),
             /// Items beside their index entries.
-            Index index in view_index: text!("Index"),
+            Index index in view_others: text!("Index"),
             /// A table's versions, expiries and backups.
-            History history in view_history: text!("Table history"),
+            History history in view_others: text!("Table history"),
             /// The two trees of an anti-entropy exchange.
-            Merkle merkle in view_merkle: text!("Merkle trees"),
+            Merkle merkle in view_others: text!("Merkle trees"),
             /// Which version of an item replaces which.
-            Versions versions in view_versions: text!("Versions"),
+            Versions versions in view_others: text!("Versions"),
             /// The ballots about an item.
-            Consensus consensus in view_consensus: text!("Consensus"),
+            Consensus consensus in view_others: text!("Consensus"),
             /// Ledger, locks and commit point.
-            Transaction transaction in view_transaction: text!("Transaction"),
+            Transaction transaction in view_others: text!("Transaction"),
             /// An item in each region of a global table.
-            Regions regions in view_regions: text!("Regions"),
+            Regions regions in view_others: text!("Regions"),
             /// What each node believes about each other one.
-            Gossip gossip in view_gossip: text!("Gossip"),
+            Gossip gossip in view_others: text!("Gossip"),
             /// With leaders: the logs of a partition's replicas, the lease, and elections.
-            Log log in view_log: text!("Replicated log"),
+            Log log in view_others: text!("Replicated log"),
             /// Requests, successes and latency over time.
-            Traffic traffic in view_load: text!("Traffic"),
+            Traffic traffic in view_others: text!("Traffic"),
             /// A numbered ring, and each key's nodes before and after its latest change.
-            Keys keys in view_movement: text!("Keys and nodes"),
+            Keys keys in view_others: text!("Keys and nodes"),
         }
     };
 }

@@ -94,7 +94,7 @@ fn each_verdict_agrees_with_the_figures_while_one_preset_follows_another() {
 fn the_load_has_the_decimal_comma_of_a_translation() {
     let session = checked("keys=zipf");
     let english = drawn(Kind::Load, &session).title;
-    crate::text::speak("de", Some("msgid \"1,234.5\"\nmsgstr \"1.234,5\"\n"));
+    crate::text::speak("de", Some(r#"[["1,234.5", "1.234,5"]]"#));
     let german = drawn(Kind::Load, &session).title;
     crate::text::speak("en", None);
     assert!(english.contains('.') && german == english.replace('.', ","), "{german}");
