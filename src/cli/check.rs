@@ -9,7 +9,6 @@ use std::time::{Duration, Instant};
 use serde_json::{Value, json};
 
 use crate::base::counted;
-use crate::files::text_of;
 use crate::linearizability::history::{Action, Call, KeyConflict, Report, check};
 use crate::linearizability::{Budget, files};
 
@@ -88,7 +87,8 @@ fn read(file: &Path) -> Result<Vec<Call>, String> {
             MAX_BYTES >> 20
         ));
     }
-    let text = text_of(&std::fs::read(file).map_err(cannot)?).map_err(|error| error.message)?;
+    let text = super::reading::decode(file.display(), &std::fs::read(file).map_err(cannot)?)
+        .map_err(|error| error.message)?;
     files::read(&text).map_err(|mistake| mistake.to_string())
 }
 

@@ -5,7 +5,7 @@ use std::path::{Path, PathBuf};
 use super::attack::{Judge, Page};
 use super::files::save;
 use super::output::printable;
-use super::reading::read_text;
+use super::reading::{decode, read_text};
 use crate::base::{Error, Result};
 use ringscope_judge::LONGEST_GRADING_S;
 use ringscope_page::homework::{
@@ -94,7 +94,10 @@ fn add(path: &Path, book: &mut Gradebook, judge: Option<&Judge>) {
         if !download::is_zip(&name) {
             return take(&name, read_text(path));
         }
-        let unpacked = read_zip(path).and_then(|zip| download::unpack(&name, &zip, &mut take));
+        let mut take_bytes =
+            |name: &str, bytes: Result<Vec<u8>>| take(name, bytes.and_then(|it| decode(name, &it)));
+        let unpacked =
+            read_zip(path).and_then(|zip| download::unpack(&name, &zip, &mut take_bytes));
         return unpacked.unwrap_or_else(|error| take(&name, Err(error)));
     };
     let visible = entries

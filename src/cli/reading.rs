@@ -1,5 +1,6 @@
 //! Reads text files: scenarios and lessons, in any encoding.
 
+use std::fmt::Display;
 use std::path::Path;
 
 use crate::base::{Error, Result};
@@ -22,7 +23,19 @@ pub fn read_text(file: &Path) -> Result<String> {
             MAX_BYTES >> 20
         )));
     }
-    text_of(&std::fs::read(file).map_err(why)?)
+    decode(file.display(), &std::fs::read(file).map_err(why)?)
+}
+
+/// Returns the text of a file, and tells the user if its encoding is a guess.
+///
+/// # Errors
+/// If it is not text.
+pub fn decode(name: impl Display, bytes: &[u8]) -> Result<String> {
+    let (text, guess) = text_of(bytes)?;
+    if let Some(guess) = guess {
+        notice!("{name}: {guess}. If that is wrong, save the file as UTF-8");
+    }
+    Ok(text)
 }
 
 /// Names the command that opens a file, if it is not the one that was given the file.

@@ -177,6 +177,20 @@ test("a file's format is recognised, and can be corrected", async () => {
   assert.deepEqual(page.complaints, []);
 });
 
+test("a guessed encoding is named with a value that depends on it, and can be corrected", async () => {
+  const page = await sharedPage(browser);
+  await openLoaded(page);
+  await choose(page, "towns.csv", Buffer.from("id;town\n1;\xA3\xF3d\x9F\n2;Wroc\xB3aw\n3;Gda\xF1sk\n", "latin1"));
+  assert.equal(await page.textContent(".import-guess"), "The encoding windows-1250 is a guess, which gives “Łódź”.");
+  await page.selectOption("#import-encoding", "windows-1252");
+  await page.locator("#import-cells td", { hasText: "£ódŸ" }).waitFor();
+  assert.equal(await page.locator(".import-guess").count(), 0);
+  await page.setInputFiles("#choose-file", { name: "a.scenario", mimeType: "", buffer: Buffer.from(`put T a '{"city":"Orl\xE9ans"}'`, "latin1") });
+  assert.match(await page.textContent("#encoding-guess"), /^a\.scenario: .*windows-1252 .*“Orléans”/);
+  await page.locator("#encoding-guess button").dispatchEvent("click");
+  assert.deepEqual(page.complaints, []);
+});
+
 test("the data files of an export become one table", async () => {
   const page = await sharedPage(browser);
   await openLoaded(page);

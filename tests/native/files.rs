@@ -87,8 +87,21 @@ fn every_form_of_a_csv_file_gives_the_same_items() {
         folder.run(&["import", "windows.csv", "--table", "T", "--key", "id"]);
     assert_eq!((code, output.lines().count()), (0, 3));
     let expected =
-        "ringscope: windows.csv: CSV in Windows-1252, separator semicolon, header in line 1\n";
-    assert_eq!(complaint, expected);
+        "ringscope: windows.csv: CSV in windows-1252, separator semicolon, header in line 1\n";
+    assert!(complaint.ends_with(expected), "{complaint}");
+}
+
+#[test]
+fn a_guessed_encoding_is_named_with_the_first_value_that_depends_on_it() {
+    let folder = Folder::new("guessed");
+    let towns = b"id;town\n1;\xA3\xF3d\x9F\n2;Wroc\xB3aw\n3;Gda\xF1sk\n";
+    let (code, output, complaint) = folder.file("t.csv", towns).run(&["import", "t.csv"]);
+    assert!(code == 0 && output.contains("Łódź"), "{output}");
+    let guess = "t.csv: the encoding windows-1250 is a guess, which gives “Łódź”. If that is wrong, \
+                 pass --encoding\n";
+    assert_eq!(complaint.matches(guess).count(), 1, "{complaint}");
+    let (_, output, complaint) = folder.run(&["import", "t.csv", "--encoding", "latin1"]);
+    assert!(output.contains("£ódŸ") && !complaint.contains("guess"), "{output}{complaint}");
 }
 
 #[test]
@@ -307,12 +320,14 @@ fn scenarios_and_lessons_are_read_from_any_encoding() {
     for (what, content) in [
         ("mark", format!("\u{FEFF}{script}").into_bytes()),
         ("utf-16", utf16(script)),
-        ("windows", latin(script)),
-        ("mac", latin(&script.replace('\n', "\r"))),
+        ("mac", script.replace('\n', "\r").into_bytes()),
         ("no-break spaces", script.replace(' ', "\u{A0}").into_bytes()),
     ] {
         assert_eq!(folder.file(what, content).run(&["run", what]), expected, "{what}");
     }
+    let (_, output, complaint) = folder.file("windows", latin(script)).run(&["run", "windows"]);
+    assert_eq!(output, expected.1);
+    assert!(complaint.contains("windows-1252 is a guess, which gives “Orléans”"), "{complaint}");
     let lesson =
         std::fs::read_to_string("tests/compatibility/0.6.0/lesson.md").expect("it is there");
     let expected = folder.file("lesson.md", &lesson).run(&["lesson", "lesson.md"]);

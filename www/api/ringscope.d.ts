@@ -264,7 +264,8 @@ export interface ImportOptions {
   sort?: string;
   /** Whether CSV columns that have only numbers become numbers. Default: they are strings, except keys. */
   numbers?: boolean;
-  encoding?: "utf-8" | "utf-16" | "windows-1252";
+  /** A label of the Encoding Standard, such as `"windows-1250"`. If it is guessed, the report's `format` says so. */
+  encoding?: string;
   /** Separator of the cells in CSV. */
   separator?: "," | ";" | "\t" | "|" | ":" | " ";
   /** Whether the first line of CSV has the names of the columns. */

@@ -9,8 +9,9 @@
 //! ```
 
 use crate::csv::Dialect;
-use crate::encoding::{Decoder, HEAD, no_text};
+use crate::encoding::Decoder;
 use crate::json::{Shape, describes_table, unwrapped};
+use crate::signature::{HEAD, no_text};
 use crate::unpack::beginning;
 use ringscope_syntax::is_command;
 
@@ -65,9 +66,8 @@ impl Content {
         if let Some(what) = no_text(&head) {
             return Self::Other(Some(what));
         }
-        let (mut decoder, mark) = Decoder::of(&head, None);
         let mut text = Vec::new();
-        decoder.decode(&head[mark..], &mut text);
+        Decoder::default().decode(&head, true, &mut text);
         let text = String::from_utf8_lossy(&text);
         let named = named(name);
         let shape =
@@ -177,7 +177,7 @@ mod tests {
     #[test]
     fn files_are_recognised_by_their_content() {
         let utf16: Vec<u8> =
-            "id\tname\r\n1\tAda\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
+            "\u{FEFF}id\tname\r\n1\tAda\r\n".encode_utf16().flat_map(u16::to_le_bytes).collect();
         let excel =
             [b"PK\x03\x04\x14\0\x06\0", &b"[Content_Types].xml xl/workbook.xml"[..]].concat();
         let lesson = b"# Quorums\nSource: x\n\n```setup\ncluster\n```\n";

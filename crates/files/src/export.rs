@@ -1,9 +1,12 @@
 //! Writes a table as a file, in pieces.
 
+use std::io::Write;
 use std::sync::Arc;
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
+
 use crate::csv::{is_formula, text_of, write_field};
-use crate::gzip::Gzip;
 use crate::options::Format;
 use ringscope_engine::data::{
     AttributeValue, IndexSchema, Item, KeyAttribute, TableName, TableSchema,
@@ -101,7 +104,7 @@ pub struct Export {
     columns: Option<Vec<Box<str>>>,
     /// Whether CSV marks texts that a spreadsheet would take for formulas.
     marks_formulas: bool,
-    gzip: Option<Gzip>,
+    gzip: Option<GzEncoder<Vec<u8>>>,
     out: Vec<u8>,
     is_over: bool,
 }
@@ -109,7 +112,7 @@ pub struct Export {
 impl Export {
     pub fn new(schema: &TableSchema, items: Vec<Arc<Item>>, format: Format, packs: bool) -> Self {
         let mut out = Vec::new();
-        let mut gzip = packs.then(|| Gzip::begin(&mut out));
+        let mut gzip = packs.then(|| GzEncoder::new(Vec::new(), Compression::default()));
         let columns = (format == Format::Csv).then(|| columns(schema, &items));
         if let Some(columns) = &columns {
             let mut header = String::new();
@@ -153,7 +156,7 @@ impl Export {
         write(text.as_bytes(), &mut self.gzip, &mut self.out);
         self.is_over = end == self.items.len();
         if let Some(gzip) = self.gzip.take_if(|_| end == self.items.len()) {
-            gzip.end(&mut self.out);
+            self.out.extend(gzip.finish().expect("memory suffices"));
         }
     }
 
@@ -178,9 +181,12 @@ impl Export {
     }
 }
 
-fn write(bytes: &[u8], gzip: &mut Option<Gzip>, out: &mut Vec<u8>) {
+fn write(bytes: &[u8], gzip: &mut Option<GzEncoder<Vec<u8>>>, out: &mut Vec<u8>) {
     match gzip {
-        Some(gzip) => gzip.pack(bytes, out),
+        Some(gzip) => {
+            gzip.write_all(bytes).expect("memory suffices");
+            out.append(gzip.get_mut());
+        }
         None => out.extend_from_slice(bytes),
     }
 }

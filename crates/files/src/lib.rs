@@ -34,7 +34,8 @@
 //! | module | what it does |
 //! |---|---|
 //! | `content` | what a file is: items, a scenario, a lesson, a snapshot, or nothing that is read |
-//! | `unpack`, `gzip`, `zstd` | compress and decompress, in pieces |
+//! | `signature` | what a file is instead of text |
+//! | `unpack`, `zstd` | decompress, in pieces |
 //! | `encoding` | converts text to UTF-8 |
 //! | `csv`, `json` | the rows of a file, in all their forms |
 //! | `reader` | items from the pieces of a file, with the settings in `options` |
@@ -61,7 +62,6 @@ mod csv;
 mod description;
 mod encoding;
 mod export;
-mod gzip;
 mod json;
 mod lines;
 mod manifest;
@@ -72,6 +72,7 @@ mod properties;
 mod propose;
 mod reader;
 mod script;
+mod signature;
 mod stored_types;
 mod survey;
 mod unpack;
@@ -81,11 +82,10 @@ pub use calls::{Call, Entry, LOADER, calls};
 pub use content::Content;
 pub use csv::{read_cells, write_cells};
 pub use description::Description;
-pub use encoding::{Encoding, HEAD, text_of};
+pub use encoding::{Encoding, Guess, text_of, text_of_utf8};
 pub use export::{
     Export, Loss, formulas, losses, newest_items, typed_attributes, write_for_spreadsheet,
 };
-pub use gzip::{Gunzip, Gzip};
 pub use json::unwrapped;
 pub use lines::{delete_line, put_line, table_lines};
 pub use manifest::{DataFiles, Manifest, data_files, is_aside};
@@ -94,6 +94,7 @@ pub use options::{Decimal, Format, Header, ReadOptions, separator, separator_nam
 pub use propose::{Proposal, propose, table_name};
 pub use reader::{About, Batch, Layout, Reader, Row};
 pub use script::{Program, script};
+pub use signature::HEAD;
 pub use stored_types::StoredTypes;
 pub use survey::Survey;
-pub use unpack::Packing;
+pub use unpack::{Packing, gzip};

@@ -55,7 +55,7 @@ fn read(file: &[u8], piece: usize, format: Option<Format>) -> (Vec<Item>, Vec<St
         keeps_empty_strings: true,
         separator: is_export.then_some(','),
         header: if is_export { Header::First } else { Header::Found },
-        encoding: is_export.then_some(Encoding::Utf8),
+        encoding: is_export.then_some(Encoding::UTF_8),
         ..ReadOptions::default()
     });
     let mut pieces = file.chunks(piece);

@@ -1,6 +1,10 @@
 //! Decompresses files as DynamoDB's import takes them: plain, gzip or Zstandard.
 
-use crate::gzip::{self, Gunzip};
+use std::io::Write;
+
+use flate2::Compression;
+use flate2::write::{GzEncoder, MultiGzDecoder};
+
 use crate::zstd::{self, Unzstd};
 use ringscope_engine::base::{Error, Result};
 
@@ -12,7 +16,8 @@ pub const PIECE: usize = 64 << 10;
 /// The compression of a file.
 pub enum Packing {
     Plain,
-    Gzip(Box<Gunzip>),
+    /// `None` once the file has ended.
+    Gzip(Option<Box<MultiGzDecoder<Vec<u8>>>>),
     Zstd(Box<Unzstd>),
 }
 
@@ -23,7 +28,9 @@ impl Packing {
             return None;
         }
         Some(match () {
-            () if first.starts_with(&gzip::MAGIC) => Self::Gzip(Box::default()),
+            () if first.starts_with(b"\x1F\x8B") => {
+                Self::Gzip(Some(MultiGzDecoder::new(Vec::new()).into()))
+            }
             () if zstd::begins(first) => Self::Zstd(Box::default()),
             () => Self::Plain,
         })
@@ -33,7 +40,7 @@ impl Packing {
     /// and of bytes written. Both are 0 if more of the file is needed.
     ///
     /// # Errors
-    /// If the file is damaged, or ends too early.
+    /// If the file is damaged, or ends too early. `out` has the bytes before the damage.
     pub fn unpack(
         &mut self,
         packed: &[u8],
@@ -41,33 +48,57 @@ impl Packing {
         out: &mut Vec<u8>,
     ) -> Result<(usize, usize)> {
         let from = out.len();
-        if let Self::Plain = self {
-            let piece = &packed[..packed.len().min(PIECE)];
-            out.extend_from_slice(piece);
-            return Ok((piece.len(), piece.len()));
-        }
-        out.resize(from + PIECE, 0);
-        let done = match self {
-            Self::Zstd(unzstd) => unzstd.unpack(packed, has_ended, &mut out[from..]),
-            Self::Gzip(gunzip) => gunzip.unpack(packed, &mut out[from..]),
-            Self::Plain => Ok((0, 0)),
+        let took = match self {
+            Self::Plain => {
+                out.extend_from_slice(&packed[..packed.len().min(PIECE)]);
+                out.len() - from
+            }
+            Self::Gzip(None) => 0,
+            Self::Gzip(open) if packed.is_empty() => {
+                if let Some(decoder) = open.take_if(|_| has_ended) {
+                    out.extend(decoder.finish().map_err(|_| cut_off())?);
+                }
+                0
+            }
+            Self::Gzip(Some(decoder)) => {
+                // One call decompresses at most a window of 32 KB.
+                let (took, flushed) = (decoder.write(packed), decoder.flush());
+                out.append(decoder.get_mut());
+                took.and_then(|took| flushed.map(|()| took)).map_err(|error| {
+                    Error::damaged(format!("this is not a gzip file, or it is damaged: {error}"))
+                })?
+            }
+            Self::Zstd(unzstd) => {
+                out.resize(from + PIECE, 0);
+                let done = unzstd.unpack(packed, has_ended, &mut out[from..]);
+                out.truncate(from + done.as_ref().map_or(0, |(_, made)| *made));
+                done?.0
+            }
         };
-        out.truncate(from + done.as_ref().map_or(0, |(_, made)| *made));
-        let done = done?;
-        if done == (0, 0) && has_ended && !self.is_complete() {
-            return Err(Error::damaged("the file ends before its packed data do"));
+        match (took, out.len() - from) {
+            (0, 0) if has_ended && !self.is_complete() => Err(cut_off()),
+            done => Ok(done),
         }
-        Ok(done)
     }
 
     /// Whether the file may end at this point.
     pub fn is_complete(&self) -> bool {
         match self {
             Self::Plain => true,
-            Self::Gzip(gunzip) => gunzip.is_complete(),
+            Self::Gzip(decoder) => decoder.is_none(),
             Self::Zstd(unzstd) => unzstd.is_complete(),
         }
     }
+}
+
+fn cut_off() -> Error {
+    Error::damaged("the file ends before its packed data do, or its checksum is wrong")
+}
+
+/// Compresses a whole file. Its header has no time, so the same bytes give the same file.
+pub fn gzip(bytes: &[u8]) -> Vec<u8> {
+    let mut encoder = GzEncoder::new(Vec::new(), Compression::default());
+    encoder.write_all(bytes).and_then(|()| encoder.finish()).expect("memory suffices")
 }
 
 /// Decompresses at most `most` bytes from the beginning of a file. `file` is the whole file, or at

@@ -3,7 +3,8 @@
 //!
 //! The crate reads from a source that waits for more bytes. Files arrive here in pieces, so only
 //! whole headers and blocks are passed on, one at a time: a small file cannot become a large one in
-//! a single step.
+//! a single step. The crate's own `decode_from_to` has no such limit, so it could not refuse a file
+//! of more than 1 GB before that is in memory.
 
 use std::io::Read as _;
 

@@ -135,11 +135,13 @@ impl Cluster {
         let stored =
             StoredTypes::of(newest_items(self.world(), &schema.name).iter().map(|it| &**it));
         survey.complete(&mut reading, (&schema, &stored), *numbers);
+        let guess = about.guess.as_ref().map(|guess| format!("; {guess}")).unwrap_or_default();
         let mut report = ImportReport {
             table: schema.name.to_string(),
             keys: schema.key_attributes().map(ToString::to_string).collect(),
             skipped: about.skipped(),
-            format: About { above: 0, empty: 0, short: 0, has_index: false, ..about }.to_string(),
+            format: About { above: 0, empty: 0, short: 0, has_index: false, ..about }.to_string()
+                + &guess,
             imported: 0,
             deleted: 0,
             rejected: 0,

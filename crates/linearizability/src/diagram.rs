@@ -88,8 +88,7 @@ pub fn svg(rows: &[Row], caption: &[String]) -> String {
 
 /// Escapes a text for XML, which has no way to write most control characters.
 fn escaped(text: &str) -> String {
-    let text = text.replace(char::is_control, "\u{FFFD}");
-    text.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;")
+    quick_xml::escape::partial_escape(text.replace(char::is_control, "\u{FFFD}")).into_owned()
 }
 
 #[cfg(test)]

@@ -48,8 +48,8 @@ pub use ringscope_syntax::{
     Line, NodeNames, Segment, Term, WriteCondition, command_line, parse, quoted, typed_script,
 };
 pub use session::{
-    ActiveSchedule, Printout, Schedule, Scheduling, Session, comparison, go, let_time_pass,
-    pass_time, scheduled_name, travel,
+    ActiveSchedule, Printout, Schedule, Scheduling, Session, comparison, let_time_pass, pass_time,
+    scheduled_name, travel,
 };
 
 // For the page, which loads the language in parts. These change with it.

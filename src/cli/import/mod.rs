@@ -54,7 +54,7 @@ pub struct Import {
     /// Sort key, written in the same way.
     #[arg(long, requires = "key")]
     sort: Option<String>,
-    /// Encoding of the files: utf-8, utf-16 or windows-1252. By default it is recognised.
+    /// Encoding of the files, such as utf-8, utf-16, windows-1250 or shift_jis. By default it is guessed.
     #[arg(long)]
     encoding: Option<Encoding>,
     /// Separator of the cells in CSV: comma, semicolon, tab, pipe, colon or space. By default it is

@@ -1,12 +1,14 @@
 //! The files of an import.
 
+use std::cell::Cell;
 use std::io::Read;
 use std::path::{Path, PathBuf};
 
 use crate::base::{Error, Result};
 use crate::cli::output::cannot;
+use crate::cli::reading::decode;
 use crate::data::{AttributeValue, Item};
-use crate::files::{About, Batch, Content, HEAD, ReadOptions, Reader, is_aside, text_of};
+use crate::files::{About, Batch, Content, HEAD, ReadOptions, Reader, is_aside};
 
 /// Bytes of a file that are read at a time.
 const PIECE: usize = 256 << 10;
@@ -23,6 +25,8 @@ pub struct Source {
     has_buffers: bool,
     /// The content of a pipe, which can be read only once.
     piped: Option<Vec<u8>>,
+    /// A file is read several times, and its guessed encoding is reported once.
+    is_guess_told: Cell<bool>,
 }
 
 impl Source {
@@ -74,8 +78,16 @@ impl Source {
         let is_file = std::fs::metadata(path).map_err(why)?.is_file();
         let piped = if is_file { None } else { Some(std::fs::read(path).map_err(why)?) };
         let (path, content, mut head) = (path.to_owned(), Content::Items, Vec::new());
-        let source =
-            Self { name, path, content, is_empty: false, table: None, has_buffers: false, piped };
+        let source = Self {
+            name,
+            path,
+            content,
+            is_empty: false,
+            table: None,
+            has_buffers: false,
+            piped,
+            is_guess_told: Cell::default(),
+        };
         source.pieces(|piece| {
             head.extend_from_slice(piece);
             Ok(head.len() < HEAD)
@@ -111,7 +123,7 @@ impl Source {
                 false => Ok(true),
             }
         })?;
-        text_of(&bytes).map_err(|error| error.about(&self.name))
+        decode(&self.name, &bytes).map_err(|error| error.about(&self.name))
     }
 
     /// Reads the rows of the file. Also returns why the rest of it cannot be read, if that is so.
@@ -143,6 +155,11 @@ impl Source {
         })?;
         reader.end();
         read(&mut reader)?;
+        if let Some(guess) = &reader.about().guess
+            && !self.is_guess_told.replace(true)
+        {
+            notice!("{}: {guess}. If that is wrong, pass --encoding", self.name);
+        }
         Ok((reader.about().clone(), fault.map(|why| Error::invalid(why).about(&self.name))))
     }
 }

@@ -4,10 +4,13 @@
 
 use axum::http::HeaderMap;
 use axum::http::header::ACCEPT_ENCODING;
+use std::io::Read;
+
+use flate2::bufread::MultiGzDecoder;
 use miniz_oxide::deflate::compress_to_vec_zlib;
 use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 
-use crate::files::{Gunzip, Gzip};
+use crate::files::gzip;
 use ringscope_engine::base::named;
 
 /// Smaller responses are not compressed, in bytes.
@@ -58,13 +61,7 @@ impl Packing {
 
     pub fn pack(self, bytes: &[u8]) -> Vec<u8> {
         match self {
-            Self::Gzip => {
-                let mut packed = Vec::new();
-                let mut gzip = Gzip::begin(&mut packed);
-                gzip.pack(bytes, &mut packed);
-                gzip.end(&mut packed);
-                packed
-            }
+            Self::Gzip => gzip(bytes),
             Self::Deflate => compress_to_vec_zlib(bytes, EFFORT),
         }
     }
@@ -88,17 +85,9 @@ fn weight(parameters: &str) -> u32 {
 }
 
 fn gunzip(packed: &[u8], most: usize) -> Option<Vec<u8>> {
-    let (mut gunzip, mut bytes, mut piece) = (Gunzip::default(), Vec::new(), vec![0; 64 << 10]);
-    let mut rest = packed;
-    while bytes.len() <= most {
-        let (taken, made) = gunzip.unpack(rest, &mut piece).ok()?;
-        rest = &rest[taken..];
-        bytes.extend_from_slice(&piece[..made]);
-        if made == 0 && (taken == 0 || rest.is_empty()) {
-            return gunzip.is_complete().then_some(bytes);
-        }
-    }
-    None
+    let mut bytes = Vec::new();
+    MultiGzDecoder::new(packed).take(most as u64 + 1).read_to_end(&mut bytes).ok()?;
+    (bytes.len() <= most).then_some(bytes)
 }
 
 #[cfg(test)]

@@ -13,9 +13,8 @@ use super::clusters::Scope;
 use super::http::{LINES, MAX_REQUEST_BYTES};
 use crate::api::is_region;
 use crate::base::{Error, Result};
-use crate::cli::reading::{MAX_BYTES, advice, read_text};
+use crate::cli::reading::{MAX_BYTES, advice, decode, read_text};
 use crate::cli::remote::Remote;
-use crate::files::text_of;
 use crate::scenario::{parse, typed_script};
 
 /// The address of a server.
@@ -144,7 +143,7 @@ fn begins_with_command(text: &str) -> bool {
 fn standard_input() -> Result<String> {
     let mut bytes = Vec::new();
     match std::io::stdin().take(MAX_BYTES + 1).read_to_end(&mut bytes) {
-        Ok(count) if count as u64 <= MAX_BYTES => text_of(&bytes),
+        Ok(count) if count as u64 <= MAX_BYTES => decode("standard input", &bytes),
         Ok(_) => {
             Err(Error::refused(format!("the input has more than {} MB: split it", MAX_BYTES >> 20)))
         }

@@ -9,7 +9,6 @@ use yew::Callback;
 
 use super::state::{Author, Build, Open};
 use crate::base::{Digest, Error, Result, joined};
-use crate::files::text_of;
 use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, open_task_id};
@@ -200,10 +199,8 @@ impl Build {
     pub async fn open_file(self: Rc<Self>, file: File) {
         // One byte more than the limit is enough to refuse it.
         let start = file.slice(0, origin::LONGEST as u64 + 1);
-        self.open_text(
-            file.name(),
-            text_of(&platform::bytes_of(start.as_ref()).await.unwrap_or_default()),
-        );
+        let bytes = platform::bytes_of(start.as_ref()).await.unwrap_or_default();
+        self.open_text(file.name(), platform::text_of(&file.name(), &bytes).await);
     }
 
     fn open_text(self: &Rc<Self>, name: String, text: Result<String>) {

@@ -10,7 +10,6 @@ use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
 use crate::base::{Error, Result, joined};
-use crate::files::text_of;
 use crate::lab::challenge::{self, Remedy, Texts};
 use crate::ui::driver::{Access, Feature};
 use crate::ui::lessons::course::Index;
@@ -215,7 +214,7 @@ impl Challenges {
                     let (driver, ms) =
                         (self.driver.clone(), HALT_MS / self.driver.session().pace.speed.factor());
                     self.halts.set(true);
-                    platform::after(ms as i32, move || {
+                    platform::after(ms as u32, move || {
                         Self::of(&driver).halts.set(false);
                         driver.redraw();
                     });
@@ -419,8 +418,8 @@ impl Challenges {
         // One byte more than the limit is enough to refuse it.
         let start = file.slice(0, origin::LONGEST as u64 + 1);
         let bytes = platform::bytes_of(start.as_ref()).await.unwrap_or_default();
-        let opened =
-            text_of(&bytes).and_then(|text| self.begin(Origin::File(file.name()), text, None));
+        let text = platform::text_of(&file.name(), &bytes).await;
+        let opened = text.and_then(|text| self.begin(Origin::File(file.name()), text, None));
         opened.unwrap_or_else(|error| self.leave(Some(error)));
     }
 

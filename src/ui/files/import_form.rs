@@ -72,6 +72,11 @@ pub fn ImportForm(props: &FormProps) -> Html {
             |schema| props.driver.ask(|it: &PageSession| preview.misfits((schema, it.world())));
         known.as_ref().map(of).unwrap_or_default()
     });
+    let guesses = preview.guesses();
+    let is_in_doubt = !guesses.is_empty() || props.chosen.options.encoding.is_some();
+    let (shown, folded): (Vec<_>, _) =
+        Correction::ALL.into_iter().partition(|it| *it == Correction::Encoding && is_in_doubt);
+    let correct = |it| correction(it, &props.chosen, &props.driver);
     html! {
         <form class="import-form" id="import-form" onsubmit={import}>
             <fieldset class="pair">
@@ -79,10 +84,12 @@ pub fn ImportForm(props: &FormProps) -> Html {
                 { looked_at(preview, *numbers, known.is_some()) }
                 { for misfits.iter().map(|it| html! { <p class="notice">{ it }</p> }) }
                 { cells(preview) }
+                { for guesses.iter().map(|it| html! { <p class="notice import-guess">{ it }</p> }) }
+                { for shown.into_iter().map(correct) }
                 if preview.is_csv() {
                     <details class="corrections">
                         <summary>{ text!("Correct how the file is read") }</summary>
-                        { for Correction::ALL.map(|it| correction(it, &props.chosen, &props.driver)) }
+                        { for folded.into_iter().map(correct) }
                         if !preview.survey.number_columns().is_empty() {
                             { check("import-numbers", &numbers, text!("Import columns of numbers as numbers")) }
                         }

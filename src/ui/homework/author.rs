@@ -238,7 +238,7 @@ impl Homework {
     async fn add(&self, name: &str, text: Result<String>) -> Result<()> {
         // The tasks keep the order in which they were chosen.
         while self.state.borrow().checking.is_some() {
-            platform::pause(SLICE_MS as i32).await;
+            platform::pause(SLICE_MS as u32).await;
         }
         let added = async {
             let text = text?;

@@ -93,7 +93,10 @@ impl Homework {
     pub async fn receive_zip(&self, name: &str, file: &File) -> Result<()> {
         download::check_size(file.size())?;
         let zip = platform::bytes_of(file.as_ref()).await.unwrap_or_default();
-        download::unpack(name, &zip, &mut |path, text| self.receive(path, text))
+        let decode = platform::decoder().await?;
+        download::unpack(name, &zip, &mut |path, bytes| {
+            self.receive(path, bytes.and_then(|bytes| decode(path, &bytes)));
+        })
     }
 
     pub fn open_sheet(&self, name: &str, text: Result<String>) -> Result<()> {

@@ -8,7 +8,6 @@ use gloo::file::File;
 
 use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
-use crate::files::text_of;
 use crate::ui::driver::{Access, Driver, Feature};
 use crate::ui::platform;
 use ringscope_page::address::{Destination, Tab, assignment_of_query};
@@ -196,7 +195,7 @@ impl Homework {
 
 /// Reads a text file, in any encoding.
 pub async fn read(file: &File) -> Result<String> {
-    text_of(&read_bytes(file).await?)
+    platform::text_of(&file.name(), &read_bytes(file).await?).await
 }
 
 pub async fn read_bytes(file: &File) -> Result<Vec<u8>> {

@@ -51,7 +51,7 @@ pub use height::NEW_CONTENT;
 
 /// Delay between a change and the state message, in milliseconds. Changes in between share one
 /// message.
-const STATE_AFTER_MS: i32 = 250;
+const STATE_AFTER_MS: u32 = 250;
 
 part!(ANSWER: fn(&Handle, HostRequest) = HostRequest::answer, in run);
 

@@ -14,7 +14,7 @@ use ringscope_page::load::defence::Reviewed;
 use ringscope_page::text;
 
 /// The check begins when nothing has been typed for this long, in milliseconds.
-const PAUSE_MS: i32 = 800;
+const PAUSE_MS: u32 = 800;
 
 #[autoprops]
 #[component]

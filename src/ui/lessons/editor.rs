@@ -25,7 +25,7 @@ use ringscope_page::lessons::{Check, Draft};
 use ringscope_page::text;
 
 /// The solution runs when nothing has been typed for this long, in milliseconds.
-const PAUSE_MS: i32 = 400;
+const PAUSE_MS: u32 = 400;
 /// Names for events that the reader adds with a click.
 const NAMES: [&str; 6] = ["first", "second", "third", "fourth", "fifth", "sixth"];
 

@@ -7,7 +7,6 @@ use gloo::file::File;
 use super::Handover;
 use super::place::{has_place_in_tab, lesson_of_entry, place_in_tab};
 use super::state::Lessons;
-use crate::files::text_of;
 use crate::lab::challenge;
 use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
@@ -107,8 +106,12 @@ impl Lessons {
             true => None,
             false => platform::bytes_of(file.as_ref()).await,
         };
+        let text = match bytes {
+            Some(bytes) => platform::text_of(&name, &bytes).await.ok(),
+            None => None,
+        };
         self.state.borrow_mut().focus = Some("lesson-title".to_owned());
-        match bytes.and_then(|bytes| text_of(&bytes).ok()) {
+        match text {
             Some(text) if LevelFile::is_in(&text) => {
                 Handover::of(&self.driver).build(&name, Some(text))
             }

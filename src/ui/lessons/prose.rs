@@ -10,9 +10,9 @@ use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use crate::ui::side_by_side;
-use crate::ui::widgets::{self, terms::Terms};
+use crate::ui::widgets::terms::Terms;
 use ringscope_page::lessons::formula::mathml;
-use ringscope_page::lessons::prose::{self, Document, Passage, RingPlace, Span};
+use ringscope_page::lessons::prose::{self, Passage, RingPlace, Span};
 use ringscope_page::lessons::{LessonProgress, Shown};
 use ringscope_page::text;
 use ringscope_page::views::side_by_side::PROTOCOLS_LINK;
@@ -105,16 +105,9 @@ pub fn passages(passages: &[Passage]) -> Html {
     marked_passages(passages, &PLAIN)
 }
 
-part!(pub LIBRARY: fn() = prose::install_library, in markdown);
-
 /// The same for a text that was not parsed yet, with its terms.
 pub fn markdown(text: &str, driver: &Handle) -> Html {
-    LIBRARY.get().into_iter().for_each(|install| install());
-    let document = Document::new("", "");
-    let passages = document.passages(text, &[]);
-    if document.awaits_library() && !LIBRARY.has_failed() {
-        widgets::fetch(&LIBRARY, driver);
-    }
+    let passages = prose::passages(text, &[]);
     marked_passages(&passages, &Marks { terms: Some(&Terms::new(driver)), ..PLAIN })
 }
 

@@ -6,7 +6,6 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 
 use super::identity::{id_of, open_task_id, task_id};
-use super::prose::LIBRARY;
 use super::{OpenTask, focus, place};
 use crate::base::{Error, NodeId, Result};
 use crate::lab::Anomaly;
@@ -17,8 +16,7 @@ use crate::ui::{host, platform, share};
 use ringscope_page::address::{Destination, Tab, asks_for_tools};
 use ringscope_page::lessons::progress::{Point, needs_playground};
 use ringscope_page::lessons::{
-    COURSE, GoalNews, LESSONS, LessonError, LessonProgress, LessonView, Origin, SavedPlace,
-    StoredProgress,
+    COURSE, GoalNews, LESSONS, LessonError, LessonProgress, Origin, SavedPlace, StoredProgress,
 };
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::{Cue, PageSession};
@@ -261,10 +259,6 @@ impl Lessons {
         Driver::fetch_code(&Code::missing(commands.map(String::as_str))).await;
         // It is in the same file as this code.
         let _ = super::SLOTS.load().await;
-        if LessonView::awaits_library(&lesson) {
-            // Without it, such a text is shown as its source.
-            LIBRARY.load().await.into_iter().for_each(|install| install());
-        }
         let is_from_visit = place.is_none();
         let task = origin.is_kept().then(|| open_task_id(&origin, &lesson.title));
         let place = place.or_else(|| SavedPlace::read(&**self.storage.borrow(), task?.name()));

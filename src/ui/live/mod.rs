@@ -25,9 +25,9 @@ use connection::Connection;
 use ringscope_page::session::{FollowUp, PageSession};
 
 /// Delay before the next attempt to connect, in milliseconds.
-const RETRY_MS: i32 = 500;
+const RETRY_MS: u32 = 500;
 /// Time in which the effect of a command arrives after its response, in milliseconds.
-const EFFECT_MS: i32 = 500;
+const EFFECT_MS: u32 = 500;
 
 thread_local! {
     /// The connection that opened the page, until the driver takes it.

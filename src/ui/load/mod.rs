@@ -45,7 +45,7 @@ part!(
         false => html! { <p class="hint">{ text!("Find searches for the anomalies of quorums. Create a cluster without leaders to use it.") }</p> },
         true => html! { <find::FindPanel ..props.clone() /> },
     },
-    in find
+    in compare
 );
 
 fn result(props: &PanelProps) -> Html {

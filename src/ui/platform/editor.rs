@@ -4,7 +4,8 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen_futures::spawn_local;
 use web_sys::HtmlTextAreaElement;
 
-use super::{document, element, fetch_code, focus, is_one_file, versioned};
+use super::elements::element;
+use super::{document, fetch_code, focus, is_one_file, versioned};
 
 #[wasm_bindgen]
 extern "C" {

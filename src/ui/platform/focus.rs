@@ -3,7 +3,8 @@
 use wasm_bindgen::JsCast;
 use web_sys::{FocusOptions, HtmlElement};
 
-use super::{document, element, when_drawn};
+use super::elements::element;
+use super::{document, when_drawn};
 
 /// Moves the focus to the element with this id.
 pub fn focus(id: &str) {

@@ -163,3 +163,14 @@ impl TextStorage for LocalStorage {
         self.limit.get().map_or(QUOTA, |limit| used.max(*limit))
     }
 }
+
+/// Returns the storage of the tab, and a key with the page's path between `prefix` and `suffix`. Frames
+/// have none, since several frames with the same address would share it.
+pub fn tab_entry(prefix: &str, suffix: &str) -> Option<(Storage, String)> {
+    if parent().is_some() {
+        return None;
+    }
+    let storage = window().session_storage().ok()??;
+    let path = window().location().pathname().ok()?;
+    Some((storage, format!("{prefix}{path}{suffix}")))
+}

@@ -1,15 +1,13 @@
 //! Slices of work, and timers: after a delay, or when the browser is idle.
-//!
-//! These timers have no owner, and free their callback when it has run. A timer that can be cancelled is
-//! `gloo::timers`. Its `forget` would leak a callback at each call, and its futures need the feature
-//! `futures` of `gloo`, which brings in `gloo-worker`.
 
+use gloo::timers::callback::Timeout;
+use gloo_timers::future::TimeoutFuture;
 use wasm_bindgen::JsCast;
 use wasm_bindgen::closure::Closure;
-use wasm_bindgen_futures::JsFuture;
+use wasm_bindgen::prelude::wasm_bindgen;
 use web_sys::IdleRequestOptions;
 
-use super::{clock_ms, window};
+use super::window;
 
 /// Begins a slice of work of `ms` milliseconds. Returns a function that says whether time is left.
 pub fn slice(ms: f64) -> impl Fn() -> bool {
@@ -23,19 +21,13 @@ pub async fn breathe() {
 }
 
 /// Waits for `ms` milliseconds.
-pub async fn pause(ms: i32) {
-    let wait = js_sys::Promise::new(&mut |done, _| {
-        // If the timer cannot be set, the promise never resolves.
-        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(&done, ms);
-    });
-    let _ = JsFuture::from(wait).await;
+pub async fn pause(ms: u32) {
+    TimeoutFuture::new(ms).await;
 }
 
 /// Calls back once, after `ms` milliseconds.
-pub fn after(ms: i32, callback: impl FnOnce() + 'static) {
-    let callback = Closure::once_into_js(callback);
-    let callback = callback.unchecked_ref();
-    let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(callback, ms);
+pub fn after(ms: u32, callback: impl FnOnce() + 'static) {
+    Timeout::new(ms, callback).forget();
 }
 
 /// Acts on an element that the current event makes Yew draw. `attempt` returns whether it was there.
@@ -55,12 +47,21 @@ pub fn when_drawn(attempt: impl Fn() -> bool + 'static) {
 
 /// Calls back once, when the browser is idle, after two seconds at the latest.
 pub fn when_idle(callback: impl FnOnce() + 'static) {
-    let callback = Closure::once_into_js(callback);
-    let callback = callback.unchecked_ref();
-    let options = IdleRequestOptions::new();
-    options.set_timeout(2_000);
     // Safari does not support `requestIdleCallback`.
-    if window().request_idle_callback_with_options(callback, &options).is_err() {
-        let _ = window().set_timeout_with_callback_and_timeout_and_arguments_0(callback, 200);
+    if !js_sys::Reflect::has(&window(), &"requestIdleCallback".into()).unwrap_or(false) {
+        return after(200, callback);
     }
+    let (callback, options) = (Closure::once_into_js(callback), IdleRequestOptions::new());
+    options.set_timeout(2_000);
+    let _ = window().request_idle_callback_with_options(callback.unchecked_ref(), &options);
+}
+
+#[wasm_bindgen]
+extern "C" {
+    /// Milliseconds since the page was loaded. For frames and time slices, never for the engine.
+    ///
+    /// An import reads it before each simulation step. Finding the window and its clock anew each
+    /// time would take a tenth of the import.
+    #[wasm_bindgen(js_namespace = performance, js_name = now)]
+    pub fn clock_ms() -> f64;
 }

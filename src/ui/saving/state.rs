@@ -9,7 +9,7 @@ use wasm_bindgen_futures::spawn_local;
 
 use super::database::{Database, Refusal, Result};
 use super::{former, own};
-use crate::base::{crc32c, heap_sort};
+use crate::base::heap_sort;
 use crate::travel::BranchId;
 use crate::ui::driver::{Access, Feature, failure};
 use crate::ui::platform::{self, Unsaved};
@@ -23,7 +23,7 @@ const REST_MS: u32 = 700;
 /// During playback, the time that has passed is written this often, in milliseconds.
 const PROGRESS_MS: f64 = 2_000.0;
 /// A refused write is repeated after this many milliseconds.
-const RETRY_MS: i32 = 3_000;
+const RETRY_MS: u32 = 3_000;
 /// Siblings whose last changes are closer than this are from the same sitting, in milliseconds.
 const SITTING_MS: u64 = 3_600_000;
 
@@ -79,8 +79,8 @@ impl Feature for Saving {
         let (query, fragment, mut saver) =
             (platform::query(), platform::fragment(), Saver::new(page));
         let run = run_of_fragment(&fragment).unwrap_or_default();
-        saver.address =
-            names_cluster(&query, &fragment).then(|| crc32c(&[query.as_bytes(), run.as_bytes()]));
+        saver.address = names_cluster(&query, &fragment)
+            .then(|| crc32c::crc32c(format!("{query}{run}").as_bytes()));
         let own = Cell::new(driver.session().own_branch());
         Self {
             driver,

@@ -33,6 +33,7 @@ pub fn notices(page: &Page) -> Html {
             { mistakes(page) }
             { saving::warning(&page.driver) }
             <div role="status">{ for toast }</div>
+            <GuessedEncoding />
             <NewVersion />
             <p class="aloud" aria-live="polite" id="announcement">{ page.view.announcement.clone() }</p>
         </div>
@@ -51,6 +52,25 @@ fn mistakes(page: &Page) -> Html {
             <div>{ for mistakes.iter().map(|mistake| html! { <p>{ mistake.clone() }</p> }) }</div>
             <button class="icon" aria-label={text!("Dismiss")} onclick={dismiss}>{ "✕" }</button>
         </div>
+    }
+}
+
+/// Says how a file was read whose encoding is a guess.
+#[component]
+fn GuessedEncoding() -> Html {
+    let guess = use_state(platform::take_guess);
+    let (shown, dismissed) = (guess.setter(), guess.setter());
+    use_window_event(
+        platform::GUESSED,
+        Callback::from(move |()| shown.set(platform::take_guess())),
+    );
+    html! {
+        if let Some(words) = (*guess).clone() {
+            <div class="note" role="status" id="encoding-guess">
+                <p>{ words }</p>
+                <button class="icon" aria-label={text!("Dismiss")} onclick={move |_| dismissed.set(None)}>{ "✕" }</button>
+            </div>
+        }
     }
 }
 

@@ -45,9 +45,9 @@ part!(pub MENU: fn(&Page) -> Html = menu::page_menu, in share);
 part!(pub DOOR_MENU: fn() -> Html = menu::door_menu, in share);
 
 /// Longest time that a visible panel has the line to itself, in milliseconds.
-pub const PATIENCE_MS: i32 = 2_000;
+pub const PATIENCE_MS: u32 = 2_000;
 /// The same for a lesson or a challenge, whose first step needs none of the preloaded code.
-const TASK_PATIENCE_MS: i32 = 5_000;
+const TASK_PATIENCE_MS: u32 = 5_000;
 
 type Panel = &'static Part<Draw>;
 
@@ -122,7 +122,7 @@ pub fn use_parts(driver: &Handle, layout: &Layout, view: &View) {
 
 /// Fetches the preloaded code: after some milliseconds, or else as soon as the page is idle.
 #[hook]
-pub fn use_preload(driver: &Handle, patience: Option<i32>) {
+pub fn use_preload(driver: &Handle, patience: Option<u32>) {
     let handle = driver.clone();
     use_effect_with(patience, move |patience| match *patience {
         None => platform::when_idle(move || preload(&handle)),

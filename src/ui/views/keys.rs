@@ -14,7 +14,7 @@ use ringscope_page::views::keys::for_print;
 /// The room of the picture in its file.
 const SIZE: [f64; 2] = [640.0, 420.0];
 
-part!(SAVE: fn(&Handle, bool) -> Result<()> = save, in view_movement);
+part!(SAVE: fn(&Handle, bool) -> Result<()> = save, in view_others);
 
 fn save(driver: &Handle, shows_answer: bool) -> Result<()> {
     let picture = driver.ask(|session: &PageSession| for_print(session, SIZE, shows_answer));

@@ -3,9 +3,7 @@
 //!
 //! Must not depend on: nodes, messages, tables, the page.
 
-mod checksum;
 mod date;
-mod decimal;
 mod digest;
 mod error;
 mod growth;
@@ -19,9 +17,7 @@ mod sorted_map;
 mod time;
 mod words;
 
-pub use checksum::{crc32, crc32c};
 pub use date::Date;
-pub use decimal::{hundredths, tenths};
 pub use digest::{Digest, DigestChain};
 pub(crate) use digest::{hash_bytes, hash_word};
 pub use error::{Error, ErrorKind, Result};
@@ -38,5 +34,5 @@ pub use sort::inserted;
 pub use sorted_map::SortedMap;
 pub(crate) use time::earliest;
 pub use time::{Duration, UNIX_EPOCH_S, VirtualTime, format_us};
-pub use words::{counted, joined, named, quoted};
+pub use words::{counted, hundredths, joined, named, quoted, tenths};
 pub(crate) use words::{words, written_by_name};

@@ -1,5 +1,5 @@
-//! A sort with little code. Each type sorted by the standard library adds 3 to 6 KB to the page,
-//! for speed on long lists, which are rarely sorted here.
+//! A sort with little code. The standard library's adds 3 to 6 KB for each sorted type, which was measured
+//! as 26 kB of xz in a first visit. Its gain is speed on long lists, which are rarely sorted here.
 
 use std::cmp::Ordering;
 

@@ -109,3 +109,13 @@ pub fn quoted(text: &str) -> String {
     written.push('\'');
     written
 }
+
+/// A value with one decimal: `-12.5`. Unlike with `{:.1}` alone, a half is rounded up, and zero has no sign.
+pub fn tenths(value: f64) -> String {
+    format!("{:.1}", (value * 10.0).round() / 10.0 + 0.0)
+}
+
+/// The same with two decimals: `0.05`.
+pub fn hundredths(value: f64) -> String {
+    format!("{:.2}", (value * 100.0).round() / 100.0 + 0.0)
+}

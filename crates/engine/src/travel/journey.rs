@@ -45,7 +45,7 @@ impl History {
                     )));
                 }
                 let instant = *instant;
-                self.travel(
+                self.replay_until(
                     |moment| moment.at <= instant,
                     |world, run| next_at(world, run).is_none_or(|at| at > instant),
                 );
@@ -54,7 +54,7 @@ impl History {
             Target::After(event) => {
                 self.check_event(*event)?;
                 let event = *event;
-                self.travel(
+                self.replay_until(
                     |moment| moment.events <= event,
                     |world, _| world.trace().end() > event,
                 );
@@ -116,7 +116,7 @@ impl History {
         let ids = &self.branch().stretches;
         let begun = ids.partition_point(|id| self.stretches.get(*id).start.events <= event);
         let near = self.stretches.get(ids[begun - 1]).start.events;
-        self.travel(|moment| moment.events <= event, |world, _| world.trace().end() >= near);
+        self.replay_until(|moment| moment.events <= event, |world, _| world.trace().end() >= near);
         // One step may cause several events, and it is not known in advance which step causes this
         // one. So a copy of the world goes ahead to find that step, and then the cursor stops right
         // before it.
@@ -146,7 +146,7 @@ impl History {
             return Err(Error::not_found(format!("there is no command {number} on this branch")));
         };
         let (at, happenings) = (step.at, step.happenings);
-        self.travel(
+        self.replay_until(
             |moment| moment.commands <= number && moment.happenings <= happenings,
             |world, _| (world.run().len(), world.happenings()) == (number, happenings),
         );
@@ -156,7 +156,7 @@ impl History {
 
     /// Moves the cursor to a position that the branch has reached.
     pub(super) fn stand_at(&mut self, moment: Moment) {
-        self.travel(
+        self.replay_until(
             |start| {
                 (start.happenings, start.commands) <= (moment.happenings, moment.commands)
                     && start.at <= moment.at
@@ -171,7 +171,7 @@ impl History {
 
     /// Moves the cursor: restores the last checkpoint whose position is `early` enough, then
     /// replays until the cursor has `arrived`, or to the end of the branch.
-    fn travel(
+    fn replay_until(
         &mut self,
         early: impl Fn(&Moment) -> bool,
         arrived: impl Fn(&World, &RunLog) -> bool,

@@ -6,7 +6,8 @@
 //! own row: otherwise all rows up to the next quote would be taken for its cell.
 //!
 //! The crate `csv-core` is not used here. It tells neither where a stray quote was opened, nor
-//! whether an empty cell was quoted, and both are needed.
+//! whether an empty cell was quoted. `docs/files.md` promises that an invalid row costs only itself, and
+//! that `""` can be an empty string.
 
 use std::borrow::Cow;
 

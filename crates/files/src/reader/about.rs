@@ -4,7 +4,7 @@ use std::fmt;
 
 use crate::csv::Dialect;
 use crate::description::Description;
-use crate::encoding::Encoding;
+use crate::encoding::{Encoding, Guess};
 use crate::json::Shape;
 use crate::options::{Format, separator_name};
 use ringscope_engine::base::counted;
@@ -13,6 +13,7 @@ use ringscope_engine::base::counted;
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct About {
     pub encoding: Encoding,
+    pub guess: Option<Guess>,
     pub layout: Layout,
     /// Rows above the header that were skipped.
     pub above: u64,
@@ -79,7 +80,7 @@ impl About {
             Layout::Csv { separator, header, .. } => *separator == ',' && *header == Some(1),
             Layout::Json(shape) => *shape == Shape::Lines,
         };
-        is_usual && self.encoding == Encoding::Utf8 && self.skipped().is_empty()
+        is_usual && self.encoding == Encoding::UTF_8 && self.skipped().is_empty()
     }
 
     /// Lists the rows and columns that were skipped; empty if there are none.

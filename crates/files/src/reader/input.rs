@@ -1,6 +1,7 @@
 //! The text of a file that arrives in pieces, decompressed and decoded.
 
-use crate::encoding::{Decoder, Encoding, HEAD, no_text};
+use crate::encoding::{Decoder, Encoding};
+use crate::signature::{HEAD, no_text};
 use crate::unpack::Packing;
 use ringscope_engine::base::{Error, Result};
 
@@ -22,8 +23,10 @@ pub struct Input {
     pub unpacked: u64,
     /// Decompressed bytes that are not decoded yet.
     raw: Vec<u8>,
-    /// `None` until the beginning of the file has been recognised.
-    decoder: Option<Decoder>,
+    /// `None` until the beginning of the file has been recognised as text.
+    pub decoder: Option<Decoder>,
+    /// Damage that is reported after the text before it.
+    fault: Option<Error>,
     text: Vec<u8>,
     /// Text before this position was taken.
     begun: usize,
@@ -63,6 +66,7 @@ impl Default for Input {
             unpacked: 0,
             raw: Vec::new(),
             decoder: None,
+            fault: None,
             text: Vec::new(),
             begun: 0,
             is_over: false,
@@ -104,7 +108,7 @@ impl Input {
     /// Whether the whole file has been decompressed.
     fn is_unpacked(&self) -> bool {
         let is_whole = self.packing.as_ref().is_none_or(Packing::is_complete);
-        self.has_ended && self.taken == self.packed.len() && is_whole
+        self.has_ended && self.taken == self.packed.len() && is_whole && self.fault.is_none()
     }
 
     /// Decompresses another piece, and decodes it if the encoding is known. Returns false if there is
@@ -113,6 +117,9 @@ impl Input {
     /// # Errors
     /// If the file is damaged or too large.
     pub fn unpack(&mut self) -> Result<bool> {
+        if let Some(fault) = &self.fault {
+            return Err(fault.clone());
+        }
         let waiting = &self.packed[self.taken..];
         if self.packing.is_none() {
             self.packing = Packing::of(waiting, self.has_ended);
@@ -121,7 +128,9 @@ impl Input {
             self.is_hungry = true;
             return Ok(false);
         };
-        let (took, made) = packing.unpack(waiting, self.has_ended, &mut self.raw)?;
+        let done = packing.unpack(waiting, self.has_ended, &mut self.raw);
+        self.fault = done.as_ref().err().cloned();
+        let (took, made) = done.unwrap_or_default();
         self.taken += took;
         self.read += took as u64;
         self.unpacked += made as u64;
@@ -129,50 +138,54 @@ impl Input {
             return Err(Error::refused("unpacked, this file is larger than 1 GB"));
         }
         self.decode();
-        self.is_hungry = took + made == 0;
+        self.is_hungry = took + made == 0 && self.fault.is_none();
         Ok(!self.is_hungry)
     }
 
     /// Decodes the bytes that were decompressed.
     fn decode(&mut self) {
         let is_unpacked = self.is_unpacked();
-        let Some(decoder) = &mut self.decoder else { return };
+        let Some(decoder) = self.decoder.as_mut().filter(|_| !self.is_over) else { return };
         self.text.drain(..std::mem::take(&mut self.begun));
-        decoder.decode(&self.raw, &mut self.text);
+        decoder.decode(&self.raw, is_unpacked || self.fault.is_some(), &mut self.text);
         self.raw.clear();
-        if is_unpacked {
-            decoder.end(&mut self.text);
-            self.is_over = true;
-        }
+        self.is_over = is_unpacked;
     }
 
-    /// The encoding, once it is recognised.
-    pub fn encoding(&self) -> Option<Encoding> {
-        self.decoder.as_ref().map(Decoder::encoding)
-    }
-
-    /// Recognises the encoding, and returns the beginning of the text and whether it is the whole
-    /// text. Returns `None` if too little of the file has arrived. However it arrives, the same
-    /// bytes decide.
+    /// Returns the beginning of the text, and whether it is the whole text. Returns `None` if too little
+    /// of the file has arrived. However it arrives, the same bytes decide.
     ///
     /// # Errors
-    /// If the file is not text, or damaged.
+    /// If the file is not text.
     pub fn recognise(&mut self, known: Option<Encoding>) -> Result<Option<(Vec<u8>, bool)>> {
-        while self.raw.len() <= HEAD && !self.is_unpacked() {
-            if !self.unpack()? && !self.is_unpacked() {
+        if self.decoder.is_none() {
+            if !self.unpack_until(|input| input.raw.len() > HEAD)? {
                 return Ok(None);
             }
+            if let Some(what) = no_text(&self.raw) {
+                return Err(Error::invalid(what));
+            }
+            self.decoder = Some(Decoder::new(known));
+            self.decode();
         }
-        let head = &self.raw[..self.raw.len().min(HEAD)];
-        let is_whole = self.raw.len() <= HEAD;
-        if let Some(what) = no_text(head) {
-            return Err(Error::invalid(what));
+        let has_head = self.unpack_until(|input| input.text.len() > HEAD)?;
+        let head = &self.text[..self.text.len().min(HEAD)];
+        if head.iter().take(2).any(|byte| *byte == 0) {
+            return Err(Error::invalid(
+                "it begins with a NUL character: if it is UTF-16 without a byte order mark, save it as \
+                 UTF-8, or import it with --encoding utf-16le",
+            ));
         }
-        let ((mut decoder, mark), mut text) = (Decoder::of(head, known), Vec::new());
-        decoder.decode(&head[mark..], &mut text);
-        self.decoder = Some(Decoder::of(head, known).0);
-        self.raw.drain(..mark);
-        self.decode();
-        Ok(Some((text, is_whole)))
+        Ok(has_head.then(|| (head.to_vec(), self.is_over && self.text.len() <= HEAD)))
+    }
+
+    /// Decompresses until there is enough, or no more will come. Returns false if it needs another piece.
+    fn unpack_until(&mut self, is_enough: fn(&Self) -> bool) -> Result<bool> {
+        while !is_enough(self) && !self.is_unpacked() && self.fault.is_none() {
+            if !self.unpack()? && !self.is_unpacked() {
+                return Ok(false);
+            }
+        }
+        Ok(true)
     }
 }

@@ -5,8 +5,8 @@
 //!                                                 └─ json: elements ─────────┴─▶ Row: an item
 //! ```
 //!
-//! The encoding, the format and the header are recognised from the first 64 KB, and
-//! [`Reader::about`] returns them. A hostile file costs time in proportion to its size, and memory
+//! The format and the header are recognised from the first 64 KB, and the encoding from the first
+//! 64 KB that are not ASCII alone. [`Reader::about`] returns them. A hostile file costs time in proportion to its size, and memory
 //! for at most a row and a piece, because both a row and a decompressed file have a limited size.
 
 mod about;
@@ -19,6 +19,7 @@ pub use about::{About, Layout};
 use crate::content::TEMPLATE;
 use crate::csv::{Columns, Dialect, RowEnds, has_no_cells, line_end};
 use crate::description::Description;
+use crate::encoding::Decoder;
 use crate::json::{self, Elements, Found, LONGEST_ROW, Notation, Shape};
 use crate::options::{Format, Header, ReadOptions};
 use crate::unpack::PIECE;
@@ -69,6 +70,8 @@ pub struct Reader {
     options: ReadOptions,
     about: About,
     input: Input,
+    /// Whether the beginning of the file has shown its format.
+    is_recognised: bool,
     /// Whether the rest of the line is skipped, because it is too long.
     skips: bool,
     rows: Rows,
@@ -125,6 +128,7 @@ impl Reader {
             options,
             about: About::default(),
             input: Input::default(),
+            is_recognised: false,
             skips: false,
             rows: Rows::Lines(0),
             notation: Notation::default(),
@@ -134,7 +138,7 @@ impl Reader {
 
     /// Returns the format, once it is known.
     pub fn format(&self) -> Option<Format> {
-        self.input.encoding().map(|_| self.about.layout.format()).or(self.options.format)
+        self.is_recognised.then(|| self.about.layout.format()).or(self.options.format)
     }
 
     /// The recognised format of the file, and the rows that were skipped so far.
@@ -178,7 +182,9 @@ impl Reader {
             }
         }
         batch.read = self.input.read;
-        self.about.encoding = self.input.encoding().unwrap_or_default();
+        if let Some(decoder) = &self.input.decoder {
+            (self.about.encoding, self.about.guess) = (decoder.encoding(), decoder.guess.clone());
+        }
         batch
     }
 
@@ -188,7 +194,7 @@ impl Reader {
     /// # Errors
     /// If the rest of the file cannot be read.
     fn next(&mut self) -> Result<Option<(Row, usize)>> {
-        if self.input.encoding().is_none() && !self.recognise()? {
+        if !self.is_recognised && !self.recognise()? {
             return Ok(None);
         }
         loop {
@@ -214,6 +220,7 @@ impl Reader {
         let Some((text, is_whole)) = self.input.recognise(self.options.encoding)? else {
             return Ok(false);
         };
+        self.is_recognised = true;
         let (above, begin) = json::above_json(&text);
         self.about.above = above;
         self.input.take(begin);
@@ -365,7 +372,8 @@ impl Reader {
             _ => {}
         }
         let Ok(text) = std::str::from_utf8(bytes) else {
-            return refused("the line is not valid UTF-8");
+            let encoding = self.input.decoder.as_ref().map(Decoder::encoding).unwrap_or_default();
+            return refused(&format!("the line is not valid {encoding}"));
         };
         let text = text.trim_end_matches(['\n', '\r']);
         let around = match (&part.what, &mut self.rows) {

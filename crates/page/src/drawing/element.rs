@@ -129,15 +129,7 @@ impl Element {
 }
 
 fn push_escaped(xml: &mut String, text: &str) {
-    for letter in text.chars() {
-        match letter {
-            '&' => xml.push_str("&amp;"),
-            '<' => xml.push_str("&lt;"),
-            '>' => xml.push_str("&gt;"),
-            '"' => xml.push_str("&quot;"),
-            // XML cannot contain most of these.
-            ..' ' | '\u{fffe}' | '\u{ffff}' => xml.push(' '),
-            _ => xml.push(letter),
-        }
-    }
+    // XML cannot contain most of these.
+    let text = text.replace(|it| matches!(it, ..' ' | '\u{fffe}' | '\u{ffff}'), " ");
+    xml.push_str(&quick_xml::escape::escape(text));
 }

@@ -3,8 +3,9 @@
 use crate::address::encoded;
 use crate::cluster::exercise::Exercise;
 use crate::session::PageSession;
-use crate::share::{escaped, line};
+use crate::share::line;
 use crate::text;
+use quick_xml::escape::{escape, minimal_escape};
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{Command, Origin, World};
 use ringscope_engine::storage::ItemKey;
@@ -112,7 +113,7 @@ impl Markup {
 
     /// `folder` is the address of the page's folder, with its slash.
     pub fn frame(&self, folder: &str) -> String {
-        let address = escaped(&format!("{folder}figure.html#{}", self.query()));
+        let address = escape(format!("{folder}figure.html#{}", self.query()));
         format!(
             r#"<iframe src="{address}" title="Ringscope" width="100%" height="{HEIGHT}" frameborder="0" loading="lazy"></iframe>"#
         )
@@ -124,10 +125,9 @@ impl Markup {
         let attributes: String = self
             .attributes()
             .map(|(name, value)| (name.replace("controls", "data-controls"), value))
-            .map(|(name, value)| format!(" {name}=\"{}\"", escaped(&value)))
+            .map(|(name, value)| format!(" {name}=\"{}\"", escape(&value)))
             .collect();
-        let (folder, text) =
-            (escaped(folder), self.scenario.replace('&', "&amp;").replace('<', "&lt;"));
+        let (folder, text) = (escape(folder), minimal_escape(&self.scenario));
         let script = format!("<script src=\"{folder}ring-figure.js\" defer></script>");
         match text.is_empty() {
             true => format!("{script}<ring-figure{attributes}></ring-figure>"),

@@ -5,8 +5,8 @@ use ringscope_engine::base::{Error, Result, named};
 use ringscope_engine::data::{KeyAttribute, KeyKind, TableSchema};
 use ringscope_engine::sim::World;
 use ringscope_files::{
-    About, Decimal, Encoding, Format, Header, Layout, Proposal, ReadOptions, StoredTypes, Survey,
-    newest_items, separator, separator_name,
+    About, Decimal, Encoding, Format, Guess, Header, Layout, Proposal, ReadOptions, StoredTypes,
+    Survey, newest_items, separator, separator_name,
 };
 
 /// The file name endings for the file dialog.
@@ -76,6 +76,13 @@ impl Preview {
             );
         }
         skipped
+    }
+
+    /// A sentence for each encoding that is a guess.
+    pub fn guesses(&self) -> Vec<String> {
+        let mut guesses: Vec<&Guess> = self.abouts.iter().flat_map(|about| &about.guess).collect();
+        guesses.dedup_by_key(|guess| guess.encoding);
+        guesses.into_iter().map(about_guess).collect()
     }
 
     /// The names of the first attributes, and their values in the first items.
@@ -159,8 +166,15 @@ impl Preview {
     }
 }
 
+/// The encodings of the Encoding Standard in which files are saved.
+const ENCODINGS: &str = "UTF-8 UTF-16LE UTF-16BE windows-874 windows-1250 windows-1251 windows-1252 \
+    windows-1253 windows-1254 windows-1255 windows-1256 windows-1257 windows-1258 ISO-8859-2 ISO-8859-3 \
+    ISO-8859-4 ISO-8859-5 ISO-8859-6 ISO-8859-7 ISO-8859-8 ISO-8859-8-I ISO-8859-10 ISO-8859-13 \
+    ISO-8859-14 ISO-8859-15 ISO-8859-16 IBM866 KOI8-R KOI8-U macintosh x-mac-cyrillic Big5 GBK gb18030 \
+    EUC-JP ISO-2022-JP Shift_JIS EUC-KR";
+
 named! {
-    /// A setting that corrects how CSV files are read.
+    /// A setting that corrects how files are read.
     Correction:
     Encoding = "import-encoding",
     Separator = "import-separator",
@@ -187,7 +201,11 @@ impl Correction {
     /// preview shows unless the user has chosen another one.
     pub fn choices(self, preview: &Preview, options: &ReadOptions) -> Vec<(String, String)> {
         let about = preview.abouts.first().cloned().unwrap_or_default();
-        let Layout::Csv { separator, header, .. } = about.layout else { return Vec::new() };
+        let (separator, header) = match about.layout {
+            Layout::Csv { separator, header, .. } => (separator, header),
+            Layout::Json(_) if self == Self::Encoding => Default::default(),
+            Layout::Json(_) => return Vec::new(),
+        };
         let found = |what: String| {
             let label = match self.chosen(options).is_empty() {
                 true => text!("{what} (recognised)", what),
@@ -200,7 +218,7 @@ impl Correction {
         };
         let (first, others) = match self {
             Self::Encoding => {
-                let names = ["UTF-8", "Windows-1252", "UTF-16"].map(|name| (name, name));
+                let names: Vec<_> = ENCODINGS.split(' ').map(|name| (name, name)).collect();
                 (about.encoding.to_string(), own(&names))
             }
             Self::Separator => {
@@ -263,6 +281,11 @@ impl Correction {
     }
 }
 
+pub fn about_guess(guess: &Guess) -> String {
+    let Guess { encoding, value } = guess;
+    text!("The encoding {encoding} is a guess, which gives “{value}”.", encoding, value)
+}
+
 /// Translates the name of a separator.
 fn sign_name(name: &str) -> &'static str {
     match name {
@@ -304,6 +327,8 @@ mod tests {
             (names, &rows[0]),
             (vec!["id", "café", "price"], &vec!["a".into(), "x".into(), "1,5".into()])
         );
+        assert_eq!(found.guesses(), ["The encoding windows-1252 is a guess, which gives “café”."]);
+        assert!(ENCODINGS.split(' ').all(|it| it.parse::<Encoding>().unwrap().to_string() == it));
         assert_eq!(
             found.skipped(),
             ["Rows above the header, skipped: 1.", "Empty rows, skipped: 1."]
@@ -317,7 +342,7 @@ mod tests {
         assert_eq!(
             Correction::ALL.map(|it| first(&options, it)),
             [
-                "Windows-1252 (recognised)",
+                "windows-1252 (recognised)",
                 "semicolon (recognised)",
                 "line 3 (recognised)",
                 "1,5 (recognised)"

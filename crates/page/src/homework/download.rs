@@ -8,7 +8,6 @@ use rawzip::{CompressionMethod, ZipArchive, ZipSliceEntry};
 use super::{LARGEST, Sender, damaged, too_large};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
-use ringscope_files::text_of;
 
 /// In bytes, both before and after unpacking.
 const LARGEST_ZIP: u64 = 500 << 20;
@@ -37,7 +36,7 @@ pub fn is_empty_text(path: &str, text: &str) -> bool {
 }
 
 /// Whether a file begins as the download of a course system does.
-pub fn is_in(head: &[u8]) -> bool {
+pub fn is_from_course_system(head: &[u8]) -> bool {
     let Some(([b'P', b'K', .., low, high, _, _], rest)) = head.split_first_chunk::<FIRST_NAME>()
     else {
         return false;
@@ -58,11 +57,11 @@ fn over_limits() -> Error {
     ))
 }
 
-/// Passes on the path and the text of each file in turn. A damaged one costs only itself.
+/// Passes on the path and the bytes of each file in turn. A damaged one costs only itself.
 ///
 /// # Errors
 /// If the list of files is damaged or beyond the limits. No file is passed on then.
-pub fn unpack(name: &str, zip: &[u8], take: &mut dyn FnMut(&str, Result<String>)) -> Result<()> {
+pub fn unpack(name: &str, zip: &[u8], take: &mut dyn FnMut(&str, Result<Vec<u8>>)) -> Result<()> {
     let archive = ZipArchive::from_slice(zip).map_err(|_| damaged())?;
     let (mut entries, mut files, mut bytes) = (archive.entries(), Vec::new(), 0_u64);
     while let Some(entry) = entries.next_entry().map_err(|_| damaged())? {
@@ -95,7 +94,7 @@ pub fn unpack(name: &str, zip: &[u8], take: &mut dyn FnMut(&str, Result<String>)
                 ))),
             },
         };
-        take(&path, bytes.and_then(|bytes| text_of(&bytes)));
+        take(&path, bytes);
     }
     Ok(())
 }

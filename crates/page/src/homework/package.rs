@@ -64,7 +64,7 @@ pub(super) fn assignment_in(page: &str) -> Option<&str> {
 pub fn scorm(assignment: &Assignment, page: &str) -> Result<Vec<u8>> {
     let title: String =
         assignment.title.chars().filter(|it| !it.is_control()).take(LONGEST_TITLE).collect();
-    let title = title.replace('&', "&amp;").replace('<', "&lt;").replace('>', "&gt;");
+    let title = quick_xml::escape::escape(title);
     let manifest = format!(include_str!("imsmanifest.xml"), id = assignment.id(), title = title);
     let files = [("imsmanifest.xml", manifest), ("index.html", html(assignment, page)?)];
     zip(&files).map_err(|error| Error::refused(error.to_string()))

@@ -2,7 +2,7 @@
 
 use std::ops::Range;
 
-use super::prose::{self, Document, Passage, Span};
+use super::prose::{Document, Passage, Span};
 use ringscope_scenario::lesson::{Block, Expected, ExpectedEvent, Lesson, Question};
 
 /// The content of a lesson for display. It does not change while the lesson is open.
@@ -56,15 +56,7 @@ pub struct GoalView {
 
 impl LessonView {
     pub fn of(lesson: &Lesson) -> Self {
-        prose::install_library();
         Self::at(lesson, "")
-    }
-
-    /// Whether a text of the lesson needs the library for Markdown, which has not loaded.
-    pub fn awaits_library(lesson: &Lesson) -> bool {
-        let document = Document::new("", "");
-        Self::read(lesson, &document);
-        document.awaits_library()
     }
 
     /// `address` is that of the lesson's file.
@@ -74,10 +66,7 @@ impl LessonView {
             _ => ["", ""],
         });
         let prose: String = prose.collect();
-        Self::read(lesson, &Document::new(&prose, address))
-    }
-
-    fn read(lesson: &Lesson, document: &Document<'_>) -> Self {
+        let document = &Document::new(&prose, address);
         let (mut questions, mut groups) = (Vec::new(), 0);
         // Of events with the same name, prose refers to the first.
         let names: Vec<&str> = lesson.goals.iter().flat_map(|it| names_of(&it.sights)).collect();

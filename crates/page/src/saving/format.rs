@@ -11,7 +11,8 @@ use serde::de::DeserializeOwned;
 use serde::{Deserialize, Serialize};
 
 use crate::text;
-use ringscope_engine::base::{Error, Result, VirtualTime, crc32c};
+use crc32c::crc32c;
+use ringscope_engine::base::{Error, Result, VirtualTime};
 use ringscope_engine::sim::Command;
 
 const MAGIC: &[u8] = b"RINGWRK";
@@ -72,7 +73,7 @@ fn write_frame(value: &impl Serialize, bytes: &mut Vec<u8>) {
     let body = postcard::to_extend(value, Vec::new()).expect("memory suffices");
     let length = u32::try_from(body.len()).expect("a page has less than 4 GiB of memory");
     bytes.extend(length.to_le_bytes());
-    bytes.extend(crc32c(&[&body]).to_le_bytes());
+    bytes.extend(crc32c(&body).to_le_bytes());
     bytes.extend(body);
 }
 
@@ -81,7 +82,7 @@ fn take_frame<T: DeserializeOwned>(bytes: &mut &[u8]) -> Option<T> {
     let (length, rest) = bytes.split_first_chunk()?;
     let (sum, rest) = rest.split_first_chunk()?;
     let (body, rest) = rest.split_at_checked(u32::from_le_bytes(*length) as usize)?;
-    if crc32c(&[body]) != u32::from_le_bytes(*sum) {
+    if crc32c(body) != u32::from_le_bytes(*sum) {
         return None;
     }
     postcard::from_bytes(body).ok().inspect(|_| *bytes = rest)

@@ -138,7 +138,7 @@ impl PageSession {
             self.comparison = None;
         }
         let before = (self.history.branch().id, self.history.moment());
-        let output = scenario::go(&mut self.history, line)?;
+        let output = scenario::travel(&mut self.history, line)?;
         if matches!(line, Line::Forward(_)) {
             // `next_event` does not change here, so the events on the way are processed as if they had
             // been played.

@@ -1,5 +1,7 @@
 //! Addresses and markup that open a run.
 
+use quick_xml::escape::escape;
+
 use std::fmt::Write;
 
 use crate::address::Panel;
@@ -95,7 +97,7 @@ pub fn task_frame(page: &str, query: &str, options: &Wishes) -> Option<String> {
 }
 
 fn iframe(address: &str) -> String {
-    let address = escaped(address);
+    let address = escape(address);
     format!(
         "<iframe src=\"{address}\" title=\"Ringscope\" width=\"100%\" height=\"800\" loading=\"lazy\" \
          allow=\"clipboard-write; fullscreen\"></iframe>"
@@ -113,13 +115,13 @@ pub fn task_element(page: &str, query: &str, options: &Wishes) -> Option<String>
     let (kind, name) = task_in(query)?.split_once('=')?;
     let is_bundled = !query.contains('#') && !name.contains(['.', '%']);
     let options = Wishes { panel: None, ..options.clone() };
-    is_bundled.then(|| element_with(page, (kind, &escaped(name)), &options))
+    is_bundled.then(|| element_with(page, (kind, &escape(name)), &options))
 }
 
 fn element_with(page: &str, (attribute, content): (&str, &str), options: &Wishes) -> String {
     let folder = page.rfind('/').map_or("", |at| &page[..=at]);
     let mut text =
-        format!("<script src=\"{}ring-scope.js\" defer></script>\n<ring-scope", escaped(folder));
+        format!("<script src=\"{}ring-scope.js\" defer></script>\n<ring-scope", escape(folder));
     for (name, value) in options.parameters() {
         let _ = write!(text, " {name}=\"{value}\"");
     }
@@ -133,10 +135,6 @@ pub fn is_local(address: &str) -> bool {
     address.starts_with("file:")
         || host.starts_with("[::1]")
         || ["localhost", "127.0.0.1", "0.0.0.0"].contains(&name)
-}
-
-pub fn escaped(text: &str) -> String {
-    text.replace('&', "&amp;").replace('"', "&quot;").replace('<', "&lt;")
 }
 
 #[cfg(test)]

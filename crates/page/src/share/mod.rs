@@ -38,7 +38,6 @@ mod record;
 mod replay;
 mod results;
 
-pub use copies::escaped;
 pub use copies::{
     Look, Wishes, element, frame, is_local, link, task_element, task_frame, task_link,
 };

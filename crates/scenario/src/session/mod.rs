@@ -9,7 +9,7 @@ mod travel;
 pub use printout::Printout;
 pub use snapshots::{ActiveSchedule, Schedule, Scheduling, scheduled_name};
 pub use time::{let_time_pass, pass_time};
-pub use travel::{comparison, go, travel};
+pub use travel::{comparison, travel};
 
 use std::error::Error as StdError;
 
@@ -154,7 +154,11 @@ impl Session {
         if self.prints {
             history.keep_since(self.shown);
         }
-        if let Some(output) = travel(history, line)? {
+        let output = match line {
+            Line::Compare { one, other } => Some(comparison(&history.compare([one, other])?)),
+            _ => travel(history, line)?,
+        };
+        if let Some(output) = output {
             self.shown = history.moment().events;
             return Ok(output);
         }

@@ -17,22 +17,11 @@ const MAX_HAPPENINGS: u32 = 100_000;
 const TOLD: usize = 12;
 
 /// Runs a line about the run. Returns the position of the cursor afterwards, or the requested list;
-/// `None` for any other line.
+/// `None` for any other line, and for `compare`, whose result a caller shows in its own way.
 ///
 /// # Errors
 /// If there is no such time, bookmark or branch. Then nothing has changed.
 pub fn travel(history: &mut History, line: &Line) -> Result<Option<String>> {
-    match line {
-        Line::Compare { one, other } => Ok(Some(comparison(&history.compare([one, other])?))),
-        line => go(history, line),
-    }
-}
-
-/// Does the same except for `compare`, which needs the most code.
-///
-/// # Errors
-/// As [`travel`].
-pub fn go(history: &mut History, line: &Line) -> Result<Option<String>> {
     match line {
         Line::Back(count) => history.back_times(times(*count)?)?,
         Line::Forward(count) => {

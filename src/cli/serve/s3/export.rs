@@ -1,5 +1,8 @@
 //! An export: the table is read like any other request, and then written file by file.
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
+use std::io::Write;
 use std::vec::IntoIter;
 
 use tokio::sync::oneshot::Receiver;
@@ -9,7 +12,6 @@ use super::super::engine::Response;
 use super::buckets::{Bucket, Buckets};
 use crate::api::{DataFile, ExportFiles, Output, Trouble};
 use crate::base::Date;
-use crate::files::Gzip;
 
 /// Lines that are written before other requests are answered.
 const SLICE: usize = 2_000;
@@ -28,15 +30,13 @@ pub struct Export {
 struct OpenFile {
     lines: IntoIter<Output>,
     items: u64,
-    gzip: Gzip,
-    bytes: Vec<u8>,
+    gzip: GzEncoder<Vec<u8>>,
 }
 
 impl OpenFile {
     fn new(lines: Vec<Output>) -> Self {
-        let (items, mut bytes) = (lines.len() as u64, Vec::new());
-        let gzip = Gzip::begin(&mut bytes);
-        Self { lines: lines.into_iter(), items, gzip, bytes }
+        let gzip = GzEncoder::new(Vec::new(), Compression::default());
+        Self { items: lines.len() as u64, lines: lines.into_iter(), gzip }
     }
 }
 
@@ -75,7 +75,7 @@ impl Export {
                 return self.finish(&bucket, now).map(|()| true);
             };
             for line in file.lines.by_ref().take(left) {
-                file.gzip.pack((line.to_json() + "\n").as_bytes(), &mut file.bytes);
+                writeln!(file.gzip, "{}", line.to_json()).expect("memory suffices");
                 left -= 1;
             }
             match file.lines.len() {
@@ -86,11 +86,11 @@ impl Export {
         Ok(false)
     }
 
-    fn write(&mut self, bucket: &Bucket, mut file: OpenFile) -> Result<(), Trouble> {
-        file.gzip.end(&mut file.bytes);
+    fn write(&mut self, bucket: &Bucket, file: OpenFile) -> Result<(), Trouble> {
+        let bytes = file.gzip.finish().expect("memory suffices");
         let key = self.files.data_key(self.written.len());
-        bucket.write(&key, &file.bytes)?;
-        self.written.push(DataFile::new(key, file.items, &file.bytes));
+        bucket.write(&key, &bytes)?;
+        self.written.push(DataFile::new(key, file.items, &bytes));
         Ok(())
     }
 

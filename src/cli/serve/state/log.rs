@@ -15,8 +15,9 @@
 use serde::Serialize;
 
 use super::damaged;
-use crate::base::{Result, VirtualTime, crc32c};
+use crate::base::{Result, VirtualTime};
 use crate::sim::{Acknowledged, Command, write_acknowledged};
+use crc32c::crc32c;
 
 /// A length and two checksums.
 const HEAD: usize = 12;
@@ -105,8 +106,8 @@ impl Log {
         let (head, body) = self.bytes[start..].split_at_mut(HEAD);
         let length = u32::try_from(body.len()).expect("no command is that large").to_le_bytes();
         head[..4].copy_from_slice(&length);
-        head[4..8].copy_from_slice(&crc32c(&[&length]).to_le_bytes());
-        head[8..].copy_from_slice(&crc32c(&[body]).to_le_bytes());
+        head[4..8].copy_from_slice(&crc32c(&length).to_le_bytes());
+        head[8..].copy_from_slice(&crc32c(body).to_le_bytes());
     }
 }
 
@@ -120,14 +121,14 @@ pub fn read(mut bytes: &[u8]) -> Result<Vec<LoggedCommand<'_>>> {
     let zeros = if zeros < TORN { 0 } else { zeros };
     let mut entries = Vec::new();
     while let Some((head, rest)) = bytes.split_at_checked(HEAD) {
-        if crc32c(&[&head[..4]]) != number(&head[4..8]) {
+        if crc32c(&head[..4]) != number(&head[4..8]) {
             if zeros > 0 && zeros + HEAD > bytes.len() {
                 break;
             }
             return Err(damaged("the length of an entry in its log is wrong"));
         }
         let Some((body, rest)) = rest.split_at_checked(number(&head[..4]) as usize) else { break };
-        if crc32c(&[body]) != number(&head[8..]) {
+        if crc32c(body) != number(&head[8..]) {
             if zeros > rest.len() {
                 break;
             }

@@ -14,7 +14,7 @@ use ringscope_page::text;
 use ringscope_page::text::counts::time_text;
 
 /// New output is collected for this long before it is shown, in milliseconds.
-const SHOW_AFTER_MS: i32 = 50;
+const SHOW_AFTER_MS: u32 = 50;
 
 /// State of a run.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

@@ -10,7 +10,6 @@ use crate::base::{Error, Result};
 use crate::data::{TableName, TableSchema};
 use crate::files::{
     Content, HEAD, Manifest, Model, ReadOptions, Reader, Survey, data_files, is_aside, table_name,
-    text_of,
 };
 use crate::scenario::quoted;
 use crate::travel::feed::RECORDING;
@@ -59,7 +58,7 @@ pub struct Looking {
 fn is_homework(head: &[u8]) -> bool {
     let text = String::from_utf8_lossy(head);
     homework::Kind::of(&text).is_some()
-        || homework::download::is_in(head)
+        || homework::download::is_from_course_system(head)
         || is_awaited() && homework::Sheet::parse(text.trim_start_matches('\u{FEFF}')).is_ok()
 }
 
@@ -433,6 +432,6 @@ fn without_accents(name: &str) -> String {
 }
 
 async fn text_in(name: &str, file: &Blob) -> Result<String> {
-    let text = text_of(&bytes_of(name, file).await?);
+    let text = platform::text_of(name, &bytes_of(name, file).await?).await;
     text.map_err(|error| Error::invalid(text!("{name}: {why}", name, why = error.message)))
 }

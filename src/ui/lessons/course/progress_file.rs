@@ -5,7 +5,6 @@ use yew::prelude::*;
 
 use super::Index;
 use crate::base::{Error, Result};
-use crate::files::text_of;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::platform;
 use crate::ui::platform::parts::{Later, part};
@@ -32,7 +31,8 @@ async fn load(driver: Handle, chosen: File) {
             return Err(Error::refused(text!("a file can have up to 16 MB")));
         }
         let bytes = platform::bytes_of(chosen.as_ref()).await.unwrap_or_default();
-        file::add_to(&mut *platform::text_storage(), &text_of(&bytes)?)
+        let text = platform::text_of(&chosen.name(), &bytes).await?;
+        file::add_to(&mut *platform::text_storage(), &text)
     };
     let name = chosen.name();
     show(

@@ -4,7 +4,8 @@
 //! The parent module describes its bytes.
 
 use super::damaged;
-use crate::base::{Error, Result, crc32c};
+use crate::base::{Error, Result};
+use crc32c::{crc32c, crc32c_append};
 
 /// The version of the snapshot format that this engine writes.
 pub const SNAPSHOT_VERSION: u32 = 4;
@@ -46,7 +47,7 @@ pub fn seal(body: &[u8]) -> Vec<u8> {
     bytes[..8].copy_from_slice(MAGIC);
     bytes[8..LENGTH].copy_from_slice(&SNAPSHOT_VERSION.to_le_bytes());
     bytes[LENGTH..header - SUM_BYTES].copy_from_slice(&claimed);
-    let sum = crc32c(&[&bytes[..header - SUM_BYTES], &bytes[header..]]);
+    let sum = crc32c_append(crc32c(&bytes[..header - SUM_BYTES]), &bytes[header..]);
     bytes[header - SUM_BYTES..header].copy_from_slice(&sum.to_le_bytes());
     bytes
 }
@@ -83,7 +84,7 @@ pub fn unseal_up_to(bytes: &[u8], most: usize) -> Result<Vec<u8>> {
         return Err(damaged("it is incomplete"));
     };
     let (head, sum) = head.split_at(header - SUM_BYTES);
-    if crc32c(&[head, deflated]) != number(sum) {
+    if crc32c_append(crc32c(head), deflated) != number(sum) {
         return Err(damaged(
             "its checksum does not match, so some bytes were changed or are missing",
         ));
@@ -142,7 +143,7 @@ mod tests {
     fn version_2_is_read() {
         let mut sealed = seal(b"as if it were larger");
         sealed[8] = 2;
-        let sum = crc32c(&[&sealed[..20], &sealed[24..]]);
+        let sum = crc32c_append(crc32c(&sealed[..20]), &sealed[24..]);
         sealed[20..24].copy_from_slice(&sum.to_le_bytes());
         assert_eq!(unseal(&sealed).as_deref(), Ok(&b"as if it were larger"[..]));
         assert!((0..sealed.len()).all(|end| unseal(&sealed[..end]).is_err()));

@@ -3,6 +3,7 @@
 mod bad_rows;
 
 use super::*;
+use crate::gzip as packed;
 use ringscope_engine::data::KeyKind;
 
 /// Reads a file in pieces of `piece` bytes. Returns the line of each row, with its item or error.
@@ -46,14 +47,6 @@ fn read(file: impl AsRef<[u8]>) -> Result<Vec<(u64, String)>> {
 
 fn rows(file: impl AsRef<[u8]>) -> Vec<(u64, String)> {
     read(file).expect("a good file")
-}
-
-fn packed(text: &[u8]) -> Vec<u8> {
-    let mut out = Vec::new();
-    let mut gzip = crate::gzip::Gzip::begin(&mut out);
-    gzip.pack(text, &mut out);
-    gzip.end(&mut out);
-    out
 }
 
 #[test]
@@ -120,7 +113,6 @@ fn every_form_of_a_table_gives_the_same_items() {
         ("a mark", format!("\u{FEFF}{clean}").into_bytes()),
         ("Windows-1252", latin),
         ("UTF-16 with tabs", utf16(tabs, b"\xFF\xFE")),
-        ("UTF-16 without a mark", utf16(tabs, b"")),
         ("old Macs", clean.replace('\n', "\r").into_bytes()),
         ("gzip", packed(clean.as_bytes())),
         ("Zstandard", zstd),
@@ -238,9 +230,9 @@ fn the_recognised_format_is_reported() {
         (&b"{\"id\":1}\n"[..], true, "JSON lines in UTF-8"),
         (b"id,n\na,1\n", true, "CSV in UTF-8, separator comma, header in line 1"),
         (
-            b"Title\n\nid;n\na;\xE9\n;\n",
+            b"Title\n\nid;n\na;Orl\xE9ans\n;\n",
             false,
-            "CSV in Windows-1252, separator semicolon, header in line 3; skipped 1 row above the header, 1 \
+            "CSV in windows-1252, separator semicolon, header in line 3; skipped 1 row above the header, 1 \
              row without values",
         ),
         (b"1,x\n2,y\n", false, "CSV in UTF-8, separator comma, no header"),
@@ -269,6 +261,7 @@ fn unsupported_files_are_refused() {
     for (file, complaint) in [
         (&b"$ion_1_0 {Item:{}}"[..], "Amazon Ion"),
         (b"PK\x03\x04....xl/workbook.xml", "an Excel workbook (.xlsx): save it as CSV UTF-8"),
+        (b"i\0d\0\n\0a\0", "UTF-16 without a byte order mark"),
         (b"id,id\n", "line 1: two columns are called \"id\""),
         (b"[\n{\"id\":1},\n{\"id\"", "line 3: the file ends within an array"),
         (b"{\"ModelName\":\"x\",\"DataModel\":[]}", "a data model"),
@@ -279,6 +272,20 @@ fn unsupported_files_are_refused() {
         let error = read(file).expect_err(complaint).message;
         assert!(error.contains(complaint), "{error}");
     }
+}
+
+#[test]
+fn a_compressed_file_is_read_up_to_its_damage() {
+    // After a block that is stored as it is: the file's end, or a block of a type that does not exist.
+    for rest in [&b""[..], b"\x07 and more"] {
+        let mut reader = Reader::new(None, Vec::new());
+        reader.feed(&[&packed(b"")[..10], b"\0\x08\0\xF7\xFFid\na\nb\nc", rest].concat());
+        reader.end();
+        let batch = reader.batch();
+        assert_eq!(batch.rows.iter().map(|row| row.line).collect::<Vec<_>>(), [2, 3]);
+        assert!(batch.fault.is_some());
+    }
+    assert_eq!(rows([packed(b"id\na\n"), packed(b"b\n")].concat()), rows("id\na\nb\n"));
 }
 
 #[test]
@@ -325,11 +332,7 @@ fn an_object_that_is_too_long_costs_only_its_row() {
 #[test]
 fn a_bomb_is_unpacked_a_little_at_a_time_and_not_to_the_end() {
     // One line without an end, compressed a thousand to one.
-    let mut bomb = Vec::new();
-    let mut gzip = crate::gzip::Gzip::begin(&mut bomb);
-    let zeros = vec![b'{'; 1 << 20];
-    (0..64).for_each(|_| gzip.pack(&zeros, &mut bomb));
-    gzip.end(&mut bomb);
+    let bomb = packed(&vec![b'{'; 64 << 20]);
     assert!(bomb.len() < 1 << 20);
     let mut reader = Reader::new(None, Vec::new());
     reader.feed(&bomb);

@@ -6,7 +6,8 @@ use super::packed;
 use super::picture::{PictureNode, picture_nodes};
 use crate::history::commands::readable;
 use crate::text;
-use ringscope_engine::base::{Digest, VirtualTime, crc32c};
+use crc32c::{crc32c, crc32c_append};
+use ringscope_engine::base::{Digest, VirtualTime};
 use ringscope_engine::sim::{Summary, World};
 use ringscope_engine::travel::History;
 
@@ -92,7 +93,7 @@ impl SnapshotEntry {
     /// index key, and also the beginning of the snapshot's own text.
     pub(super) fn to_text(&self) -> String {
         let bytes = postcard::to_extend(self, vec![VERSION]).expect("memory suffices");
-        let sum = crc32c(&[&bytes]).to_le_bytes();
+        let sum = crc32c(&bytes).to_le_bytes();
         let mut text = String::new();
         packed::pack(&[&bytes[..], &sum].concat(), &mut text);
         text
@@ -104,7 +105,7 @@ impl SnapshotEntry {
         let bytes = packed::unpack(text)?;
         let (body, sum) = bytes.split_last_chunk::<4>()?;
         let (version, body) = body.split_first()?;
-        if crc32c(&[&[*version], body]).to_le_bytes() != *sum || *version != VERSION {
+        if crc32c_append(crc32c(&[*version]), body).to_le_bytes() != *sum || *version != VERSION {
             return None;
         }
         let entry: Self = postcard::from_bytes(body).ok()?;

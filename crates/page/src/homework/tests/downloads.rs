@@ -242,13 +242,15 @@ fn a_maximum_is_read_as_its_system_writes_it_or_refused() {
 fn a_damaged_entry_of_a_zip_costs_only_itself() {
     let unpacked = |zip: &[u8]| {
         let mut all = Vec::new();
-        download::unpack("z", zip, &mut |path, text| all.push(format!("{path} {:?}", text.ok())))
-            .map(|()| all)
+        download::unpack("z", zip, &mut |path, text| {
+            all.push(format!("{path} {:?}", text.ok().map(|it| String::from_utf8(it).unwrap())))
+        })
+        .map(|()| all)
     };
     let mut zip =
         package::zip(&["a_1_2_b", "__MACOSX/._c", "d/_e"].map(|it| (it, "text".to_owned())))
             .unwrap();
-    assert!(download::is_in(&zip) && unpacked(&zip[..zip.len() - 9]).is_err());
+    assert!(download::is_from_course_system(&zip) && unpacked(&zip[..zip.len() - 9]).is_err());
     zip[39] ^= 1;
     assert_eq!(unpacked(&zip).unwrap(), ["z/a_1_2_b None", "z/d/_e Some(\"text\")"]);
     let size = zip.windows(4).position(|it| it == b"PK\x01\x02").unwrap() + 24;

@@ -1,12 +1,6 @@
 //! The Markdown of lessons as a tree: CommonMark with tables and formulas. HTML, and links of other
 //! schemes, stay text.
-//!
-//! The library for Markdown is a tenth of all that a lesson would load, and most texts have only
-//! paragraphs, emphasis and links. So `simple` reads those, and the library loads for the others.
 
-mod simple;
-
-use std::cell::Cell;
 use std::ops::Range;
 
 use pulldown_cmark::{
@@ -23,29 +17,6 @@ const DEEPEST: usize = 24;
 
 /// An event of the parser, with the bytes of the text that it comes from.
 type Parsed<'a> = (Event<'a>, Range<usize>);
-/// Parses a text of a file. The second text is the file's prose, which has the definitions of links.
-type Library = for<'a> fn(&'a str, &str) -> Vec<Parsed<'a>>;
-
-const COMMONMARK: Library = |text, prose| {
-    let mut whole = None;
-    let defined = |link: BrokenLink<'_>| {
-        let whole = whole.get_or_insert_with(|| Parser::new_ext(prose, OPTIONS));
-        let definition = whole.reference_definitions().get(&link.reference)?;
-        Some((definition.dest.to_string().into(), "".into()))
-    };
-    let parser = Parser::new_with_broken_link_callback(text, OPTIONS, Some(defined));
-    TextMergeWithOffset::new(parser.into_offset_iter()).collect()
-};
-
-thread_local! {
-    static LIBRARY: Cell<Option<Library>> =
-        const { Cell::new(if cfg!(feature = "parts") { None } else { Some(COMMONMARK) }) };
-}
-
-/// Makes the library available. Its code goes into the part of the page that calls this.
-pub fn install_library() {
-    LIBRARY.set(Some(COMMONMARK));
-}
 
 /// A piece of text with one kind of markup.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -154,31 +125,22 @@ pub struct Document<'a> {
     /// Has the definitions of links, which can be anywhere in the file.
     prose: &'a str,
     address: &'a str,
-    awaits_library: Cell<bool>,
 }
 
 impl<'a> Document<'a> {
     pub fn new(prose: &'a str, address: &'a str) -> Self {
-        Self { prose, address, awaits_library: Cell::new(false) }
-    }
-
-    /// Whether one of the texts was returned as its source, because the library is not installed.
-    pub fn awaits_library(&self) -> bool {
-        self.awaits_library.get()
+        Self { prose, address }
     }
 
     pub fn passages(&self, text: &str, names: &[&str]) -> Vec<Passage> {
-        match simple::parse(text).or_else(|| Some(LIBRARY.get()?(text, self.prose))) {
-            Some(events) => self.read(events, text, names),
-            None => {
-                self.awaits_library.set(true);
-                vec![Passage::Paragraph(vec![Span::Text(text.to_owned())])]
-            }
-        }
-    }
-
-    fn read(&self, events: Vec<Parsed<'_>>, text: &str, names: &[&str]) -> Vec<Passage> {
-        let events = &mut events.into_iter();
+        let mut whole = None;
+        let defined = |link: BrokenLink<'_>| {
+            let whole = whole.get_or_insert_with(|| Parser::new_ext(self.prose, OPTIONS));
+            let definition = whole.reference_definitions().get(&link.reference)?;
+            Some((definition.dest.to_string().into(), "".into()))
+        };
+        let parser = Parser::new_with_broken_link_callback(text, OPTIONS, Some(defined));
+        let events = &mut TextMergeWithOffset::new(parser.into_offset_iter());
         let passage = |span| match span {
             Span::Nested(passage) => passage,
             other => Passage::Paragraph(vec![other]),

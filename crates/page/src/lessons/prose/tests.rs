@@ -90,67 +90,7 @@ fn deep_nesting_stays_text() {
     assert_eq!(block(&passages(&">".repeat(100_000), &[])[0]).matches("quote").count(), DEEPEST);
 }
 
-/// Returns whether the simple reader takes a text. If so, it must read it as the library does.
-fn is_simple(text: &str) -> bool {
-    let (document, names) = (Document::new("", ""), ["a"]);
-    let Some(events) = simple::parse(text) else { return false };
-    let expected = document.read(COMMONMARK(text, ""), text, &names);
-    assert_eq!(document.read(events, text, &names), expected, "{text:?}");
-    true
-}
-
-#[test]
-fn the_paragraphs_of_lessons_are_simple_and_read_as_by_the_library() {
-    let lessons = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    for folder in ["", "de", "challenges", "challenges/de"] {
-        for entry in std::fs::read_dir(lessons.join(folder)).unwrap() {
-            let text = std::fs::read_to_string(entry.unwrap().path()).unwrap_or_default();
-            text.split("\n\n").for_each(|paragraph| _ = is_simple(paragraph));
-        }
-    }
-    for text in ["A *b c*, **d**\nand `e_f`.\n\n[g](node:A) at {a}\n", "*A* (b).", "12 of 13"] {
-        assert!(is_simple(text), "{text}");
-    }
-    for text in ["- a", "1. a", "a\n===", "a*b*", "[a]: b", "![a](b)", "a  \nb", "$a$", "```a``"] {
-        assert!(!is_simple(text), "{text}");
-    }
-}
-
-#[test]
-fn no_bundled_lesson_loads_the_library() {
-    use crate::lessons::{LessonView, index};
-    use ringscope_scenario::lesson::Lesson;
-
-    let folder = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../../lessons");
-    let read = |name: &str| std::fs::read_to_string(folder.join(name)).unwrap();
-    LIBRARY.set(None);
-    let listed = index::read(&read("index.txt"));
-    let names = listed.iter().map(|it| it.name()).filter(|name| {
-        LessonView::awaits_library(&Lesson::parse(&read(&format!("{name}.md"))).unwrap())
-    });
-    assert_eq!(names.collect::<Vec<_>>(), [""; 0]);
-}
-
-#[test]
-fn without_the_library_other_markup_is_shown_as_its_source() {
-    LIBRARY.set(None);
-    let document = Document::new("", "");
-    assert_eq!(as_html(&document.spans("*a*", &[])), "<em a>");
-    assert!(!document.awaits_library());
-    assert_eq!(block(&document.passages("- a", &[])[0]), "p - a");
-    assert!(document.awaits_library());
-}
-
 proptest! {
-    #![proptest_config(ProptestConfig::with_cases(4_000))]
-
-    #[test]
-    fn a_simple_text_is_read_as_by_the_library(
-        text in r"(a|bé|7| | |\n|\*|\*a\*|\*\*a b\*\*|`|`a`|\[a\]\(b\)|\[|\]\(|\)|\{a\}|[.:!>#=-]){0,9}"
-    ) {
-        is_simple(&text);
-    }
-
     #[test]
     fn any_text_can_be_parsed(text in "[ -~\n`*\\[\\]()é{}]{0,200}") {
         let _ = passages(&text, &[]);

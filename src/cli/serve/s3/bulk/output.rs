@@ -8,14 +8,16 @@
 //!   ACCOUNT:ID-0/output/condition-check-failures/output-00000.json.gz   skipped records
 //! ```
 
+use flate2::Compression;
+use flate2::write::GzEncoder;
 use std::fs::File;
+use std::io::Write;
 use std::io::{self, BufRead, BufReader};
 
 use md5::{Digest, Md5};
 
 use super::super::buckets::{Bucket, Buckets, Object};
 use crate::api::{BulkTask, Trouble, manifest_line};
-use crate::files::Gzip;
 
 /// The size at which a report continues in a new file.
 const MAX_FILE: usize = 200 << 20;
@@ -24,7 +26,7 @@ const MAX_FILE: usize = 200 << 20;
 pub struct Report {
     /// The name of its folder; `None` if the request does not want this report.
     folder: Option<&'static str>,
-    open: Option<(Gzip, Vec<u8>)>,
+    open: Option<GzEncoder<Vec<u8>>>,
     /// Number of files that were written.
     files: u32,
 }
@@ -36,11 +38,9 @@ impl Report {
 
     pub fn add(&mut self, line: impl FnOnce() -> String) {
         if self.folder.is_some() {
-            let (gzip, bytes) = self.open.get_or_insert_with(|| {
-                let mut bytes = Vec::new();
-                (Gzip::begin(&mut bytes), bytes)
-            });
-            gzip.pack(line().as_bytes(), bytes);
+            let begin = || GzEncoder::new(Vec::new(), Compression::default());
+            let gzip = self.open.get_or_insert_with(begin);
+            gzip.write_all(line().as_bytes()).expect("memory suffices");
         }
     }
 
@@ -49,9 +49,9 @@ impl Report {
     /// # Errors
     /// If there is no such bucket, or the file cannot be written.
     pub fn write(&mut self, task: &BulkTask, to: &Buckets, is_last: bool) -> Result<(), Trouble> {
-        let file = self.open.take_if(|(_, bytes)| is_last || bytes.len() >= MAX_FILE);
-        let Some((folder, (gzip, mut bytes))) = self.folder.zip(file) else { return Ok(()) };
-        gzip.end(&mut bytes);
+        let file = self.open.take_if(|gzip| is_last || gzip.get_ref().len() >= MAX_FILE);
+        let Some((folder, gzip)) = self.folder.zip(file) else { return Ok(()) };
+        let bytes = gzip.finish().expect("memory suffices");
         let key =
             format!("{}-0/output/{folder}/output-{:05}.json.gz", task.output_key(), self.files);
         self.files += 1;

@@ -3,7 +3,7 @@
 use super::*;
 use crate::api::ErrorName;
 use crate::base::Digest;
-use crate::files::{Gzip, Packing};
+use crate::files::{Packing, gzip};
 
 fn started(name: &str, lifecycle: Lifecycle) -> (PathBuf, Server) {
     let folder = folder(name);
@@ -146,10 +146,7 @@ fn a_line_that_is_no_record_ends_its_object() {
 #[test]
 fn compressed_objects_are_loaded_while_a_node_is_down() {
     let (folder, server) = started("bulk-gzip", Lifecycle::Instant);
-    let mut bytes = Vec::new();
-    let mut gzip = Gzip::begin(&mut bytes);
-    gzip.pack(songs(0..3_000).as_bytes(), &mut bytes);
-    gzip.end(&mut bytes);
+    let bytes = gzip(songs(0..3_000).as_bytes());
     fs::write(folder.join("music/in-1"), bytes).expect("it can be written");
     let found = ended(&server, &start(&server, &json!({})));
     assert_eq!(outcome(&found), json!(["FAILED", 1, 1]), "the request names no compression");
