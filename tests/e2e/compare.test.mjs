@@ -40,6 +40,7 @@ test.main("a comparison shows that a smaller quorum is faster, and opens its fir
 
   await page.click("#compare-open-1");
   await page.locator("#inspector").getByText(/^Stale read: a newer version/).waitFor();
+  await page.getByText("This example has its own cluster.").waitFor();
   assert.deepEqual(page.complaints, []);
 });
 

@@ -13,27 +13,27 @@ use crate::protocols::{run, shows};
 /// Leaves out all work but that of the requests.
 const PLAIN: &str = "capacity=100 routing=token-aware placement=equal repair=off handoff=off \
                      anti_entropy=off";
-const PROTOCOLS: [&str; 2] = ["replication=quorum", "replication=leader"];
+pub const PROTOCOLS: [&str; 2] = ["replication=quorum", "replication=leader"];
 
-fn start(settings: &str, lines: &str) -> Session {
+pub fn start(settings: &str, lines: &str) -> Session {
     let mut session = Session::default();
     run(&mut session, &format!("trace off\ncluster {settings}\n{lines}"));
     session
 }
 
-fn world(session: &Session) -> &World {
+pub fn world(session: &Session) -> &World {
     session.world().expect("there is a cluster")
 }
 
 /// Lets time pass, and returns what has happened in it.
-fn measure(session: &mut Session, seconds: u32) -> Metrics {
+pub fn measure(session: &mut Session, seconds: u32) -> Metrics {
     let metrics = |session: &Session| Metrics::clone(session.history().unwrap().metrics());
     let before = metrics(session);
     (0..seconds / 10).for_each(|_| drop(run(session, "run 10s")));
     metrics(session).since(&before)
 }
 
-fn percent_succeeded(Metrics { reads, writes, .. }: &Metrics) -> u64 {
+pub fn percent_succeeded(Metrics { reads, writes, .. }: &Metrics) -> u64 {
     100 * (reads.latency.total() + writes.latency.total()) / (reads.total() + writes.total())
 }
 
@@ -269,8 +269,9 @@ fn a_crash_empties_a_queue_and_a_pause_stops_it() {
 
 #[test]
 fn a_page_costs_an_operation_for_each_ten_items() {
-    let session = &mut start("nodes=1 n=1 r=1 w=1 data=airports", "set capacity=10 service=fixed");
-    shows(session, "scan Airports", "40 items");
+    let lines = "table T id 'n:N'\nfill T 40 'id=choice 1'\nset capacity=10 service=fixed";
+    let session = &mut start("nodes=1 n=1 r=1 w=1 timeout=2s", lines);
+    shows(session, r#"query T 'id = "id-1"'"#, "40 items");
     assert_eq!(world(session).queue(NodeId(0)).unwrap().busy_time, Duration::from_ms(500));
 }
 

@@ -280,7 +280,7 @@ fn begin_wait(session: &mut Session, line: &Line, client: ClientId) -> Result<Op
 /// Whether a line may wait for more than a request's timeout.
 fn may_take_long(line: &Line) -> bool {
     match line {
-        Line::Run { .. } | Line::Step(_) | Line::Backup { .. } => true,
+        Line::Run { .. } | Line::Step(_) | Line::Backup { .. } | Line::Fill { .. } => true,
         Line::Restore { .. } => restored_snapshot(line).is_none(),
         _ => false,
     }

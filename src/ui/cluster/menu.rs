@@ -15,17 +15,18 @@ use crate::ui::widgets::fields::{
 use crate::ui::widgets::hooks::{use_message, use_text};
 use crate::ui::widgets::{PanelProps, popovers};
 use ringscope_engine::protocol::{Capability, ReplicationMode};
-use ringscope_page::session::{Action, cursor};
+use ringscope_page::session::{Action, PageSession, cursor};
 use ringscope_page::{later, text};
 
 /// The number fields: their labels and ids.
-const FIELDS: [(&str, &str); 6] = [
+const FIELDS: [(&str, &str); 7] = [
     (later!("Nodes"), "new-nodes"),
     (later!("Replicas (N)"), "new-n"),
     (later!("Vnodes per node"), "new-vnodes"),
     (later!("Read quorum (R)"), "new-r"),
     (later!("Write quorum (W)"), "new-w"),
     (later!("Random seed"), "new-seed"),
+    (later!("Zones"), "new-zones"),
 ];
 
 /// The text in each of these fields.
@@ -42,7 +43,8 @@ fn ClusterMenu(props: &PanelProps) -> Html {
     let default = view.config;
     let values = use_state(|| {
         let ClusterConfig { nodes, vnodes, n, r, w, seed, .. } = default;
-        [u64::from(nodes), n.into(), u64::from(vnodes), r.into(), w.into(), seed]
+        let zones = driver.ask(zone_count);
+        [u64::from(nodes), n.into(), u64::from(vnodes), r.into(), w.into(), seed, zones as u64]
             .map(|it| it.to_string())
     });
     let network = use_text(&default.network.to_string());
@@ -93,6 +95,13 @@ fn ClusterMenu(props: &PanelProps) -> Html {
     }
 }
 
+/// Returns the number of zones that the running cluster was given: 1 if none.
+fn zone_count(session: &PageSession) -> usize {
+    let world = session.world();
+    let zones = world.preference_lists().ring().zones().iter().map(|it| it.number());
+    zones.max().filter(|_| world.config().layout.zones().is_given()).map_or(1, usize::from)
+}
+
 fn protocol_choice(replication: &UseStateHandle<String>) -> Html {
     let choices = ReplicationMode::ALL.iter().map(|it| (it.to_string(), protocol_name(*it)));
     list("new-replication", text!("Replication"), replication, choices, chosen(replication))
@@ -110,9 +119,12 @@ fn cluster_line(
     [network, placement, data]: [&str; 3],
     protocol: ReplicationMode,
 ) -> Result<Line> {
-    let [nodes, n, vnodes, r, w, seed] = values;
+    let [nodes, n, vnodes, r, w, seed, zones] = values;
     let (nodes, n, seed): (u16, u8, u64) = (number(0, nodes)?, number(1, n)?, number(5, seed)?);
     let mut line = format!("cluster nodes={nodes} n={n} seed={seed} network={network} data={data}");
+    if let zones @ (0 | 2..) = number::<u16>(6, zones)? {
+        line += &format!(" zones={zones}");
+    }
     if protocol.has(Capability::Tokens) {
         line += &format!(" vnodes={} placement={placement}", number::<u16>(2, vnodes)?);
     }

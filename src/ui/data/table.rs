@@ -1,4 +1,4 @@
-//! The choice of the current table above Data's tabs, and the form for a new table.
+//! The choice of the current table above Data's tabs, and the ways to create, import and delete one.
 
 use yew::prelude::*;
 
@@ -9,16 +9,25 @@ use crate::data::{KeyAttribute, KeyKind, TableName};
 use crate::scenario::Line;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
+use crate::ui::views::picture::take_offer;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::problem;
-use ringscope_page::address::Destination;
-use ringscope_page::data::table::{KEY_KINDS, create_table, current_table, guess_key_kind, songs};
+use ringscope_page::address::{Address, Destination, Panel};
+use ringscope_page::data::table::{
+    KEY_KINDS, create_table, current_table, delete_table, guess_key_kind, songs,
+};
+use ringscope_page::data::tables::Reply;
+use ringscope_page::drawing::picture::Offer;
 use ringscope_page::session::Action;
 use ringscope_page::{data, text};
+
+const BIN: &str = "M4 6h12M8 6V3.5h4V6M5.5 6l.8 10.5h7.4l.8-10.5M8.5 9v4.5M11.5 9v4.5";
 
 #[derive(Default)]
 struct NewTable {
     is_open: bool,
+    /// The table whose deletion the reader is asked to confirm.
+    doomed: Option<TableName>,
     name: String,
     /// The partition key and the sort key, each with its type if one was chosen.
     keys: [(String, Option<KeyKind>); 2],
@@ -63,8 +72,17 @@ pub fn TableBar(props: &PanelProps) -> Html {
         }
     });
     let toggle = form.set(|form, _| {
-        form.is_open ^= true;
+        (form.is_open, form.doomed, form.error) = (!form.is_open, None, None);
         platform::focus_when_drawn("table-name");
+    });
+    let import = props.driver.on_click(|driver| driver.open(Destination::Files));
+    let has_files =
+        *use_memo((), |()| Address::of_query(&platform::query()).panels.contains(&Panel::Files));
+    let name = TableName::new(&current).ok();
+    let doomed = form.0.borrow().doomed.clone().filter(|it| Some(it) == name.as_ref());
+    let ask = form.set(move |form, _| {
+        (form.doomed, form.error) = (name.clone(), None);
+        platform::focus_when_drawn("keep-table");
     });
     let is_open = form.0.borrow().is_open;
     html! {
@@ -76,9 +94,51 @@ pub fn TableBar(props: &PanelProps) -> Html {
                     { select("table", text!("Table"), &current, &tables, choose) }
                 }
                 { button("new-table", "", if is_open { text!("Close") } else { text!("New table") }, toggle) }
+                if !is_open {
+                    if has_files { { button("import-table", "", text!("Import"), import) } }
+                    if !tables.is_empty() {
+                        <button type="button" id="delete-table" class="icon" title={text!("Delete table")} aria-label={text!("Delete table")} onclick={ask}>
+                            <svg viewBox="0 0 20 20" aria-hidden="true"><path d={BIN} /></svg>
+                        </button>
+                    }
+                }
             </div>
+            if let Some(table) = doomed { { deletion(table, &form, &props.driver) } }
             if is_open { { new_table(&form, props) } }
         </>
+    }
+}
+
+/// Asks before a table is deleted, because on a server that cannot be undone.
+fn deletion(table: TableName, form: &Shared<NewTable>, driver: &Handle) -> Html {
+    let question = text!("Delete the table {table} with all its items?", table);
+    let end = form.set(|form, result: Result<()>| match result {
+        Ok(()) => {
+            form.doomed = None;
+            platform::focus_when_drawn("new-table");
+        }
+        Err(Error { message, .. }) => {
+            form.error = Some(Reply::of(&message).error.map_or(message, |it| it.1))
+        }
+    });
+    let keep = end.reform(|_| Ok(()));
+    let delete = driver.on_click(move |driver| {
+        let (offer, end) =
+            (Offer { title: String::new(), commands: vec![delete_table(&table)] }, end.clone());
+        driver.spawn(async move |driver| {
+            end.emit(take_offer(driver.clone(), offer).await);
+            Ok(())
+        });
+    });
+    html! {
+        <div class="notice table-deletion" role="group" aria-label={question.clone()}>
+            <p>{ question }</p>
+            { problem("delete-problem", form.0.borrow().error.as_ref()) }
+            <div class="buttons">
+                { button("really-delete-table", "", text!("Delete table"), delete) }
+                { button("keep-table", "", text!("Cancel"), keep) }
+            </div>
+        </div>
     }
 }
 

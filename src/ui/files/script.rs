@@ -6,9 +6,9 @@ use std::rc::Rc;
 use crate::base::{Error, Result};
 use crate::ui::driver::{Access, Driver, Feature};
 use crate::ui::platform;
-use ringscope_page::session::Action;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;
+use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
 /// How long the page works before it lets the browser paint, in milliseconds.
@@ -42,6 +42,22 @@ impl Scripts {
 
     /// Runs the commands of a script in order. Each waits until its request has completed.
     pub async fn run_script(self: &Rc<Self>, name: &str, text: &str) -> Result<String> {
+        self.run(name, text, |_| ()).await
+    }
+
+    /// The same for a run that the reader only watches. Its cluster is a guest, and is not saved.
+    pub async fn show_example(self: &Rc<Self>, name: &str, text: &str) -> Result<()> {
+        self.run(name, text, PageSession::mark_as_given).await?;
+        self.driver.perform(Action::OfferUndo(true));
+        Ok(())
+    }
+
+    async fn run(
+        self: &Rc<Self>,
+        name: &str,
+        text: &str,
+        after_line: fn(&mut PageSession),
+    ) -> Result<String> {
         let commands = commands(text);
         Driver::fetch_code(&Code::missing(commands.iter().map(|(_, line)| *line))).await;
         if self.running.borrow().is_some() {
@@ -54,7 +70,7 @@ impl Scripts {
         // would depend on the speed of the computer.
         let plays = self.driver.session().playing;
         self.driver.perform(Action::SetPlaying(false));
-        let done = self.carry_out_script(name, &commands).await;
+        let done = self.carry_out_script(name, &commands, after_line).await;
         self.running.take();
         self.driver.redraw();
         self.driver.perform(Action::SetPlaying(plays));
@@ -65,10 +81,12 @@ impl Scripts {
         self: &Rc<Self>,
         name: &str,
         commands: &[(usize, &str)],
+        after_line: fn(&mut PageSession),
     ) -> Result<String> {
         let mut time_left = platform::slice(SLICE_MS);
         for (at, (number, line)) in commands.iter().enumerate() {
             let done = self.driver.session_mut().act_and_wait(line);
+            after_line(&mut self.driver.session_mut());
             if let Err(error) = done {
                 return Err(Error::invalid(text!(
                     "{name}, line {number}: {error}. The commands before this line were run.",

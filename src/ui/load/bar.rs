@@ -9,9 +9,11 @@ use crate::ui::views::picture::take_offer;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::rate_slider::rate_slider;
 use ringscope_page::address::Destination;
+use ringscope_page::data::lag::skip_backfill;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::load::WORKLOAD;
 use ringscope_page::load::traffic::controls::{self, Slider};
+use ringscope_page::load::traffic::has_capacity;
 use ringscope_page::session::pace::Speed;
 use ringscope_page::session::{Action, PageSession};
 use ringscope_page::story::Tone;
@@ -29,8 +31,16 @@ pub(super) fn run(driver: &Handle, commands: &[String]) {
 
 /// Starts traffic at its real pace, and opens its charts.
 pub(super) fn send(driver: &Handle) {
+    begin(driver, &driver.ask(controls::send));
+}
+
+pub(super) fn begin(driver: &Handle, offer: &Offer) {
     driver.select(None);
-    run(driver, &driver.ask(controls::send).commands);
+    // With a capacity, a backfill would keep the nodes busy for minutes.
+    if !driver.ask(|it: &PageSession| has_capacity(it.world())) {
+        driver.ask(skip_backfill).iter().for_each(|line| driver.begin(line));
+    }
+    run(driver, &offer.commands);
     driver.perform(Action::SetSpeed(Speed::Normal));
     driver.perform(Action::SetPlaying(true));
     driver.open(Destination::Tab(WORKLOAD));

@@ -12,10 +12,11 @@ use crate::ui::ring::picture;
 use crate::ui::widgets::fields::{chosen_value, edit, list};
 use crate::ui::widgets::{PanelProps, manual};
 use ringscope_page::address::{Destination, Panel, encoded};
+use ringscope_page::data::table::current_table;
 use ringscope_page::lessons::{CHALLENGES, LESSONS, Origin};
 use ringscope_page::session::cursor;
 use ringscope_page::share::{
-    Look, Wishes, element, frame, is_local, link, link_text, own_text, script, task_element,
+    Look, Wishes, element, frame, is_local, link, link_text, own_text, place, script, task_element,
     task_frame, task_link,
 };
 use ringscope_page::shell::places::{label_of, panels_in_order};
@@ -142,7 +143,10 @@ const FORMS: [Form; 7] = [
 pub fn SharePanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
     let texts = use_state(|| None::<Rc<ShareTexts>>);
-    let options = use_state(Wishes::default);
+    let options = use_state(|| {
+        let table = driver.ask(current_table).map(|it| it.name);
+        Wishes { place: place(&platform::fragment(), table.as_ref()), ..Wishes::default() }
+    });
     {
         // While time passes, the history changes with every frame. It is then recorded only when
         // the reader copies it.

@@ -11,11 +11,11 @@ use crate::ui::driver::{Access, Driver, Feature, Handle};
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::{live, platform};
 use ringscope_page::address::run_options::{RunOptions, Scenario};
-use ringscope_page::address::{Address, run_of_fragment};
+use ringscope_page::address::{Address, run_of_fragment, table_of_fragment};
 use ringscope_page::item_loader::SAMPLE;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::script::commands;
-use ringscope_page::session::{PageSession, opening};
+use ringscope_page::session::{Action, PageSession, opening};
 use ringscope_page::share::{Replay, Run, Shown};
 use ringscope_page::text;
 
@@ -92,6 +92,11 @@ impl InitialRun {
         let session = match opened {
             Some(Ok(mut session)) => {
                 session.set_playback(false);
+                if let Some(Ok(table)) =
+                    table_of_fragment(&platform::fragment()).map(|it| it.parse())
+                {
+                    session.perform(Action::ChooseTable(table));
+                }
                 session
             }
             Some(Err(error)) => {

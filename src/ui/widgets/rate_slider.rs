@@ -19,7 +19,8 @@ pub fn rate_slider(slider: Slider, on_move: Callback<String>) -> Html {
         "With even load, the nodes can serve about {limit} requests/s.",
         limit = grouped(limit as usize)
     );
-    let style = format!("--limit:{}%", 100 * limit.saturating_sub(step) / (most - step).max(1));
+    let style =
+        format!("--limit:{}%", (100 * limit.saturating_sub(step) / (most - step).max(1)).min(100));
     html! {
         <label class="traffic-rate" {title}>
             <b>{ text!("Traffic") }</b>

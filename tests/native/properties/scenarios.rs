@@ -79,6 +79,8 @@ const FORMS: &[(u32, &str)] = &[
     (3, "in $SPAN $LATER"),
     (3, "workload< 50ms| 2s| 1h|> rate=<1|200> items=20 reads=<0|90> size=<10|4000>"),
     (1, "workload 2s rate=200 items=20 retries=3< | backoff=1s| budget=10>"),
+    (1, "workload 1s rate=100 reads=50 keys=stored table=$TABLE"),
+    (1, "fill $TABLE <1|40>< 'n=number 9, room=choice 3 50%'|>< wait=false|>"),
     (2, "workload <stop|stop|set rate=50>"),
     (2, "set capacity=<off|5|100>< | queue=2| late=drop| service=fixed>"),
     (1, "capacity $NODE <off|1|50>"),

@@ -172,13 +172,15 @@ impl Job {
     }
 
     /// Returns the next request to send, if any. Call this until it returns none, and
-    /// [`Job::asked`] for each request.
-    pub fn wants(&self) -> Option<JobRequest> {
+    /// [`Job::asked`] for each request. `at_once` is the number of writes that the nodes can do in time.
+    pub fn wants(&self, at_once: usize) -> Option<JobRequest> {
         match &self.phase {
             Phase::Reading { table, at, after, asked: None, .. } => {
                 Some(JobRequest::Page { table: table.clone(), at: *at, after: after.clone() })
             }
-            Phase::Loading { rows, next, again, under_way } if under_way.len() < MOST_PUTS => {
+            Phase::Loading { rows, next, again, under_way }
+                if under_way.len() < MOST_PUTS.min(at_once) =>
+            {
                 let number = again.last().copied().unwrap_or(*next);
                 let row = rows.get(number as usize)?.clone();
                 Some(JobRequest::Put { number, row })

@@ -64,6 +64,7 @@ impl fmt::Display for ClientId {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self.0 {
             0 => f.pad("client"),
+            n if n == Self::FILL.0 => f.pad("fill"),
             n if n == Self::ARCHIVE.0 => f.pad("archive"),
             n if n == Self::TRANSACTIONS.0 => f.pad("transactions"),
             n if n == Self::REPLICATION.0 => f.pad("replication"),
@@ -83,6 +84,9 @@ impl ClientId {
     pub const TRANSACTIONS: Self = Self(Self::OF_WORKLOADS - 2);
     /// The internal client that replicates global tables.
     pub const REPLICATION: Self = Self(Self::OF_WORKLOADS - 3);
+
+    /// The client that writes made-up items. It counts as that of a workload.
+    pub const FILL: Self = Self(u16::MAX);
 
     /// The first client number of regions. Each region has one client.
     const OF_REGIONS: u16 = Self::OF_WORKLOADS - (1 << 8);

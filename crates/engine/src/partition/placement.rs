@@ -1,4 +1,5 @@
-//! The nodes of each partition: in as many zones as there are, and about equally many on each node.
+//! The nodes of each partition: in as many zones as there are, and about equally many of each table on
+//! each node.
 
 use std::sync::Arc;
 
@@ -62,7 +63,7 @@ impl Directory {
     }
 
     /// Orders replicas to move off nodes that are no members any longer, and then from fuller nodes to
-    /// emptier ones.
+    /// emptier ones. The replicas of their own table count first, because one table may have all the load.
     pub(crate) fn rebalance(&mut self, lists: &Arc<PreferenceLists>) {
         self.topology = Some(Arc::clone(lists));
         let ring = lists.ring();
@@ -71,19 +72,22 @@ impl Directory {
         let ids: Vec<PartitionId> = self.partitions.keys().copied().collect();
         for (id, is_optional) in [false, true].iter().flat_map(|it| ids.iter().map(|id| (*id, *it)))
         {
-            let Some(mut others) = self.get(id).map(|it| it.wanted.clone()) else { continue };
+            let Some(partition) = self.get(id) else { continue };
+            let (mut others, mut of_table) = (partition.wanted.clone(), vec![0; counts.len()]);
+            let replicas = self.of_table(&partition.table).flat_map(|it| &it.wanted);
+            replicas.for_each(|node| of_table[node.index()] += 1);
             let free = lists.members().iter().filter(|node| !others.contains(node));
             let moves = free.flat_map(|to| others.iter().map(move |from| (*from, *to)));
-            // How many more replicas share a zone, and how much fuller the new node is.
+            // How many more replicas share a zone, and how much fuller the new node is: of the table, and in all.
             let cost = |(from, to): &(NodeId, NodeId)| {
                 let stays_in_zone = usize::from(ring.zone(*from) == ring.zone(*to));
                 let before = in_zone_of(*from, &others, ring) - 1;
                 let after = in_zone_of(*to, &others, ring) - stays_in_zone;
-                let fuller = counts[to.index()] as isize - counts[from.index()] as isize;
-                (after as isize - before as isize, fuller)
+                let fuller = |of: &[usize]| of[to.index()] as isize - of[from.index()] as isize;
+                (after as isize - before as isize, fuller(&of_table), fuller(&counts))
             };
             let is_due = |it: &(NodeId, NodeId)| match is_optional {
-                true => cost(it) < (0, -1),
+                true => cost(it) < (0, -1, -1),
                 false => !lists.is_member(it.0),
             };
             if let Some((from, to)) = moves.filter(is_due).min_by_key(cost) {

@@ -38,6 +38,11 @@ impl Cost {
     pub fn of_page(items: usize) -> u32 {
         1 + (items / ITEMS_PER_OPERATION) as u32
     }
+
+    /// Returns the number of items that a page can examine in so many operations.
+    pub(crate) fn items_within(operations: u32) -> u32 {
+        operations.saturating_mul(ITEMS_PER_OPERATION as u32).saturating_sub(1)
+    }
 }
 
 /// An upper limit, such as a node's operations per second; 0 is `off`.

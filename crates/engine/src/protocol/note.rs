@@ -152,6 +152,8 @@ pub enum Note {
     ProposesAgain { key: ItemKey, ballot: Stamp, found: Stamp },
     /// A note of another protocol, in its own words.
     Remark { request: Option<RequestId>, text: String },
+    /// With leaders: a replica reads its partition's part of a page.
+    ReadsPart { request: RequestId },
 }
 
 /// How a coordinator counts the response of a replica, or its absence.
@@ -230,6 +232,7 @@ impl Note {
             | Note::Partition { news: News::Holds { request }, .. }
             | Note::CannotChange { request, .. }
             | Note::AsksForParts { request, .. }
+            | Note::ReadsPart { request }
             | Note::ToldPart { request, .. }
             | Note::Undecided { request, .. }
             | Note::AwaitsDecision { request, .. }

@@ -11,8 +11,9 @@ use crate::storage::{Held, ItemKey};
 impl Node {
     /// Returns the cost of a message. The balancer counts it now, so that it measures what is asked of
     /// this node, and not only what the node manages to do.
-    pub(super) fn cost_of(&mut self, now: Reading, body: &Body) -> Cost {
+    pub(super) fn cost_of(&mut self, now: Reading, message: &Message) -> Cost {
         self.time = now;
+        let body = &message.body;
         let count = |entries: &[(ItemKey, Held)]| entries.len() as u32;
         let operations = match body {
             // No client waits for this repair.
@@ -27,21 +28,25 @@ impl Node {
             | Body::RepairConsistent { key, .. }
             | Body::Prepare { key, .. }
             | Body::Accept { key, .. } => {
-                self.meter_operations([key], 1);
+                self.meter_operations(message, [key], 1);
                 1
             }
             Body::PageRepair { entries, .. } => count(entries),
             Body::PageAsk(ask) => {
                 let entries = self.reader().part_of(ask).entries;
                 let operations = Cost::of_page(entries.len());
-                self.meter_operations(entries.iter().map(|entry| &entry.key), operations);
+                self.meter_operations(message, entries.iter().map(|entry| &entry.key), operations);
                 operations
             }
             Body::Handoff { hints, .. } if body.kind() == MessageKind::Index => {
                 return Cost::Background(count(hints));
             }
-            Body::Handoff { hints: entries, .. }
-            | Body::Sync(Sync::Entries { entries, .. } | Sync::Missing { entries, .. }) => {
+            // A leaf has all items of a partition key. Otherwise one write on its way would cost thousands.
+            Body::Sync(Sync::Entries { entries, .. }) => {
+                let differs = |(key, held): &&(ItemKey, Held)| self.store.get(key) != Some(held);
+                return Cost::Transfer(entries.iter().filter(differs).count() as u32);
+            }
+            Body::Handoff { hints: entries, .. } | Body::Sync(Sync::Missing { entries, .. }) => {
                 return Cost::Transfer(count(entries));
             }
             Body::Stream(stream) => return Cost::Move(items_in(stream)),

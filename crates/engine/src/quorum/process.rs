@@ -58,7 +58,7 @@ impl protocol::Node for Process {
     }
 
     fn cost_of(&mut self, now: Reading, message: &Message) -> Cost {
-        self.node.as_mut().map_or(Cost::Free, |node| node.cost_of(now, &message.body))
+        self.node.as_mut().map_or(Cost::Free, |node| node.cost_of(now, message))
     }
 
     fn is_obsolete(&self, message: &Message) -> bool {

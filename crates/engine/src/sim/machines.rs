@@ -10,7 +10,7 @@ use super::ClusterConfig;
 use super::protocols::new_node;
 use crate::base::{Incarnation, NodeId};
 use crate::causality::{HybridTime, Stamp};
-use crate::data::TableName;
+use crate::data::{Item, TableName};
 use crate::protocol::{Node, NodeSettings};
 use crate::ring::PreferenceLists;
 use crate::storage::{CommitLog, Held, ItemKey, Lsn, Record, Store, Version};
@@ -239,6 +239,12 @@ impl Machines {
             }
         }
         newest
+    }
+
+    /// Returns an item in the newest version that any node holds, unless that is a deletion.
+    pub fn newest_item(&self, key: &ItemKey) -> Option<&Arc<Item>> {
+        let held = self.stores().filter_map(|store| store.get(key));
+        held.max_by_key(|held| held.stamp())?.newest().item.as_ref()
     }
 
     /// Returns the newest time of all versions of a table, durable or not. With wrong clocks it may

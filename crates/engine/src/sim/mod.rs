@@ -19,7 +19,7 @@
 //! | `network` | latencies, faults, and the way of a message |
 //! | `machines`, `protocols` | a disk and a node each; the one place that names their protocols |
 //! | `queues` | the capacity of nodes, and the work that waits for them |
-//! | `clients`, `workload`, `sample` | the senders of requests; generated requests; sample data |
+//! | `clients`, `workload`, `fill`, `sample` | the senders of requests; generated requests; made-up items; sample data |
 //! | `catalog` | the schemas of tables |
 //! | `gateway` | faults of requests, and the capacity of tables |
 //! | `services` | transactions, backups, global tables, streams |
@@ -36,6 +36,7 @@ mod catalog;
 mod clients;
 mod command;
 mod config;
+mod fill;
 mod gateway;
 mod machines;
 mod network;
@@ -54,6 +55,7 @@ mod world;
 pub use crate::base::UNIX_EPOCH_S;
 pub use command::{Alteration, ArchiveProgress, Archiving, Command, RunLog, RunStep, Source};
 pub use config::{ClusterConfig, Limits, Routing};
+pub use fill::{Fill, Recipe, Values};
 pub use gateway::{Gateway, Operation, RequestFault, Rule, StaleCopy};
 pub use network::{Count, Faults, LinkFault, Loss, Network, NetworkPreset, Split, Traffic};
 pub use protocols::ProtocolCode;
@@ -70,5 +72,5 @@ pub use view::{
     Extent, Flight, IndexError, IndexStatus, ItemHistory, ItemState, NodeRole, NodeStatus, Replica,
     TableHistory,
 };
-pub use workload::{Exponent, HotSet, KeyPattern, Keys, Retries, Running, Workload};
+pub use workload::{Exponent, HotSet, KeyPattern, Keys, LATEST, Retries, Running, Workload};
 pub use world::{Origin, World};

@@ -111,6 +111,16 @@ impl ItemKey {
         }
     }
 
+    /// The partition key alone, in the same form: `Seattle+WA`.
+    pub fn partition_text(&self) -> String {
+        let key = self.key().partition();
+        match values_in(key).filter(|_| self.is_entry()) {
+            Some(values) => joined(&values, "+"),
+            None if self.key().sort().is_none() => self.key().to_string(),
+            None => joined(std::slice::from_ref(key), ""),
+        }
+    }
+
     /// Hash of the sort key, which tells apart the items at one position; 0 without a sort key.
     pub fn sort_hash(&self) -> u64 {
         self.id.1.sort().map_or(0, |sort| hash_bytes(&sort.bytes()))

@@ -18,7 +18,8 @@ use std::sync::Arc;
 
 use super::Histogram;
 use super::hottest::Hottest;
-use crate::base::{Duration, NodeId, VirtualTime};
+use crate::base::{Duration, NodeId, SortedMap, VirtualTime};
+use crate::data::TableName;
 use crate::protocol::FailureCause;
 use crate::storage::ItemKey;
 
@@ -98,6 +99,8 @@ pub struct Activity {
     /// Running workloads, as far as their start was seen.
     workloads: u32,
     hottest: Hottest,
+    /// The same for the updates of each global index.
+    indexes: SortedMap<TableName, Hottest>,
 }
 
 impl Activity {
@@ -126,7 +129,9 @@ impl Activity {
         self.past.extend(std::iter::repeat_n(Arc::default(), silent as usize));
         self.past.drain(..self.past.len().saturating_sub(KEPT as usize));
         if self.number / OF_LATE < number / OF_LATE {
-            self.hottest.fade((number / OF_LATE - self.number / OF_LATE) as u32);
+            let seconds = (number / OF_LATE - self.number / OF_LATE) as u32;
+            self.hottest.fade(seconds);
+            self.indexes.iter_mut().for_each(|(_, hottest)| hottest.fade(seconds));
         }
         self.number = number;
     }
@@ -145,6 +150,12 @@ impl Activity {
     pub(super) fn asked(&mut self, key: &ItemKey) {
         self.open.asked += 1;
         self.hottest.count(key);
+    }
+
+    pub(super) fn index_updated(&mut self, entry: &ItemKey) {
+        if self.workloads > 0 {
+            self.indexes.get_or_default(entry.table().clone()).count(entry);
+        }
     }
 
     /// Returns the counts of the present slot.
@@ -201,9 +212,15 @@ impl Activity {
         }
     }
 
-    /// Returns the items with the most recent requests, and their shares of all requests in
-    /// percent.
+    /// Returns an item of each of the partition keys with the most recent requests, and their shares of all
+    /// requests in percent.
     pub fn hottest(&self) -> Vec<(&ItemKey, f64)> {
         self.hottest.shares()
+    }
+
+    /// Returns for each global index an entry of the partition key with the most recent updates, and its
+    /// share of the index's updates in percent.
+    pub fn hottest_of_indexes(&self) -> impl Iterator<Item = (&ItemKey, f64)> {
+        self.indexes.values().filter_map(|hottest| hottest.shares().first().copied())
     }
 }

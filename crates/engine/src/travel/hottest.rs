@@ -1,7 +1,7 @@
-//! The items with the most recent requests, counted in little memory.
+//! The partition keys with the most recent requests, counted in little memory.
 //!
-//! This is the Space-Saving algorithm (Metwally, Agrawal and El Abbadi 2005). Only some items have
-//! a counter. An item without one takes over the counter with the lowest count, and keeps that
+//! This is the Space-Saving algorithm (Metwally, Agrawal and El Abbadi 2005). Only some keys have
+//! a counter. A key without one takes over the counter with the lowest count, and keeps that
 //! count. So no count is too low, and it is known by how much it may be too high. Every second all
 //! counts are halved.
 
@@ -19,6 +19,7 @@ const FEWEST: u32 = 4;
 
 #[derive(Clone, Debug)]
 struct Counter {
+    /// Any item with this partition key.
     key: ItemKey,
     count: u32,
     /// The inherited part of the count, which may belong to other items.
@@ -41,7 +42,8 @@ impl Hottest {
         self.all += 1;
         let tag = key.position.0 as u16;
         if self.tags.contains(&tag)
-            && let Some(counter) = self.counters.iter_mut().find(|counter| counter.key == *key)
+            && let Some(counter) =
+                self.counters.iter_mut().find(|counter| counter.key.is_beside(key))
         {
             counter.count += 1;
         } else if self.counters.len() < COUNTED {
@@ -77,8 +79,8 @@ impl Hottest {
         half(&mut self.all);
     }
 
-    /// Returns the items that certainly had the most requests, and their shares of all requests in
-    /// percent.
+    /// Returns an item of each partition key that certainly had the most requests, and their shares of all
+    /// requests in percent.
     pub fn shares(&self) -> Vec<(&ItemKey, f64)> {
         let sure = |counter: &Counter| counter.count - counter.doubtful;
         let often = self.counters.iter().filter(|counter| sure(counter) >= FEWEST);

@@ -24,7 +24,8 @@ use std::sync::Arc;
 
 use super::activity::{Activity, FailedAttempts};
 use super::histogram::Histogram;
-use crate::base::{ClientId, Duration, NodeId, RequestId, SortedMap};
+use super::summaries::{self, Summaries, WorkloadSummary};
+use crate::base::{ClientId, Duration, NodeId, RequestId, SortedMap, VirtualTime};
 use crate::causality::{Context, Stamp};
 use crate::protocol::{Address, Answer, Cause, ClientRequest, MessageKind, Note, Pending};
 use crate::sim::{Event, EventKind, Unserved};
@@ -77,6 +78,7 @@ pub struct Metrics {
     latest_stale: Vec<RequestId>,
     nodes: Vec<NodeWork>,
     activity: Activity,
+    summaries: Summaries,
     open: Pending<Open>,
     acknowledged: Acknowledged,
 }
@@ -92,6 +94,7 @@ struct Open {
     acknowledged: Option<Newest>,
     /// The time from the first attempt to this one.
     since_first: Duration,
+    summary: Option<summaries::Number>,
 }
 
 /// The acknowledged writes of one item.
@@ -192,10 +195,14 @@ impl Metrics {
             EventKind::Asked { request, client_request }
                 if client_request.client != ClientId::REPLICATION =>
             {
-                self.asked(*request, client_request);
+                self.asked(*request, client_request, event.at);
             }
             EventKind::Answered { request, answer, took, .. } => {
                 if let Some(open) = self.open.remove(*request) {
+                    if let Some(number) = open.summary {
+                        let latency = answer.failure().is_none().then(|| open.since_first + *took);
+                        self.summaries.answered(number, latency, event.at);
+                    }
                     self.answered(*request, &open, answer, *took);
                 }
             }
@@ -217,6 +224,7 @@ impl Metrics {
                 outcomes.failed = outcomes.failed.saturating_sub(1);
                 let slot = self.activity.open();
                 slot.failed = slot.failed.saturating_sub(1);
+                self.summaries.backs_off();
             }
             // A read that has just been counted has to wait, and counts when it is served.
             EventKind::Queued { node, kind: MessageKind::Read | MessageKind::Query, .. }
@@ -232,10 +240,14 @@ impl Metrics {
                     *served = served.saturating_sub(1);
                 }
             }
-            EventKind::Served { node, kind: MessageKind::Read | MessageKind::Query, .. } => {
-                self.read_at(*node)
+            // The copies that a change of the ring has outdated are refused, which takes no time.
+            EventKind::Served {
+                node, kind: MessageKind::Read | MessageKind::Query, took, ..
+            } if took.0 > 0 => self.read_at(*node),
+            EventKind::WorkloadEnded { workload, .. } => {
+                self.activity.workload_ends();
+                self.summaries.ended(*workload, event.at);
             }
-            EventKind::WorkloadEnded { .. } => self.activity.workload_ends(),
             _ => {}
         }
     }
@@ -253,6 +265,11 @@ impl Metrics {
     /// The activity of the last minute.
     pub fn activity(&self) -> &Activity {
         &self.activity
+    }
+
+    /// Returns the results of the latest workloads that have ended, the oldest first.
+    pub fn ended_workloads(&self) -> impl DoubleEndedIterator<Item = &WorkloadSummary> {
+        self.summaries.iter().filter(|summary| summary.until.is_some())
     }
 
     /// Returns the totals since an earlier state of the same run.
@@ -277,7 +294,7 @@ impl Metrics {
         since
     }
 
-    fn asked(&mut self, id: RequestId, request: &ClientRequest) {
+    fn asked(&mut self, id: RequestId, request: &ClientRequest, now: VirtualTime) {
         let (key, is_write) = (request.key.clone(), request.action.is_write());
         let acknowledged = if is_write { None } else { self.acknowledged.get(&key).cloned() };
         let keeps_siblings = request.context.is_some();
@@ -288,8 +305,10 @@ impl Metrics {
         } else {
             self.activity.asked(&key);
         }
+        let summary = self.summaries.asked(request, since_first.is_some(), now);
         let since_first = since_first.unwrap_or_default();
-        self.open.insert(id, Open { key, is_write, keeps_siblings, acknowledged, since_first });
+        self.open
+            .insert(id, Open { key, is_write, keeps_siblings, acknowledged, since_first, summary });
     }
 
     fn answered(&mut self, request: RequestId, open: &Open, answer: &Answer, took: Duration) {
@@ -335,6 +354,8 @@ impl Metrics {
                 self.work(node).writes += 1;
                 self.activity.served(node);
             }
+            Note::ReadsPart { .. } => self.read_at(node),
+            Note::Queues { entry, .. } => self.activity.index_updated(entry),
             Note::Collected { key, stamp } | Note::GraceEnded { key, stamp } => {
                 self.acknowledged.collect(key, *stamp)
             }

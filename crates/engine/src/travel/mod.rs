@@ -55,6 +55,7 @@ mod marks;
 mod metrics;
 mod replay;
 mod stretch;
+mod summaries;
 mod timeline;
 mod wait;
 
@@ -70,6 +71,7 @@ pub use keep::Keep;
 pub use log_scale::LogScale;
 pub use marks::{Bookmark, MarkKind, QuietPeriod};
 pub use metrics::{Metrics, NodeWork, Outcomes};
+pub use summaries::WorkloadSummary;
 
 #[doc(hidden)] // For the scenario language, the endpoint, the page and the JavaScript API.
 pub use self::{

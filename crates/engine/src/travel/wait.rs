@@ -46,6 +46,8 @@ pub enum Goal {
     Answered(Vec<RequestId>),
     /// At most this many requests have no response.
     Outstanding(usize),
+    /// No `fill` is in progress.
+    Filled,
 }
 
 /// The result of a part of a wait.
@@ -195,6 +197,7 @@ impl Wait {
             Goal::Steps(count) => self.budget.steps() >= *count,
             Goal::Completed(request) => !world.awaits(*request) && !world.archives(*request),
             Goal::Answered(requests) => !requests.iter().any(|request| world.awaits(*request)),
+            Goal::Filled => world.fill_in_progress().is_none(),
             Goal::Outstanding(count) => world.outstanding_count() <= *count,
         }
     }

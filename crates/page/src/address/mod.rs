@@ -6,6 +6,7 @@
 //!   ?theme=dark            or light                   ?embed=true      no header, no footer
 //!   ?projector=true        present mode: large, high contrast, no panels
 //!   #run=…                 a run as a link: see `share`; other parameters of the run: see `run_options`
+//!   #table=Messages        the current table of that run
 //!   #compare=…             the text of a comparison: see `comparison`; &sides=1,2 shows two of its runs
 //!   #explore               the cluster of Explore, unless the reader has saved one
 //!   ?view=merkle           the view beside the ring: see `views`
@@ -241,6 +242,11 @@ fn with_parameters(query: &str, removed: &[&str], parameters: &[(&str, Option<&s
 /// The name of the tab or panel that a fragment opens.
 pub fn opened_name(fragment: &str) -> Option<String> {
     value_of(fragment, "panel")
+}
+
+/// The table that a fragment makes the current one.
+pub fn table_of_fragment(fragment: &str) -> Option<String> {
+    value_of(fragment, "table")
 }
 
 /// Begins the fragment of Explore.

@@ -1,9 +1,13 @@
-//! How far indexes and the regions of global tables are behind, in words.
+//! How far indexes and the regions of global tables are behind.
 
 use crate::session::{PageSession, Query};
 use crate::text;
-use ringscope_engine::base::{NodeId, Region};
+use ringscope_engine::base::{Duration, NodeId, Region};
 use ringscope_engine::data::TableName;
+use ringscope_engine::sim::{TraceMode, World};
+use ringscope_scenario::Line;
+
+const LONGEST_BACKFILL_S: u64 = 120;
 
 /// The regions of a global table, and how far they are behind each other. None for another table.
 pub struct RegionLag<'a>(pub &'a TableName);
@@ -56,4 +60,21 @@ impl Query for IndexLag<'_> {
             (None, false) => text!("Up to date").to_owned(),
         }
     }
+}
+
+/// Returns the command that lets time pass until the indexes of the current table are backfilled. None if they
+/// are, or if a copy of the cluster shows that this takes too long.
+pub fn skip_backfill(session: &PageSession) -> Option<Line> {
+    let schema = session.current_table().filter(|_| session.live().is_none())?;
+    let is_filling = |world: &World| {
+        schema.indexes.iter().any(|it| world.is_backfilling(&schema.name, &it.name))
+    };
+    let mut copy = is_filling(session.world()).then(|| session.world().clone())?;
+    copy.trace_from_here(TraceMode::Off);
+    let mut spans = (1..=LONGEST_BACKFILL_S).map(|seconds| Duration::from_ms(1_000 * seconds));
+    let span = spans.find(|span| {
+        copy.run_until(session.world().now() + *span);
+        !is_filling(&copy)
+    })?;
+    Some(Line::Run { span: Some(span), until: None, after: None })
 }

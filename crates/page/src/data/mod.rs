@@ -5,6 +5,7 @@ pub mod code;
 pub mod find;
 pub mod items;
 pub mod lag;
+pub mod made_up;
 pub mod recovery;
 pub mod table;
 pub mod tables;

@@ -5,8 +5,8 @@ use crate::drawing::picture::Offer;
 use crate::item::newest;
 use crate::session::{PageSession, Query};
 use crate::text;
-use ringscope_engine::data::{Item, KeyAttribute, KeyKind, TableSchema, write_units};
-use ringscope_engine::sim::World;
+use ringscope_engine::data::{Item, KeyAttribute, KeyKind, TableName, TableSchema, write_units};
+use ringscope_engine::sim::{Command, World};
 use ringscope_engine::storage::ItemKey;
 use ringscope_scenario::Line;
 
@@ -20,7 +20,7 @@ pub fn current_table(session: &PageSession) -> Option<TableSchema> {
 }
 
 /// Returns the items of a table, once for each copy.
-pub(super) fn stored<'a>(world: &'a World, of: &'a TableSchema) -> impl Iterator<Item = &'a Item> {
+pub(crate) fn stored<'a>(world: &'a World, of: &'a TableSchema) -> impl Iterator<Item = &'a Item> {
     let stores = world.preference_lists().members().iter().filter_map(|node| world.store(*node));
     let copies = stores.flat_map(|store| store.of_table(&of.name));
     copies.flat_map(|(_, held)| held.live()).map(|(_, item)| &**item)
@@ -77,10 +77,14 @@ impl Query for WriteCost<'_> {
 pub fn guess_key_kind(name: &str) -> KeyKind {
     const NUMBERS: &str = "year age count price amount score rank rating seq sequence number \
         version timestamp jahr alter anzahl preis nummer";
+    if has_last_word(name, NUMBERS) { KeyKind::N } else { KeyKind::S }
+}
+
+/// Whether a name ends in one of these words, which have spaces between them.
+pub(super) fn has_last_word(name: &str, words: &str) -> bool {
     let name = name.trim().rsplit(['_', '-', ' ']).next().unwrap_or_default();
     let last = &name[name.rfind(char::is_uppercase).unwrap_or(0)..];
-    let is_number = |word: &str| word.eq_ignore_ascii_case(last) || word.eq_ignore_ascii_case(name);
-    if NUMBERS.split(' ').any(is_number) { KeyKind::N } else { KeyKind::S }
+    words.split(' ').any(|word| word.eq_ignore_ascii_case(last) || word.eq_ignore_ascii_case(name))
 }
 
 fn declared(key: &KeyAttribute) -> String {
@@ -113,7 +117,7 @@ pub fn retype(schema: &TableSchema, key: &KeyAttribute) -> Option<Offer> {
         KeyKind::N => text!("Make {name} a number, so that 9 sorts before 10", name),
         _ => text!("Make {name} a string", name),
     };
-    Some(Offer::new(title, &format!("call DeleteTable '{{\"TableName\":\"{table}\"}}'\n{create}")))
+    Some(Offer::new(title, &format!("{}\n{create}", delete_table(&schema.name))))
 }
 
 /// Returns a free name for an index with this partition key, such as `by-genre`.
@@ -131,6 +135,10 @@ pub fn add_index(schema: &TableSchema, keys: &[KeyAttribute]) -> Offer {
     let title = text!("Add index {name}", name);
     let add = Line::Index { table, name, partition, sort, project: None, local: None };
     Offer { title, commands: vec![add.to_string(), "run 1s".to_owned()] }
+}
+
+pub fn delete_table(table: &TableName) -> String {
+    Command::DropTable(table.clone()).to_string()
 }
 
 pub fn delete_index(table: &str, index: &str) -> Line {

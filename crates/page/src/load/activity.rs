@@ -1,9 +1,12 @@
-//! The requests of the last second, in words.
+//! The results of workloads in words: of the last second, and of each one that has ended.
 
 use crate::text;
 use crate::text::counts::{self, grouped};
 use ringscope_engine::base::{Duration, VirtualTime};
-use ringscope_engine::travel::Activity;
+use ringscope_engine::travel::{Activity, Metrics, WorkloadSummary};
+
+/// Number of ended workloads that are listed.
+const SUMMARIES: usize = 3;
 
 pub fn title(is_playing: bool) -> &'static str {
     if is_playing { text!("Workload is running") } else { text!("Workload is paused") }
@@ -30,4 +33,36 @@ pub fn words(activity: &Activity, now: VirtualTime) -> String {
 /// Converts a count over a time span into a rate per second.
 pub fn per_second(count: u32, span: Duration) -> f64 {
     f64::from(count) * 1_000_000.0 / span.0.max(1) as f64
+}
+
+/// Returns the results of the latest workloads that have ended, the last one first.
+pub fn summaries(metrics: &Metrics) -> Vec<String> {
+    metrics.ended_workloads().rev().take(SUMMARIES).map(summary).collect()
+}
+
+fn summary(summary: &WorkloadSummary) -> String {
+    let WorkloadSummary { table, from, until, sent, latency, failed, failures, .. } = summary;
+    let time = |at: VirtualTime| counts::span(Duration(at.0));
+    let [from, until] = [*from, until.unwrap_or(*from)].map(time);
+    let [sent, failed] = [*sent, *failed].map(|it| grouped(it as usize));
+    let result = match failures.map(|it| it.map(time)) {
+        Some([first, last]) => {
+            text!("Failed: {failed}, from {first} to {last}.", failed, first, last)
+        }
+        None => text!("None failed.").into(),
+    };
+    let words = text!(
+        "{table}, from {from} to {until}. Requests: {sent}. {result}",
+        table,
+        from,
+        until,
+        sent,
+        result
+    );
+    let percentile =
+        |it: u64| Some(format!("p{} {}", it / 10, counts::span(latency.permille(it)?)));
+    match Vec::from_iter([500, 900, 990].into_iter().filter_map(percentile)).join(", ") {
+        none if none.is_empty() => words,
+        percentiles => text!("{words} Latency: {percentiles}.", words, percentiles),
+    }
 }

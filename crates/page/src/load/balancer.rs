@@ -1,5 +1,7 @@
 //! The balancer's verdict in words, with the figure and the limit that it rests on.
 
+use super::traffic::has_capacity;
+use super::traffic::overload::{Cause, Overload, is_unnoticed};
 use crate::drawing::picture::Ink;
 use crate::session::{Journal, PageSession};
 use crate::text;
@@ -16,11 +18,19 @@ const SETTLED: Duration = Duration::from_ms(40_000);
 /// The time for which the status names a move, and the ring shows it.
 const NAMED: Duration = Duration::from_ms(3_000);
 
-/// The balancer's moves since the latest workload began.
+/// The balancer's moves.
 #[derive(Default)]
 pub(crate) struct Moves {
+    /// When the latest workload began.
     pub since: VirtualTime,
     pub steps: Vec<(VirtualTime, Step)>,
+}
+
+impl Moves {
+    /// The moves since the latest workload began.
+    pub fn latest(&self) -> &[(VirtualTime, Step)] {
+        &self.steps[self.steps.partition_point(|it| it.0 < self.since)..]
+    }
 }
 
 impl Journal for Moves {
@@ -29,9 +39,7 @@ impl Journal for Moves {
             EventKind::Noted { note: Note::Balanced { step, .. }, .. } => {
                 self.steps.push((event.at, *step));
             }
-            EventKind::Commanded(it) if it.workload().is_some() => {
-                *self = Self { since: event.at, steps: Vec::new() };
-            }
+            EventKind::Commanded(it) if it.workload().is_some() => self.since = event.at,
             _ => {}
         }
     }
@@ -81,13 +89,19 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let (world, balancing) = (session.world(), session.world().balancing());
     let policy = world.config().modes.balancer;
     let plain = |words: &str| Verdict { words: words.into(), ink: Ink::Plain, busiest: None };
-    let before = session.journal::<Moves>().steps.first().map(|it| times(it.1.load_before));
+    let before = session.journal::<Moves>().latest().first().map(|it| times(it.1.load_before));
     let finding = balancing.as_ref().and_then(|it| it.finding);
+    let overload = Overload::of(session);
+    let needs_capacity =
+        overload.as_ref().is_some_and(Overload::needs_capacity) && !is_unnoticed(session);
     let (reason, node, load) = match finding.map(|it| (it.reason, it.hottest)) {
         _ if policy == Policy::Off => {
             return plain(text!("Off: token ranges stay where they are."));
         }
         Some((Reason::Quiet, _)) => return plain(text!("Too little load to balance.")),
+        Some((Reason::LacksCapacity, _)) if !needs_capacity => {
+            return plain(text!("At present, no move would help."));
+        }
         Some((Reason::LacksCapacity, _)) => {
             let words =
                 text!("The whole cluster is at its limit. Only more capacity helps.").to_owned();
@@ -105,7 +119,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
     let mut hot = balancing.iter().flat_map(|it| &it.hot).filter(|it| it.overloads_any_owner);
     let hot = hot.find(|it| it.owners.contains(&node));
     let is_hot = reason == Reason::HotKey || hot.is_some();
-    let [times, limit, goal] = [load, BEGIN, REST].map(times);
+    let [begin, rest] =
+        [BEGIN, REST].map(|line| finding.and_then(|it| it.safe).map_or(line, |it| it.min(line)));
+    let [times, limit, goal] = [load, begin, rest].map(times);
+    let cause = overload.as_ref().map(|it| &it.cause);
     let (ink, why) = match (reason, before) {
         (Reason::Acts, _) => {
             (Ink::Accent, text!("Moving token ranges until it is {goal} ×.", goal))
@@ -114,7 +131,17 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
             Ink::Bad,
             text!("No move helps: the load would follow the key. Spread it over more keys.").into(),
         ),
-        (Reason::Even, _) if load > BEGIN => {
+        (Reason::Even | Reason::Stuck, _) if needs_capacity => (
+            Ink::Warn,
+            text!("The whole cluster is at its limit. Only more capacity helps.").into(),
+        ),
+        (Reason::Stuck, _) if matches!(cause, Some(Cause::Hidden)) => {
+            (Ink::Plain, text!("A move would put the other nodes at risk, so none is made.").into())
+        }
+        (Reason::Even, _) if matches!(cause, Some(Cause::Demand(..) | Cause::HotKey(_))) => {
+            (Ink::Warn, text!("The balancer has not found a move that helps.").into())
+        }
+        (Reason::Even, _) if load > begin => {
             (Ink::Plain, text!("So close to the limit of {limit}, that may be chance.", limit))
         }
         (Reason::Even, Some(old)) => (Ink::Good, text!("Balanced, down from {old}.", old)),
@@ -129,7 +156,10 @@ pub fn latest_verdict(session: &PageSession) -> Verdict {
         Policy::Storage => text!("{node} stores {times} × the mean. {why}", node, times, why),
         _ if ink == Ink::Bad => {
             let node = hot.map_or_else(|| node.to_string(), |it| counts::all(&it.owners));
-            text!("A hot key overloads {node}. {why}", node, why)
+            match overload.is_none() && has_capacity(world) {
+                true => text!("A hot key puts the most load on {node}. {why}", node, why),
+                false => text!("A hot key overloads {node}. {why}", node, why),
+            }
         }
         _ => text!("On average, the highest load is {times} × the mean. {why}", times, why),
     };

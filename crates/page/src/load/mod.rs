@@ -7,6 +7,7 @@ pub mod balancer;
 pub mod comparison;
 pub mod defence;
 pub mod find;
+pub mod hottest;
 pub mod traffic;
 
 use crate::address::{Panel, Place, Tab};

@@ -4,6 +4,7 @@ use super::scene::Scene;
 use crate::cluster::faults::split_words;
 use crate::story::{Status, Tone};
 use crate::text;
+use crate::text::counts;
 use ringscope_engine::sim::{Alteration, Archiving, Command};
 
 pub(crate) fn of_command(command: &Command, scene: &Scene) -> Option<Status> {
@@ -42,6 +43,12 @@ pub(crate) fn of_command(command: &Command, scene: &Scene) -> Option<Status> {
         Command::Alter(table, change) => {
             detail = alteration(change);
             text!("Table {table} changed", table)
+        }
+        Command::Fill(fill) => {
+            let items = counts::items(fill.count as usize);
+            let title = text!("Made up for {table}: {items}", table = fill.table, items);
+            let detail = text!("Find items in Data, or send them traffic in Load.");
+            return Some(Status::new(Tone::Good, title, detail));
         }
         Command::Replicate(table, _) => text!("Regions of {table} changed", table),
         Command::DropTable(table) => text!("Table {table} deleted", table),

@@ -16,6 +16,7 @@ use crate::text::counts;
 use crate::text::protocol::reason;
 use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
+use ringscope_engine::data::TableName;
 use ringscope_engine::partition::News;
 use ringscope_engine::protocol::{Answer, Cause, Note, Vote};
 use ringscope_engine::ring::TopologyChange;
@@ -166,6 +167,9 @@ fn placement(scene: &Scene, key: &ItemKey) -> String {
 /// The status of work that goes on: traffic, a change of ownership, a workload, a load.
 fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
     let world = session.world();
+    if let Some((fill, written)) = world.fill_in_progress() {
+        return Some(loading(&fill.table, written as usize));
+    }
     if scene.queues.is_some() {
         return Some(traffic::status::of(session));
     }
@@ -181,11 +185,12 @@ fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
         return Some(plain(activity::title(session.playing), summary));
     }
     let loader = session.loader_here().filter(|_| session.loads())?;
-    let written = counts::items(loader.progress().0);
-    Some(plain(
-        text!("Loading {table}", table = loader.table),
-        text!("Written so far: {written}", written),
-    ))
+    Some(loading(&loader.table, loader.progress().0))
+}
+
+fn loading(table: &TableName, written: usize) -> Status {
+    let written = counts::items(written);
+    plain(text!("Loading {table}", table), text!("Written so far: {written}", written))
 }
 
 fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status> {
@@ -221,6 +226,9 @@ fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status
             text!("Requests sent: {count}", count = counts::grouped(*asked as usize)),
         ),
         EventKind::Archived { news, .. } => of_archive(news),
+        EventKind::Skipped { why, .. } => {
+            Status::new(Tone::Bad, text!("Not all items were made up"), sentence(why))
+        }
         EventKind::Commanded(command) => of_command(command, scene)?,
         EventKind::Noted { node, note } => of_note(scene, *node, note)?,
         _ => return None,

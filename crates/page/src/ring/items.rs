@@ -3,6 +3,7 @@
 use std::rc::Rc;
 
 use crate::item::{count_on, stored_items};
+use crate::load::hottest;
 use crate::session::{PageSession, Query};
 use ringscope_engine::base::{NodeId, heap_sort};
 use ringscope_engine::expiry::is_expired;
@@ -108,7 +109,8 @@ fn state_of(world: &World, copies: &[(NodeId, &ItemKey, &Held)]) -> State {
     }
 }
 
-/// Returns the items that get many of a workload's requests, with their shares in percent.
+/// Returns an item or entry of each partition key that gets many of a workload's requests, with its share in
+/// percent. Of tables with a sort key, and of indexes, that is only the hottest.
 pub fn hot(session: &PageSession) -> Vec<(ItemKey, u8)> {
     let world = session.world();
     if !world.has_workload() {
@@ -116,9 +118,17 @@ pub fn hot(session: &PageSession) -> Vec<(ItemKey, u8)> {
     }
     let mean = 100.0 * world.preference_lists().n() as f64 / copies(world).max(1) as f64;
     let least = HOT_PERCENT.max((HOT_TIMES * mean).min(30.0));
-    let hottest = session.history().metrics().activity().hottest().into_iter();
-    let hot = hottest.filter(|(_, share)| *share >= least);
-    hot.map(|(key, share)| (key.clone(), share.round() as u8)).collect()
+    let is_single = |key: &ItemKey| key.key().sort().is_none();
+    let items = session.history().metrics().activity().hottest().into_iter();
+    let items = items.filter(|it| is_single(it.0)).map(|(key, share)| (key.clone(), share));
+    let others = hottest::of(session).into_iter().filter(|it| !is_single(&it.key));
+    // With leaders, the ring has the partitions of one table.
+    let table = session.partition().map(|it| &it.table);
+    let hot = items.chain(others.map(|it| (it.key, it.percent)));
+    let hot = hot.filter(|(key, share)| {
+        *share >= least && table.is_none_or(|it| key.table().belongs_to(it))
+    });
+    hot.map(|(key, share)| (key, share.round() as u8)).collect()
 }
 
 /// The copies of items in each of [`SECTORS`] equal sectors, clockwise from the top.

@@ -99,7 +99,9 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
     }
     for (key, share) in &scene.hot {
         let suffixes = [&format!(" {share}%"), ""];
-        suffixes.into_iter().any(|it| item(layout, key.position, [&key.in_table(), it], Ink::Bad));
+        suffixes.into_iter().any(|it| {
+            item(layout, key.position, [&crate::load::hottest::label(key), it], Ink::Bad)
+        });
     }
     // The other names give way to the messages of a request, and to traffic.
     if scene.queues.is_some()

@@ -7,6 +7,7 @@ use super::on_demand::{Code, LANGUAGE};
 use super::selection::Selection;
 use crate::text;
 use ringscope_engine::base::{ClientId, Error, RequestId, Result};
+use ringscope_engine::data::TableName;
 use ringscope_engine::sim::{Command, World};
 use ringscope_scenario::{self as scenario, Line, LineKind, Schedule, Scheduling};
 
@@ -174,10 +175,7 @@ impl PageSession {
             self.remember_versions(key);
         }
         let branch = self.history.branch().id;
-        let table = match &command {
-            Command::Alter(table, _) => Some(table.clone()),
-            _ => command.request().map(|request| request.key.table().clone()),
-        };
+        let table = table_used_by(&command);
         let began = self.history.apply(command)?;
         self.requests.table = table.or(self.requests.table.take());
         let is_numbered =
@@ -207,6 +205,16 @@ impl PageSession {
         self.cursor_us = self.world().now().0 as f64;
         Ok(report)
     }
+}
+
+/// Returns the table that becomes the current one after a command.
+pub(super) fn table_used_by(command: &Command) -> Option<TableName> {
+    match command {
+        Command::Alter(table, _) => Some(table),
+        Command::Fill(fill) => Some(&fill.table),
+        _ => command.workload().map(|it| &it.table).or(command.request().map(|it| it.key.table())),
+    }
+    .cloned()
 }
 
 /// The result of a command that the followed cluster has to carry out.

@@ -287,15 +287,19 @@ impl PageSession {
         self.history.events()
     }
 
-    /// Returns the partition of the item in focus, or else that of the most requested item, or any.
+    /// Returns a partition of the current table: that of the item in focus, or else of its most requested
+    /// item, or its first.
     pub(crate) fn partition(&self) -> Option<&Partition> {
         let (world, directory) = (self.world(), self.world().directory());
-        if !world.has(Capability::Partitions) {
-            return None;
-        }
-        let hottest = || directory.of_item(self.history.metrics().activity().hottest().first()?.0);
-        let any = || directory.of_table(&world.tables().next()?.name).next();
-        self.focused_item().and_then(|key| directory.of_item(key)).or_else(hottest).or_else(any)
+        let table = &self.current_table().filter(|_| world.has(Capability::Partitions))?.name;
+        let is_in_table = |key: &&ItemKey| key.table().in_region(None).belongs_to(table);
+        let hottest = || {
+            let mut keys = self.history.metrics().activity().hottest().into_iter().map(|it| it.0);
+            directory.of_item(keys.find(is_in_table)?)
+        };
+        let focused =
+            self.focused_item().filter(is_in_table).and_then(|key| directory.of_item(key));
+        focused.or_else(hottest).or_else(|| directory.of_table(table).next())
     }
 
     /// The failover of that partition, if one is in progress.

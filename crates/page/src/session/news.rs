@@ -80,6 +80,9 @@ impl PageSession {
                 Some(Reach::Nodes)
             }
             EventKind::WorkloadEnded { .. } | EventKind::Archived { .. } => Some(Reach::Background),
+            EventKind::Skipped { command, .. } if matches!(**command, Command::Fill(_)) => {
+                Some(Reach::Cluster)
+            }
             EventKind::Noted { node, note } => {
                 self.is_news(*node, note).then_some(Reach::Background)
             }
@@ -123,6 +126,7 @@ fn reach_of_command(command: &Command) -> Option<Reach> {
         | Command::DropTable(_)
         | Command::Archive(_)
         | Command::ChangeTopology(_)
+        | Command::Fill(_)
         | Command::SetRate(..)
         | Command::StartRetrying(..)
         | Command::StartWorkload(_) => Some(Reach::Cluster),

@@ -4,6 +4,7 @@
 use super::PageSession;
 use super::pace::Speed;
 use super::traffic::is_flowing;
+use super::waiting::Until;
 use ringscope_engine::base::VirtualTime;
 
 /// Workload requests per second of real time above which single requests cannot be followed.
@@ -42,16 +43,16 @@ impl PageSession {
         self.line.is_some() || self.demo.is_some() || self.board().is_some()
     }
 
-    /// Whether time passes as fast as possible, because much data is written: sample data, or a
-    /// restored table.
+    /// Whether time passes as fast as possible, because much data is written: sample data, made-up
+    /// items, or a restored table.
     pub fn is_bulk_writing(&self) -> bool {
-        self.loads() || self.restores_much()
+        self.loads() || self.writes_much()
     }
 
-    fn restores_much(&self) -> bool {
+    fn writes_much(&self) -> bool {
         let mut jobs = self.world().archive().jobs().iter();
-        self.history.is_at_end()
-            && jobs.any(|job| job.size().is_some_and(|items| items > LARGEST_ANIMATED))
+        let restores = jobs.any(|job| job.size().is_some_and(|items| items > LARGEST_ANIMATED));
+        self.history.is_at_end() && restores || self.world().fill_in_progress().is_some()
     }
 
     /// Whether playback has nothing more to show. Background work never ends and does not count.
@@ -100,6 +101,7 @@ impl PageSession {
             self.line_ms += elapsed_ms * self.pace.speed.factor();
             let end_us = match self.pace.speed {
                 Speed::Max => f64::INFINITY,
+                _ if until == Until::Filled => f64::INFINITY,
                 _ => self.cursor_us + self.frame_us(elapsed_ms),
             };
             self.pass_line(until, end_us, elapsed_ms, time_left);
@@ -125,10 +127,11 @@ impl PageSession {
         if self.is_at_rest() {
             return;
         }
-        if self.pace.speed == Speed::Max || self.restores_much() {
+        if self.pace.speed == Speed::Max || self.writes_much() {
             let mut steps = || {
                 // Such a workload does not let the cluster come to rest.
                 match self.world().has_workload() && self.world().workloads_end().is_none() {
+                    true if self.pace.speed != Speed::Max && !self.writes_much() => false,
                     true => self.history.steps_until(VirtualTime(u64::MAX), 64) > 0,
                     false => (0..64).all(|_| !self.is_at_rest() && self.history.step()),
                 }

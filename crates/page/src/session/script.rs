@@ -59,7 +59,10 @@ impl PageSession {
             // Other requests may end first. A call can send several, one after the other.
             let own = self.transcript.entry(number).and_then(|entry| entry.request);
             let own = own.filter(|it| self.is_own(*it) && !matches!(line, Line::Call { .. }));
-            let goal = own.map_or(Goal::Outstanding(count), Goal::Completed);
+            let goal = match line {
+                Line::Fill { .. } => Goal::Filled,
+                _ => own.map_or(Goal::Outstanding(count), Goal::Completed),
+            };
             let report = Wait::new(goal, self.world()).finish(&mut self.history);
             self.catch_up_with_world();
             if let Some(report) = report {

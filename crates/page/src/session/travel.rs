@@ -216,7 +216,7 @@ impl PageSession {
         self.requests.selected = None;
         let last_used = self.history.branch().lines().rev().find_map(|line| match line.command {
             Command::DefineTable(table) => Some(table.name),
-            other => other.request().map(|request| request.key.table().clone()),
+            other => super::commands::table_used_by(&other),
         });
         self.requests.table = last_used.or(self.requests.table.take());
     }

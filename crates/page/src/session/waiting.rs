@@ -21,6 +21,8 @@ const LONGEST_PLAYED: Duration = Duration::from_ms(60_000);
 pub(super) enum Until {
     /// The request was answered.
     Answered(RequestId),
+    /// The made-up items are written.
+    Filled,
     /// Nothing is left to happen but background work.
     Quiet,
     /// Virtual time has reached this instant.
@@ -31,6 +33,7 @@ impl From<Until> for Goal {
     fn from(until: Until) -> Self {
         match until {
             Until::Answered(request) => Goal::Completed(request),
+            Until::Filled => Goal::Filled,
             Until::Quiet => Goal::Idle,
             Until::At(at) => Goal::Time(at),
         }
@@ -74,6 +77,9 @@ impl PageSession {
         let is_allowed = !matches!(line, Line::Discard(_));
         let number = self.transcript.next_number();
         match is_allowed.then(|| self.run_and_log(text, &line, client)).transpose()? {
+            Some(FollowUp::Done) if matches!(line, Line::Fill { .. }) => {
+                return Ok(line.waits().then_some(Until::Filled));
+            }
             Some(FollowUp::Done) => {
                 let request = self.transcript.entry(number).and_then(|entry| entry.request);
                 return Ok(request.filter(|_| line.waits()).map(Until::Answered));
@@ -187,6 +193,7 @@ impl PageSession {
 fn is_over(until: Until, world: &ringscope_engine::sim::World) -> bool {
     match until {
         Until::Answered(request) => !world.awaits(request) && !world.archives(request),
+        Until::Filled => world.fill_in_progress().is_none(),
         Until::Quiet => world.is_settled(),
         Until::At(at) => world.now() >= at,
     }

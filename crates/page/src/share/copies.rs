@@ -4,7 +4,10 @@ use quick_xml::escape::escape;
 
 use std::fmt::Write;
 
-use crate::address::Panel;
+use crate::address::{Destination, Panel, encoded};
+use crate::shell::places::opens_of_fragment;
+use crate::{data, lessons};
+use ringscope_engine::data::TableName;
 
 /// The colour theme of the page that a link opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -26,9 +29,27 @@ pub struct Wishes {
     pub projector: bool,
     /// The only panel to show beside the ring and the timeline. `trace` shows no panel.
     pub panel: Option<Panel>,
+    /// The rest of the fragment: see [`place`].
+    pub place: String,
+}
+
+/// Returns the part of a link that opens the sender's tab and table. `fragment` is that of their address. A run
+/// has no lesson, so Data opens instead of Learn.
+pub fn place(fragment: &str, table: Option<&TableName>) -> String {
+    let tab = match opens_of_fragment(fragment) {
+        Some(Ok(Destination::Tab(tab))) if !lessons::PLACE.tabs.contains(&tab) => tab,
+        _ => data::ITEM,
+    };
+    let table = table.map(|it| format!("&table={}", encoded(it.as_str())));
+    format!("&panel={}{}", tab.id, table.unwrap_or_default())
 }
 
 impl Wishes {
+    /// A page with a single panel has no choice of tabs.
+    fn place(&self) -> &str {
+        if self.panel.is_some() { "" } else { &self.place }
+    }
+
     /// The options as parameters of the address, which are also attributes of the `<ring-scope>`
     /// element.
     fn parameters(&self) -> Vec<(&'static str, &'static str)> {
@@ -50,7 +71,7 @@ impl Wishes {
 /// Returns the address that opens a run. `page` is the page's own address, without query and
 /// fragment.
 pub fn link(page: &str, run: &str, options: &Wishes) -> String {
-    address(page, run, &options.parameters())
+    address(page, run, &options.parameters()) + options.place()
 }
 
 /// Returns the address of the chapter, lesson or challenge that a query opens, if it opens one. A fragment
@@ -88,7 +109,7 @@ fn address(page: &str, run: &str, parameters: &[(&str, &str)]) -> String {
 pub fn frame(page: &str, run: &str, options: &Wishes) -> String {
     let mut parameters = options.parameters();
     parameters.push(("embed", "true"));
-    iframe(&address(page, run, &parameters))
+    iframe(&(address(page, run, &parameters) + options.place()))
 }
 
 /// Returns the markup of a frame with the lesson or challenge that a query opens, if it opens one.
@@ -169,8 +190,16 @@ mod tests {
     fn links_frames_and_elements_contain_the_options() {
         let plain = Wishes::default();
         assert_eq!(link(PAGE, "AbC", &plain), format!("{PAGE}#run=AbC"));
+        for (fragment, tab) in
+            [("#explore&panel=workload", "workload"), ("#panel=lessons", "item"), ("", "item")]
+        {
+            let place = place(fragment, Some(&"Chat".parse().unwrap()));
+            let link = link(PAGE, "AbC", &Wishes { place, ..plain.clone() });
+            assert_eq!(link, format!("{PAGE}#run=AbC&panel={tab}&table=Chat"));
+        }
         let panel = Some(Panel::Console);
-        let options = Wishes { plays: true, look: Look::Dark, projector: false, panel };
+        let options =
+            Wishes { plays: true, look: Look::Dark, projector: false, panel, ..plain.clone() };
         let query = "?autoplay=true&show=console&theme=dark";
         assert_eq!(link(PAGE, "AbC", &options), format!("{PAGE}{query}#run=AbC"));
         let frame = frame(PAGE, "AbC", &options);

@@ -7,6 +7,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Ink, Picture, Shape, Sheet, band, width_of};
 use crate::load::activity::{self, per_second};
 use crate::load::balancer::{Moves, Verdict, latest_verdict, times};
+use crate::load::hottest;
 use crate::load::traffic::{self, controls::overload_a_node};
 use crate::session::PageSession;
 use crate::text;
@@ -14,7 +15,7 @@ use crate::text::counts;
 use ringscope_engine::base::{Duration, NodeId, VirtualTime, heap_sort, tenths};
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::protocol::load::{Balancing, Change, OfMean, Policy, Step};
-use ringscope_engine::sim::{Workload, World};
+use ringscope_engine::sim::{Keys, Workload, World};
 use ringscope_engine::travel::Activity;
 
 const COLUMNS: usize = 24;
@@ -65,7 +66,7 @@ impl Rates {
     fn before(&self, moves: &Moves) -> Option<std::ops::Range<usize>> {
         let column = |at: u64| (at.saturating_sub(self.start.0) / self.column.0) as usize;
         let columns =
-            column(moves.since.0 + self.column.0 * 3 / 4)..column(moves.steps.first()?.0.0);
+            column(moves.since.0 + self.column.0 * 3 / 4)..column(moves.latest().first()?.0.0);
         Some(columns).filter(|it| !it.is_empty() && it.end <= self.rows[0].1.len())
     }
 }
@@ -116,7 +117,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         sheet.row(MOVES_LABEL);
     }
     heat_map(&mut sheet, world, &rates, &frame.scene.served, &moves());
-    hottest(&mut sheet, activity, balancing.as_ref());
+    hottest(&mut sheet, session, balancing.as_ref());
     if shows_balancer {
         balancer(&mut sheet, &verdict, &moves());
     }
@@ -125,7 +126,10 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         false => start_workload(world),
     };
     sheet.offers = vec![switch(world), time];
-    let hot = world.workloads().pop().filter(|_| verdict.ink == Ink::Bad);
+    let hot = world
+        .workloads()
+        .pop()
+        .filter(|it| verdict.ink == Ink::Bad && it.workload.keys != Keys::Stored);
     let stop = world.has_workload().then(|| Offer::new(text!("Stop"), "workload stop"));
     sheet.offers.extend(hot.map(|it| spread(&it.workload)).or(stop));
     let measured = (mean > 0.0).then(|| OfMean((1_000.0 * most / mean) as u64));
@@ -209,24 +213,30 @@ fn seconds(at: VirtualTime) -> String {
     format!("{} s", (at.0 + 500_000) / 1_000_000)
 }
 
-fn hottest(sheet: &mut Sheet, activity: &Activity, balancing: Option<&Balancing>) {
-    let keys = activity.hottest();
-    let Some(&(_, most)) = keys.first() else { return };
-    let listed @ 1.. = sheet.fitting_rows(18.0, 122.0).min(LISTED) else { return };
+fn hottest(sheet: &mut Sheet, session: &PageSession, balancing: Option<&Balancing>) {
+    let of_indexes =
+        Vec::from_iter(hottest::of(session).into_iter().filter(|it| it.key.is_entry()));
+    let of_tables = session.history().metrics().activity().hottest();
+    let listed = sheet.fitting_rows(18.0, 122.0).min(LISTED.max(of_indexes.len() + 1));
+    let of_tables = of_tables.into_iter().take(listed.saturating_sub(of_indexes.len()).max(1));
+    let all = of_tables.chain(of_indexes.iter().map(|it| (&it.key, it.percent)));
+    let keys = Vec::from_iter(all.take(listed));
+    let Some(most) = keys.iter().map(|it| it.1).reduce(f64::max) else { return };
     sheet.heading(text!("Hottest keys"));
-    let names = keys.iter().take(listed).map(|it| width_of(&it.0.in_table(), Ink::Plain) + 4.0);
+    let names = keys.iter().map(|it| width_of(&hottest::label(it.0), Ink::Plain) + 4.0);
     let (left, height) = (
         names.fold(sheet.width * 0.3, f64::max).min(sheet.width * 0.7),
-        sheet.share(LISTED, 130.0, [18.0, 26.0]),
+        sheet.share(listed.max(LISTED), 130.0, [18.0, 26.0]),
     );
-    for (key, percent) in keys.into_iter().take(listed) {
+    for (key, percent) in keys {
         let share = text::number(tenths(percent) + "%");
-        let is_hot = balancing.is_some_and(|it| it.hot.iter().any(|hot| hot.key == *key));
+        let is_hot = balancing.is_some_and(|it| it.hot.iter().any(|hot| hot.key.is_beside(key)));
         let end = left + (sheet.width - RIGHT - left) * percent / most.max(25.0);
         let ink = if is_hot { Ink::Bad } else { Ink::Warn };
-        let area = sheet.bar_row([&key.in_table(), &share], [left, end], ink, height);
-        sheet.spot(area, format!("{key}: {share}"), Some(key));
-        sheet.facts.add(&[key, &share]);
+        let area = sheet.bar_row([&hottest::label(key), &share], [left, end], ink, height);
+        let name = format!("{}/{}", key.table(), key.partition_text());
+        sheet.spot(area, format!("{name}: {share}"), Some(key).filter(|it| !it.is_entry()));
+        sheet.facts.add(&[&name, &share]);
     }
 }
 
@@ -234,7 +244,7 @@ fn balancer(sheet: &mut Sheet, verdict: &Verdict, moves: &Moves) {
     sheet.heading(text!("Balancer"));
     sheet.paragraph(&verdict.words, verdict.ink);
     sheet.facts.add(&[&text!("Balancer"), &verdict.words]);
-    for (at, Step { change, from, .. }) in moves.steps.iter().rev().take(LISTED) {
+    for (at, Step { change, from, .. }) in moves.latest().iter().rev().take(LISTED) {
         let (Change::Move { to, .. } | Change::Split { to, .. }) = change;
         let words = text!("token range moved to {to}, to relieve {from}", to, from);
         sheet.facts.add(&[&seconds(*at), &words]);

@@ -67,18 +67,22 @@ impl Offer {
     pub fn take(&self, session: &mut PageSession) -> Result<()> {
         let Some((played, first)) = self.commands.split_last() else { return Ok(()) };
         first.iter().try_for_each(|command| session.act_and_wait(command))?;
-        if first.first().is_some_and(|it| it.starts_with("cluster ")) {
-            session.mark_as_given();
+        let is_example = first.first().is_some_and(|it| it.starts_with("cluster "));
+        if is_example {
             session.perform(Action::OfferUndo(true));
             // An earlier workload may have raised the speed.
             if session.pace.speed != Speed::Max {
                 session.pace.speed = Speed::Normal;
             }
         }
-        match played.starts_with("run ") {
+        let result = match played.starts_with("run ") {
             true => session.begin_line(played),
             false => session.act(played).map(drop),
+        };
+        if is_example {
+            session.mark_as_given();
         }
+        result
     }
 }
 

@@ -8,6 +8,7 @@ use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, Ink, Picture, Sheet, band};
+use crate::load::hottest::{self, Hottest};
 use crate::ring::touch::partition_words;
 use crate::session::PageSession;
 use crate::text;
@@ -32,12 +33,18 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
         &[text!("Key range"), text!("Replicas"), "RCU", "WCU", text!("Throttled")],
     );
     key_ranges(&mut sheet, world, chosen);
-    let y = sheet.row(20.0);
+    let (y, hot) = (sheet.row(20.0), hottest::of(session));
     sheet.right(y, text!("limit"), Ink::Plain);
     sheet.left(NAMES, y, text!("Last second"), Ink::Plain);
-    let (top, height) = (sheet.y, sheet.share(all.len(), 0.0, [30.0, 46.0]));
+    let (top, height) = (sheet.y, sheet.share(all.len(), 40.0 * hot.len() as f64, [30.0, 46.0]));
     all.iter().for_each(|partition| row(&mut sheet, world, partition, height));
     sheet.marker(sheet.width - 1.0, [top, sheet.y], Ink::Plain);
+    for words in hot.iter().map(Hottest::words) {
+        if sheet.fitting_rows(40.0, 0.0) > 0 {
+            sheet.row(4.0);
+            sheet.paragraph(&words, Ink::Plain);
+        }
+    }
     sheet.offers.push(if world.has_workload() {
         Offer::to_wait(Duration::from_ms(5_000))
     } else {

@@ -33,7 +33,7 @@ use ringscope_engine::sim::Command;
 use ringscope_engine::travel::History;
 use ringscope_syntax::{Line, asked_as_logged, parse, table_as_logged};
 use settings::{settings, suspension, votes};
-use workloads::workload;
+use workloads::{fill, workload};
 
 /// Returns the engine's commands for a line at the cursor, in order; none for a line that only
 /// reads or waits.
@@ -160,6 +160,7 @@ fn translate(history: &History, line: &Line, client: ClientId) -> Result<Vec<Com
         Line::Capacity { node, operations } => {
             Ok(vec![Command::SetNodeCapacity(*node, *operations)])
         }
+        Line::Fill { .. } => fill(line),
         Line::Workload { .. } => workload(history.world(), line),
         Line::Expire { .. } | Line::Index { .. } => alterations(history.world(), line),
         Line::Pitr { .. } | Line::Backup { .. } | Line::Restore { .. } => {

@@ -1,9 +1,9 @@
-//! The line that starts a workload, changes its rate, or stops it.
+//! The lines that generate requests: those of a workload, and the puts of made-up items.
 
 use crate::schema::schema_of;
 use ringscope_engine::base::{Error, Result};
 use ringscope_engine::sim::{
-    Command, Exponent, HotSet, KeyPattern, Keys, Retries, Workload, World,
+    Command, Exponent, Fill, HotSet, KeyPattern, Keys, Retries, Workload, World,
 };
 use ringscope_syntax::{Line, Term};
 
@@ -38,6 +38,11 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
             "{id} can only follow stop or set, as in workload stop {id}"
         )));
     }
+    if keys(line)? == Keys::Stored && (items.is_some() || size.is_some()) {
+        return Err(Error::invalid(
+            "keys=stored uses the table's own items, so it takes neither items= nor size=",
+        ));
+    }
     let (schema, is_new) = schema_of(world, table.as_deref().unwrap_or(TABLE))?;
     let usual = Workload::of(schema.name.clone());
     let workload = Workload {
@@ -52,6 +57,13 @@ pub(super) fn workload(world: &World, line: &Line) -> Result<Vec<Command>> {
     };
     let start = Command::start_workload(workload, retries(line));
     Ok(is_new.then_some(Command::DefineTable(schema)).into_iter().chain([start]).collect())
+}
+
+/// Returns the engine's command for a `fill` line.
+pub(super) fn fill(line: &Line) -> Result<Vec<Command>> {
+    let Line::Fill { table, count, recipe, seed, .. } = line else { return Ok(Vec::new()) };
+    let (recipe, seed) = (recipe.clone().unwrap_or_default(), seed.unwrap_or(1));
+    Ok(vec![Command::Fill(Box::new(Fill { table: table.parse()?, count: *count, recipe, seed }))])
 }
 
 /// Whether a line has any option of a new workload, apart from its rate.
@@ -76,6 +88,7 @@ fn keys(line: &Line) -> Result<Keys> {
     match (keys, exponent, hot) {
         (None, None, None) | (Some(KeyPattern::Uniform), None, None) => Ok(Keys::Uniform),
         (Some(KeyPattern::Sequential), None, None) => Ok(Keys::Sequential),
+        (Some(KeyPattern::Stored), None, None) => Ok(Keys::Stored),
         (None | Some(KeyPattern::Zipf), exponent, None) => {
             Ok(Keys::Zipf(exponent.unwrap_or(Exponent::USUAL)))
         }

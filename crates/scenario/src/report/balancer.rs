@@ -7,7 +7,7 @@ use ringscope_engine::base::{Duration, NodeId, counted, hundredths, joined, tent
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::quorum::Node;
 use ringscope_engine::sim::World;
-use ringscope_engine::travel::{History, Slot};
+use ringscope_engine::travel::{History, Slot, WorkloadSummary};
 use ringscope_syntax::command_line;
 
 /// Reports the load of each node, the balancer's finding, and its last changes of the ring.
@@ -43,7 +43,7 @@ pub(super) fn balancer(world: &World) -> String {
     text
 }
 
-/// Reports the running workloads, and the results of all requests in the last second.
+/// Reports the running workloads, those that have ended, and the results of all requests in the last second.
 pub(super) fn workloads(history: &History) -> String {
     let mut text = String::new();
     let world = history.world();
@@ -58,6 +58,7 @@ pub(super) fn workloads(history: &History) -> String {
     if text.is_empty() {
         text += "no workloads\n";
     }
+    history.metrics().ended_workloads().for_each(|it| text += &summary(it));
     let activity = history.metrics().activity();
     let (Slot { asked, latency, failed, mut served, retries, failed_attempts }, span) =
         activity.of_late(world.now());
@@ -99,9 +100,31 @@ pub(super) fn workloads(history: &History) -> String {
         let _ = writeln!(text, "{node} served {count} reads and writes, {share}%{queue}");
     }
     for (key, share) in activity.hottest() {
-        let _ = writeln!(text, "{key} gets {}% of the requests", hundredths(share));
+        let (table, key) = (key.table(), key.partition_text());
+        let _ = writeln!(text, "{table}/{key} gets {}% of the requests", hundredths(share));
+    }
+    for (entry, share) in activity.hottest_of_indexes() {
+        let (index, key) = (entry.table(), entry.partition_text());
+        let _ = writeln!(text, "{index}/{key} gets {}% of the index's updates", hundredths(share));
     }
     text
+}
+
+/// Reports the results of a workload that has ended.
+fn summary(summary: &WorkloadSummary) -> String {
+    let WorkloadSummary { id, table, from, until, sent, latency, failed, failures } = summary;
+    let (until, completed) = (until.unwrap_or(*from), latency.total());
+    let mut text = format!(
+        "{id} on {table}, from {from} to {until}: {sent} sent, {completed} completed, {failed} failed"
+    );
+    if let Some([first, last]) = failures {
+        let _ = write!(text, " from {first} to {last}");
+    }
+    let percentile = |permille: u64| {
+        Some(format!("p{} {}", permille / 10, latency.permille(permille)?.readable()))
+    };
+    let percentiles = joined([500, 900, 990].into_iter().filter_map(percentile), ", ");
+    text + if percentiles.is_empty() { "" } else { "; " } + &percentiles + "\n"
 }
 
 #[cfg(test)]

@@ -207,6 +207,9 @@ impl Session {
                     .map(Goal::Completed)
                     .or(goal);
             }
+            if matches!(line, Line::Fill { .. }) && line.waits() {
+                goal = Some(Goal::Filled);
+            }
         }
         Ok(goal.map(|goal| Wait::new(goal, history.world()).with_budget(self.budget.clone())))
     }

@@ -13,7 +13,7 @@ pub struct Run {
     pub state: &'static str,
 }
 
-pub const RUNS: [Run; 13] = [
+pub const RUNS: [Run; 14] = [
     Run {
         name: "lan",
         script: include_str!("lan"),
@@ -84,13 +84,19 @@ pub const RUNS: [Run; 13] = [
         name: "overload",
         script: include_str!("overload"),
         trace: "a843c499ce812c50e5ecbc7cd7ea8883",
-        state: "52b780e6a6d2f2ff7fe1c43d9620c989",
+        state: "99dd3a672d110ce90df55157e5291b7e",
     },
     Run {
         name: "numbered",
         script: include_str!("numbered"),
         trace: "b819600e1cb318a6decffa0f320e4816",
         state: "0f642d5d0fe9009d05d938e9e2bb3628",
+    },
+    Run {
+        name: "own_table",
+        script: include_str!("own_table"),
+        trace: "0779301a336a123347c82db20fb1fe33",
+        state: "543449d57730763bd2a49f940d84e554",
     },
 ];
 

@@ -50,6 +50,7 @@ pub fn command_line(command: &Command) -> String {
         Command::StartRetrying(workload, retries) => {
             format!("workload {workload}{retries} table={}", quoted(workload.table.as_str()))
         }
+        Command::Fill(_) => format!("{command} wait=false"),
         command => command.to_string(),
     }
 }

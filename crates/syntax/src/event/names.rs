@@ -114,6 +114,7 @@ names! {
     IsLocked "locked"
     CannotChange "updateRejected"
     AsksForParts "pageRequested"
+    ReadsPart "partRead"
     ToldPart "pageReceived"
     Undecided "undecided"
     Queues "indexUpdateSent"

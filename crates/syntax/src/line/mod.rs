@@ -17,8 +17,8 @@ use ringscope_engine::protocol::{
 };
 use ringscope_engine::ring::{NodeTokens, Placement, Positions, Token, Weight, Zones};
 use ringscope_engine::sim::{
-    CapacityChanges, Exponent, HotSet, KeyPattern, Late, NetworkPreset, Operation, RequestFault,
-    Routing, SampleData, ServiceTime, Skew,
+    CapacityChanges, Exponent, HotSet, KeyPattern, Late, NetworkPreset, Operation, Recipe,
+    RequestFault, Routing, SampleData, ServiceTime, Skew,
 };
 use ringscope_engine::vector::{Distance, Vector};
 
@@ -465,6 +465,15 @@ lines! {
         node: NodeId,
         operations: Limit,
     },
+    /// Adds made-up items to a table.
+    Change "fill Messages 5000 'room=choice 20 60%, sent=time, id=counter, likes=number 100' seed=1" => Fill {
+        table: String,
+        count: u32,
+        recipe: Option<Recipe>,
+    } named {
+        seed: Option<u64>,
+        wait: Option<bool>,
+    },
     /// Starts a workload, which sends requests automatically. Or changes its rate, or stops it.
     Change "workload 10s rate=200 reads=90 items=1000 keys=zipf exponent=0.99 retries=3 backoff=100ms budget=10, workload set rate=500, workload stop" =>
     Workload {
@@ -484,7 +493,7 @@ lines! {
         backoff: Option<Duration>,
         budget: Option<u8>,
     },
-    /// Shows the running workloads, and the results of all recent requests.
+    /// Shows the running workloads, the results of those that have ended, and those of all recent requests.
     Report "workloads" => Workloads,
     /// Lets virtual time pass: until the cluster is idle, for a span, until a time, or until the
     /// trace has this many events.
@@ -639,6 +648,7 @@ pub fn wait_argument(line: &Line) -> Option<bool> {
         | Line::Query { wait, .. }
         | Line::Scan { wait, .. }
         | Line::Search { wait, .. }
+        | Line::Fill { wait, .. }
         | Line::Backup { wait, .. }
         | Line::Restore { wait, .. }
         | Line::Ask { wait, .. } => Some(wait.unwrap_or(true)),

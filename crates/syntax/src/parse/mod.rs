@@ -198,7 +198,7 @@ mod tests {
     fn mistakes_are_explained() {
         for (line, word) in [
             ("", "type a command"),
-            ("fly SEA", "there is no command \"fly\". The command help lists all"),
+            ("whistle SEA", "there is no command \"whistle\". The command help lists all"),
             ("carsh B", "Did you mean crash?"),
             ("Crash B", "Did you mean crash?"),
             ("retsart B", "Did you mean restart?"),

@@ -1,5 +1,6 @@
 //! Find: rows of conditions, and the items that were found, with the plan and its cost.
 
+use std::cell::RefCell;
 use std::rc::Rc;
 
 use yew::prelude::*;
@@ -11,9 +12,11 @@ use super::{ATTRIBUTES, Context, Mode};
 use crate::base::Duration;
 use crate::data::{IndexSchema, Resolution, TableSchema};
 use crate::scenario::Line;
+use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
-use ringscope_page::data::find::{Find, Plan};
+use ringscope_page::data::find::{Find, Order, Plan};
 use ringscope_page::data::items::{Found, FoundGrid};
+use ringscope_page::data::lag::skip_backfill;
 use ringscope_page::data::table::{add_index, current_table};
 use ringscope_page::data::tables::{Clause, Reply, TESTS};
 use ringscope_page::text;
@@ -43,6 +46,30 @@ impl Search {
     }
 }
 
+/// The conditions and the order of the latest search, in any table. So two designs can be asked the same.
+pub struct LastFind(RefCell<(Vec<Clause>, Order)>);
+
+impl Feature for LastFind {
+    fn new(_: Access) -> Self {
+        Self(RefCell::default())
+    }
+}
+
+/// Begins a search by these attributes. If the latest one began with the same, its value and order are filled in.
+pub fn begin(context: &Context, names: Vec<String>) {
+    let clause = |attribute| Clause { attribute, ..new_clause() };
+    let mut clauses = Vec::from_iter(names.into_iter().map(clause));
+    let (last, mut order) = LastFind::of(&context.driver).0.borrow().clone();
+    match clauses.first_mut().zip(last.first()) {
+        Some((first, last)) if first.attribute == last.attribute => first.clone_from(last),
+        _ => order = Order::default(),
+    }
+    let mut state = context.state();
+    (state.clauses, state.order, state.found) = (clauses, order, None);
+    drop(state);
+    context.open(Mode::Find, "find-value-1");
+}
+
 pub fn new_clause() -> Clause {
     Clause { test: "=".to_owned(), ..Clause::default() }
 }
@@ -64,7 +91,7 @@ pub fn conditions(context: &Context) -> Html {
     });
     let clear = context.on(|context, _| {
         let mut state = context.state();
-        (state.found, state.clauses) = (None, vec![new_clause()]);
+        (state.found, state.clauses, state.order) = (None, vec![new_clause()], Order::default());
         drop(state);
         context.open(Mode::List, "open-find");
     });
@@ -78,6 +105,7 @@ pub fn conditions(context: &Context) -> Html {
     html! {
         <form class="field-rows" onsubmit={submit}>
             { for state.clauses.iter().enumerate().map(|(at, clause)| condition(context, at, clause)) }
+            { order(context, &state.order) }
             <div class="buttons spread">
                 { button("add-condition", "link", text!("+ Condition"), add) }
                 if state.found.is_none() && !state.has_conditions() { { context.schema.indexes.last().map(by_index) } }
@@ -85,6 +113,20 @@ pub fn conditions(context: &Context) -> Html {
                 <button id="find-items" type="submit" class="primary">{ text!("Find") }</button>
             </div>
         </form>
+    }
+}
+
+fn order(context: &Context, order: &Order) -> Html {
+    let onchange = context.shared.set(|state, _: Event| {
+        let is_on = state.order.is_newest_first;
+        state.order.set_newest_first(!is_on);
+    });
+    let set_limit = context.shared.set(|state, text| state.order.limit = text);
+    html! {
+        <div class="field-row find-order">
+            <label class="check"><input type="checkbox" id="find-newest" checked={order.is_newest_first} {onchange} />{ text!("Newest first") }</label>
+            <label class="check">{ text!("Limit") }{ input("find-limit", [text!("Limit"), text!("none")], &order.limit, None, set_limit) }</label>
+        </div>
     }
 }
 
@@ -119,7 +161,7 @@ pub fn plan(context: &Context) -> Option<Plan> {
     // Further rows are optional: the page fills in their attributes.
     let further = clauses.split_off(clauses.len().min(1));
     clauses.extend(further.into_iter().filter(|it| it.takes_no_value() || !it.value.is_empty()));
-    let plan = context.driver.ask(Find(&schema, &clauses));
+    let plan = context.driver.ask(Find(&schema, &clauses, &context.read().order.clone()));
     plan.inspect_err(|error| context.driver.refuse_field(error)).ok()
 }
 
@@ -127,6 +169,7 @@ pub fn find(context: &Context) {
     let Some(plan) = plan(context).map(Rc::new) else { return };
     let call = (Call::send(context, &plan.request(None)), false);
     let (clauses, found) = (context.read().clauses.clone(), Found::default());
+    LastFind::of(&context.driver).0.replace((clauses.clone(), context.read().order.clone()));
     let search = Search { plan, clauses, call, found, returned: 0, read: 0, units: 0.0 };
     context.state().found = Some(search);
 }
@@ -191,12 +234,15 @@ fn summary(context: &Context, search: &Search, latest: &Reply) -> Html {
 fn index_offer(context: &Context, plan: &Plan) -> Html {
     let again = context.on(|context, ()| {
         let span = Some(Duration::from_ms(1_000));
-        context.driver.begin(&Line::Run { span, until: None, after: None });
+        let second = Line::Run { span, until: None, after: None };
+        context.driver.begin(&context.driver.ask(skip_backfill).unwrap_or(second));
         find(context);
         platform::focus("find-items");
     });
     html! {
-        if plan.is_early {
+        if plan.awaits_backfill {
+            { button("find-again", "small", text!("Skip the backfill and find again"), again.reform(drop)) }
+        } else if plan.is_early {
             { button("find-again", "small", text!("Skip 1 s and find again"), again.reform(drop)) }
         } else if let Some(keys) = &plan.wanted_index {
             { offer("offered-index", "small", &add_index(&context.schema, keys), &context.driver, again) }

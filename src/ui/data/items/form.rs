@@ -92,6 +92,8 @@ pub fn form(
                 { button("delete", "", text!("Delete"), act(Verb::Delete)) }
                 if draft.has_unsent_key() {
                     { button("new-item", "link", text!("Put and next"), put_and_next) }
+                } else if is_first {
+                    { super::made_up::opener(context) }
                 } else {
                     { button("new-item", "link", text!("New item"), new_item) }
                 }

@@ -5,6 +5,7 @@ mod find;
 mod form;
 mod grid;
 mod list;
+mod made_up;
 mod request;
 
 use std::cell::{Ref, RefCell, RefMut};
@@ -21,7 +22,9 @@ use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::hooks::reveal;
 use ringscope_page::address::opened_name;
+use ringscope_page::data::find::Order;
 use ringscope_page::data::items::{Grid, ItemsTab, Refresh};
+use ringscope_page::data::made_up::MadeUp;
 use ringscope_page::data::table::current_table;
 use ringscope_page::data::tables::Clause;
 use ringscope_page::session::selection::Selection;
@@ -38,6 +41,7 @@ enum Mode {
     List,
     Find,
     Item,
+    MakeUp,
     Request,
 }
 
@@ -47,6 +51,8 @@ struct State {
     mode: Mode,
     tab: ItemsTab,
     clauses: Vec<Clause>,
+    order: Order,
+    made_up: MadeUp,
     found: Option<find::Search>,
     /// The cluster in which that was found.
     cluster: u64,
@@ -119,14 +125,7 @@ impl Context {
     fn start(&self, start: Start) {
         match start {
             Start::NewItem => self.begin_item(Vec::new()),
-            Start::Find(names) => {
-                let clauses =
-                    names.into_iter().map(|attribute| Clause { attribute, ..find::new_clause() });
-                let mut state = self.state();
-                (state.clauses, state.found) = (clauses.collect(), None);
-                drop(state);
-                self.open(Mode::Find, "find-value-1");
-            }
+            Start::Find(names) => find::begin(self, names),
         }
     }
 
@@ -212,7 +211,14 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
         context.state().cost = None;
         context.begin_item(columns.clone());
     });
-    let open_find = context.on(|context, _| context.open(Mode::Find, "find-name-1"));
+    let open_find = context.on(|context, _| {
+        let TableSchema { partition_key, sort_key, indexes, .. } = &*context.schema;
+        // Such a table is made for one question.
+        match sort_key.is_some() && indexes.is_empty() && !context.read().has_conditions() {
+            true => find::begin(context, vec![partition_key.name.to_string()]),
+            false => context.open(Mode::Find, "find-name-1"),
+        }
+    });
     let open_request = context.on(|context, _| {
         let Some(plan) = find::plan(context) else { return };
         context.state().editor = call::Editor::of(&plan.request(None));
@@ -220,15 +226,16 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
     });
     let found = find::results(&context, rows).filter(|_| !is_hidden);
     let state = context.read();
-    let found = found.filter(|_| state.mode != Mode::Request);
-    let has_list = found.is_none() && state.mode != Mode::Request;
+    let has_grid = !matches!(state.mode, Mode::Request | Mode::MakeUp);
+    let found = found.filter(|_| has_grid);
+    let has_list = found.is_none() && has_grid;
     let is_empty = page.as_ref().is_some_and(|page| page.is_table_empty);
     html! {
         <section class="item-form">
             <datalist id={ATTRIBUTES}>{ for attributes.iter().map(|(name, _)| html! { <option value={name.clone()} /> }) }</datalist>
             if state.mode == Mode::Find { { find::conditions(&context) } }
             if let Some((summary, _)) = &found { { summary.clone() } }
-            <div class="item-list" ref={room} hidden={state.mode == Mode::Request}>
+            <div class="item-list" ref={room} hidden={!has_grid}>
                 if let Some((_, grid)) = found {
                     { grid }
                 } else if let Some(page) = page.as_ref().filter(|_| has_list) {
@@ -238,12 +245,15 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
             <div class="item-count" hidden={!has_list}>if let Some(page) = &page { { list::footer(&context, page, rows) } }</div>
             if state.mode == Mode::Item {
                 <div class="item-editor">{ form::form(&context, &request, is_empty, new_item) }</div>
+            } else if state.mode == Mode::MakeUp {
+                { made_up::form(&context) }
             } else if state.mode == Mode::Request {
                 { call::editor(&context) }
             } else {
                 if state.mode == Mode::List { { list::reason(&context) } }
                 <div class="buttons pinned spread">
                     { button("new-item", if is_empty { "primary" } else { "" }, text!("New item"), new_item) }
+                    if state.mode == Mode::List { { made_up::opener(&context) } }
                     if !is_empty { <span class="hint">{ text::for_pointer(text!("Click a row to edit it")) }</span> }
                     if state.mode == Mode::List && find::is_possible(&context.schema) {
                         { button("open-find", "", text!("Find"), open_find) }

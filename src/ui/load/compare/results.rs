@@ -207,7 +207,7 @@ fn open(at: usize, finished: &Rc<Finished>, driver: &Handle) -> Html {
         }
         let name = configuration.name.clone();
         driver.spawn(async move |driver| {
-            Scripts::of(driver).run_script(&name, &scenario).await?;
+            Scripts::of(driver).show_example(&name, &scenario).await?;
             driver.perform(Action::SetPlaying(stale.is_none()));
             if let Some((request, _)) = stale {
                 driver.select(Some(Selection::Request(request)));

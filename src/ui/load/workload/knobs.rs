@@ -23,8 +23,10 @@ const RATE: usize = 1;
 const KEYS: usize = 3;
 const EXPONENT: usize = 4;
 const HOT: usize = 5;
+const ITEMS: usize = 6;
+const SIZE: usize = 7;
 /// Fields from here on are under "More options", since their usual values suit most workloads.
-const FIRST_OPTION: usize = 6;
+const FIRST_OPTION: usize = ITEMS;
 
 /// The fields: the end of the id, the label, and the explanation.
 const FIELDS: [(&str, &str, &str); COUNT] = [
@@ -153,6 +155,7 @@ pub(super) fn Knobs(props: &KnobsProps) -> Html {
 fn applies(at: usize, keys: &str) -> bool {
     match at {
         EXPONENT => keys == KeyPattern::Zipf.to_string(),
+        ITEMS | SIZE => keys != KeyPattern::Stored.to_string(),
         HOT => keys == KeyPattern::HotSet.to_string(),
         _ => true,
     }
@@ -184,8 +187,8 @@ fn line(values: &[String]) -> Result<Line> {
         keys: parse_field(values, KEYS)?,
         exponent: parse_field(values, EXPONENT)?,
         hot: parse_field(values, HOT)?,
-        items: parse_field(values, FIRST_OPTION)?,
-        size: parse_field(values, 7)?,
+        items: parse_field(values, ITEMS)?,
+        size: parse_field(values, SIZE)?,
         clients: parse_field(values, 8)?,
         retries: None,
         backoff: None,

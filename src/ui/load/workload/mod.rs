@@ -1,4 +1,4 @@
-//! The Workload tab: the charts of traffic, its four choices, and the form for any other workload.
+//! The Workload tab: the charts of traffic, its choices, and the form for any other workload.
 
 mod knobs;
 mod traffic;

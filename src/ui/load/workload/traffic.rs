@@ -16,6 +16,8 @@ use ringscope_page::drawing::svg;
 use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::load::traffic::charts::Charts;
 use ringscope_page::load::traffic::controls::{self, Choice};
+use ringscope_page::load::traffic::{limit, target};
+use ringscope_page::load::{activity, hottest};
 use ringscope_page::text;
 
 /// The size of the charts in a saved file.
@@ -31,13 +33,17 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
     let choices = driver.ask(controls::choices).into_iter().map(|it| choice(it, driver));
     html! {
         <>
-            if !is_running { { start(props) } }
+            if !is_running {
+                { start(props) }
+                { summaries(activity::summaries(&view.metrics)) }
+            }
             if let Some(charts) = charts {
                 <Plots draw={Callback::from(move |mut sheet: Sheet| { charts.draw(&mut sheet); sheet })} words={view.headline.words.clone()} driver={driver.clone()} />
                 { without_capacity(driver) }
             }
             if is_running {
                 <div class="traffic-choices">{ for choices }</div>
+                { own_table(driver) }
                 if view.scene.queues.is_some() {
                     <p class="hint queue-keys">
                         { text!("In the queues:") }<span>{ text!("first attempt") }</span><span>{ text!("retry") }</span><span>{ text!("timed out") }</span>
@@ -46,7 +52,7 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
                 }
                 if is_balancing {
                     <p id="verdict"><b>{ text!("Balancer") }</b>{ " · " }{ driver.ask(latest_verdict).words }</p>
-                } else if let Some(words) = driver.ask(controls::limit_words) {
+                } else if let Some(words) = driver.ask(limit::words) {
                     <p class="hint" id="traffic-limit">{ words }</p>
                 }
             }
@@ -55,18 +61,49 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
 }
 
 fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+    let writes = driver.ask(controls::send_writes).map(|offer| {
+        let title = offer.title.clone();
+        html! { <button type="button" id="start-writes" onclick={driver.on_click(move |driver| bar::begin(driver, &offer))}>{ title }</button> }
+    });
     html! {
         <>
             <p class="hint">
                 { text!("Let many clients read at once. Each node does one operation at a time, and the others wait in its queue.") }
             </p>
+            if let Some(words) = driver.ask(target::offer_words).filter(|_| view.live.is_none()) {
+                <p class="hint" id="traffic-target">{ words }</p>
+            }
             <div class="buttons">
                 if view.live.is_none() {
                     <button type="button" id="start-traffic" class="primary" onclick={driver.on_click(bar::send)}>{ text!("Send traffic") }</button>
+                    { for writes }
                     <button type="button" id="overload-a-node" onclick={driver.on_click(bar::overload)}>{ text!("Overload a node") }</button>
                 }
             </div>
         </>
+    }
+}
+
+/// Says what the traffic does to one of the reader's tables, and which of its keys are hot.
+fn own_table(driver: &Handle) -> Html {
+    let Some(words) = driver.ask(target::words) else { return Html::default() };
+    let hottest = driver.ask(hottest::of).into_iter();
+    html! {
+        <>
+            <ul class="unmarked" id="traffic-hottest">{ for hottest.map(|it| html! { <li>{ it.words() }</li> }) }</ul>
+            <p class="hint" id="traffic-target">{ words }</p>
+        </>
+    }
+}
+
+fn summaries(all: Vec<String>) -> Html {
+    html! {
+        if !all.is_empty() {
+            <section id="ended-workloads">
+                <h3>{ text!("Ended workloads") }</h3>
+                <ul class="unmarked">{ for all.into_iter().map(|words| html! { <li>{ words }</li> }) }</ul>
+            </section>
+        }
     }
 }
 

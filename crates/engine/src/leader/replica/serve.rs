@@ -74,6 +74,7 @@ impl Replica {
         if let Some((ask, last)) = call.part_in(range) {
             let part = cx.reader().part_of(&ask);
             cx.effects.tombstones_read += part.tombstones();
+            cx.effects.note(|| Note::ReadsPart { request: call.id.request });
             return cx.reply(call, Outcome::Part(part, last));
         }
         let (request, key, replica) = (call.id.request, &call.request.key, self.seat.node);

@@ -43,6 +43,8 @@ pub struct Step {
 pub struct Finding {
     pub hottest: Option<(NodeId, OfMean)>,
     pub reason: Reason,
+    /// The highest load that leaves a node a reserve of its capacity. It counts if it is below the usual limits.
+    pub safe: Option<OfMean>,
 }
 
 /// The reason for acting or not acting.

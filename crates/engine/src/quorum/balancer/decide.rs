@@ -12,7 +12,12 @@
 //! root of the count. Both lines are raised by two standard deviations. A token that was moved
 //! is not moved again for a minute.
 //!
-//! Nodes with a capacity have a third line, which chance does not raise: nine tenths of that capacity.
+//! Nodes with a capacity have a third line: nine tenths of that capacity. No move takes a node beyond it. The
+//! nodes keep a larger reserve if no request fails yet, because quorums hide the overloaded nodes, and if all
+//! together may be unable to do the work.
+//!
+//! Close to such a limit, chance alone can suggest a move. So each *doubtful* move raises the third line and
+//! the reserve a little, until the load changes. That brings the balancer to rest.
 
 use std::fmt;
 
@@ -38,6 +43,18 @@ const LEAST_UNITS: u64 = 1_000;
 /// Number of seconds that rates cover.
 const MEMORY_S: u64 = 8;
 
+/// So many doubtful moves tighten the limits by the error of a measurement.
+const MOVES_PER_ERROR: u64 = 4;
+
+/// What the nodes of a cluster with capacities can do.
+#[derive(Clone, Copy)]
+pub(crate) struct Room {
+    /// The load that they can carry together, in the proportions of their weights.
+    pub capacity: u64,
+    /// Number of an item's replicas that no quorum has to wait for.
+    pub spare_replicas: usize,
+}
+
 /// The input of a decision.
 pub struct Picture<'a> {
     pub now: VirtualTime,
@@ -56,6 +73,8 @@ pub struct Decision {
     /// The node with the highest load relative to its fair share.
     pub hottest: Option<(NodeId, OfMean)>,
     pub reason: Reason,
+    /// The third line, if there is one.
+    pub safe: Option<OfMean>,
     /// The changes to make, in this order.
     pub steps: Vec<Step>,
     pub hot_keys: Vec<HotKey>,
@@ -69,7 +88,7 @@ impl fmt::Display for Decision {
 
 impl Decision {
     pub fn finding(&self) -> Finding {
-        Finding { hottest: self.hottest, reason: self.reason }
+        Finding { hottest: self.hottest, reason: self.reason, safe: self.safe }
     }
 }
 
@@ -80,6 +99,8 @@ pub struct Balancer {
     /// Looks in a row that found a node above [`BEGIN`].
     looks: u8,
     moved: Vec<(Token, VirtualTime)>,
+    /// Their number, and the load of a full node at the first one.
+    doubtful_moves: (u8, OfMean),
 }
 
 impl Balancer {
@@ -88,13 +109,18 @@ impl Balancer {
         self.decide_within(picture, None)
     }
 
-    /// Does the same for nodes that can carry this load together, in the proportions of their weights.
-    pub(crate) fn decide_within(&mut self, picture: &Picture, capacity: Option<u64>) -> Decision {
+    /// Does the same for nodes that may have capacities.
+    pub(crate) fn decide_within(&mut self, picture: &Picture, room: Option<Room>) -> Decision {
         let &Picture { now, policy, lists, loads, weights, closed } = picture;
         let mut trial = Trial::new(lists, loads, weights, policy);
         let worst = hottest(&trial, &[]);
-        let mut decision =
-            Decision { hottest: worst, reason: Reason::Quiet, steps: vec![], hot_keys: vec![] };
+        let mut decision = Decision {
+            hottest: worst,
+            reason: Reason::Quiet,
+            safe: None,
+            steps: vec![],
+            hot_keys: vec![],
+        };
         let Some((node, bears)) = worst.filter(|_| !is_quiet(&trial, policy)) else {
             (self.acts, self.looks) = (false, 0);
             if policy == Policy::Off {
@@ -105,9 +131,12 @@ impl Balancer {
         let chance = noise(trial.fair(node), policy);
         decision.hot_keys = hot_keys(&trial, lists, loads, policy, raised(REST, chance));
         // The load at which any node is fully busy.
-        let full = capacity.map(|capacity| OfMean::of(capacity, trial.bears()));
-        let safe = full.and_then(safe_load);
-        let lacks_capacity = full.is_some() && safe.is_none();
+        let full = room.map(|room| OfMean::of(room.capacity, trial.bears()));
+        let is_hidden = room.zip(full).is_some_and(|(room, full)| hides(&trial, room, full));
+        let caution = full.map_or(OfMean(0), |full| self.caution(full, chance));
+        let safe = full.and_then(safe_load).map(|line| raised(line, caution));
+        let lacks_capacity = full.is_some() && safe.is_none() && !is_hidden;
+        decision.safe = safe;
         decision.reason = self.look(bears, chance, safe);
         if decision.reason == Reason::Even && lacks_capacity {
             decision.reason = Reason::LacksCapacity;
@@ -119,8 +148,11 @@ impl Balancer {
         let binds = decision.hot_keys.iter().filter(|hot| hot.overloads_any_owner);
         let bound: Vec<NodeId> = binds.flat_map(|hot| hot.owners.iter().copied()).collect();
         let is_fresh = |token| self.moved.iter().any(|(moved, _)| *moved == token);
+        let error = noise(trial.members().map(|it| trial.fair(it)).max().unwrap_or(0), policy);
+        let is_risky = is_hidden || full.is_some_and(|full| full <= raised(OfMean(1_000), error));
         let aim = Aim {
             goal: lowered(raised(REST, OfMean(chance.0 / 2)), safe),
+            ceiling: full.map(|full| ceiling(full, raised(error, caution), is_risky)),
             unrelievable: &bound,
             closed,
             was_moved_recently: &is_fresh,
@@ -133,8 +165,19 @@ impl Balancer {
                 () if lacks_capacity => Reason::LacksCapacity,
                 () => Reason::Stuck,
             };
+        } else if is_risky || bears <= raised(BEGIN, chance) {
+            self.doubtful_moves.0 = self.doubtful_moves.0.saturating_add(1);
         }
         decision
+    }
+
+    /// Returns by how much the doubtful moves under the present load have tightened the limits.
+    fn caution(&mut self, full: OfMean, chance: OfMean) -> OfMean {
+        let (moves, OfMean(before)) = self.doubtful_moves;
+        if moves == 0 || full.0.abs_diff(before) > before / 8 + full.0 * chance.0 / 1_000 {
+            self.doubtful_moves = (0, full);
+        }
+        OfMean(chance.0 * u64::from(self.doubtful_moves.0) / MOVES_PER_ERROR)
     }
 
     /// Records a change that was made, so that its tokens are not moved again for a while.
@@ -175,6 +218,22 @@ fn lowered(line: OfMean, to: Option<OfMean>) -> OfMean {
 /// left at an even load. `None` if nothing is left then.
 fn safe_load(OfMean(full): OfMean) -> Option<OfMean> {
     (full > 1_000).then(|| OfMean((full / 10 * 9).max(full.midpoint(1_000))))
+}
+
+/// Returns the highest load that a move may give a node.
+fn ceiling(full: OfMean, reserve: OfMean, is_risky: bool) -> OfMean {
+    let careful = OfMean(full.0 * 9 * 1_000_u64.saturating_sub(reserve.0) / 10_000);
+    safe_load(full).filter(|_| !is_risky).unwrap_or(careful)
+}
+
+/// Whether each range has a quorum of owners that can do all their work.
+fn hides(trial: &Trial, room: Room, full: OfMean) -> bool {
+    let is_overloaded =
+        |node: &&NodeId| OfMean::of(trial.heat(**node), trial.fair(**node)).0 > full.0 / 20 * 19;
+    let mut ranges = (0..trial.vnodes().len()).map(|index| trial.range(index));
+    ranges.all(|(heat, owners)| {
+        heat == 0 || owners.iter().filter(is_overloaded).count() <= room.spare_replicas
+    })
 }
 
 fn is_quiet(trial: &Trial, policy: Policy) -> bool {

@@ -53,6 +53,7 @@ mod reports;
 mod tests;
 mod trial;
 
+pub(crate) use decide::Room;
 pub use decide::{BEGIN, Balancer, Decision, Picture, REST};
 pub use meter::{Meter, Place};
 pub use plan::{Aim, hottest, plan};

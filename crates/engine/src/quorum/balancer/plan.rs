@@ -7,7 +7,7 @@
 //! and the better result is used.
 //!
 //! No change creates a new hottest node: a node that gets more load stays below the goal, or at
-//! least below the node that is relieved.
+//! least below the node that is relieved. It also stays within its capacity.
 //!
 //! Caveat: greedy plans are not optimal. The row `balance.moved` of the benchmarks measures the
 //! difference.
@@ -34,12 +34,22 @@ const EFFORTS: [u64; 2] = [64, 4_096];
 pub struct Aim<'a> {
     /// The load that no node should exceed.
     pub goal: OfMean,
+    /// The load beyond which no change may take a node, because of its capacity.
+    pub ceiling: Option<OfMean>,
     /// Nodes that no plan can relieve, because of a hot key.
     pub unrelievable: &'a [NodeId],
     /// Nodes that cannot take more load.
     pub closed: &'a [NodeId],
     /// Whether a token was moved too recently to be moved again.
     pub was_moved_recently: &'a dyn Fn(Token) -> bool,
+}
+
+impl Aim<'_> {
+    /// Whether a node may get this load instead of its present one.
+    fn allows(&self, trial: &Trial, (node, heat): (NodeId, u64)) -> bool {
+        let has_room = self.ceiling.is_none_or(|most| heat <= most.times(trial.fair(node)));
+        heat <= trial.heat(node) || has_room && !self.closed.contains(&node)
+    }
 }
 
 /// Returns the best plan found, and applies it to `trial`.
@@ -95,8 +105,7 @@ fn made(before: &Trial, aim: &Aim, steps: &mut [Step]) -> Option<Trial> {
     let mut trial = before.clone();
     for step in steps {
         let outcome = trial.outcome(step.change)?;
-        let fills = |node: NodeId, heat: u64| heat > trial.heat(node) && aim.closed.contains(&node);
-        if outcome.heats.iter().any(|(node, heat)| fills(*node, *heat)) {
+        if !outcome.heats.iter().all(|heat| aim.allows(&trial, *heat)) {
             return None;
         }
         step.bytes = outcome.bytes;
@@ -231,7 +240,7 @@ impl Search<'_> {
         for (node, heat) in outcome.heats.iter().copied() {
             let fair = trial.fair(node);
             let grows = heat > trial.heat(node);
-            if grows && (OfMean::of(heat, fair) > limit || aim.closed.contains(&node)) {
+            if grows && OfMean::of(heat, fair) > limit || !aim.allows(trial, (node, heat)) {
                 return None;
             }
             let goal = aim.goal.times(fair);

@@ -49,7 +49,7 @@ fn changed(lists: &PreferenceLists, change: Change) -> PreferenceLists {
 }
 
 fn aim(goal: OfMean) -> Aim<'static> {
-    Aim { goal, unrelievable: &[], closed: &[], was_moved_recently: &|_| false }
+    Aim { goal, ceiling: None, unrelievable: &[], closed: &[], was_moved_recently: &|_| false }
 }
 
 fn worst(trial: &Trial) -> OfMean {

@@ -23,14 +23,14 @@ use std::sync::Arc;
 use serde::{Deserialize, Serialize};
 
 use super::nodes_known;
-use crate::base::{Duration, NodeId, VirtualTime};
+use crate::base::{Duration, NodeId, RequestId, VirtualTime};
 use crate::protocol::load::{
     Balancing, Change, Finding, HotKey, Load, OfMean, Policy, Reason, Report, Step,
 };
-use crate::protocol::{Body, Cause, Effects, Limit, NodeSettings, Note};
+use crate::protocol::{Body, Cause, Effects, Limit, Message, NodeSettings, Note};
 use crate::quorum::Node;
-use crate::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, by_node};
-use crate::ring::{self, OperatorRequest, PreferenceLists, TopologyChange, Weight};
+use crate::quorum::balancer::{Balancer, Meter, Picture, Place, Reports, Room, by_node};
+use crate::ring::{self, Epoch, OperatorRequest, PreferenceLists, TopologyChange, Weight};
 use crate::storage::{Held, ItemKey, Version};
 
 /// A report is due after this many intervals of gossip, but after [`LONGEST`] at the latest.
@@ -47,6 +47,7 @@ const REMEMBERED: usize = 6;
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::quorum) struct Balance {
     meter: Meter,
+    repeats: Repeats,
     /// The latest report of each node. Nodes send theirs to the one that they take for the
     /// conductor.
     reports: Reports,
@@ -62,10 +63,32 @@ pub(in crate::quorum) struct Balance {
     done: Vec<(VirtualTime, String)>,
 }
 
+/// Recognises the requests that their coordinators send again after a change of the ring. If they counted twice,
+/// each move would make an overloaded node look worse, and the balancer would take too much from it.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
+struct Repeats {
+    /// The newest epoch of a message so far.
+    epoch: Option<Epoch>,
+    /// The newest request so far, and the newest before that epoch.
+    newest: Option<RequestId>,
+    before_epoch: Option<RequestId>,
+}
+
+impl Repeats {
+    fn is_new(&mut self, message: &Message) -> bool {
+        if Some(message.epoch) > self.epoch {
+            (self.epoch, self.before_epoch) = (Some(message.epoch), self.newest);
+        }
+        self.newest = self.newest.max(message.request);
+        message.request.is_none() || message.request > self.before_epoch
+    }
+}
+
 impl Balance {
     fn new(now: VirtualTime, next: VirtualTime) -> Self {
         Self {
             meter: Meter::new(now),
+            repeats: Repeats::default(),
             reports: Reports::default(),
             balancer: Balancer::default(),
             next,
@@ -119,8 +142,8 @@ impl NodeSettings {
     }
 
     /// Returns the proportions in which the nodes should share the load and, if these follow from their
-    /// capacities, the load that all members can carry. A node without a limit has the highest one.
-    fn shares(&self, lists: &PreferenceLists) -> (Vec<Weight>, Option<u64>) {
+    /// capacities, the room that the members have. A node without a limit has the highest one.
+    fn shares(&self, lists: &PreferenceLists) -> (Vec<Weight>, Option<Room>) {
         let weights = &lists.topology().basis.weights;
         if !self.has_capacities() || self.modes.balancer != Policy::Throughput {
             return (weights.clone(), None);
@@ -132,7 +155,9 @@ impl NodeSettings {
         let most = members().max().unwrap_or(1);
         let weight =
             |node| Weight((of(node).min(most) * u64::from(u16::MAX)).div_ceil(most) as u16);
-        ((0..weights.len()).map(weight).collect(), Some(1_000 * members().sum::<u64>()))
+        let spare_replicas = lists.n().saturating_sub(self.r.max(self.w).into());
+        let room = Room { capacity: 1_000 * members().sum::<u64>(), spare_replicas };
+        ((0..weights.len()).map(weight).collect(), Some(room))
     }
 }
 
@@ -224,11 +249,15 @@ impl Node {
     /// Measures operations that are asked of this node, in equal shares for these items.
     pub(in crate::quorum) fn meter_operations<'a>(
         &mut self,
+        message: &Message,
         keys: impl IntoIterator<Item = &'a ItemKey, IntoIter: ExactSizeIterator>,
         operations: u32,
     ) {
         let balance = self.state.optional_work.balance.as_mut();
         let Some(balance) = balance.filter(|_| self.settings.has_capacities()) else { return };
+        if !balance.repeats.is_new(message) {
+            return;
+        }
         let (keys, ring) = (keys.into_iter(), self.lists.ring());
         let share = (operations, keys.len() as u32);
         for key in keys {
@@ -307,7 +336,8 @@ impl Node {
             return;
         }
         if is_away {
-            return balance.find(Finding { hottest: None, reason: Reason::Away }, effects);
+            return balance
+                .find(Finding { hottest: None, reason: Reason::Away, safe: None }, effects);
         }
         // The effect of the last change has to be measured first.
         let measured_since = balance.since + interval;
@@ -315,10 +345,10 @@ impl Node {
             return;
         }
         let loads = balance.reports.by_range(lists.ring());
-        let (weights, capacity) = self.settings.shares(&lists);
+        let (weights, room) = self.settings.shares(&lists);
         let (weights, closed) = (&weights, &[]);
         let picture = Picture { now, policy, lists: &lists, loads: &loads, weights, closed };
-        let decision = balance.balancer.decide_within(&picture, capacity);
+        let decision = balance.balancer.decide_within(&picture, room);
         let known = std::mem::replace(&mut balance.hot, decision.hot_keys.clone());
         let is_known = |hot: &HotKey| known.iter().any(|it| it.key.position == hot.key.position);
         // Each hot key is noted once.

@@ -152,9 +152,10 @@ impl Node {
     }
 
     /// Returns until when replicas may be silent before others are asked instead: a quarter of the
-    /// timeout.
+    /// timeout. With capacities, the work on a part can take another quarter.
     fn page_patience(&self) -> VirtualTime {
-        self.time.now + Duration((self.settings.timeout.0 / 4).max(1))
+        let share = if self.settings.has_capacities() { 2 } else { 4 };
+        self.time.now + Duration((self.settings.timeout.0 / share).max(1))
     }
 
     /// Removes the deadline for silent replicas. It may coincide with that of the request, which

@@ -76,6 +76,7 @@ impl ClusterConfig {
             | Command::Duplicate(_)
             | Command::ChangeTopology(_)
             | Command::StopWorkload(_) => Ok(()),
+            Command::Fill(fill) => fill.check(),
             Command::StartWorkload(workload) => workload.check(),
             Command::StartRetrying(workload, retries) => workload.check().and(retries.check()),
             Command::SetRate(_, rate) => Workload::check_rate(*rate),

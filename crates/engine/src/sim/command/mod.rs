@@ -16,7 +16,7 @@ use std::sync::Arc;
 use self::live_encoding::{request, scheduled};
 use super::network::faults::{LinkFault, Split, bare_span};
 use super::time::Skew;
-use super::{CapacityChanges, NetworkPreset, Retries, Routing, Rule, Workload};
+use super::{CapacityChanges, Fill, NetworkPreset, Retries, Routing, Rule, Workload};
 use crate::base::{
     ClientId, Date, Duration, MessageId, NodeId, Region, VirtualTime, WorkloadId, quoted,
 };
@@ -187,6 +187,8 @@ commands! {
     44 => StartRetrying(workload: Workload, retries: Retries),
     /// Changes the requests per second of one running workload, or of all.
     45 => SetRate(workload: Option<WorkloadId>, rate: u32),
+    /// Writes made-up items into a table.
+    46 => Fill(fill: Box<Fill>),
 }
 
 impl Command {
@@ -317,6 +319,7 @@ impl fmt::Display for Command {
             Command::SetNodeCapacity(node, capacity) => write!(f, "capacity {node} {capacity}"),
             Command::Archive(wanted) => wanted.fmt(f),
             Command::Alter(table, change) => f.write_str(&alteration::line(table.as_str(), change)),
+            Command::Fill(fill) => write!(f, "fill {fill}"),
             Command::StopWorkload(None) => f.write_str("workload stop"),
             Command::StopWorkload(Some(workload)) => write!(f, "workload stop {workload}"),
             Command::Schedule { at, command } => {

@@ -129,6 +129,10 @@ impl Queue {
         }
     }
 
+    pub fn capacity(&self) -> Option<u32> {
+        self.capacity.get()
+    }
+
     pub fn is_limited(&self) -> bool {
         self.capacity != Limit::OFF
     }

@@ -111,12 +111,12 @@ impl Backups<'_> {
         }
         loop {
             // The job must know the request's number before the response can arrive.
-            let by = self.port.next_request;
+            let (by, at_once) = (self.port.next_request, self.port.operations_at_once());
             let Some(job) = self.port.archive_mut().job_mut(request) else { return };
             if job.is_indexing() {
                 return self.look_at_indexes(request);
             }
-            let Some(ask) = job.wants() else {
+            let Some(ask) = job.wants(at_once as usize) else {
                 if let NextStep::Written(items) = job.written() {
                     self.written(request, items);
                 }

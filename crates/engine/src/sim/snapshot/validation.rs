@@ -151,6 +151,7 @@ impl Exact {
             ScheduledStep::Served(node) => node.index() < self.queues.len(),
             ScheduledStep::RetryDue(retry) => self.is_possible(&retry.request),
             ScheduledStep::ScanLedger { number, of } => number < of,
+            ScheduledStep::FillDue(filling) => filling.is_sound(),
             ScheduledStep::WorkloadDue(running) => {
                 running.is_sound(self.now()) && self.runs_once(running.id)
             }

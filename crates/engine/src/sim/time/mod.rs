@@ -142,7 +142,7 @@ impl Agenda {
 
     pub fn next_motion_at(&self) -> Option<VirtualTime> {
         let moves = |happening: &ScheduledStep| match happening {
-            ScheduledStep::WorkloadDue(_) => true,
+            ScheduledStep::WorkloadDue(_) | ScheduledStep::FillDue(_) => true,
             // Nothing moves until these are due.
             ScheduledStep::Scheduled(_)
             | ScheduledStep::Continue(_)
@@ -195,6 +195,7 @@ impl Agenda {
         let is_due = |(at, happening): &(VirtualTime, &ScheduledStep)| match happening {
             ScheduledStep::Scheduled(_)
             | ScheduledStep::WorkloadDue(_)
+            | ScheduledStep::FillDue(_)
             | ScheduledStep::RetryDue(_) => true,
             ScheduledStep::Replicate(Wake::Arrival(_)) => *at > soon,
             _ => false,

@@ -6,6 +6,7 @@ use crate::base::{ClientId, Incarnation, MessageId, NodeId, RequestId, VirtualTi
 use crate::global::Wake;
 use crate::protocol::{Address, Answer, Message, MessageKind};
 use crate::sim::command::live_encoding;
+use crate::sim::fill::Filling;
 use crate::sim::workload::Retry;
 use crate::sim::{Command, Flight, Running};
 use crate::storage::Lsn;
@@ -57,6 +58,8 @@ pub(in crate::sim) enum ScheduledStep {
     Served(NodeId),
     /// A workload's client sends a request again.
     RetryDue(Box<Retry>),
+    /// The next made-up items are sent.
+    FillDue(Box<Filling>),
 }
 
 impl ScheduledStep {
@@ -71,6 +74,7 @@ impl ScheduledStep {
             ScheduledStep::Scheduled(_)
             | ScheduledStep::WorkloadDue(_)
             | ScheduledStep::RetryDue(_)
+            | ScheduledStep::FillDue(_)
             | ScheduledStep::Continue(_)
             | ScheduledStep::GatewayResponse { .. }
             | ScheduledStep::ScanLedger { .. }
@@ -94,6 +98,7 @@ impl ScheduledStep {
             ScheduledStep::Synced { .. }
             | ScheduledStep::Served(_)
             | ScheduledStep::RetryDue(_)
+            | ScheduledStep::FillDue(_)
             | ScheduledStep::Scheduled(_)
             | ScheduledStep::Continue(_)
             | ScheduledStep::GatewayResponse { .. }

@@ -182,6 +182,7 @@ fn write_note(f: &mut fmt::Formatter<'_>, node: NodeId, note: &Note) -> fmt::Res
             let (owners, ranges) = (list(owners), counted(*ranges, "token range"));
             write!(f, "{request} {node} asks {owners} for {ranges}")
         }
+        Note::ReadsPart { request } => write!(f, "{request} {node} reads its part of the page"),
         Note::ToldPart { request, replica, items, is_all, have, needed } => {
             let versions = counted(*items, "version");
             write!(f, "{request} {node} counts {replica}: ✓ {have} of {needed}, {versions}")?;

@@ -18,6 +18,9 @@ pub enum Keys {
     HotSet(HotSet),
     /// Each item in turn.
     Sequential,
+    /// The items that the table has at the start, all equally often. So a partition key gets requests in
+    /// proportion to its items.
+    Stored,
 }
 
 named! {
@@ -26,10 +29,11 @@ named! {
     Uniform = "uniform",
     Zipf = "zipf",
     HotSet = "hot-set",
-    Sequential = "sequential"
+    Sequential = "sequential",
+    Stored = "stored"
 }
 
-written_by_name!(KeyPattern, "key pattern", "uniform, zipf, hot-set or sequential");
+written_by_name!(KeyPattern, "key pattern", "uniform, zipf, hot-set, sequential or stored");
 
 /// The exponent of a Zipf distribution, in thousandths. YCSB uses 0.99.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Serialize, Deserialize)]
@@ -62,7 +66,7 @@ impl Keys {
     pub(super) fn draw(self, items: u32, asked: u64, stream: &mut RandomStream) -> u32 {
         let all = u64::from(items);
         let number = match self {
-            Keys::Uniform => stream.below(all),
+            Keys::Uniform | Keys::Stored => stream.below(all),
             Keys::Zipf(exponent) => return zipf(items, exponent, stream),
             Keys::HotSet(HotSet { requests, items: percent }) => {
                 let hot = (all * u64::from(percent) / 100).max(1);
@@ -135,7 +139,7 @@ impl fmt::Display for Keys {
         match self {
             Keys::Zipf(exponent) => write!(f, " exponent={exponent}"),
             Keys::HotSet(hot) => write!(f, " hot={hot}"),
-            Keys::Uniform | Keys::Sequential => Ok(()),
+            Keys::Uniform | Keys::Sequential | Keys::Stored => Ok(()),
         }
     }
 }
@@ -147,6 +151,7 @@ impl Keys {
             Keys::Zipf(_) => KeyPattern::Zipf,
             Keys::HotSet(_) => KeyPattern::HotSet,
             Keys::Sequential => KeyPattern::Sequential,
+            Keys::Stored => KeyPattern::Stored,
         }
     }
 }

@@ -20,11 +20,13 @@
 //! A workload with a span keeps the world busy until it ends. One without a span is background
 //! work, and the world counts as idle in spite of its requests.
 //!
-//! Caveats: items are not written before they are read, so reads may find nothing. Items are named
-//! by number, `k0001` being the most popular one, and lie on the ring where their hashes put them.
+//! With `keys=stored`, it uses the table's own items: `stored`. Otherwise items are named by number, `k0001`
+//! being the most popular one, and lie on the ring where their hashes put them. They are not written
+//! before they are read, so reads may find nothing.
 
 mod keys;
 mod retries;
+mod stored;
 
 use std::fmt;
 use std::sync::Arc;
@@ -34,13 +36,17 @@ use serde::{Deserialize, Serialize};
 pub use keys::{Exponent, HotSet, KeyPattern, Keys};
 pub use retries::Retries;
 pub(super) use retries::{Retry, Retrying};
+pub use stored::LATEST;
 
 use super::Limits;
+use super::machines::Machines;
 use super::network::faults::bare_span;
 use crate::base::{
     ClientId, Distribution, Duration, Error, RandomStream, Result, VirtualTime, WorkloadId,
 };
-use crate::data::{AttributeValue, Item, Key, MAX_ITEM_SIZE, TableName};
+use crate::data::{
+    AttributeValue, Item, Key, KeyAttribute, KeyKind, MAX_ITEM_SIZE, TableName, TableSchema,
+};
 use crate::protocol::{Action, ClientRequest, MESSAGE_LIFETIME, Overrides, Write};
 use crate::storage::ItemKey;
 
@@ -120,7 +126,11 @@ impl fmt::Display for Workload {
         if let Some(span) = self.span {
             write!(f, "{} ", bare_span(span))?;
         }
-        write!(f, "rate={rate} reads={reads} items={items} {keys} size={size} clients={clients}")
+        write!(f, "rate={rate} reads={reads} ")?;
+        match keys {
+            Keys::Stored => write!(f, "{keys} clients={clients}"),
+            _ => write!(f, "items={items} {keys} size={size} clients={clients}"),
+        }
     }
 }
 
@@ -133,15 +143,24 @@ pub struct Running {
     /// Number of requests so far.
     pub asked: u64,
     stream: RandomStream,
+    /// With [`Keys::Stored`]: the keys of the table's items at the start.
+    stored: Option<Arc<Vec<Key>>>,
 }
 
 impl Running {
     /// Starts a workload at `now`, in a run with this seed.
-    pub(super) fn begin(id: WorkloadId, workload: Workload, seed: u64, now: VirtualTime) -> Self {
+    pub(super) fn begin(
+        id: WorkloadId,
+        workload: Workload,
+        machines: &Machines,
+        (seed, now): (u64, VirtualTime),
+    ) -> Self {
         // The start time is part of the stream's name, so that a later workload with the same
         // number does not repeat these requests.
         let stream = RandomStream::new(seed, &format!("workload {id} at {}", now.0));
-        Self { id, workload, since: now, asked: 0, stream }
+        let stored = (workload.keys == Keys::Stored)
+            .then(|| Arc::new(stored::keys(machines, &workload.table)));
+        Self { id, workload, since: now, asked: 0, stream, stored }
     }
 
     /// Returns when it ends by itself.
@@ -163,30 +182,51 @@ impl Running {
         self.ends().map_or(next, |ends| ends.min(next))
     }
 
-    /// Draws the next request, for a table whose partition key has this name.
-    pub(super) fn draw(&mut self, key_name: &str) -> ClientRequest {
-        let Self { id, workload, stream, asked, .. } = self;
+    /// Draws the next request. A table without a schema has the partition key `id`.
+    pub(super) fn draw(
+        &mut self,
+        schema: Option<&TableSchema>,
+        machines: &Machines,
+    ) -> ClientRequest {
+        let Self { id, workload, stream, asked, stored, .. } = self;
         let client = ClientId::of_workload(*id, stream.below(workload.clients.into()) as u8);
         let is_read = stream.below(100) < workload.reads.into();
-        let number = workload.keys.draw(workload.items, *asked, stream);
+        let items = stored.as_ref().map_or(workload.items, |keys| keys.len() as u32);
+        let number = workload.keys.draw(items, *asked, stream);
         *asked += 1;
-        let name = item_name(number, workload.items);
-        let action = match is_read {
-            true => Action::Get,
-            false => {
-                let item = item([key_name, &name], *asked, workload.size);
-                Action::Write(Write::Put(Arc::new(item)), None)
+        let named = |key| ItemKey::new(workload.table.clone(), key);
+        let (key, action) = match (stored, schema) {
+            (Some(keys), Some(schema)) => stored::request(
+                schema.item_key(keys[number as usize - 1].clone()),
+                is_read,
+                machines,
+            ),
+            _ if is_read => (named(numbered_key(schema, number, items)), Action::Get),
+            _ => {
+                let key = numbered_key(schema, number, items);
+                let item = item(schema, &key, *asked, workload.size);
+                (named(key), Action::Write(Write::Put(Arc::new(item)), None))
             }
         };
-        let key = Key::from_text(&name).expect("the name of an item is a key");
-        let key = ItemKey::new(workload.table.clone(), key);
         ClientRequest { client, key, action, overrides: Overrides::default(), context: None }
     }
 
     /// Whether this state is valid. A loaded snapshot may contain anything.
     pub(super) fn is_sound(&self, now: VirtualTime) -> bool {
-        self.workload.check().is_ok() && self.since <= now && self.asked < 1 << 62
+        let has_keys = self.stored.as_ref().is_none_or(|keys| !keys.is_empty());
+        has_keys && self.workload.check().is_ok() && self.since <= now && self.asked < 1 << 62
     }
+}
+
+/// Returns the key of an item, with its name or its number in each of the table's key attributes.
+fn numbered_key(schema: Option<&TableSchema>, number: u32, items: u32) -> Key {
+    let value = |key: Option<&KeyAttribute>| match key.map_or(KeyKind::S, |it| it.kind) {
+        KeyKind::S => AttributeValue::string(item_name(number, items)),
+        KeyKind::N => AttributeValue::N(i64::from(number).into()),
+        KeyKind::B => AttributeValue::B(item_name(number, items).into_bytes().into()),
+    };
+    let sort = schema.and_then(|it| it.sort_key.as_ref()).map(|key| value(Some(key)));
+    Key::new(value(schema.map(|it| &it.partition_key)), sort).expect("the name of an item is a key")
 }
 
 /// Returns the name of an item, such as `k0001`, with as many digits as the last item needs.
@@ -208,7 +248,7 @@ fn push_digits(text: &mut String, mut number: u64, least: u32) {
 }
 
 /// Returns an item whose value contains the number of the write, padded to the given size.
-fn item([key_name, name]: [&str; 2], write: u64, size: u32) -> Item {
+fn item(schema: Option<&TableSchema>, key: &Key, write: u64, size: u32) -> Item {
     const DOTS: &str = "................................................................";
     let size = size as usize;
     let mut value = String::with_capacity(size);
@@ -219,9 +259,12 @@ fn item([key_name, name]: [&str; 2], write: u64, size: u32) -> Item {
     while value.len() < size {
         value.push_str(&DOTS[..DOTS.len().min(size - value.len())]);
     }
-    let name = AttributeValue::string(name);
-    // The key comes last, so that it wins in a table whose partition key is called `value`.
-    [("value", AttributeValue::string(value)), (key_name, name)].into_iter().collect()
+    let partition =
+        (schema.map_or("id", |it| &it.partition_key.name), key.partition().clone().into());
+    let sort =
+        schema.and_then(|it| Some((&*it.sort_key.as_ref()?.name, key.sort()?.clone().into())));
+    // The keys come last, so that they win in a table with a key that is called `value`.
+    [("value", AttributeValue::string(value)), partition].into_iter().chain(sort).collect()
 }
 
 // The memory that the writes of workloads take.

@@ -40,6 +40,7 @@ impl World {
                 self.altered(table, change).map(drop)
             }
             Command::Archive(archiving) => self.check_archiving(archiving),
+            Command::Fill(fill) => self.check_fill(fill),
             Command::Replicate(table, regions) => self.check_regions(table, regions),
             Command::SetModes(modes) => {
                 self.check_stamps_with(modes)?;

@@ -106,6 +106,7 @@ impl World {
             | Command::StartRetrying(..)
             | Command::SetRate(..)
             | Command::StopWorkload(_)) => self.carry_out_on_workload(on_workload),
+            Command::Fill(fill) => self.begin_fill(*fill),
             Command::Divide(_) | Command::HandOver(_) => {}
             fault => self.carry_out_fault(fault),
         }
@@ -197,6 +198,9 @@ impl World {
         self.record(|| EventKind::Asked { request, client_request: Arc::clone(&client_request) });
         let is_admitted = self.admit(request, &mut client_request)
             && (self.streams.is_empty() || self.pass_streams(request, &client_request));
+        if !self.queues.is_empty() {
+            self.shorten_page(&mut client_request);
+        }
         let transaction = match &client_request.action {
             Action::Transact(transaction) => Some(Arc::clone(transaction)),
             _ => None,
@@ -302,7 +306,9 @@ impl World {
         let (took, failure) = (self.now.since(began), answer.failure());
         let answered = || EventKind::Answered { request, client, is_write, answer, took };
         self.trace.record_answer(self.now, answered);
-        if !self.retrying.is_empty() {
+        if failure.is_some() && client == ClientId::FILL {
+            self.fill_again(sent);
+        } else if !self.retrying.is_empty() {
             self.plan_retry((request, began), sent, failure);
         }
     }

@@ -55,6 +55,7 @@ impl World {
                 self.turn_away(client, request, *answer)
             }
             ScheduledStep::WorkloadDue(running) => self.go_on(running),
+            ScheduledStep::FillDue(filling) => self.go_on_filling(filling),
             ScheduledStep::ScanLedger { number, of } => {
                 Transactions::of(self).take_over(number, of, None)
             }

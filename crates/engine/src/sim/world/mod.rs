@@ -4,6 +4,7 @@ mod archive;
 mod checks;
 mod commands;
 mod faults;
+mod fill;
 mod gateway;
 mod happenings;
 mod port;

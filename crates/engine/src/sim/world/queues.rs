@@ -1,11 +1,15 @@
 //! The way of a message through the [queue](crate::sim::queues) of its receiver.
 
+use std::sync::Arc;
+
 use super::super::EventKind;
 use super::World;
 use crate::base::{Duration, Mutation, NodeId, VirtualTime, invariant, mutated};
 use crate::data::TableName;
-use crate::protocol::{Address, Cost, Limit, Message, NodeInput, Reading};
-use crate::sim::queues::{CapacityChanges, Unserved, Waiting, Work};
+use crate::protocol::{
+    Action, Address, ClientRequest, Cost, Limit, Message, NodeInput, PageRequest, Reading,
+};
+use crate::sim::queues::{CapacityChanges, Queue, Unserved, Waiting, Work};
 use crate::sim::time::ScheduledStep;
 
 impl World {
@@ -35,6 +39,27 @@ impl World {
         self.configure_nodes();
     }
 
+    /// Returns the operations that the slowest node does in a quarter of the timeout. A client that asks for
+    /// no more at once gets its responses in time, unless others keep the nodes busy.
+    pub(in crate::sim) fn operations_at_once(&self) -> u32 {
+        let least = self.queues.iter().filter_map(Queue::capacity).min();
+        least.map_or(u32::MAX, |rate| {
+            (u64::from(rate).saturating_mul(self.config.timeout.0) / 4_000_000).clamp(1, 1 << 24)
+                as u32
+        })
+    }
+
+    /// Shortens the page of a query or scan that would time out otherwise. Its client asks for the rest, as
+    /// after a page of 1 MB.
+    pub(super) fn shorten_page(&self, request: &mut Arc<ClientRequest>) {
+        let Action::Page(page) = &request.action else { return };
+        let limit = Cost::items_within(self.operations_at_once());
+        if limit < page.limit && page.search().is_none() && !page.freshness.is_history() {
+            let page = PageRequest { limit, ..PageRequest::clone(page) };
+            Arc::make_mut(request).action = Action::Page(Arc::new(page));
+        }
+    }
+
     /// Takes in a message for a node that is up, in a cluster with queues.
     pub(super) fn offer(
         &mut self,
@@ -47,6 +72,11 @@ impl World {
         let cost = self.machines[node.index()].node.cost_of(reading, &message);
         let (operations, deadline) = match cost {
             Cost::Request { operations, deadline } => {
+                // Tombstones and local indexes can make a part longer than its page.
+                let operations = match operations {
+                    ..=1 => operations,
+                    _ => operations.min(self.operations_at_once()),
+                };
                 (operations, deadline.or(Some(sent_at + self.config.timeout)))
             }
             Cost::Required(operations) => (operations, None),

@@ -8,7 +8,7 @@ use std::sync::Arc;
 
 use super::super::{Command, Limits};
 use super::World;
-use crate::base::{Error, NodeId, Result};
+use crate::base::{Error, NodeId, Result, SortedMap};
 use crate::protocol::NodeInput;
 use crate::ring::{
     Change, ChangeId, Forecast, OperatorRequest, PreferenceLists, Token, Topology, TopologyChange,
@@ -120,8 +120,25 @@ impl World {
         })
     }
 
+    /// Returns the zone whose running nodes have the most work on average, while a workload keeps them busy.
+    fn busiest_zone(&self) -> Option<Zone> {
+        let running =
+            self.lists.members().iter().filter(|it| self.has_workload() && self.is_up(**it));
+        let mut zones: SortedMap<Zone, (u32, u32)> = SortedMap::default();
+        for node in running {
+            let queue = self.queue(*node)?;
+            let (work, nodes) = zones.get_or_default(self.home_zone(*node));
+            (*work, *nodes) = (*work + u32::from(queue.busy_percent) + queue.waiting, *nodes + 1);
+        }
+        let means = zones.iter().map(|(zone, (work, nodes))| (work / nodes, *zone));
+        means.max().filter(|(work, _)| *work > 0 && zones.len() > 1).map(|(_, zone)| zone)
+    }
+
     /// Returns the zone of the next new node, if its command names none.
     fn next_zone(&self) -> Zone {
+        if let Some(zone) = self.busiest_zone() {
+            return zone;
+        }
         let zones = self.config.layout.zones();
         if !zones.is_given() {
             return self.home_zone(NodeId(self.config.nodes));

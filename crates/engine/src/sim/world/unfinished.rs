@@ -27,6 +27,7 @@ impl World {
             (requests, "request", "requests"),
             (self.transactions.len(), "transaction", "transactions"),
             (self.archive.jobs().len(), "backup or restore", "backups or restores"),
+            (usize::from(self.fill_in_progress().is_some()), "fill", "fills"),
             (self.agenda.workloads.len(), "workload", "workloads"),
             (self.directory.unsettled().count(), "change of a partition", "changes of partitions"),
             (self.unreplicated(), "item for other regions", "items for other regions"),

@@ -2,12 +2,12 @@
 
 use std::sync::Arc;
 
-use super::super::workload::{Retries, Retry, Running, Workload, check_memory};
+use super::super::workload::{Keys, LATEST, Retries, Retry, Running, Workload, check_memory};
 use super::super::{Command, EventKind};
 use super::World;
 use crate::base::{Duration, Error, RequestId, Result, VirtualTime, WorkloadId};
-use crate::data::{KeyKind, Resolution};
-use crate::protocol::{ClientRequest, Failure};
+use crate::data::Resolution;
+use crate::protocol::{Capability, ClientRequest, Cost, Failure};
 use crate::sim::time::ScheduledStep;
 
 /// Requests of a workload without an end between two checks of its memory.
@@ -53,15 +53,30 @@ impl World {
         }
     }
 
+    /// Returns the operations that a request of a workload costs all nodes together, on average.
+    pub fn operations_per_request(&self, workload: &Workload) -> f64 {
+        let schema = self.tables.get(&workload.table).filter(|_| workload.keys == Keys::Stored);
+        let n = f64::from(self.config.n);
+        let read = match schema.and_then(|it| it.sort_key.as_ref()) {
+            Some(_) => Cost::of_page(LATEST as usize).into(),
+            None if self.has(Capability::Quorums) => n,
+            None => 1.0,
+        };
+        let indexes = schema.iter().flat_map(|it| &it.indexes).filter(|it| it.is_global());
+        let (write, reads) = (n * (1 + indexes.count()) as f64, f64::from(workload.reads));
+        (reads * read + (100.0 - reads) * write) / 100.0
+    }
+
     fn check_table(&self, workload: &Workload) -> Result<()> {
-        let Some(schema) = self.tables.get(&workload.table) else { return Ok(()) };
-        if schema.partition_key.kind != KeyKind::S || schema.sort_key.is_some() {
+        let mut stored = self.machines.stored_in(&workload.table);
+        let is_item = |key| self.machines.newest_item(key).is_some();
+        if workload.keys == Keys::Stored && !stored.any(|(_, key, _)| is_item(key)) {
             return Err(Error::refused(format!(
-                "a workload needs a table whose key is a single string, which table {} does not \
-                 have: choose another table",
-                schema.name
+                "keys=stored needs items, and table {} has none: put some, or make them up by fill",
+                workload.table
             )));
         }
+        let Some(schema) = self.tables.get(&workload.table) else { return Ok(()) };
         if schema.resolution == Resolution::Siblings && workload.reads < 100 {
             return Err(Error::refused(format!(
                 "table {} keeps siblings: its writes need a context, which workloads do not send. \
@@ -108,7 +123,7 @@ impl World {
 
     fn start_workload(&mut self, workload: Workload, retries: Retries) {
         let id = self.agenda.free_workload().expect("one too many is refused");
-        let running = Running::begin(id, workload, self.config.seed, self.now);
+        let running = Running::begin(id, workload, &self.machines, (self.config.seed, self.now));
         self.agenda.workloads.push((id, running.ends()));
         self.retrying.begin(id, retries, self.config.seed, self.now);
         self.wait_for_next(Box::new(running));
@@ -153,8 +168,7 @@ impl World {
             return self.end_workload(&running);
         }
         let schema = self.tables.get(&running.workload.table);
-        let key_name = schema.map_or("id", |schema| &schema.partition_key.name);
-        let client_request = running.draw(key_name);
+        let client_request = running.draw(schema, &self.machines);
         self.wait_for_next(running);
         self.carry_out_if_possible(Command::Request(Arc::new(client_request)));
     }
@@ -219,12 +233,15 @@ impl World {
     }
 
     /// Whether anything is in progress besides workloads without an end: another client's request,
-    /// a workload with an end, a backup or restore, or a scheduled command.
+    /// a workload with an end, a backup or restore, a `fill`, or a scheduled command.
     pub(super) fn is_awaited(&self) -> bool {
         self.clients.outstanding(|client| client.workload().is_none()) > 0
             || self.workloads_end().is_some()
             || self.is_archiving()
-            || self.agenda.steps().any(|step| matches!(step, ScheduledStep::Scheduled(_)))
+            || self
+                .agenda
+                .steps()
+                .any(|step| matches!(step, ScheduledStep::Scheduled(_) | ScheduledStep::FillDue(_)))
     }
 
     /// Returns when the last workload with an end ends.

@@ -297,7 +297,9 @@ fn a_stray_quote_costs_only_its_row() {
 
 #[test]
 fn invalid_utf8_costs_only_its_line() {
-    let file = [&b"{\"id\":\"\xC3\xA9\"}\n{\"id\":\"\xFF\"}\n"[..], b"{\"id\":\"b\"}\n"].concat();
+    let file =
+        [&b"\xEF\xBB\xBF{\"id\":\"\xC3\xA9\"}\n{\"id\":\"\xFF\"}\n"[..], b"{\"id\":\"b\"}\n"]
+            .concat();
     let found = rows(file);
     assert_eq!(found.len(), 3);
     assert!(found[1].1.contains("UTF-8"));

@@ -9,19 +9,45 @@
 mod tests;
 mod words;
 
+use std::num::NonZeroU32;
+
 use super::table::{Attributes, stored};
 use super::tables::{Clause, Object, PlaceholderWriter, Request, Source, TESTS, literal};
 use crate::session::{PageSession, Query};
 use crate::text;
-use ringscope_engine::base::Result;
+use ringscope_engine::base::{Error, Result};
 use ringscope_engine::data::{
     AttributeValue, IndexSchema, Item, KeyAttribute, KeyFault, KeyKind, KeyValue,
     MAX_SORT_KEY_BYTES, Projected, TableName, TableSchema,
 };
-use ringscope_engine::sim::World;
+use ringscope_engine::sim::{LATEST, World};
 
 /// The number of [`TESTS`] that a key condition allows.
 const KEY_TESTS: usize = 7;
+
+/// The order and the number of the items that are wanted.
+#[derive(Clone, Debug, Default, PartialEq, Eq)]
+pub struct Order {
+    /// Whether the greatest sort key comes first.
+    pub is_newest_first: bool,
+    /// The text of the field. If it is empty, there is no limit.
+    pub limit: String,
+}
+
+impl Order {
+    /// Who wants the newest items rarely wants all. So this fills in an empty limit.
+    pub fn set_newest_first(&mut self, is_on: bool) {
+        self.is_newest_first = is_on;
+        if is_on && self.limit.trim().is_empty() {
+            self.limit = LATEST.to_string();
+        }
+    }
+
+    fn limit(&self) -> Result<Option<NonZeroU32>> {
+        let limit = Some(self.limit.trim()).filter(|it| !it.is_empty()).map(str::parse).transpose();
+        limit.map_err(|_| Error::invalid(text!("Limit: enter a whole number from 1, or nothing.")))
+    }
+}
 
 pub struct Plan {
     /// The operation and what it reads, such as "Query on by-genre".
@@ -31,6 +57,7 @@ pub struct Plan {
     pub wanted_index: Option<Vec<KeyAttribute>>,
     /// Whether a later search may do better, because an index is backfilling or has pending updates.
     pub is_early: bool,
+    pub awaits_backfill: bool,
     operation: &'static str,
     body: Object,
 }
@@ -184,14 +211,16 @@ struct Access<'a> {
 }
 
 impl<'a> Access<'a> {
-    /// Chooses the longest key condition, and among equals that of the table.
-    fn choose(world: &World, schema: &'a TableSchema, terms: &'a [Term]) -> Self {
+    /// Chooses the longest key condition. Among equals, it prefers one with the wanted order, and then that of
+    /// the table.
+    fn choose(world: &World, schema: &'a TableSchema, terms: &'a [Term], order: &Order) -> Self {
         let mut best = Self { schema, index: None, keys: vec![], filter: vec![], obstacle: None };
         for index in [None].into_iter().chain(schema.indexes.iter().map(Some)) {
             let source = Source::of(schema, index.map_or("", |it| it.name.as_str()));
+            let orders = order.is_newest_first && !source.sort.is_empty() && !best.has_order();
             match key_terms(&source, terms) {
                 _ if best.has_primary_key() => break,
-                Some(Ok(keys)) if keys.len() > best.keys.len() => {
+                Some(Ok(keys)) if (keys.len(), orders) > (best.keys.len(), false) => {
                     match index.and_then(|it| flaw(world, schema, it, &keys)) {
                         None => (best.index, best.keys) = (index, keys),
                         flaw => best.obstacle = flaw,
@@ -209,6 +238,12 @@ impl<'a> Access<'a> {
         self.index.is_none()
             && self.keys.len() == self.schema.key_attributes().count()
             && self.keys.iter().all(|term| term.is_equality())
+    }
+
+    /// Whether the items come in the order of a sort key.
+    fn has_order(&self) -> bool {
+        !self.is_scan()
+            && self.index.map_or(self.schema.sort_key.is_some(), |it| !it.sort.is_empty())
     }
 
     fn is_get(&self) -> bool {
@@ -240,7 +275,7 @@ impl<'a> Access<'a> {
     }
 
     /// Returns the request's body. `attributes` are the names that the table is known to have.
-    fn body(&self, attributes: impl Iterator<Item = String>) -> Result<Object> {
+    fn body(&self, attributes: impl Iterator<Item = String>, order: &Order) -> Result<Object> {
         let mut body = Object::new();
         body.text("TableName", self.schema.name.as_str());
         body.some_text("IndexName", self.index.map_or("", |it| it.name.as_str()));
@@ -256,6 +291,15 @@ impl<'a> Access<'a> {
                 body.some_text(name, &terms.collect::<Result<Vec<_>>>()?.join(" AND "));
             }
             writer.write(&mut body);
+            if order.is_newest_first && self.has_order() {
+                body.member("ScanIndexForward", "false");
+            }
+            // Without an order, the first items would be any, and not the newest.
+            if let Some(limit) =
+                order.limit()?.filter(|_| self.has_order() || !order.is_newest_first)
+            {
+                body.member("Limit", &limit.to_string());
+            }
         }
         body.text("ReturnConsumedCapacity", "TOTAL");
         Ok(body)
@@ -263,26 +307,29 @@ impl<'a> Access<'a> {
 }
 
 /// Plans the search for the items that meet all conditions. Rows without an attribute are ignored.
-pub struct Find<'a>(pub &'a TableSchema, pub &'a [Clause]);
+pub struct Find<'a>(pub &'a TableSchema, pub &'a [Clause], pub &'a Order);
 
 impl Query for Find<'_> {
     type View = Result<Plan>;
 
     fn view(self, session: &PageSession) -> Result<Plan> {
-        let (Self(schema, clauses), world) = (self, session.world());
+        let (Self(schema, clauses, order), world) = (self, session.world());
         let attributes = Attributes(schema).view(session);
         let clauses = clauses.iter().filter(|it| !it.attribute.trim().is_empty());
         let mut terms: Vec<Term> = clauses.map(|it| Term::of(it, &attributes)).collect();
         join_bounds(&mut terms);
-        let access = Access::choose(world, schema, &terms);
+        let access = Access::choose(world, schema, &terms, order);
         let lags = access.lags(world);
         Ok(Plan {
             title: words::title(&access),
-            reason: words::reason(&access, lags) + &words::warnings(&terms),
+            reason: words::reason(&access, lags)
+                + &words::order(&access, order)
+                + &words::warnings(&terms),
             wanted_index: wanted_index(schema, &terms).filter(|_| access.is_scan()),
             is_early: lags || access.awaits_backfill(world),
+            awaits_backfill: access.awaits_backfill(world),
             operation: access.operation(),
-            body: access.body(attributes.into_iter().map(|(name, _)| name))?,
+            body: access.body(attributes.into_iter().map(|(name, _)| name), order)?,
         })
     }
 }

@@ -18,7 +18,7 @@ fn clause(attribute: &str, test: &str, value: &str) -> Clause {
 fn plan(session: &PageSession, conditions: &str) -> Plan {
     let rows = conditions.split(", ").map(|row| row.split(' ').collect::<Vec<_>>());
     let clauses: Vec<_> = rows.map(|row| clause(row[0], row[1], row[2])).collect();
-    Find(session.current_table().unwrap(), &clauses).view(session).unwrap()
+    Find(session.current_table().unwrap(), &clauses, &Order::default()).view(session).unwrap()
 }
 
 fn reply(session: &mut PageSession, request: &Request) -> Reply {
@@ -150,7 +150,9 @@ fn every_plan_returns_the_items_of_a_filtered_scan() {
                     clause(name, test, pick(random, &values))
                 })
                 .collect();
-            let plan = Find(session.current_table().unwrap(), &clauses).view(&session).unwrap();
+            let plan = Find(session.current_table().unwrap(), &clauses, &Order::default())
+                .view(&session)
+                .unwrap();
             let (mut writer, mut scan) = (PlaceholderWriter::default(), Object::new());
             let terms = clauses.iter().map(|it| {
                 it.expression(&mut writer, (it.test == "begins_with").then_some(KeyKind::S))
@@ -187,5 +189,42 @@ fn a_value_of_another_type_is_named() {
     ] {
         let reason = plan(&session, condition).reason;
         assert!(reason.ends_with(warning), "{condition}: {reason}");
+    }
+}
+
+#[test]
+fn the_latest_items_cost_little_only_where_a_sort_key_orders_them() {
+    let mut session = opening::session();
+    let mut latest = Order::default();
+    latest.set_newest_first(true);
+    let fill = "2000 'room=choice 20 60%, sent=time'";
+    for (script, title, count, words) in [
+        (
+            format!("table Rooms room sent\nfill Rooms {fill}"),
+            "Query on Rooms",
+            20,
+            "greatest “sent”",
+        ),
+        (format!("table Ids id\nfill Ids {fill}"), "Scan on Ids", 1_100, "A Scan has no order"),
+        ("index Ids plain room".into(), "Query on plain", 1_100, "Without a sort key"),
+        ("index Ids sorted room sent".into(), "Query on sorted", 20, "greatest “sent”"),
+    ] {
+        script.lines().for_each(|line| session.act_and_wait(line).unwrap());
+        if let Some(line) = crate::data::lag::skip_backfill(&session) {
+            session.act(&line.to_string()).unwrap();
+        }
+        let clauses = [clause("room", "=", "room-1")];
+        let plan =
+            Find(session.current_table().unwrap(), &clauses, &latest).view(&session).unwrap();
+        assert!(plan.title == title && plan.reason.contains(words), "{title}: {}", plan.reason);
+        let reply = reply(&mut session, &plan.request(None));
+        if count == 20 {
+            let times =
+                Vec::from_iter(reply.items.iter().map(|it| it.get("sent").unwrap().to_json()));
+            assert!(times.len() == 20 && times.is_sorted_by(|a, b| a > b));
+            assert_eq!(reply.units.as_deref(), Some("0.5"));
+        } else {
+            assert!(reply.items.len() > count, "{title}");
+        }
     }
 }

@@ -1,6 +1,6 @@
 //! The texts of a plan: its operation, why it was chosen, and what may surprise in the conditions.
 
-use super::{Access, Term};
+use super::{Access, Order, Term};
 use crate::data::tables::Clause;
 use crate::text;
 use ringscope_engine::data::{KeyKind, Number};
@@ -25,6 +25,23 @@ pub(super) fn reason(access: &Access, lags: bool) -> String {
         }
         Some(_) => text!("The index finds items by “{names}”.", names),
     }
+}
+
+/// Says after a space what "newest" means here, or why the items cannot come in that order.
+pub(super) fn order(access: &Access, order: &Order) -> String {
+    let sort = access.index.map_or(access.schema.sort_key.as_ref(), |it| it.sort.first());
+    let words = match sort {
+        _ if !order.is_newest_first || access.is_get() => return String::new(),
+        _ if access.is_scan() => {
+            text!("A Scan has no order, so all items have to be read to find the newest.").into()
+        }
+        Some(key) => text!("The greatest “{name}” comes first.", name = key.name),
+        None => text!(
+            "Without a sort key, the items have no order, so all have to be read to find the newest."
+        )
+        .into(),
+    };
+    format!(" {words}")
 }
 
 /// Returns sentences about texts that were probably meant otherwise, each after a space.

@@ -16,6 +16,8 @@ use ringscope_engine::travel::{Activity, Slot};
 const SECOND: u64 = 1_000_000;
 /// The axis has this length at first, and then grows to a minute.
 const SHORTEST_AXIS: u64 = 20 * SECOND;
+/// While a workload runs, the scales fit this much of the recent past, so that they recover after a storm.
+const SCALED: Duration = Duration(20 * SECOND);
 /// The height of the labels between and below the plots, and the limits of that of both plots.
 const LABELS: f64 = 66.0;
 const PLOTS: [f64; 2] = [70.0, 340.0];
@@ -65,6 +67,8 @@ pub struct Charts {
     samples: Vec<Sample>,
     marks: Vec<Mark>,
     timeout: Duration,
+    /// The first sample that the scales fit. Earlier ones are cut off at the top.
+    scaled_from: usize,
 }
 
 impl Charts {
@@ -79,7 +83,9 @@ impl Charts {
         let samples =
             Vec::from_iter((first..).zip(&points).map(|(at, it)| Sample::of(end(at), it)));
         let marks = marks::since(session, samples.first()?.at);
+        let is_old = |it: &Sample| world.has_workload() && now.since(it.at) > SCALED;
         (was_busy || world.has_workload()).then(|| Self {
+            scaled_from: samples.partition_point(is_old),
             samples,
             marks,
             timeout: world.config().timeout,
@@ -95,10 +101,17 @@ impl Charts {
     pub fn draw(&self, sheet: &mut Sheet) {
         let rates =
             round_up(self.most(|it| Some(it.attempts.max(it.succeeded))).max(2.0), &SCALE_STEPS);
-        let has_timeouts = self.samples.iter().any(|it| it.has_timeouts);
+        let has_timeouts = self.samples[self.scaled_from..].iter().any(|it| it.has_timeouts);
         let least = if has_timeouts { self.timeout.0 as f64 } else { 0.0 };
         let latencies = round_up(self.most(|it| it.p99).max(least), &SCALE_STEPS);
-        let levels = [grouped(rates as usize), counts::span(Duration(latencies as u64))];
+        let sign = |is_cut: &dyn Fn(&Sample) -> bool| {
+            if self.samples.iter().any(is_cut) { "≥ " } else { "" }
+        };
+        let levels = [
+            sign(&|it| it.attempts.max(it.succeeded) > rates).to_owned() + &grouped(rates as usize),
+            sign(&|it| it.p99 > Some(latencies)).to_owned()
+                + &counts::span(Duration(latencies as u64)),
+        ];
         let [rate_levels, latency_levels] = levels.clone().map(|it| ["0".to_owned(), it]);
         let left = Plot::margin(&levels).max(44.0);
 
@@ -133,7 +146,7 @@ impl Charts {
     }
 
     fn most(&self, value: fn(&Sample) -> Option<f64>) -> f64 {
-        self.samples.iter().filter_map(value).fold(1.0, f64::max)
+        self.samples[self.scaled_from..].iter().filter_map(value).fold(1.0, f64::max)
     }
 
     /// Returns the start and the length of the time axis.
@@ -148,7 +161,7 @@ impl Charts {
     }
 
     fn line(&self, sheet: &mut Sheet, plot: &Plot, pen: Pen, y: impl Fn(&Sample) -> Option<f64>) {
-        let positions = self.samples.iter().map(|it| Some([self.x(it.at), y(it)?]));
+        let positions = self.samples.iter().map(|it| Some([self.x(it.at), y(it)?.min(1.0)]));
         plot.line(sheet, &Vec::from_iter(positions), pen);
     }
 

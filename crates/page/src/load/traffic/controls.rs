@@ -1,12 +1,12 @@
 //! The controls of traffic. Each is an [`Offer`]: commands, which can be shared, undone and replayed.
 
-use super::{has_capacity, is_short, queues};
+use super::limit::{self, CAPACITY};
+use super::{has_capacity, is_short, target};
 use crate::drawing::picture::Offer;
 use crate::session::PageSession;
 use crate::text;
-use crate::text::counts::grouped;
 use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::data::KeyKind;
+use ringscope_engine::data::TableSchema;
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::protocol::{Capability, Limit};
 use ringscope_engine::ring::Placement;
@@ -14,8 +14,8 @@ use ringscope_engine::sim::{
     Command, Exponent, HotSet, Keys, Late, Retries, Running, Workload, World,
 };
 
-/// The capacity that nodes get if they have none. Single requests can still be seen in a queue.
-const CAPACITY: u32 = 100;
+/// Number of tables among which running traffic can choose.
+const TABLES: usize = 3;
 /// The share of what the cluster can serve at which traffic begins, in percent.
 const CALM: u32 = 60;
 const RUSH: Duration = Duration::from_ms(3_000);
@@ -25,33 +25,40 @@ const RETRIES: Retries = Retries { times: 3, backoff: Duration(0), budget: None 
 /// The slider of the rate, in requests per second.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Slider {
+    /// The sum of all workloads, apart from a rush.
     pub rate: u32,
     /// The distance between two positions, and the least rate.
     pub step: u32,
     pub most: u32,
-    /// The rate that the cluster can serve, if its load is even.
+    /// The rate that the running nodes can serve, if its load is even.
     pub limit: u32,
     /// The command that sets a rate, up to that number.
     command: String,
+    /// The part of the rate that the slider does not change.
+    others: u32,
 }
 
 impl Slider {
     /// Overload begins in its middle, unless a command has set a rate beyond its end.
     pub fn of(world: &World) -> Option<Self> {
-        let (running, limit) = (main_workload(world)?, limit(world));
-        let (rate, step) = (running.workload.rate, step(limit));
-        let most = (2 * limit).max(rate).next_multiple_of(step).min(Workload::MAX_RATE);
+        let running = main_workload(world)?;
+        let steady = world.workloads().into_iter().filter(|it| !is_short(&it.workload));
+        let others = steady.filter(|it| it.id != running.id).map(|it| it.workload.rate).sum();
+        let full = limit::of_members(world, &running.workload);
+        let (rate, step) = (others + running.workload.rate, step(full));
+        let most = (2 * full).max(rate).next_multiple_of(step).min(others + Workload::MAX_RATE);
         Some(Self {
             rate,
             step,
             most,
-            limit,
+            limit: limit::of_running(world, &running.workload),
+            others,
             command: format!("workload set {} rate=", running.id),
         })
     }
 
     pub fn command(&self, rate: u32) -> String {
-        format!("{}{rate}", self.command)
+        format!("{}{}", self.command, rate.saturating_sub(self.others).max(1))
     }
 }
 
@@ -67,21 +74,8 @@ pub struct Choice {
 }
 
 /// Returns the workload that the controls act on: the latest one that is no rush.
-fn main_workload(world: &World) -> Option<&Running> {
+pub(super) fn main_workload(world: &World) -> Option<&Running> {
     world.workloads().into_iter().max_by_key(|it| (!is_short(&it.workload), it.since))
-}
-
-/// Returns about how many reads a second the cluster can serve. Without leaders, each costs N operations.
-/// With leaders it costs one, and a new table has its partitions on few nodes.
-fn limit(world: &World) -> u32 {
-    let nodes = world.preference_lists().members().len() as u32;
-    let all = match has_capacity(world) {
-        true => queues(world).map(|it| it.1.capacity).sum(),
-        false => CAPACITY * nodes,
-    };
-    let n = u32::from(world.config().n);
-    let limit = if world.has(Capability::Quorums) { all / n } else { all / nodes * n };
-    limit.clamp(1, Workload::MAX_RATE / 2)
 }
 
 /// Returns a power of ten that gives the slider between 12 and 120 positions.
@@ -90,13 +84,14 @@ fn step(limit: u32) -> u32 {
 }
 
 /// Returns the nearest position of the slider to a share of the limit.
-fn share_of_limit(world: &World, percent: u32) -> u32 {
-    let (limit, step) = (limit(world), step(limit(world)));
+fn share_of_limit(world: &World, workload: &Workload, percent: u32) -> u32 {
+    let limit = limit::of_members(world, workload);
+    let step = step(limit);
     ((limit * percent / 100 + step / 2) / step).max(1) * step
 }
 
 fn start(workload: Workload, retries: Retries) -> String {
-    Command::start_workload(workload, retries).to_string()
+    ringscope_syntax::command_line(&Command::start_workload(workload, retries))
 }
 
 /// Gives the nodes a capacity, if they have none.
@@ -105,34 +100,40 @@ pub fn give_capacity(world: &World) -> Option<Offer> {
     (!has_capacity(world)).then(|| Offer::new(text!("Give the nodes a capacity"), &script))
 }
 
-/// Starts calm traffic. It only reads, so it can use the reader's own table.
+/// Starts calm traffic that reads the current table.
 pub fn send(session: &PageSession) -> Offer {
-    send_for(session, "")
+    calm(text!("Send traffic"), session.world(), target::reads(session))
 }
 
 /// The same for a minute. A view has no slider, so its traffic should end by itself.
 pub fn send_a_minute(session: &PageSession) -> Offer {
-    send_for(session, "1m ")
+    let span = Some(Duration::from_ms(60_000));
+    calm(text!("Send traffic"), session.world(), Workload { span, ..target::reads(session) })
 }
 
-fn send_for(session: &PageSession, span: &str) -> Offer {
-    let world = session.world();
-    let table = session
-        .current_table()
-        .filter(|it| it.partition_key.kind == KeyKind::S && it.sort_key.is_none());
-    let table = table.map_or("Load".into(), |it| ringscope_syntax::quoted(it.name.as_str()));
-    let workload =
-        format!("workload {span}rate={} reads=100 table={table}", share_of_limit(world, CALM));
+/// Starts calm traffic that writes, if the current table has the reader's own items.
+pub fn send_writes(session: &PageSession) -> Option<Offer> {
+    let writes = Workload { reads: 0, ..target::reads(session) };
+    (target::is_stored(&writes) && target::takes_writes(session.current_table()?))
+        .then(|| calm(text!("Send writes"), session.world(), writes))
+}
+
+fn calm(title: &str, world: &World, workload: Workload) -> Offer {
+    let Workload { span, reads, table, .. } = &workload;
+    let (span, rate) = (span.map(|it| format!("{it} ")), share_of_limit(world, &workload, CALM));
+    let keys = if target::is_stored(&workload) { " keys=stored" } else { "" };
+    let (span, table) = (span.unwrap_or_default(), ringscope_syntax::quoted(table.as_str()));
+    let start = format!("workload {span}rate={rate} reads={reads}{keys} table={table}");
     let capacity = give_capacity(world).into_iter().flat_map(|it| it.commands);
-    let commands = capacity.chain((!world.has_workload()).then_some(workload)).collect();
-    Offer { title: text!("Send traffic").into(), commands }
+    let commands = capacity.chain((!world.has_workload()).then_some(start)).collect();
+    Offer { title: title.into(), commands }
 }
 
 /// Adds twice as many requests as the cluster can serve, for a few seconds.
 pub fn rush(world: &World) -> Option<Offer> {
     let running = main_workload(world)?;
-    let rush =
-        Workload { span: Some(RUSH), rate: share_of_limit(world, 200), ..running.workload.clone() };
+    let rate = share_of_limit(world, &running.workload, 200);
+    let rush = Workload { span: Some(RUSH), rate, ..running.workload.clone() };
     Some(Offer::new(text!("Start a rush"), &start(rush, world.retries(running.id))))
 }
 
@@ -166,12 +167,29 @@ pub fn choices(session: &PageSession) -> Vec<Choice> {
     let Some(running) = main_workload(world) else { return Vec::new() };
     let (config, retries) = (world.config(), world.retries(running.id));
     // The new workload starts before the old one ends, so that the charts go on.
-    let changed = |title: &str, keys: Keys, new_retries: Retries| {
-        let span = running.ends().map(|ends| ends.since(world.now()));
-        let workload = Workload { keys, span, ..running.workload.clone() };
+    let now = &running.workload;
+    let changed = |title: &str, workload: Workload, new_retries: Retries| {
+        let is_chosen = (&workload, new_retries) == (now, retries);
+        let workload =
+            Workload { span: running.ends().map(|it| it.since(world.now())), ..workload };
         let script = format!("{}\nworkload stop {}", start(workload, new_retries), running.id);
-        (Offer::new(title, &script), (keys, new_retries) == (running.workload.keys, retries))
+        (Offer::new(title, &script), is_chosen)
     };
+    let fits = |it: &&TableSchema| {
+        it.name != now.table
+            && target::has_own_items(world, it)
+            && (now.reads == 100 || target::takes_writes(it))
+    };
+    let mut tables =
+        Vec::from_iter(world.tables().filter(fits).take(TABLES - 1).map(|it| &it.name));
+    tables.insert(tables.partition_point(|it| **it < now.table), &now.table);
+    let tables = Vec::from_iter(tables.into_iter().map(|table| {
+        changed(table.as_str(), Workload { table: table.clone(), ..now.clone() }, retries)
+    }));
+    let (is_stored, has_tables) = (target::is_stored(now), tables.len() > 1);
+    let requests = [(text!("Reads"), 100), (text!("Half each"), 50), (text!("Writes"), 0)];
+    let requests =
+        requests.map(|(title, reads)| changed(title, Workload { reads, ..now.clone() }, retries));
     let keys = [
         (text!("Even"), Keys::Uniform),
         (text!("Some popular"), Keys::Zipf(Exponent::USUAL)),
@@ -189,16 +207,23 @@ pub fn choices(session: &PageSession) -> Vec<Choice> {
         (text!("At most 20"), SHORT_QUEUE, Late::Serve),
         (text!("Drop late"), Limit::OFF, Late::Drop),
     ];
-    let keys = keys.map(|(title, keys)| changed(title, keys, retries));
+    let keys = keys.map(|(title, keys)| changed(title, Workload { keys, ..now.clone() }, retries));
     let balancer = balancer.map(|(title, policy)| {
         (Offer::new(title, &format!("set balancer={policy}")), config.modes.balancer == policy)
     });
-    let retrying = retrying.map(|(title, retries)| changed(title, running.workload.keys, retries));
+    let retrying = retrying.map(|(title, retries)| changed(title, now.clone(), retries));
     let queues = queues.map(|(title, queue, late)| {
         let is_set = (config.capacity.queue, config.capacity.late) == (queue, late);
         (Offer::new(title, &format!("set queue={queue} late={late}")), is_set)
     });
     let all = [
+        ("table", text!("Table"), text!("Sends the same traffic to another table."), tables),
+        (
+            "requests",
+            text!("Requests"),
+            text!("Each stored item is requested equally often."),
+            requests.to_vec(),
+        ),
         (
             "keys",
             text!("Keys"),
@@ -229,21 +254,15 @@ pub fn choices(session: &PageSession) -> Vec<Choice> {
         ),
     ];
     let applies = |it: &Choice| match it.id {
+        "table" => is_stored && has_tables,
+        "requests" => is_stored && world.table(&now.table).is_some_and(target::takes_writes),
+        "keys" => !is_stored,
         "balancer" => world.has(Capability::Tokens),
         "queues" => has_capacity(world),
         _ => true,
     };
     let all = all.map(|(id, label, about, options)| Choice { id, label, about, options });
     all.into_iter().filter(applies).collect()
-}
-
-/// Says where the limit of the slider comes from. None without capacities, and with leaders.
-pub fn limit_words(session: &PageSession) -> Option<String> {
-    let world = session.world();
-    let (n, limit) = (world.config().n, grouped(limit(world) as usize));
-    (has_capacity(world) && world.has(Capability::Quorums)).then(|| {
-        text!("With N = {n} replicas for each request and even load, the nodes can serve {limit} requests/s.", n, limit)
-    })
 }
 
 /// A new cluster in which one node owns half of the ring, and refuses reads until the balancer has relieved

@@ -85,7 +85,13 @@ fn words(
         let before = earlier.find_map(start_of)?;
         return Some(match () {
             () if is_short(&workload) => text!("rush").into(),
+            () if workload.table != before.0.table => workload.table.to_string(),
             () if has_new_rate => rate(workload.rate),
+            () if workload.reads != before.0.reads => match workload.reads {
+                0 => text!("writes").into(),
+                100 => text!("reads").into(),
+                percent => text!("{percent}% reads", percent),
+            },
             () if workload.keys != before.0.keys => key_words(workload.keys).into(),
             () if retries != before.1 => retry_words(retries).into(),
             () => rate(workload.rate),
@@ -134,6 +140,7 @@ fn key_words(keys: Keys) -> &'static str {
         Keys::Uniform | Keys::Sequential => text!("even keys"),
         Keys::HotSet(hot) if hot.items == 0 => text!("hot key"),
         Keys::Zipf(_) | Keys::HotSet(_) => text!("popular keys"),
+        Keys::Stored => text!("stored keys"),
     }
 }
 

@@ -2,15 +2,18 @@
 //!
 //! ```text
 //!   controls ──commands──▶ World ──┬─ queues ────────▶ blocks in the boxes of the ring
-//!                                  ├─ arrivals ──────▶ dots on the ring, and the reason in the status
+//!                                  ├─ arrivals ──────▶ dots on the ring, and the cause of an overload
 //!                                  └─ activity, log ─▶ charts with marks, and the result in the status
 //! ```
 
 pub(crate) mod arrivals;
 pub mod charts;
 pub mod controls;
+pub mod limit;
 mod marks;
+pub(crate) mod overload;
 pub mod status;
+pub mod target;
 #[cfg(test)]
 mod tests;
 

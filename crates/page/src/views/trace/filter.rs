@@ -150,6 +150,7 @@ impl Topic {
         match note {
             Note::Coordinates { .. }
             | Note::AsksForParts { .. }
+            | Note::ReadsPart { .. }
             | Note::Undecided { .. }
             | Note::Surpasses { .. }
             | Note::Prepares { .. }

@@ -3,7 +3,7 @@
 use super::*;
 use crate::api::ErrorName;
 use crate::base::Digest;
-use crate::files::{Packing, gzip};
+use crate::files::gzip;
 
 fn started(name: &str, lifecycle: Lifecycle) -> (PathBuf, Server) {
     let folder = folder(name);
@@ -51,10 +51,12 @@ fn output(folder: &Path, operation: &Value, file: &str) -> Vec<Value> {
     let (_, id) = arn.split_once(":bulk-operation/").expect("the ARN of a bulk operation");
     let colon = if cfg!(windows) { '_' } else { ':' };
     let path = format!("music/out/AWSDynamoDB/BulkOperation/000000000000{colon}{id}{file}");
-    let (bytes, mut text) = (fs::read(folder.join(path)).unwrap_or_default(), Vec::new());
-    let mut packing = Packing::of(&bytes, true).expect("the file is whole");
-    packing.unpack(&bytes, true, &mut text).expect("it is not damaged");
-    let text = String::from_utf8(text).expect("text");
+    let Ok(bytes) = fs::File::open(folder.join(path)) else { return Vec::new() };
+    let text = match file.ends_with(".gz") {
+        true => std::io::read_to_string(flate2::read::GzDecoder::new(bytes)),
+        false => std::io::read_to_string(bytes),
+    };
+    let text = text.expect("the file is whole");
     text.lines().map(|line| serde_json::from_str(line).expect("JSON")).collect()
 }
 

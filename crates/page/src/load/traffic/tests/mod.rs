@@ -1,5 +1,8 @@
 //! Traffic as a reader uses it: by its controls, in frames of real time.
 
+mod figures;
+mod own_table;
+
 use super::controls::{self, Slider};
 use super::{is_flowing, is_overloaded};
 use crate::drawing::geometry::Rect;
@@ -227,6 +230,8 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     let (own, example) = (session.cluster(), controls::overload_a_node(&session).unwrap());
     take(&mut session, &example);
     assert_eq!(session.world().now().0, 4_000_000);
+    session.track_work(false);
+    assert!(session.is_guest() && session.edited_branches().next().is_none());
     play(&mut session, 1);
     assert_status(&session, Tone::Bad, "D has 51% of the ring, and gets about 1");
     let (first_places, first_lists) = (places(&session), session.ranges());
@@ -248,6 +253,9 @@ fn in_the_example_requests_fail_until_the_balancer_has_acted() {
     assert!((2..15).contains(&(0..30).filter(is_named).count()));
     assert_status(&session, Tone::Good, "All requests succeed");
     assert_eq!(overloaded(&session), 0);
+    assert!(chart_texts(&session).iter().any(|it| it.starts_with("range D → ")));
+    choose(&mut session, "3 times");
+    play(&mut session, 1);
     assert!(chart_texts(&session).iter().any(|it| it.starts_with("range D → ")));
     session.perform(Action::BringBack);
     assert_eq!(session.cluster(), own);
