@@ -48,7 +48,9 @@ test.main("two designs of a chat show the cost of the latest messages, and their
   await page.locator("#traffic-table button", { hasText: "Rooms" }).click();
   await hottest(page, /^Hottest partition key of Rooms: room-1, with [4-7]\d% of the requests/);
   await page.click("#traffic-stop");
-  await page.locator("#ended-workloads", { hasText: /Rooms, from .*Ids, from .*None failed/ }).waitFor();
+  await page.locator("#ended-workloads", { hasText: /Rooms, from .*Ids, from .*100% of them writes\. None failed/ }).waitFor();
+  await page.click("#remove-capacity");
+  await page.locator("#remove-capacity").waitFor({ state: "detached" });
   assert.deepEqual(page.complaints, []);
 });
 

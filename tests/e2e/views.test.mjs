@@ -38,10 +38,10 @@ test("a view loads when it is first shown, and follows what happens until one is
   page.on("request", (request) => fetched.push(request.url()));
   await openLoaded(page, "?view=tree");
   await page.getByText(/choose among request, item/).waitFor();
-  assert.doesNotMatch(fetched.join(), /_consensus/);
+  assert.doesNotMatch(fetched.join(), /_view_others/);
   await command(page, "put Airports NEW '{}' if=absent");
   await page.locator("#view-consensus").waitFor();
-  assert.match(fetched.join(), /_consensus/);
+  assert.match(fetched.join(), /_view_others/);
   await page.selectOption("#choose-view", "versions");
   await commands(page, "add");
   await page.locator("#view-versions").waitFor();

@@ -2,12 +2,12 @@
 
 use yew::prelude::*;
 
-use super::controls::{Shared, input, offer, remove, select, types};
+use super::controls::{Shared, button, input, offer, remove, select, types};
 use super::{Start, no_tables, use_attributes};
 use crate::data::{IndexSchema, KeyAttribute, KeyKind, Projected, TableName, TableSchema};
 use crate::ui::driver::Handle;
 use crate::ui::widgets::PanelProps;
-use ringscope_page::data::lag::{IndexLag, RegionLag};
+use ringscope_page::data::lag::{IndexLag, RegionLag, can_skip_backfill, skip_backfill};
 use ringscope_page::data::table::{
     KEY_KINDS, add_index, current_table, delete_index, guess_key_kind,
 };
@@ -28,6 +28,8 @@ pub fn IndexesPanel(props: &PanelProps) -> Html {
     let keys = attributes.iter().filter(|(name, _)| !name.contains('+'));
     let keys: Vec<_> =
         keys.filter_map(|(name, kind)| Some(KeyAttribute::new(&**name, (*kind)?))).collect();
+    let skip =
+        driver.on_click(|driver| driver.ask(skip_backfill).iter().for_each(|it| driver.begin(it)));
     html! {
         <section id="indexes">
             <ul class="plain table-indexes">
@@ -41,6 +43,9 @@ pub fn IndexesPanel(props: &PanelProps) -> Html {
                 </li>
                 { for schema.indexes.iter().map(|it| index(&schema, it, driver)) }
             </ul>
+            if driver.ask(can_skip_backfill) {
+                <div class="buttons">{ button("skip-backfill", "small", text!("Skip the backfill"), skip) }</div>
+            }
             <h3>{ text!("New index") }</h3>
             if keys.len() > schema.key_attributes().count() {
                 { of_known_attributes(&schema, &keys, &chosen, driver) }

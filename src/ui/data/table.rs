@@ -19,6 +19,7 @@ use ringscope_page::data::table::{
 use ringscope_page::data::tables::Reply;
 use ringscope_page::drawing::picture::Offer;
 use ringscope_page::session::Action;
+use ringscope_page::session::opening::is_untouched;
 use ringscope_page::{data, text};
 
 const BIN: &str = "M4 6h12M8 6V3.5h4V6M5.5 6l.8 10.5h7.4l.8-10.5M8.5 9v4.5M11.5 9v4.5";
@@ -85,6 +86,8 @@ pub fn TableBar(props: &PanelProps) -> Html {
         platform::focus_when_drawn("keep-table");
     });
     let is_open = form.0.borrow().is_open;
+    // Explore opens with few controls.
+    let is_calm = props.driver.ask(is_untouched);
     html! {
         <>
             <div class="table-bar">
@@ -94,13 +97,11 @@ pub fn TableBar(props: &PanelProps) -> Html {
                     { select("table", text!("Table"), &current, &tables, choose) }
                 }
                 { button("new-table", "", if is_open { text!("Close") } else { text!("New table") }, toggle) }
-                if !is_open {
-                    if has_files { { button("import-table", "", text!("Import"), import) } }
-                    if !tables.is_empty() {
-                        <button type="button" id="delete-table" class="icon" title={text!("Delete table")} aria-label={text!("Delete table")} onclick={ask}>
-                            <svg viewBox="0 0 20 20" aria-hidden="true"><path d={BIN} /></svg>
-                        </button>
-                    }
+                if has_files && (is_open || !is_calm) { { button("import-table", "", text!("Import"), import) } }
+                if !is_open && !is_calm && !tables.is_empty() {
+                    <button type="button" id="delete-table" class="icon" title={text!("Delete table")} aria-label={text!("Delete table")} onclick={ask}>
+                        <svg viewBox="0 0 20 20" aria-hidden="true"><path d={BIN} /></svg>
+                    </button>
                 }
             </div>
             if let Some(table) = doomed { { deletion(table, &form, &props.driver) } }

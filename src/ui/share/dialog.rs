@@ -16,10 +16,10 @@ use ringscope_page::data::table::current_table;
 use ringscope_page::lessons::{CHALLENGES, LESSONS, Origin};
 use ringscope_page::session::cursor;
 use ringscope_page::share::{
-    Look, Wishes, element, frame, is_local, link, link_text, own_text, place, script, task_element,
+    Look, Wishes, element, frame, is_local, link, link_text, own_text, script, task_element,
     task_frame, task_link,
 };
-use ringscope_page::shell::places::{label_of, panels_in_order};
+use ringscope_page::shell::places::{end_of_link, label_of, panels_in_order};
 use ringscope_page::shell::view::View;
 use ringscope_page::text::counts::clock_text;
 use ringscope_page::{help, history, later, text};
@@ -145,7 +145,7 @@ pub fn SharePanel(props: &PanelProps) -> Html {
     let texts = use_state(|| None::<Rc<ShareTexts>>);
     let options = use_state(|| {
         let table = driver.ask(current_table).map(|it| it.name);
-        Wishes { place: place(&platform::fragment(), table.as_ref()), ..Wishes::default() }
+        Wishes { place: end_of_link(&platform::fragment(), table.as_ref()), ..Wishes::default() }
     });
     {
         // While time passes, the history changes with every frame. It is then recorded only when

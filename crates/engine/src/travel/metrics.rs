@@ -349,7 +349,7 @@ impl Metrics {
                     self.read_at(node);
                 }
             }
-            Note::Applied { cause: Cause::Write | Cause::Round, .. }
+            Note::Applied { cause: Cause::Write | Cause::Round | Cause::Index, .. }
             | Note::KeepsHint { request: Some(_), .. } => {
                 self.work(node).writes += 1;
                 self.activity.served(node);

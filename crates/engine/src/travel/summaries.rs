@@ -19,7 +19,9 @@ pub struct WorkloadSummary {
     /// The time of its first request, and its end.
     pub from: VirtualTime,
     pub until: Option<VirtualTime>,
+    /// Number of its requests, and of the writes among them.
     pub sent: u64,
+    pub writes: u64,
     /// Latencies of the successful requests.
     pub latency: Histogram,
     pub failed: u64,
@@ -51,7 +53,9 @@ impl Summaries {
         let found =
             self.kept.iter().rposition(|it| it.id == id && (is_retry || it.until.is_none()));
         let at = found.or_else(|| (!is_retry).then(|| self.begin(id, request, now)))?;
-        Arc::make_mut(&mut self.kept[at]).sent += u64::from(!is_retry);
+        let summary = Arc::make_mut(&mut self.kept[at]);
+        summary.sent += u64::from(!is_retry);
+        summary.writes += u64::from(!is_retry && request.action.is_write());
         Some(self.dropped + at)
     }
 
@@ -66,6 +70,7 @@ impl Summaries {
             from,
             until: None,
             sent: 0,
+            writes: 0,
             latency,
             failed: 0,
             failures: None,

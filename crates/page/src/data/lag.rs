@@ -3,11 +3,11 @@
 use crate::session::{PageSession, Query};
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId, Region};
-use ringscope_engine::data::TableName;
+use ringscope_engine::data::{TableName, TableSchema};
 use ringscope_engine::sim::{TraceMode, World};
 use ringscope_scenario::Line;
 
-const LONGEST_BACKFILL_S: u64 = 120;
+const LONGEST_BACKFILL_S: u64 = 600;
 
 /// The regions of a global table, and how far they are behind each other. None for another table.
 pub struct RegionLag<'a>(pub &'a TableName);
@@ -65,16 +65,25 @@ impl Query for IndexLag<'_> {
 /// Returns the command that lets time pass until the indexes of the current table are backfilled. None if they
 /// are, or if a copy of the cluster shows that this takes too long.
 pub fn skip_backfill(session: &PageSession) -> Option<Line> {
-    let schema = session.current_table().filter(|_| session.live().is_none())?;
-    let is_filling = |world: &World| {
-        schema.indexes.iter().any(|it| world.is_backfilling(&schema.name, &it.name))
-    };
-    let mut copy = is_filling(session.world()).then(|| session.world().clone())?;
+    let schema = session.current_table().filter(|_| can_skip_backfill(session))?;
+    let mut copy = session.world().clone();
     copy.trace_from_here(TraceMode::Off);
-    let mut spans = (1..=LONGEST_BACKFILL_S).map(|seconds| Duration::from_ms(1_000 * seconds));
+    // The time of a workload takes much longer to compute.
+    let longest = LONGEST_BACKFILL_S / if copy.has_workload() { 20 } else { 1 };
+    let mut spans = (1..=longest).map(|seconds| Duration::from_ms(1_000 * seconds));
     let span = spans.find(|span| {
         copy.run_until(session.world().now() + *span);
-        !is_filling(&copy)
+        !is_backfilling(&copy, schema)
     })?;
     Some(Line::Run { span: Some(span), until: None, after: None })
+}
+
+/// Whether an index of the current table is backfilling, in a cluster whose time the page can skip.
+pub fn can_skip_backfill(session: &PageSession) -> bool {
+    let schema = session.current_table().filter(|_| session.live().is_none());
+    schema.is_some_and(|it| is_backfilling(session.world(), it))
+}
+
+fn is_backfilling(world: &World, schema: &TableSchema) -> bool {
+    schema.indexes.iter().any(|it| world.is_backfilling(&schema.name, &it.name))
 }

@@ -41,7 +41,11 @@ pub fn summaries(metrics: &Metrics) -> Vec<String> {
 }
 
 fn summary(summary: &WorkloadSummary) -> String {
-    let WorkloadSummary { table, from, until, sent, latency, failed, failures, .. } = summary;
+    let WorkloadSummary { table, from, until, sent, writes, latency, failed, failures, .. } =
+        summary;
+    let (span, percent) = (until.unwrap_or(*from).since(*from), 100 * writes / sent.max(&1));
+    let rate =
+        grouped(per_second(*sent as u32, span.max(Duration::from_ms(1_000))).round() as usize);
     let time = |at: VirtualTime| counts::span(Duration(at.0));
     let [from, until] = [*from, until.unwrap_or(*from)].map(time);
     let [sent, failed] = [*sent, *failed].map(|it| grouped(it as usize));
@@ -52,7 +56,9 @@ fn summary(summary: &WorkloadSummary) -> String {
         None => text!("None failed.").into(),
     };
     let words = text!(
-        "{table}, from {from} to {until}. Requests: {sent}. {result}",
+        "{table}, from {from} to {until}. Requests: {sent}, or {rate}/s, {percent}% of them writes. {result}",
+        rate,
+        percent,
         table,
         from,
         until,

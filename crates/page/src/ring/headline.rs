@@ -218,9 +218,10 @@ fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status
             Status::new(Tone::Warn, text!("{node} has lost its disk", node), of_item())
         }
         // Each choice of the reader has replaced the workload, so its count would be too low.
-        EventKind::WorkloadEnded { .. } if traffic::has_capacity(session.world()) => {
-            plain(text!("Traffic has stopped"), text!("The nodes keep their capacity."))
-        }
+        EventKind::WorkloadEnded { .. } if traffic::has_capacity(session.world()) => plain(
+            text!("Traffic has stopped"),
+            text!("The nodes keep their capacity, which slows all requests. Load can remove it."),
+        ),
         EventKind::WorkloadEnded { asked, .. } => plain(
             text!("Workload ended"),
             text!("Requests sent: {count}", count = counts::grouped(*asked as usize)),

@@ -4,10 +4,7 @@ use quick_xml::escape::escape;
 
 use std::fmt::Write;
 
-use crate::address::{Destination, Panel, encoded};
-use crate::shell::places::opens_of_fragment;
-use crate::{data, lessons};
-use ringscope_engine::data::TableName;
+use crate::address::Panel;
 
 /// The colour theme of the page that a link opens.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -29,19 +26,8 @@ pub struct Wishes {
     pub projector: bool,
     /// The only panel to show beside the ring and the timeline. `trace` shows no panel.
     pub panel: Option<Panel>,
-    /// The rest of the fragment: see [`place`].
+    /// The end of the fragment, which opens a tab and a table.
     pub place: String,
-}
-
-/// Returns the part of a link that opens the sender's tab and table. `fragment` is that of their address. A run
-/// has no lesson, so Data opens instead of Learn.
-pub fn place(fragment: &str, table: Option<&TableName>) -> String {
-    let tab = match opens_of_fragment(fragment) {
-        Some(Ok(Destination::Tab(tab))) if !lessons::PLACE.tabs.contains(&tab) => tab,
-        _ => data::ITEM,
-    };
-    let table = table.map(|it| format!("&table={}", encoded(it.as_str())));
-    format!("&panel={}{}", tab.id, table.unwrap_or_default())
 }
 
 impl Wishes {
@@ -190,13 +176,8 @@ mod tests {
     fn links_frames_and_elements_contain_the_options() {
         let plain = Wishes::default();
         assert_eq!(link(PAGE, "AbC", &plain), format!("{PAGE}#run=AbC"));
-        for (fragment, tab) in
-            [("#explore&panel=workload", "workload"), ("#panel=lessons", "item"), ("", "item")]
-        {
-            let place = place(fragment, Some(&"Chat".parse().unwrap()));
-            let link = link(PAGE, "AbC", &Wishes { place, ..plain.clone() });
-            assert_eq!(link, format!("{PAGE}#run=AbC&panel={tab}&table=Chat"));
-        }
+        let place = Wishes { place: "&panel=item".into(), ..plain.clone() };
+        assert_eq!(link(PAGE, "AbC", &place), format!("{PAGE}#run=AbC&panel=item"));
         let panel = Some(Panel::Console);
         let options =
             Wishes { plays: true, look: Look::Dark, projector: false, panel, ..plain.clone() };

@@ -39,7 +39,7 @@ mod replay;
 mod results;
 
 pub use copies::{
-    Look, Wishes, element, frame, is_local, link, place, task_element, task_frame, task_link,
+    Look, Wishes, element, frame, is_local, link, task_element, task_frame, task_link,
 };
 pub(crate) use record::{line, record_since, record_start};
 pub use record::{record, record_exactly};

@@ -1,7 +1,9 @@
 //! The five places beside the ring, and what a name in an address opens.
 
+use crate::address::encoded;
 use crate::address::{Destination, Panel, Place, Tab, choose_among, ignored, opened_name};
 use crate::{cluster, data, history, lessons, load, text};
+use ringscope_engine::data::TableName;
 use ringscope_lab::Anomaly;
 
 pub const PLACES: [Place; 5] =
@@ -83,9 +85,30 @@ pub fn opens_of_fragment(fragment: &str) -> Option<Result<Destination, String>> 
     Some(destination_named(&name).ok_or_else(|| ignored("panel", &name, &advice())))
 }
 
+/// Returns the part of a link that opens the sender's tab and table. `fragment` is that of their address. A run
+/// has no lesson, so Data opens instead of Learn.
+pub fn end_of_link(fragment: &str, table: Option<&TableName>) -> String {
+    let tab = match opens_of_fragment(fragment) {
+        Some(Ok(Destination::Tab(tab))) if !lessons::PLACE.tabs.contains(&tab) => tab,
+        _ => data::ITEM,
+    };
+    let table = table.map(|it| format!("&table={}", encoded(it.as_str())));
+    format!("&panel={}{}", tab.id, table.unwrap_or_default())
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;
+
+    #[test]
+    fn a_link_opens_the_senders_tab_unless_that_is_in_learn() {
+        for (fragment, tab) in
+            [("#explore&panel=workload", "workload"), ("#panel=lessons", "item"), ("", "item")]
+        {
+            let end = end_of_link(fragment, Some(&"Chat".parse().unwrap()));
+            assert_eq!(end, format!("&panel={tab}&table=Chat"));
+        }
+    }
 
     #[test]
     fn every_panel_name_opens_a_place_that_shows_it() {

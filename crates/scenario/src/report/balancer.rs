@@ -112,7 +112,7 @@ pub(super) fn workloads(history: &History) -> String {
 
 /// Reports the results of a workload that has ended.
 fn summary(summary: &WorkloadSummary) -> String {
-    let WorkloadSummary { id, table, from, until, sent, latency, failed, failures } = summary;
+    let WorkloadSummary { id, table, from, until, sent, latency, failed, failures, .. } = summary;
     let (until, completed) = (until.unwrap_or(*from), latency.total());
     let mut text = format!(
         "{id} on {table}, from {from} to {until}: {sent} sent, {completed} completed, {failed} failed"

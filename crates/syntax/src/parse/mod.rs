@@ -216,7 +216,7 @@ mod tests {
             ("get Airports SEA consistent=very", "neither true nor false"),
             ("run 5 parsecs", "not a duration"),
             ("bob: get Airports SEA", "is not a client"),
-            ("workload keys=pareto", "choose uniform, zipf, hot-set or sequential"),
+            ("workload keys=pareto", "choose uniform, zipf, hot-set, sequential or stored"),
             ("workload exponent=steep", "not an exponent"),
             ("workload stop 3", "unknown workload"),
             ("get A B\nget A C", "several commands"),

@@ -76,7 +76,10 @@ pub fn form(
                     { button("switch-json", "link", draft.json().map_or(text!("Edit as JSON"), |_| text!("Edit as rows")), switch) }
                     { ttl(context, draft.expiry()) }
                 </div>
-                if is_first { { retype_offer(context).unwrap_or_default() } }
+                if is_first {
+                    { retype_offer(context).unwrap_or_default() }
+                    <div class="buttons">{ super::made_up::opener(context) }</div>
+                }
             </div>
             { further_options(&context.view, request, schema.resolution == Resolution::Siblings) }
             <div class="buttons pinned">
@@ -92,8 +95,6 @@ pub fn form(
                 { button("delete", "", text!("Delete"), act(Verb::Delete)) }
                 if draft.has_unsent_key() {
                     { button("new-item", "link", text!("Put and next"), put_and_next) }
-                } else if is_first {
-                    { super::made_up::opener(context) }
                 } else {
                     { button("new-item", "link", text!("New item"), new_item) }
                 }

@@ -7,6 +7,7 @@ use super::{Context, Mode};
 use crate::ui::platform;
 use crate::ui::widgets::fields::problem;
 use ringscope_page::data::made_up::{KINDS, MadeUp, Row, is_possible};
+use ringscope_page::session::opening::is_untouched;
 use ringscope_page::session::{Action, PageSession};
 use ringscope_page::text;
 
@@ -16,7 +17,8 @@ pub fn opener(context: &Context) -> Html {
         context.state().made_up = form;
         context.open(Mode::MakeUp, "made-up-count");
     });
-    html! { if is_possible(&context.schema) { { button("make-up", "link", text!("Make up items"), open) } } }
+    let is_offered = is_possible(&context.schema) && !context.driver.ask(is_untouched);
+    html! { if is_offered { { button("make-up", "link", text!("Make up items"), open) } } }
 }
 
 pub fn form(context: &Context) -> Html {
@@ -73,7 +75,7 @@ fn row(context: &Context, at: usize, row: &Row) -> Html {
                 <div class="field-row">
                     { field("most", label, "", &row.most, set(|it| &mut it.most)) }
                     if row.is_choice() {
-                        { field("popular", text!("Share of the first (%)"), text!("even"), &row.popular, set(|it| &mut it.popular)) }
+                        { field("popular", &text!("In {name}-1 (%)", name = row.name.trim()), text!("even"), &row.popular, set(|it| &mut it.popular)) }
                     }
                 </div>
             }

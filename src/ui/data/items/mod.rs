@@ -242,7 +242,9 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
                     { list::rows(&context, page) }
                 }
             </div>
-            <div class="item-count" hidden={!has_list}>if let Some(page) = &page { { list::footer(&context, page, rows) } }</div>
+            <div class="item-count" hidden={!has_list}>if let Some(page) = &page { { list::footer(&context, page, rows) } }
+                if state.mode == Mode::List { { made_up::opener(&context) } }
+            </div>
             if state.mode == Mode::Item {
                 <div class="item-editor">{ form::form(&context, &request, is_empty, new_item) }</div>
             } else if state.mode == Mode::MakeUp {
@@ -253,7 +255,6 @@ pub fn ItemsPanel(props: &PanelProps) -> Html {
                 if state.mode == Mode::List { { list::reason(&context) } }
                 <div class="buttons pinned spread">
                     { button("new-item", if is_empty { "primary" } else { "" }, text!("New item"), new_item) }
-                    if state.mode == Mode::List { { made_up::opener(&context) } }
                     if !is_empty { <span class="hint">{ text::for_pointer(text!("Click a row to edit it")) }</span> }
                     if state.mode == Mode::List && find::is_possible(&context.schema) {
                         { button("open-find", "", text!("Find"), open_find) }

@@ -15,9 +15,10 @@ use ringscope_page::drawing::picture::{Offer, Sheet};
 use ringscope_page::drawing::svg;
 use ringscope_page::load::balancer::latest_verdict;
 use ringscope_page::load::traffic::charts::Charts;
-use ringscope_page::load::traffic::controls::{self, Choice};
-use ringscope_page::load::traffic::{limit, target};
+use ringscope_page::load::traffic::choices::{self, Choice};
+use ringscope_page::load::traffic::{controls, limit, target};
 use ringscope_page::load::{activity, hottest};
+use ringscope_page::session::PageSession;
 use ringscope_page::text;
 
 /// The size of the charts in a saved file.
@@ -30,7 +31,7 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
         (driver.ask(Charts::of).map(std::rc::Rc::new), !view.workloads.is_empty());
     let is_balancing =
         view.scene.has(Capability::Tokens) && view.config.modes.balancer != Policy::Off;
-    let choices = driver.ask(controls::choices).into_iter().map(|it| choice(it, driver));
+    let choices = driver.ask(choices::of).into_iter().map(|it| choice(it, driver));
     html! {
         <>
             if !is_running {
@@ -61,6 +62,13 @@ pub(super) fn Traffic(props: &PanelProps) -> Html {
 }
 
 fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
+    let removal = driver.ask(|it: &PageSession| controls::remove_capacity(it.world()));
+    let removal = removal.map(|Offer { title, commands }| html! {
+        <p class="hint without-capacity">
+            { text!("The nodes have a capacity, so single requests and backfills take longer too.") }{ " " }
+            <button type="button" class="small" id="remove-capacity" onclick={driver.on_click(move |driver| bar::run(driver, &commands))}>{ title }</button>
+        </p>
+    });
     let writes = driver.ask(controls::send_writes).map(|offer| {
         let title = offer.title.clone();
         html! { <button type="button" id="start-writes" onclick={driver.on_click(move |driver| bar::begin(driver, &offer))}>{ title }</button> }
@@ -68,7 +76,7 @@ fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
     html! {
         <>
             <p class="hint">
-                { text!("Let many clients read at once. Each node does one operation at a time, and the others wait in its queue.") }
+                { text!("Let many clients send requests at once. Each node does one operation at a time, and the others wait in its queue.") }
             </p>
             if let Some(words) = driver.ask(target::offer_words).filter(|_| view.live.is_none()) {
                 <p class="hint" id="traffic-target">{ words }</p>
@@ -80,6 +88,7 @@ fn start(PanelProps { view, driver, .. }: &PanelProps) -> Html {
                     <button type="button" id="overload-a-node" onclick={driver.on_click(bar::overload)}>{ text!("Overload a node") }</button>
                 }
             </div>
+            { for removal }
         </>
     }
 }

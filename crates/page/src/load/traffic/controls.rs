@@ -6,21 +6,15 @@ use crate::drawing::picture::Offer;
 use crate::session::PageSession;
 use crate::text;
 use ringscope_engine::base::{Duration, NodeId};
-use ringscope_engine::data::TableSchema;
-use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::protocol::{Capability, Limit};
 use ringscope_engine::ring::Placement;
-use ringscope_engine::sim::{
-    Command, Exponent, HotSet, Keys, Late, Retries, Running, Workload, World,
-};
+use ringscope_engine::sim::{Command, Retries, Running, Workload, World};
 
-/// Number of tables among which running traffic can choose.
-const TABLES: usize = 3;
 /// The share of what the cluster can serve at which traffic begins, in percent.
 const CALM: u32 = 60;
+/// Number of commands among which an earlier workload is sought. A server's log can be long.
+const LOOKED_BACK: usize = 200;
 const RUSH: Duration = Duration::from_ms(3_000);
-const SHORT_QUEUE: Limit = Limit(20);
-const RETRIES: Retries = Retries { times: 3, backoff: Duration(0), budget: None };
 
 /// The slider of the rate, in requests per second.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -62,17 +56,6 @@ impl Slider {
     }
 }
 
-/// One of the questions that the place Load asks, with its answers.
-#[derive(Clone, Debug, PartialEq, Eq)]
-pub struct Choice {
-    pub id: &'static str,
-    pub label: &'static str,
-    /// Explains the options that their titles do not.
-    pub about: &'static str,
-    /// Each with whether it is in force.
-    pub options: Vec<(Offer, bool)>,
-}
-
 /// Returns the workload that the controls act on: the latest one that is no rush.
 pub(super) fn main_workload(world: &World) -> Option<&Running> {
     world.workloads().into_iter().max_by_key(|it| (!is_short(&it.workload), it.since))
@@ -90,7 +73,7 @@ fn share_of_limit(world: &World, workload: &Workload, percent: u32) -> u32 {
     ((limit * percent / 100 + step / 2) / step).max(1) * step
 }
 
-fn start(workload: Workload, retries: Retries) -> String {
+pub(super) fn start(workload: Workload, retries: Retries) -> String {
     ringscope_syntax::command_line(&Command::start_workload(workload, retries))
 }
 
@@ -98,6 +81,12 @@ fn start(workload: Workload, retries: Retries) -> String {
 pub fn give_capacity(world: &World) -> Option<Offer> {
     let script = format!("set capacity={CAPACITY}");
     (!has_capacity(world)).then(|| Offer::new(text!("Give the nodes a capacity"), &script))
+}
+
+/// Undoes that.
+pub fn remove_capacity(world: &World) -> Option<Offer> {
+    let is_shared = world.config().capacity.operations != Limit::OFF;
+    is_shared.then(|| Offer::new(text!("Remove the capacity"), "set capacity=off"))
 }
 
 /// Starts calm traffic that reads the current table.
@@ -120,7 +109,13 @@ pub fn send_writes(session: &PageSession) -> Option<Offer> {
 
 fn calm(title: &str, world: &World, workload: Workload) -> Offer {
     let Workload { span, reads, table, .. } = &workload;
-    let (span, rate) = (span.map(|it| format!("{it} ")), share_of_limit(world, &workload, CALM));
+    // Two of the reader's tables can only be compared at the same rate.
+    let is_alike = |it: &&Workload| target::is_stored(it) && it.reads == *reads && !is_short(it);
+    let mut earlier =
+        world.run().iter().rev().take(LOOKED_BACK).filter(|_| target::is_stored(&workload));
+    let rate = earlier.find_map(|it| Some(it.command.workload().filter(is_alike)?.rate));
+    let rate = rate.unwrap_or_else(|| share_of_limit(world, &workload, CALM));
+    let span = span.map(|it| format!("{it} "));
     let keys = if target::is_stored(&workload) { " keys=stored" } else { "" };
     let (span, table) = (span.unwrap_or_default(), ringscope_syntax::quoted(table.as_str()));
     let start = format!("workload {span}rate={rate} reads={reads}{keys} table={table}");
@@ -159,110 +154,6 @@ pub fn crash_or_restart(world: &World) -> Offer {
 
 pub fn stop() -> Offer {
     Offer::new(text!("Stop"), "workload stop")
-}
-
-/// Returns the choices that apply to the cluster, while a workload is running.
-pub fn choices(session: &PageSession) -> Vec<Choice> {
-    let world = session.world();
-    let Some(running) = main_workload(world) else { return Vec::new() };
-    let (config, retries) = (world.config(), world.retries(running.id));
-    // The new workload starts before the old one ends, so that the charts go on.
-    let now = &running.workload;
-    let changed = |title: &str, workload: Workload, new_retries: Retries| {
-        let is_chosen = (&workload, new_retries) == (now, retries);
-        let workload =
-            Workload { span: running.ends().map(|it| it.since(world.now())), ..workload };
-        let script = format!("{}\nworkload stop {}", start(workload, new_retries), running.id);
-        (Offer::new(title, &script), is_chosen)
-    };
-    let fits = |it: &&TableSchema| {
-        it.name != now.table
-            && target::has_own_items(world, it)
-            && (now.reads == 100 || target::takes_writes(it))
-    };
-    let mut tables =
-        Vec::from_iter(world.tables().filter(fits).take(TABLES - 1).map(|it| &it.name));
-    tables.insert(tables.partition_point(|it| **it < now.table), &now.table);
-    let tables = Vec::from_iter(tables.into_iter().map(|table| {
-        changed(table.as_str(), Workload { table: table.clone(), ..now.clone() }, retries)
-    }));
-    let (is_stored, has_tables) = (target::is_stored(now), tables.len() > 1);
-    let requests = [(text!("Reads"), 100), (text!("Half each"), 50), (text!("Writes"), 0)];
-    let requests =
-        requests.map(|(title, reads)| changed(title, Workload { reads, ..now.clone() }, retries));
-    let keys = [
-        (text!("Even"), Keys::Uniform),
-        (text!("Some popular"), Keys::Zipf(Exponent::USUAL)),
-        (text!("One hot key"), Keys::HotSet(HotSet { items: 0, ..HotSet::USUAL })),
-    ];
-    let balancer = [(text!("Off"), Policy::Off), (text!("On"), Policy::Throughput)];
-    let retrying = [
-        (text!("Never"), Retries::default()),
-        (text!("3 times"), RETRIES),
-        (text!("With backoff"), Retries { backoff: Duration::from_ms(500), ..RETRIES }),
-        (text!("On a budget"), Retries { budget: Some(10), ..RETRIES }),
-    ];
-    let queues = [
-        (text!("Unlimited"), Limit::OFF, Late::Serve),
-        (text!("At most 20"), SHORT_QUEUE, Late::Serve),
-        (text!("Drop late"), Limit::OFF, Late::Drop),
-    ];
-    let keys = keys.map(|(title, keys)| changed(title, Workload { keys, ..now.clone() }, retries));
-    let balancer = balancer.map(|(title, policy)| {
-        (Offer::new(title, &format!("set balancer={policy}")), config.modes.balancer == policy)
-    });
-    let retrying = retrying.map(|(title, retries)| changed(title, now.clone(), retries));
-    let queues = queues.map(|(title, queue, late)| {
-        let is_set = (config.capacity.queue, config.capacity.late) == (queue, late);
-        (Offer::new(title, &format!("set queue={queue} late={late}")), is_set)
-    });
-    let all = [
-        ("table", text!("Table"), text!("Sends the same traffic to another table."), tables),
-        (
-            "requests",
-            text!("Requests"),
-            text!("Each stored item is requested equally often."),
-            requests.to_vec(),
-        ),
-        (
-            "keys",
-            text!("Keys"),
-            text!("The hot key k0001 gets 80% of the requests."),
-            keys.to_vec(),
-        ),
-        (
-            "balancer",
-            text!("Balancer"),
-            text!("The balancer moves token ranges from busy nodes to quiet ones."),
-            balancer.to_vec(),
-        ),
-        (
-            "retries",
-            text!("Clients retry"),
-            text!(
-                "With backoff, a client waits before each retry. A budget allows one retry for ten successes."
-            ),
-            retrying.to_vec(),
-        ),
-        (
-            "queues",
-            text!("Queues"),
-            text!(
-                "A full queue refuses a request at once. Drop late skips a request that has timed out."
-            ),
-            queues.to_vec(),
-        ),
-    ];
-    let applies = |it: &Choice| match it.id {
-        "table" => is_stored && has_tables,
-        "requests" => is_stored && world.table(&now.table).is_some_and(target::takes_writes),
-        "keys" => !is_stored,
-        "balancer" => world.has(Capability::Tokens),
-        "queues" => has_capacity(world),
-        _ => true,
-    };
-    let all = all.map(|(id, label, about, options)| Choice { id, label, about, options });
-    all.into_iter().filter(applies).collect()
 }
 
 /// A new cluster in which one node owns half of the ring, and refuses reads until the balancer has relieved

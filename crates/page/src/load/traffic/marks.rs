@@ -88,8 +88,8 @@ fn words(
             () if workload.table != before.0.table => workload.table.to_string(),
             () if has_new_rate => rate(workload.rate),
             () if workload.reads != before.0.reads => match workload.reads {
-                0 => text!("writes").into(),
-                100 => text!("reads").into(),
+                0 => text!("only writes").into(),
+                100 => text!("only reads").into(),
                 percent => text!("{percent}% reads", percent),
             },
             () if workload.keys != before.0.keys => key_words(workload.keys).into(),

@@ -8,6 +8,7 @@
 
 pub(crate) mod arrivals;
 pub mod charts;
+pub mod choices;
 pub mod controls;
 pub mod limit;
 mod marks;

@@ -43,7 +43,7 @@ fn slide(session: &mut PageSession, percent: u32) {
 
 fn choose(session: &mut PageSession, title: &str) {
     let find = |session: &PageSession| {
-        let mut options = controls::choices(session).into_iter().flat_map(|it| it.options);
+        let mut options = super::choices::of(session).into_iter().flat_map(|it| it.options);
         options.find(|it| it.0.title == title).unwrap()
     };
     let (offer, was_chosen) = find(session);

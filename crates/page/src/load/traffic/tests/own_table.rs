@@ -41,6 +41,7 @@ fn both_designs_show_their_hot_room() {
         assert!((0..10).any(is_named), "{cluster}: {:?}", status(&session));
 
         choose(&mut session, "Rooms");
+        assert!(target::words(&session).unwrap().contains("of Rooms"));
         play(&mut session, 6);
         assert!(hot_words(&session).starts_with("Hottest partition key of Rooms: room-1, with"));
         assert!(!hot_words(&session).contains("index"));
