@@ -1,4 +1,4 @@
-//! What is done against an overload must not harm a cluster: the balancer, a new node, and limits on pages.
+//! The balancer, a new node and shorter pages must not harm a cluster.
 
 use ringscope::base::{NodeId, RandomStream, VirtualTime};
 use ringscope::scenario::Session;
