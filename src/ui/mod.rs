@@ -11,7 +11,7 @@
 //! | module | contents |
 //! |---|---|
 //! | [`shell`] | the start, the door, the layout, the header and the playback row; lists the features |
-//! | [`ring`], [`views`], [`inspector`] | the pictures, and the details of the selection |
+//! | [`ring`], [`views`], [`inspector`], [`why`] | the pictures, the details of the selection, and the explanation of a result |
 //! | [`lessons`], [`data`], [`cluster`], [`load`], [`history`] | the five places, each with its tabs |
 //! | [`challenges`], [`build`], [`homework`] | more tabs of Learn |
 //! | [`side_by_side`] | a dialog that plays two runs of a comparison |
@@ -44,4 +44,5 @@ pub mod share;
 pub mod shell;
 pub mod side_by_side;
 pub mod views;
+pub mod why;
 pub mod widgets;

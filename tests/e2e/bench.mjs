@@ -262,7 +262,41 @@ const ROWS = {
     const slowest = Math.max(...times);
     return { value: slowest, unit: "ms", spread: [median, slowest] };
   },
+
+  // From a click on Why? until the steps are shown, for a stale read after more than 200,000 events.
+  "why.explain_ms": () => timeWhy(["workload 20s rate=1000", "run 21s", ...STALE_READ], "#why-steps li"),
+
+  // The same until all three rows of What if have their outcome. Each replays about 100 commands.
+  "why.replays_ms": () => {
+    const others = Array.from({ length: 96 }, (_, at) => `put Airports K${at} '{}'`);
+    return timeWhy([...STALE_READ.slice(0, 2), ...others, ...STALE_READ.slice(2)], "#what-if[aria-busy=false]");
+  },
 };
+
+const STALE_READ = ["split B", "put Airports SEA '{}' w=1 via=B", "heal", "get Airports SEA r=1 via=C"];
+
+/** Runs commands on a ring where B and C store SEA. Then times clicks on Why? until an element is there. */
+async function timeWhy(lines, selector) {
+  const browser = await launch();
+  const page = await newPage(browser);
+  await openLoaded(page);
+  await chooseSpeed(page, "max");
+  await commands(page, "cluster nodes=3 anti_entropy=off handoff=off", "put Airports SEA '{\"old\":1}'", ...lines);
+  const times = [];
+  for (let click = 0; click < 6; click += 1) {
+    await page.click("#close-drawer");
+    const time = await page.evaluate(async (selector) => {
+      const begin = performance.now();
+      document.getElementById("why").click();
+      while (!document.querySelector(selector)) await new Promise((resolve) => setTimeout(resolve));
+      return performance.now() - begin;
+    }, selector);
+    times.push(time);
+  }
+  await browser.close();
+  // The first click also fetches the code.
+  return summary(times.slice(1), "ms");
+}
 
 /** Returns the three rows of an entrance, which share their visits. */
 function rowsOfEntrance(name) {

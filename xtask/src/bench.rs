@@ -74,7 +74,7 @@ impl Row {
 const NO_WORSE: &str = "no worse than 0.5.0";
 
 /// The goal for instructions or a size is the figure of version 0.3.0 or 0.5.0, plus 3%.
-const ROWS: [Row; 91] = [
+const ROWS: [Row; 93] = [
     row("work.put.script", "≤ 36,100", Work),
     row("work.put.capacity", "ratio ≤ 1.25", Work).beside("work.put.script"),
     row("work.put.page", "≤ 44,600", Work),
@@ -166,6 +166,8 @@ const ROWS: [Row; 91] = [
     row("page.airports_ms", NO_WORSE, Page),
     row("draw.frame_ms", "≤ 16", Page),
     row("travel.jump_ms", NO_WORSE, Page),
+    row("why.explain_ms", "≤ 100", Page),
+    row("why.replays_ms", "≤ 1000", Page),
 ];
 
 pub fn run(project: &Project, options: &Options) -> Result<()> {

@@ -14,6 +14,7 @@
 //! | [`ring`] | the scene on the ring with its items and values, the status, and suggested steps |
 //! | [`views`] | the pictures beside the ring: one for each mechanism, and the trace of all events |
 //! | [`inspector`] | facts about the selected node, item, message or request |
+//! | [`why`] | the explanation of a result, in the reader's words |
 //! | [`course`] | the place Learn: its chapters, and what the reader has finished |
 //! | [`lessons`] | also in Learn: a lesson, and the reader's progress in it |
 //! | [`challenges`] | also in Learn: the turns of a challenge, and the stars |
@@ -77,3 +78,4 @@ pub mod story;
 mod sweep;
 pub mod text;
 pub mod views;
+pub mod why;

@@ -22,6 +22,7 @@
 //! | `check` | decides whether a run is linearizable |
 //! | `report` | the output of lines that only read |
 //! | `session` | runs lines and scripts: time, snapshots, branches |
+//! | [`why`] | explains a result |
 //! | [`lesson`] | lessons, and their goals |
 //!
 //! Lines are parsed and written by the crate `ringscope-syntax`.
@@ -36,6 +37,7 @@ mod log;
 mod report;
 mod schema;
 mod session;
+pub mod why;
 
 pub use check::{
     ItemConflict, RequestInConflict, RunCheck, SessionFault, SessionStep, check_run, session_faults,

@@ -114,6 +114,12 @@ impl Engine {
         client: ClientId,
         unfinished: Option<Unfinished>,
     ) -> Result<Progress> {
+        if let Line::Why(_) = line {
+            return Err(Error::refused(
+                "a cluster that serves keeps no record of its run: open its page and click Why? \
+                 there, or start it with --record and open the recording",
+            ));
+        }
         if needs_a_past(line) {
             return Err(Error::refused(
                 "a cluster that serves keeps no record of its run: snapshot NAME and restore NAME go \

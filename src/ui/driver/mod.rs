@@ -22,7 +22,7 @@ use crate::base::Result;
 use crate::scenario::Line;
 use ringscope_page::address::{Destination, Tab};
 use ringscope_page::session::selection::Selection;
-use ringscope_page::session::{Action, PageSession, Query};
+use ringscope_page::session::{Action, PageSession, Query, Question};
 use ringscope_page::shell::view::View;
 
 pub struct Driver {
@@ -157,6 +157,12 @@ impl Driver {
             Some(shell) => shell.close_drawer.emit(()),
             None => {}
         }
+    }
+
+    /// Opens the explanation of a result.
+    pub fn ask_why(self: &Rc<Self>, question: Question) {
+        self.perform(Action::AskWhy(question));
+        self.open(Destination::Why);
     }
 
     pub fn open(&self, destination: Destination) {

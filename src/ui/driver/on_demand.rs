@@ -12,6 +12,7 @@ use ringscope_page::session::on_demand::{self, Code, Interpreter};
 
 part!(API: Interpreter = on_demand::API, in api);
 part!(LANGUAGE: Interpreter = on_demand::LANGUAGE, in history);
+part!(WHY: Interpreter = on_demand::WHY, in why);
 part!(PROTOCOLS: fn() = ProtocolCode::install, in leaders);
 
 /// Calls that wait for code, oldest first.
@@ -24,6 +25,7 @@ impl Driver {
             let part = match code {
                 Code::Api => &API,
                 Code::Language => &LANGUAGE,
+                Code::Why => &WHY,
                 Code::Protocols => {
                     PROTOCOLS.load().await.iter().for_each(|install| install());
                     continue;

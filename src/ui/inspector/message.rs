@@ -8,16 +8,18 @@ use super::facts;
 use crate::base::{MessageId, Result};
 use crate::scenario::Line;
 use crate::ui::driver::Handle;
+use crate::ui::why;
 use crate::ui::widgets::fields::{attempt, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use crate::ui::widgets::links::{address_link, request_link};
 use ringscope_page::inspector::{MessageFacts, meaning};
+use ringscope_page::session::{PageSession, Question};
 use ringscope_page::text;
 use ringscope_page::text::number;
 use ringscope_page::text::protocol::message_name;
 use ringscope_page::text::requests::decoded;
 
-pub(super) fn details(about: &MessageFacts, driver: &Handle) -> Html {
+pub(super) fn details(about: &MessageFacts, offers_why: bool, driver: &Handle) -> Html {
     let MessageFacts { message, kind, .. } = about;
     let (arrives, span) = (about.arrives_at, about.took());
     let arrival = match about.is_under_way {
@@ -28,6 +30,11 @@ pub(super) fn details(about: &MessageFacts, driver: &Handle) -> Html {
         (true, _) => text!("not sent yet"),
         (_, true) => text!("in progress"),
         (_, false) => text!("finished"),
+    };
+    let has_ended = |request| {
+        offers_why
+            && !about.is_to_come
+            && !driver.ask(|it: &PageSession| it.world().awaits(request))
     };
     let request = about.request.map(|request| {
         let operation = about.client_request.as_ref().map(|it| decoded(it).to_string());
@@ -54,6 +61,9 @@ pub(super) fn details(about: &MessageFacts, driver: &Handle) -> Html {
                 <div><b>{ text!("Content") }</b><pre class="says">{ content.clone() }</pre></div>
             }
             <p>{ about.fate.clone() }</p>
+            if let Some(request) = about.request.filter(|it| has_ended(*it)) {
+                <p>{ why::button("why-request", Question::About(request), driver) }</p>
+            }
         </section>
     }
 }

@@ -50,7 +50,9 @@ fn InspectPanel(props: &PanelProps) -> Html {
         {
             node::details(*node, facts, &view, &driver)
         }
-        (Some(Inspected::Message(facts)), _) => message::details(facts, &driver),
+        (Some(Inspected::Message(facts)), _) => {
+            message::details(facts, scene.offers_why(), &driver)
+        }
         (Some(Inspected::Request(facts)), _) => request::details(facts, &view, &driver),
         (Some(Inspected::OutOfReach), _) => html! {
             <p class="hint">

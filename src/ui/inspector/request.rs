@@ -7,8 +7,10 @@ use super::{facts, head};
 use crate::base::{Duration, NodeId, tenths};
 use crate::protocol::{Answer, Vote};
 use crate::ui::driver::Handle;
+use crate::ui::why;
 use crate::ui::widgets::links::{address_link, item_link, link, node_link};
 use ringscope_page::inspector::{Leg, Part, RequestFacts, VersionName};
+use ringscope_page::session::Question;
 use ringscope_page::session::selection::Selection;
 use ringscope_page::shell::view::View;
 use ringscope_page::story::{Arrow, Fate, ReplicaVote, Story};
@@ -33,6 +35,9 @@ pub(super) fn details(about: &RequestFacts, view: &View, driver: &Handle) -> Htm
         <section key="request" class="details" aria-label={text!("Request {request}", request = story.request)}>
             <h3>{ text!("Request {request}", request = story.request) }<span class="badge-word">{ state }</span></h3>
             <p>{ story.words() }</p>
+            if story.answer.is_some() && !about.is_to_come && view.scene.offers_why() {
+                <p>{ why::button("why-request", Question::About(story.request), driver) }</p>
+            }
             if view.metrics.is_stale(story.request) {
                 <p class="hint stale-words">
                     { text!("Stale read: a newer version had already been acknowledged before this \
@@ -117,14 +122,14 @@ fn time(legs: &[Leg]) -> Html {
     }
     let class = |leg: &Leg| match leg.part {
         Part::Client => "leg leg-client",
-        Part::Coordinator => "leg leg-coordinator",
-        Part::Replica => "leg leg-replica",
+        Part::Node => "leg leg-node",
+        Part::Network => "leg leg-network",
     };
     let segment = |leg: &Leg| {
         let width = leg.took.0 as f64 * 100.0 / total as f64;
         html! {
             <i class={class(leg)} style={format!("inline-size:{}%", tenths(width))}
-                title={format!("{:#} {}", leg.took, leg.words)}></i>
+                title={leg.words.clone()}></i>
         }
     };
     html! {
@@ -133,7 +138,7 @@ fn time(legs: &[Leg]) -> Html {
             <div class="legs" aria-hidden="true">{ for legs.iter().map(segment) }</div>
             <ul class="plain legs-words">
                 { for legs.iter().map(|leg| html! {
-                    <li><i class={class(leg)}></i><b>{ number(leg.took) }</b>{ " " }{ &leg.words }</li>
+                    <li><i class={class(leg)}></i>{ &leg.words }</li>
                 }) }
             </ul>
         </>

@@ -155,6 +155,9 @@ fn end(open: &LessonProgress) -> Html {
     let (reached, goals) = (open.reached(), open.goals.len());
     let is_over = reached == goals && !open.is_solution;
     let status = match is_over {
+        true if goals == 0 && open.lesson.questions().next().is_none() => {
+            text!("End of the demonstration.").to_owned()
+        }
         true if goals == 0 => text!("All questions answered.").to_owned(),
         true => text!("All goals reached.").to_owned(),
         false => text!("{reached} of {goals} goals reached.", reached, goals),

@@ -52,6 +52,14 @@ part!(
 part!(CHOOSE: fn(&Handle, &str) = |driver, name| Lessons::of(driver).choose_lesson(name), in lessons);
 part!(SLOTS: Fill = fill, in lessons);
 
+/// Opens a bundled lesson.
+///
+/// # Errors
+/// If its code cannot be fetched.
+pub async fn open_by_name(driver: &Handle, name: &str) -> Result<()> {
+    CHOOSE.load().await.map(|choose| choose(driver, name))
+}
+
 /// Draws nothing until the code has loaded.
 pub fn draw(slot: Slot, props: &PanelProps) -> Html {
     SLOTS.get().map(|fill| fill(slot, props)).unwrap_or_default()

@@ -103,6 +103,9 @@ pub fn node_menu(
     };
     let moves = open.moves_of(node, Lessons::of(&props.driver).driver.session().world());
     let is_other = moves.is_empty() && props.view.scene.offers(Tool::Node);
+    if moves.is_empty() && !is_other && platform::is_root_marked("data-projector") {
+        return Html::default();
+    }
     let buttons = moves.into_iter().map(|(label, line)| {
         let onclick = props.driver.on_click(move |driver| {
             close(driver);

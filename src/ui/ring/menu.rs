@@ -131,8 +131,12 @@ pub fn beside(driver: &Handle, place: Point) -> (Classes, String) {
 pub fn escape(on_close: &Callback<()>) -> Callback<KeyboardEvent> {
     let on_close = on_close.clone();
     Callback::from(move |event: KeyboardEvent| {
-        event.stop_propagation();
-        if event.key() == "Escape" {
+        // The keys of a lecturer's clicker close the menu, and also turn the page.
+        let is_clicker = matches!(event.key().as_str(), "PageDown" | "PageUp");
+        if !is_clicker {
+            event.stop_propagation();
+        }
+        if is_clicker || event.key() == "Escape" {
             on_close.emit(());
         }
     })

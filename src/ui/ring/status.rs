@@ -9,9 +9,9 @@ use ringscope_page::ring::headline::Headline;
 use ringscope_page::shell::view::View;
 use ringscope_page::story::Tone;
 
-/// With a driver, its terms can be clicked for their meaning. `switch` is shown beside it.
-pub fn status(view: &View, driver: Option<&Handle>, switch: Html) -> Html {
-    let Headline { status, words } = view.headline.clone();
+/// With a driver, its terms can be clicked for their meaning. `buttons` are shown beside it.
+pub fn status(view: &View, driver: Option<&Handle>, buttons: Html) -> Html {
+    let Headline { status, words, .. } = view.headline.clone();
     let marked = driver.zip(terms::MARKED.get()).map(|(driver, mark)| mark(driver, &status.detail));
     html! {
         <div class={classes!("status", tone_class(status.tone))} id="status">
@@ -20,7 +20,7 @@ pub fn status(view: &View, driver: Option<&Handle>, switch: Html) -> Html {
                 <b>{ status.title }</b>
                 <span>{ marked.unwrap_or_else(|| status.detail.into()) }</span>
             </div>
-            { switch }
+            { buttons }
         </div>
     }
 }

@@ -1,4 +1,4 @@
-//! Suggested next steps: three buttons below the ring. In present mode they are actions for a
+//! Suggested next steps: the buttons below the ring. In present mode they are actions for a
 //! lecture, each with a key.
 
 use std::rc::Rc;
@@ -8,7 +8,7 @@ use yew::prelude::*;
 use crate::ui::driver::{Access, Feature};
 use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
-use ringscope_page::ring::suggestions::{Suggestion, actions, suggestions};
+use ringscope_page::ring::suggestions::{Suggestion, actions, steps};
 use ringscope_page::session::Action;
 use ringscope_page::session::opening::is_untouched;
 use ringscope_page::text;
@@ -53,7 +53,7 @@ impl Suggestions {
 
 /// `last` is a further button, after those for the item.
 pub fn next_steps(props: &PanelProps, last: Html) -> Html {
-    let mut all = suggestions(&props.view.scene);
+    let mut all = steps(&props.view.scene);
     if props.driver.ask(is_untouched) {
         // Like the door, Explore begins with three buttons.
         all.truncate(2);
@@ -61,10 +61,10 @@ pub fn next_steps(props: &PanelProps, last: Html) -> Html {
     let is_stale =
         props.view.scene.story.as_ref().is_some_and(|it| props.view.metrics.is_stale(it.request));
     let is_any_down = props.view.scene.focus.iter().flat_map(|it| &it.replicas).any(|it| !it.up);
-    // The second button ends a fault, or its effects.
+    // The third button ends a fault, or its effects.
     let has_fault = is_any_down || all.iter().any(|it| it.key == "h");
-    let next =
-        all.iter().position(|it| is_stale && it.key == "r").unwrap_or(usize::from(has_fault));
+    let read = all.iter().rposition(|it| is_stale && it.key.starts_with('r'));
+    let next = read.unwrap_or(if has_fault { all.len().min(3).saturating_sub(1) } else { 0 });
     let next = (!props.view.is_demonstrating).then_some(next);
     let buttons = all
         .into_iter()

@@ -22,15 +22,16 @@ use crate::ui::host::Host;
 use crate::ui::ring::status::status;
 use crate::ui::ring::suggestions::{next_steps, present_steps};
 use crate::ui::ring::{RingCanvas, RingPicture, picture};
-use crate::ui::views::timeline;
+use crate::ui::views::{Alone, timeline};
 use crate::ui::widgets::{PanelProps, Slot};
-use crate::ui::{build, challenges, lessons, load, platform};
+use crate::ui::{build, challenges, lessons, load, platform, why};
 use ringscope_page::address::Panel;
 use ringscope_page::lessons::{BUILD, CHALLENGES, LESSONS};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
+use ringscope_page::views::Kind;
 
 #[derive(Properties, PartialEq)]
 pub struct AppProps {
@@ -69,6 +70,7 @@ pub fn App(props: &AppProps) -> Html {
         is_task.then_some("task"),
         page.layout.is_lesson().then_some("is-lesson"),
         page.layout.is_game().then_some("game"),
+        page.layout.explains().then_some("explains"),
         (is_task && page.layout.open_feature().is_none() || page.layout.is_build())
             .then_some("is-map"),
         (!page.layout.has_side()).then_some("without-side"),
@@ -136,7 +138,9 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
     let has_diagram = page.view.scene.board.as_ref().is_some_and(|it| it.shows == Shows::Diagram);
     let is_beside = layout.has_room_for_view();
     let has_timeline = may_choose && !is_beside && layout.shows_view();
+    let has_item = layout.explains() && page.view.scene.focus.is_some();
     let button = match may_choose {
+        _ if layout.explains() => Html::default(),
         true if !is_beside => view_card::button(layout),
         _ if has_diagram || *layout.presents => Html::default(),
         true => {
@@ -150,8 +154,8 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
     let fill = if is_lesson { lessons::draw } else { challenges::draw };
     html! {
         <section class="card ring-pane" aria-label={text!("Ring")}>
-            if !is_lesson { { status(&page.view, (!layout.is_task()).then_some(&page.driver), button) } }
-            <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram}>
+            if !is_lesson { { status(&page.view, (!layout.is_task()).then_some(&page.driver), html! { <>{ page.why() }{ button }</> }) } }
+            <div ref={room.clone()} class="ring-room" hidden={has_timeline || has_diagram || has_item}>
                 <RingPicture
                     scene={Rc::clone(&page.view.scene)}
                     driver={page.driver.clone()}
@@ -161,13 +165,14 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                 { fill(Slot::Moves(room.clone()), &props) }
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
+            if has_item { <Alone kind={Kind::Item} panel={props.clone()} class="is-first" /> }
             if is_lesson || page.view.scene.board.is_some() {
-                { fill(Slot::Board, &props) }
+                if !layout.explains() { { fill(Slot::Board, &props) } }
                 if is_lesson { { strip(page) } }
             } else if let Some(bar) = load::BAR.get().filter(|_| has_traffic) {
                 { bar(&props) }
             } else if *layout.presents {
-                if !layout.has_side() { { present_steps(&props, send_traffic(page)) } }
+                if layout.tab().is_none() { { present_steps(&props, send_traffic(page)) } }
             } else {
                 { next_steps(&props, send_traffic(page)) }
             }
@@ -216,6 +221,12 @@ pub struct Page {
 impl Page {
     pub fn panel(&self, is_hidden: bool) -> PanelProps {
         PanelProps { view: Rc::clone(&self.view), driver: self.driver.clone(), is_hidden }
+    }
+
+    /// The button Why? for the status, unless an explanation is open.
+    pub fn why(&self) -> Html {
+        let question = self.view.headline.why.filter(|_| !self.layout.explains());
+        question.map(|it| why::button("why", it, &self.driver)).unwrap_or_default()
     }
 
     /// Lets the lesson, challenge or level of the open tab fill a slot.

@@ -96,11 +96,9 @@ fn cue_of(event: &KeyboardEvent, layout: &Layout) -> Option<Cue> {
 }
 
 fn follow(cue: Cue, driver: &Handle, layout: &Layout) {
+    layout.drawer.set(None);
     match (layout.open_feature(), cue) {
-        (Some(feature), _) => {
-            layout.drawer.set(None);
-            feature.take_cue(cue);
-        }
+        (Some(feature), _) => feature.take_cue(cue),
         (None, Cue::Next) => driver.perform(Action::Step),
         (None, Cue::Back) => driver.perform(Action::StepBack),
         (None, Cue::Answer) => {}
@@ -158,7 +156,7 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
         "+" | "=" => change_speed(1),
         "/" => layout.open_commands(),
         "?" => layout.overlay.set(Some(Overlay::Help)),
-        key => return *layout.presents && !layout.has_side() && run_action(driver, key),
+        key => return *layout.presents && layout.tab().is_none() && run_action(driver, key),
     }
     true
 }

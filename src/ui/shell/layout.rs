@@ -43,6 +43,7 @@ pub enum Overlay {
 pub enum Drawer {
     Inspector,
     Commands,
+    Why,
 }
 
 /// The open place, and the open tab of each place.
@@ -71,6 +72,7 @@ impl Layout {
     /// Whether the view is on the screen: beside the ring, or instead of it.
     pub fn shows_view(&self) -> bool {
         self.shows(Panel::Trace)
+            && !self.explains()
             && match self.has_room_for_view() {
                 true => self.view.is_open(self.has_side()),
                 false => *self.view.replaces_ring,
@@ -198,6 +200,7 @@ impl Layout {
                 self.drawer.set(Some(Drawer::Inspector))
             }
             Destination::Inspector => {}
+            Destination::Why => self.drawer.set(Some(Drawer::Why)),
             Destination::Share if self.shows(Panel::Share) => {
                 self.overlay.set(Some(Overlay::Share))
             }
@@ -212,9 +215,15 @@ impl Layout {
         }
     }
 
+    /// Whether an explanation covers the panel. The view Item is in the place of the ring then.
+    pub fn explains(&self) -> bool {
+        *self.drawer == Some(Drawer::Why)
+    }
+
     /// The open drawer. Without tabs, the card shows only the inspector.
     pub fn shown_drawer(&self) -> Option<Drawer> {
         match self.tab() {
+            _ if self.explains() => Some(Drawer::Why),
             _ if self.is_task() => None,
             None if !*self.presents => self.shows(Panel::Inspect).then_some(Drawer::Inspector),
             _ => *self.drawer,
@@ -223,12 +232,14 @@ impl Layout {
 
     /// Whether the open tab takes the place of the timeline.
     pub fn has_wide_tab(&self) -> bool {
-        self.tab().is_some_and(|tab| tab.is_wide)
+        self.tab().is_some_and(|tab| tab.is_wide) && !self.explains()
     }
 
     /// Whether the panel takes most of the page. None if the reader cannot choose that.
     pub fn has_roomy_panel(&self) -> Option<bool> {
-        let tab = self.tab().filter(|tab| !(tab.is_wide || self.is_task() || *self.presents))?;
+        let tab = self
+            .tab()
+            .filter(|tab| !(tab.is_wide || self.is_task() || *self.presents || self.explains()))?;
         Some(self.width.is_roomy(tab))
     }
 
@@ -347,11 +358,12 @@ fn use_address(layout: &Layout) {
     });
 }
 
-/// `p` starts and ends present mode. Escape closes its drawer, or else ends it.
+/// `p` starts and ends present mode. Escape closes an explanation, or the drawer of present mode, or else
+/// ends that.
 #[hook]
 fn use_present_keys(layout: &Layout) {
     let Layout { presents, drawer, driver, .. } = layout.clone();
-    use_effect_with((*presents, drawer.is_some()), move |&(is_on, has_drawer)| {
+    use_effect_with((*presents, *drawer), move |&(is_on, open)| {
         if platform::is_root_marked("data-projector") != is_on {
             platform::mark_root("data-projector", is_on);
             drawer.set(None);
@@ -360,7 +372,7 @@ fn use_present_keys(layout: &Layout) {
         }
         let keys = EventListener::new(&platform::window(), "keydown", move |event| {
             let Some(event) = event.dyn_ref::<KeyboardEvent>() else { return };
-            if is_on && has_drawer && event.key() == "Escape" {
+            if open.is_some_and(|it| is_on || it == Drawer::Why) && event.key() == "Escape" {
                 return drawer.set(None);
             }
             if event.alt_key() || event.ctrl_key() || event.meta_key() || is_typing(event) {

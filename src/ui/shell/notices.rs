@@ -168,6 +168,11 @@ impl Feature for KnownFork {
 fn fork(page: &Page) -> Option<Html> {
     let known = KnownFork::of(&page.driver);
     let fork = page.driver.ask(newest_fork).filter(|fork| Some(fork.branch) > known.0.get())?;
+    // The panel has its own way back from a replay.
+    if page.layout.explains() {
+        known.0.set(Some(fork.branch));
+        return None;
+    }
     let ((parent, from), branch, driver) = (fork.from, fork.branch, page.driver.clone());
     let close = Callback::from(move |()| {
         known.0.set(Some(branch));

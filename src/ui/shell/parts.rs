@@ -12,7 +12,7 @@ use crate::ui::views::{self, Views};
 use crate::ui::widgets::{self, Draw, PlacePanels, TabPanel};
 use crate::ui::{
     build, challenges, cluster, data, files, history, homework, inspector, lessons, load, platform,
-    ring, saving, share,
+    ring, saving, share, why,
 };
 use ringscope_page::address::Tab;
 use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS};
@@ -65,6 +65,7 @@ pub fn of_drawer(drawer: Drawer) -> Panel {
     match drawer {
         Drawer::Inspector => &inspector::INSPECTOR,
         Drawer::Commands => &history::TRANSCRIPT,
+        Drawer::Why => &why::PANEL,
     }
 }
 

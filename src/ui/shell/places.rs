@@ -35,7 +35,7 @@ pub fn side(page: &Page) -> Html {
         <aside {class} id="panels" aria-label={text!("Panels")}>
             if let Some(open) = open {
                 if page.is_bare() { { to_lesson(page) } }
-                if !layout.is_task() { { places(page, open) } }
+                if !layout.is_task() && !layout.explains() { { places(page, open) } }
                 if layout.has_roomy_panel() == Some(true) { { layout.width.button(open) } }
                 <div class="place" inert={drawer.is_some()}>
                     if PLACES[place_of(open)] == ringscope_page::data::PLACE { { data::head(&page.panel(false)) } }
@@ -45,7 +45,7 @@ pub fn side(page: &Page) -> Html {
                     if !open.is_wide && !layout.is_task() { { result(page, open) } }
                 </div>
             }
-            if let Some(drawer) = drawer { { drawer_pane(page, drawer, open.is_some() || *layout.presents) } }
+            if let Some(drawer) = drawer { { drawer_pane(page, drawer, open.is_some() || *layout.presents || layout.explains()) } }
         </aside>
     }
 }
@@ -145,6 +145,7 @@ fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
     let (id, label) = match drawer {
         Drawer::Inspector => ("inspector", text!("Inspector")),
         Drawer::Commands => ("commands", text!("Command bar")),
+        Drawer::Why => ("explanation", text!("Explanation")),
     };
     html! {
         <section class="drawer" {id} aria-label={label}>
@@ -156,7 +157,7 @@ fn drawer_pane(page: &Page, drawer: Drawer, has_back: bool) -> Html {
                     <h2>{ label }</h2>
                 </div>
             }
-            { page.fill(Slot::Drawer) }
+            if drawer != Drawer::Why { { page.fill(Slot::Drawer) } }
             if drawer == Drawer::Commands { <CommandBar ..page.panel(false) /> }
             <div class="panel" onclick={reveal_opened}>{ widgets::draw(parts::of_drawer(drawer), &page.panel(false)) }</div>
         </section>

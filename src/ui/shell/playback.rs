@@ -126,8 +126,8 @@ pub fn strip(page: &Page) -> Html {
             if has_past || is_running {
                 { play_button(view, driver, is_running || can_replay || !view.history_bar.is_at_end) }
             }
-            { status(view, None, Html::default()) }
-            { page.fill(Slot::Strip) }
+            { status(view, None, page.why()) }
+            if !page.layout.explains() { { page.fill(Slot::Strip) } }
         </div>
     }
 }

@@ -16,9 +16,9 @@ use crate::ui::widgets::fields::toggle;
 use crate::ui::widgets::hooks::{use_flag, use_message, use_size};
 use ringscope_page::drawing::picture::{Facts, Picture, Slider, Spot, Subject};
 use ringscope_page::drawing::svg;
-use ringscope_page::session::Action;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
+use ringscope_page::session::{Action, Question};
 use ringscope_page::text;
 use ringscope_page::views::offer::Offer;
 use ringscope_page::views::{Draw, Filling, Frame, Kind, timeline};
@@ -161,6 +161,7 @@ fn spot(
                 Some(on_node) => on_node.emit(node),
                 None => driver.select(Some(Selection::Node(node))),
             },
+            Subject::Result(request) => driver.ask_why(Question::About(request)),
             Subject::Item(key) => {
                 // The view stays, although another one may fit the item.
                 let views = Views::of(driver);

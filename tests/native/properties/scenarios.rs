@@ -114,6 +114,7 @@ const FORMS: &[(u32, &str)] = &[
     (1, "topology"),
     (1, "balancer"),
     (1, "workloads"),
+    (2, "why"),
     (1, "nodes"),
     (1, "network"),
     (1, "messages"),

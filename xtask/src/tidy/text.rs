@@ -1,6 +1,6 @@
 //! Checks the translations of the page: each catalogue in `www/text` has a translation of every
-//! `text!("…")` and `later!("…")` in `crates/page` and `src/ui`, with the same placeholders, and no
-//! other entries.
+//! `text!("…")` and `later!("…")` in `crates/page` and `src/ui`, and of every `phrase!("…")` of an
+//! explanation, with the same placeholders, and no other entries.
 //!
 //! The English text is the key, as with gettext, so a changed text needs a new translation.
 
@@ -15,8 +15,8 @@ use std::path::{Path, PathBuf};
 
 const FOLDER: &str = "www/text";
 const WRITE: &str = "cargo xtask text";
-/// The two halves of the page.
-const PAGE: [&str; 2] = ["crates/page/src/", "src/ui/"];
+/// The two halves of the page, and the explanations that it shows.
+const PAGE: [&str; 3] = ["crates/page/src/", "src/ui/", "crates/scenario/src/why/"];
 /// Lists the languages a second time, for the texts that are shown before the page has loaded.
 const SCRIPT: &str = "www/language.js";
 
@@ -93,7 +93,7 @@ struct Used {
 fn used(files: &[File]) -> Vec<Used> {
     let mut used: Vec<Used> = Vec::new();
     visit_page(files, |file, rest| {
-        if ["text", "later"].iter().any(|name| starts_with(rest, &[name, "!", "("]))
+        if ["text", "later", "phrase"].iter().any(|name| starts_with(rest, &[name, "!", "("]))
             && let Some(english) = rest[2].inner.first().and_then(Token::string)
         {
             let at = used.iter().position(|entry| entry.english == english);

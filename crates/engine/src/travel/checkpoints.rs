@@ -32,6 +32,11 @@ impl Checkpoint {
         world
     }
 
+    /// The world without its commands.
+    pub fn bare(&self) -> &World {
+        &self.world
+    }
+
     /// See [`World::work`].
     pub fn work(&self) -> u64 {
         self.world.work()

@@ -93,6 +93,21 @@ impl History {
         self.stretches.get(self.branch().stretches[1]).start
     }
 
+    /// The world at the start of the current branch's run.
+    pub fn origin(&self) -> &World {
+        self.last_checkpoint(&self.branch().stretches[..=1]).2.bare()
+    }
+
+    /// Starts a new branch right before a command, and moves the cursor there.
+    ///
+    /// # Errors
+    /// If the branch has no such command.
+    pub fn branch_before(&mut self, command: usize) -> Result<()> {
+        self.go(&Target::BeforeCommand(command))?;
+        self.fork();
+        Ok(())
+    }
+
     /// A snapshot of the world at the start of the current branch's run.
     pub fn origin_snapshot(&self) -> Vec<u8> {
         self.world_before(1).snapshot()

@@ -25,6 +25,7 @@
 //! | `branches` | starting, switching, naming and deleting branches |
 //! | `stretch`, `checkpoints` | what is stored of a run |
 //! | `keep`, `replay` | what is dropped to save memory, and how it is computed again |
+//! | `rerun` | the same run with other commands |
 //! | [`feed`], `follow` | a branch whose future comes from a cluster elsewhere |
 //! | `compare` | the differences between two branches, in data and in responses |
 //! | `marks` | bookmarks, and long periods without notable events |
@@ -54,6 +55,7 @@ mod log_scale;
 mod marks;
 mod metrics;
 mod replay;
+mod rerun;
 mod stretch;
 mod summaries;
 mod timeline;
@@ -71,6 +73,7 @@ pub use keep::Keep;
 pub use log_scale::LogScale;
 pub use marks::{Bookmark, MarkKind, QuietPeriod};
 pub use metrics::{Metrics, NodeWork, Outcomes};
+pub use rerun::Rerun;
 pub use summaries::WorkloadSummary;
 
 #[doc(hidden)] // For the scenario language, the endpoint, the page and the JavaScript API.

@@ -117,6 +117,24 @@ impl History {
         }
     }
 
+    /// Replays a copy of the world up to right before a command of the current branch.
+    pub fn world_before_command(&self, number: usize) -> Option<World> {
+        let (branch, step) = (self.branch(), self.branch().run.logged().get(number)?);
+        let is_early = |id: &StretchId| {
+            let start = self.stretches.get(*id).start;
+            start.commands <= number && start.happenings <= step.happenings
+        };
+        let mut world = self.world_before(branch.stretches.partition_point(is_early) - 1);
+        while (world.run().len(), world.happenings()) != (number, step.happenings) {
+            repeat(&mut world, &branch.run);
+            world.drop_events_before(step.after);
+        }
+        if world.now() < step.at {
+            world.run_until(step.at);
+        }
+        Some(world)
+    }
+
     /// Replays a copy of the world up to the step of an event. None unless that is between the start
     /// of the run and the cursor.
     pub fn world_after(&self, event: EventSeq) -> Option<World> {

@@ -1,10 +1,10 @@
 //! A world whose time can pass, with or without a history.
 
 use super::History;
-use crate::base::VirtualTime;
+use crate::base::{RequestId, Result, VirtualTime};
 use crate::sim::{Command, World};
 
-/// The operations that a [`super::Wait`] needs.
+/// The operations that a [`super::Wait`] and a [`super::Rerun`] need.
 pub trait Timeline {
     fn world(&self) -> &World;
     fn next_at(&self) -> Option<VirtualTime>;
@@ -14,8 +14,16 @@ pub trait Timeline {
     fn run_until(&mut self, instant: VirtualTime);
     /// Whether the next step is new: it is neither replayed nor taken from another cluster.
     fn is_open(&self) -> bool;
+    /// Carries out a command, and returns its request.
+    ///
+    /// # Errors
+    /// If the command is not possible now.
+    fn carry_out(&mut self, command: Command, begins_line: bool) -> Result<Option<RequestId>>;
+
     /// Suspends background work until a later time.
-    fn suspend(&mut self, until: VirtualTime);
+    fn suspend(&mut self, until: VirtualTime) {
+        self.carry_out(Command::Suspend(Some(until)), false).expect("the time is in the future");
+    }
 }
 
 impl Timeline for World {
@@ -43,8 +51,8 @@ impl Timeline for World {
         true
     }
 
-    fn suspend(&mut self, until: VirtualTime) {
-        self.apply(Command::Suspend(Some(until))).expect("the time is in the future");
+    fn carry_out(&mut self, command: Command, _: bool) -> Result<Option<RequestId>> {
+        self.apply(command)
     }
 }
 
@@ -73,7 +81,10 @@ impl Timeline for History {
         self.is_at_end() && !self.is_live()
     }
 
-    fn suspend(&mut self, until: VirtualTime) {
-        self.apply(Command::Suspend(Some(until))).expect("the time is in the future");
+    fn carry_out(&mut self, command: Command, begins_line: bool) -> Result<Option<RequestId>> {
+        if begins_line {
+            self.begin_line();
+        }
+        self.apply(command)
     }
 }

@@ -69,6 +69,8 @@ pub enum Destination {
     /// The ring, where it shares its card with the view.
     Ring,
     Inspector,
+    /// The explanation that the session was asked for.
+    Why,
     /// Import and export.
     Files,
     Share,

@@ -272,6 +272,7 @@ impl Play {
             moves: self.attack.len(),
             has_counts: false,
             has_shares: false,
+            has_ended: self.seen().is_won.is_some(),
             status: words::status(self, &choices).for_pointer(),
             items: self.items(),
             notes: words::notes(self.seen()),

@@ -169,6 +169,7 @@ impl Solving {
             shows,
             has_counts: task.measures("fullest"),
             has_shares: task.measures("share"),
+            has_ended: self.attempt.is_solved(),
             moves: self.attempt.moves.len(),
             status: prompt::status(self).for_pointer(),
             titles: self.members().iter().map(title).collect(),

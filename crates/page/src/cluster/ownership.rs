@@ -51,20 +51,33 @@ pub struct OwnershipChanges {
     pub moving: Option<ChangeInProgress>,
     pub queue: Vec<String>,
     pub leaving: Vec<NodeId>,
+    /// The nodes that are down, and without which nothing goes on.
+    pub awaited: Vec<NodeId>,
+    /// The nodes that are leaving, or whose removal was requested.
+    pub removed: Vec<NodeId>,
     /// Nodes that do not use the current ring yet, including those that are down.
     pub behind: Vec<NodeId>,
 }
 
 impl OwnershipChanges {
-    /// Returns none if nothing changes.
-    pub fn of(world: &World) -> Option<Self> {
+    /// Returns none if nothing changes. `waits_for` are the nodes at which the current change is stuck.
+    pub fn of(world: &World, waits_for: &[NodeId]) -> Option<Self> {
         let lists = world.preference_lists();
         let topology = lists.topology();
+        let changes = topology
+            .underway
+            .iter()
+            .map(|it| &it.change)
+            .chain(topology.queue.iter().map(|it| &it.1));
+        let removed = changes
+            .filter_map(|it| if let Change::Remove { node } = it { Some(*node) } else { None });
         world.is_changing().then(|| Self {
             epoch: topology.epoch.0,
             moving: ChangeInProgress::of(world, lists),
             queue: topology.queue.iter().map(|(_, change)| change.to_string()).collect(),
             leaving: topology.leaving.clone(),
+            awaited: awaited(world, waits_for),
+            removed: removed.chain(topology.leaving.iter().copied()).collect(),
             behind: lists
                 .members()
                 .iter()
@@ -76,6 +89,21 @@ impl OwnershipChanges {
 
     /// Describes the current change, and the nodes that are not yet on the current ring.
     pub fn words(&self) -> String {
+        match &self.awaited[..] {
+            [] => {}
+            nodes if nodes == self.leaving => {
+                return text!(
+                    "Removed from the ring, but down: {leaving}. A node leaves only after it has handed over its data. Restart it, or give up its data.",
+                    leaving = names(nodes)
+                );
+            }
+            nodes => {
+                return text!(
+                    "The change of the ring cannot go on while these nodes are down: {nodes}.",
+                    nodes = names(nodes)
+                );
+            }
+        }
         let behind = match self.behind.as_slice() {
             [] => String::new(),
             nodes => {
@@ -91,6 +119,16 @@ impl OwnershipChanges {
             }
         };
         now + &behind
+    }
+}
+
+fn awaited(world: &World, waits_for: &[NodeId]) -> Vec<NodeId> {
+    let topology = world.preference_lists().topology();
+    let is_down = |node: &NodeId| !world.is_up(*node);
+    match topology.underway.is_none() && topology.queue.is_empty() {
+        true if topology.leaving.iter().all(is_down) => topology.leaving.clone(),
+        true => Vec::new(),
+        false => waits_for.iter().copied().filter(is_down).collect(),
     }
 }
 

@@ -61,7 +61,9 @@ fn a_new_node_counts_no_copies_in_a_cluster_without_items() {
     }
     let copying = (0..10_000).find_map(|_| {
         history.step();
-        OwnershipChanges::of(history.world())?.moving.filter(|it| it.stage == ChangeStage::Stream)
+        OwnershipChanges::of(history.world(), &[])?
+            .moving
+            .filter(|it| it.stage == ChangeStage::Stream)
     });
     assert_eq!(copying.unwrap().words(), "The token ranges that move have no items to copy.");
 }

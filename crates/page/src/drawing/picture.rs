@@ -9,7 +9,7 @@ use super::geometry::Point;
 use super::labels::text_width;
 use super::strokes::Pen;
 use crate::story::Tone;
-use ringscope_engine::base::{Date, NodeId};
+use ringscope_engine::base::{Date, NodeId, RequestId};
 use ringscope_engine::protocol::Address;
 use ringscope_engine::storage::ItemKey;
 
@@ -173,6 +173,8 @@ pub struct Spot {
 pub enum Subject {
     Node(NodeId),
     Item(ItemKey),
+    /// A result or a lost message, whose request gets explained.
+    Result(RequestId),
 }
 
 /// A cursor that can be dragged across an area.

@@ -8,7 +8,7 @@ use super::picture::{
     band, pill_width,
 };
 use crate::text;
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::storage::ItemKey;
 
 /// The width of regular text, relative to semi-bold text.
@@ -101,6 +101,11 @@ impl Sheet {
 
     pub fn add(&mut self, shape: Shape) {
         self.shapes.push(shape);
+    }
+
+    /// Adds a shape that covers the others, as labels do.
+    pub fn add_on_top(&mut self, shape: Shape) {
+        self.labels.push(shape);
     }
 
     pub fn line(&mut self, ends: [Point; 2], ink: Ink, is_solid: bool) {
@@ -264,6 +269,15 @@ impl Sheet {
     /// Says what an area is. With an item, a click selects that.
     pub fn spot(&mut self, area: Area, words: String, item: Option<&ItemKey>) {
         self.spots.push(Spot { area, words, subject: item.cloned().map(Subject::Item) });
+    }
+
+    /// Lets a click on an area ask why a request has ended as it did.
+    pub fn ask_why(&mut self, area: Area, request: RequestId) {
+        self.spots.push(Spot {
+            area,
+            words: text!("Why?").into(),
+            subject: Some(Subject::Result(request)),
+        });
     }
 
     /// Begins a section.

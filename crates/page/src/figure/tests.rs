@@ -263,7 +263,7 @@ fn the_figures_of_the_essay_show_what_its_text_says() {
         ("stale", Some((Setting::R, 2)), "Read succeeded"),
         ("hints", None, "Hinted handoff repaired"),
         ("trees", None, "Anti-entropy repaired"),
-        ("clock", None, "Read succeeded"),
+        ("clock", None, "Read returned an earlier write"),
         ("expiry", None, "12A has expired"),
         ("seat", None, "Write succeeded"),
         ("leader", None, "Write succeeded"),

@@ -161,6 +161,9 @@ impl Exercise {
     /// Checks that the solution in the file works. That of a level needs the judge: `ringscope lesson`.
     pub(super) fn check(&self) -> Result<()> {
         let problem = match self {
+            Self::Lesson(_) if self.points().is_empty() => Some(
+                text!("This lesson has no question and no goal, so it gives no points.").into(),
+            ),
             Self::Lesson(lesson) => Check::of(lesson).problem(),
             Self::Level(_) => None,
             Self::Challenge(file) => {

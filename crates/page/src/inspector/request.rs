@@ -2,10 +2,9 @@
 
 use super::latency::{Leg, legs};
 use crate::session::PageSession;
-use crate::story::{Fate, Story};
+use crate::story::Story;
 use crate::text::requests::decoded_event;
 use ringscope_engine::base::{EventSeq, NodeId, RequestId, VirtualTime};
-use ringscope_engine::protocol::{Address, MessageKind};
 use ringscope_engine::sim::{Event, EventKind};
 
 #[derive(Clone, Debug, PartialEq)]
@@ -42,7 +41,7 @@ impl RequestFacts {
         let end = session.world().trace().end();
         Self::of(&events, request, end).or_else(|| {
             let story = session.stories().find(|story| story.request == request)?.clone();
-            let (entry, life, legs) = (entry(&story), Vec::new(), Vec::new());
+            let (entry, life, legs) = (story.entry(), Vec::new(), Vec::new());
             Some(Self { story, entry, life, legs, is_to_come: false })
         })
     }
@@ -60,16 +59,9 @@ impl RequestFacts {
         let so_far: Vec<&Event> = rest.iter().filter(has_happened).copied().collect();
         so_far.iter().for_each(|event| story.add_event(event));
         let life = events[start..].iter().filter_map(|event| moment(event, request, end)).collect();
-        let legs = legs(&story, &so_far);
-        Some(Self { entry: entry(&story), story, life, legs, is_to_come })
+        let legs = legs(&[&[*first], &so_far[..]].concat());
+        Some(Self { entry: story.entry(), story, life, legs, is_to_come })
     }
-}
-
-fn entry(story: &Story) -> Option<NodeId> {
-    story.arrows.iter().find_map(|arrow| match (arrow.kind, &arrow.fate, arrow.to) {
-        (MessageKind::Request, Fate::Delivered, Address::Node(to)) => Some(to),
-        _ => None,
-    })
 }
 
 fn moment(event: &Event, request: RequestId, end: EventSeq) -> Option<Moment> {

@@ -100,6 +100,32 @@ impl ItemState {
             && self.log.changes.iter().any(|it| it.node == node && it.kind == ChangeKind::Collected)
     }
 
+    /// Returns the stamps of an acknowledged write that has lost against an earlier one, and of that one:
+    /// if the request is that write, or a read after it that has returned the earlier one.
+    pub fn loss_in(&self, story: &Story) -> Option<[Stamp; 2]> {
+        let requests = &self.log.requests;
+        let winner_against = |write: &Story| {
+            let own = write
+                .written()
+                .filter(|it| write.client_request.context.is_none() && self.is_old(*it))?;
+            let is_concurrent = |stamp| {
+                requests
+                    .iter()
+                    .any(|it| it.written() == Some(stamp) && it.answered > Some(write.first))
+            };
+            let is_earlier =
+                |it: &Stamp| self.log.number(*it) < self.log.number(own) && !is_concurrent(*it);
+            let higher = self.log.versions().map(|it| it.stamp).filter(|it| *it > own);
+            Some([own, higher.filter(is_earlier).max()?])
+        };
+        let Some((Answer::Read { stamp: Some(read), .. }, _)) = story.answer else {
+            return winner_against(story);
+        };
+        let mut before =
+            requests.iter().rev().filter(|it| it.answered.is_some_and(|it| it < story.first));
+        before.find(|it| it.written().is_some()).and_then(winner_against).filter(|it| it[1] == read)
+    }
+
     /// Green for a newest version, amber for an older one.
     pub fn tone(&self, stamp: Stamp) -> Tone {
         if self.is_old(stamp) { Tone::Warn } else { Tone::Good }

@@ -7,9 +7,9 @@ use super::commanded::of_command;
 use super::scene::Scene;
 use crate::item::{Failover, ItemState, stale_entry};
 use crate::load::{activity, traffic};
-use crate::session::PageSession;
 use crate::session::forecast::title;
 use crate::session::selection::node_of;
+use crate::session::{PageSession, Question};
 use crate::story::{Status, Story, Tone, sentence};
 use crate::text;
 use crate::text::counts;
@@ -18,9 +18,9 @@ use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::TableName;
 use ringscope_engine::partition::News;
-use ringscope_engine::protocol::{Answer, Cause, Note, Vote};
-use ringscope_engine::ring::TopologyChange;
-use ringscope_engine::sim::{ArchiveProgress, Event, EventKind, Replica};
+use ringscope_engine::protocol::{Answer, Cause, Note};
+use ringscope_engine::ring::{Change, TopologyChange};
+use ringscope_engine::sim::{ArchiveProgress, Archiving, Command, Event, EventKind, Replica};
 use ringscope_engine::storage::ItemKey;
 
 /// The status, and its full text.
@@ -28,6 +28,8 @@ use ringscope_engine::storage::ItemKey;
 pub struct Headline {
     pub status: Status,
     pub words: String,
+    /// What the button Why? beside it asks, if there is one.
+    pub why: Option<Question>,
 }
 
 impl Headline {
@@ -44,7 +46,8 @@ impl Headline {
                     text!("Play returns to the current turn. Undo takes back a move."),
                 );
             }
-            return Self { words: format!("{}. {}", status.title, status.detail), status };
+            let why = question(session, scene);
+            return Self { words: format!("{}. {}", status.title, status.detail), status, why };
         }
         Self::of_cluster(session, scene)
     }
@@ -57,6 +60,7 @@ impl Headline {
             }
             (None, Some(story)) => of_request(session, scene, story),
             (None, None) => of_work(session, scene)
+                .or_else(|| of_waiting_change(session, scene))
                 .or_else(|| of_news(session, scene, session.news()?))
                 .unwrap_or_else(|| at_rest(session, scene)),
         };
@@ -77,8 +81,19 @@ impl Headline {
         }
         let words =
             story.map_or_else(|| format!("{}. {}", status.title, status.detail), Story::words);
-        Self { status, words }
+        Self { status, words, why: question(session, scene) }
     }
+}
+
+/// Returns the question about the result that the status shows.
+fn question(session: &PageSession, scene: &Scene) -> Option<Question> {
+    let is_traffic = session.world().has_workload() && session.world().fill_in_progress().is_none();
+    let question = match &scene.story {
+        Some(story) => story.answer.as_ref().map(|_| Question::About(story.request)),
+        None => (is_traffic || scene.board.is_some() && session.stories().next().is_some())
+            .then_some(Question::Latest),
+    };
+    question.filter(|_| scene.offers_why() && session.act_shown().is_none())
 }
 
 fn plain(title: impl Into<String>, detail: impl Into<String>) -> Status {
@@ -95,25 +110,15 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
         || scene.stale_reads.contains(&story.request);
     let with_values = |item: &ItemState| {
         let value = item.read_in(&story.answer.as_ref()?.0)?.long;
-        let (newest, r) = (item.value_of(item.newest.as_ref()?).long, story.needed);
-        let nodes = names(story.ballots_with(Vote::Counted).map(|it| it.replica));
-        let detail = text!(
-            "With R = {r}, the read relied on {nodes}. The newest version is {newest}.",
-            r,
-            nodes,
-            newest
-        );
-        let detail = match story.has_log {
-            true => {
-                text!("{nodes} has responded alone. The newest version is {newest}.", nodes, newest)
-            }
-            false => detail,
-        };
+        let newest = item.value_of(item.newest.as_ref()?).long;
+        let detail =
+            text!("A newer version had already been acknowledged. The newest is {newest}.", newest);
         let detail = story.rule_words().unwrap_or(detail);
         Some(Status::new(Tone::Warn, text!("Stale read: {value}", value), detail))
     };
     let item = scene.item.as_ref().filter(|_| is_stale);
-    let mut status = item.and_then(|it| with_values(it)).unwrap_or_else(|| story.status(is_stale));
+    let status = item.and_then(|it| with_values(it)).or_else(|| lost_write(scene, story));
+    let mut status = status.unwrap_or_else(|| story.status(is_stale));
     if let Some((Answer::ConditionFailed { .. }, _)) = story.answer
         && story.client_request.client.0 > 0
     {
@@ -141,6 +146,24 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
         status.detail = place + " " + &status.detail;
     }
     status
+}
+
+/// The status of a write that has lost against an earlier one, or of a read that has returned that one.
+pub fn lost_write(scene: &Scene, story: &Story) -> Option<Status> {
+    let item = scene.item.as_ref()?;
+    let value = |stamp| Some(item.values.of_item(item.log.version(stamp)?.item.as_deref()).long);
+    let [lost, earlier] = item.loss_in(story)?.map(value);
+    let (lost, earlier) = lost.zip(earlier)?;
+    let title = match story.is_write() {
+        true => text!("Write succeeded, but is lost: {lost}", lost),
+        false => text!("Read returned an earlier write: {earlier}", earlier),
+    };
+    let detail = text!(
+        "The later write ({lost}) has a lower timestamp than the earlier one ({earlier}).",
+        lost,
+        earlier
+    );
+    Some(Status::new(Tone::Warn, title, detail))
 }
 
 /// Says why an item is on its node, for a reader who knows no replicas yet.
@@ -173,7 +196,7 @@ fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
     if scene.queues.is_some() {
         return Some(traffic::status::of(session));
     }
-    if let Some(elastic) = &scene.elastic {
+    if let Some(elastic) = scene.elastic.as_ref().filter(|it| it.awaited.is_empty()) {
         let change = elastic.moving.as_ref().map(|moving| title(&moving.change));
         return Some(plain(
             change.unwrap_or_else(|| text!("The ring is changing").into()),
@@ -186,6 +209,21 @@ fn of_work(session: &PageSession, scene: &Scene) -> Option<Status> {
     }
     let loader = session.loader_here().filter(|_| session.loads())?;
     Some(loading(&loader.table, loader.progress().0))
+}
+
+/// The status of a change of the ring that waits for nodes which are down, unless something else has happened since.
+fn of_waiting_change(session: &PageSession, scene: &Scene) -> Option<Status> {
+    let elastic = scene.elastic.as_ref().filter(|it| !it.awaited.is_empty())?;
+    let is_about_it = |news: &Event| match &news.kind {
+        EventKind::Noted {
+            note: Note::Agreed { turn: TopologyChange::Done(Change::Remove { node }), .. },
+            ..
+        } => elastic.leaving.contains(node),
+        EventKind::Commanded(command) => matches!(**command, Command::ChangeTopology(_)),
+        _ => false,
+    };
+    let title = text!("Waiting for {nodes}", nodes = names(elastic.awaited.iter().copied()));
+    session.news().is_none_or(is_about_it).then(|| Status::new(Tone::Warn, title, elastic.words()))
 }
 
 fn loading(table: &TableName, written: usize) -> Status {
@@ -230,7 +268,15 @@ fn of_news(session: &PageSession, scene: &Scene, event: &Event) -> Option<Status
         EventKind::Skipped { why, .. } => {
             Status::new(Tone::Bad, text!("Not all items were made up"), sentence(why))
         }
-        EventKind::Commanded(command) => of_command(command, scene)?,
+        EventKind::Commanded(command) => match (&**command, session.archive_failure(event)) {
+            (Command::Archive(Archiving::Restore { name, .. }), Some(failure)) => {
+                of_archive(&ArchiveProgress::Failed { table: name.clone(), failure })
+            }
+            (_, Some(failure)) => {
+                Status::new(Tone::Bad, text!("The backup has failed"), sentence(&reason(failure)))
+            }
+            _ => of_command(command, scene)?,
+        },
         EventKind::Noted { node, note } => of_note(scene, *node, note)?,
         _ => return None,
     })
@@ -260,6 +306,10 @@ fn of_archive(progress: &ArchiveProgress) -> Status {
 fn is_outdated(scene: &Scene, stamp: Stamp) -> bool {
     let replicas = scene.focus.iter().flat_map(|it| &it.replicas);
     replicas.filter_map(|it| it.held.as_ref()).any(|held| held.stamp() > stamp)
+}
+
+fn is_behind(scene: &Scene, node: NodeId) -> bool {
+    scene.focus.iter().flat_map(|it| &it.replicas).any(|it| it.node == node && it.stale)
 }
 
 fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
@@ -305,6 +355,11 @@ fn of_note(scene: &Scene, node: NodeId, note: &Note) -> Option<Status> {
             text!(
                 "Its grace period is over. A replica that missed the delete can bring the item back."
             ),
+        ),
+        Note::Applied { .. } if is_behind(scene, node) => Status::new(
+            Tone::Warn,
+            text!("A repair gave {node} a version that is not the newest", node),
+            item_words(scene).unwrap_or_default(),
         ),
         Note::Applied { cause: Cause::Handoff, .. } => {
             good(text!("Hinted handoff repaired {node}", node))

@@ -272,6 +272,10 @@ fn note(scene: &Scene, item: &ItemState, story: &Story) -> Option<Row> {
             return word(tone, &item.written_by(story)?.long);
         }
         None => (Tone::Plain, text!("writes"), item.written_by(story)?),
+        Some(answer) if item.loss_in(story).is_some() => match story.is_write() {
+            true => (Tone::Warn, text!("lost:"), item.written_by(story)?),
+            false => (Tone::Warn, text!("read:"), item.read_in(answer)?),
+        },
         Some(_) if story.is_write() => (Tone::Good, text!("wrote"), item.written_by(story)?),
         Some(answer) if scene.stale_reads.contains(&story.request) => {
             (Tone::Warn, text!("stale read:"), item.read_in(answer)?)

@@ -24,7 +24,9 @@ use ringscope_engine::index;
 use ringscope_engine::partition::{PartitionId, ReplicaRole};
 use ringscope_engine::protocol::load::Policy;
 use ringscope_engine::protocol::{Answer, Capability, Note};
-use ringscope_engine::ring::{Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode};
+use ringscope_engine::ring::{
+    Change, Epoch, PreferenceLists, SearchStep, TopologyChange, Verdict, Vnode,
+};
 use ringscope_engine::sim::{EventKind, NodeStatus, Replica, World};
 use ringscope_engine::storage::{Held, ItemKey};
 
@@ -171,6 +173,8 @@ pub struct Scene {
     pub is_stage: bool,
     /// The node that is joining, or whose join is the latest news.
     pub newcomer: Option<NodeId>,
+    /// The token ranges of the node that is being removed, or whose removal is the latest news.
+    pub(crate) vacated: Vec<Span>,
     /// The token range that the balancer has just moved.
     pub(crate) balanced: Option<Span>,
     /// With leaders: the replicas of the partition in focus.
@@ -184,6 +188,13 @@ pub struct Scene {
 impl Scene {
     pub fn has_secret(&self) -> bool {
         self.board.as_ref().is_some_and(|board| board.has_secret())
+    }
+
+    /// Whether an explanation is at hand, and would give nothing away.
+    pub fn offers_why(&self) -> bool {
+        !(self.is_figure || self.is_plain || self.has_secret())
+            && self.board.as_ref().is_none_or(|it| it.has_ended)
+            && self.guide.as_ref().is_none_or(|it| !it.has_open_question)
     }
 
     /// A hint for the item in focus that only needs time: the node that keeps it, and its stale owner.
@@ -255,6 +266,7 @@ impl Scene {
                     it.shows == Shows::Stage || it.shows == Shows::Turns && nodes.len() <= FEW_NODES
                 }),
             newcomer: newcomer(session),
+            vacated: vacated(session).unwrap_or_default(),
             balanced: moved_range(session),
             roles: roles.iter().flatten().map(|it| (it.node, it.role)).collect(),
             stale_reads: requests.iter().filter(is_stale).map(|story| story.request).collect(),
@@ -282,7 +294,7 @@ impl Scene {
             focus,
             story: story.cloned().map(Rc::new),
             selected: session.selected().cloned(),
-            elastic: OwnershipChanges::of(world)
+            elastic: OwnershipChanges::of(world, session.awaited_by_change())
                 .filter(|_| world.has(Capability::Tokens))
                 .map(Rc::new),
         }
@@ -326,6 +338,7 @@ impl Scene {
     /// The parts of the ring whose items get another replica, or have just moved to a new node.
     pub fn moved(&self) -> Vec<Span> {
         match (self.moving(), self.newcomer) {
+            _ if !self.vacated.is_empty() => self.vacated.clone(),
             (Some(moving), _) => {
                 let stretches = moving.stretches.iter();
                 stretches.map(|it| Span { from: it.from, to: it.to, node: it.swap.joins }).collect()
@@ -378,6 +391,16 @@ fn missed_write(read: &Story, requests: &[Story]) -> bool {
 }
 
 fn newcomer(session: &PageSession) -> Option<NodeId> {
+    shown_change(session)?.added()
+}
+
+fn vacated(session: &PageSession) -> Option<Vec<Span>> {
+    let change = shown_change(session).filter(|it| matches!(it, Change::Remove { .. }))?;
+    session.planned_rings(change).map(|[before, after]| Span::of_new_replicas(before, after))
+}
+
+/// Returns the change of the ring that is in progress, or whose end is the latest news.
+fn shown_change(session: &PageSession) -> Option<&Change> {
     let world = session.world();
     let change = match (&world.preference_lists().topology().underway, session.news()) {
         (Some(underway), _) => &underway.change,
@@ -390,7 +413,7 @@ fn newcomer(session: &PageSession) -> Option<NodeId> {
             _ => return None,
         },
     };
-    change.added().filter(|_| world.has(Capability::Tokens))
+    world.has(Capability::Tokens).then_some(change)
 }
 
 /// Returns the range that the balancer has just moved, once its new node has it.

@@ -11,7 +11,7 @@
 //! remains as a *leftover* inside an arc, which is not drawn.
 
 use super::touch::{Span, token_at};
-use ringscope_engine::base::{NodeId, heap_sort};
+use ringscope_engine::base::NodeId;
 use ringscope_engine::ring::{PreferenceLists, Ring, SearchStep, Token, Vnode};
 use ringscope_scenario::Line;
 
@@ -158,18 +158,6 @@ impl Shift {
         }
         let after =
             PreferenceLists::new(Ring::new(vnodes, lists.ring().zones().to_vec()), lists.n());
-        let both = lists.ring().vnodes().iter().chain(after.ring().vnodes());
-        let mut ends = Vec::from_iter(both.map(|it| it.token));
-        heap_sort(&mut ends, Token::cmp);
-        ends.dedup();
-        let span = |(from, to): (&Token, &Token)| {
-            let node = *after.at(*to).iter().find(|node| !lists.at(*to).contains(node))?;
-            Some(Span {
-                from: to.turn() - Token(from.distance_to(*to)).turn(),
-                to: to.turn(),
-                node,
-            })
-        };
-        ends.iter().cycle().skip(ends.len() - 1).zip(&ends).filter_map(span).collect()
+        Span::of_new_replicas(lists, &after)
     }
 }

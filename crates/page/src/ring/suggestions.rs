@@ -209,7 +209,8 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     let query = scene.story.as_ref().filter(|it| !it.has_log && it.page().is_some());
     let asked =
         Target { scene, key: query.map_or(&target.key, |it| &it.client_request.key).clone() };
-    let fault = match asked.down().first() {
+    let awaited = scene.elastic.as_ref().and_then(|it| it.awaited.first().copied());
+    let fault = match asked.down().first().or(awaited.as_ref()) {
         _ if !scene.trouble.splits.is_empty() => {
             Suggestion::of(text!("Heal the network"), "h", Line::Heal)
         }
@@ -228,7 +229,36 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     let is_deleted = has_copies && scene.subject.1.is_none();
     let third =
         expire(scene).or_else(|| stale(&target).filter(|_| (!differ || is_writing) && !is_deleted));
+    let third = awaited.map(|node| give_up(scene, node)).or(third);
     vec![write(scene), fault, third.unwrap_or_else(|| read(&target))]
+}
+
+/// Returns the buttons of the playground. The second one is always the same read.
+pub fn steps(scene: &Scene) -> Vec<Suggestion> {
+    let (mut steps, read) = (suggestions(scene), plain_read(&Target::of(scene)));
+    if !scene.is_live {
+        steps.retain(|it| *it != read);
+        steps.iter_mut().filter(|it| it.key == read.key).for_each(|it| it.key = "r2");
+        steps.insert(1, read);
+    }
+    steps
+}
+
+/// Lets a change of the ring go on without the data of a node that is down. A node that was removed
+/// cannot be replaced, but with an empty disk it has nothing to hand over.
+fn give_up(scene: &Scene, node: NodeId) -> Suggestion {
+    if scene.elastic.iter().all(|it| !it.removed.contains(&node)) {
+        return Suggestion::of(
+            text!("Replace {node}", node),
+            "s",
+            Line::Replace { node, by: None },
+        );
+    }
+    let lines = vec![Line::Wipe(vec![node]), lines::restart(&[node])];
+    Suggestion {
+        lines,
+        ..Suggestion::played(text!("Give up the data of {node}", node), "s", Vec::new())
+    }
 }
 
 /// Returns the actions for a lecture, which always include reading the item.
@@ -263,8 +293,12 @@ fn read(target: &Target) -> Suggestion {
         Some(node) if nodes[node.index()].up && target.replicas().len() > 1 => {
             Suggestion::of(text!("Read with R = {r}", r = 2), "r", target.get_via(node, None, 2))
         }
-        _ => Suggestion::of(text!("Read the item"), "r", target.get()),
+        _ => plain_read(target),
     }
+}
+
+fn plain_read(target: &Target) -> Suggestion {
+    Suggestion::of(text!("Read the item"), "r", target.get())
 }
 
 /// Lets time pass until the item in focus has expired.

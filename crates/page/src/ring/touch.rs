@@ -9,7 +9,7 @@ use crate::item::{count_on, stored_items};
 use crate::session::{PageSession, Query};
 use crate::text;
 use crate::text::counts;
-use ringscope_engine::base::{NodeId, tenths};
+use ringscope_engine::base::{NodeId, heap_sort, tenths};
 use ringscope_engine::partition::Partition;
 use ringscope_engine::protocol::Capability;
 use ringscope_engine::ring::{PreferenceLists, Ring, Token};
@@ -38,6 +38,23 @@ impl Span {
         let ring = lists.ring();
         let has = |at: &usize| lists.of_range(*at).iter().take(places).any(|it| *it == node);
         (0..ring.vnodes().len()).filter(has).map(|at| Self::of(ring, at, node)).collect()
+    }
+
+    /// The ranges that have another replica after a change, in the colour of that node.
+    pub fn of_new_replicas(before: &PreferenceLists, after: &PreferenceLists) -> Vec<Self> {
+        let both = before.ring().vnodes().iter().chain(after.ring().vnodes());
+        let mut ends = Vec::from_iter(both.map(|it| it.token));
+        heap_sort(&mut ends, Token::cmp);
+        ends.dedup();
+        let span = |(from, to): (&Token, &Token)| {
+            let node = *after.at(*to).iter().find(|node| !before.at(*to).contains(node))?;
+            Some(Self {
+                from: to.turn() - Token(from.distance_to(*to)).turn(),
+                to: to.turn(),
+                node,
+            })
+        };
+        ends.iter().cycle().skip(ends.len() - 1).zip(&ends).filter_map(span).collect()
     }
 
     pub fn contains(&self, position: Token) -> bool {

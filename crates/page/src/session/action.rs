@@ -2,7 +2,7 @@
 
 use super::pace::Speed;
 use super::selection::Selection;
-use super::{PageSession, opening};
+use super::{PageSession, Question, opening};
 use ringscope_engine::base::{EventSeq, RequestId, VirtualTime};
 use ringscope_engine::data::TableName;
 use ringscope_engine::storage::ItemKey;
@@ -38,6 +38,8 @@ pub enum Action {
     ChooseTable(TableName),
     /// Puts a request into focus, without selecting it.
     FocusRequest(RequestId),
+    /// Asks the panel Why? for an explanation.
+    AskWhy(Question),
     /// Whether background traffic is drawn.
     ShowGossip(bool),
     /// Replaces the cluster with the one that the page opens with, at normal speed, and offers to undo that.
@@ -104,6 +106,7 @@ impl PageSession {
             Action::ClearFocus => (self.requests.focused, self.requests.key) = (None, None),
             Action::ChooseTable(table) => self.requests.table = Some(table),
             Action::FocusRequest(request) => self.requests.focus_request(request),
+            Action::AskWhy(question) => self.explained.question = Some(question),
             Action::ShowGossip(is_shown) => self.shows_gossip = is_shown,
             Action::Reset => self.reset(opening::begin_again),
             Action::ResetToFlights => self.reset(opening::begin_flights_again),

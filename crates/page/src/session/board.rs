@@ -34,6 +34,8 @@ pub struct Board {
     pub has_counts: bool,
     /// The same for its share of the ring.
     pub has_shares: bool,
+    /// Whether the game is won or lost, so that its results may be explained.
+    pub has_ended: bool,
     pub status: Status,
     pub choices: Vec<Choice>,
     /// The titles of the new messages, and of the nodes that have choices.

@@ -62,6 +62,8 @@ pub struct Guide {
     pub turn: Option<Turn>,
     /// Whether the result of the last request is left out, because it could answer a question.
     pub hides_result: bool,
+    /// Whether the step has a question without an answer. An explanation would give that away.
+    pub has_open_question: bool,
     /// The end of the lesson's setup. The slider goes back no further.
     pub start: VirtualTime,
     /// Whether the ring is left out.

@@ -11,6 +11,7 @@
 //! | `item` | the log of the item in focus |
 //! | `board` | the run and the choices of a game |
 //! | `guide` | the limits of a lesson's screen |
+//! | `explained` | the question of Why?, and the marks of its answer |
 //! | `demo` | commands that are played in captioned steps |
 //! | [`transcript`] | the command history |
 //! | `calls` | requests of DynamoDB's API that wait for the cluster |
@@ -28,6 +29,7 @@ mod calls;
 mod commands;
 mod demo;
 mod events;
+pub(crate) mod explained;
 mod following;
 pub mod forecast;
 mod guide;
@@ -61,6 +63,7 @@ pub use board::{Board, Choice, Shows, is_game};
 pub use calls::Response;
 pub use commands::{Done, FollowUp};
 pub use demo::Act;
+pub use explained::Question;
 pub use following::Live;
 #[cfg(test)]
 pub(crate) use following::tests::Cluster as FollowedCluster;
@@ -118,6 +121,7 @@ pub struct PageSession {
     requests: requests::Requests,
     items: item::Items,
     journals: query::Journals,
+    pub(crate) explained: explained::Explained,
     demo: Option<demo::Demo>,
     table: board::Table,
     pub transcript: Transcript,
@@ -178,6 +182,7 @@ impl PageSession {
             requests: requests::Requests::default(),
             items: item::Items::default(),
             journals: query::Journals::default(),
+            explained: explained::Explained::default(),
             demo: None,
             table: board::Table::default(),
             transcript: Transcript::default(),

@@ -8,9 +8,9 @@ use ringscope_engine::base::{EventSeq, NodeId};
 use ringscope_engine::causality::Stamp;
 use ringscope_engine::data::TableName;
 use ringscope_engine::partition::News;
-use ringscope_engine::protocol::{Cause, Note};
+use ringscope_engine::protocol::{Cause, Failure, Note};
 use ringscope_engine::ring::TopologyChange;
-use ringscope_engine::sim::{Command, Event, EventKind};
+use ringscope_engine::sim::{ArchiveProgress, Archiving, Command, Event, EventKind};
 use ringscope_engine::storage::Applied;
 
 /// What a piece of news does to the focus.
@@ -29,6 +29,30 @@ impl PageSession {
     pub(crate) fn news(&self) -> Option<&Event> {
         let seq = self.requests.news?;
         self.history.events_since(seq).get(seq)
+    }
+
+    /// Returns why the backup or the restore that an event has begun has failed, if it has by now.
+    pub(crate) fn archive_failure(&self, begun: &Event) -> Option<Failure> {
+        let EventKind::Commanded(command) = &begun.kind else { return None };
+        let Command::Archive(
+            Archiving::CreateBackup { client, .. } | Archiving::Restore { client, .. },
+        ) = **command
+        else {
+            return None;
+        };
+        let end = self.history.moment().events;
+        let events = self.history.events_since(begun.seq).since(begun.seq);
+        events.take_while(|it| it.seq < end).find_map(|event| match &event.kind {
+            EventKind::Archived { news: ArchiveProgress::Failed { failure, .. }, .. } => {
+                Some(*failure)
+            }
+            EventKind::Answered { request, client: it, answer, .. }
+                if *it == client && !self.is_own(*request) =>
+            {
+                answer.failure()
+            }
+            _ => None,
+        })
     }
 
     /// Lets an event replace the focus, if it is news.

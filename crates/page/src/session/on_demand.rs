@@ -9,7 +9,7 @@ use std::rc::Rc;
 
 use super::{Done, FollowUp, PageSession};
 use crate::text;
-use ringscope_engine::base::{ClientId, Error, Result};
+use ringscope_engine::base::{ClientId, Error, RequestId, Result};
 use ringscope_engine::protocol::ReplicationMode;
 use ringscope_engine::sim::ProtocolCode;
 use ringscope_scenario::{self as scenario, Line};
@@ -22,6 +22,8 @@ pub enum Code {
     /// The rest of the language: reports with the linearizability checker, and scheduled commands with the
     /// parser.
     Language,
+    /// Explanations, for `why`.
+    Why,
     /// The protocols that the main file lacks.
     Protocols,
 }
@@ -57,11 +59,17 @@ pub const LANGUAGE: Interpreter = |session, line, client| {
     }
 };
 
-const AT_START: [Option<Interpreter>; 2] =
-    if cfg!(feature = "parts") { [None; 2] } else { [Some(API), Some(LANGUAGE)] };
+pub const WHY: Interpreter = |session, line, _| {
+    let request = if let Line::Why(request) = line { request.map(RequestId) } else { None };
+    let report = scenario::why::explain(&session.history, request)?.report(&session.history);
+    Ok((FollowUp::Done, report, None))
+};
+
+const AT_START: [Option<Interpreter>; 3] =
+    if cfg!(feature = "parts") { [None; 3] } else { [Some(API), Some(LANGUAGE), Some(WHY)] };
 
 thread_local! {
-    static INSTALLED: Cell<[Option<Interpreter>; 2]> = const { Cell::new(AT_START) };
+    static INSTALLED: Cell<[Option<Interpreter>; 3]> = const { Cell::new(AT_START) };
 }
 
 impl Code {
@@ -69,6 +77,7 @@ impl Code {
     pub fn of(line: &Line) -> Option<Self> {
         match line {
             Line::Call { .. } => Some(Self::Api),
+            Line::Why(_) => Some(Self::Why),
             Line::Cluster { replication: Some(protocol), .. } => {
                 ProtocolCode::is_awaited_by(*protocol).then_some(Self::Protocols)
             }
@@ -94,7 +103,10 @@ impl Code {
                 .iter()
                 .any(|it| it.contains("replication") && it.contains(&protocol.to_string()))
         });
-        api.then_some(Self::Api).into_iter().chain(protocols.then_some(Self::Protocols)).collect()
+        let asks_why = |it: &&str| it.split([' ', '!']).find(|it| !it.is_empty()) == Some("why");
+        let why = !Self::Why.is_installed() && commands.iter().any(asks_why);
+        let all = [(api, Self::Api), (why, Self::Why), (protocols, Self::Protocols)];
+        all.into_iter().filter_map(|(is_missing, code)| is_missing.then_some(code)).collect()
     }
 
     pub fn is_installed(self) -> bool {
@@ -134,7 +146,7 @@ mod tests {
 
     #[test]
     fn a_command_waits_for_its_code_and_leaves_no_trace_meanwhile() {
-        INSTALLED.set([None; 2]);
+        INSTALLED.set([None; 3]);
         let mut session = opening::session();
         let number = session.transcript.next_number();
         assert_eq!(session.run(&Line::Nodes, ClientId(0)), Ok(FollowUp::CodeNotLoaded));

@@ -88,6 +88,11 @@ impl PageSession {
         self.changes.plans.iter().rfind(|it| is_same(&it.0, change)).map(|it| &it.1)
     }
 
+    /// The rings before and after a change that was requested on this page.
+    pub(crate) fn planned_rings(&self, change: &Change) -> Option<&[PreferenceLists; 2]> {
+        self.changes.plans.iter().rfind(|it| is_same(&it.0, change)).map(|it| &it.2)
+    }
+
     /// Whether the current change waits for unreachable nodes. It then makes no progress until the
     /// user restarts or resumes them, or heals the network.
     pub(crate) fn change_waits(&self) -> bool {
@@ -97,6 +102,11 @@ impl PageSession {
         *epoch == world.preference_lists().epoch()
             && (nodes.iter().any(is_silent) || !world.faults().splits().is_empty())
             && !world.flights().any(|flight| flight.kind == MessageKind::StreamPart)
+    }
+
+    /// The nodes for which such a change waits.
+    pub(crate) fn awaited_by_change(&self) -> &[NodeId] {
+        self.changes.waits.as_ref().filter(|_| self.change_waits()).map_or(&[], |it| &it.1)
     }
 
     /// Whether a change is under way but only gossip is in flight.

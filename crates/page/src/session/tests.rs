@@ -15,7 +15,7 @@ pub(crate) fn session() -> PageSession {
     PageSession::new(World::new(ClusterConfig::default()).unwrap())
 }
 
-pub(super) fn play_out(session: &mut PageSession) -> usize {
+pub(crate) fn play_out(session: &mut PageSession) -> usize {
     let mut frames = 0;
     while session.is_animating() {
         session.frame(16.0, &mut || true);

@@ -5,11 +5,14 @@ use std::sync::Arc;
 
 use crate::cluster::node_state::{HintLine, hints, phis};
 use crate::history::bar::HistoryBar;
+use crate::item::Values;
 use crate::ring::headline::Headline;
 use crate::ring::scene::Scene;
 use crate::session::pace::Pace;
 use crate::session::transcript::Entry;
 use crate::session::{Live, PageSession};
+use crate::story::Story;
+use crate::text::counts;
 use ringscope_engine::base::{RequestId, VirtualTime};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::protocol::{Answer, MessageKind, Phi};
@@ -17,11 +20,14 @@ use ringscope_engine::sim::{ClusterConfig, Count, NetworkPreset, Running};
 use ringscope_engine::travel::{Comparison, Metrics};
 use ringscope_scenario::RunCheck;
 
+/// Number of requests in their list.
+const LISTED: usize = 12;
+
 /// A request in the list of requests.
 #[derive(Clone, Debug, PartialEq)]
 pub struct StoryLine {
     pub request: RequestId,
-    /// Its operation and its item.
+    /// Its time, its operation, its item and its value.
     pub title: String,
     pub words: String,
     /// Whether it was answered.
@@ -93,14 +99,29 @@ pub struct View {
     pub outcome: Option<String>,
 }
 
+/// Names a request so that it differs from the others of its item.
+fn listed(session: &PageSession, story: &Story) -> String {
+    let time = counts::span(story.began.since(VirtualTime::ZERO));
+    let key = &story.client_request.key;
+    let others = session.stories().take(LISTED).filter(|it| it.client_request.key == *key);
+    let values = Values::of(
+        session.world().table(key.table()),
+        &others.filter_map(Story::content).collect::<Vec<_>>(),
+    );
+    match story.content() {
+        Some(item) => format!("{time} · {}: {}", story.title(), values.of_item(Some(item)).long),
+        None => format!("{time} · {}", story.title()),
+    }
+}
+
 impl View {
     pub fn of(session: &PageSession) -> Self {
         let world = session.world();
         let scene = Rc::new(Scene::of(session));
         let focused = session.story().map(|story| story.request);
-        let stories = session.stories().map(|story| StoryLine {
+        let stories = session.stories().take(LISTED).map(|story| StoryLine {
             request: story.request,
-            title: story.title(),
+            title: listed(session, story),
             words: story.words(),
             over: story.answer.is_some(),
             failed: matches!(story.answer, Some((Answer::Failed(_), _))),
@@ -129,7 +150,7 @@ impl View {
             shows_gossip: session.shows_gossip,
             pace: session.pace,
             transcript: session.transcript.entries().take(30).cloned().collect(),
-            stories: stories.take(12).collect(),
+            stories: stories.collect(),
             loading,
             announcement: session.announcement().to_owned(),
             offers_undo: session.offers_undo(),

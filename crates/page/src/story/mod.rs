@@ -15,6 +15,7 @@ use crate::text::protocol::message_name;
 use crate::text::requests::decoded_page;
 use ringscope_engine::base::{Duration, EventSeq, MessageId, NodeId, RequestId, VirtualTime};
 use ringscope_engine::causality::Stamp;
+use ringscope_engine::data::Item;
 use ringscope_engine::protocol::{
     Action, Address, Answer, Cause, ClientRequest, Failure, MessageKind, Note, PageRequest, Vote,
     Write,
@@ -314,10 +315,21 @@ impl Story {
             }
             Note::Voted { replica, vote, stamp, have, needed, .. } => {
                 (self.have, self.needed) = (*have, *needed);
-                let is_missed = matches!(self.standing, QuorumState::Missed { .. });
+                let missed = if let QuorumState::Missed { failure, .. } = self.standing {
+                    Some(failure)
+                } else {
+                    None
+                };
                 if let Some(ballot) = self.ballots.iter_mut().find(|b| b.replica == *replica) {
-                    let is_late = is_missed && *vote == Vote::Counted;
-                    ballot.vote = Some(if is_late { Vote::Late } else { *vote });
+                    ballot.vote = Some(match (missed, *vote) {
+                        // It was in time, although the coordinator had given up already.
+                        (
+                            Some(Failure::QuorumImpossible(_) | Failure::Overloaded(_)),
+                            Vote::Late | Vote::Counted,
+                        ) => Vote::Counted,
+                        (Some(_), Vote::Counted) => Vote::Late,
+                        (_, vote) => vote,
+                    });
                     ballot.stamp = *stamp;
                     ballot.at = Some(at);
                 }
@@ -478,12 +490,22 @@ impl Story {
         self.ballots.iter().filter(move |ballot| ballot.vote == Some(vote))
     }
 
-    /// Number of votes that count: none of those after the quorum was reached or missed.
+    /// A coordinator gives up as soon as too few replicas are left, also before these have voted. Their votes
+    /// are added to its count, which would otherwise contradict the picture.
+    pub(crate) fn with_late_votes(&self, mut failure: Failure) -> Failure {
+        if let Failure::QuorumImpossible(votes) | Failure::Overloaded(votes) = &mut failure {
+            let responses = self.ballots_with(Vote::Counted).count() as u8;
+            votes.have = votes.have.max(responses.min(votes.needed.saturating_sub(1)));
+        }
+        failure
+    }
+
+    /// Number of votes that count: none of those after the quorum was reached, or timed out.
     pub fn counted(&self) -> u8 {
         match self.standing {
             QuorumState::Open => self.have.min(self.needed),
             QuorumState::Reached { .. } => self.needed,
-            QuorumState::Missed { failure, .. } => match failure {
+            QuorumState::Missed { failure, .. } => match self.with_late_votes(failure) {
                 Failure::QuorumImpossible(votes)
                 | Failure::TimedOut(votes)
                 | Failure::Overloaded(votes)
@@ -498,6 +520,29 @@ impl Story {
         let is_plain = matches!(self.client_request.action, Action::Get | Action::Write(..));
         (is_plain && !self.has_log && self.round.is_none() && self.needed > 0)
             .then(|| format!("{}\u{a0}=\u{a0}{}", self.quorum_name(), self.needed))
+    }
+
+    /// The item that it has put, or read.
+    pub fn content(&self) -> Option<&Item> {
+        match &self.answer {
+            Some((Answer::Read { item, .. } | Answer::Changed { after: item, .. }, _)) => {
+                item.as_deref()
+            }
+            _ => self.client_request.action.item().map(|it| &**it),
+        }
+    }
+
+    /// The node that has received it from the client.
+    pub fn entry(&self) -> Option<NodeId> {
+        match self
+            .arrows
+            .iter()
+            .find(|it| (it.kind, it.fate) == (MessageKind::Request, Fate::Delivered))?
+            .to
+        {
+            Address::Node(node) => Some(node),
+            Address::Client(_) => None,
+        }
     }
 
     pub fn is_delete(&self) -> bool {

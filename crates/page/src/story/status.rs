@@ -111,7 +111,7 @@ impl Story {
                     true => text!("Write failed after {took}", took),
                     false => text!("Read failed after {took}", took),
                 };
-                Status::new(Tone::Bad, title, sentence(&reason(*failure)))
+                Status::new(Tone::Bad, title, sentence(&reason(self.with_late_votes(*failure))))
             }
         }
     }
@@ -158,7 +158,9 @@ impl Story {
             (QuorumState::Reached { .. }, Some(node)) => {
                 text!("Quorum reached. {node} replies to the client.", node)
             }
-            (QuorumState::Missed { failure, .. }, Some(_)) => sentence(&reason(*failure)),
+            (QuorumState::Missed { failure, .. }, Some(_)) => {
+                sentence(&reason(self.with_late_votes(*failure)))
+            }
         };
         Status::new(Tone::Plain, title, detail)
     }

@@ -91,7 +91,7 @@ fn status_count_and_marks_agree_on_the_votes_of_a_failed_write() {
         let story =
             story_of(&format!("cluster nodes=3 seed={seed}\ncrash C\nput T k '{{}}' w=3\nrun"));
         let marks = story.ballots.iter().filter(|it| it.vote == Some(Vote::Counted)).count();
-        assert_eq!(usize::from(story.counted()), marks, "seed {seed}");
+        assert_eq!((story.counted(), marks), (2, 2), "seed {seed}");
         assert!(story.status(false).detail.starts_with(&format!("{marks} of 3 votes")));
     }
 }

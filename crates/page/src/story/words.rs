@@ -1,6 +1,6 @@
 //! Describes a request in sentences.
 
-use super::{Fallback, QuorumState, Repair, ReplicaVote, RoundPhase, Story};
+use super::{Arrow, Fallback, Fate, QuorumState, Repair, ReplicaVote, RoundPhase, Story};
 use crate::text;
 use crate::text::counts;
 use crate::text::protocol::reason;
@@ -56,7 +56,7 @@ impl Story {
                 text!(
                     "Request failed: {failure}. {coordinator} returns an error to the client.",
                     coordinator,
-                    failure = reason(*failure)
+                    failure = reason(self.with_late_votes(*failure))
                 )
             }
             (_, Some(coordinator)) if let Some(round) = self.round => {
@@ -172,7 +172,7 @@ impl Story {
                 let mut text = text!(
                     "Request failed after {took}: {failure}.",
                     took,
-                    failure = reason(*failure)
+                    failure = reason(self.with_late_votes(*failure))
                 );
                 if self.is_write() && failure.leaves_write_unknown() {
                     text.extend([" ", text!("It is unknown whether the write was applied.")]);
@@ -230,7 +230,12 @@ impl Story {
     }
 
     fn fallback_words(&self, &Fallback { owner, fallback, counts, kept }: &Fallback) -> String {
+        let is_its = |it: &&Arrow| it.hint == Some(owner) && it.to == fallback.into();
+        let fate = self.arrows.iter().rfind(is_its).map(|it| it.fate);
         match (self.is_write(), kept, counts) {
+            (true, false, _) if matches!(fate, Some(Fate::Lost { .. } | Fate::Refused { .. })) => {
+                text!("The hint for {owner} did not reach {fallback}.", owner, fallback)
+            }
             (false, ..) => {
                 text!("Read request sent to {fallback} instead of {owner}.", fallback, owner)
             }

@@ -97,8 +97,10 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let is_lost = |it: &Version| {
         it.context.is_none() && number(it) > number(newest.newest()) && item.is_old(it.stamp)
     };
-    let (step, mut placed) =
-        (sheet.share(rows.len(), CARD - ROW + 2.0, [ROW, 112.0]), Vec::<(&Version, Point)>::new());
+    let (step, mut placed) = (
+        sheet.share(rows.len(), CARD - ROW + 2.0, [ROW, 112.0]),
+        Vec::<(&Version, Point, f64)>::new(),
+    );
     for (depth, row) in rows.iter().enumerate() {
         let row = &row[row.len().saturating_sub((sheet.width / NARROWEST) as usize)..];
         let (column, y) = (sheet.width / row.len() as f64, CARD / 2.0 + 1.0 + depth as f64 * step);
@@ -110,14 +112,14 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
                 false => Ink::Good,
             };
             let at = Point::new((place as f64 + 0.5) * column, y);
-            edges(&mut sheet, frame.scene, item, &placed, (version, at));
             let (mut texts, width) =
                 (describe(version, item, &focus.replicas, world), (column - 10.0).min(190.0));
             if width_of(&texts[..2].join(" "), Ink::Strong) > width - 3.0 {
                 texts[1] = item.values.of_item(version.item.as_deref()).short;
             }
+            edges(&mut sheet, frame.scene, item, &placed, (version, at, width));
             card(&mut sheet, at, width, &texts, ink);
-            placed.push((version, at));
+            placed.push((version, at, width));
         }
         sheet.y = y + CARD / 2.0 + 1.0;
     }
@@ -173,29 +175,31 @@ fn card(sheet: &mut Sheet, at: Point, width: f64, texts: &[String; 4], ink: Ink)
     sheet.facts.add(&[name, value, clock, nodes]);
 }
 
-/// Draws an arrow from each version that a new one replaces directly, and names its writer.
+/// Draws an arrow from each version that a new one replaces directly, and names its writer. A version comes with
+/// the middle and the width of its card.
 fn edges(
     sheet: &mut Sheet,
     scene: &Scene,
     item: &ItemState,
-    placed: &[(&Version, Point)],
-    (new, to): (&Version, Point),
+    placed: &[(&Version, Point, f64)],
+    (new, to, width): (&Version, Point, f64),
 ) {
-    let replaced = || placed.iter().filter(|(old, _)| replaces(new, old));
-    let parents: Vec<Point> = replaced()
-        .filter(|(old, _)| !replaced().any(|it| replaces(it.0, old)))
-        .map(|it| it.1)
+    let replaced = || placed.iter().filter(|(old, ..)| replaces(new, old));
+    let parents: Vec<(Point, f64)> = replaced()
+        .filter(|(old, ..)| !replaced().any(|it| replaces(it.0, old)))
+        .map(|it| (it.1, it.2))
         .collect();
-    for from in &parents {
-        let lean = (to.x - from.x) * 0.25;
+    for (from, from_width) in &parents {
+        // Each end leans towards the other one, but stays on its card.
+        let lean = |width: f64| ((to.x - from.x) * 0.25).min(0.4 * width).max(-0.4 * width);
         let ends = [
-            Point::new(from.x + lean, from.y + CARD / 2.0),
-            Point::new(to.x - lean, to.y - CARD / 2.0),
+            Point::new(from.x + lean(*from_width), from.y + CARD / 2.0),
+            Point::new(to.x - lean(width), to.y - CARD / 2.0),
         ];
         sheet.arrow(ends, Ink::Plain, End::Arrived);
     }
     let writer = item.log.requests.iter().find(|story| story.written() == Some(new.stamp));
-    if let Some((story, from)) = writer.zip(parents.last()) {
+    if let Some((story, (from, _))) = writer.zip(parents.last()) {
         let client = scene.client_name(story.client_request.client);
         let words = if parents.len() > 1 { text!("merged by {client}", client) } else { client };
         let (x, y) = (to.toward(*from, 0.4).x, to.y - CARD / 2.0 - 12.0);

@@ -271,8 +271,10 @@ impl Reading {
     fn finish(mut self) -> std::result::Result<Lesson, Vec<Mistake>> {
         self.end_paragraph();
         let lesson = &mut self.lesson;
-        let only_asks = lesson.goals.is_empty() && lesson.questions().next().is_some();
-        if only_asks && lesson.setup.is_empty() && lesson.buttons.is_empty() {
+        // It may only ask questions, or only demonstrate something with its buttons.
+        let needs_no_goal = lesson.goals.is_empty()
+            && (lesson.questions().next().is_some() || !lesson.buttons.is_empty());
+        if needs_no_goal && lesson.setup.is_empty() && lesson.buttons.is_empty() {
             lesson.setup.push("cluster".to_owned());
         }
         let lacks = [
@@ -290,11 +292,11 @@ impl Reading {
                 "the setup is missing: add a block ```setup that begins with a cluster command",
             ),
             (
-                lesson.goals.is_empty() && !only_asks,
-                "the goal is missing: add a block ```goal, or a question in a block ```predict",
+                lesson.goals.is_empty() && !needs_no_goal,
+                "the goal is missing: add a block ```goal, a question in a block ```predict, or a button in a block ```try",
             ),
             (
-                lesson.solution.is_empty() && !only_asks,
+                lesson.solution.is_empty() && !needs_no_goal,
                 "the solution is missing: add a block ```solution",
             ),
         ];

@@ -142,6 +142,14 @@ fn a_lesson_of_questions_needs_no_setup_goal_or_solution() {
 }
 
 #[test]
+fn a_demonstration_needs_no_question_goal_or_solution() {
+    let text =
+        "# Demo\nSource: a\n\n```setup\ncluster\n```\n\n```try\nbutton: Crash\ncrash B\n```\n";
+    let lesson = Lesson::parse(text).expect("nothing is wrong");
+    assert!(lesson.questions().next().is_none() && lesson.goals.is_empty());
+}
+
+#[test]
 fn a_goal_that_is_not_reached_names_its_line_and_the_nearest_event() {
     let asked = "see asked => type=asked request={r} operation=put";
     for (checks, line, says) in [

@@ -15,6 +15,7 @@ use std::error::Error as StdError;
 
 use crate::interpret::{NO_INPUT, cluster_config, commands};
 use crate::report::{report, results};
+use crate::why::explain;
 use ringscope_engine::base::{
     ClientId, Error, EventSeq, RequestId, Result, SortedMap, VirtualTime, counted,
 };
@@ -170,6 +171,9 @@ impl Session {
                 self.snapshots.insert(name.clone(), Kept::of(history.world()));
                 self.scheduled.retain(|scheduled| scheduled != name);
                 return Ok(String::new());
+            }
+            Line::Why(request) => {
+                return Ok(explain(history, request.map(RequestId))?.report(history));
             }
             Line::Call { operation, input, .. } if line.waits() => {
                 let input = input.as_deref().unwrap_or(NO_INPUT);

@@ -522,6 +522,8 @@ lines! {
         table: String,
         key: String,
     },
+    /// Explains the result of the latest request, or of the request with this number.
+    Report "why, or why 7" => Why(request: Option<u64>),
     /// Checks whether the requests so far are linearizable: all, or those about one table or item.
     Report "check, or check Airports SEA" => Check {
         table: Option<String>,

@@ -27,7 +27,7 @@ use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::fields::{attempt_then, edit, problem, typed};
 use crate::ui::widgets::hooks::{use_message, use_text};
 use ringscope_page::address::Destination;
-use ringscope_page::data::backups::running_jobs;
+use ringscope_page::data::backups::{restore_failure, running_jobs};
 use ringscope_page::data::table::current_table;
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::View;
@@ -119,7 +119,8 @@ fn restore_outcome(name: &str, view: &View, driver: &Handle) -> Html {
     let message = match table.is_some() {
         true => text!("Table {name} is restored and ready to use.", name),
         false => {
-            text!("Table {name} was not restored. The command history has the reason.", name)
+            let reason = driver.ask(restore_failure).unwrap_or_default();
+            text!("Table {name} was not restored. {reason}", name, reason)
         }
     };
     let show = table.map(|table| {

@@ -19,6 +19,7 @@ use ringscope_page::data::items::{Found, FoundGrid};
 use ringscope_page::data::lag::skip_backfill;
 use ringscope_page::data::table::{add_index, current_table};
 use ringscope_page::data::tables::{Clause, Reply, TESTS};
+use ringscope_page::session::PageSession;
 use ringscope_page::text;
 use ringscope_page::text::counts::{self, grouped};
 
@@ -225,7 +226,14 @@ fn summary(context: &Context, search: &Search, latest: &Reply) -> Html {
                 { text!("{read} read, {returned} returned.", read = grouped(*read), returned = grouped(*returned)) }
                 { " " }{ &plan.reason }
             </p>
-            { index_offer(context, plan) }
+            if !plan.is_early && context.driver.ask(|it: &PageSession| search.found.is_outdated(it, &context.schema)) {
+                <p id="find-outdated">
+                    { text!("The table now has other values for some of these items.") }{ " " }
+                    { button("find-again", "link", text!("Find again"), context.on(|context, _| find(context))) }
+                </p>
+            } else {
+                { index_offer(context, plan) }
+            }
         </div>
     }
 }

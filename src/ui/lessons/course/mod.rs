@@ -13,7 +13,7 @@ use yew::prelude::*;
 pub use map::map;
 pub use progress_file::LOAD_PROGRESS;
 
-use super::{CHOOSE, Handover};
+use super::{Handover, open_by_name};
 use crate::base::Result;
 use crate::ui::driver::{Access, Feature, Handle};
 use crate::ui::platform;
@@ -85,9 +85,8 @@ pub fn open(entry: &Listed, driver: &Handle) {
     match kind {
         Kind::Section => platform::visit(&format!("{}#{name}", platform::essay())),
         Kind::Lesson => spawn_local(async move {
-            match CHOOSE.load().await {
-                Ok(choose) => choose(&driver, &name),
-                Err(_) => driver.open(Destination::Tab(LESSONS)),
+            if open_by_name(&driver, &name).await.is_err() {
+                driver.open(Destination::Tab(LESSONS));
             }
         }),
         Kind::Level { .. } => Handover::of(&driver).build(entry.level(), None),

@@ -36,6 +36,12 @@ pub enum Address {
     Node(NodeId),
 }
 
+impl From<NodeId> for Address {
+    fn from(node: NodeId) -> Self {
+        Self::Node(node)
+    }
+}
+
 impl fmt::Display for Address {
     fn fmt(&self, f: &mut fmt::Formatter<'_>) -> fmt::Result {
         match self {

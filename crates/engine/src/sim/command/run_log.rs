@@ -143,7 +143,7 @@ impl RunLog {
     }
 
     /// Returns the steps as they are stored, for callers that need no command or only a few.
-    pub(crate) fn logged(&self) -> &[LoggedStep] {
+    pub fn logged(&self) -> &[LoggedStep] {
         &self.0
     }
 }

@@ -141,6 +141,10 @@ impl Network {
         Self { preset, messages, decisions, zones: Vec::new() }
     }
 
+    pub(super) fn reseed(&mut self, seed: u64) {
+        *self = Self { zones: std::mem::take(&mut self.zones), ..Self::new(seed, self.preset) };
+    }
+
     pub(super) fn with_zones(self, zones: impl IntoIterator<Item = Option<Zone>>) -> Self {
         Self { zones: zones.into_iter().collect(), ..self }
     }

@@ -3,13 +3,20 @@
 use super::super::services::{GlobalTables, Transactions};
 use super::super::{Command, EventKind, Gateway, Loss, Skew};
 use super::World;
-use crate::base::{Duration, Error, MessageId, NodeId, Result, VirtualTime};
+use crate::base::{Duration, Error, MessageId, NodeId, RandomStream, Result, VirtualTime};
 use crate::protocol::{Address, MESSAGE_LIFETIME};
 use crate::sim::Flight;
 use crate::sim::network::{Waiting, has_connection};
 use crate::sim::time::ScheduledStep;
 
 impl World {
+    /// Draws all later latencies and losses from another seed, to see whether a result was chance. The
+    /// commands of such a world no longer give its run.
+    pub fn reseed_network(&mut self, seed: u64) {
+        self.network.reseed(seed);
+        self.faults.stream = RandomStream::new(seed, "faults");
+    }
+
     /// Refuses a fault that is in force already, and the end of one that is not.
     pub(super) fn check_fault(&self, command: &Command) -> Result<()> {
         let refuse_if = |wrong: bool, why: String| match wrong {

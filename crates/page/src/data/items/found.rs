@@ -3,8 +3,12 @@
 use super::columns::Columns;
 use super::row::{Grid, Row, window};
 use crate::data::tables::Clause;
+use crate::item::newest;
 use crate::session::{PageSession, Query};
 use ringscope_engine::data::{Item, TableSchema};
+
+/// Number of items that are compared with the table.
+const COMPARED: usize = 500;
 
 /// The items of all responses so far.
 #[derive(Default)]
@@ -23,6 +27,17 @@ impl Found {
                 Columns::new(schema, clauses.iter().map(|it| it.attribute.trim()), items);
         }
         self.items.extend_from_slice(items);
+    }
+
+    /// Whether the table now has another value for any of the first items, or lacks one.
+    pub fn is_outdated(&self, session: &PageSession, schema: &TableSchema) -> bool {
+        self.items.iter().take(COMPARED).any(|found| {
+            let Ok(key) = schema.key_of(found) else { return false };
+            let stored =
+                newest(session.world(), &schema.item_key(key)).and_then(|it| it.item.as_ref());
+            // An index may have only some of the attributes.
+            stored.is_none_or(|it| found.iter().any(|(name, value)| it.get(name) != Some(value)))
+        })
     }
 
     pub fn toggle(&mut self, column: usize) {

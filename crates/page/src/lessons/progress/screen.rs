@@ -121,6 +121,7 @@ impl LessonProgress {
         Guide {
             turn: self.due_turn(),
             hides_result: !self.pictures().is_view_first && is_untouched,
+            has_open_question: self.has_open_question(),
             start: self.start.at,
             is_stage: self.lesson.options.is_stage,
             items: items.flat_map(|(table, key)| item_key(session.world(), table, key)).collect(),

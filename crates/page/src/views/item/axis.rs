@@ -5,6 +5,8 @@ use crate::item::{Change, ChangeKind};
 use crate::story::{Arrow, Story};
 use ringscope_engine::base::{EventSeq, VirtualTime, heap_sort};
 use ringscope_engine::protocol::MessageKind;
+use ringscope_engine::travel::Moment;
+use ringscope_scenario::why;
 
 /// The room below the arrival of a message, and below a change of a copy, in pixels.
 const STEP: f64 = 7.0;
@@ -17,13 +19,24 @@ const VOTE: [f64; 2] = [8.0, 9.0];
 /// The height up to which the room is as given. Above it, it grows by up to [`STRETCH`].
 const USUAL_HEIGHT: f64 = 440.0;
 const STRETCH: f64 = 1.45;
+const COMPRESSION: f64 = 2.5;
 
 /// A point in time. Commands at one time are ordered by their events, and follow what the cluster did
 /// at that time.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub struct Instant(VirtualTime, EventSeq);
 
+impl From<why::Instant> for Instant {
+    fn from(instant: why::Instant) -> Self {
+        Self(instant.at, instant.event)
+    }
+}
+
 impl Instant {
+    pub fn of_cursor(moment: Moment) -> Self {
+        Self(moment.at, moment.events)
+    }
+
     pub fn at(time: VirtualTime) -> Self {
         Self(time, EventSeq(0))
     }
@@ -92,8 +105,14 @@ impl Ticks {
         self.add(instant, room, !is_in_request);
     }
 
-    /// Returns the axis between two heights, with as many of the latest instants as fit.
-    pub fn axis(mut self, top: f64, bottom: f64) -> Axis {
+    /// Adds the beginning or the end of a fault that has a band.
+    pub fn add_fault(&mut self, instant: Instant) {
+        self.add(instant, [2.0, 4.0], false);
+    }
+
+    /// Returns the axis between two heights, with as many of the latest instants as fit. It begins at
+    /// `wanted`, and is compressed for that within limits.
+    pub fn axis(mut self, top: f64, bottom: f64, wanted: Option<Instant>) -> Axis {
         heap_sort(&mut self.0, |a, b| a.instant.cmp(&b.instant));
         self.0.dedup_by(|next, tick| {
             let is_same = next.instant == tick.instant;
@@ -106,7 +125,12 @@ impl Ticks {
         let (mut first, mut needed, mut below) = (None, 0.0, 0.0);
         for (at, tick) in self.0.iter().enumerate().rev() {
             below += tick.room[0] + tick.room[1];
-            if tick.may_be_first && (first.is_none() || below <= bottom - top) {
+            let room = match wanted {
+                Some(wanted) if tick.instant < wanted => 0.0,
+                Some(_) => COMPRESSION * (bottom - top),
+                None => bottom - top,
+            };
+            if tick.may_be_first && (first.is_none() || below <= room) {
                 (first, needed) = (Some(at), below);
             }
         }

@@ -4,15 +4,18 @@
 //!
 //! Only messages with a value are drawn, reads that were lost, and the votes of consensus: that
 //! succeeds before the replicas store its version. A node that only forwards a request is left out.
-//! The view Request has all messages.
+//! The view Request has all messages. Beside an explanation, only the requests of that are drawn.
 
 mod axis;
 mod lanes;
+mod notes;
 
 use super::Frame;
 use crate::drawing::geometry::Point;
 use crate::drawing::labels::shortened;
-use crate::drawing::picture::{Anchor, End, Ink, LINE, PILL, Picture, Sheet, pill_width, width_of};
+use crate::drawing::picture::{
+    Anchor, End, Ink, LINE, PILL, Picture, Sheet, around, pill_width, width_of,
+};
 use crate::drawing::sheet::{BAR, wrapped};
 use crate::item::{Change, ChangeKind, ItemState};
 use crate::ring::scene::{Focus, Scene};
@@ -26,6 +29,7 @@ use ringscope_engine::base::{ClientId, NodeId, VirtualTime, heap_sort};
 use ringscope_engine::protocol::{Address, Answer, Capability, Cause, MessageKind};
 use ringscope_engine::sim::Replica;
 use ringscope_engine::storage::Version;
+use ringscope_scenario::why::Interventions;
 
 /// The width of a client's lane, and the least of a node's.
 const CLIENT: f64 = 56.0;
@@ -34,21 +38,29 @@ const NARROWEST_LANE: f64 = 40.0;
 const TOP: f64 = 52.0;
 const FIRST_Y: f64 = TOP + 14.0;
 
-pub fn draw(_: &PageSession, frame: &Frame) -> Picture {
-    picture(frame.scene, frame.size)
-}
-
-fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
+pub fn draw(session: &PageSession, &Frame { scene, size, .. }: &Frame) -> Picture {
     let (Some(focus), Some(item)) = (&scene.focus, &scene.item) else { return Picture::default() };
     let item = &item.widened();
-    let lanes = lanes(scene, focus, item, size[0]);
+    let marks = session.marks();
+    let is_wanted = |it: &&Story| {
+        marks.is_none_or(|marks| marks.requests.contains(&it.request) || it.answer.is_none())
+    };
+    let stories: Vec<&Story> = item.log.requests.iter().filter(is_wanted).collect();
+    let lanes = lanes(scene, focus, (item, &stories), size[0]);
+    let bands = notes::bands(&session.journal::<Interventions>(), &lanes);
     let requests: Vec<(&Story, Vec<Arrow>)> =
-        item.log.requests.iter().map(|story| (story, arrows(story, &lanes))).collect();
+        stories.iter().map(|story| (*story, arrows(story, &lanes))).collect();
     let has_lane = |change: &&Change| lanes.iter().any(|lane| lane.node == change.node);
     let changes: Vec<Change> = item.log.changes.iter().filter(has_lane).copied().collect();
     let changes: Vec<(Instant, Change)> =
         Instant::of_changes(&changes).into_iter().zip(changes).collect();
-    let axis = axis(&requests, &changes, size[1]);
+    let mut ticks = ticks(&requests, &changes);
+    notes::add_ticks(&mut ticks, &bands);
+    let axis = ticks.axis(
+        FIRST_Y,
+        size[1] - 4.0,
+        marks.and(stories.first()).map(|it| Instant::of_start(it)),
+    );
     let shown: Vec<_> =
         requests.iter().filter(|(story, _)| axis.y(Instant::of_start(story)).is_some()).collect();
     let mut clients: Vec<ClientId> = shown.iter().map(|it| it.0.client_request.client).collect();
@@ -61,9 +73,12 @@ fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
     let sheet = Sheet::new(size, &[text!("Request or replica"), text!("Result")]);
     let mut view = View { scene, item, clients, lanes: &lanes, axis, sheet };
     view.heads();
+    let labels = view.bands(&bands);
     shown.iter().rev().for_each(|(story, _)| view.pills(story));
+    marks.into_iter().for_each(|it| view.marks(it, Instant::of_cursor(session.history().moment())));
     lanes.iter().for_each(|it| view.lane(it.node, &lanes::segments(item, it, &changes)));
     lanes.iter().for_each(|it| view.hints(it, &changes));
+    view.name_bands(&labels);
     shown.iter().rev().for_each(|(story, arrows)| view.arrows(story, arrows));
     let facts = &mut view.sheet.facts;
     shown.iter().for_each(|(story, _)| facts.add(&[&story.title(), &story.words()]));
@@ -78,13 +93,20 @@ fn picture(scene: &Scene, size: [f64; 2]) -> Picture {
     view.sheet.finish(title, "")
 }
 
-/// Returns the nodes that get a lane: the replicas, those with a hint now or earlier, and coordinators of
-/// the latest requests.
-fn lanes(scene: &Scene, focus: &Focus, item: &ItemState, width: f64) -> Vec<Replica> {
+/// Returns the nodes that get a lane: the replicas, those with a hint now or earlier, and the coordinators
+/// and fallbacks of the latest requests.
+fn lanes(
+    scene: &Scene,
+    focus: &Focus,
+    (item, stories): (&ItemState, &[&Story]),
+    width: f64,
+) -> Vec<Replica> {
     let mut lanes = focus.replicas.clone();
     let hints = item.log.changes.iter().rev().filter(|it| matches!(it.kind, ChangeKind::Hint(_)));
-    let coordinators = item.log.requests.iter().rev().take(3).filter_map(|story| story.coordinator);
-    for node in hints.take(2).map(|it| it.node).chain(coordinators) {
+    let latest = || stories.iter().rev().take(3);
+    let coordinators = latest().filter_map(|it| it.coordinator.or(it.entry()));
+    let fallbacks = latest().flat_map(|it| &it.fallbacks).map(|it| it.fallback).take(2);
+    for node in hints.take(2).map(|it| it.node).chain(coordinators).chain(fallbacks) {
         if lanes.iter().all(|lane| lane.node != node) {
             let (place, held, hints, stale, promised, proposal) = Default::default();
             let up = scene.nodes[node.index()].up;
@@ -106,6 +128,7 @@ fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
         Request | Forward if Some(arrow.to) == coordinator => {
             Some(Arrow { from: client, sent_at: story.began, ..arrow.clone() })
         }
+        Request | Forward if coordinator.is_none() => Some(arrow.clone()),
         Reply if Some(arrow.from) == coordinator => {
             let answered = story.answer.as_ref().map(|(_, took)| story.began + *took);
             let fate = if answered.is_none() && arrow.fate == Fate::Delivered {
@@ -119,7 +142,7 @@ fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
             Some(Arrow { to: client, arrives_at, fate, ..arrow.clone() })
         }
         Write | Accept | Accepted | Repair | ReadResult => Some(arrow.clone()),
-        Read if matches!(arrow.fate, Fate::Lost { .. }) => Some(arrow.clone()),
+        Read if end_of(arrow) == End::Lost => Some(arrow.clone()),
         _ => None,
     };
     story
@@ -138,14 +161,14 @@ fn end_of(arrow: &Arrow) -> End {
     }
 }
 
-fn axis(requests: &[(&Story, Vec<Arrow>)], changes: &[(Instant, Change)], height: f64) -> Axis {
+fn ticks(requests: &[(&Story, Vec<Arrow>)], changes: &[(Instant, Change)]) -> Ticks {
     let mut ticks = Ticks::default();
     requests.iter().for_each(|(story, arrows)| ticks.add_request(story, arrows));
     for (instant, change) in changes {
         let is_open = |(story, _): &(&Story, _)| (story.first..=story.last).contains(&change.event);
         ticks.add_change(*instant, change.kind, requests.iter().any(is_open));
     }
-    ticks.axis(FIRST_Y, height - 4.0)
+    ticks
 }
 
 /// The picture while it is drawn.
@@ -231,10 +254,18 @@ impl View<'_> {
         self.pill(x, y, &title, Tone::Plain);
         let answered = Instant::of_answer(story).and_then(|it| self.axis.y(it));
         if let (Some(answered), Some((text, tone))) = (answered, self.answer(story)) {
-            self.pill(x, answered + PILL / 2.0 + 3.0, &text, tone);
+            let at = Point::new(x, answered + PILL / 2.0 + 3.0);
+            self.pill(at.x, at.y, &text, tone);
+            self.ask_why(story, at, pill_width(&text));
         }
         let time = counts::span(story.began.since(VirtualTime::ZERO));
         self.beside(x + BAR, y + PILL / 2.0 + LINE / 2.0, Anchor::End, &time, Tone::Plain);
+    }
+
+    fn ask_why(&mut self, story: &Story, at: Point, width: f64) {
+        if self.scene.offers_why() && story.answer.is_some() {
+            self.sheet.ask_why(around(at, width, 24.0), story.request);
+        }
     }
 
     fn answer(&self, story: &Story) -> Option<(String, Tone)> {
@@ -244,6 +275,9 @@ impl View<'_> {
             (Answer::Failed(_), _) => (format!("✗ {}", text!("failed")), Tone::Bad),
             (_, Some(value)) if self.scene.stale_reads.contains(&story.request) => {
                 (format!("{}: {value}", text!("stale")), Tone::Warn)
+            }
+            (_, value) if self.item.loss_in(story).is_some() => {
+                (value.map_or(text!("lost").into(), |it| format!("! {it}")), Tone::Warn)
             }
             (_, Some(value)) => (format!("✓ {value}"), Tone::Good),
             (Answer::ConditionFailed { .. } | Answer::Rejected { .. }, _) => {
@@ -347,7 +381,13 @@ impl View<'_> {
             ];
             let (value, end) = (self.carried(story, arrow), end_of(arrow));
             let tone = value.as_ref().map_or(Tone::Plain, |(_, tone)| *tone);
-            self.sheet.arrow(ends, tone.into(), end);
+            self.sheet.arrow(ends, if end == End::Lost { Ink::Bad } else { tone.into() }, end);
+            if end == End::Lost {
+                self.ask_why(story, ends[1].plus(ends[0].minus(ends[1]).unit(), 9.0), 24.0);
+                if arrow.hint.is_some() {
+                    self.beside(to, bottom, Anchor::Start, text!("hint lost"), Tone::Bad);
+                }
+            }
             if arrow.kind == MessageKind::Accepted {
                 let away = if to < from { Anchor::Start } else { Anchor::End };
                 self.beside(from, top, away, &arrow.name(), Tone::Plain);

@@ -7,6 +7,10 @@ use crate::ring::tests::{STALE_READ, played};
 
 const SIZE: [f64; 2] = [340.0, 480.0];
 
+fn picture(session: &PageSession) -> Picture {
+    draw(session, &Frame { scene: &Scene::of(session), size: SIZE, instant: None })
+}
+
 fn pills(picture: &Picture) -> Vec<(&str, Ink)> {
     let pills = picture.shapes.iter().filter_map(|shape| match shape {
         Shape::Pill { text, ink, .. } => Some((text.as_str(), *ink)),
@@ -26,7 +30,7 @@ fn ends_of_lanes(picture: &Picture) -> Vec<(Ink, bool)> {
 
 #[test]
 fn a_stale_read_comes_from_an_amber_lane() {
-    let picture = picture(&Scene::of(&played(STALE_READ)), SIZE);
+    let picture = picture(&played(STALE_READ));
     let [new, old] = [Ink::Good, Ink::Warn];
     assert_eq!(ends_of_lanes(&picture), [(new, false), (new, false), (old, true)]);
     let pills = pills(&picture);
@@ -34,11 +38,11 @@ fn a_stale_read_comes_from_an_amber_lane() {
         assert!(pills.contains(&pill), "{pill:?} is not in {pills:?}");
     }
     let is_lost =
-        |shape: &Shape| matches!(shape, Shape::Arrow { end: End::Lost, ink: Ink::Good, .. });
+        |shape: &Shape| matches!(shape, Shape::Arrow { end: End::Lost, ink: Ink::Bad, .. });
     assert_eq!(
         picture.shapes.iter().filter(|it| is_lost(it)).count(),
-        1,
-        "the write that A missed"
+        3,
+        "the write that A missed, and the reads of the two nodes that are down"
     );
 }
 
@@ -50,7 +54,7 @@ fn an_update_is_not_labelled_with_its_result() {
         put Accounts ada '{"balance":20}'
         update Accounts ada 'SET balance = 40'"#,
     );
-    let picture = picture(&Scene::of(&session), SIZE);
+    let picture = picture(&session);
     let requests = pills(&picture).into_iter().filter(|it| it.1 == Ink::Plain).map(|it| it.0);
     assert_eq!(requests.collect::<Vec<_>>(), ["update", "put 20, W=2"]);
     assert!(picture.texts().any(|it| it == "40"), "the replicas show the result");
@@ -59,7 +63,7 @@ fn an_update_is_not_labelled_with_its_result() {
 #[test]
 fn another_replica_accepts_an_update_before_it_is_written() {
     let session = played("cluster nodes=3\ntable T id\nupdate T k 'SET n = 1'");
-    let picture = picture(&Scene::of(&session), SIZE);
+    let picture = picture(&session);
     let first = |wanted: &str| {
         let heights = picture.shapes.iter().filter_map(|shape| match shape {
             Shape::Text { at, text, .. } | Shape::Pill { at, text, .. } if text == wanted => {
@@ -75,17 +79,17 @@ fn another_replica_accepts_an_update_before_it_is_written() {
 #[test]
 fn the_picture_is_the_same_after_travelling_back_and_forth() {
     let mut session = played(STALE_READ);
-    let before = picture(&Scene::of(&session), SIZE);
+    let before = picture(&session);
     session.act("undo").unwrap();
-    assert_ne!(picture(&Scene::of(&session), SIZE), before);
+    assert_ne!(picture(&session), before);
     session.act("goto end").unwrap();
-    assert_eq!(picture(&Scene::of(&session), SIZE), before);
+    assert_eq!(picture(&session), before);
 }
 
 #[test]
 fn of_many_requests_the_latest_are_shown_inside_the_picture() {
     let puts: String = (0..30).map(|at| format!("put T k '{{\"n\":{at}}}'\n")).collect();
-    let picture = picture(&Scene::of(&played(&format!("cluster\n{puts}"))), SIZE);
+    let picture = picture(&played(&format!("cluster\n{puts}")));
     assert!(pills(&picture).contains(&("put 29, W=2", Ink::Plain)));
     assert_eq!(ends_of_lanes(&picture), [(Ink::Good, true); 3]);
     for shape in &picture.shapes {
@@ -97,17 +101,18 @@ fn of_many_requests_the_latest_are_shown_inside_the_picture() {
 
 #[test]
 fn a_copy_that_outlives_its_tombstones_is_amber_on_the_ring_too() {
-    let scene = Scene::of(&played(
+    let session = played(
         "cluster nodes=3 vnodes=1 gossip=off handoff=off collection=grace grace=10s
         put Users eve '{}'
         crash C
         delete Users eve via=A
         run 30s",
-    ));
+    );
+    let scene = Scene::of(&session);
     let (item, focus) = (scene.item.as_ref().unwrap(), scene.focus.as_ref().unwrap());
     let cards = focus.replicas.iter().flat_map(|it| rows::card(item, it));
     assert_eq!(cards.map(|row| row.tone).collect::<Vec<_>>(), [Tone::Warn]);
-    assert_eq!(ends_of_lanes(&picture(&scene, SIZE)), [(Ink::Warn, false)]);
+    assert_eq!(ends_of_lanes(&picture(&session)), [(Ink::Warn, false)]);
 }
 
 #[test]
@@ -123,7 +128,7 @@ fn each_lane_ends_in_the_colour_of_the_ring_at_each_step_of_a_write() {
         let (item, focus) = (scene.item.as_ref().unwrap(), scene.focus.as_ref().unwrap());
         let stamps = focus.replicas.iter().map(|it| it.held.as_ref().unwrap().newest().stamp);
         let ring: Vec<_> = stamps.map(|stamp| (item.tone(stamp).into(), true)).collect();
-        assert_eq!(ends_of_lanes(&picture(&scene, SIZE)), ring);
+        assert_eq!(ends_of_lanes(&picture(&session)), ring);
         with_old_copies += usize::from(ring.contains(&(Ink::Warn, true)));
         session.step();
     }
@@ -137,7 +142,7 @@ fn each_client_and_a_node_with_a_hint_have_a_lane() {
     for line in [&format!("crash {down}"), "client2: delete T k", "run"] {
         session.act_and_wait(line).unwrap();
     }
-    let picture = picture(&Scene::of(&session), SIZE);
+    let picture = picture(&session);
     let x = |wanted: &str| {
         let found = picture.shapes.iter().find_map(|shape| match shape {
             Shape::Text { at, text, .. } | Shape::Pill { at, text, .. } if text == wanted => {

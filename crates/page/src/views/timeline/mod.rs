@@ -158,6 +158,9 @@ impl Diagram<'_> {
             };
             let dash = if arrow.hint.is_some() { Dash::Dashed } else { pen.dash };
             strokes.arrow([from, to], Pen { dash, ..pen }, end);
+            if end == End::Lost {
+                self.ask_why(to, 24.0);
+            }
             if !self.story.is_transaction() {
                 self.sheet.take(to, 10.0, 10.0);
             }
@@ -215,6 +218,9 @@ impl Diagram<'_> {
         let Some((answer, took)) = &self.story.answer else { return };
         let (ink, sign) = match answer {
             _ if is_stale => (Ink::Warn, text!("stale")),
+            _ if self.scene.item.as_ref().is_some_and(|it| it.loss_in(self.story).is_some()) => {
+                (Ink::Warn, "!")
+            }
             Answer::Failed(_) => (Ink::Bad, "✗"),
             Answer::ConditionFailed { .. } => (Ink::Warn, "≠"),
             _ => (Ink::Good, "✓"),
@@ -223,6 +229,13 @@ impl Diagram<'_> {
         let label = format!("{sign} {}", span(*took));
         let x = at.x.max(AXIS + 2.0 + width_of(&label, ink) / 2.0);
         self.pill(Point::new(x, at.y + 16.0), &label, ink);
+        self.ask_why(Point::new(x, at.y + 16.0), width_of(&label, ink) + 10.0);
+    }
+
+    fn ask_why(&mut self, at: Point, width: f64) {
+        if self.scene.offers_why() && self.story.answer.is_some() {
+            self.sheet.ask_why(around(at, width, 24.0), self.story.request);
+        }
     }
 
     fn quorum(&mut self) {

@@ -1,0 +1,233 @@
+//! Where the time of a request went.
+//!
+//! From the response, each message leads back to the last one that had reached its sender. The legs
+//! of that chain add up to the latency.
+
+use super::cause::{Cause, blamed, setting};
+use super::course::{Course, Hop};
+use super::delivery::or_slower;
+use super::inquiry::Inquiry;
+use super::interventions::Instant;
+use super::past::stored;
+use super::phrase::{Phrase, phrase};
+use ringscope_engine::base::{Duration, NodeId, heap_sort};
+use ringscope_engine::partition::News;
+use ringscope_engine::protocol::{Address, Note, Vote};
+use ringscope_engine::sim::{Event, EventKind};
+
+/// The most legs that get a step, and the least share of the latency for that, in percent.
+const MOST_LEGS: usize = 3;
+const LEAST_SHARE: u64 = 15;
+
+/// A part of a request's latency.
+#[derive(Clone, Debug, PartialEq)]
+pub struct Leg {
+    pub sentence: Phrase,
+    pub took: Duration,
+    /// The ends of its message. Both are the same while the request stays somewhere.
+    pub ends: [Address; 2],
+}
+
+#[derive(Clone, Copy)]
+enum Activity<'a> {
+    Message(Hop<'a>),
+    /// A message went to a node that is down, and its refusal came back.
+    Refusal(Hop<'a>),
+    Stay(Address, Wait),
+}
+
+#[derive(Clone, Copy, PartialEq, Eq)]
+enum Wait {
+    Pause,
+    Queue,
+    Disk,
+    Leader,
+    Votes,
+    /// For another request about the item.
+    Rival,
+    Other,
+}
+
+#[derive(Clone, Copy)]
+struct Part<'a> {
+    activity: Activity<'a>,
+    span: [Instant; 2],
+}
+
+/// Returns the legs of the request of these events, in order. None unless it has ended.
+pub fn legs(events: &[&Event]) -> Vec<Leg> {
+    let course = Course::of(events.iter().copied());
+    course.iter().flat_map(parts).map(|it| it.leg()).collect()
+}
+
+fn parts<'a>(course: &Course<'a>) -> Vec<Part<'a>> {
+    let (mut place, mut now, mut parts) = (course.client(), course.ended, Vec::new());
+    let mut is_voting = false;
+    loop {
+        let reached = |hop: &Hop<'a>| match hop.end.filter(|it| Instant::of(it) <= now)?.kind {
+            EventKind::Delivered { .. } if hop.to == place => Some((hop.delivered()?, *hop)),
+            EventKind::Refused { heard_at, .. } if hop.from == place && heard_at <= now.at => {
+                Some((Instant::at(heard_at).max(hop.sent), *hop))
+            }
+            _ => None,
+        };
+        let last = course.hops.iter().filter_map(reached).max_by_key(|it| it.0);
+        let span = [last.map_or(course.began, |it| it.0), now];
+        parts.push(Part {
+            activity: Activity::Stay(place, wait_in(course, place, span, is_voting)),
+            span,
+        });
+        let Some((arrived, hop)) = last else { break };
+        if hop.to == place {
+            parts.push(Part {
+                activity: Activity::Stay(place, Wait::Pause),
+                span: [hop.arrival(), arrived],
+            });
+            parts.push(Part { activity: Activity::Message(hop), span: [hop.sent, hop.arrival()] });
+        } else {
+            parts.push(Part { activity: Activity::Refusal(hop), span: [hop.sent, arrived] });
+        }
+        (place, now, is_voting) = (hop.from, hop.sent, hop.kind.is_vote());
+    }
+    parts.into_iter().rev().filter(|it| it.took().0 > 0).collect()
+}
+
+/// Returns what a request waited for at one place. `is_voting`: whether a vote left there next.
+fn wait_in(course: &Course, place: Address, [from, to]: [Instant; 2], is_voting: bool) -> Wait {
+    let is_here = |node: NodeId| Address::Node(node) == place;
+    let events = course.events.iter().filter(|it| (from..=to).contains(&Instant::of(it)));
+    let waits: Vec<Wait> = events
+        .filter_map(|event| match &event.kind {
+            EventKind::Served { node, .. } | EventKind::Unserved { node, .. } if is_here(*node) => {
+                Some(Wait::Queue)
+            }
+            EventKind::Noted { node, note } if is_here(*node) => match note {
+                Note::Partition { news: News::Holds { .. }, .. } => Some(Wait::Leader),
+                Note::Voted { vote: Vote::TimedOut, .. } | Note::Missed { .. } => Some(Wait::Votes),
+                Note::Queued { .. } | Note::TriesAgain { .. } | Note::AwaitsDecision { .. } => {
+                    Some(Wait::Rival)
+                }
+                Note::Promised { .. } | Note::Applied { .. } | Note::Reached { .. } => {
+                    Some(Wait::Disk)
+                }
+                note => stored(note).map(|_| Wait::Disk),
+            },
+            _ => None,
+        })
+        .collect();
+    let mut order = [Wait::Leader, Wait::Votes, Wait::Rival, Wait::Queue, Wait::Disk].into_iter();
+    order.find(|it| waits.contains(it)).unwrap_or(if is_voting { Wait::Disk } else { Wait::Other })
+}
+
+impl Part<'_> {
+    fn took(&self) -> Duration {
+        self.span[1].at.since(self.span[0].at)
+    }
+
+    fn leg(&self) -> Leg {
+        let took = self.took();
+        let (ends, sentence) = match self.activity {
+            Activity::Message(Hop { from, to, .. }) => (
+                [from, to],
+                phrase!("The message from {from} to {to} took {took}.", from, to, took),
+            ),
+            Activity::Refusal(Hop { from, to, .. }) => (
+                [from, to],
+                phrase!("It took {took} to learn that {node} is down.", took, node = to),
+            ),
+            Activity::Stay(node, wait) => (
+                [node; 2],
+                match wait {
+                    Wait::Pause => {
+                        phrase!("The request waited {took} until {node} resumed.", took, node)
+                    }
+                    Wait::Queue => {
+                        phrase!("The request spent {took} in the queue of {node}.", took, node)
+                    }
+                    Wait::Disk => phrase!("{node} needed {took} to write to its disk.", node, took),
+                    Wait::Leader => {
+                        phrase!(
+                            "The request waited {took} until the leader {node} could serve.",
+                            took,
+                            node
+                        )
+                    }
+                    Wait::Votes => {
+                        phrase!("{node} waited {took} for votes that did not come.", node, took)
+                    }
+                    Wait::Rival => phrase!(
+                        "The request waited {took} on {node} for another request about the item.",
+                        took,
+                        node
+                    ),
+                    Wait::Other => phrase!("The request waited {took} on {node}.", took, node),
+                },
+            ),
+        };
+        Leg { sentence, took, ends }
+    }
+}
+
+impl Inquiry<'_, '_> {
+    fn causes_of(&self, course: &Course, part: &Part) -> Vec<Cause> {
+        let past = self.past;
+        let (node, wait) = match part.activity {
+            Activity::Message(hop) => return blamed(past.delays(&hop)),
+            Activity::Refusal(hop) => {
+                return past.mishap(&hop, part.span[1]).map(|it| it.1).unwrap_or_default();
+            }
+            Activity::Stay(Address::Node(node), wait) => (node, wait),
+            Activity::Stay(Address::Client(_), _) => return Vec::new(),
+        };
+        let mut causes = blamed(past.during(part.span, |it| it.stops(node)));
+        match wait {
+            Wait::Queue => causes.extend(past.load(node, part.span[1])),
+            Wait::Disk => causes.extend(blamed(past.during(part.span, |it| it.slows(node)))),
+            Wait::Leader | Wait::Other if self.has_leaders() => {
+                causes.extend(past.disturbances(course));
+                let lease = past.config_at(course.began).modes.lease;
+                causes.extend((wait == Wait::Leader).then(|| setting("lease", lease)));
+            }
+            _ => {}
+        }
+        causes
+    }
+
+    /// Adds the longest legs as steps; without `always`, only if faults, queues or leaders have caused
+    /// most of the latency. Returns whether they have.
+    pub fn slowest_legs(&mut self, course: &Course, always: bool) -> bool {
+        let mut all: Vec<(Part, Vec<Cause>)> =
+            parts(course).into_iter().map(|it| (it, self.causes_of(course, &it))).collect();
+        let is_usual = |(part, causes): &&(Part, Vec<Cause>)| {
+            causes.is_empty() || matches!(part.activity, Activity::Refusal(_))
+        };
+        let usual: u64 = all.iter().filter(is_usual).map(|it| it.0.took().0).sum();
+        let is_slow = 2 * usual < course.took().0;
+        heap_sort(&mut all, |one, other| {
+            other.0.took().cmp(&one.0.took()).then(one.0.span.cmp(&other.0.span))
+        });
+        let is_long = |at: usize, part: &Part| {
+            at == 0 || 100 * part.took().0 >= LEAST_SHARE * course.took().0
+        };
+        let most = if is_slow { MOST_LEGS } else { usize::from(always) };
+        for (_, (part, causes)) in
+            all.into_iter().enumerate().take(most).filter(|(at, it)| is_long(*at, &it.0))
+        {
+            let leg = part.leg();
+            let place =
+                if matches!(leg.ends[0], Address::Node(_)) { leg.ends[0] } else { leg.ends[1] };
+            self.step(part.span[0], place, leg.sentence).because(or_slower(causes));
+        }
+        self.note_queues();
+        is_slow
+    }
+
+    /// Makes the rule one about queues, if a step blames a node's capacity.
+    pub fn note_queues(&mut self) {
+        let mut causes = self.steps.iter().flat_map(|it| &it.causes);
+        if causes.any(|it| matches!(it, Cause::Setting(it) if it.starts_with("capacity"))) {
+            self.rule = None;
+            self.rule("queue", phrase!("A node does one operation at a time. What it cannot do at once waits in its queue."));
+        }
+    }
+}

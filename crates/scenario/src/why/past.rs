@@ -1,0 +1,225 @@
+//! The known part of a run, and the questions that explanations ask of it.
+
+use std::collections::btree_map::{BTreeMap, Entry};
+use std::sync::Arc;
+
+use super::course::{Course, notes};
+use super::interventions::{Instant, Intervention, Interventions};
+use super::phrase::Content;
+use ringscope_engine::base::{NodeId, RequestId};
+use ringscope_engine::causality::Stamp;
+use ringscope_engine::protocol::{Action, Answer, Cause, ClientRequest, Note, Write as Change};
+use ringscope_engine::sim::{ClusterConfig, Command, Event, EventKind, World};
+use ringscope_engine::storage::ItemKey;
+use ringscope_engine::travel::History;
+
+pub(super) struct Past<'a> {
+    /// The events that are kept, up to the cursor.
+    events: Vec<&'a Event>,
+    pub interventions: Interventions,
+    /// Whether no event since the origin is missing.
+    pub is_whole: bool,
+    pub origin: &'a World,
+    /// The world at the cursor.
+    pub world: &'a World,
+}
+
+/// A request that writes an item.
+#[derive(Clone, Debug)]
+pub(super) struct Write<'a> {
+    pub request: RequestId,
+    pub sent: &'a ClientRequest,
+    pub began: Instant,
+    pub answer: Option<(&'a Answer, Instant)>,
+    /// The stamps under which nodes have stored it. A round of consensus can write it again.
+    pub stamps: Vec<Stamp>,
+    /// When the first node did.
+    pub stored: Option<Instant>,
+}
+
+impl Write<'_> {
+    /// Returns its stamp, if its client had an acknowledgement by then.
+    pub fn acknowledged(&self, by: Instant) -> Option<Stamp> {
+        match self.answer.filter(|(_, at)| *at <= by)?.0 {
+            Answer::Written { stamp } | Answer::Changed { stamp, .. } => Some(*stamp),
+            _ => None,
+        }
+    }
+
+    /// Whether it was stored, and had ended. A write that has timed out can still be stored later.
+    pub fn precedes(&self, instant: Instant) -> bool {
+        self.answer.zip(self.stored).is_some_and(|((_, ended), stored)| ended.max(stored) < instant)
+    }
+
+    pub fn is_delete(&self) -> bool {
+        self.content() == [None]
+    }
+
+    /// The version that it writes. That of an update is not known without its response.
+    pub fn content(&self) -> Content {
+        match (self.answer, &self.sent.action) {
+            (Some((Answer::Changed { after, .. }, _)), _) => vec![after.clone()],
+            (_, Action::Write(Change::Delete, _)) => vec![None],
+            (_, action) => action.item().map(|item| Some(Arc::clone(item))).into_iter().collect(),
+        }
+    }
+}
+
+impl<'a> Past<'a> {
+    pub fn of(history: &'a History) -> Self {
+        let (kept, end) = (history.events(), history.moment().events);
+        let events: Vec<&Event> = kept.iter().take_while(|event| event.seq < end).collect();
+        let first = events.first().map_or(Instant::at(history.world().now()), |it| Instant::of(it));
+        let mut interventions = Interventions::of_origin(history.origin());
+        // Commands are always kept, also where their events are not.
+        let logged = history.branch().run().logged().iter();
+        for step in logged.take_while(|it| it.after < first.event).filter(|it| !it.is_request()) {
+            match step.command() {
+                Command::Schedule { at, command } if at < first.at => {
+                    interventions.add(Instant { at: step.at, event: step.after }, &command);
+                }
+                command => interventions.add(Instant { at: step.at, event: step.after }, &command),
+            }
+        }
+        events.iter().for_each(|event| interventions.add_event(event));
+        let is_whole = first.event <= history.start().events;
+        Self { events, interventions, is_whole, origin: history.origin(), world: history.world() }
+    }
+
+    /// Returns the events between two instants, both included.
+    pub fn events(&self, [from, to]: [Instant; 2]) -> &[&'a Event] {
+        let end = self.events.partition_point(|it| Instant::of(it) <= to);
+        &self.events[self.events[..end].partition_point(|it| Instant::of(it) < from)..end]
+    }
+
+    pub fn start(&self) -> Instant {
+        Instant::at(self.origin.now())
+    }
+
+    pub fn notes(
+        &self,
+        span: [Instant; 2],
+    ) -> impl DoubleEndedIterator<Item = (Instant, NodeId, &'a Note)> {
+        notes(self.events(span))
+    }
+
+    pub fn course(&self, request: RequestId) -> Option<Course<'a>> {
+        Course::of(self.events.iter().copied().filter(|it| it.kind.request() == Some(request)))
+    }
+
+    /// Returns the requests that began in a span, oldest first.
+    pub fn requests(
+        &self,
+        span: [Instant; 2],
+    ) -> impl DoubleEndedIterator<Item = (RequestId, &'a ClientRequest)> {
+        self.events(span).iter().filter_map(|event| match &event.kind {
+            EventKind::Asked { request, client_request } => Some((*request, &**client_request)),
+            _ => None,
+        })
+    }
+
+    /// Returns the interventions of a kind that were in force at any instant of a span.
+    pub fn during(
+        &self,
+        span: [Instant; 2],
+        is_it: impl Fn(&Intervention) -> bool,
+    ) -> Vec<&Intervention> {
+        self.interventions.iter().filter(|it| it.overlaps(span) && is_it(it)).collect()
+    }
+
+    /// Returns the latest intervention of a kind before an instant, in force or not.
+    pub fn latest(&self, by: Instant, is_it: impl Fn(&Command) -> bool) -> Option<&Intervention> {
+        self.interventions.before(by).find(|it| is_it(&it.command))
+    }
+
+    pub fn config_at(&self, instant: Instant) -> ClusterConfig {
+        let mut config = *self.origin.config();
+        for it in self.interventions.iter().take_while(|it| it.began < instant) {
+            match it.command {
+                Command::SetQuorum { r, w } => (config.r, config.w) = (r, w),
+                Command::SetModes(modes) => config.modes = modes,
+                Command::SetCapacity(changes) => config.capacity = config.capacity.with(changes),
+                _ => {}
+            }
+        }
+        config
+    }
+
+    /// Returns the writes of some items up to an instant, oldest first. Those of a table that was
+    /// deleted since are left out.
+    pub fn writes(&self, by: Instant, is_about: impl Fn(&ItemKey) -> bool) -> Vec<Write<'a>> {
+        let mut writes: Vec<Write> = Vec::new();
+        // The place of each stamp's write. That of a version from before the events has none.
+        let mut writers: BTreeMap<Stamp, Option<usize>> = BTreeMap::new();
+        for event in self.events([self.start(), by]) {
+            let place = |request| writes.binary_search_by_key(&request, |it| it.request).ok();
+            let (stamp, writer) = match &event.kind {
+                EventKind::Asked { request, client_request: sent } => {
+                    if matches!(sent.action, Action::Write(..)) && is_about(&sent.key) {
+                        let (request, began) = (*request, Instant::of(event));
+                        writes.push(Write {
+                            request,
+                            sent,
+                            began,
+                            answer: None,
+                            stamps: Vec::new(),
+                            stored: None,
+                        });
+                    }
+                    continue;
+                }
+                EventKind::Answered { request, answer, is_write: true, .. } => {
+                    let Some(at) = place(*request) else { continue };
+                    writes[at].answer = Some((answer, Instant::of(event)));
+                    let Some(stamp) = writes[at].acknowledged(by) else { continue };
+                    (stamp, Some(at))
+                }
+                EventKind::Noted { note, .. } => match *note {
+                    Note::Proposes { ballot, found: Some(found), .. }
+                    | Note::ProposesAgain { ballot, found, .. } => {
+                        (ballot, writers.get(&found).copied().flatten())
+                    }
+                    _ => match stored(note).zip(note.request().and_then(place)) {
+                        Some((stamp, at)) => (stamp, Some(at)),
+                        None => continue,
+                    },
+                },
+                _ => continue,
+            };
+            if let Entry::Vacant(entry) = writers.entry(stamp)
+                && let Some(at) = *entry.insert(writer)
+            {
+                writes[at].stamps.push(stamp);
+                writes[at].stored.get_or_insert(Instant::of(event));
+            }
+        }
+        for it in self.interventions.before(by) {
+            if let Command::DropTable(table) = &it.command {
+                writes.retain(|write| write.began > it.began || write.sent.key.table() != table);
+            }
+        }
+        writes
+    }
+
+    /// Returns where and when nodes stored a write as their copy of the item, and how they got it.
+    pub fn copies(&self, write: &Write, by: Instant) -> Vec<(Instant, NodeId, Cause)> {
+        let copies = self.notes([write.began, by]).filter_map(|(at, node, note)| match *note {
+            // An index entry has the stamp of its item.
+            Note::Applied { stamp, cause, .. } if cause != Cause::Index => {
+                write.stamps.contains(&stamp).then_some((at, node, cause))
+            }
+            _ => None,
+        });
+        copies.collect()
+    }
+}
+
+/// Returns the version that a note calls durable: as a copy, a proposal or a hint.
+pub(super) fn stored(note: &Note) -> Option<Stamp> {
+    match *note {
+        Note::Applied { stamp, cause: Cause::Write | Cause::Round, .. }
+        | Note::Accepted { stamp, .. }
+        | Note::KeepsHint { stamp, .. } => Some(stamp),
+        _ => None,
+    }
+}

@@ -1,0 +1,239 @@
+//! What if: the changes of a run that are worth a replay.
+
+use std::sync::Arc;
+
+use super::cause::Cause;
+use super::course::Course;
+use super::finding::Verdict;
+use super::inquiry::{Change, Inquiry};
+use super::interventions::{Instant, Intervention};
+use super::past::{Past, Write};
+use super::phrase::{Phrase, add_new, phrase};
+use super::replay::{Goal, MOST_STEPS, Replay};
+use ringscope_engine::base::{Duration, RequestId, Result};
+use ringscope_engine::global::RegionFault;
+use ringscope_engine::protocol::{Action, ClientRequest, Modes};
+use ringscope_engine::sim::{Command, LinkFault, Skew};
+use ringscope_engine::travel::{Branch, History, Rerun};
+
+/// The most rows, and the most of them that leave a fault out while a setting could be tried.
+const ROWS: usize = 3;
+const FAULT_ROWS: usize = 2;
+
+/// One row: a change, and the commands that follow from it.
+#[derive(Clone, Debug, PartialEq)]
+pub struct WhatIf {
+    pub title: Phrase,
+    rerun: Rerun,
+    goal: Goal,
+}
+
+impl Inquiry<'_, '_> {
+    /// Returns the rows for a request. `write` is the write that its result is about.
+    pub fn what_ifs(
+        &self,
+        branch: &Branch,
+        course: &Course,
+        verdict: Verdict,
+        write: Option<&Write>,
+    ) -> Vec<WhatIf> {
+        let Some(command) = command_at(branch, course.began) else { return Vec::new() };
+        let goal = Goal {
+            verdict,
+            key: course.sent.key.clone(),
+            answer: course.answer.clone(),
+            took: course.took(),
+            command,
+            write: write.and_then(|it| Some((command_at(branch, it.began)?, it.content()))),
+        };
+        let row = |title, first: usize, change: &dyn Fn(usize, Command) -> Vec<Command>| {
+            let rerun =
+                Rerun::new(branch, [first.min(command), command], course.ended.event, change)?;
+            Some(WhatIf { title, rerun, goal: goal.clone() })
+        };
+        let mut without: Vec<WhatIf> = Vec::new();
+        for fault in self.blamed() {
+            let Some((number, title)) = number_of(branch, fault).zip(undone(&fault.command)) else {
+                continue;
+            };
+            without.extend(row(title, number, &|at, it| {
+                if at == number { ending(&it).into_iter().collect() } else { vec![it] }
+            }));
+        }
+        let write = goal.write.as_ref().map(|it| it.0);
+        // A mode has to hold for each request of the explanation.
+        let earliest = self
+            .requests
+            .iter()
+            .filter_map(|it| Some(self.past.course(*it)?.began))
+            .fold(course.began, Instant::min);
+        let changed = self.ideas.iter().filter_map(|idea| match *idea {
+            Change::Quorums { r, w } => {
+                let writer = write.or(course.is_write().then_some(command)).filter(|_| w.is_some());
+                let title = match (r, w) {
+                    (Some(r), Some(w)) => writer.map(|_| phrase!("R = {r} and W = {w}", r, w))?,
+                    (Some(r), None) => phrase!("R = {r}", r),
+                    (None, w) => phrase!("W = {w}", w = w?),
+                };
+                row(title, writer.unwrap_or(command), &|at, it| {
+                    vec![with_request(it, |it| {
+                        if at == command && r.is_some() {
+                            (it.overrides.r, it.overrides.n) = (r, None);
+                        } else if Some(at) == writer {
+                            it.overrides.w = w;
+                        }
+                    })]
+                })
+            }
+            Change::Consistent if course.sent.action == Action::Get => {
+                row(phrase!("The read were strongly consistent"), command, &|at, it| {
+                    vec![with_request(it, |it| {
+                        if at == command {
+                            it.action = Action::GetConsistent
+                        }
+                    })]
+                })
+            }
+            Change::Consistent => None,
+            Change::Mode(name, value) => {
+                let (first, modes) =
+                    (command_at(branch, earliest)?, self.past.config_at(earliest).modes);
+                let set = |mut modes: Modes| {
+                    modes.set(name, value).ok().map(|_| Command::SetModes(modes))
+                };
+                let title = match (name, value) {
+                    ("quorum", "strict") => phrase!("The quorum were strict"),
+                    ("quorum", _) => phrase!("The quorum were sloppy"),
+                    ("handoff", _) => phrase!("Hinted handoff were on"),
+                    ("grace", _) => phrase!("Tombstones waited for every replica"),
+                    (_, "hlc") => phrase!("Timestamps came from hybrid clocks"),
+                    _ => phrase!("Timestamps came from a quorum"),
+                };
+                set(modes).filter(|it| *it != Command::SetModes(modes))?;
+                row(title, first, &|at, it| match it {
+                    Command::SetModes(modes) => set(modes).into_iter().collect(),
+                    it => set(modes).filter(|_| at == first).into_iter().chain([it]).collect(),
+                })
+            }
+        });
+        let mut changed: Vec<WhatIf> = changed.collect();
+        changed.dedup();
+        without.truncate(if changed.is_empty() { ROWS } else { FAULT_ROWS });
+        without.into_iter().chain(changed).take(ROWS).collect()
+    }
+
+    /// Returns each command that a step blames, once.
+    fn blamed(&self) -> Vec<&Intervention> {
+        let mut all = Vec::new();
+        for cause in self.steps.iter().flat_map(|it| &it.causes) {
+            if let Cause::Command(it) = cause {
+                add_new(&mut all, &**it);
+            }
+        }
+        all
+    }
+}
+
+/// Returns the number of the command that caused the event of an instant. A workload's request has none.
+fn command_at(branch: &Branch, instant: Instant) -> Option<usize> {
+    branch.run().logged().binary_search_by_key(&instant.event, |it| it.after).ok()
+}
+
+/// Returns the number of an intervention's command, or of the one that has scheduled it.
+fn number_of(branch: &Branch, fault: &Intervention) -> Option<usize> {
+    let steps = branch.run().logged().iter().enumerate().filter(|it| !it.1.is_request());
+    let mut earlier = steps.filter(|(_, step)| step.after <= fault.began.event);
+    let found = earlier.rfind(|(_, step)| match step.command() {
+        Command::Schedule { at, command } => (at, &*command) == (fault.began.at, &fault.command),
+        command => step.after == fault.began.event && command == fault.command,
+    });
+    found.map(|it| it.0)
+}
+
+/// Returns the run with some faults left out, up to the response to a request.
+pub fn without(history: &History, request: RequestId, faults: &[&Intervention]) -> Option<Rerun> {
+    let (branch, course) = (history.branch(), Past::of(history).course(request)?);
+    let numbers: Vec<usize> = faults.iter().filter_map(|it| number_of(branch, it)).collect();
+    let command = command_at(branch, course.began)?;
+    let first = numbers.iter().copied().fold(command, usize::min);
+    Rerun::new(branch, [first, command], course.ended.event, &|at, it| {
+        if numbers.contains(&at) { ending(&it).into_iter().collect() } else { vec![it] }
+    })
+}
+
+/// Returns the command that stands for a fault which is left out: one that ends the fault which it
+/// would have replaced. The command that ends the fault itself is refused then.
+fn ending(fault: &Command) -> Option<Command> {
+    match *fault {
+        Command::Slow { node, .. } => Some(Command::Slow { node, by: Duration(0) }),
+        Command::SetLink { between, oneway, .. } => {
+            Some(Command::SetLink { between, fault: LinkFault::default(), oneway })
+        }
+        Command::SetClock { node, .. } => {
+            Some(Command::SetClock { node, skew: Some(Skew(0)), drift_ppm: Some(0) })
+        }
+        _ => None,
+    }
+}
+
+/// Returns the title of the row without a command, if that is a fault.
+fn undone(command: &Command) -> Option<Phrase> {
+    Some(match command {
+        Command::Crash(node) => phrase!("{node} had not crashed", node = *node),
+        Command::Wipe(node) => phrase!("{node} had kept its disk", node = *node),
+        Command::Pause(node) => phrase!("{node} had not been paused", node = *node),
+        Command::Slow { node, .. } => phrase!("{node} had not been slow", node = *node),
+        Command::SetClock { node, .. } => {
+            phrase!("The clock of {node} had been right", node = *node)
+        }
+        Command::Split(split)
+            if split.nodes.len() == 1 && split.from.is_empty() && !split.oneway =>
+        {
+            phrase!("{node} had not been isolated", node = split.nodes[0])
+        }
+        Command::Split(split) => {
+            phrase!("The partition of {side} had not happened", side = split.nodes.clone())
+        }
+        Command::SetLink { between: Some((one, other)), .. } => {
+            phrase!("The link between {one} and {other} had been sound", one = *one, other = *other)
+        }
+        Command::SetLink { .. } => phrase!("All links had been sound"),
+        Command::Drop(_) => phrase!("The message had not been dropped"),
+        Command::Delay { .. } => phrase!("The message had not been delayed"),
+        Command::SetRegionFault(region, RegionFault::Isolated | RegionFault::Lag(_)) => {
+            phrase!("The region {region} had had no fault", region = region.to_string())
+        }
+        Command::Fail(_) | Command::Stale(..) => phrase!("There had been no such rule"),
+        Command::StartWorkload(_) | Command::StartRetrying(..) => {
+            phrase!("There had been no traffic")
+        }
+        _ => return None,
+    })
+}
+
+fn with_request(mut command: Command, change: impl FnOnce(&mut ClientRequest)) -> Command {
+    if let Command::Request(request) | Command::RequestVia(_, request) = &mut command {
+        change(Arc::make_mut(request));
+    }
+    command
+}
+
+impl WhatIf {
+    /// Begins the replays of this row. `None` if the history no longer has its branch open.
+    pub fn replay(&self, history: &History) -> Option<Replay> {
+        let start = history.world_before_command(self.rerun.first())?;
+        Some(Replay::new(start, self.rerun.clone(), self.goal.clone()))
+    }
+
+    /// Continues a history with this row as a new branch. Returns the request that takes the place of the
+    /// explained one.
+    ///
+    /// # Errors
+    /// If the branch is not the one that was explained.
+    pub fn open(&self, history: &mut History) -> Result<Option<RequestId>> {
+        let mut rerun = self.rerun.clone();
+        history.branch_before(rerun.first())?;
+        rerun.advance(history, MOST_STEPS);
+        Ok(rerun.request_of(self.goal.command))
+    }
+}

@@ -1,0 +1,16 @@
+//! Explanations: the causes of chosen runs, and checks that hold in random ones.
+#![cfg(not(target_arch = "wasm32"))]
+
+mod chosen;
+mod random;
+
+use ringscope_scenario::{Session, parse};
+
+/// Runs commands, and returns the output of the last one.
+fn run(session: &mut Session, script: &str) -> Result<String, String> {
+    let mut lines = script.split([';', '\n']).map(str::trim).filter(|it| !it.is_empty());
+    lines.try_fold(String::new(), |_, text| {
+        let (line, client) = parse(text).unwrap_or_else(|error| panic!("{text}: {error}"));
+        session.execute(&line, client).map_err(|error| format!("{text}: {error}"))
+    })
+}

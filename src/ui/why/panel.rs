@@ -1,0 +1,166 @@
+//! The panel with an explanation: its steps, its rule, and What if.
+
+use std::cell::{Cell, RefCell};
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use crate::ui::driver::{Access, Feature, Handle};
+use crate::ui::widgets::hooks::reveal;
+use crate::ui::widgets::{PanelProps, tone_class};
+use crate::ui::{lessons, platform};
+use ringscope_page::address::with_lesson;
+use ringscope_page::session::PageSession;
+use ringscope_page::text;
+use ringscope_page::why::{RowView, StepView, Why};
+
+/// The work on replays between two frames, in milliseconds.
+const SLICE_MS: f64 = 8.0;
+
+struct Explainer {
+    driver: Access,
+    why: RefCell<Why>,
+    is_open: Cell<bool>,
+    is_replaying: Cell<bool>,
+}
+
+impl Feature for Explainer {
+    fn new(driver: Access) -> Self {
+        Self {
+            driver,
+            why: RefCell::default(),
+            is_open: Cell::new(false),
+            is_replaying: Cell::new(false),
+        }
+    }
+
+    fn before_view(&self) {
+        if self.is_open.get() {
+            self.why.borrow_mut().follow(&mut self.driver.session_mut());
+        }
+    }
+}
+
+impl Explainer {
+    fn change(&self, change: impl FnOnce(&mut Why, &mut PageSession)) {
+        change(&mut self.why.borrow_mut(), &mut self.driver.session_mut());
+        self.driver.redraw();
+    }
+
+    /// Runs the replays in slices, until each row has its outcome.
+    fn replay(self: Rc<Self>) {
+        if self.is_replaying.replace(true) {
+            return;
+        }
+        wasm_bindgen_futures::spawn_local(async move {
+            while self.is_replaying.get() {
+                platform::breathe().await;
+                let (has_time, mut progress) = (platform::slice(SLICE_MS), Some(false));
+                while progress == Some(false) && has_time() {
+                    progress = self.why.borrow_mut().advance();
+                }
+                self.is_replaying.set(progress.is_some());
+                if progress == Some(true) {
+                    self.driver.redraw();
+                }
+            }
+        });
+    }
+}
+
+fn on<E: 'static>(
+    driver: &Handle,
+    change: impl Fn(&mut Why, &mut PageSession) + 'static,
+) -> Callback<E> {
+    driver.on(move |driver, _| Explainer::of(driver).change(&change))
+}
+
+#[component]
+pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
+    let explainer = Explainer::of(driver);
+    let view = explainer.why.borrow().view(&explainer.driver.session());
+    use_effect_with(driver.clone(), |driver| {
+        let explainer = Explainer::of(driver);
+        explainer.is_open.set(true);
+        explainer.driver.redraw();
+        platform::focus_in_place_when_drawn("why-question");
+        move || {
+            explainer.is_open.set(false);
+            explainer.change(Why::close);
+            if platform::is_nothing_focused() {
+                platform::focus_in_place("why");
+            }
+        }
+    });
+    use_effect_with((view.question.clone(), view.change.clone()), |_| reveal(".explanation > *"));
+    let is_waiting = view.rows.iter().any(|it| it.outcome.is_none());
+    use_effect(move || is_waiting.then(|| explainer.replay()).unwrap_or_default());
+    let steps = view.steps.iter().enumerate().map(|(at, it)| step(at, it, driver));
+    let rows =
+        view.rows.iter().enumerate().map(|(at, it)| row(it, view.opens_rows.then_some(at), driver));
+    html! {
+        <div class="explanation">
+            if let Some(change) = &view.change {
+                <p class="notice" id="why-branch">
+                    { text!("This branch is a replay with one change: {change}.", change) }{ " " }
+                    <button type="button" class="link" id="why-back" onclick={on(driver, Why::go_back)}>{ text!("Back to your run") }</button>
+                </p>
+            }
+            <h3 id="why-question" tabindex="-1" aria-live="polite">{ &view.question }</h3>
+            if let Some(problem) = &view.problem { <p class="problem" role="alert">{ problem }</p> }
+            if let Some(subject) = &view.subject { <p class="hint">{ subject }</p> }
+            <ol id="why-steps" onpointerleave={on(driver, |why, session| why.point(session, None))}>{ for steps }</ol>
+            if let Some((rule, lesson)) = &view.rule {
+                <p id="why-rule">{ rule }{ " " }if view.opens_rows { { lesson_link(lesson, driver) } }</p>
+            }
+            if !view.rows.is_empty() {
+                <h4 id="what-if-heading">{ text!("What if …") }</h4>
+                <table id="what-if" aria-labelledby="what-if-heading" aria-busy={is_waiting.to_string()}><tbody>{ for rows }</tbody></table>
+            }
+        </div>
+    }
+}
+
+fn step(at: usize, step: &StepView, driver: &Handle) -> Html {
+    let point = move |why: &mut Why, session: &mut PageSession| why.point(session, Some(at));
+    html! {
+        <li>
+            <button type="button" title={text!("Go to this time")} onpointerenter={on(driver, point)} onfocus={on(driver, point)}
+                onclick={on(driver, move |why, session| why.go_to(session, at))}>
+                <span class="why-number">{ at + 1 }</span>
+                <span>{ &step.facts }{ " " }<b title={step.typed.clone()}>{ &step.blame }</b>{ " " }{ &step.remark }</span>
+                <span class="why-time">{ &step.time }</span>
+            </button>
+        </li>
+    }
+}
+
+/// `number` is its place, if it can be opened.
+fn row(row: &RowView, number: Option<usize>, driver: &Handle) -> Html {
+    let open = number.map(|at| {
+        let onclick = driver.on_click(move |driver| {
+            Explainer::of(driver).change(|why, session| why.open_row(session, at));
+            platform::focus_in_place_when_drawn("why-back");
+        });
+        html! { <button type="button" class="link" aria-label={text!("Open: {change}", change = row.title)} {onclick}>{ text!("Open") }</button> }
+    });
+    html! {
+        <tr>
+            <th scope="row">{ &row.title }</th>
+            if let Some((words, tone)) = &row.outcome { <td class={tone_class(*tone)}>{ words }</td> } else { <td>{ "…" }</td> }
+            <td>{ open }</td>
+        </tr>
+    }
+}
+
+fn lesson_link(name: &'static str, driver: &Handle) -> Html {
+    let onclick = driver.on(move |driver, event: MouseEvent| {
+        // With one of these keys, the browser opens the link in another tab or window.
+        if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {
+            event.prevent_default();
+            driver.select(None);
+            driver.spawn(async move |driver| lessons::open_by_name(driver, name).await);
+        }
+    });
+    html! { <a id="why-lesson" href={with_lesson(&platform::query(), Some(name))} {onclick}>{ text!("Open the lesson") }</a> }
+}

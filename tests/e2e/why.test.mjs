@@ -1,0 +1,76 @@
+// Why?: from a result to its causes, into a replay and back.
+import assert from "node:assert/strict";
+
+import { LAPTOP, inView } from "./in-view.mjs";
+import { clock, command, commands, newest, says } from "./page.mjs";
+import { loaded } from "./suite.mjs";
+import { NARROW, test } from "./support.mjs";
+
+const STALE_READ = [
+  "cluster positions=100 tokens='A:0 B:20 C:40 D:60 E:80' r=1 w=1 network=ideal",
+  "table Gates 'id:N' hash=mod",
+  `put Gates 14 '{"gate":16}'`,
+  "split B",
+  `put Gates 14 '{"gate":18}' via=B`,
+  "run 2s",
+  "heal",
+  "get Gates 14 via=C",
+];
+
+async function afterStaleRead(options, rest) {
+  const page = await loaded(options, rest);
+  await commands(page, ...STALE_READ);
+  await page.click("#close-drawer");
+  return page;
+}
+
+const asks = (page, question) => page.locator("#why-question", { hasText: question }).waitFor();
+const replayed = (page) => page.locator("#what-if[aria-busy=false]").waitFor();
+
+test.main("one click names the reader's own fault, and a replay opens as a branch with a way back", async () => {
+  const page = await afterStaleRead({ viewport: LAPTOP });
+  const end = await clock(page);
+  await page.click("#why");
+  await asks(page, "Why gate 16?");
+  assert.equal(await page.locator("#why-steps b").nth(2).textContent(), "You had isolated B.");
+  await page.hover("#why-steps li >> nth=2");
+  await page.locator("#view-item .why-mark.is-pointed", { hasText: "3" }).waitFor();
+  await page.click("#why-steps button >> nth=2");
+  await page.locator(`#clock:not([title="${end}"])`).waitFor();
+  await replayed(page);
+  assert.match(await page.locator("#what-if tr").first().textContent(), /B had not been isolatedit reads gate 18/);
+  await page.click("#what-if button >> nth=0");
+  await asks(page, "Why gate 18?");
+  await page.click("#why-back");
+  await asks(page, "Why gate 16?");
+  await page.click("#close-drawer");
+  await says(page, /^Read succeeded/);
+  assert.equal(await clock(page), end);
+  assert.deepEqual(page.complaints, []);
+});
+
+test("on a phone, the keyboard opens and closes an explanation in German", async () => {
+  const page = await afterStaleRead({ viewport: NARROW, colorScheme: "dark" }, "?lang=de");
+  await page.focus("#why");
+  await page.keyboard.press("Enter");
+  await asks(page, "Warum gate 16?");
+  await page.locator("#why-question:focus").waitFor();
+  await page.keyboard.press("Tab");
+  await page.locator("#view-item .why-mark.is-pointed", { hasText: "1" }).waitFor();
+  await inView(page, "#why-steps li >> nth=0");
+  await page.keyboard.press("Escape");
+  await page.locator("#why:focus").waitFor();
+  assert.deepEqual(page.complaints, []);
+});
+
+test("a result in the view Item, the command and the lesson's link lead to the same matter", async () => {
+  const page = await afterStaleRead();
+  await command(page, "why");
+  await page.locator(".transcript li pre", { hasText: "What if" }).waitFor();
+  assert.match(await newest(page), /You had isolated B\. \[split B\]/);
+  await page.locator("#view-item .figure-spots .selects", { hasText: "Why?" }).first().click();
+  await asks(page, "Why gate 16?");
+  await page.click("#why-lesson");
+  await page.locator("h1", { hasText: "Quorum overlap" }).waitFor();
+  assert.deepEqual(page.complaints, []);
+});
