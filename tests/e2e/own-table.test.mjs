@@ -15,7 +15,7 @@ async function tableWithItems(page, [name, partition, sort], fields = {}) {
   await page.click("#make-up");
   for (const [id, text] of Object.entries(fields)) await page.fill(`#made-up-${id}`, text);
   await page.click("#fill");
-  await says(page, new RegExp(`^Made up for ${name}: 2,000 items`));
+  await says(page, new RegExp(`^Added to ${name}: 2,000 items`));
 }
 
 const found = (page, text) => page.locator("#find-plan", { hasText: text }).waitFor();

@@ -44,7 +44,7 @@ pub fn IndexesPanel(props: &PanelProps) -> Html {
                 { for schema.indexes.iter().map(|it| index(&schema, it, driver)) }
             </ul>
             if driver.ask(can_skip_backfill) {
-                <div class="buttons">{ button("skip-backfill", "small", text!("Skip the backfill"), skip) }</div>
+                <div class="buttons">{ button("skip-backfill", "small", text!("Skip to the end of the backfill"), skip) }</div>
             }
             <h3>{ text!("New index") }</h3>
             if keys.len() > schema.key_attributes().count() {

@@ -103,7 +103,7 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
             if let Some(change) = &view.change {
                 <p class="notice" id="why-branch">
                     { text!("This branch is a replay with one change: {change}.", change) }{ " " }
-                    <button type="button" class="link" id="why-back" onclick={on(driver, Why::go_back)}>{ text!("Back to your run") }</button>
+                    <button type="button" class="link" id="why-back" onclick={on(driver, Why::go_back)}>{ text!("Back to your branch") }</button>
                 </p>
             }
             <h3 id="why-question" tabindex="-1" aria-live="polite">{ &view.question }</h3>

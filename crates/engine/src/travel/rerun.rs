@@ -25,6 +25,8 @@ pub struct Rerun {
     planned: Vec<Planned>,
     /// The number of that request's command.
     awaited: usize,
+    /// The command of an earlier request, which has to end before that one begins.
+    earlier: Option<usize>,
     /// The requests so far, each with the number of its original command.
     requests: Vec<(usize, RequestId)>,
 }
@@ -53,7 +55,12 @@ impl Rerun {
             }
         }
         planned.reverse();
-        Some(Self { first, planned, awaited, requests: Vec::new() })
+        Some(Self { first, planned, awaited, earlier: None, requests: Vec::new() })
+    }
+
+    /// Lets the awaited request begin only after that of this command has ended, even if that takes longer now.
+    pub fn after(self, earlier: Option<usize>) -> Self {
+        Self { earlier, ..self }
     }
 
     /// The number of the command before which it begins.
@@ -78,10 +85,17 @@ impl Rerun {
                 return !is_open;
             }
             let next_step = timeline.next_at();
-            let is_due = |it: &mut Planned| it.at.zip(next_step).is_none_or(|(at, step)| at < step);
+            let earlier = self.earlier.and_then(|it| self.request_of(it));
+            let is_held = earlier.is_some_and(|it| timeline.world().awaits(it));
+            let is_due = |it: &mut Planned| {
+                !(is_held && it.number == self.awaited)
+                    && it.at.zip(next_step).is_none_or(|(at, step)| at < step)
+            };
             match self.planned.pop_if(is_due) {
                 Some(Planned { number, at, begins_line, command }) => {
-                    at.into_iter().for_each(|at| timeline.run_until(at));
+                    if let Some(at) = at.filter(|at| *at >= timeline.world().now()) {
+                        timeline.run_until(at);
+                    }
                     let request = timeline.carry_out(command, begins_line).ok().flatten();
                     self.requests.extend(request.map(|it| (number, it)));
                 }

@@ -46,7 +46,7 @@ pub(crate) fn of_command(command: &Command, scene: &Scene) -> Option<Status> {
         }
         Command::Fill(fill) => {
             let items = counts::items(fill.count as usize);
-            let title = text!("Made up for {table}: {items}", table = fill.table, items);
+            let title = text!("Added to {table}: {items}", table = fill.table, items);
             let detail = text!("Find items in Data, or send them traffic in Load.");
             return Some(Status::new(Tone::Good, title, detail));
         }

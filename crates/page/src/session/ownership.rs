@@ -97,8 +97,13 @@ impl PageSession {
     /// user restarts or resumes them, or heals the network.
     pub(crate) fn change_waits(&self) -> bool {
         let world = self.world();
-        let Some((epoch, nodes)) = &self.changes.waits else { return false };
         let is_silent = |node: &NodeId| !world.is_up(*node) || world.faults().is_paused(*node);
+        let topology = world.preference_lists().topology();
+        if topology.underway.is_none() && topology.queue.is_empty() && !topology.leaving.is_empty()
+        {
+            return topology.leaving.iter().all(is_silent);
+        }
+        let Some((epoch, nodes)) = &self.changes.waits else { return false };
         *epoch == world.preference_lists().epoch()
             && (nodes.iter().any(is_silent) || !world.faults().splits().is_empty())
             && !world.flights().any(|flight| flight.kind == MessageKind::StreamPart)

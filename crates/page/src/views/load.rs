@@ -142,7 +142,8 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let sentence = match count > shown {
         true => text!("Requests/s on the {count} busiest nodes.", count = shown),
         _ if traffic::is_flowing(world) && rates.before(&moves()).is_none() => {
-            text!("Requests/s that each node serves. An overloaded node gets more.").into()
+            text!("Requests/s that each node serves. An overloaded node gets more than it serves.")
+                .into()
         }
         _ if rates.before(&moves()).is_some() => text!("Requests/s before the moves → now.").into(),
         _ => text!("Requests/s on each node. A stronger colour is a higher load.").into(),

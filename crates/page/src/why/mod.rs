@@ -201,8 +201,6 @@ impl Why {
             request: explanation.request,
             change: wording.sentence(&row.title),
         });
-        // The name may be taken or too long. The branch keeps its number then.
-        let _ = session.rename_branch(&wording.sentence(&row.title).replace('\u{a0}', " "));
         self.latest = latest(session);
         self.answer(session, request.map_or(Question::Latest, Question::About));
     }
@@ -216,11 +214,15 @@ impl Why {
         self.answer(session, Question::About(request));
     }
 
-    /// Leaves the cursor and the playback as the panel has found them.
+    /// Leaves the cursor, the playback and the status as the panel has found them.
     pub fn close(&mut self, session: &mut PageSession) {
         self.return_to_end(session);
-        if self.has_paused {
-            session.set_playing(true);
+        match latest(session) {
+            _ if self.has_paused => session.set_playing(true),
+            Some((_, request, _)) if session.story().is_some() => {
+                session.perform(Action::FocusRequest(request))
+            }
+            _ => {}
         }
         (*self, session.explained) = Default::default();
     }
@@ -285,7 +287,9 @@ fn outcome(Outcome { sentence, effect }: &Outcome, wording: &Wording) -> (String
     let result = wording.words(sentence);
     match effect {
         Effect::Cure => (result, Tone::Good),
-        Effect::Luck => (text!("{result}, but only by chance", result), Tone::Warn),
+        Effect::Luck => {
+            (text!("{result}, but only by chance: not with other latencies", result), Tone::Warn)
+        }
         Effect::NoCure => (result, Tone::Warn),
         Effect::Failure => (result, Tone::Bad),
     }

@@ -47,7 +47,7 @@ fn a_stale_read_is_explained_in_the_names_of_the_picture() {
     let mut session = gates(ISOLATED);
     let view = asked(&mut session).view(&session);
     assert_eq!(view.question, "Why gate 16?");
-    assert_eq!(view.steps[2].facts, "Its message to C was lost.");
+    assert_eq!(view.steps[2].facts, "The message to C was lost.");
     assert_eq!([&view.steps[2].blame, &view.steps[2].typed], ["You had isolated B.", "split B"]);
     let rows: Vec<_> =
         view.rows.iter().map(|it| (&*it.title, it.outcome.clone().unwrap())).collect();
@@ -85,7 +85,7 @@ fn a_row_opens_as_a_branch_with_a_way_back() {
         (&*view.question, view.change.as_deref()),
         ("Why gate 18?", Some("B had not been isolated"))
     );
-    assert_eq!(session.history().branch().name, "B had not been isolated");
+    assert_eq!(session.history().branches().len(), 3);
     why.go_back(&mut session);
     why.follow(&mut session);
     assert_eq!((&*why.view(&session).question, why.view(&session).change), ("Why gate 16?", None));

@@ -38,7 +38,7 @@ impl Wording {
     pub fn words(&self, phrase: &Phrase) -> String {
         let words: Vec<String> = phrase.words.iter().map(|it| self.word(&it.1)).collect();
         let pairs = phrase.words.iter().zip(&words).map(|(it, word)| (it.0, word as &dyn Display));
-        text::filled(phrase.english, &pairs.collect::<Vec<_>>()).replace(" = ", "\u{a0}=\u{a0}")
+        text::filled(phrase.english(), &pairs.collect::<Vec<_>>()).replace(" = ", "\u{a0}=\u{a0}")
     }
 
     /// Words a sentence. It may begin with "the client".

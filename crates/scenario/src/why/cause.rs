@@ -104,9 +104,14 @@ fn of_command(command: &Command) -> Phrase {
             span = *span
         ),
         Command::Fail(_) | Command::Stale(..) => phrase!("You had added this rule."),
-        Command::StartWorkload(workload) | Command::StartRetrying(workload, _) => {
-            phrase!("You had set the traffic to {rate} requests/s.", rate = workload.rate)
-        }
+        Command::StartWorkload(workload) | Command::StartRetrying(workload, _) => match workload
+            .span
+        {
+            Some(span) => {
+                phrase!("You had added {rate} requests/s for {span}.", rate = workload.rate, span)
+            }
+            None => phrase!("You had set the traffic to {rate} requests/s.", rate = workload.rate),
+        },
         Command::SetRate(_, rate) => {
             phrase!("You had set the traffic to {rate} requests/s.", rate = *rate)
         }

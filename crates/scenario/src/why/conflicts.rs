@@ -72,6 +72,9 @@ impl Inquiry<'_, '_> {
             phrase!("A replica acknowledges a write even if it keeps its own version.");
         self.step(acknowledged, Address::Client(client), sentence).because(blamed(behind)).remark =
             Some(acknowledgement);
+        if is_by_clock && lower.time.clock_us() == 0 {
+            self.steps.last_mut().map(|it| it.and(phrase!("A clock shows no time before 0.")));
+        }
         let value = winner.map_or_else(|| found(course.answer), Write::content);
         let node = higher.dot.node;
         let sentence = match timestamps {
@@ -118,7 +121,7 @@ impl Inquiry<'_, '_> {
         let first = self.steps[0].clone();
         self.rule(
             "03-replication",
-            phrase!("A failed write is not undone. It only had too few votes in time."),
+            phrase!("A failed write is not rolled back. It only had too few votes in time."),
         );
         self.causes_of_failure(&written, failure);
         (self.steps[0], self.ideas) = (first, Vec::new());

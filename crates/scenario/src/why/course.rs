@@ -46,6 +46,11 @@ impl Hop<'_> {
         self.end.filter(|it| matches!(it.kind, EventKind::Delivered { .. })).map(Instant::of)
     }
 
+    /// When it was refused or lost, or else when it was sent.
+    pub fn stopped(&self) -> Instant {
+        self.end.filter(|_| self.delivered().is_none()).map_or(self.sent, Instant::of)
+    }
+
     pub fn is_delivered(&self, by: Instant) -> bool {
         self.delivered().is_some_and(|at| at <= by)
     }

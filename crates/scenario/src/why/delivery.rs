@@ -34,10 +34,16 @@ pub(super) enum Holdup {
 impl Mishap {
     pub fn phrase(self, nodes: Address) -> Phrase {
         match self {
-            Self::Lost => phrase!("Its message to {nodes} was lost.", nodes),
-            Self::Refused => phrase!("Its message to {nodes} was refused.", nodes),
-            Self::Held => phrase!("Its message to {nodes} was left waiting.", nodes),
-            Self::UnderWay => phrase!("Its message to {nodes} was still on its way.", nodes),
+            Self::Lost => phrase!("The message to {nodes} was lost.", nodes)
+                .or(phrase!("The messages to {nodes} were lost.")),
+            Self::Refused => {
+                phrase!("The message to {nodes} was refused: the node was down.", nodes)
+                    .or(phrase!("The messages to {nodes} were refused: the nodes were down."))
+            }
+            Self::Held => phrase!("The message to {nodes} was left waiting.", nodes)
+                .or(phrase!("The messages to {nodes} were left waiting.")),
+            Self::UnderWay => phrase!("The message to {nodes} was still on its way.", nodes)
+                .or(phrase!("The messages to {nodes} were still on their way.")),
         }
     }
 }
@@ -45,13 +51,15 @@ impl Mishap {
 impl Holdup {
     pub fn phrase(self, nodes: NodeId) -> Phrase {
         match self {
-            Self::QueueFull => phrase!("Its message found the queue of {nodes} full.", nodes),
-            Self::Queued => phrase!("Its message waited too long in the queue of {nodes}.", nodes),
+            Self::QueueFull => phrase!("The queue of {nodes} was full.", nodes)
+                .or(phrase!("The queues of {nodes} were full.")),
+            Self::Queued => phrase!("The request waited too long in the queue of {nodes}.", nodes)
+                .or(phrase!("The request waited too long in the queues of {nodes}.")),
             Self::Stopped => {
-                phrase!("Its message reached {nodes}, but the work on it was interrupted.", nodes)
+                phrase!("The request reached {nodes}, but the work on it was interrupted.", nodes)
             }
             Self::Disk => {
-                phrase!("Its message had reached {nodes}, but was not on the disk yet.", nodes)
+                phrase!("The write had reached {nodes}, but was not on the disk yet.", nodes)
             }
         }
     }
@@ -157,12 +165,30 @@ impl Past<'_> {
         [capacity].into_iter().chain(self.traffic(lately(at))).chain(blamed(pauses)).collect()
     }
 
-    /// Returns the command that has set the rate of the traffic in a span, if there was traffic.
-    pub fn traffic(&self, span: [Instant; 2]) -> Option<Cause> {
-        self.requests(span).rfind(|(_, it)| it.client.workload().is_some())?;
-        let sets_rate =
-            |it: &Command| it.workload().is_some() || matches!(it, Command::SetRate(..));
-        self.latest(span[1], sets_rate).map(Cause::from)
+    /// Returns the commands that have set the rates of the workloads of a span, and their retries if
+    /// clients have made any.
+    pub fn traffic(&self, span: [Instant; 2]) -> Vec<Cause> {
+        let has_retries = self.retries(span) > 0;
+        let mut causes = Vec::new();
+        for start in self.during(span, |it| it.workload.is_some()) {
+            let end = start.ended.map_or(span[1], |it| it.min(span[1]));
+            let is_its = |it: &Command| matches!(it, Command::SetRate(which, _) if which.is_none() || *which == start.workload);
+            let rate =
+                self.latest(end, is_its).filter(|it| it.began > start.began).unwrap_or(start);
+            // A workload that another one has replaced is no longer the reader's choice.
+            let is_replaced = start.ended.is_some_and(|it| it < span[1])
+                && start.command.workload().is_some_and(|it| it.span.is_none());
+            causes.extend((!is_replaced).then(|| rate.into()));
+            if let (Command::StartRetrying(_, retries), true) = (&start.command, has_retries) {
+                causes.push(setting("retries", retries.times));
+            }
+        }
+        causes
+    }
+
+    /// Returns the number of requests in a span that clients have sent again.
+    pub fn retries(&self, span: [Instant; 2]) -> usize {
+        self.events(span).iter().filter(|it| matches!(it.kind, EventKind::Retried { .. })).count()
     }
 
     /// Returns the faults that stood between two nodes in a span, in either direction.

@@ -45,8 +45,10 @@ impl Step {
 
     fn is_like(&self, other: &Self) -> bool {
         let is_slower = |step: &Self| step.causes.contains(&Cause::Slower);
-        self.sentences.len() == other.sentences.len()
-            && self.sentences.iter().zip(&other.sentences).all(|(one, other)| one.is_like(other))
+        let repeats = self.sentences.ends_with(&other.sentences);
+        let mut pairs = self.sentences.iter().zip(&other.sentences);
+        (repeats
+            || self.sentences.len() == other.sentences.len() && pairs.all(|it| it.0.is_like(it.1)))
             && is_slower(self) == is_slower(other)
     }
 }
@@ -120,7 +122,8 @@ impl<'p, 'a> Inquiry<'p, 'a> {
                 Some(like) => {
                     like.sentences
                         .iter_mut()
-                        .zip(&step.sentences)
+                        .rev()
+                        .zip(step.sentences.iter().rev())
                         .for_each(|(it, other)| it.join(other));
                     like.remark = like.remark.take().or(step.remark.clone());
                     like.because(step.causes.iter().cloned());

@@ -1,6 +1,6 @@
 //! The reader's commands other than requests, each with the time in which it was in force.
 
-use ringscope_engine::base::{EventSeq, NodeId, VirtualTime};
+use ringscope_engine::base::{EventSeq, NodeId, VirtualTime, WorkloadId};
 use ringscope_engine::global::RegionFault;
 use ringscope_engine::protocol::Address;
 use ringscope_engine::sim::{Command, Event, EventKind, World};
@@ -29,6 +29,8 @@ pub struct Intervention {
     pub command: Command,
     pub began: Instant,
     pub ended: Option<Instant>,
+    /// The workload that it starts.
+    pub workload: Option<WorkloadId>,
 }
 
 impl Intervention {
@@ -114,10 +116,18 @@ impl Interventions {
         if matches!(command, Command::Group { .. }) {
             return;
         }
-        let open = self.0.iter_mut().filter(|it| it.ended.is_none());
-        open.filter(|it| ends(command, &it.command)).for_each(|it| it.ended = Some(began));
+        let is_open = |it: &Intervention| it.ended.is_none_or(|ended| began < ended);
+        self.0
+            .iter_mut()
+            .filter(|it| is_open(it) && ends(command, it))
+            .for_each(|it| it.ended = Some(began));
         if !only_ends(command) {
-            self.0.push(Intervention { command: command.clone(), began, ended: None });
+            let is_free =
+                |id: &WorkloadId| !self.0.iter().any(|it| it.workload == Some(*id) && is_open(it));
+            let workload = command.workload().and_then(|_| WorkloadId::all().find(is_free));
+            let ended =
+                command.workload().and_then(|it| it.span).map(|span| Instant::at(began.at + span));
+            self.0.push(Intervention { command: command.clone(), began, ended, workload });
         }
     }
 
@@ -132,12 +142,15 @@ impl Interventions {
 }
 
 /// Whether a command ends an earlier one.
-fn ends(command: &Command, earlier: &Command) -> bool {
+fn ends(command: &Command, earlier: &Intervention) -> bool {
     use Command::{
         Crash, Fail, Heal, Pause, Restart, Resume, SetClock, SetLink, SetRegionFault, Slow, Split,
         Stale, Wipe,
     };
-    match (command, earlier) {
+    match (command, &earlier.command) {
+        (Command::StopWorkload(which), _) => {
+            earlier.workload.is_some_and(|id| which.is_none_or(|it| it == id))
+        }
         (Restart(node), Crash(it) | Wipe(it))
         | (Resume(node) | Crash(node) | Wipe(node), Pause(it))
         | (Slow { node, .. }, Slow { node: it, .. }) => node == it,

@@ -5,7 +5,7 @@
 
 use super::cause::{Cause, blamed, setting};
 use super::course::{Course, Hop};
-use super::delivery::or_slower;
+use super::delivery::{lately, or_slower};
 use super::inquiry::Inquiry;
 use super::interventions::Instant;
 use super::past::stored;
@@ -18,6 +18,8 @@ use ringscope_engine::sim::{Event, EventKind};
 /// The most legs that get a step, and the least share of the latency for that, in percent.
 const MOST_LEGS: usize = 3;
 const LEAST_SHARE: u64 = 15;
+/// The share of retries among all requests from which they are the subject, in percent.
+const STORM_SHARE: usize = 25;
 
 /// A part of a request's latency.
 #[derive(Clone, Debug, PartialEq)]
@@ -218,16 +220,26 @@ impl Inquiry<'_, '_> {
                 if matches!(leg.ends[0], Address::Node(_)) { leg.ends[0] } else { leg.ends[1] };
             self.step(part.span[0], place, leg.sentence).because(or_slower(causes));
         }
-        self.note_queues();
+        self.note_queues(course);
         is_slow
     }
 
-    /// Makes the rule one about queues, if a step blames a node's capacity.
-    pub fn note_queues(&mut self) {
-        let mut causes = self.steps.iter().flat_map(|it| &it.causes);
-        if causes.any(|it| matches!(it, Cause::Setting(it) if it.starts_with("capacity"))) {
-            self.rule = None;
-            self.rule("queue", phrase!("A node does one operation at a time. What it cannot do at once waits in its queue."));
+    /// Makes the rule one about queues or retries, if a step blames a node's capacity.
+    pub fn note_queues(&mut self, course: &Course) {
+        let is_capacity =
+            |it: &Cause| matches!(it, Cause::Setting(it) if it.starts_with("capacity"));
+        let Some(step) = self.steps.iter_mut().find(|it| it.causes.iter().any(is_capacity)) else {
+            return;
+        };
+        let span = lately(course.ended);
+        let (retries, all) = (self.past.retries(span), self.past.requests(span).count());
+        let percent = 100 * retries / all.max(1);
+        step.remark = (percent > 0)
+            .then(|| phrase!("Retries made up {percent}% of the recent requests.", percent));
+        self.rule = None;
+        match percent >= STORM_SHARE {
+            true => self.rule("retry-storm", phrase!("Each retry adds to the load, so retries can keep queues full after a rush has ended.")),
+            false => self.rule("queue", phrase!("A node does one operation at a time. What it cannot do at once waits in its queue.")),
         }
     }
 }

@@ -91,6 +91,6 @@ impl Inquiry<'_, '_> {
             }
         };
         self.step(instant, place, sentence).because(causes);
-        self.rule("leader-failover", phrase!("A partition takes writes only while one leader has the lease, and reaches a majority."));
+        self.rule("leader-failover", phrase!("An item can be written only while its leader has the lease, and reaches a majority."));
     }
 }

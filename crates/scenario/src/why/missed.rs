@@ -2,7 +2,7 @@
 
 use super::cause::{Cause, blamed, setting};
 use super::course::{Course, Hop, found, notes};
-use super::delivery::or_slower;
+use super::delivery::{Mishap, or_slower};
 use super::inquiry::{Change, Inquiry};
 use super::interventions::Instant;
 use super::past::Write;
@@ -25,6 +25,7 @@ impl Inquiry<'_, '_> {
         for replica in read.counted().into_iter().filter(|it| !is_scan || owners.contains(it)) {
             self.lacks(replica, read, write, &written);
         }
+        self.out_of_reach_of(read, &written);
         match self.has_leaders() {
             true => self.missed_with_leaders(read),
             false => self.missed_with_quorums(read, &written),
@@ -37,7 +38,13 @@ impl Inquiry<'_, '_> {
         let nodes = read.counted();
         let response = match read.answer {
             Answer::Page(_) => phrase!("The items came from {nodes}.", nodes),
-            answer => phrase!("Response from {nodes}: {value}.", nodes, value = found(answer)),
+            answer @ Answer::Siblings { .. } if nodes.len() > 1 => phrase!(
+                "The responses from {nodes} were merged: {value}.",
+                nodes,
+                value = found(answer)
+            ),
+            answer => phrase!("Response from {nodes}: {value}.", nodes, value = found(answer))
+                .or(phrase!("Of the responses from {nodes}, the newest counts: {value}.")),
         };
         let has_leaders = self.has_leaders();
         let waited = read.poll.as_ref().and_then(|poll| match poll.replicas.len() {
@@ -65,9 +72,9 @@ impl Inquiry<'_, '_> {
         let Some(poll) = &written.poll else { return };
         let (value, nodes, w) = (write.content(), poll.counted.clone(), poll.needed);
         let sentence = match poll.is_round || self.has_leaders() {
-            true => phrase!("The newer write ({value}) had succeeded with {nodes}.", value, nodes),
+            true => phrase!("The newer write ({value}) was acknowledged by {nodes}.", value, nodes),
             false => phrase!(
-                "The newer write ({value}) had succeeded with {nodes} (W = {w}).",
+                "The newer write ({value}) was acknowledged by {nodes} (W = {w}).",
                 value,
                 nodes,
                 w
@@ -81,6 +88,24 @@ impl Inquiry<'_, '_> {
                 owner = *owner
             ));
             step.because([setting("quorum", "sloppy")]);
+        }
+    }
+
+    /// Names the faults that have kept a read from the replicas which had acknowledged a write.
+    fn out_of_reach_of(&mut self, read: &Course, written: &Course) {
+        let Some(poll) = read.poll.as_ref().filter(|_| !self.has_leaders()) else { return };
+        for nodes in
+            written.counted().into_iter().filter(|it| poll.missing().any(|node| node == *it))
+        {
+            let faults = blamed(self.past.between([poll.coordinator, nodes], read.span()));
+            if !faults.is_empty() {
+                self.step(
+                    poll.began,
+                    nodes,
+                    phrase!("The read could not get the newer version from {nodes}.", nodes),
+                )
+                .because(faults);
+            }
         }
     }
 
@@ -137,7 +162,9 @@ impl Inquiry<'_, '_> {
                 && matches!(it.kind, Write | Accept | Chosen | Append | Commit)
         };
         let hops: Vec<&Hop> = written.hops.iter().filter(carries).collect();
-        let mishap = hops.iter().find_map(|hop| Some((hop.sent, past.mishap(hop, by)?)));
+        let mishap =
+            hops.iter().find_map(|hop| Some((hop.stopped().min(by), past.mishap(hop, by)?)));
+        let is_under_way = matches!(mishap, Some((_, (Mishap::UnderWay, _))));
         let arrived = hops.iter().filter_map(|it| it.delivered()).next_back();
         let (instant, sentence, mut causes) = match (mishap, arrived) {
             (Some((sent, (mishap, causes))), _) => (sent, mishap.phrase(replica.into()), causes),
@@ -196,8 +223,9 @@ impl Inquiry<'_, '_> {
         if !(is_slower && only_faults) {
             self.step(instant, replica, sentence).because(causes);
         }
-        if !is_slower && !self.has_leaders() && !poll.is_round {
+        if !is_slower && !is_under_way && !self.has_leaders() && !poll.is_round {
             self.hint(replica, by, written);
+            self.not_repaired(by);
         }
     }
 
@@ -233,9 +261,6 @@ impl Inquiry<'_, '_> {
             Answer::Page(_) => read.sent.overrides.r.unwrap_or(config.r),
             _ => poll.needed,
         };
-        if self.steps.iter().any(|it| it.causes.iter().any(|it| matches!(it, Cause::Command(_)))) {
-            self.not_repaired(read);
-        }
         if r + w <= n {
             self.steps[0]
                 .because([setting("r", r)])

@@ -14,7 +14,7 @@
 //! | `finding` | what is remarkable about a result |
 //! | `delivery` | what kept a message from arriving |
 //! | `missed`, `repair`, `lag` | the steps of a stale read |
-//! | `failure`, `leadership` | those of a failure |
+//! | `failure`, `votes`, `refusals`, `leadership` | those of a failure |
 //! | `conflicts`, `success`, `latency` | those of all other results |
 //! | `what_if`, `replay` | the rows of What if |
 //! | `phrase`, `text` | sentences for any language, and the output of the command `why` |
@@ -36,10 +36,12 @@ mod leadership;
 mod missed;
 mod past;
 mod phrase;
+mod refusals;
 mod repair;
 mod replay;
 mod success;
 mod text;
+mod votes;
 mod what_if;
 
 pub use cause::Cause;

@@ -9,7 +9,9 @@ use ringscope_engine::protocol::{Address, Failure};
 /// An English text with placeholders, and their values. The page's catalogues translate the text.
 #[derive(Clone, Debug, PartialEq)]
 pub struct Phrase {
-    pub english: &'static str,
+    pub(super) singular: &'static str,
+    /// The text for more than one node, if it differs.
+    pub(super) plural: Option<&'static str>,
     pub words: Vec<(&'static str, Word)>,
 }
 
@@ -32,7 +34,8 @@ pub type Content = Vec<Option<Arc<Item>>>;
 macro_rules! phrase {
     ($english:literal $(, $name:ident $(= $value:expr)?)* $(,)?) => {
         $crate::why::phrase::Phrase {
-            english: $english,
+            singular: $english,
+            plural: None,
             words: vec![$((stringify!($name), phrase!(@ $name $(= $value)?).into())),*],
         }
     };
@@ -45,10 +48,21 @@ pub(super) use phrase;
 const NODES: &str = "nodes";
 
 impl Phrase {
+    pub fn english(&self) -> &'static str {
+        let are_several =
+            |it: &(&str, Word)| matches!(it, (NODES, Word::Nodes(nodes)) if nodes.len() > 1);
+        self.plural.filter(|_| self.words.iter().any(are_several)).unwrap_or(self.singular)
+    }
+
+    /// Takes the text of another phrase for the case of several nodes.
+    pub(super) fn or(self, plural: Self) -> Self {
+        Self { plural: Some(plural.singular), ..self }
+    }
+
     /// Whether both say the same, perhaps about other nodes.
     pub(super) fn is_like(&self, other: &Self) -> bool {
         let mut pairs = self.words.iter().zip(&other.words);
-        self.english == other.english && pairs.all(|(one, other)| one.0 == NODES || one == other)
+        self.singular == other.singular && pairs.all(|(one, other)| one.0 == NODES || one == other)
     }
 
     /// Adds the nodes of a phrase that is like this one.

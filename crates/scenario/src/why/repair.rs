@@ -30,7 +30,8 @@ impl Inquiry<'_, '_> {
             noted().find(|it| matches!(it.2, Note::Voted { replica: it, .. } if *it == replica));
         if let Some((at, keeper, _)) = kept {
             let sentence =
-                phrase!("The hint for {nodes} was stored, but not delivered yet.", nodes);
+                phrase!("The hint for {nodes} was stored, but not delivered yet.", nodes)
+                    .or(phrase!("The hints for {nodes} were stored, but not delivered yet."));
             // A fault of the replica alone is named where the write missed it.
             let faults = past.during([at, by], |it| separates(it, &[keeper, replica]));
             let causes: Vec<_> =
@@ -47,7 +48,10 @@ impl Inquiry<'_, '_> {
             self.step(
                 at,
                 coordinator,
-                phrase!("The hint for {nodes} had not reached a node that could store it.", nodes),
+                phrase!("The hint for {nodes} had not reached a node that could store it.", nodes)
+                    .or(phrase!(
+                        "The hints for {nodes} had not reached a node that could store them."
+                    )),
             )
             .because(causes);
         } else if !past.config_at(poll.began).modes.handoff.is_on() {
@@ -64,7 +68,7 @@ impl Inquiry<'_, '_> {
         } else {
             let stops = past.during([poll.began, by], |it| it.stops(coordinator));
             let sentence = phrase!(
-                "{node} leaves a hint for {nodes} only after its timeout, and had not got that far.",
+                "There was no hint for {nodes}: {node} creates one only after its timeout.",
                 node = coordinator,
                 nodes
             );
@@ -74,12 +78,15 @@ impl Inquiry<'_, '_> {
     }
 
     /// Adds to the last step that anti-entropy has not helped either.
-    pub fn not_repaired(&mut self, read: &Course) {
-        let interval = self.past.config_at(read.began).modes.anti_entropy.0;
+    pub fn not_repaired(&mut self, by: Instant) {
+        let interval = self.past.config_at(by).modes.anti_entropy.0;
         let Some(step) = self.steps.last_mut() else { return };
         step.remark = Some(match interval {
             Some(span) => {
-                phrase!("Anti-entropy runs every {span}, and had not repaired it yet.", span)
+                phrase!(
+                    "Anti-entropy runs every {span}, and had not brought the write either.",
+                    span
+                )
             }
             None => phrase!("Anti-entropy was off."),
         });

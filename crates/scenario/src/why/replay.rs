@@ -69,8 +69,6 @@ struct Trial {
     /// The responses to the explained request and to its write.
     answer: Option<(Answer, Duration)>,
     written: Option<Answer>,
-    /// Whether that write was still under way when the request began.
-    is_concurrent: bool,
 }
 
 impl Replay {
@@ -123,13 +121,7 @@ impl Replay {
 
 impl Trial {
     fn new(start: &World, rerun: &Rerun) -> Self {
-        Self {
-            world: start.clone(),
-            rerun: rerun.clone(),
-            answer: None,
-            written: None,
-            is_concurrent: false,
-        }
+        Self { world: start.clone(), rerun: rerun.clone(), answer: None, written: None }
     }
 
     fn advance(&mut self, goal: &Goal) -> bool {
@@ -139,9 +131,6 @@ impl Trial {
             let request = event.kind.request();
             let is_own = request == self.rerun.request_of(goal.command);
             match event.kind {
-                EventKind::Asked { .. } if is_own => {
-                    self.is_concurrent = write.is_some() && self.written.is_none()
-                }
                 EventKind::Answered { answer, took, .. } if is_own => {
                     self.answer = Some((answer, took))
                 }
@@ -172,9 +161,6 @@ impl Trial {
             }
             (Verdict::FailedWriteRead, _) => outcome(phrase!("the write fails too"), false),
             _ if has_write_failed == Some(true) => failure(phrase!("the write fails, and says so")),
-            _ if self.is_concurrent => {
-                outcome(phrase!("the write has not ended when the read begins"), false)
-            }
             (_, Answer::Failed(_)) => failure(phrase!("the request fails")),
             (Verdict::Failed, _) => outcome(phrase!("it succeeds in {took}", took), true),
             (Verdict::Slow, _) => {
@@ -188,7 +174,7 @@ impl Trial {
                     if is_kept {
                         phrase!("the write wins")
                     } else {
-                        phrase!("the write loses too")
+                        phrase!("the write is still lost")
                     },
                     is_kept,
                 )

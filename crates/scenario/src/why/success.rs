@@ -138,7 +138,7 @@ impl Inquiry<'_, '_> {
                         cause,
                         "04-overlap",
                         phrase!(
-                            "This fresh result is not promised: R + W = {sum} is not more than N = {n}.",
+                            "This read could have been stale: R + W = {sum} is not more than N = {n}.",
                             sum,
                             n
                         ),
@@ -154,7 +154,7 @@ impl Inquiry<'_, '_> {
                         cause,
                         "04-overlap",
                         phrase!(
-                            "R + W = {sum} is more than N = {n}, so every read meets the latest acknowledged write.",
+                            "R + W = {sum} is more than N = {n}, so every read quorum overlaps every write quorum.",
                             sum,
                             n
                         ),

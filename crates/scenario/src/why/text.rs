@@ -55,7 +55,7 @@ impl Explanation {
 }
 
 fn worded(phrase: &Phrase, table: Option<&TableSchema>) -> String {
-    let mut pieces = phrase.english.split(['{', '}']);
+    let mut pieces = phrase.english().split(['{', '}']);
     let mut text = pieces.next().unwrap_or_default().to_owned();
     while let (Some(name), Some(after)) = (pieces.next(), pieces.next()) {
         text.extend(phrase.words.iter().find(|it| it.0 == name).map(|it| word(&it.1, table)));

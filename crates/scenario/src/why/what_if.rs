@@ -46,20 +46,29 @@ impl Inquiry<'_, '_> {
             command,
             write: write.and_then(|it| Some((command_at(branch, it.began)?, it.content()))),
         };
+        let has_ended = write.is_some_and(|it| it.answer.is_some_and(|it| it.1 < course.began));
+        let earlier = goal.write.as_ref().map(|it| it.0).filter(|_| has_ended);
         let row = |title, first: usize, change: &dyn Fn(usize, Command) -> Vec<Command>| {
             let rerun =
                 Rerun::new(branch, [first.min(command), command], course.ended.event, change)?;
-            Some(WhatIf { title, rerun, goal: goal.clone() })
+            Some(WhatIf { title, rerun: rerun.after(earlier), goal: goal.clone() })
         };
-        let mut without: Vec<WhatIf> = Vec::new();
-        for fault in self.blamed() {
-            let Some((number, title)) = number_of(branch, fault).zip(undone(&fault.command)) else {
-                continue;
-            };
-            without.extend(row(title, number, &|at, it| {
-                if at == number { ending(&it).into_iter().collect() } else { vec![it] }
-            }));
+        // Commands with the same title, such as two settings of one clock, are left out together.
+        let mut faults: Vec<(Phrase, Vec<usize>)> = Vec::new();
+        for (number, title) in self
+            .blamed()
+            .into_iter()
+            .filter_map(|it| number_of(branch, it).zip(undone(&it.command)))
+        {
+            match faults.iter_mut().find(|it| it.0 == title) {
+                Some((_, numbers)) => numbers.push(number),
+                None => faults.push((title, vec![number])),
+            }
         }
+        let without = faults.into_iter().filter_map(|(title, numbers)| {
+            row(title, *numbers.iter().min()?, &|at, it| left_out(it, numbers.contains(&at)))
+        });
+        let mut without: Vec<WhatIf> = without.collect();
         let write = goal.write.as_ref().map(|it| it.0);
         // A mode has to hold for each request of the explanation.
         let earliest = self
@@ -157,8 +166,12 @@ pub fn without(history: &History, request: RequestId, faults: &[&Intervention]) 
     let command = command_at(branch, course.began)?;
     let first = numbers.iter().copied().fold(command, usize::min);
     Rerun::new(branch, [first, command], course.ended.event, &|at, it| {
-        if numbers.contains(&at) { ending(&it).into_iter().collect() } else { vec![it] }
+        left_out(it, numbers.contains(&at))
     })
+}
+
+fn left_out(command: Command, is_left_out: bool) -> Vec<Command> {
+    if is_left_out { ending(&command).into_iter().collect() } else { vec![command] }
 }
 
 /// Returns the command that stands for a fault which is left out: one that ends the fault which it

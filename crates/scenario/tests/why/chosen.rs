@@ -54,7 +54,7 @@ fn a_stale_read_names_the_faults_in_the_way_of_the_write_and_no_others() {
         "slow E 5ms; crash C; split C; PUT via=B; run 2s; heal; restart C; get Gates 14 via=C";
     check("r=1 handoff=off network=ideal", two_walls, Stale, &["crash C", "split C"]);
     let hidden_hint = "crash C D; PUT via=B; run 100ms; crash B; restart C D; get Gates 14 via=C";
-    check("quorum=sloppy network=ideal", hidden_hint, Stale, &["crash C", "crash D"]);
+    check("quorum=sloppy network=ideal", hidden_hint, Stale, &["crash B", "crash C", "crash D"]);
     check("r=1 w=1 seed=9 network=lnkd-disk", "crash E; PUT via=B; get Gates 14 via=C", Stale, &[]);
     let scheduled = "in 1s 'crash C'; run 2s; PUT via=B; restart C; get Gates 14 via=C r=1";
     check("network=ideal", scheduled, Stale, &["crash C"]);
@@ -84,6 +84,12 @@ fn a_failure_names_each_vote_that_did_not_come() {
     );
     check("network=ideal", "crash B C D; get Gates 14", Failed, &["crash B", "crash C", "crash D"]);
     check("network=ideal", "fail any Gates as=error; PUT", Failed, &["fail any Gates as=error"]);
+    check(
+        "network=ideal",
+        "wipe B C; slow D 20ms; restart B C; get Gates 14 via=B",
+        Failed,
+        &["wipe B", "wipe C"],
+    );
     let leaders = "replication=leader nodes=3 partitions=1 network=ideal";
     check(leaders, "crash A; PUT", Failed, &["crash A"]);
     check(leaders, "crash B C; PUT via=A", Failed, &["crash B", "crash C"]);
@@ -120,6 +126,12 @@ fn other_surprises_have_their_causes() {
         Verdict::Slow,
         &["slow D 600ms"],
     );
+    check(
+        "network=ideal",
+        "slow C 30ms; slow D 20ms; PUT via=B",
+        Verdict::Slow,
+        &["slow C 30ms", "slow D 20ms"],
+    );
     check("network=ideal", "crash D; get Gates 14 via=B", Verdict::Success, &["crash D"]);
     check("network=ideal", "client2: PUT; PUT if=absent", Verdict::Refused, &[]);
     check("network=ideal", "delete Gates 14; run 5m; get Gates 14", Verdict::NotFound, &[]);
@@ -136,12 +148,12 @@ fn a_copy_that_follows_in_the_background_names_what_holds_it_up() {
     check("network=ideal", index, Verdict::Stale, &["split B"]);
     let regions = "replicate Gates us-east-1 eu-west-1; run 5s; isolate eu-west-1; PUT; run 1s; eu-west-1: get Gates 14";
     check("network=ideal", regions, Verdict::Stale, &["isolate eu-west-1"]);
-    let follower = "pause C; PUT via=A; split C; resume C; get Gates 14 via=C";
+    let follower = "split C; PUT via=A; get Gates 14 via=C";
     check(
         "replication=leader nodes=3 partitions=1 network=ideal",
         follower,
         Verdict::Stale,
-        &["pause C", "split C"],
+        &["split C"],
     );
 }
 
@@ -158,6 +170,22 @@ fn traffic_is_explained_by_one_of_its_failures_and_has_no_replays() {
         );
         assert!(text.contains("capacity=100") && text.contains("rate=900"), "{text}");
     }
+}
+
+#[test]
+fn a_retry_storm_names_the_traffic_its_rush_and_the_retries() {
+    let script = "workload rate=100 retries=3; run 2s; workload 3s rate=330; run 7s";
+    let text = run(&mut played("capacity=100", script), "why").unwrap();
+    let wanted =
+        ["traffic to 100 requests/s", "added 330 requests/s for 3 s", "retries=3", "retry-storm"];
+    assert!(wanted.iter().all(|it| text.contains(it)), "{text}");
+}
+
+#[test]
+fn two_settings_of_one_clock_are_one_row() {
+    let script = r#"run 9s; clock B skew=5s; put Gates 14 '{"gate":17}' via=B; clock B skew='-5s'; PUT via=B"#;
+    let session = played("network=ideal", script);
+    assert_eq!((explained(&session).what_ifs.len(), effects(&session)[0]), (3, Effect::Cure));
 }
 
 #[test]

@@ -249,7 +249,7 @@ fn index_offer(context: &Context, plan: &Plan) -> Html {
     });
     html! {
         if plan.awaits_backfill {
-            { button("find-again", "small", text!("Skip the backfill and find again"), again.reform(drop)) }
+            { button("find-again", "small", text!("Wait for the backfill and find again"), again.reform(drop)) }
         } else if plan.is_early {
             { button("find-again", "small", text!("Skip 1 s and find again"), again.reform(drop)) }
         } else if let Some(keys) = &plan.wanted_index {

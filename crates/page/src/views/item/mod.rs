@@ -46,10 +46,11 @@ pub fn draw(session: &PageSession, &Frame { scene, size, .. }: &Frame) -> Pictur
         marks.is_none_or(|marks| marks.requests.contains(&it.request) || it.answer.is_none())
     };
     let stories: Vec<&Story> = item.log.requests.iter().filter(is_wanted).collect();
+    let is_alone = marks.is_some_and(|it| it.requests.len() == 1);
     let lanes = lanes(scene, focus, (item, &stories), size[0]);
     let bands = notes::bands(&session.journal::<Interventions>(), &lanes);
     let requests: Vec<(&Story, Vec<Arrow>)> =
-        stories.iter().map(|story| (*story, arrows(story, &lanes))).collect();
+        stories.iter().map(|story| (*story, arrows(story, &lanes, is_alone))).collect();
     let has_lane = |change: &&Change| lanes.iter().any(|lane| lane.node == change.node);
     let changes: Vec<Change> = item.log.changes.iter().filter(has_lane).copied().collect();
     let changes: Vec<(Instant, Change)> =
@@ -117,8 +118,9 @@ fn lanes(
     lanes
 }
 
-/// Returns the arrows of a request. The way between the client and the coordinator is one arrow.
-fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
+/// Returns the arrows of a request. The way between the client and the coordinator is one arrow. A request
+/// that is explained alone has room for all its messages.
+fn arrows(story: &Story, lanes: &[Replica], is_alone: bool) -> Vec<Arrow> {
     use MessageKind::{Accept, Accepted, Forward, Read, ReadResult, Repair, Reply, Request, Write};
     let client = Address::Client(story.client_request.client);
     let coordinator = story.coordinator.map(Address::Node);
@@ -143,7 +145,8 @@ fn arrows(story: &Story, lanes: &[Replica]) -> Vec<Arrow> {
         }
         Write | Accept | Accepted | Repair | ReadResult => Some(arrow.clone()),
         Read if end_of(arrow) == End::Lost => Some(arrow.clone()),
-        _ => None,
+        Request | Forward | Reply => None,
+        _ => is_alone.then(|| arrow.clone()),
     };
     story
         .arrows
@@ -248,7 +251,10 @@ impl View<'_> {
         }
         if self.clients.is_empty() {
             title = format!("{}: {title}", self.scene.client_name(request.client));
-        } else if let Some(quorum) = story.quorum().filter(|_| self.clients.len() == 1) {
+        } else if let Some(quorum) = story
+            .quorum()
+            .filter(|_| self.clients.len() == 1 && self.scene.has(Capability::Quorums))
+        {
             title += &format!(", {}", quorum.replace('\u{a0}', ""));
         }
         self.pill(x, y, &title, Tone::Plain);
@@ -408,7 +414,8 @@ impl View<'_> {
         let is_stale = self.scene.stale_reads.contains(&story.request);
         let (stamp, is_old) = match arrow.kind {
             MessageKind::Write | MessageKind::Accept => {
-                return Some((self.item.written_by(story)?.short, Tone::Good));
+                let tone = if self.item.loss_in(story).is_some() { Tone::Warn } else { Tone::Good };
+                return Some((self.item.written_by(story)?.short, tone));
             }
             MessageKind::Reply => {
                 let value = self.item.read_in(&story.answer.as_ref()?.0)?;

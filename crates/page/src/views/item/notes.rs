@@ -4,7 +4,7 @@ use super::axis::{Instant, Ticks};
 use super::{TOP, View};
 use crate::drawing::element::Element;
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, Ink, LINE, Shape};
+use crate::drawing::picture::{Anchor, Ink, LINE, Shape, width_of};
 use crate::drawing::sheet::BAR;
 use crate::drawing::svg;
 use crate::session::Journal;
@@ -100,7 +100,11 @@ impl View<'_> {
     pub(super) fn name_bands(&mut self, labels: &[(Point, &str)]) {
         for (at, words) in labels {
             let mut heights = (0..4).map(|row| at.y + f64::from(row) * LINE);
-            heights.any(|y| self.beside(at.x, y, Anchor::End, words, Tone::Bad));
+            let fits = width_of(words, Ink::Bad) < self.gap() - BAND - 2.0 * BAR;
+            heights.any(|y| match fits {
+                true => self.beside(at.x, y, Anchor::End, words, Tone::Bad),
+                false => self.sheet.centred(at.x + BAND - BAR, y, words, Ink::Bad),
+            });
         }
     }
 
@@ -114,6 +118,8 @@ impl View<'_> {
             let lowest = self.sheet.y - DISC;
             let sides: &[f64] = match place {
                 Address::Client(_) => &[44.0, 64.0, 84.0],
+                // Between close lanes, a number would seem to belong to the neighbour.
+                Address::Node(_) if self.gap() < 100.0 => &[0.0],
                 Address::Node(_) => &[-24.0, 24.0, -44.0, 44.0],
             };
             let places = [0.0, 20.0, -20.0, 40.0]

@@ -83,5 +83,5 @@ fn made_up_items_are_written_at_once_and_the_status_says_so() {
     session.act("fill Chat 500").unwrap();
     assert_status(&session, Tone::Plain, "Loading Chat");
     session.frame(16.0, &mut || true);
-    assert_status(&session, Tone::Good, "Made up for Chat: 500 items");
+    assert_status(&session, Tone::Good, "Added to Chat: 500 items");
 }
