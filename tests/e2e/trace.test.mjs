@@ -201,5 +201,5 @@ test("the timeline marks the response to a stale read", async () => {
   await page.locator("#view-item").waitFor();
   await page.click("#choose-request");
   await page.locator("#view-request .figure-pill", { hasText: "stale" }).waitFor();
-  assert.match(await page.locator("#status").textContent(), /Stale read: .*A newer version had already been acknowledged\./);
+  assert.match(await page.locator("#status").textContent(), /Stale read: .*The newest version is /);
 });

@@ -57,7 +57,7 @@ test("on a phone, the keyboard opens and closes an explanation in German", async
   await page.locator("#why-question:focus").waitFor();
   await page.keyboard.press("Tab");
   await page.locator("#view-item .why-mark.is-pointed", { hasText: "1" }).waitFor();
-  await inView(page, "#why-steps li >> nth=0");
+  await inView(page, "#why-steps li");
   await page.keyboard.press("Escape");
   await page.locator("#why:focus").waitFor();
   assert.deepEqual(page.complaints, []);

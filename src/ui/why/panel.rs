@@ -94,7 +94,11 @@ pub fn WhyPanel(PanelProps { driver, .. }: &PanelProps) -> Html {
     });
     use_effect_with((view.question.clone(), view.change.clone()), |_| reveal(".explanation > *"));
     let is_waiting = view.rows.iter().any(|it| it.outcome.is_none());
-    use_effect(move || is_waiting.then(|| explainer.replay()).unwrap_or_default());
+    use_effect(move || {
+        if is_waiting {
+            explainer.replay();
+        }
+    });
     let steps = view.steps.iter().enumerate().map(|(at, it)| step(at, it, driver));
     let rows =
         view.rows.iter().enumerate().map(|(at, it)| row(it, view.opens_rows.then_some(at), driver));

@@ -8,6 +8,7 @@ use super::scene::Scene;
 use crate::item::{Failover, ItemState, stale_entry};
 use crate::load::{activity, traffic};
 use crate::session::forecast::title;
+use crate::session::opening::is_untouched;
 use crate::session::selection::node_of;
 use crate::session::{PageSession, Question};
 use crate::story::{Status, Story, Tone, sentence};
@@ -93,7 +94,9 @@ fn question(session: &PageSession, scene: &Scene) -> Option<Question> {
         None => (is_traffic || scene.board.is_some() && session.stories().next().is_some())
             .then_some(Question::Latest),
     };
-    question.filter(|_| scene.offers_why() && session.act_shown().is_none())
+    // The write with which Explore begins is no request of the reader.
+    question
+        .filter(|_| scene.offers_why() && !is_untouched(session) && session.act_shown().is_none())
 }
 
 fn plain(title: impl Into<String>, detail: impl Into<String>) -> Status {
@@ -111,8 +114,7 @@ fn of_request(session: &PageSession, scene: &Scene, story: &Story) -> Status {
     let with_values = |item: &ItemState| {
         let value = item.read_in(&story.answer.as_ref()?.0)?.long;
         let newest = item.value_of(item.newest.as_ref()?).long;
-        let detail =
-            text!("A newer version had already been acknowledged. The newest is {newest}.", newest);
+        let detail = text!("The newest version is {newest}.", newest);
         let detail = story.rule_words().unwrap_or(detail);
         Some(Status::new(Tone::Warn, text!("Stale read: {value}", value), detail))
     };

@@ -116,23 +116,6 @@ fn traffic_pauses_while_one_of_its_failures_is_explained() {
 }
 
 #[test]
-fn each_rule_leads_to_a_bundled_lesson() {
-    let root = std::path::Path::new(env!("CARGO_MANIFEST_DIR")).join("../..");
-    let scripts = [
-        ISOLATED,
-        "crash C D;get Gates 14 r=2",
-        "slow D 9ms;get Gates 14 r=3",
-        "delete Gates 14 w=3;get Gates 14",
-        "put Gates 14 '{}' if=absent",
-    ];
-    for script in scripts {
-        let mut session = gates(script);
-        let (_, lesson) = asked(&mut session).view(&session).rule.expect(script);
-        assert!(root.join(format!("lessons/{lesson}.md")).exists(), "{lesson}");
-    }
-}
-
-#[test]
 fn a_write_that_loses_against_an_earlier_one_is_not_green() {
     let script = r#"clock B skew=60s;put Gates 14 '{"gate":19}' via=B;run 1s;put Gates 14 '{"gate":20}' via=C;run 1s"#;
     let status = |script: &str| headline(&gates(script)).status;

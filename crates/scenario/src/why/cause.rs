@@ -93,8 +93,8 @@ fn of_command(command: &Command) -> Phrase {
                 _ => phrase!("You had let the clock of {node} drift.", node),
             }
         }
-        Command::Drop(_) => phrase!("You had dropped it."),
-        Command::Delay { by, .. } => phrase!("You had delayed it by {span}.", span = *by),
+        Command::Drop(_) => phrase!("You had dropped that message."),
+        Command::Delay { by, .. } => phrase!("You had delayed that message by {span}.", span = *by),
         Command::SetRegionFault(region, RegionFault::Isolated) => {
             phrase!("You had isolated the region {region}.", region = region.to_string())
         }

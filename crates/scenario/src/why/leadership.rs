@@ -18,6 +18,13 @@ impl Past<'_> {
     pub fn disturbances(&self, course: &Course) -> Vec<Cause> {
         let replicas = self.world.owners(&course.sent.key);
         let mut faults = self.during(course.span(), |it| separates(it, replicas));
+        // A node that has lost its disk is missing until it is rebuilt.
+        let is_rebuilt = |node, since| {
+            self.notes([since, course.ended]).any(|it| it.1 == node && *it.2 == Note::Rebuilt)
+        };
+        faults.extend(self.interventions.before(course.began).filter(|it| {
+            matches!(it.command, Command::Wipe(node) if replicas.contains(&node) && !is_rebuilt(node, it.began))
+        }));
         if faults.is_empty() {
             let disturbs = |it: &&Intervention| match &it.command {
                 Command::HandOver(order) => {

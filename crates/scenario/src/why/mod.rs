@@ -18,9 +18,6 @@
 //! | `conflicts`, `success`, `latency` | those of all other results |
 //! | `what_if`, `replay` | the rows of What if |
 //! | `phrase`, `text` | sentences for any language, and the output of the command `why` |
-//!
-//! Caveat: the replicas of an item, and the schema of its table, are taken as they are at the cursor
-//! where no event names them.
 
 mod cause;
 mod conflicts;
@@ -106,6 +103,10 @@ pub fn explain(history: &History, request: Option<RequestId>) -> Result<Explanat
             ),
         })
     })?;
+    // A later command may have given the item other replicas.
+    let is_changed = past.interventions.iter().any(|it| it.began > course.ended);
+    let then = is_changed.then(|| history.world_after(course.ended.event)).flatten();
+    let past = past.seen_in(then.as_ref());
     let (mut inquiry, finding) = (Inquiry::new(&past), past.judge(&course));
     let is_forgotten = history.metrics().is_stale(request) && !past.is_whole;
     let verdict = match &finding {

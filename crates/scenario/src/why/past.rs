@@ -20,7 +20,7 @@ pub(super) struct Past<'a> {
     /// Whether no event since the origin is missing.
     pub is_whole: bool,
     pub origin: &'a World,
-    /// The world at the cursor.
+    /// The source of replicas and schemas, where no event names them.
     pub world: &'a World,
 }
 
@@ -84,6 +84,11 @@ impl<'a> Past<'a> {
         events.iter().for_each(|event| interventions.add_event(event));
         let is_whole = first.event <= history.start().events;
         Self { events, interventions, is_whole, origin: history.origin(), world: history.world() }
+    }
+
+    /// Takes replicas and schemas from another world than that at the cursor.
+    pub fn seen_in(self, world: Option<&'a World>) -> Self {
+        Self { world: world.unwrap_or(self.world), ..self }
     }
 
     /// Returns the events between two instants, both included.

@@ -198,7 +198,12 @@ impl Trial {
                     }
                     _ => value != found(&goal.answer),
                 };
-                outcome(phrase!("it reads {value}", value), is_fresh)
+                let sentence = if value.is_empty() {
+                    phrase!("it finds no item")
+                } else {
+                    phrase!("it reads {value}", value)
+                };
+                outcome(sentence, is_fresh)
             }
         }
     }

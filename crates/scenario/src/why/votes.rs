@@ -21,7 +21,8 @@ impl Inquiry<'_, '_> {
         if poll.is_round {
             self.rivals(course);
         }
-        let (have, needed) = (poll.counted.len() as u8, poll.needed);
+        let late = poll.others.iter().filter(|it| matches!(it.1, Vote::Counted | Vote::Late));
+        let (have, needed) = ((poll.counted.len() + late.count()) as u8, poll.needed);
         if poll.is_round || self.has_leaders() {
             let lesson = if self.has_leaders() { "leader-write" } else { "16-consensus" };
             return self
@@ -92,7 +93,7 @@ impl Inquiry<'_, '_> {
             (hop.stopped(), mishap.phrase(hop.to), causes)
         } else if let Some(hop) = reply.filter(|it| it.kind != MessageKind::Overloaded) {
             match mishap(hop) {
-                Some((Mishap::Lost, causes)) => (
+                Some((Mishap::Lost | Mishap::Refused, causes)) => (
                     hop.sent,
                     phrase!("The vote of {nodes} was lost.", nodes)
                         .or(phrase!("The votes of {nodes} were lost.")),

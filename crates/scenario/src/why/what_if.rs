@@ -47,88 +47,41 @@ impl Inquiry<'_, '_> {
             write: write.and_then(|it| Some((command_at(branch, it.began)?, it.content()))),
         };
         let has_ended = write.is_some_and(|it| it.answer.is_some_and(|it| it.1 < course.began));
-        let earlier = goal.write.as_ref().map(|it| it.0).filter(|_| has_ended);
-        let row = |title, first: usize, change: &dyn Fn(usize, Command) -> Vec<Command>| {
-            let rerun =
-                Rerun::new(branch, [first.min(command), command], course.ended.event, change)?;
-            Some(WhatIf { title, rerun: rerun.after(earlier), goal: goal.clone() })
-        };
-        // Commands with the same title, such as two settings of one clock, are left out together.
-        let mut faults: Vec<(Phrase, Vec<usize>)> = Vec::new();
-        for (number, title) in self
-            .blamed()
-            .into_iter()
-            .filter_map(|it| number_of(branch, it).zip(undone(&it.command)))
-        {
-            match faults.iter_mut().find(|it| it.0 == title) {
-                Some((_, numbers)) => numbers.push(number),
-                None => faults.push((title, vec![number])),
-            }
-        }
-        let without = faults.into_iter().filter_map(|(title, numbers)| {
-            row(title, *numbers.iter().min()?, &|at, it| left_out(it, numbers.contains(&at)))
-        });
-        let mut without: Vec<WhatIf> = without.collect();
-        let write = goal.write.as_ref().map(|it| it.0);
-        // A mode has to hold for each request of the explanation.
-        let earliest = self
-            .requests
-            .iter()
-            .filter_map(|it| Some(self.past.course(*it)?.began))
-            .fold(course.began, Instant::min);
-        let changed = self.ideas.iter().filter_map(|idea| match *idea {
-            Change::Quorums { r, w } => {
-                let writer = write.or(course.is_write().then_some(command)).filter(|_| w.is_some());
-                let title = match (r, w) {
-                    (Some(r), Some(w)) => writer.map(|_| phrase!("R = {r} and W = {w}", r, w))?,
-                    (Some(r), None) => phrase!("R = {r}", r),
-                    (None, w) => phrase!("W = {w}", w = w?),
-                };
-                row(title, writer.unwrap_or(command), &|at, it| {
-                    vec![with_request(it, |it| {
-                        if at == command && r.is_some() {
-                            (it.overrides.r, it.overrides.n) = (r, None);
-                        } else if Some(at) == writer {
-                            it.overrides.w = w;
-                        }
-                    })]
-                })
-            }
-            Change::Consistent if course.sent.action == Action::Get => {
-                row(phrase!("The read were strongly consistent"), command, &|at, it| {
-                    vec![with_request(it, |it| {
-                        if at == command {
-                            it.action = Action::GetConsistent
-                        }
-                    })]
-                })
-            }
-            Change::Consistent => None,
-            Change::Mode(name, value) => {
-                let (first, modes) =
-                    (command_at(branch, earliest)?, self.past.config_at(earliest).modes);
-                let set = |mut modes: Modes| {
-                    modes.set(name, value).ok().map(|_| Command::SetModes(modes))
-                };
-                let title = match (name, value) {
-                    ("quorum", "strict") => phrase!("The quorum were strict"),
-                    ("quorum", _) => phrase!("The quorum were sloppy"),
-                    ("handoff", _) => phrase!("Hinted handoff were on"),
-                    ("grace", _) => phrase!("Tombstones waited for every replica"),
-                    (_, "hlc") => phrase!("Timestamps came from hybrid clocks"),
-                    _ => phrase!("Timestamps came from a quorum"),
-                };
-                set(modes).filter(|it| *it != Command::SetModes(modes))?;
-                row(title, first, &|at, it| match it {
-                    Command::SetModes(modes) => set(modes).into_iter().collect(),
-                    it => set(modes).filter(|_| at == first).into_iter().chain([it]).collect(),
-                })
-            }
-        });
-        let mut changed: Vec<WhatIf> = changed.collect();
+        let rows = Rows { branch, course, goal, has_ended };
+        let mut changed: Vec<WhatIf> =
+            self.ideas.iter().filter_map(|it| self.with(&rows, it)).collect();
         changed.dedup();
+        let mut without = rows.without(&self.blamed());
         without.truncate(if changed.is_empty() { ROWS } else { FAULT_ROWS });
         without.into_iter().chain(changed).take(ROWS).collect()
+    }
+
+    fn with(&self, rows: &Rows, change: &Change) -> Option<WhatIf> {
+        let (name, value) = match *change {
+            Change::Quorums { r, w } => return rows.with_quorums(r, w),
+            Change::Consistent => return rows.with_consistency(),
+            Change::Mode(name, value) => (name, value),
+        };
+        // A mode has to hold for each request of the explanation.
+        let starts = self.requests.iter().filter_map(|it| Some(self.past.course(*it)?.began));
+        let earliest = starts.fold(rows.course.began, Instant::min);
+        let (first, modes) =
+            (command_at(rows.branch, earliest)?, self.past.config_at(earliest).modes);
+        let set = |mut modes: Modes| modes.set(name, value).ok().map(|_| Command::SetModes(modes));
+        set(modes)
+            .filter(|it| *it != Command::SetModes(modes) && self.past.world.check(it).is_ok())?;
+        let title = match (name, value) {
+            ("quorum", "strict") => phrase!("The quorum were strict"),
+            ("quorum", _) => phrase!("The quorum were sloppy"),
+            ("handoff", _) => phrase!("Hinted handoff were on"),
+            ("grace", _) => phrase!("Tombstones waited for every replica"),
+            (_, "hlc") => phrase!("Timestamps came from hybrid clocks"),
+            _ => phrase!("Timestamps came from a quorum"),
+        };
+        rows.row(title, first, &|at, it| match it {
+            Command::SetModes(modes) => set(modes).into_iter().collect(),
+            it => set(modes).filter(|_| at == first).into_iter().chain([it]).collect(),
+        })
     }
 
     /// Returns each command that a step blames, once.
@@ -140,6 +93,86 @@ impl Inquiry<'_, '_> {
             }
         }
         all
+    }
+}
+
+/// Makes the rows for one request.
+struct Rows<'a> {
+    branch: &'a Branch,
+    course: &'a Course<'a>,
+    goal: Goal,
+    /// Whether the write that its result is about had ended when it began.
+    has_ended: bool,
+}
+
+impl Rows<'_> {
+    fn write(&self) -> Option<usize> {
+        self.goal.write.as_ref().map(|it| it.0)
+    }
+
+    /// `change` returns the commands in the place of each one from number `first` on.
+    fn row(
+        &self,
+        title: Phrase,
+        first: usize,
+        change: &dyn Fn(usize, Command) -> Vec<Command>,
+    ) -> Option<WhatIf> {
+        let command = self.goal.command;
+        let rerun = Rerun::new(
+            self.branch,
+            [first.min(command), command],
+            self.course.ended.event,
+            change,
+        )?;
+        let rerun = rerun.after(self.write().filter(|_| self.has_ended));
+        Some(WhatIf { title, rerun, goal: self.goal.clone() })
+    }
+
+    /// Commands with the same title, such as two settings of one clock, are left out together.
+    fn without(&self, faults: &[&Intervention]) -> Vec<WhatIf> {
+        let mut groups: Vec<(Phrase, Vec<usize>)> = Vec::new();
+        for (number, title) in
+            faults.iter().filter_map(|it| number_of(self.branch, it).zip(undone(&it.command)))
+        {
+            match groups.iter_mut().find(|it| it.0 == title) {
+                Some((_, numbers)) => numbers.push(number),
+                None => groups.push((title, vec![number])),
+            }
+        }
+        let rows = groups.into_iter().filter_map(|(title, numbers)| {
+            self.row(title, *numbers.iter().min()?, &|at, it| left_out(it, numbers.contains(&at)))
+        });
+        rows.collect()
+    }
+
+    fn with_quorums(&self, r: Option<u8>, w: Option<u8>) -> Option<WhatIf> {
+        let command = self.goal.command;
+        let writer =
+            self.write().or(self.course.is_write().then_some(command)).filter(|_| w.is_some());
+        let title = match (r, w) {
+            (Some(r), Some(w)) => writer.map(|_| phrase!("R = {r} and W = {w}", r, w))?,
+            (Some(r), None) => phrase!("R = {r}", r),
+            (None, w) => phrase!("W = {w}", w = w?),
+        };
+        self.row(title, writer.unwrap_or(command), &|at, it| {
+            vec![with_request(it, |it| {
+                if at == command && r.is_some() {
+                    (it.overrides.r, it.overrides.n) = (r, None);
+                } else if Some(at) == writer {
+                    it.overrides.w = w;
+                }
+            })]
+        })
+    }
+
+    fn with_consistency(&self) -> Option<WhatIf> {
+        let command = Some(self.goal.command).filter(|_| self.course.sent.action == Action::Get)?;
+        self.row(phrase!("The read were strongly consistent"), command, &|at, it| match at
+            == command
+        {
+            true => vec![with_request(it, |it| it.action = Action::GetConsistent)],
+            false => vec![it],
+        })
     }
 }
 

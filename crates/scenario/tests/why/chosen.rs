@@ -91,6 +91,7 @@ fn a_failure_names_each_vote_that_did_not_come() {
         &["wipe B", "wipe C"],
     );
     let leaders = "replication=leader nodes=3 partitions=1 network=ideal";
+    check(leaders, "wipe A B; restart A B; run 20s; PUT", Failed, &["wipe A", "wipe B"]);
     check(leaders, "crash A; PUT", Failed, &["crash A"]);
     check(leaders, "crash B C; PUT via=A", Failed, &["crash B", "crash C"]);
 }

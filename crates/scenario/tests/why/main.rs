@@ -1,7 +1,8 @@
-//! Explanations: the causes of chosen runs, and checks that hold in random ones.
+//! Explanations: the causes of chosen runs, and checks that hold in the golden scenarios and in random runs.
 #![cfg(not(target_arch = "wasm32"))]
 
 mod chosen;
+mod golden;
 mod random;
 
 use ringscope_scenario::{Session, parse};
