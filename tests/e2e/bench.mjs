@@ -8,6 +8,7 @@ import { ROWS_OF_COURSES } from "./bench-course.mjs";
 import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
 import {
   PLACES,
+  chooseSpeed,
   command,
   commands,
   inspect,

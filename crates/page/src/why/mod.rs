@@ -122,8 +122,14 @@ impl Why {
         session.explained.marks = None;
         self.shown = Some(match explain(session.history(), request) {
             Ok(explanation) => Ok(self.show(session, explanation)),
-            Err(error) if request.is_some_and(|it| session.world().awaits(it)) => Err(sentence(&error)),
-            Err(_) => Err(text!("The events of this request are no longer kept. Move the time slider to it, and ask again.").into()),
+            Err(error) if request.is_some_and(|it| session.world().awaits(it)) => {
+                Err(sentence(&error))
+            }
+            Err(_) => Err(text!(
+                "The events of this request are no longer kept. Move the time slider to it, \
+                 and ask again."
+            )
+            .into()),
         });
     }
 

@@ -72,8 +72,10 @@ impl Inquiry<'_, '_> {
             phrase!("A replica acknowledges a write even if it keeps its own version.");
         self.step(acknowledged, Address::Client(client), sentence).because(blamed(behind)).remark =
             Some(acknowledgement);
-        if is_by_clock && lower.time.clock_us() == 0 {
-            self.steps.last_mut().map(|it| it.and(phrase!("A clock shows no time before 0.")));
+        if let Some(step) =
+            self.steps.last_mut().filter(|_| is_by_clock && lower.time.clock_us() == 0)
+        {
+            step.and(phrase!("A clock shows no time before 0."));
         }
         let value = winner.map_or_else(|| found(course.answer), Write::content);
         let node = higher.dot.node;
@@ -95,7 +97,9 @@ impl Inquiry<'_, '_> {
             step.because([setting("timestamps", timestamps)])
                 .because(winner.is_none().then_some(Cause::Forgotten));
         }
-        winner.map(|it| self.follow(it.request));
+        if let Some(winner) = winner {
+            self.follow(winner.request);
+        }
         self.ideas.extend(
             ["hlc", "quorum"]
                 .into_iter()
@@ -289,7 +293,8 @@ impl Inquiry<'_, '_> {
             }
             None if past.origin.origin() != Origin::Fresh => (
                 phrase!(
-                    "The cluster was restored from a snapshot without this item, and no write of it had succeeded since."
+                    "The cluster was restored from a snapshot without this item, and no write of \
+                     it had succeeded since."
                 ),
                 Cause::Request(read.request),
             ),

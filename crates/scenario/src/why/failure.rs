@@ -150,9 +150,21 @@ impl Inquiry<'_, '_> {
             first.get_or_insert((at, node));
         }
         match first {
-            _ if !failure.leaves_write_unknown() => self.steps[0].and(phrase!("Nothing was written.")),
-            Some((at, node)) => self.step(at, node, phrase!("The write is stored on {nodes} nevertheless. A failed write is not rolled back, so a later read can return it.", nodes)),
-            None => self.steps[0].and(phrase!("The client cannot know whether the write was stored.")),
+            _ if !failure.leaves_write_unknown() => {
+                self.steps[0].and(phrase!("Nothing was written."))
+            }
+            Some((at, node)) => self.step(
+                at,
+                node,
+                phrase!(
+                    "The write is stored on {nodes} nevertheless. A failed write is not rolled \
+                     back, so a later read can return it.",
+                    nodes
+                ),
+            ),
+            None => {
+                self.steps[0].and(phrase!("The client cannot know whether the write was stored."))
+            }
         };
     }
 

@@ -238,8 +238,20 @@ impl Inquiry<'_, '_> {
             .then(|| phrase!("Retries made up {percent}% of the recent requests.", percent));
         self.rule = None;
         match percent >= STORM_SHARE {
-            true => self.rule("retry-storm", phrase!("Each retry adds to the load, so retries can keep queues full after a rush has ended.")),
-            false => self.rule("queue", phrase!("A node does one operation at a time. What it cannot do at once waits in its queue.")),
+            true => self.rule(
+                "retry-storm",
+                phrase!(
+                    "Each retry adds to the load, so retries can keep queues full after a rush \
+                     has ended."
+                ),
+            ),
+            false => self.rule(
+                "queue",
+                phrase!(
+                    "A node does one operation at a time. What it cannot do at once waits in its \
+                     queue."
+                ),
+            ),
         }
     }
 }

@@ -98,6 +98,12 @@ impl Inquiry<'_, '_> {
             }
         };
         self.step(instant, place, sentence).because(causes);
-        self.rule("leader-failover", phrase!("An item can be written only while its leader has the lease, and reaches a majority."));
+        self.rule(
+            "leader-failover",
+            phrase!(
+                "An item can be written only while its leader has the lease, and reaches a \
+                 majority."
+            ),
+        );
     }
 }

@@ -233,7 +233,13 @@ impl Inquiry<'_, '_> {
         if !is_consistent(read) {
             self.steps[0].because([setting("consistent", false)]);
             self.ideas.push(Change::Consistent);
-            return self.rule("leader-write", phrase!("A follower can be behind its leader. A strongly consistent read asks the leader."));
+            return self.rule(
+                "leader-write",
+                phrase!(
+                    "A follower can be behind its leader. A strongly consistent read asks the \
+                     leader."
+                ),
+            );
         }
         let owners = self.past.world.owners(&read.sent.key);
         let clocks = self.past.interventions.before(read.ended);
@@ -265,7 +271,9 @@ impl Inquiry<'_, '_> {
             self.steps[0]
                 .because([setting("r", r)])
                 .because(read.sent.overrides.n.map(|n| setting("n", n)));
-            self.steps.get_mut(1).map(|it| it.because([setting("w", w)]));
+            if let Some(acknowledgements) = self.steps.get_mut(1) {
+                acknowledgements.because([setting("w", w)]);
+            }
             self.rule(
                 "04-overlap",
                 phrase!(
@@ -280,10 +288,22 @@ impl Inquiry<'_, '_> {
                 self.ideas.insert(1, Change::Quorums { r: Some(majority), w: Some(majority) });
             }
         } else if !poll.fallbacks.is_empty() || !write.fallbacks.is_empty() {
-            self.rule("06-sloppy-quorum", phrase!("A sloppy quorum counts other nodes than the replicas, so R + W > N promises no overlap."));
+            self.rule(
+                "06-sloppy-quorum",
+                phrase!(
+                    "A sloppy quorum counts other nodes than the replicas, so R + W > N promises \
+                     no overlap."
+                ),
+            );
             self.ideas.insert(0, Change::Mode("quorum", "strict"));
         } else {
-            self.rule("04-overlap", phrase!("R + W > N keeps its promise only while the replicas keep what they have acknowledged."));
+            self.rule(
+                "04-overlap",
+                phrase!(
+                    "R + W > N keeps its promise only while the replicas keep what they have \
+                     acknowledged."
+                ),
+            );
         }
     }
 }

@@ -29,7 +29,8 @@ impl Inquiry<'_, '_> {
         let (sentence, cause, lesson) = match failure {
             Failure::PartitionThrottled(_) => (
                 phrase!(
-                    "The requests before it had used up this second's units of one partition of {table}.",
+                    "The requests before it had used up this second's units of one partition of \
+                     {table}.",
                     table
                 ),
                 setting("partition_writes", past.config_at(course.began).modes.partition_writes),
@@ -37,7 +38,8 @@ impl Inquiry<'_, '_> {
             ),
             _ => (
                 phrase!(
-                    "The requests before it had used up the provisioned capacity of {table}, or of its index.",
+                    "The requests before it had used up the provisioned capacity of {table}, or \
+                     of its index.",
                     table
                 ),
                 setting("throttling", "on"),

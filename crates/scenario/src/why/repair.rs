@@ -121,7 +121,13 @@ impl Inquiry<'_, '_> {
             self.spread(read, &[*stamp], dropped);
         }
         self.ideas.insert(0, Change::Mode("grace", "off"));
-        self.rule("15-tombstones", phrase!("A replica that misses a delete for longer than the grace period brings the item back."));
+        self.rule(
+            "15-tombstones",
+            phrase!(
+                "A replica that misses a delete for longer than the grace period brings the \
+                 item back."
+            ),
+        );
         true
     }
 

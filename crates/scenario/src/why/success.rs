@@ -122,7 +122,8 @@ impl Inquiry<'_, '_> {
                         cause,
                         "14-indexes-lag",
                         phrase!(
-                            "The settings do not promise a fresh result: an index follows its table in the background."
+                            "The settings do not promise a fresh result: an index follows its \
+                             table in the background."
                         ),
                     ),
                     _ if sum <= n && is_write => (
@@ -147,14 +148,16 @@ impl Inquiry<'_, '_> {
                         cause,
                         "06-sloppy-quorum",
                         phrase!(
-                            "A sloppy quorum counts other nodes than the replicas, so R + W > N promises no overlap."
+                            "A sloppy quorum counts other nodes than the replicas, so R + W > N \
+                             promises no overlap."
                         ),
                     ),
                     QuorumMode::Strict => (
                         cause,
                         "04-overlap",
                         phrase!(
-                            "R + W = {sum} is more than N = {n}, so every read quorum overlaps every write quorum.",
+                            "R + W = {sum} is more than N = {n}, so every read quorum overlaps \
+                             every write quorum.",
                             sum,
                             n
                         ),

@@ -99,7 +99,8 @@ impl View<'_> {
 
     pub(super) fn name_bands(&mut self, labels: &[(Point, &str)]) {
         for (at, words) in labels {
-            let mut heights = (0..4).map(|row| at.y + f64::from(row) * LINE);
+            let lowest = self.sheet.y - LINE / 2.0;
+            let mut heights = (0..4).map(|row| (at.y + f64::from(row) * LINE).min(lowest));
             let fits = width_of(words, Ink::Bad) < self.gap() - BAND - 2.0 * BAR;
             heights.any(|y| match fits {
                 true => self.beside(at.x, y, Anchor::End, words, Tone::Bad),
