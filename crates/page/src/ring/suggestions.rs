@@ -237,7 +237,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
 pub fn steps(scene: &Scene) -> Vec<Suggestion> {
     let (mut steps, read) = (suggestions(scene), plain_read(&Target::of(scene)));
     if !scene.is_live {
-        steps.retain(|it| *it != read);
+        steps.retain(|it| it.title != read.title);
         steps.iter_mut().filter(|it| it.key == read.key).for_each(|it| it.key = "r2");
         steps.insert(1, read);
     }

@@ -22,8 +22,9 @@ pub(super) struct Demo {
     acts: Vec<Act>,
     /// Number of steps that have begun.
     begun: usize,
-    /// The commands of the current step that have not run yet.
-    due: Vec<Line>,
+    /// The commands of the current step that have not run yet. They are compared as text, because
+    /// comparing lines would add its code to the first screen.
+    due: Vec<String>,
     reading_ms: f64,
 }
 
@@ -66,15 +67,16 @@ impl PageSession {
         let Some(demo) = demo.filter(|demo| demo.begun < demo.acts.len()) else {
             return Vec::new();
         };
-        demo.due = demo.acts[demo.begun].lines.clone();
+        let lines = demo.acts[demo.begun].lines.clone();
+        demo.due = lines.iter().map(Line::to_string).collect();
         (demo.begun, demo.reading_ms) = (demo.begun + 1, READING_MS);
-        demo.due.clone()
+        lines
     }
 
     /// Ends the demonstration, unless this command is its next one.
     pub(super) fn check_demo(&mut self, line: &Line) {
         match &mut self.demo {
-            Some(demo) if demo.due.first() == Some(line) => drop(demo.due.remove(0)),
+            Some(demo) if demo.due.first() == Some(&line.to_string()) => drop(demo.due.remove(0)),
             _ => self.end_demo(),
         }
     }
