@@ -76,7 +76,7 @@ test("a topology change that waits for a crashed node names it, and requests no 
   await command(page, "add");
   await show(page, "nodes");
   await page.selectOption("#speed", "real time");
-  await page.waitForFunction(() => /Not yet on the current ring: B/.test(document.querySelector(".elastic-now")?.textContent));
+  await page.waitForFunction(() => /while these nodes are down: B/.test(document.querySelector(".elastic-now")?.textContent));
   await rests(page);
   const before = await requested();
   await page.waitForTimeout(700);
