@@ -17,6 +17,7 @@ use ringscope::ring::{
     Basis, Change, Forecast, Placement, PreferenceLists, Ring, Token, Weight, Zone,
 };
 use ringscope::sim::{Command, Exponent, Keys, Routing, Workload};
+use ringscope_page::practice::{Exercise, Kind, Line};
 
 #[path = "balance/mod.rs"]
 mod balance;
@@ -37,7 +38,7 @@ fn main() {
     let wanted: Vec<String> =
         std::env::args().skip(1).filter(|argument| argument != "--bench").collect();
     type Row = (&'static str, &'static str, fn(u64) -> f64);
-    let rows: [Row; 15] = [
+    let rows: [Row; 16] = [
         ("engine.put.native", "puts/s", |_| puts_per_second(Routing::RoundRobin)),
         ("engine.put.native.token-aware", "puts/s", |_| puts_per_second(Routing::TokenAware)),
         ("engine.bytes_per_item", "bytes", |_| bytes_per_item()),
@@ -53,6 +54,7 @@ fn main() {
         ("query.100_items", "µs", |_| tables::query_us()),
         ("index.put.none", "puts/s", |_| tables::indexed_puts_per_second(0)),
         ("index.put.two", "puts/s", |_| tables::indexed_puts_per_second(2)),
+        ("practice.variants_ms", "ms", variants_ms),
     ];
     for (row, unit, measure) in rows {
         if wanted.is_empty() || wanted.iter().any(|name| name == row) {
@@ -203,4 +205,17 @@ unsafe impl GlobalAlloc for Counting {
         // SAFETY: as for this function.
         unsafe { System.realloc(pointer, layout, new_size) }
     }
+}
+
+/// Returns the time for 300 exercises with their solutions at level 3, of each of the five slowest kinds.
+fn variants_ms(run: u64) -> f64 {
+    let mut times = Kind::ALL.map(|kind| {
+        let (line, begin) = (Line::new(kind), Instant::now());
+        for seed in 300 * run..300 * (run + 1) {
+            black_box(Exercise::draw(&line, 3, seed).expect("an empty line can be completed"));
+        }
+        begin.elapsed().as_secs_f64() * 1e3
+    });
+    times.sort_by(f64::total_cmp);
+    times.iter().rev().take(5).sum()
 }

@@ -16,6 +16,7 @@
  *              page, or else one beside this script
  *   data-autoplay   the same as `autoplay`, whose value minifiers remove
  *   level      the same as `build`
+ *   exercise   the line of an exercise, such as "quorums n=5"
  *   run        a shared run: the part of its link after `#run=`
  *   panel      the open panel
  *   title      the title of the iframe, for screen readers
@@ -70,7 +71,7 @@
   };
 
   class RingScope extends HTMLElement {
-    static observedAttributes = [...IN_QUERY, ...IN_FRAGMENT, ...FRAME_ATTRIBUTES, "data-autoplay", "level"];
+    static observedAttributes = [...IN_QUERY, ...IN_FRAGMENT, ...FRAME_ATTRIBUTES, "data-autoplay", "level", "exercise"];
 
     #frame = null;
     /** The iframe's origin; null until it accepts messages. */
@@ -150,6 +151,7 @@
       url.search = new URLSearchParams([["embed", "true"], ...pairs(IN_QUERY)]);
       if (this.dataset.autoplay) url.searchParams.set("autoplay", this.dataset.autoplay);
       if (this.hasAttribute("level")) url.searchParams.set("build", this.getAttribute("level"));
+      if (this.hasAttribute("exercise")) url.searchParams.set("practice", this.getAttribute("exercise"));
       url.hash = new URLSearchParams(pairs(IN_FRAGMENT));
       return url.href;
     }

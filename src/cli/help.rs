@@ -5,7 +5,10 @@ use clap::Command;
 const GROUPS: [(&str, &[&str]); 5] = [
     ("Commands", &["play", "serve", "shake"]),
     ("For application developers", &["tell", "import", "health"]),
-    ("For students", &["attack", "run", "find", "compare", "staleness", "check", "campaign"]),
+    (
+        "For students",
+        &["exercise", "attack", "run", "find", "compare", "staleness", "check", "campaign"],
+    ),
     ("For lecturers", &["lesson", "assign", "grade"]),
     ("About the program", &["version", "completions", "man", "help"]),
 ];

@@ -8,6 +8,7 @@ use crate::lab::challenge::{File, review};
 use crate::lesson::{Lesson, rehearse};
 use ringscope_judge::LevelFile;
 use ringscope_page::lessons::slips;
+use ringscope_page::practice::Exercise;
 
 /// The number of runs against each fix of a challenge.
 const RUNS: u64 = 20_000;
@@ -60,6 +61,10 @@ fn check(file: &Path, options: &Options) -> bool {
             return false;
         }
     };
+    let wrong = Vec::from_iter(
+        lesson.exercises().filter_map(|(line, at)| Some((at, Exercise::of(line).err()?))),
+    );
+    wrong.iter().for_each(|(at, error)| eprintln!("{name}, line {at}: {error}"));
     match rehearse(&lesson, lesson.solution.iter().map(String::as_str)) {
         Ok(rehearsal) => {
             if options.trace {
@@ -68,7 +73,7 @@ fn check(file: &Path, options: &Options) -> bool {
             outln!("{name}: {}", lesson.title);
             out!("{}", rehearsal.told());
             rehearsal.misses.iter().for_each(|miss| eprintln!("{name}, {miss}"));
-            rehearsal.watch.is_over()
+            rehearsal.watch.is_over() && wrong.is_empty()
         }
         Err(error) => {
             eprintln!("{name}: {}", error.message);

@@ -10,6 +10,7 @@ mod attack;
 mod campaign;
 mod check;
 mod compare;
+mod exercise;
 mod files;
 mod find;
 mod grade;
@@ -65,6 +66,7 @@ enum Command {
     Check(check::Options),
     /// Check lessons, challenges and levels, and run their solutions.
     Lesson(lesson::Options),
+    Exercise(exercise::Options),
     Attack(attack::Options),
     Assign(assign::Options),
     Grade(grade::Options),
@@ -92,6 +94,7 @@ pub fn main() -> ExitCode {
         Command::Staleness(options) => exit(staleness::run(&options), 2),
         Command::Check(options) => check::run(&options),
         Command::Lesson(options) => lesson::lesson(&options),
+        Command::Exercise(options) => exit(exercise::run(&options), 2),
         Command::Attack(options) => exit(attack::run(&options), 2),
         Command::Assign(options) => exit(assign::run(&options), 1),
         Command::Grade(options) => exit(grade::run(&options), 1),

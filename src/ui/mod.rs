@@ -13,7 +13,7 @@
 //! | [`shell`] | the start, the door, the layout, the header and the playback row; lists the features |
 //! | [`ring`], [`views`], [`inspector`], [`why`] | the pictures, the details of the selection, and the explanation of a result |
 //! | [`lessons`], [`data`], [`cluster`], [`load`], [`history`] | the five places, each with its tabs |
-//! | [`challenges`], [`build`], [`homework`] | more tabs of Learn |
+//! | [`challenges`], [`build`], [`practice`], [`homework`] | more tabs of Learn |
 //! | [`side_by_side`] | a dialog that plays two runs of a comparison |
 //! | [`figure`] | one picture in another page |
 //! | [`files`], [`share`] | import and export; links, and the run that the page opens with |
@@ -38,6 +38,7 @@ pub mod lessons;
 pub mod live;
 pub mod load;
 pub mod platform;
+pub mod practice;
 pub mod ring;
 pub mod saving;
 pub mod share;

@@ -10,6 +10,7 @@ use ringscope::lab::Anomaly;
 use ringscope::scenario::{Line, Session, parse};
 use ringscope_page::address::Panel;
 use ringscope_page::course::Course;
+use ringscope_page::practice::Kind;
 use ringscope_page::shell::places::{destination_named, tabs};
 
 use super::read;
@@ -67,6 +68,7 @@ fn offered() -> BTreeSet<String> {
     let lessons = course.lessons().map(|it| format!("address ?lesson={}", it.name()));
     let levels = course.levels().map(|it| format!("address ?build={}", it.level()));
     let challenges = course.challenges().map(|it| format!("address ?challenge={}", it.name()));
+    let exercises = Kind::ALL.map(|it| format!("address ?practice={}", it.name()));
     // Logs contain the number of a region.
     let regions = Region::all().map(|region| format!("region {} {region}", u8::from(region)));
     let lists = [of_the_program(), of_the_language(), of_the_package()].concat();
@@ -79,6 +81,7 @@ fn offered() -> BTreeSet<String> {
         .chain(lessons)
         .chain(challenges)
         .chain(levels)
+        .chain(exercises)
         .chain(regions)
         .collect()
 }

@@ -5,6 +5,7 @@ import { createServer } from "node:http";
 import { gzipSync } from "node:zlib";
 import { ROWS_OF_BUILD, timeAttack } from "./bench-build.mjs";
 import { ROWS_OF_COURSES } from "./bench-course.mjs";
+import { ROWS_OF_PRACTICE } from "./bench-practice.mjs";
 import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
 import {
   PLACES,
@@ -34,7 +35,7 @@ put Cities rome '{"hills":7}'
 get Cities rome`;
 
 // The ways into the page. `rest` returns the end of the address. `shows` runs in the page, and returns the time once
-// the entrance's own text or picture is there. `nodes` is the size of its cluster, and `use` clicks until the click's
+// the entrance's own text or picture is there. `nodes` is the size of its cluster, or 0, and `use` clicks until the click's
 // result is visible.
 const ENTRANCES = {
   bare: { rest: () => "", shows: moves, nodes: 5, use: (page) => crashReplica(page, "#door-crash") },
@@ -42,6 +43,7 @@ const ENTRANCES = {
   run: { rest: linkToRun, shows: showsRun, nodes: 7, use: crashReplica },
   lesson: { rest: () => "?lesson=01-ring", shows: showsLesson, nodes: 5, use: runLessonCommand },
   challenge: { rest: () => "?challenge=find-the-replicas", shows: showsChallenge, nodes: 6, use: nameReplica },
+  exercise: { rest: () => "?practice=replicas", shows: showsExercise, nodes: 0, use: showSolution },
 };
 
 // The measurement of each row, by the row's name.
@@ -50,6 +52,7 @@ const ROWS = {
   ...ROWS_OF_COURSES,
   ...ROWS_AT_FULL_SPEED,
   ...ROWS_OF_BUILD,
+  ...ROWS_OF_PRACTICE,
 
   // As for an entrance, until the first counterexample of level 1.
   "build.bytes": async () => {
@@ -323,7 +326,7 @@ async function visitsThrough({ rest, shows, nodes, use }) {
     await page.waitForFunction(
       (nodes) =>
         document.documentElement.dataset.ready === "true" &&
-        document.querySelectorAll('.ring [aria-label^="Node "]').length === nodes,
+        (nodes === 0 || document.querySelectorAll('.ring [aria-label^="Node "]').length === nodes),
       nodes,
     );
     const usableMs = await use(page);
@@ -372,6 +375,16 @@ async function runLessonCommand(page) {
 async function nameReplica(page) {
   await clickSoon(page, '.ring [data-node="2"]');
   return appears(page, ".walk-owner");
+}
+
+async function showSolution(page) {
+  await clickSoon(page, ".give-up");
+  return appears(page, ".exercise-steps");
+}
+
+// In the page: returns the time if an exercise has its picture.
+function showsExercise() {
+  return document.querySelector(".exercise svg") !== null && performance.now();
 }
 
 // In the page: returns the time if a challenge has its text.

@@ -45,7 +45,7 @@ test.main("a stale read is reported, and a click opens it", async () => {
   assert.match(why, /^Read #8 returned the old value after read #7 had returned the new one\.$/);
   const clock = () => page.getAttribute("#clock", "title");
   const end = await clock();
-  await page.locator("#linearizable li button", { hasText: "#7" }).click();
+  await page.getByRole("button", { name: /: #7 get/ }).click();
   assert.notEqual(await clock(), end);
   await says(page, /^Read succeeded.* votes: A, B\./);
   assert.deepEqual(page.complaints, []);

@@ -6,6 +6,7 @@ import { after } from "node:test";
 import axe from "axe-core";
 import { LAPTOP } from "./in-view.mjs";
 import { PLACES, chooseSpeed, commands, openDialog, openLoaded, rests, show } from "./page.mjs";
+import { isSaved } from "./saving.mjs";
 import { startSite } from "./site.mjs";
 import { browser, loaded } from "./suite.mjs";
 import { newPage, test } from "./support.mjs";
@@ -92,7 +93,7 @@ test("one click crashes a zone, and another restarts it", async () => {
 
 test("the guide's exercises are whole in a course page, and on a phone", async () => {
   const exercises = [...GUIDE.matchAll(/\| `((?:positions|tokens)=.*)` \|/g)].map(([, attributes]) => attributes);
-  assert.equal(exercises.length, 3);
+  assert.equal(exercises.length, 4);
   for (const [attributes, width] of exercises.flatMap((it) => [[it, 700], [it, 360]])) {
     const page = await coursePage(`<script src="ring-figure.js" defer></script><ring-figure ${attributes} controls="answer"></ring-figure>`, width);
     await says(page, /^Which nodes? stores? each key/);
@@ -120,4 +121,30 @@ test("the inspector, each tab and each view open on a numbered ring", async () =
   assert.deepEqual(await page.locator("#replica-search td code").allTextContents(), ["20"]);
   assert.doesNotMatch(await page.textContent("#replica-search"), /md5sum/);
   assert.deepEqual(page.complaints, []);
+});
+
+test("given names are in the picture, the buttons, the file and the HTML, also after a reload", async () => {
+  const page = await withRing({ tokens: "N1:10 N2:45 N3:72", zones: "r1:N1,N2 r2:N3", n: "2" });
+  await page.emulateMedia({ colorScheme: "dark" });
+  await page.fill("#own-position", "55");
+  await page.click("#join-ring");
+  await says(page, "N4 joins at 55.");
+  await rests(page);
+  const [download] = await Promise.all([page.waitForEvent("download"), page.click("#save-exercise")]);
+  assert.match(readFileSync(await download.path(), "utf8"), /^<svg[^>]*><rect[^>]* fill="#fff"[^]*>r2<[^]*>N4</);
+  await commands(page, "crash zone=2");
+  await page.waitForFunction(() => document.getElementById("own-html").value.includes("crash zone=2"));
+  const html = await page.inputValue("#own-html");
+  await commands(page, "get Keys 5");
+  await isSaved(page);
+  await page.reload();
+  await show(page, "own-ring");
+  await page.locator("#own-letters", { hasText: "N1 = A" }).waitFor();
+  assert.deepEqual([await page.inputValue("#own-tokens"), await page.inputValue("#own-html")], ["N1:10 N2:45 N3:72", html]);
+
+  const course = await coursePage(html);
+  await course.getByRole("button", { name: "Add N4 at 55" }).click();
+  await says(course, "N4 joins at 55.");
+  await course.getByRole("button", { name: "Crash r2" }).waitFor();
+  assert.match(await course.locator("#view-keys").ariaSnapshot(), /row "5 N1, N3 N1, N3"/);
 });

@@ -228,6 +228,15 @@ const PICTURES = {
     return shot(page);
   },
 
+  async practice() {
+    const page = await visit();
+    await open(page, `?practice=${encodeURIComponent("replicas positions=64 tokens='A:4 B:21,50 C:38' n=2 keys='12 30 40 57'")}`);
+    for (const name of "BCCBCBAB") await page.locator(".exercise-keypad").getByRole("button", { name }).click();
+    await page.getByRole("button", { name: "Check answer" }).click();
+    await page.getByText("passes 0").waitFor();
+    return shot(page);
+  },
+
   async "lecturer-grades"() {
     writeFileSync(join(scratch, "two-down.md"), /````markdown\n(# Two replicas.*?)````/s.exec(guide("for-lecturers"))[1]);
     ringscope("assign", "yesterdays-news", "two-down.md", "--title", "Week 3", "--page", pageFile(), "--html", "week-3.html");

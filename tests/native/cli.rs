@@ -240,3 +240,22 @@ fn assign_packs_the_images_beside_a_lesson_and_warns_of_a_missing_one() {
         r#""images":[["the%20ring.svg","data:image/svg+xml;base64,YWJj"]]}],"any_answer":true"#;
     assert!(output.contains(end), "{output}");
 }
+
+#[test]
+fn exercises_are_printed_with_their_solutions_or_as_json() {
+    let exercise = |words: &[&str]| super::program::run(&[&["exercise"], words].concat());
+    let (code, text, _) = exercise(&["replicas", "tokens=N1:4 N2:21", "n=1", "keys=30"]);
+    assert!(code == 0 && text.contains("Key 30: N1") && text.contains("passes 0"), "{text}");
+    let objects = exercise(&["quorums n=5 seed=7", "--count=3", "--json"]).1;
+    let last: serde_json::Value = serde_json::from_str(objects.lines().nth(2).unwrap()).unwrap();
+    for line in ["quorums n=5 seed=9", last["line"].as_str().unwrap()] {
+        assert_eq!(exercise(&[line, "--json"]).1.trim(), last.to_string());
+    }
+    let (code, _, complaint) = exercise(&["stamps events='P:<a,>b Q:<b,>a'"]);
+    assert!(code == 2 && complaint.contains("received before it is sent"), "{complaint}");
+
+    let lesson =
+        file("exercise.md", b"# Week 3\nSource: notes\n\n```exercise\nquorums n=3 r=4\n```\n");
+    let (code, _, complaint) = super::program::run(&["lesson", lesson.to_str().unwrap()]);
+    assert!(code == 1 && complaint.contains("line 4: Read quorum (R)"), "{complaint}");
+}

@@ -157,6 +157,7 @@ fn without_words(mut lesson: Lesson) -> String {
                 question.replies.iter_mut().for_each(shorten);
                 question.why.clear();
             }
+            Block::Exercise(_, line) => *line = 0,
             Block::Try(_) | Block::Goal(_) => {}
         }
     }

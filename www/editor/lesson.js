@@ -33,6 +33,7 @@ languages.lesson = {
   "lesson-commands": block("setup|try|solution", commands),
   "lesson-question": block("predict", question),
   "lesson-view": block("view", { keyword: /^\s*(?:shows|ring):/m }),
+  "lesson-exercise": block("exercise", {}),
   "lesson-goal": block("goal", goal),
   title: /^#{1,6} .*/m,
   keyword: /^Source:/m,

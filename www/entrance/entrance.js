@@ -43,7 +43,7 @@ function enter() {
   else if (scenario) showScenario(scenario, showFrame(query));
   else showFrame(query);
   const opensRun = run || scenario || resumes || hasSavedWork() || document.querySelector("meta[name=ringscope-live]");
-  preloadParts([...(lesson || query.has("chapter") ? ["lesson"] : []), ...(opensRun ? ["run"] : [])]);
+  preloadParts([...(lesson || query.has("chapter") ? ["lesson"] : []), ...(query.has("practice") ? ["exercise"] : []), ...(opensRun ? ["run"] : [])]);
 }
 
 /**
@@ -68,7 +68,7 @@ function preload(href) {
 /** Whether the engine will restore the reader's cluster, or the work of a tab of version 0.4: src/ui/saving. */
 function hasSavedWork() {
   if (parent === window && isKept("ringscope/cluster")) return true;
-  const others = location.search.slice(1).split("&").filter((parameter) => !/^((chapter|lesson|challenge|moves|build)(=|$)|$)/.test(parameter));
+  const others = location.search.slice(1).split("&").filter((parameter) => !/^((chapter|lesson|challenge|moves|build|practice)(=|$)|$)/.test(parameter));
   return isSaved(`ringscope/tab${location.pathname}${others.length > 0 ? "?" : ""}${others.join("&")}`);
 }
 

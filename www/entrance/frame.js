@@ -47,7 +47,7 @@ function drawFrame(query, isLesson) {
   const app = /** @type {HTMLElement} */ (document.getElementById("app"));
   const modes = ["embed", "projector"].filter((name) => ["true", "1", ""].includes(query.get(name) ?? "false"));
   for (const mode of modes) document.documentElement.toggleAttribute(`data-${mode}`, true);
-  const isGame = (query.has("challenge") || query.has("build")) && !query.has("lesson");
+  const isGame = ["challenge", "build", "practice"].some((name) => query.has(name)) && !query.has("lesson");
   const isTask = isGame || isLesson;
   const hasSide = isLesson || (!modes.includes("projector") && (query.get("show") !== "trace" || query.has("lesson")));
 

@@ -46,11 +46,11 @@ function keepPlace() {
   }
 }
 
-/** Returns the open lesson, challenge, level or tab. For a task from elsewhere, it is the list of bundled ones. */
+/** Returns the open lesson, challenge, level, kind of exercise or tab. For a task from elsewhere, it is the list of bundled ones. */
 function shownPlace() {
   const query = new URLSearchParams(location.search);
-  const isOpen = document.querySelector("#lesson-step, .game:not(.is-map), #build-text");
-  const task = ["build", "challenge", "lesson"].find((name) => /^[\w-]+$/.test(query.get(name) ?? ""));
+  const isOpen = document.querySelector("#lesson-step, .game:not(.is-map), #build-text, #panel-practice .exercise");
+  const task = ["build", "challenge", "lesson", "practice"].find((name) => /^[\w-]+$/.test(query.get(name) ?? ""));
   if (isOpen && task) return `?${task}=${query.get(task)}`;
   const tab = document.querySelector(".panel[id^=panel-]:not([hidden])")?.id.replace("-", "=");
   if (tab) return location.hash.startsWith(EXPLORE) ? `${EXPLORE}&${tab}` : `#${tab}`;

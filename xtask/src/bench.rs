@@ -74,7 +74,7 @@ impl Row {
 const NO_WORSE: &str = "no worse than 0.5.0";
 
 /// The goal for instructions or a size is the figure of version 0.3.0 or 0.5.0, plus 3%.
-const ROWS: [Row; 93] = [
+const ROWS: [Row; 97] = [
     row("work.put.script", "≤ 36,100", Work),
     row("work.put.capacity", "ratio ≤ 1.25", Work).beside("work.put.script"),
     row("work.put.page", "≤ 44,600", Work),
@@ -144,6 +144,8 @@ const ROWS: [Row; 93] = [
     row("entrance.lesson.first_ms", NO_WORSE, Page),
     row("entrance.challenge.bytes", "≤ 1,162", Page),
     row("entrance.challenge.usable_ms", NO_WORSE, Page),
+    row("entrance.exercise.bytes", "≤ 1,300", Page),
+    row("entrance.exercise.usable_ms", NO_WORSE, Page),
     row("page.bytes", "≤ 45", Page),
     row("page.total", "≤ 2,344", Page),
     row("page.usable_ms", NO_WORSE, Page),
@@ -168,6 +170,8 @@ const ROWS: [Row; 93] = [
     row("travel.jump_ms", NO_WORSE, Page),
     row("why.explain_ms", "≤ 100", Page),
     row("why.replays_ms", "≤ 1000", Page),
+    row("practice.another_ms", "≤ 50", Page),
+    row("practice.variants_ms", "≤ 5,000", Engine),
 ];
 
 pub fn run(project: &Project, options: &Options) -> Result<()> {

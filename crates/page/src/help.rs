@@ -16,6 +16,7 @@ pub fn of_tab(tab: Option<Tab>) -> &'static str {
         "course" | "lessons" => "page#the-course",
         "challenges" => "challenges#rules",
         "build" => "build#in-the-page",
+        "practice" => "practice",
         "homework" => "homework#submissions",
         "assign" => "homework#assignments",
         "grade" => GRADING,

@@ -19,6 +19,7 @@
 //! | [`lessons`] | also in Learn: a lesson, and the reader's progress in it |
 //! | [`challenges`] | also in Learn: the turns of a challenge, and the stars |
 //! | [`build`] | also in Learn: a student's own node, and the run that breaks it |
+//! | [`practice`] | also in Learn: exercises, their marking and their solutions |
 //! | [`homework`] | also in Learn: assignments, submissions and grades |
 //! | [`data`] | the place Data: requests to tables, SDK code, backups |
 //! | [`cluster`] | the place Cluster: faults, hints, suspicions, changes of ownership |
@@ -37,6 +38,7 @@
 //! | [`item`] | the versions of one item, and the requests about it |
 //! | [`item_loader`] | writes sample data and the rows of files by quorum puts |
 //! | [`address`] | the parameters of the page's address, and tabs |
+//! | [`given_ring`] | a numbered ring with the names that a lecturer gives it |
 //! | [`help`] | the section of the manual for each screen |
 //! | [`set_aside`] | texts that another one has displaced from an editor |
 //! | [`drawing`] | the drawing kit |
@@ -56,6 +58,7 @@ pub mod data;
 pub mod drawing;
 pub mod figure;
 pub mod files;
+pub mod given_ring;
 pub mod help;
 pub mod history;
 pub mod homework;
@@ -65,6 +68,7 @@ pub mod item;
 pub mod item_loader;
 pub mod lessons;
 pub mod load;
+pub mod practice;
 pub mod ring;
 pub mod saving;
 pub mod session;

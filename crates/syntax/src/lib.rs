@@ -27,12 +27,13 @@ mod search;
 mod usage;
 
 pub use command::{asked_as_logged, command_line, table_as_logged};
+pub use goldenscript::Argument;
 pub use line::{
     KeyHash, Level, Line, LineKind, NodeNames, Segment, Term, Tokens, WriteCondition, capacity_in,
     modes_in, wait_argument,
 };
 pub use parse::{
-    marked, parse, script_line, typed as typed_script, unreadable_script, without_marks,
+    arguments, marked, parse, script_line, typed as typed_script, unreadable_script, without_marks,
 };
 #[doc(inline)]
 pub use ringscope_engine::base::quoted;

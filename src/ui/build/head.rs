@@ -8,8 +8,9 @@ use super::{on, on_open};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::platform;
+use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::{PanelProps, Slot, popovers};
-use ringscope_page::address::with_level;
+use ringscope_page::address::Activity;
 use ringscope_page::lessons::{BUILD, GRADE, HOMEWORK, Origin};
 use ringscope_page::text;
 
@@ -18,7 +19,7 @@ pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
     let state = build.state.borrow();
     match (slot, &state.open) {
         (Slot::Header, None) => {
-            html! { <><h1 id="build-title" tabindex="-1">{ BUILD.label() }</h1><span class="grow"></span></> }
+            Header { id: "build-title", title: BUILD.label().into(), ..Header::default() }.draw()
         }
         (Slot::Header, Some(open)) => header(open, &state, driver),
         (Slot::Menu, Some(open)) => menu(open, driver),
@@ -39,24 +40,22 @@ pub fn way_back(open: &Open) -> &'static str {
 pub fn query(open: &Open, base: &str) -> String {
     let name =
         matches!(open.origin, Origin::Own(_) | Origin::Address(_)).then(|| open.origin.name());
-    with_level(base, name)
+    Activity::Level.query(base, name)
 }
 
 fn header(open: &Open, state: &State, driver: &Handle) -> Html {
-    let (back, title, count) = (way_back(open), &open.file.texts.title, state.listed.len());
+    let (label, title, count) = (way_back(open), &open.file.texts.title, state.listed.len());
     let numbered =
         |at: usize| text!("Build {number} of {count}: {title}", number = at + 1, count, title);
-    html! {
-        <>
-            <button type="button" class="ghost" id="all-levels" aria-label={back} onclick={on(driver, Build::close)}>
-                { "← " }<span class="is-roomy">{ back }</span>
-            </button>
-            <h1 id="build-title" tabindex="-1">{ state.place(&open.origin).map_or(title.clone(), numbered) }</h1>
-            if open.home == GRADE { <bdi id="graded-student">{ open.origin.name() }</bdi> }
-            <span class="grow"></span>
-            { asides(open, "ghost is-roomy", driver) }
-        </>
-    }
+    let header = Header {
+        back: Some(Back { id: "all-levels", label, onclick: on(driver, Build::close) }),
+        id: "build-title",
+        title: state.place(&open.origin).map_or(title.clone(), numbered),
+        lang: None,
+        beside: html! { if open.home == GRADE { <bdi id="graded-student">{ open.origin.name() }</bdi> } },
+        tools: asides(open, "ghost is-roomy", driver),
+    };
+    header.draw()
 }
 
 fn asides(open: &Open, class: &'static str, driver: &Handle) -> Html {

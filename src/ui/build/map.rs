@@ -1,5 +1,6 @@
 //! The map of the levels.
 
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::state::{Build, State};
@@ -8,8 +9,7 @@ use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::open_tab;
 use crate::ui::platform;
-use crate::ui::widgets::draft;
-use crate::ui::widgets::fields::chosen_files;
+use crate::ui::widgets::{draft, frame};
 use ringscope_page::build::stored::passed_key;
 use ringscope_page::lessons::index::Kind;
 use ringscope_page::lessons::{BUILD, COURSE, Listed};
@@ -22,13 +22,9 @@ fn is_won(level: &Listed) -> bool {
 pub fn map(state: &State, driver: &Handle) -> Html {
     let next =
         state.listed.iter().find(|it| it.kind == Kind::Level { is_optional: false } && !is_won(it));
-    let open = driver.on(|driver, event: Event| {
-        if let Some(file) = chosen_files(&event).pop() {
-            wasm_bindgen_futures::spawn_local(Build::of(driver).open_file(file));
-        }
-    });
+    let open = driver.on(|driver, file| spawn_local(Build::of(driver).open_file(file)));
     html! {
-        <div class="build-map">
+        <div class="task-map">
             { problem(state.problem.as_ref()) }
             { controls::unsaved(&platform::query()) }
             <h3>{ text!("Write your own node, and watch an adversary break it") }</h3>
@@ -37,10 +33,7 @@ pub fn map(state: &State, driver: &Handle) -> Html {
             <div class="buttons">
                 <button type="button" class="link" onclick={open_tab(COURSE, driver)}>{ text!("Course") }</button>
                 <span class="grow"></span>
-                <label class="button">
-                    { text!("Open a level’s file") }
-                    <input id="choose-level" type="file" accept=".md,.markdown,.txt" onchange={open} />
-                </label>
+                { frame::file_button("choose-level", text!("Open a level’s file"), open) }
             </div>
         </div>
     }
@@ -49,19 +42,14 @@ pub fn map(state: &State, driver: &Handle) -> Html {
 fn card(number: usize, level: &Listed, is_next: bool, driver: &Handle) -> Html {
     let name = level.level().to_owned();
     let id = format!("level-{name}");
-    html! {
-        <li>
-            <button type="button" {id} class={is_next.then_some("primary")} onclick={on(driver, move |it| it.choose(name.clone(), BUILD))}>
-                <b>{ format!("{number}. {}", level.title) }</b>
-                <span>{ level.about.clone() }</span>
-                if is_won(level) {
-                    <small class="is-done">{ "✓ " }{ text!("done") }</small>
-                } else if is_next {
-                    <b>{ text!("Start here") }{ " →" }</b>
-                } else if level.kind == (Kind::Level { is_optional: true }) {
-                    <small>{ text!("Optional") }</small>
-                }
-            </button>
-        </li>
-    }
+    let standing = match level.kind {
+        _ if is_won(level) => {
+            Some(html! { <small class="is-done">{ "✓ " }{ text!("done") }</small> })
+        }
+        _ if is_next => None,
+        Kind::Level { is_optional: true } => Some(html! { <small>{ text!("Optional") }</small> }),
+        _ => Some(Html::default()),
+    };
+    let onclick = on(driver, move |it| it.choose(name.clone(), BUILD));
+    frame::card(id, [format!("{number}. {}", level.title), level.about.clone()], standing, onclick)
 }

@@ -26,35 +26,26 @@ use yew::prelude::*;
 
 use super::driver::{Feature, Handle};
 use super::platform::parts::{Later, part};
-use super::widgets::{Draw, Fill, PanelProps, Slot};
+use super::widgets::frame::{self, Enter, Frame};
+use super::widgets::{Draw, Fill, PanelProps};
 use crate::base::Result;
 pub use opening::Assigned;
+use ringscope_page::address::Activity;
 use ringscope_page::build::playback::Playback;
+use ringscope_page::lessons::BUILD;
 use ringscope_page::text;
 use state::{Build, Open};
 
+pub static FRAME: Frame =
+    Frame { activity: Activity::Level, tab: BUILD, panel: &PANEL, slots: &SLOTS, opening: &ENTER };
+
 part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in build);
 part!(SLOTS: Fill = head::fill, in build);
-part!(ENTER: fn(&Handle) -> Later<()> = |driver| Box::pin(Build::of(driver).follow_address()), in build);
+part!(ENTER: Enter = |driver| Box::pin(Build::of(driver).follow_address()), in build);
 part!(
     pub OPEN_TASK: fn(&Handle, Assigned) -> Later<Result<()>> = |driver, task| Box::pin(Build::of(driver).open_task(task)),
     in build
 );
-
-/// Draws nothing until the code has loaded.
-pub fn draw(slot: Slot, props: &PanelProps) -> Html {
-    SLOTS.get().map(|fill| fill(slot, props)).unwrap_or_default()
-}
-
-/// Opens the level that the address names, before the page is drawn. If the code cannot be fetched, the
-/// tab says so.
-pub async fn enter(driver: &Handle) {
-    if PANEL.load().await.is_ok()
-        && let Ok(enter) = ENTER.load().await
-    {
-        enter(driver).await;
-    }
-}
 
 #[component]
 fn Panel(props: &PanelProps) -> Html {
@@ -102,9 +93,5 @@ fn on_run(driver: &Handle, change: impl Fn(&mut Playback) + 'static) -> Callback
 }
 
 fn problem(text: Option<&String>) -> Html {
-    html! {
-        if let Some(text) = text {
-            <div class="problem" role="alert" id="build-problem">{ for text.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) }</div>
-        }
-    }
+    frame::problem("build-problem", text)
 }

@@ -7,17 +7,16 @@ use gloo::file::File;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
+use super::FRAME;
 use super::state::{Author, Build, Open};
 use crate::base::{Digest, Error, Result, joined};
 use crate::ui::driver::Feature;
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, open_task_id};
 use crate::ui::platform;
-use crate::ui::widgets::draft;
+use crate::ui::widgets::{draft, frame};
 use ringscope_judge::LevelFile;
-use ringscope_page::address::{
-    Destination, Tab, code_of_fragment, level_of_query, with_level, with_tab,
-};
+use ringscope_page::address::{Destination, Tab, code_of_fragment, with_tab};
 use ringscope_page::build::link::Link;
 use ringscope_page::build::results::Results;
 use ringscope_page::build::stored::{draft_key, passed_key};
@@ -128,10 +127,7 @@ impl Build {
 
     async fn open_address(self: &Rc<Self>) -> Result<()> {
         let link = Link::of_fragment(&platform::fragment()).transpose()?;
-        let open = match (
-            link.as_ref().and_then(|it| it.level.clone()),
-            level_of_query(&platform::query()),
-        ) {
+        let open = match (link.as_ref().and_then(|it| it.level.clone()), FRAME.named()) {
             (Some(text), _) => {
                 let name = Digest::of(text.as_bytes()).short();
                 Open::new(Origin::File(name), text)?
@@ -197,10 +193,7 @@ impl Build {
     }
 
     pub async fn open_file(self: Rc<Self>, file: File) {
-        // One byte more than the limit is enough to refuse it.
-        let start = file.slice(0, origin::LONGEST as u64 + 1);
-        let bytes = platform::bytes_of(start.as_ref()).await.unwrap_or_default();
-        self.open_text(file.name(), platform::text_of(&file.name(), &bytes).await);
+        self.open_text(file.name(), frame::text_of(&file).await);
     }
 
     fn open_text(self: &Rc<Self>, name: String, text: Result<String>) {
@@ -287,8 +280,7 @@ impl Build {
 
     /// Adds an entry to the browser's history for a level, or for none.
     fn add_entry(&self, name: Option<&str>) {
-        if platform::parent().is_none() {
-            platform::push_entry(&with_level(&platform::query(), name), None);
+        if FRAME.add_entry(name, None) {
             platform::set_fragment(|_| format!("#panel={}", BUILD.id));
             self.followed.replace(address());
         }

@@ -12,7 +12,7 @@ use crate::ui::platform;
 use crate::ui::widgets::code_field::CodeField;
 use crate::ui::widgets::draft;
 use crate::ui::widgets::goals::goal;
-use ringscope_page::address::with_lesson;
+use ringscope_page::address::Activity;
 use ringscope_page::build::playback::Subject;
 use ringscope_page::build::stored::{draft_key, others_key};
 use ringscope_page::build::words;
@@ -168,7 +168,7 @@ fn tips(open: &Open, driver: &Handle) -> Html {
         <div class="build-tips lesson" aria-live="polite">
             { for tips.iter().take(open.tips).map(|tip| markdown(tip, driver)) }
             if let Some(lesson) = lesson.filter(|_| open.tips > tips.len()) {
-                <p><a href={with_lesson("", Some(lesson))} target="_blank" rel="noopener">{ text!("A lesson explains this idea, in a new tab.") }</a></p>
+                <p><a href={Activity::Lesson.query("", Some(lesson))} target="_blank" rel="noopener">{ text!("A lesson explains this idea, in a new tab.") }</a></p>
             }
         </div>
     }

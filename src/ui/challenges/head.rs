@@ -9,41 +9,36 @@ use super::state::{ChallengeState, Open};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::Handover;
+use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::popovers;
 use crate::ui::widgets::stars::stars;
-use ringscope_page::lessons::GRADE;
+use ringscope_page::lessons::{CHALLENGES, GRADE};
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
 pub fn of_map(state: &ChallengeState) -> Html {
     let won: usize = state.listed.iter().map(|it| state.record(it.name()).count()).sum();
-    html! {
-        <>
-            <h1 id="challenge-title" tabindex="-1">{ text!("Challenges") }</h1>
-            <span class="grow"></span>
-            <span id="all-stars">{ text!("{won} of {all} stars", won, all = 3 * state.listed.len()) }</span>
-        </>
-    }
+    let tools = html! { <span id="all-stars">{ text!("{won} of {all} stars", won, all = 3 * state.listed.len()) }</span> };
+    Header { id: "challenge-title", title: CHALLENGES.label().into(), tools, ..Header::default() }
+        .draw()
 }
 
 pub fn of_challenge(open: &Open, is_in_course: bool, driver: &Handle) -> Html {
-    let back = match open.origin.is_task() {
+    let label = match open.origin.is_task() {
         _ if open.is_graded() => GRADE.label(),
         true => text!("All tasks"),
         false if is_in_course => text!("Course"),
         false => text!("All challenges"),
     };
-    html! {
-        <>
-            <button type="button" class="ghost" id="all-challenges" aria-label={back} onclick={on(driver, |it| it.close())}>
-                { "← " }<span class="is-roomy">{ back }</span>
-            </button>
-            <h1 id="challenge-title" tabindex="-1">{ open.texts.title.clone() }</h1>
-            if open.is_graded() { <bdi id="graded-student">{ open.origin.name() }</bdi> } else { { stars(open.stars) } }
-            <span class="grow"></span>
-            { switch(open, "ghost is-roomy", driver) }
-        </>
-    }
+    let header = Header {
+        back: Some(Back { id: "all-challenges", label, onclick: on(driver, |it| it.close()) }),
+        id: "challenge-title",
+        title: open.texts.title.clone(),
+        lang: None,
+        beside: html! { if open.is_graded() { <bdi id="graded-student">{ open.origin.name() }</bdi> } else { { stars(open.stars) } } },
+        tools: switch(open, "ghost is-roomy", driver),
+    };
+    header.draw()
 }
 
 pub fn menu(open: &Open, driver: &Handle) -> Html {

@@ -1,5 +1,6 @@
 //! The map of all challenges, with the player's stars.
 
+use wasm_bindgen_futures::spawn_local;
 use yew::prelude::*;
 
 use super::state::{ChallengeState, Challenges};
@@ -7,7 +8,7 @@ use super::{on, problem};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::platform;
-use crate::ui::widgets::fields::chosen_files;
+use crate::ui::widgets::frame;
 use crate::ui::widgets::stars::stars;
 use ringscope_page::address::Destination;
 use ringscope_page::challenges::Record;
@@ -34,12 +35,7 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
         let table = Record::table(&*state.storage, state.listed.iter().map(Listed::name));
         let _ = platform::save_file("challenges.csv", table.as_bytes());
     });
-    let challenges = Challenges::of(driver);
-    let open = move |event: Event| {
-        if let Some(file) = chosen_files(&event).pop() {
-            wasm_bindgen_futures::spawn_local(challenges.clone().open_file(file));
-        }
-    };
+    let open = driver.on(|driver, file| spawn_local(Challenges::of(driver).open_file(file)));
     html! {
         <div class="challenge-map">
             { problem(state) }
@@ -53,10 +49,7 @@ pub fn map(state: &ChallengeState, driver: &Handle) -> Html {
                 <button type="button" class="link" id="to-lessons" onclick={lessons}>{ text!("Course") }</button>
                 <span class="grow"></span>
                 <button type="button" id="export-stars" onclick={export}>{ text!("Export stars") }</button>
-                <label class="button">
-                    { text!("Open a challenge file") }
-                    <input id="choose-challenge" type="file" accept=".md,.markdown,.txt" onchange={open} />
-                </label>
+                { frame::file_button("choose-challenge", text!("Open a challenge file"), open) }
             </div>
         </div>
     }
@@ -69,16 +62,11 @@ fn card(listed: &Listed, is_next: bool, state: &ChallengeState, driver: &Handle)
         it.choose(Some(name.clone()));
     });
     let difficulty = if let Kind::Challenge(it) = listed.kind { it.label() } else { "" };
-    html! {
-        <li>
-            <button type="button" {id} class={is_next.then_some("primary")}
-                {onclick}>
-                <b>{ listed.title.clone() }</b>
-                <span>{ listed.about.clone() }</span>
-                if is_next { <b>{ text!("Start here") }{ " →" }</b> } else {
-                    <span class="earned">{ stars(state.record(listed.name())) }<small>{ difficulty }</small></span>
-                }
-            </button>
-        </li>
-    }
+    let standing = html! { <span class="earned">{ stars(state.record(listed.name())) }<small>{ difficulty }</small></span> };
+    frame::card(
+        id,
+        [listed.title.clone(), listed.about.clone()],
+        (!is_next).then_some(standing),
+        onclick,
+    )
 }

@@ -19,21 +19,27 @@ use super::driver::{Feature, Handle};
 use super::lessons::Handover;
 use super::platform;
 use super::platform::parts::{Later, part};
+use super::widgets::frame::{self, Enter, Frame};
 use super::widgets::goals::goal;
 use super::widgets::hooks::reveal;
 use super::widgets::{Draw, Fill, PanelProps, Slot};
-use ringscope_page::address::Destination;
+use ringscope_page::address::{Activity, Destination};
 use ringscope_page::lessons::CHALLENGES;
 use ringscope_page::text;
 pub use state::Challenges;
 use state::{ChallengeState, Open};
 
+pub static FRAME: Frame = Frame {
+    activity: Activity::Challenge,
+    tab: CHALLENGES,
+    panel: &PANEL,
+    slots: &SLOTS,
+    opening: &ENTER,
+};
+
 part!(pub PANEL: Draw = |props| html! { <Panel ..props.clone() /> }, in challenges);
 part!(SLOTS: Fill = fill, in challenges);
-part!(
-    ENTER: fn(&Handle) -> Later<()> = |driver| Box::pin(Challenges::of(driver).follow_address()),
-    in challenges
-);
+part!(ENTER: Enter = |driver| Box::pin(Challenges::of(driver).follow_address()), in challenges);
 part!(
     CHOOSE: fn(&Handle, String) -> Later<()> = |driver, name| Box::pin(Challenges::of(driver).open_in_course(name)),
     in challenges
@@ -52,11 +58,6 @@ pub fn open_for_course(driver: &Handle) {
     });
 }
 
-/// Draws nothing until the code has loaded.
-pub fn draw(slot: Slot, props: &PanelProps) -> Html {
-    SLOTS.get().map(|fill| fill(slot, props)).unwrap_or_default()
-}
-
 fn fill(slot: Slot, props: &PanelProps) -> Html {
     let (challenges, driver) = (Challenges::of(&props.driver), &props.driver);
     let state = challenges.state.borrow();
@@ -67,16 +68,6 @@ fn fill(slot: Slot, props: &PanelProps) -> Html {
         (Slot::Moves(room), Some(_)) => html! { <moves::Moves {room} panel={props.clone()} /> },
         (Slot::Board, Some(open)) => board::board(open, props),
         (Slot::Strip | Slot::Drawer, _) | (_, None) => Html::default(),
-    }
-}
-
-/// Opens the challenge that the address names, before the page is drawn. If the code cannot be fetched,
-/// the tab says so.
-pub async fn enter(driver: &Handle) {
-    if PANEL.load().await.is_ok()
-        && let Ok(enter) = ENTER.load().await
-    {
-        enter(driver).await;
     }
 }
 
@@ -113,11 +104,7 @@ fn on(driver: &Handle, act: impl Fn(&std::rc::Rc<Challenges>) + 'static) -> Call
 }
 
 fn problem(state: &ChallengeState) -> Html {
-    html! {
-        if let Some(problem) = &state.problem {
-            <div class="problem" role="alert">{ for problem.lines().map(|it| html! { <p>{ it.to_owned() }</p> }) }</div>
-        }
-    }
+    frame::problem("challenge-problem", state.problem.as_ref())
 }
 
 fn tips(tips: &[String], task: usize, open: &Open, driver: &Handle) -> Html {

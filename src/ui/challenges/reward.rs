@@ -9,7 +9,7 @@ use crate::ui::lessons::course;
 use crate::ui::platform;
 use crate::ui::share::{CopyBlock, local_notice};
 use crate::ui::widgets::stars::stars;
-use ringscope_page::address::{with_challenge, with_lesson};
+use ringscope_page::address::{Activity, with_moves};
 use ringscope_page::challenges::Playing;
 use ringscope_page::lessons::Origin;
 use ringscope_page::share::own_text;
@@ -51,12 +51,13 @@ pub fn links(open: &Open) -> Html {
     let moves = open.playing.solution().filter(|_| !matches!(open.origin, Origin::File(_)));
     let text =
         if own_text::is_name(open.origin.name()) { platform::fragment() } else { String::new() };
-    let link =
-        moves.map(|moves| with_challenge("", Some(open.origin.name()), Some(&moves)) + &text);
+    let link = moves.map(|moves| {
+        with_moves(&Activity::Challenge.query("", Some(open.origin.name())), &moves) + &text
+    });
     html! {
         <>
             if let Some(lesson) = &open.texts.lesson {
-                <a href={with_lesson(&platform::query(), Some(lesson))}>{ text!("Open the lesson") }</a>
+                <a href={Activity::Lesson.query(&platform::query(), Some(lesson))}>{ text!("Open the lesson") }</a>
             }
             if let Some(link) = link {
                 <details>

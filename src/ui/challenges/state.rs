@@ -9,6 +9,7 @@ use gloo::file::File;
 use wasm_bindgen_futures::spawn_local;
 use yew::Callback;
 
+use super::FRAME;
 use crate::base::{Error, Result, joined};
 use crate::lab::challenge::{self, Remedy, Texts};
 use crate::ui::driver::{Access, Feature};
@@ -16,8 +17,9 @@ use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, OpenTask, open_task_id};
 use crate::ui::platform::background::Background;
 use crate::ui::views::Views;
+use crate::ui::widgets::frame;
 use crate::ui::{platform, share};
-use ringscope_page::address::{Destination, Tab, challenge_of_query, with_challenge};
+use ringscope_page::address::{Destination, Tab, moves_of_query};
 use ringscope_page::challenges::{Phase, Playing, Record};
 use ringscope_page::course::progress;
 use ringscope_page::homework::proof_of_fix;
@@ -86,9 +88,7 @@ impl Open {
     /// The query of an address that opens it.
     pub fn query(&self) -> String {
         match &self.origin {
-            Origin::Own(name) | Origin::Address(name) => {
-                with_challenge(&platform::query(), Some(name), None)
-            }
+            Origin::Own(name) | Origin::Address(name) => FRAME.query(Some(name)),
             _ => platform::query(),
         }
     }
@@ -307,11 +307,11 @@ impl Challenges {
                 return self.leave(Some(error));
             }
         }
-        match challenge_of_query(&platform::query()) {
-            Some((name, moves)) => {
+        match FRAME.named() {
+            Some(name) => {
                 let last = progress::last(&*platform::text_storage());
                 self.state.borrow_mut().is_in_course = last.as_ref() == Some(&name);
-                self.fetch(&name, moves).await;
+                self.fetch(&name, moves_of_query(&platform::query())).await;
             }
             None => self.leave(None),
         }
@@ -373,8 +373,7 @@ impl Challenges {
 
     /// Adds an entry to the browser's history for a challenge, or for none.
     fn add_entry(&self, name: Option<&str>) {
-        if platform::parent().is_none() {
-            platform::push_entry(&with_challenge(&platform::query(), name, None), None);
+        if FRAME.add_entry(name, None) {
             self.followed.replace(Some((platform::query(), text::language())));
         }
     }
@@ -415,10 +414,7 @@ impl Challenges {
     }
 
     pub async fn open_file(self: Rc<Self>, file: File) {
-        // One byte more than the limit is enough to refuse it.
-        let start = file.slice(0, origin::LONGEST as u64 + 1);
-        let bytes = platform::bytes_of(start.as_ref()).await.unwrap_or_default();
-        let text = platform::text_of(&file.name(), &bytes).await;
+        let text = frame::text_of(&file).await;
         let opened = text.and_then(|text| self.begin(Origin::File(file.name()), text, None));
         opened.unwrap_or_else(|error| self.leave(Some(error)));
     }

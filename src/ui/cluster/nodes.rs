@@ -56,7 +56,7 @@ fn zone_buttons(view: &View, driver: &Handle) -> Html {
         let onclick = parse(&commands[0]).ok().map(|(line, _)| driver.begins(line));
         html! { <button type="button" id={format!("zone-{}", number + 1)} {onclick}>{ title }</button> }
     };
-    let switches = zones::switches(&view.scene);
+    let switches = zones::switches(&view.scene, &Default::default());
     html! { if !switches.is_empty() { <div class="buttons">{ for switches.into_iter().enumerate().map(button) }</div> } }
 }
 

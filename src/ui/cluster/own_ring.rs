@@ -1,9 +1,12 @@
 //! The tab Own ring: a form for a numbered ring with its nodes and keys, and what to do with that ring.
 
+use serde::Serialize;
+use serde::de::DeserializeOwned;
 use yew::prelude::*;
 
+use crate::base::joined;
 use crate::scenario::{parse, quoted};
-use crate::ui::driver::{Feature, Handle};
+use crate::ui::driver::{Access, Feature, Handle};
 use crate::ui::platform;
 use crate::ui::share::CopyBlock;
 use crate::ui::views::Views;
@@ -11,28 +14,82 @@ use crate::ui::views::keys::on_save_exercise;
 use crate::ui::views::picture::take_offer;
 use crate::ui::widgets::fields::{attempt_then, check, edit, problem, typed, typed_value};
 use crate::ui::widgets::hooks::{use_flag, use_message, use_text};
-use crate::ui::widgets::{PanelProps, manual};
-use ringscope_page::cluster::exercise::Exercise;
+use crate::ui::widgets::{PanelProps, draft, manual};
+use ringscope_page::cluster::own_ring::OwnRing;
 use ringscope_page::drawing::picture::Offer;
-use ringscope_page::figure::markup::{Markup, markup_of_exercise};
+use ringscope_page::figure::markup::{Markup, markup_of_ring};
 use ringscope_page::session::{Action, PageSession};
 use ringscope_page::views::Kind;
 use ringscope_page::{help, text};
 
+/// The storage keys of the form as it is typed, and of the ring that was created last, with its changes.
+const FORM: &str = "ringscope/own-ring/form";
+const CREATED: &str = "ringscope/own-ring/created";
+
+type Created = (OwnRing, Vec<String>);
+
+/// Gives the session the names of the ring that was created last, also in an earlier visit.
+struct Names(Access);
+
+impl Feature for Names {
+    fn new(driver: Access) -> Self {
+        Self(driver)
+    }
+}
+
+impl Names {
+    fn follow(&self) {
+        if let Some(names) = stored::<Created>(CREATED).and_then(|it| it.0.names()) {
+            self.0.session_mut().given_names = names;
+            self.0.redraw_soon();
+        }
+    }
+}
+
+fn stored<T: DeserializeOwned>(key: &str) -> Option<T> {
+    serde_json::from_str(&draft::read(key)?).ok()
+}
+
+fn store(key: &str, value: &impl Serialize) {
+    let text = serde_json::to_string(value).ok();
+    if text != draft::read(key) {
+        draft::keep(key, text.as_deref());
+    }
+}
+
+/// Returns the ring of the session. If its run has more than a figure can show, it is the ring as it was
+/// before that.
+fn created(driver: &Handle) -> Option<Created> {
+    let (running, layout) =
+        driver.ask(|it: &PageSession| (OwnRing::of_run(it), it.world().initial_config().layout));
+    let kept =
+        stored::<Created>(CREATED).filter(|it| it.0.names().is_some_and(|it| it.0 == layout));
+    if let (Some((_, changes)), Some((own, _))) = (&running, &kept) {
+        store(CREATED, &(own, changes));
+    }
+    running.or(kept)
+}
+
 #[component]
 pub fn OwnRingPanel(props: &PanelProps) -> Html {
     let PanelProps { view, driver, .. } = props;
-    let running = |session: &PageSession| Exercise::of_run(session.world());
-    let exercise = use_state(|| driver.ask(running).map_or_else(Exercise::example, |it| it.0));
+    let exercise = use_state(|| {
+        stored(FORM).or_else(|| Some(created(driver)?.0)).unwrap_or_else(OwnRing::example)
+    });
+    let names = Names::of(driver);
+    use_effect_with((), move |()| names.follow());
     let error = use_message();
     if view.live.is_some() {
         return html! { <p class="hint">{ text!("The cluster of a server cannot be replaced here.") }</p> };
     }
-    let field = |id: &str, label: &str, example: &str, of: fn(&mut Exercise) -> &mut String| {
-        let oninput = edit(&exercise, move |it, event| *of(it) = typed_value(&event));
+    let field = |id: &str, label: &str, example: &str, of: fn(&mut OwnRing) -> &mut String| {
+        let oninput = edit(&exercise, move |it, event| {
+            *of(it) = typed_value(&event);
+            store(FORM, it);
+        });
         html! {
             <label>{ label.to_owned() }
-                <input id={format!("own-{id}")} value={of(&mut Exercise::clone(&exercise)).clone()} placeholder={example.to_owned()}
+                <input id={format!("own-{id}")} value={of(&mut OwnRing::clone(&exercise)).clone()} placeholder={example.to_owned()}
                     spellcheck="false" autocomplete="off" autocapitalize="off" aria-describedby="own-problem" {oninput} />
             </label>
         }
@@ -46,27 +103,31 @@ pub fn OwnRingPanel(props: &PanelProps) -> Html {
                 </div>
                 { field("tokens", text!("Nodes and their positions"), "A:10 B:45,80 C:72", |it| &mut it.tokens) }
                 { field("keys", text!("Keys: numbers, or names such as apple:17"), "5 30 50", |it| &mut it.keys) }
-                { field("zones", text!("Nodes of each zone (optional)"), "A,B C,D E,F", |it| &mut it.zones) }
+                { field("zones", text!("Nodes of each zone (optional)"), "r1:A,B r2:C,D", |it| &mut it.zones) }
                 <div class="buttons">
                     <button type="submit" id="create-ring" class="primary">{ text!("Create ring") }</button>
                     { manual::link(help::OWN_RING) }
                 </div>
                 { problem("own-problem", error.as_ref()) }
             </form>
-            if view.scene.lists.ring().positions().is_some() { <NumberedRing ..props.clone() /> }
+            if view.scene.lists.ring().positions().is_some() && !props.is_hidden { <NumberedRing ..props.clone() /> }
         </>
     }
 }
 
 fn create(
     driver: &Handle,
-    exercise: &Exercise,
+    exercise: &OwnRing,
     error: &UseStateHandle<Option<String>>,
 ) -> Callback<SubmitEvent> {
     let (driver, exercise, error) = (driver.clone(), exercise.clone(), error.setter());
     Callback::from(move |event: SubmitEvent| {
         event.prevent_default();
         let (offer, error) = (exercise.offer(""), error.clone());
+        if offer.is_ok() {
+            store(CREATED, &(&exercise, [""; 0]));
+            Names::of(&driver).follow();
+        }
         driver.spawn(async move |driver| {
             error.set(show(driver.clone(), offer).await.err().map(|it| it.message));
             Ok(())
@@ -86,7 +147,9 @@ fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
     let (position, error) = (use_text(""), use_message());
     let line = parse(&format!("add at={}", quoted(position.trim()))).map(|it| it.0);
     let add = attempt_then(driver, line, &error, |it| Views::of(it).choose(Some(Kind::Keys)));
-    let markup = driver.ask(|session: &PageSession| markup_of_exercise(session.world()));
+    let markup = created(driver).map(|(own, changes)| markup_of_ring(&own, &changes));
+    let names = driver.ask(|it: &PageSession| it.ring_names());
+    let letters = joined(names.renamed().map(|(letter, name)| format!("{name} = {letter}")), ", ");
     let hides_answer = use_flag(false);
     let markup = markup
         .map(|it| Markup { controls: Vec::from_iter(hides_answer.then_some("answer")), ..it });
@@ -94,6 +157,9 @@ fn NumberedRing(PanelProps { driver, .. }: &PanelProps) -> Html {
     let folder = page.trim_end_matches(|it| it != '/');
     html! {
         <>
+            if !letters.is_empty() {
+                <p class="hint" id="own-letters">{ text!("Commands and the other views use letters: {letters}.", letters) }</p>
+            }
             <form class="own-join" onsubmit={add}>
                 <label>{ text!("Position of a new node") }
                     <input id="own-position" inputmode="numeric" placeholder="55" required=true value={(*position).clone()}

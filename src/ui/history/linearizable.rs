@@ -5,6 +5,8 @@ use yew::prelude::*;
 use crate::linearizability::Reason;
 use crate::scenario::{ItemConflict, Line, RequestInConflict, RunCheck, SessionFault};
 use crate::ui::driver::Handle;
+use crate::ui::widgets::board::{Board, Drawn};
+use ringscope_page::history::conflict;
 use ringscope_page::session::Action;
 use ringscope_page::shell::view::View;
 use ringscope_page::text;
@@ -49,24 +51,23 @@ fn result(check: &RunCheck, driver: &Handle) -> Html {
     }
 }
 
-/// The requests about one item, each with a click to where it ended, and why they have no order.
+/// The requests about one item as bars, each with a click to where it ended, and why they have no order.
 fn explained(conflict: &ItemConflict, driver: &Handle) -> Html {
-    let row = |it: &RequestInConflict| {
-        let onclick = driver.performs(Action::GoAfter(it.ended.unwrap_or(it.began)));
-        html! {
-            <li>
-                <button type="button" class="quiet" title={text!("Go to this request")} {onclick}>
-                    <span class="mark">{ "›" }</span>
-                    <span class="when">{ it.request.to_string() }</span>
-                    <code>{ format!("{}: {}", it.client, it.words) }</code>
-                </button>
-            </li>
-        }
-    };
+    let (requests, driver) = (conflict.requests.clone(), driver.clone());
+    let draw = Callback::from(move |[width, _]: [f64; 2]| {
+        let (picture, areas) = conflict::draw(&requests, width);
+        let control = |(it, area): (&RequestInConflict, _)| {
+            let onclick = driver.performs(Action::GoAfter(it.ended.unwrap_or(it.began)));
+            let words = format!("{}: {}", it.client, conflict::label(it));
+            let button = html! { <button type="button" class="board-area" title={text!("Go to this request")} aria-label={words} {onclick}></button> };
+            (it.request.to_string(), area, button)
+        };
+        Drawn { picture, controls: requests.iter().zip(areas).map(control).collect() }
+    });
     html! {
         <>
             <p><b>{ conflict.key.to_string() }</b></p>
-            <ol class="ticks-list unmarked">{ for conflict.requests.iter().map(row) }</ol>
+            <Board {draw} />
             <p class="why">{ why(conflict) }</p>
         </>
     }

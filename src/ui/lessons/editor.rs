@@ -79,7 +79,7 @@ pub fn LessonEditor(props: &PanelProps) -> Html {
                     </p>
                 }
                 if let Some(lesson) = &draft.lesson {
-                    { result(&text, lesson, check.as_ref().as_ref(), &shows_events) }
+                    { result(&text, lesson, check.as_ref().as_ref(), &shows_events, &props.driver) }
                 }
             </div>
         </div>
@@ -176,6 +176,7 @@ fn result(
     lesson: &Lesson,
     check: Option<&Check>,
     shows_events: &UseStateHandle<bool>,
+    driver: &Handle,
 ) -> Html {
     let choice = |events: bool, id: &'static str, label: &'static str| {
         let state = shows_events.clone();
@@ -190,7 +191,7 @@ fn result(
                 { choice(false, "show-preview", text!("Preview")) }
                 { choice(true, "show-goal-events", text!("Events for goals")) }
             </div>
-            if **shows_events { { events(text, check) } } else { { preview(lesson, check) } }
+            if **shows_events { { events(text, check) } } else { { preview(lesson, check, driver) } }
         </>
     }
 }

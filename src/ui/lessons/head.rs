@@ -4,39 +4,40 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
-use super::on;
 use super::prose::words;
 use super::state::{Lessons, LessonsState};
+use super::{FRAME, on};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;
+use crate::ui::widgets::frame::{Back, Header};
 use crate::ui::widgets::popovers;
-use ringscope_page::address::{Address, lesson_of_query, with_lesson};
+use ringscope_page::address::Address;
 use ringscope_page::lessons::progress::needs_playground;
 use ringscope_page::lessons::{LessonProgress, Listed, Origin};
 use ringscope_page::text;
 
 pub fn header(lessons: &LessonsState, open: &LessonProgress, driver: &Handle) -> Html {
-    let back = back_label(lessons);
     let position = match listed(open, driver) {
         Some(listed) => listed.topic,
         None if open.origin.is_task() => open.origin.name().to_owned(),
         None => String::new(),
     };
-    html! {
-        <>
-            if !is_alone(open) && !open.is_presented {
-                <button type="button" class="ghost" id="all-lessons" aria-label={back} onclick={on(driver, Lessons::leave_lesson)}>
-                    { "← " }<span class="is-roomy">{ back }</span>
-                </button>
-            }
-            <h1 id="lesson-title" tabindex="-1" lang={language(open, driver)}>{ open.sheet.title.clone() }</h1>
-            if !is_alone(open) { <span class="hint is-roomy" id="lesson-position">{ position }</span> }
-            <span class="grow"></span>
-            if !open.is_presented && !controls::is_embedded() { { switch(open, "ghost is-roomy", driver) } }
-        </>
-    }
+    let back = Back {
+        id: "all-lessons",
+        label: back_label(lessons),
+        onclick: on(driver, Lessons::leave_lesson),
+    };
+    let header = Header {
+        back: (!is_alone(open) && !open.is_presented).then_some(back),
+        id: "lesson-title",
+        title: open.sheet.title.clone(),
+        lang: language(open, driver),
+        beside: html! { if !is_alone(open) { <span class="hint is-roomy" id="lesson-position">{ position }</span> } },
+        tools: html! { if !open.is_presented && !controls::is_embedded() { { switch(open, "ghost is-roomy", driver) } } },
+    };
+    header.draw()
 }
 
 pub fn back_label(lessons: &LessonsState) -> &'static str {
@@ -56,15 +57,13 @@ pub fn language(open: &LessonProgress, driver: &Handle) -> Option<String> {
 
 /// Whether a course page has chosen the lesson, so that the way to the others is only in the menu.
 pub fn is_alone(open: &LessonProgress) -> bool {
-    controls::is_embedded()
-        && !open.origin.is_task()
-        && lesson_of_query(&platform::query()).is_some()
+    controls::is_embedded() && !open.origin.is_task() && FRAME.named().is_some()
 }
 
 /// The query of an address that opens the lesson.
 pub fn query_of(open: &LessonProgress) -> String {
     match &open.origin {
-        Origin::Own(name) | Origin::Address(name) => with_lesson(&platform::query(), Some(name)),
+        Origin::Own(name) | Origin::Address(name) => FRAME.query(Some(name)),
         _ => platform::query(),
     }
 }

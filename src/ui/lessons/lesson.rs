@@ -11,10 +11,12 @@ use super::on;
 use super::prose::{live_passages, words};
 use super::question::{question, verdict};
 use super::state::{Lessons, LessonsState};
-use crate::ui::driver::Handle;
+use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
+use crate::ui::practice;
 use crate::ui::widgets::terms::Terms;
-use ringscope_page::lessons::{LessonProgress, Part};
+use ringscope_page::lessons::{LessonProgress, Origin, Part};
+use ringscope_page::practice::Kind;
 use ringscope_page::session::Action;
 use ringscope_page::text;
 
@@ -38,7 +40,7 @@ pub fn lesson(
                 if !is_here { { elsewhere(open, driver) } }
                 { notices(lessons, open, driver) }
                 if open.is_solution { { solution(open, driver) } } else { { step(open, language, driver) } }
-                if open.is_solution || open.offers_next_lesson() { { end(open) } }
+                if open.is_solution || open.offers_next_lesson() { { end(open, driver) } }
             </article>
             { foot(open, is_here, driver) }
         </>
@@ -102,6 +104,7 @@ fn step(open: &LessonProgress, language: Option<String>, driver: &Handle) -> Htm
             }
             Part::Lines(group) => buttons(open, *group, driver),
             Part::Goal(number) => goal(open, *number, &terms, driver),
+            Part::Exercise(line) => practice::block(line, driver),
         };
         // The key contains the lesson's name, so that an answer chosen in one lesson is not shown
         // in another.
@@ -151,10 +154,13 @@ fn solution(open: &LessonProgress, driver: &Handle) -> Html {
 }
 
 /// Shows how many goals are reached, and what to read next.
-fn end(open: &LessonProgress) -> Html {
+fn end(open: &LessonProgress, driver: &Handle) -> Html {
     let (reached, goals) = (open.reached(), open.goals.len());
     let is_over = reached == goals && !open.is_solution;
     let status = match is_over {
+        true if goals == 0 && open.lesson.exercises().next().is_some() => {
+            text!("End of the lesson.").to_owned()
+        }
         true if goals == 0 && open.lesson.questions().next().is_none() => {
             text!("End of the demonstration.").to_owned()
         }
@@ -165,7 +171,21 @@ fn end(open: &LessonProgress) -> Html {
     html! {
         <footer class={classes!("lesson-end", is_over.then_some("is-reached"))}>
             <p id="lesson-goals">{ status }</p>
+            { exercises(open, driver) }
             { source(open) }
         </footer>
     }
+}
+
+/// The ways from a bundled lesson to its exercises.
+fn exercises(open: &LessonProgress, driver: &Handle) -> Html {
+    let Origin::Own(name) = &open.origin else { return Html::default() };
+    let button = |kind: Kind| {
+        let onclick = driver.on_click(move |driver| {
+            Lessons::of(driver).leave_lesson();
+            practice::open(kind.name(), driver);
+        });
+        html! { <p><button type="button" class="link to-practice" {onclick}>{ text!("Practise: {title}", title = kind.title()) }</button></p> }
+    };
+    Kind::ALL.into_iter().filter(|it| it.lessons().contains(&name.as_str())).map(button).collect()
 }

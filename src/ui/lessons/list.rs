@@ -3,14 +3,14 @@
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use super::on;
 use super::state::{Lessons, LessonsState};
+use super::{FRAME, on};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::lessons::course::Index;
 use crate::ui::platform;
 use crate::ui::widgets::fields::{chosen_files, typed};
 use crate::ui::widgets::hooks::use_text;
-use ringscope_page::address::{Destination, Tab, with_lesson};
+use ringscope_page::address::{Destination, Tab};
 use ringscope_page::lessons::Listed;
 use ringscope_page::text;
 
@@ -36,7 +36,7 @@ pub fn links(driver: &Handle) -> Html {
     let Some(course) = Index::of(driver).course() else { return Html::default() };
     let link = |listed: &Listed| {
         let open = choose(listed.name(), driver);
-        let href = with_lesson(&platform::query(), Some(listed.name()));
+        let href = FRAME.query(Some(listed.name()));
         let onclick = move |event: MouseEvent| {
             // With one of these keys, the browser opens the link in another tab or window.
             if !(event.ctrl_key() || event.meta_key() || event.shift_key()) {

@@ -34,20 +34,26 @@ pub use prose::markdown;
 pub use state::Lessons;
 
 use super::driver::{Feature, Handle};
-use super::platform::parts::{Later, part};
+use super::platform::parts::part;
+use super::widgets::frame::{Enter, Frame};
 use super::widgets::{Draw, Fill, PanelProps, Slot};
 use crate::base::Result;
-use ringscope_page::address::Tab;
+use ringscope_page::address::{Activity, Tab};
 use ringscope_page::lessons::progress::{Recorder, needs_playground};
 use ringscope_page::lessons::{Origin, StoredProgress};
 use std::rc::Rc;
 
+pub static FRAME: Frame = Frame {
+    activity: Activity::Lesson,
+    tab: ringscope_page::lessons::LESSONS,
+    panel: &LESSONS,
+    slots: &SLOTS,
+    opening: &OPEN,
+};
+
 part!(pub LESSONS: Draw = |props| html! { <panel::LessonsPanel ..props.clone() /> }, in lessons);
 part!(pub EDITOR: Draw = |props| html! { <editor::LessonEditor ..props.clone() /> }, in editor);
-part!(
-    OPEN: fn(&Handle) -> Later<()> = |driver| Box::pin(Lessons::of(driver).open_from_address()),
-    in lessons
-);
+part!(OPEN: Enter = |driver| Box::pin(Lessons::of(driver).open_from_address()), in lessons);
 
 part!(CHOOSE: fn(&Handle, &str) = |driver, name| Lessons::of(driver).choose_lesson(name), in lessons);
 part!(SLOTS: Fill = fill, in lessons);
@@ -58,11 +64,6 @@ part!(SLOTS: Fill = fill, in lessons);
 /// If its code cannot be fetched.
 pub async fn open_by_name(driver: &Handle, name: &str) -> Result<()> {
     CHOOSE.load().await.map(|choose| choose(driver, name))
-}
-
-/// Draws nothing until the code has loaded.
-pub fn draw(slot: Slot, props: &PanelProps) -> Html {
-    SLOTS.get().map(|fill| fill(slot, props)).unwrap_or_default()
 }
 
 fn fill(slot: Slot, props: &PanelProps) -> Html {
@@ -77,16 +78,6 @@ fn fill(slot: Slot, props: &PanelProps) -> Html {
             Slot::Drawer => lesson::reminder(open, &props.driver),
         }
     })
-}
-
-/// Opens the lesson that the address names, before the page is drawn. If the code cannot be fetched,
-/// the tab says so.
-pub async fn enter(driver: &Handle) {
-    if LESSONS.load().await.is_ok()
-        && let Ok(open) = OPEN.load().await
-    {
-        open(driver).await;
-    }
 }
 
 /// Returns the click handler of a button.

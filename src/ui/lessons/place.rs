@@ -10,12 +10,13 @@ use std::rc::Rc;
 
 use gloo::events::EventListener;
 
+use super::FRAME;
 use super::identity::id_of;
 use super::state::{Lessons, Opened};
 use crate::base::Error;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::{platform, share};
-use ringscope_page::address::{Destination, lesson_of_query, opened_name, with_lesson};
+use ringscope_page::address::{Destination, opened_name};
 use ringscope_page::lessons::{self, LessonProgress, Origin, SavedPlace};
 use ringscope_page::session::PageSession;
 use ringscope_page::share::record_exactly;
@@ -27,7 +28,7 @@ const KEY_PREFIX: &str = "ringscope/place";
 
 /// Returns the name of the lesson that the current entry of the browser's history shows.
 pub(super) fn lesson_of_entry() -> Option<String> {
-    platform::entry_note().or_else(|| lesson_of_query(&platform::query()))
+    platform::entry_note().or_else(|| FRAME.named())
 }
 
 /// Starts to follow the browser's history.
@@ -136,12 +137,12 @@ impl Lessons {
     /// for the same.
     pub(super) fn add_entry(&self, origin: Option<&Origin>) {
         let name = origin.map(Origin::name);
-        if platform::parent().is_none() && name != lesson_of_entry().as_deref() {
+        if name != lesson_of_entry().as_deref() {
             let (in_address, file) = match origin {
                 Some(Origin::File(_)) => (None, name),
                 _ => (name, None),
             };
-            platform::push_entry(&with_lesson(&platform::query(), in_address), file);
+            FRAME.add_entry(in_address, file);
         }
         self.state.borrow_mut().entry = lesson_of_entry();
     }

@@ -2,7 +2,7 @@
 
 use crate::base::{Error, Result};
 use crate::ui::platform;
-use ringscope_page::address::with_lesson;
+use ringscope_page::address::without_activity;
 
 /// The prefix of the storage keys, before the address. `www/entrance/entrance.js` looks for it too.
 const KEY_PREFIX: &str = "ringscope/tab";
@@ -22,5 +22,5 @@ pub fn forget() {
 }
 
 fn entry() -> Option<(web_sys::Storage, String)> {
-    platform::tab_entry(KEY_PREFIX, &with_lesson(&platform::query(), None))
+    platform::tab_entry(KEY_PREFIX, &without_activity(&platform::query()))
 }

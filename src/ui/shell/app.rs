@@ -5,6 +5,7 @@ use std::rc::Rc;
 
 use yew::prelude::*;
 
+use super::activities;
 use super::dialogs::overlay;
 use super::header::{header, task_header};
 use super::keys::use_keys;
@@ -24,9 +25,8 @@ use crate::ui::ring::suggestions::{next_steps, present_steps};
 use crate::ui::ring::{RingCanvas, RingPicture, picture};
 use crate::ui::views::{Alone, timeline};
 use crate::ui::widgets::{PanelProps, Slot};
-use crate::ui::{build, challenges, lessons, load, platform, why};
+use crate::ui::{challenges, lessons, load, platform, why};
 use ringscope_page::address::Panel;
-use ringscope_page::lessons::{BUILD, CHALLENGES, LESSONS};
 use ringscope_page::session::selection::Selection;
 use ringscope_page::session::{Action, Shows};
 use ringscope_page::shell::view::View;
@@ -71,7 +71,7 @@ pub fn App(props: &AppProps) -> Html {
         page.layout.is_lesson().then_some("is-lesson"),
         page.layout.is_game().then_some("game"),
         page.layout.explains().then_some("explains"),
-        (is_task && page.layout.open_feature().is_none() || page.layout.is_build())
+        (is_task && page.layout.open_feature().is_none() || page.layout.has_own_cards())
             .then_some("is-map"),
         (!page.layout.has_side()).then_some("without-side"),
         (!(has_view_card || has_timeline && page.layout.has_wide_tab()))
@@ -151,7 +151,7 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
     let is_lesson = layout.is_lesson();
     let has_traffic = page.view.scene.queues.is_some() && !page.view.workloads.is_empty();
     // A challenge keeps its moves while another tab of the playground is open.
-    let fill = if is_lesson { lessons::draw } else { challenges::draw };
+    let frame = if is_lesson { &lessons::FRAME } else { &challenges::FRAME };
     html! {
         <section class="card ring-pane" aria-label={text!("Ring")}>
             if !is_lesson { { status(&page.view, (!layout.is_task()).then_some(&page.driver), html! { <>{ page.why() }{ button }</> }) } }
@@ -162,12 +162,12 @@ fn ring_card(page: &Page, room: NodeRef) -> Html {
                     on_node={page.on_node.clone()}
                     room={room.clone()}
                 />
-                { fill(Slot::Moves(room.clone()), &props) }
+                { frame.fill(Slot::Moves(room.clone()), &props) }
             </div>
             if has_timeline { <div class="time-pane">{ timeline(&props, &page.on_node) }</div> }
             if has_item { <Alone kind={Kind::Item} panel={props.clone()} class="is-first" /> }
             if is_lesson || page.view.scene.board.is_some() {
-                if !layout.explains() { { fill(Slot::Board, &props) } }
+                if !layout.explains() { { frame.fill(Slot::Board, &props) } }
                 if is_lesson { { strip(page) } }
             } else if let Some(bar) = load::BAR.get().filter(|_| has_traffic) {
                 { bar(&props) }
@@ -229,14 +229,10 @@ impl Page {
         question.map(|it| why::button("why", it, &self.driver)).unwrap_or_default()
     }
 
-    /// Lets the lesson, challenge or level of the open tab fill a slot.
+    /// Lets the activity of the open tab fill a slot.
     pub fn fill(&self, slot: Slot) -> Html {
-        match self.layout.tab() {
-            Some(LESSONS) => lessons::draw(slot, &self.panel(false)),
-            Some(CHALLENGES) => challenges::draw(slot, &self.panel(false)),
-            Some(BUILD) => build::draw(slot, &self.panel(false)),
-            _ => Html::default(),
-        }
+        let frame = self.layout.tab().and_then(activities::of_tab);
+        frame.map(|it| it.fill(slot, &self.panel(false))).unwrap_or_default()
     }
 
     /// Whether the page has no header: in a frame, and in present mode.

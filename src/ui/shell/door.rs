@@ -19,7 +19,7 @@ use crate::ui::figure::ring::{Ring, use_own_driver};
 use crate::ui::files::files_of;
 use crate::ui::{platform, saving};
 use gloo::events::EventListener;
-use ringscope_page::address::{EXPLORE, names_cluster, with_lesson};
+use ringscope_page::address::{EXPLORE, names_cluster, without_activity};
 use ringscope_page::session::opening;
 use ringscope_page::shell::door::{Door, Step};
 use ringscope_page::text;
@@ -34,7 +34,7 @@ pub fn is_shown() -> bool {
 
 /// Goes to the door. An open lesson or challenge closes, as after Back.
 pub fn show() {
-    platform::push_entry(&with_lesson(&platform::query(), None), None);
+    platform::push_entry(&without_activity(&platform::query()), None);
     platform::set_fragment(|_| FRAGMENT.to_owned());
     platform::tell("popstate");
 }
@@ -128,7 +128,7 @@ pub fn DoorScreen(playground: &Handle) -> Html {
     let ways = [
         ["door-read", platform::essay(), text!("Read: How it works")],
         ["door-play", "#panel=challenges", text!("Play: Break and fix it")],
-        ["door-learn", "#panel=course", text!("Learn: A course")],
+        ["door-learn", "#panel=course", text!("Learn: Course and practice")],
         ["door-build", "#panel=build", text!("Build: Your own node")],
         ["door-explore", EXPLORE, text!("Explore: The whole simulator")],
     ];

@@ -13,10 +13,9 @@ use crate::ui::platform::parts::Part;
 use crate::ui::widgets::Slot;
 use crate::ui::widgets::links::logo;
 use crate::ui::{cluster, history, saving, widgets};
-use ringscope_page::address::Destination;
-use ringscope_page::address::Panel;
+use ringscope_page::address::{Destination, Panel, Tab};
 use ringscope_page::cluster::network_name;
-use ringscope_page::lessons::LESSONS;
+use ringscope_page::lessons::{LESSONS, PRACTICE};
 use ringscope_page::session::{Action, Live};
 use ringscope_page::{data, text};
 
@@ -27,7 +26,7 @@ pub fn header(page: &Page) -> Html {
             { cluster_chip(page) }
             { saving::status(&page.driver) }
             <span class="grow"></span>
-            { to_lesson(page) }
+            { ways_back(page) }
             if let Some(live) = page.view.live { { live_state(page, live) } }
             if let Some(snapshots) = history::IN_HEADER.get().filter(|_| page.layout.shows(Panel::Snapshots)) {
                 { snapshots(&page.panel(false)) }
@@ -37,17 +36,22 @@ pub fn header(page: &Page) -> Html {
     }
 }
 
-/// The way back to a lesson from the other tabs of the playground.
-pub fn to_lesson(page: &Page) -> Html {
-    let lesson = page.driver.open_in(LESSONS).filter(|it| it.title().is_some());
-    let Some(lesson) = lesson.filter(|_| page.layout.tab() != Some(LESSONS)) else {
-        return Html::default();
+/// The ways back to a lesson and to an exercise, from the other tabs of the playground.
+pub fn ways_back(page: &Page) -> Html {
+    let button = |(tab, id, label): (Tab, &'static str, &'static str)| {
+        let open = page.driver.open_in(tab).filter(|it| it.title().is_some());
+        let open = open.filter(|_| page.layout.tab() != Some(tab) && !page.layout.is_task())?;
+        let onclick = page.driver.on_click(move |driver| {
+            driver.open(Destination::Tab(tab));
+            open.clone().switch_screen();
+        });
+        Some(html! { <button type="button" class="ghost" {id} {onclick}>{ label }</button> })
     };
-    let onclick = page.driver.on_click(move |driver| {
-        driver.open(Destination::Tab(LESSONS));
-        lesson.clone().switch_screen();
-    });
-    html! { <button type="button" class="ghost" id="to-lesson" {onclick}>{ text!("Back to the lesson") }</button> }
+    let ways = [
+        (LESSONS, "to-lesson", text!("Back to the lesson")),
+        (PRACTICE, "to-exercise", text!("Back to the exercise")),
+    ];
+    ways.into_iter().filter_map(button).collect()
 }
 
 /// The header of the course, a lesson, a challenge, or their map. Frames and present mode have it too.

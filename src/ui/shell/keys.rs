@@ -16,6 +16,7 @@ use crate::ui::platform;
 use crate::ui::ring::suggestions::Suggestions;
 use crate::ui::widgets::fields::checkbox;
 use ringscope_page::later;
+use ringscope_page::lessons::BUILD;
 use ringscope_page::ring::suggestions::actions;
 use ringscope_page::session::{Action, Cue, cursor, is_game, lines};
 use ringscope_page::text;
@@ -131,11 +132,11 @@ fn run_shortcut(driver: &Handle, layout: &Layout, event: &KeyboardEvent) -> bool
     };
     // Errors are shown in the command history.
     match event.key().as_str() {
-        key @ ("," | ".") if layout.is_build() && layout.open_feature().is_some() => {
+        key @ ("," | ".") if layout.has_own_cards() && layout.open_feature().is_some() => {
             follow(if key == "." { Cue::Next } else { Cue::Back }, driver, layout)
         }
-        " " | "k" if layout.is_build() => platform::click("play-run"),
-        _ if layout.is_build() => return false,
+        " " | "k" if layout.tab() == Some(BUILD) => platform::click("play-run"),
+        _ if layout.has_own_cards() => return false,
         " " | "k" | "." | "u" if layout.is_course() || layout.is_homework() => return false,
         "," | "[" | "]" | "m" if layout.is_task() => return false,
         "." | "u" if layout.is_lesson() => return false,

@@ -7,16 +7,16 @@ use wasm_bindgen::JsCast;
 use web_sys::{HtmlElement, KeyboardEvent};
 use yew::prelude::*;
 
+use super::activities;
 use super::keys::KEYS_OFF;
 use super::view_card::{ViewCard, use_view_card};
 use super::width::{PanelWidth, use_panel_width};
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::load::WantedAnomaly;
 use crate::ui::widgets::hooks::use_flag;
-use crate::ui::{build, challenges, homework, platform};
+use crate::ui::{challenges, homework, platform};
 use ringscope_page::address::{
-    Address, Destination, Panel, Place, Tab, challenge_of_query, chapter_of_query, explores,
-    lesson_of_query, level_of_query, with_tab,
+    Address, Destination, Panel, Place, Tab, chapter_of_query, explores, with_tab,
 };
 use ringscope_page::load::traffic::is_flowing;
 use ringscope_page::session::PageSession;
@@ -127,9 +127,10 @@ impl Layout {
             && self.open_feature().is_none_or(|it| it.has_own_screen())
     }
 
-    /// Whether a level, or their map, has the page to itself.
-    pub fn is_build(&self) -> bool {
-        self.tab() == Some(lessons::BUILD) && !build::PANEL.has_failed()
+    /// Whether Build or Practice has the page to itself. They draw their own cards, and no ring.
+    pub fn has_own_cards(&self) -> bool {
+        let tab = self.tab().filter(|it| [lessons::BUILD, lessons::PRACTICE].contains(it));
+        tab.and_then(activities::of_tab).is_some_and(|it| !it.panel.has_failed())
     }
 
     /// Whether a lesson has the page to itself.
@@ -148,13 +149,13 @@ impl Layout {
         self.tab() == Some(lessons::HOMEWORK)
     }
 
-    /// Whether the page is the screen of the course, homework, a lesson, a game or Build, and not the playground.
+    /// Whether the page is the screen of the course, homework, a lesson, a game, Build or Practice, and not the playground.
     pub fn is_task(&self) -> bool {
         self.is_course()
             || self.is_homework()
             || self.is_lesson()
             || self.is_game()
-            || self.is_build()
+            || self.has_own_cards()
     }
 
     /// The tab that opens with a place: the one that was open there last.
@@ -281,9 +282,7 @@ fn first_tab(
     match destination {
         Some(Ok(Destination::Tab(tab))) => *tab,
         Some(Ok(Destination::Find(_))) => load::FIND,
-        _ if lesson_of_query(&platform::query()).is_some() => lessons::LESSONS,
-        _ if challenge_of_query(&platform::query()).is_some() => lessons::CHALLENGES,
-        _ if level_of_query(&platform::query()).is_some() => lessons::BUILD,
+        _ if let Some(frame) = activities::named() => frame.tab,
         _ if chapter_of_query(&platform::query()).is_some() => lessons::COURSE,
         _ if homework::is_awaited() => lessons::HOMEWORK,
         _ if address.embed || is_serving || explores(&platform::fragment()) => data::ITEM,

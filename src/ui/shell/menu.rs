@@ -33,7 +33,7 @@ pub fn page_menu(page: &Page) -> Html {
         html! { <button type="button" {id} class="ghost" {onclick}>{ label }</button> }
     };
     let help = help_item(help::of_tab(layout.tab()));
-    if layout.is_build() {
+    if layout.has_own_cards() {
         let present = menu("more-present", text!("Present"), present(layout));
         return html! { <>{ page.fill(Slot::Menu) }{ present }{ help }{ appearance() }{ super::keys::switch() }{ version() }</> };
     }

@@ -1,5 +1,6 @@
 //! The frame of the page: its start, its layout, and the controls that belong to no feature.
 
+mod activities;
 mod app;
 mod dialogs;
 mod door;

@@ -12,10 +12,12 @@ use crate::ui::views::{self, Views};
 use crate::ui::widgets::{self, Draw, PlacePanels, TabPanel};
 use crate::ui::{
     build, challenges, cluster, data, files, history, homework, inspector, lessons, load, platform,
-    ring, saving, share, why,
+    practice, ring, saving, share, why,
 };
 use ringscope_page::address::Tab;
-use ringscope_page::lessons::{ASSIGN, BUILD, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS};
+use ringscope_page::lessons::{
+    ASSIGN, BUILD, CHALLENGES, COURSE, GRADE, HOMEWORK, LESSONS, PRACTICE,
+};
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::shell::places::place_of;
 use ringscope_page::shell::view::View;
@@ -34,6 +36,7 @@ static LEARN: PlacePanels = PlacePanels {
         TabPanel::new(GRADE, &homework::GRADES).on_demand(),
         TabPanel::new(COURSE, &lessons::course::PANEL),
         TabPanel::new(BUILD, &build::PANEL).on_demand(),
+        TabPanel::new(PRACTICE, &practice::PANEL).on_demand(),
     ],
     // A lesson has its own strip.
     result: |_| Html::default(),

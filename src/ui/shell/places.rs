@@ -6,7 +6,7 @@
 use yew::prelude::*;
 
 use super::app::Page;
-use super::header::to_lesson;
+use super::header::ways_back;
 use super::layout::Drawer;
 use super::parts;
 use crate::ui::history::CommandBar;
@@ -34,7 +34,7 @@ pub fn side(page: &Page) -> Html {
     html! {
         <aside {class} id="panels" aria-label={text!("Panels")}>
             if let Some(open) = open {
-                if page.is_bare() { { to_lesson(page) } }
+                if page.is_bare() { { ways_back(page) } }
                 if !layout.is_task() && !layout.explains() { { places(page, open) } }
                 if layout.has_roomy_panel() == Some(true) { { layout.width.button(open) } }
                 <div class="place" inert={drawer.is_some()}>

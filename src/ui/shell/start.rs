@@ -4,6 +4,7 @@
 use gloo::events::EventListener;
 use yew::prelude::*;
 
+use super::activities;
 use super::app::{App, AppProps};
 use super::door::{self, DoorScreen};
 use super::languages::{self, speak};
@@ -11,10 +12,8 @@ use crate::ui::driver::{Feature, Handle, failure};
 use crate::ui::host::controls::FirstCluster;
 use crate::ui::share::InitialRun;
 use crate::ui::widgets::popovers::use_popovers;
-use crate::ui::{build, challenges, lessons, platform, saving};
-use ringscope_page::address::{
-    Address, challenge_of_query, explores, lesson_of_query, level_of_query, run_of_fragment,
-};
+use crate::ui::{lessons, platform, saving};
+use ringscope_page::address::{Address, explores, run_of_fragment};
 use ringscope_page::text;
 use ringscope_page::text::language::Language;
 
@@ -31,12 +30,11 @@ pub fn mount() {
         if Address::of_query(&platform::query()).embed {
             FirstCluster::of(&driver);
         }
-        if lesson_of_query(&platform::query()).or_else(platform::entry_note).is_some() {
-            lessons::enter(&driver).await;
-        } else if challenge_of_query(&platform::query()).is_some() {
-            challenges::enter(&driver).await;
-        } else if level_of_query(&platform::query()).is_some() {
-            build::enter(&driver).await;
+        // An entry of the browser's history with a note is that of a lesson from a file.
+        if let Some(frame) =
+            platform::entry_note().map(|_| &lessons::FRAME).or_else(activities::named)
+        {
+            frame.enter(&driver).await;
         }
         follow_links();
         root.set_inner_html("");

@@ -1,4 +1,4 @@
-//! Saves the picture of an exercise.
+//! Saves the picture of an exercise. It is meant for paper, and so is light in both themes.
 
 use yew::prelude::*;
 
@@ -6,8 +6,7 @@ use crate::base::Result;
 use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
-use crate::ui::widgets::drawing::colours;
-use ringscope_page::drawing::svg;
+use ringscope_page::drawing::{palette, svg};
 use ringscope_page::session::PageSession;
 use ringscope_page::views::keys::for_print;
 
@@ -19,7 +18,7 @@ part!(SAVE: fn(&Handle, bool) -> Result<()> = save, in view_others);
 fn save(driver: &Handle, shows_answer: bool) -> Result<()> {
     let picture = driver.ask(|session: &PageSession| for_print(session, SIZE, shows_answer));
     let name = if shows_answer { "ringscope-answer.svg" } else { "ringscope-exercise.svg" };
-    platform::save_file(name, svg::stacked(&[picture], SIZE[0], &colours()).as_bytes())
+    platform::save_file(name, svg::stacked(&[picture], SIZE[0], &palette::on_paper).as_bytes())
 }
 
 pub fn on_save_exercise(driver: &Handle, shows_answer: bool) -> Callback<MouseEvent> {

@@ -11,10 +11,10 @@ use crate::ui::driver::{Driver, Feature, Handle};
 use crate::ui::live;
 use crate::ui::platform::parts::{Later, part};
 use crate::ui::widgets::PanelProps;
-use crate::ui::widgets::drawing::{element, save_button, tool};
+use crate::ui::widgets::drawing::{element, facts, save_button, tool};
 use crate::ui::widgets::fields::toggle;
 use crate::ui::widgets::hooks::{use_flag, use_message, use_size};
-use ringscope_page::drawing::picture::{Facts, Picture, Slider, Spot, Subject};
+use ringscope_page::drawing::picture::{Picture, Slider, Spot, Subject};
 use ringscope_page::drawing::svg;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::session::selection::Selection;
@@ -195,20 +195,6 @@ fn slider(slider: &Slider, scale: f64, views: Rc<Views>) -> Html {
         <input type="range" id="view-cursor" min="0" max={last.to_string()} value={position.to_string()} {oninput}
             style={format!("left:{left}px;width:{width}px;height:{height}px")}
             aria-label={text!("Time in the table's history")} aria-valuetext={words} />
-    }
-}
-
-fn facts(Facts { columns, rows }: &Facts) -> Html {
-    let row = |cells: &Vec<String>| {
-        // The last cell of a short row takes the remaining columns.
-        let span = |at: usize| (at + 1 == cells.len()).then(|| (columns.len() - at).to_string());
-        html! { <tr>{ for cells.iter().enumerate().map(|(at, cell)| html! { <td colspan={span(at)}>{ cell }</td> }) }</tr> }
-    };
-    html! {
-        <table translate="no">
-            <thead><tr>{ for columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
-            <tbody>{ for rows.iter().map(row) }</tbody>
-        </table>
     }
 }
 

@@ -10,7 +10,7 @@ use crate::ui::driver::Handle;
 use crate::ui::platform;
 use crate::ui::platform::parts::part;
 use ringscope_page::drawing::element::Element;
-use ringscope_page::drawing::picture::Picture;
+use ringscope_page::drawing::picture::{Facts, Picture};
 use ringscope_page::drawing::svg;
 use ringscope_page::text;
 
@@ -20,6 +20,21 @@ pub fn element(Element { tag, attributes, text, children }: Element) -> Html {
     text.into_iter().for_each(|text| node.add_child(text.into()));
     children.into_iter().for_each(|child| node.add_child(element(child)));
     node.into()
+}
+
+/// The content of a picture as a table.
+pub fn facts(Facts { columns, rows }: &Facts) -> Html {
+    let row = |cells: &Vec<String>| {
+        // The last cell of a short row takes the remaining columns.
+        let span = |at: usize| (at + 1 == cells.len()).then(|| (columns.len() - at).to_string());
+        html! { <tr>{ for cells.iter().enumerate().map(|(at, cell)| html! { <td colspan={span(at)}>{ cell }</td> }) }</tr> }
+    };
+    html! {
+        <table translate="no">
+            <thead><tr>{ for columns.iter().map(|name| html! { <th scope="col">{ name }</th> }) }</tr></thead>
+            <tbody>{ for rows.iter().map(row) }</tbody>
+        </table>
+    }
 }
 
 /// Returns a function that gives the value of a variable in the current theme, such as `good` for `--good`.

@@ -1,9 +1,11 @@
 //! Small components and hooks that several features use.
 
+pub mod board;
 pub mod code_field;
 pub mod draft;
 pub mod drawing;
 pub mod fields;
+pub mod frame;
 pub mod goals;
 pub mod hooks;
 pub mod links;

@@ -22,7 +22,7 @@ pub struct PanelProps {
 
 pub type Draw = fn(&PanelProps) -> Html;
 
-/// A place outside its panel that a lesson or a challenge fills.
+/// A place outside its panel that an activity fills.
 pub enum Slot {
     Header,
     /// In the menu "More".

@@ -6,7 +6,7 @@ use std::collections::BTreeSet;
 
 use ringscope::lab::challenge::File;
 use ringscope::sim::World;
-use ringscope_page::address::challenge_of_query;
+use ringscope_page::address::{Activity, moves_of_query};
 use ringscope_page::challenges::Playing;
 use ringscope_page::history::snapshots::{SnapshotStore, TextStore};
 use ringscope_page::homework::{Assignment, Point, Submission};
@@ -52,7 +52,8 @@ fn a_link_to_a_solution_of_each_challenge_wins_its_stars() {
     let mut challenges = BTreeSet::new();
     for line in read(&format!("{FOLDER}/solutions.txt")).lines() {
         let (link, stars) = line.split_once(' ').expect("two columns");
-        let (name, moves) = challenge_of_query(&link[1..]).expect(link);
+        let name = Activity::Challenge.named_in(&link[1..]).expect(link);
+        let moves = moves_of_query(&link[1..]);
         let file = File::parse(&read(&format!("../../lessons/challenges/{name}.md"))).expect(link);
         let won = Playing::new(file).expect(link).stars_for(&moves.expect(link)).expect(link);
         assert_eq!(format!("{:?}", won.stars()), stars, "{link}");

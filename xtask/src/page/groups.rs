@@ -6,9 +6,9 @@ use super::ENGINE;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The entrances that need more than the main file, each with its part. `www/entrance` requests
-/// the files of the first two at once.
-pub const ENTRANCES: [(&str, &str); 3] =
-    [("lesson", "lessons"), ("run", "run"), ("figure", "figure")];
+/// their files at once, except those of a figure.
+pub const ENTRANCES: [(&str, &str); 4] =
+    [("lesson", "lessons"), ("run", "run"), ("figure", "figure"), ("exercise", "practice")];
 
 /// The names of the parts of `src/ui/views` begin like this. A figure loads them, and must not fetch
 /// lessons, links or panels with them.
@@ -37,6 +37,12 @@ impl Piece {
         let is_for_view = self.parts.iter().any(|part| part.starts_with(VIEW));
         let is_for_game = self.is_for("challenges");
         let name = match entrances[..] {
+            // An exercise needs little of a lesson, and a lesson little of an exercise.
+            [(_, "practice")] if self.parts.len() == 1 => "practice",
+            [(_, "lessons"), .., (_, "practice")] if is_for_game => "entrances",
+            [(_, "lessons"), .., (_, "practice")] => "basics",
+            [.., (_, "practice")] if is_for_game => "diagrams",
+            [.., (_, "practice")] => "drawings",
             // A link to a challenge is an entrance too, and needs neither scripts nor most of the panels.
             [(_, "lessons")] if is_for_game && !is_for_view => "tasks",
             [(_, "run")] if is_for_game && !is_for_view => "replays",
@@ -89,6 +95,11 @@ mod tests {
             ("challenges figure lessons run", 1, "entrances"),
             ("data", 1, "data"),
             ("run", 1, "run"),
+            ("practice", 1, "practice"),
+            ("practice view_others", 1, "drawings"),
+            ("figure practice", 1, "drawings"),
+            ("challenges practice", 1, "diagrams"),
+            ("lessons practice", 1, "basics"),
         ];
         let pieces = all.map(|(parts, bytes, group)| {
             let parts = parts.split(' ').map(str::to_owned).collect();

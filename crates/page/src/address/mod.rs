@@ -14,6 +14,7 @@
 //!   ?lesson=05-stale-read  opens a lesson, by its name or address
 //!   ?challenge=one-copy    the same for a challenge; &moves= plays a solution
 //!   ?build=versions        the same for a level; #code=… has a program and its run
+//!   ?practice=replicas     exercises of a kind, or of a line: see `practice`
 //!   ?assignment=week.json  opens homework
 //! ```
 //!
@@ -21,9 +22,11 @@
 //! are ignored without a message. Must not depend on: the browser's window and history, DOM
 //! elements.
 
+mod activity;
 pub mod run_options;
 mod tabs;
 
+pub use activity::{Activity, moves_of_query, with_moves, without_activity};
 pub use tabs::{Destination, Place, Tab};
 
 use crate::text;
@@ -135,7 +138,7 @@ impl Address {
             mistakes.extend(result.err().map(|advice| ignored(name, &value, &advice)));
         }
         if pairs(query).any(|(name, _)| {
-            matches!(name, "chapter" | "lesson" | "assignment" | "challenge" | "build")
+            matches!(name, "chapter" | "assignment") || Activity::named(name).is_some()
         }) {
             // A lesson in the address needs the panel for lessons, even if `show` or `hide` removes
             // it.
@@ -171,12 +174,7 @@ pub fn names_cluster(query: &str, fragment: &str) -> bool {
 pub fn without_cluster(query: &str) -> String {
     let removed =
         ["scenario", "nodes", "n", "r", "w", "seed", "show", "hide", "view", "autoplay", "speed"];
-    with_parameters(&with_lesson(query, None), &removed, &[])
-}
-
-/// The lesson in a query, by name or address.
-pub fn lesson_of_query(query: &str) -> Option<String> {
-    value_of(query, "lesson")
+    with_parameters(&without_activity(query), &removed, &[])
 }
 
 /// The name of the chapter in a query.
@@ -189,41 +187,9 @@ pub fn assignment_of_query(query: &str) -> Option<String> {
     value_of(query, "assignment")
 }
 
-/// The challenge in a query, by name or address, and the moves to play.
-pub fn challenge_of_query(query: &str) -> Option<(String, Option<String>)> {
-    let moves = value_of(query, "moves").map(|moves| moves.replace('.', " ").replace('_', ", "));
-    Some((value_of(query, "challenge")?, moves))
-}
-
-/// The level in a query, by name or address.
-pub fn level_of_query(query: &str) -> Option<String> {
-    value_of(query, "build")
-}
-
 /// The program in a fragment, still encoded.
 pub fn code_of_fragment(fragment: &str) -> Option<String> {
     value_of(fragment, "code")
-}
-
-/// Returns the query with another lesson, or with none, and without a chapter, challenge or level. Its other
-/// parameters stay.
-pub fn with_lesson(query: &str, lesson: Option<&str>) -> String {
-    with_learning(query, &[("lesson", lesson)])
-}
-
-/// The same for a challenge. Its moves are written so that they need no escapes.
-pub fn with_challenge(query: &str, challenge: Option<&str>, moves: Option<&str>) -> String {
-    let moves = moves.map(|moves| moves.replace(", ", "_").replace(' ', "."));
-    with_learning(query, &[("challenge", challenge), ("moves", moves.as_deref())])
-}
-
-/// The same for a level.
-pub fn with_level(query: &str, level: Option<&str>) -> String {
-    with_learning(query, &[("build", level)])
-}
-
-fn with_learning(query: &str, parameters: &[(&str, Option<&str>)]) -> String {
-    with_parameters(query, &["chapter", "lesson", "challenge", "moves", "build"], parameters)
 }
 
 fn with_parameters(query: &str, removed: &[&str], parameters: &[(&str, Option<&str>)]) -> String {
@@ -436,15 +402,6 @@ mod tests {
         assert!(explores(&with_tab(EXPLORE, charts)) && !explores("#panel=explore"));
         let moved = with_tab("#run=a%20b&panel=faults&x=1", Tab::new("branches", "", &[]));
         assert_eq!(moved, "#run=a%20b&x=1&panel=branches");
-    }
-
-    #[test]
-    fn the_query_names_the_open_lesson_and_keeps_the_rest() {
-        assert_eq!(with_lesson("", Some("01-ring")), "?lesson=01-ring");
-        assert_eq!(with_lesson("?lesson=01-ring", None), "");
-        assert_eq!(with_lesson("?lesson=a&lang=de", Some("b")), "?lang=de&lesson=b");
-        let address = "https://example.org/é 1.md?a=1&b=2+3#c";
-        assert_eq!(lesson_of_query(&with_lesson("?n=3", Some(address))).as_deref(), Some(address));
     }
 
     #[test]

@@ -1,57 +1,95 @@
-//! The versions of a puzzle about vector clocks: rows of cards with counters, and lines between them.
+//! A puzzle about vector clocks, as a graph of versions. It is marked as the exercise `clocks` is.
 
+use crate::drawing::geometry::Point;
+use crate::drawing::graph::Graph;
+use crate::drawing::picture::{Anchor, Area, Ink, Picture, Shape, Sheet};
+use crate::practice::clock;
 use crate::session::Choice;
-use crate::story::Tone;
 use crate::text;
-use ringscope_engine::base::NodeId;
+use ringscope_engine::base::{NodeId, joined};
 use ringscope_lab::challenge::puzzle::Clocks;
 
-pub struct Card {
-    pub row: usize,
-    /// The places of the cards above it to which it has lines.
-    pub parents: Vec<usize>,
-    pub title: String,
-    pub detail: String,
-    pub tone: Tone,
+/// The greatest width of a card, its height, and the height of its title.
+const CARD: [f64; 2] = [230.0, 52.0];
+const TITLE: f64 = 20.0;
+
+/// The buttons on the card of a version.
+pub struct Buttons {
+    pub area: Area,
+    /// Says all about the version.
+    pub label: String,
     /// Each with its state, if it is a switch.
     pub choices: Vec<(Choice, Option<bool>)>,
 }
 
-/// Returns the middle of a card across the diagram, in percent.
-pub fn middle(cards: &[Card], at: usize) -> usize {
-    let in_row = |some: &[Card]| some.iter().filter(|it| it.row == cards[at].row).count();
-    (100 * in_row(&cards[..at]) + 50) / in_row(cards)
+fn name(version: usize) -> String {
+    format!("v{}", version + 1)
 }
 
-pub fn cards(clocks: &Clocks) -> Vec<Card> {
-    let mut cards: Vec<Card> = Vec::new();
-    for (at, answer) in clocks.answers.iter().enumerate() {
-        let (name, parents) = (format!("v{}", at + 1), clocks.parents(at));
-        let counters = (0..).map(NodeId).zip(answer.clock).map(|(node, count)| {
+pub fn draw(clocks: &Clocks, size: [f64; 2]) -> (Picture, Vec<Buttons>) {
+    let mut sheet = Sheet::new(size, &[]);
+    let graph = Graph {
+        parents: (0..clocks.answers.len()).map(|it| clocks.parents(it)).collect(),
+        card: CARD,
+        gaps: [14.0, 40.0],
+    };
+    let areas = graph.draw(&mut sheet);
+    let card = |(at, [from, to]): (usize, Area)| {
+        let (name, answer) = (name(at), clocks.answers[at]);
+        let (ink, sign) = match clocks.verdict(at) {
+            Some([true, true]) => (Ink::Good, " ✓"),
+            Some(_) => (Ink::Bad, " ✗"),
+            None => (Ink::Plain, ""),
+        };
+        let mut label = text!("{name} via {node}", name, node = clocks.node(at)) + sign;
+        sheet.add(Shape::Card { area: [from, to], ink, is_solid: true });
+        sheet.on_card(
+            Point::new(from.x + 6.0, from.y + TITLE / 2.0 + 1.0),
+            Anchor::Start,
+            &label,
+            Ink::Strong,
+            to.x - from.x,
+        );
+        if !graph.parents[at].is_empty() {
+            label += &format!(
+                ", {}",
+                text!(
+                    "has read {versions}",
+                    versions = joined(graph.parents[at].iter().map(|it| self::name(*it)), ", ")
+                )
+            );
+        }
+        let counter = |(node, count)| {
             (Choice::new(&format!("{name} {node}"), &format!("{node} {count}"), at > 0), None)
-        });
+        };
         let mark = (
             Choice::new(&format!("{name} sibling"), text!("Sibling"), true),
             Some(answer.is_sibling),
         );
-        let (tone, sign) = match clocks.verdict(at) {
-            Some([true, true]) => (Tone::Good, " ✓"),
-            Some(_) => (Tone::Bad, " ✗"),
-            None => (Tone::Plain, ""),
-        };
-        let read: Vec<String> = parents.iter().map(|it| format!("v{}", it + 1)).collect();
-        cards.push(Card {
-            row: parents.iter().map(|it| cards[*it].row + 1).max().unwrap_or(0),
-            title: text!("{name} via {node}", name, node = clocks.node(at)) + sign,
-            detail: if read.is_empty() {
-                String::new()
-            } else {
-                text!("has read {versions}", versions = read.join(", "))
-            },
-            choices: counters.chain((at > 0).then_some(mark)).collect(),
-            parents,
-            tone,
-        });
-    }
-    cards
+        let choices = (0..)
+            .map(NodeId)
+            .zip(answer.clock)
+            .map(counter)
+            .chain((at > 0).then_some(mark))
+            .collect();
+        Buttons {
+            area: [Point::new(from.x + 3.0, from.y + TITLE), Point::new(to.x - 3.0, to.y - 3.0)],
+            label,
+            choices,
+        }
+    };
+    let buttons = areas.into_iter().enumerate().map(card).collect();
+    (sheet.finish("", ""), buttons)
+}
+
+/// Names the mistake in a version's clock, if it is a typical one. The clocks above it must be right.
+pub(super) fn mistake(clocks: &Clocks, version: usize) -> Option<String> {
+    let (clock, node) =
+        (|at: usize| clocks.answers[at].clock.map(|it| it as u32), clocks.node(version));
+    let read = Vec::from_iter(clocks.parents(version).into_iter().map(clock));
+    clock::mistake(
+        &Vec::from_iter(read.iter().map(|it| &it[..])),
+        (node.index(), &node.to_string()),
+        &clock(version),
+    )
 }

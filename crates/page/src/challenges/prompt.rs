@@ -1,7 +1,9 @@
 //! The status of a puzzle: what the last move did, and what to do next.
 
 use super::words::without_value;
-use super::{Solving, tree};
+use super::{Solving, diagram, tree};
+use crate::given_ring::RingNames;
+use crate::practice::kinds::replicas;
 use crate::story::{Status, Tone, sentence};
 use crate::text;
 use ringscope_engine::travel::History;
@@ -117,7 +119,9 @@ pub fn status(solving: &Solving) -> Status {
     }
     match &attempt.state {
         State::Design(_) => design(solving),
-        State::Replicas(it) => replicas(it, attempt.task.item.as_ref().map_or("", |it| &it.1)),
+        State::Replicas(it) => {
+            replicas(attempt, it, attempt.task.item.as_ref().map_or("", |it| &it.1))
+        }
         State::Hashes(it) => hashes(it, attempt.moves.last()),
         State::Clocks(it) => clocks(it),
     }
@@ -158,14 +162,19 @@ fn design(solving: &Solving) -> Status {
     Status::new(Tone::Plain, text!("Your move"), detail)
 }
 
-fn replicas(replicas: &Replicas, key: &str) -> Status {
+fn replicas(attempt: &Attempt, replicas: &Replicas, key: &str) -> Status {
     let (found, place) = (&replicas.all[..replicas.found], replicas.found + 1);
     let (tone, detail) = match (replicas.mistake, found.last()) {
-        (Some(node), _) if found.contains(&node) => {
-            (Tone::Warn, text!("{node} has a copy already. Skip its arc.", node))
-        }
         (Some(node), _) => {
-            (Tone::Warn, text!("Not {node}: the arc of another node comes first.", node))
+            let (world, given) = (attempt.world(), [found, &[node]].concat());
+            let position = attempt.task.item_in(world).map(|it| it.position).unwrap_or_default();
+            let mistake = replicas::mistake(
+                world.preference_lists(),
+                &RingNames::default(),
+                (key, position),
+                &given,
+            );
+            (Tone::Warn, mistake.unwrap_or_default())
         }
         (None, Some(node)) => (Tone::Plain, text!("Yes, {node}. Go on clockwise.", node)),
         (None, None) => (Tone::Plain, text!("Which node has the arc beside {key}?", key)),
@@ -194,10 +203,12 @@ fn clocks(clocks: &Clocks) -> Status {
         (Some(at), _) => Status::new(
             Tone::Warn,
             text!("The clock of v{number} is wrong", number = at + 1),
-            text!(
-                "Begin with what its writer had read, and count one more write via {node}.",
-                node = clocks.node(at)
-            ),
+            diagram::mistake(clocks, at).unwrap_or_else(|| {
+                text!(
+                    "Begin with what its writer had read, and count one more write via {node}.",
+                    node = clocks.node(at)
+                )
+            }),
         ),
         (_, Some(at)) => Status::new(
             Tone::Warn,

@@ -1,8 +1,11 @@
 //! The Merkle tree of a puzzle, with what the player knows about each part. Each click on it is one
 //! message, and the items that are still in question get the most room.
 
+use crate::drawing::picture::{Area, Ink, Picture, Sheet, around};
+use crate::drawing::tree::Branch;
 use crate::session::Choice;
 use crate::text;
+use ringscope_engine::base::heap_sort;
 use ringscope_lab::challenge::puzzle::Hashes;
 
 /// The least widths, in items, that keep the buttons apart on a phone: of a part with a button, of an item
@@ -10,9 +13,11 @@ use ringscope_lab::challenge::puzzle::Hashes;
 const BUTTON_WIDTH: usize = 4;
 const FOUND_WIDTH: usize = 10;
 const SUSPECT_WIDTH: usize = 22;
+/// The size of a button, in pixels.
+const BUTTON: f64 = 26.0;
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub enum Finding {
+enum Finding {
     Unknown,
     Equal,
     /// It differs, and so does a known half of it.
@@ -24,16 +29,16 @@ pub enum Finding {
 
 pub struct Part {
     /// The key of its item, or the first and the last key.
-    pub keys: String,
-    pub finding: Finding,
+    keys: String,
+    finding: Finding,
     /// B's answer about it: a sign, and a sentence.
-    pub answer: Option<(&'static str, String)>,
-    pub ask: Option<Choice>,
-    pub send: Option<Choice>,
+    answer: Option<(&'static str, String)>,
+    ask: Option<Choice>,
+    send: Option<Choice>,
     /// Its width in relation to the other half.
-    pub width: usize,
+    width: usize,
     /// Empty for an item.
-    pub halves: Vec<Part>,
+    halves: Vec<Part>,
 }
 
 impl Part {
@@ -74,6 +79,54 @@ impl Part {
             send: (is_item && finding == Finding::Suspect).then(|| choice(hashes, "send", part)),
             width: halves.iter().map(|it| it.width).sum::<usize>().max(least),
             halves,
+        }
+    }
+
+    /// Draws the tree, and returns its buttons, each with its area and its text.
+    pub fn draw(&self, size: [f64; 2]) -> (Picture, Vec<(Area, Choice, String)>) {
+        let mut sheet = Sheet::new(size, &[text!("Items"), text!("Result")]);
+        let mut buttons = Vec::new();
+        let mut places = self.branch(Ink::Plain).draw(&mut sheet, &[""]);
+        // The search goes on in the lowest row that has a button.
+        heap_sort(&mut places, |one, other| {
+            (other.number.ilog2(), one.number).cmp(&(one.number.ilog2(), other.number))
+        });
+        for place in places {
+            let part = (0..place.number.ilog2())
+                .rev()
+                .fold(self, |part, bit| &part.halves[place.number >> bit & 1]);
+            buttons.extend(
+                part.ask.clone().map(|it| (around(place.knot, BUTTON, BUTTON), it, "?".to_owned())),
+            );
+            buttons.extend(
+                place.item.zip(part.send.clone()).map(|(area, it)| (area, it, part.keys.clone())),
+            );
+            part.answer.iter().for_each(|it| sheet.facts.add(&[&part.keys, &it.1]));
+        }
+        (sheet.finish("", ""), buttons)
+    }
+
+    /// A part without a finding of its own has the colour from `above`.
+    fn branch(&self, above: Ink) -> Branch {
+        let [ink, below] = match self.finding {
+            Finding::Unknown => [above; 2],
+            Finding::Equal | Finding::Repaired => [Ink::Good; 2],
+            Finding::Suspect => [Ink::Warn; 2],
+            // A half that was not asked about is still in question.
+            Finding::Differs => [Ink::Warn, Ink::Accent],
+        };
+        let name = if self.finding == Finding::Repaired {
+            format!("✓ {}", self.keys)
+        } else {
+            self.keys.clone()
+        };
+        Branch {
+            ink,
+            sign: self.answer.as_ref().map(|it| it.0),
+            weight: self.width,
+            number: None,
+            halves: self.halves.iter().map(|it| it.branch(below)).collect(),
+            cells: Vec::from_iter(self.halves.is_empty().then_some(name)),
         }
     }
 

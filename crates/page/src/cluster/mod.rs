@@ -1,8 +1,8 @@
 //! The place Cluster: the nodes, their faults, and changes of ownership.
 
-pub mod exercise;
 pub mod faults;
 pub mod node_state;
+pub mod own_ring;
 pub mod ownership;
 pub mod stored;
 

@@ -4,6 +4,7 @@ use serde::{Deserialize, Serialize};
 
 use super::work::{Work, full};
 use super::{former, progress};
+use crate::practice::Kind;
 use crate::storage::TextStorage;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -43,6 +44,9 @@ pub fn add_to(storage: &mut dyn TextStorage, text: &str) -> Result<()> {
         .iter()
         .try_for_each(|it| progress::add_section(storage, it))
         .map_err(|_| full())?;
+    let mut skills =
+        work.skills.iter().filter_map(|(name, skill)| Some((Kind::named(name)?, skill)));
+    skills.try_for_each(|(kind, skill)| skill.add_to(storage, kind)).map_err(|_| full())?;
     work.last.map_or(Ok(()), |it| progress::note_last(storage, &it)).map_err(|_| full())
 }
 

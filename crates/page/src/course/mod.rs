@@ -30,6 +30,7 @@ pub(crate) mod tests;
 mod work;
 
 use crate::lessons::index::{Kind, Listed};
+use crate::practice;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq)]
 pub struct Course {
@@ -91,6 +92,13 @@ impl Course {
 }
 
 impl Chapter {
+    /// The kinds of exercises that its lessons lead to.
+    pub fn exercises(&self) -> impl Iterator<Item = practice::Kind> {
+        practice::Kind::ALL
+            .into_iter()
+            .filter(|kind| self.entries.iter().any(|it| kind.lessons().contains(&it.name())))
+    }
+
     /// The lessons, challenges and levels, which can be homework.
     pub fn tasks(&self) -> impl Iterator<Item = &Listed> {
         self.entries.iter().filter(|it| it.kind != Kind::Section)

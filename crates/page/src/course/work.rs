@@ -1,10 +1,11 @@
-//! All stored work on lessons, challenges and levels as one value, which can be added to other work.
+//! All stored work on lessons, challenges, levels and exercises as one value, which can be added to other work.
 
 use serde::{Deserialize, Serialize};
 
 use crate::build::stored::Programs;
 use crate::challenges::Record;
 use crate::lessons::{SavedPlace, StoredProgress, stored};
+use crate::practice::skill::Skill;
 use crate::storage::TextStorage;
 use crate::text;
 use ringscope_engine::base::{Error, Result};
@@ -26,6 +27,9 @@ pub(super) struct Work {
     pub last: Option<String>,
     #[serde(skip_serializing_if = "Vec::is_empty")]
     levels: Vec<Programs>,
+    /// The level in each kind of exercise, by its name.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    pub skills: Vec<(String, Skill)>,
 }
 
 #[derive(Serialize, Deserialize)]
@@ -57,6 +61,7 @@ impl Work {
             sections: super::progress::sections(storage),
             last: super::progress::last(storage),
             levels: Programs::all(storage),
+            skills: Skill::all(storage),
         }
     }
 
@@ -101,6 +106,7 @@ impl Work {
         };
         counts.iter().all(|count| *count <= MOST_ENTRIES)
             && lessons.iter().all(is_sound)
+            && self.skills.iter().all(|it| it.1.is_sound())
             && places.iter().all(|(_, text)| SavedPlace::parse(text).is_some())
     }
 }

@@ -8,10 +8,12 @@
 //!
 //! Must not depend on: the session, or any feature.
 
+pub mod bars;
 pub mod chart;
 pub mod clients;
 pub mod element;
 pub mod geometry;
+pub mod graph;
 pub mod labels;
 pub mod palette;
 pub mod paths;
@@ -20,3 +22,4 @@ pub mod seats;
 pub(crate) mod sheet;
 pub mod strokes;
 pub mod svg;
+pub mod tree;

@@ -23,6 +23,15 @@ pub fn pill_width(text: &str) -> f64 {
     (text_width(text, FONT) + 10.0).max(PILL)
 }
 
+/// The width of a node's disc of some radius, which a name of several letters stretches.
+pub fn badge_width(name: &str, radius: f64) -> f64 {
+    if name.chars().count() == 1 {
+        2.0 * radius
+    } else {
+        (text_width(name, FONT) + 6.0).max(2.0 * radius)
+    }
+}
+
 /// A colour, by its meaning.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub enum Ink {

@@ -1,12 +1,14 @@
 //! A picture while it is drawn. Text keeps its size: it is shortened to its room, and left out where it
 //! would cover other text.
 
+use super::element::Element;
 use super::geometry::Point;
 use super::labels::{Placer, shortened, text_width};
 use super::picture::{
     Anchor, Area, End, FONT, Facts, Ink, LINE, Offer, PILL, Picture, Shape, Spot, Subject, around,
-    band, pill_width,
+    badge_width, band, pill_width,
 };
+use super::svg;
 use crate::text;
 use ringscope_engine::base::{NodeId, RequestId};
 use ringscope_engine::storage::ItemKey;
@@ -263,6 +265,19 @@ impl Sheet {
         self.placer.reserve(at.x, at.y, 2.0 * radius, 2.0 * radius);
         self.labels.push(Shape::Node { at, radius, node, is_up });
         let (area, words) = (around(at, 2.0 * radius, 2.0 * radius), text!("Node {node}", node));
+        self.spots.push(Spot { area, words, subject: Some(Subject::Node(node)) });
+    }
+
+    /// As [`Self::node`], with the name that a lecturer has given it.
+    pub fn named_node(&mut self, at: Point, radius: f64, node: NodeId, name: &str, is_up: bool) {
+        if name == node.to_string() {
+            return self.node(at, radius, node, is_up);
+        }
+        let area = around(at, badge_width(name, radius), 2.0 * radius);
+        let (disc, letters) = svg::painted_as_node(Element::rect(area, radius), node, is_up);
+        let name_on_disc = svg::text(at, name, Anchor::Middle, &letters, true);
+        self.labels.push(Shape::Element(Element::new("g").child(disc).child(name_on_disc)));
+        let words = text!("Node {node}", node = name);
         self.spots.push(Spot { area, words, subject: Some(Subject::Node(node)) });
     }
 

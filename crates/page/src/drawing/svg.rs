@@ -8,7 +8,7 @@ use super::palette;
 use super::paths::translate;
 use super::picture::{Anchor, End, FONT, Ink, PILL, Picture, Shape, Sheet, around, pill_width};
 use super::strokes::{Fill, Pen, Strokes};
-use ringscope_engine::base::{hundredths, tenths};
+use ringscope_engine::base::{NodeId, hundredths, tenths};
 
 const MARGIN: f64 = 12.0;
 
@@ -146,13 +146,18 @@ fn with_shape(group: Element, shape: &Shape) -> Element {
             group.child(pill.fill(&tint).stroke(&outline, 1.3)).child(words)
         }
         Shape::Node { at, radius, node, is_up } => {
-            let (disc, colour) = (Element::circle(at, radius), palette::colour(node));
-            let (disc, letter) = match is_up {
-                true => (disc.fill(&format!("node-{colour}")), format!("ink-{colour}")),
-                false => (disc.fill("surface-2").stroke("edge", 1.0).dashed(true), "muted".into()),
-            };
+            let (disc, letter) = painted_as_node(Element::circle(at, radius), node, is_up);
             group.child(disc).child(text(at, &node.to_string(), Anchor::Middle, &letter, true))
         }
+    }
+}
+
+/// Gives a shape the look of a node's disc, and returns it with the colour of the text on it.
+pub fn painted_as_node(disc: Element, node: NodeId, is_up: bool) -> (Element, String) {
+    let colour = palette::colour(node);
+    match is_up {
+        true => (disc.fill(&format!("node-{colour}")), format!("ink-{colour}")),
+        false => (disc.fill("surface-2").stroke("edge", 1.0).dashed(true), "muted".into()),
     }
 }
 

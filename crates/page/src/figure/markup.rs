@@ -1,7 +1,7 @@
 //! A figure of the run in the session, and the HTML that embeds it.
 
 use crate::address::encoded;
-use crate::cluster::exercise::Exercise;
+use crate::cluster::own_ring::OwnRing;
 use crate::session::PageSession;
 use crate::share::line;
 use crate::text;
@@ -33,8 +33,8 @@ pub struct Markup {
 /// A figure that plays the last write and the commands after it, or else only the last command.
 pub fn markup_of_screen(session: &PageSession) -> Result<Markup> {
     let world = session.world();
-    if let Some(markup) = markup_of_exercise(world) {
-        return Ok(markup);
+    if let Some((own, changes)) = OwnRing::of_run(session) {
+        return Ok(markup_of_ring(&own, &changes));
     }
     if !matches!(world.origin(), Origin::Fresh) || world.run().len() > MOST_COMMANDS {
         return Err(Error::refused(text!(
@@ -67,12 +67,10 @@ pub fn markup_of_screen(session: &PageSession) -> Result<Markup> {
     })
 }
 
-/// The figure of a run that is an exercise. It has a button for each change of the ring.
-pub fn markup_of_exercise(world: &World) -> Option<Markup> {
-    let (exercise, changes) = Exercise::of_run(world)?;
-    let exercise =
-        exercise.attributes().into_iter().chain([("changes", changes.join("; "))]).collect();
-    Some(Markup { view: "keys".into(), play: "off".into(), exercise, ..Markup::default() })
+/// The figure of a lecturer's own ring. It has a button for each change.
+pub fn markup_of_ring(own: &OwnRing, changes: &[String]) -> Markup {
+    let exercise = own.attributes().into_iter().chain([("changes", changes.join("; "))]).collect();
+    Markup { view: "keys".into(), play: "off".into(), exercise, ..Markup::default() }
 }
 
 /// Writes `{key}` in the commands about an item, so that they follow the field for a key.

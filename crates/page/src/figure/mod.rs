@@ -19,13 +19,15 @@ pub use controls::{Control, Setting};
 pub use player::Player;
 
 use crate::address::{Address, value_of};
-use crate::cluster::exercise::Exercise;
+use crate::cluster::own_ring::OwnRing;
+use crate::given_ring::RingNames;
+use crate::ring::zones;
 use crate::session::opening;
 use crate::session::pace::Speed;
 use crate::text;
-use crate::text::counts;
 use crate::views::Kind;
 use ringscope_engine::base::{Error, Result};
+use ringscope_engine::ring::{Layout, Zone};
 use ringscope_engine::sim::ClusterConfig;
 use ringscope_scenario::lesson::Options;
 use ringscope_scenario::{Line, cluster_config, parse};
@@ -39,6 +41,8 @@ pub struct Figure {
     /// The table and the key of the item in focus.
     pub item: Option<(String, String)>,
     pub script: Script,
+    /// The names of the nodes and zones, with the layout that they belong to.
+    names: (Layout, RingNames),
 }
 
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
@@ -72,7 +76,7 @@ impl Figure {
         if let Some(mistake) = address.mistakes.first() {
             return Err(Error::invalid(mistake.clone()));
         }
-        let exercise = Exercise::of_attributes(&|name| value_of(query, name).unwrap_or_default());
+        let exercise = OwnRing::of_attributes(&|name| value_of(query, name).unwrap_or_default());
         let subject = match &*value("view").to_ascii_lowercase() {
             "" if exercise.is_some() => Subject::View(Kind::Keys),
             "" | "ring" => Subject::Ring,
@@ -101,11 +105,13 @@ impl Figure {
         }
         let mut controls = controls.collect::<Result<Vec<_>>>()?;
         let (changes, mut scenario) = (value("changes"), value("scenario"));
+        let (layout, mut names) = exercise.as_ref().and_then(OwnRing::names).unwrap_or_default();
         if let Some(exercise) = exercise {
             scenario = format!("{}\n#\n\n{scenario}\n{SETTLE}", exercise.commands()?.join("\n"));
         }
         for command in changes.split([';', '\n']).map(str::trim).filter(|it| !it.is_empty()) {
-            scenario += &format!("\nbutton: {}\n{command}\n{SETTLE}", label_of(command)?);
+            let command = names.with_letters(command);
+            scenario += &format!("\nbutton: {}\n{command}\n{SETTLE}", label_of(&command, &names)?);
             controls.extend((!controls.contains(&Control::Reset)).then_some(Control::Reset));
         }
         Ok(Self {
@@ -115,6 +121,7 @@ impl Figure {
             speed: address.run_options.speed.unwrap_or(Speed::Normal),
             item: item.split_once('/').map(|(table, key)| (table.to_owned(), key.to_owned())),
             script: Script::parse(&scenario)?,
+            names: (layout, names),
         })
     }
 }
@@ -123,20 +130,21 @@ impl Figure {
 const SETTLE: &str = "run\nrun 20s";
 
 /// Returns the label of the button for a command of the attribute `changes`.
-fn label_of(command: &str) -> Result<String> {
+fn label_of(command: &str, names: &RingNames) -> Result<String> {
     Ok(match parse(command).map_err(|error| error.about(command))?.0 {
-        Line::Add { node: Some(node), at: Some(at), .. } => text!("Add {node} at {at}", node, at),
+        Line::Add { node: Some(node), at: Some(at), .. } => {
+            text!("Add {node} at {at}", node = names.node(node), at)
+        }
         Line::Add { at: Some(at), .. } => text!("Add a node at {at}", at),
         Line::Add { .. } => text!("Add node").into(),
-        Line::Remove(node) => text!("Remove {node}", node),
+        Line::Remove(node) => text!("Remove {node}", node = names.node(node)),
         Line::Shift { token, to } => text!("Move the token at {token} to {to}", token, to),
-        Line::Crash(nodes) => text!("Crash {node}", node = counts::names(&nodes)),
-        Line::Restart(nodes) => text!("Restart {node}", node = counts::names(&nodes)),
-        Line::Zone { number, action } if action == "crash" => text!("Crash zone {number}", number),
-        Line::Zone { number, action } if action == "restart" => {
-            text!("Restart zone {number}", number)
+        Line::Crash(nodes) => text!("Crash {node}", node = names.nodes(&nodes).join(", ")),
+        Line::Restart(nodes) => text!("Restart {node}", node = names.nodes(&nodes).join(", ")),
+        Line::Zone { number, action } if matches!(&*action, "crash" | "restart") => {
+            zones::switch(Zone::numbered(number)?, action == "restart", names).title
         }
-        _ => command.to_owned(),
+        _ => names.with_names(command),
     })
 }
 

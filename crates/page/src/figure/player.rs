@@ -239,6 +239,7 @@ impl Player {
         self.finish(session);
         (session.pace.speed, session.is_figure) = (self.figure.speed, true);
         session.hides_answer = self.hides_answer;
+        session.given_names.clone_from(&self.figure.names);
         session.client_names.clone_from(&self.figure.script.clients);
         session.shows_waiting =
             matches!(self.figure.subject, Subject::View(kind) if kind.shows_waiting());

@@ -2,6 +2,7 @@
 
 pub mod bar;
 pub mod commands;
+pub mod conflict;
 pub mod fork;
 pub mod snapshots;
 #[cfg(test)]

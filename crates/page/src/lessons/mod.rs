@@ -55,6 +55,7 @@ pub const COURSE: Tab = Tab::new("course", later!("Course"), &[Panel::Lessons]);
 /// The tabs lead to each other by links: a lesson needs the room of a row of tabs.
 pub const CHALLENGES: Tab = Tab::new("challenges", later!("Challenges"), &[Panel::Lessons]);
 pub const BUILD: Tab = Tab::new("build", later!("Build"), &[Panel::Lessons]);
+pub const PRACTICE: Tab = Tab::new("practice", later!("Practice"), &[Panel::Lessons]);
 pub const HOMEWORK: Tab = Tab::new("homework", later!("Homework"), &[Panel::Lessons]);
 pub const ASSIGN: Tab =
     Tab::new("assign", later!("Create an assignment"), &[Panel::Lessons]).wide();
@@ -64,5 +65,5 @@ pub const PLACE: Place = Place {
     id: "learn",
     label: later!("Learn"),
     icon: "M2.5 7L10 3.5 17.5 7 10 10.5zM5.5 8.8V13c2 2 7 2 9 0V8.8",
-    tabs: &[LESSONS, CHALLENGES, HOMEWORK, ASSIGN, GRADE, COURSE, BUILD],
+    tabs: &[LESSONS, CHALLENGES, HOMEWORK, ASSIGN, GRADE, COURSE, BUILD, PRACTICE],
 };

@@ -113,6 +113,7 @@ fn unknown_events(lesson: &Lesson) -> Vec<Slip> {
             Block::Prose(words) => check(words, 1, &all),
             Block::Heading(words) => check(words, 1, &[]),
             Block::Try(commands) => commands.iter().for_each(|it| check(it, 1, &[])),
+            Block::Exercise(line, number) => check(line, *number, &[]),
             Block::Predict(question) => {
                 let answers = question.answers.iter().map(|(words, _)| words);
                 let texts =

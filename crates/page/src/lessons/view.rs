@@ -30,6 +30,8 @@ pub enum Part {
     /// Commands to try.
     Lines(usize),
     Goal(usize),
+    /// The line of an exercise.
+    Exercise(String),
 }
 
 /// A question that asks for a prediction.
@@ -84,6 +86,7 @@ impl LessonView {
                 Part::Lines(groups - 1)
             }
             Block::Goal(goal) => Part::Goal(*goal),
+            Block::Exercise(line, _) => Part::Exercise(line.clone()),
         };
         let parts: Vec<Part> = lesson.blocks.iter().map(part).collect();
         let goals = lesson.goals.iter().map(|goal| GoalView {
@@ -107,13 +110,13 @@ fn names_of(events: &[ExpectedEvent]) -> Vec<&str> {
     events.iter().map(|event| &*event.name).collect()
 }
 
-/// A step ends with the goal of its commands, before a heading, or with a question that no commands follow.
+/// A step ends with the goal of its commands, before a heading, with an exercise, or with a question that no commands follow.
 fn steps(parts: &[Part]) -> Vec<Range<usize>> {
     let mut steps = Vec::new();
     let mut start = 0;
     for (at, part) in parts.iter().enumerate() {
         let ends = match (part, parts.get(at + 1)) {
-            (_, None | Some(Part::Heading(_))) => true,
+            (_, None | Some(Part::Heading(_))) | (Part::Exercise(_), _) => true,
             (Part::Question(_), _) => {
                 let next = parts[at + 1..].iter().find(|it| !matches!(it, Part::Prose(_)));
                 !matches!(next, Some(Part::Lines(_)))

@@ -11,6 +11,7 @@
 //! | [`messages`], [`cargo`], [`shapes`], [`sprites`] | the messages in flight, what they carry, and their places |
 //! | `reason` | why the item in focus is on its replicas |
 //! | [`draw`] | all of it as SVG |
+//! | [`textbook`] | a numbered ring without boxes, for exercises |
 //! | [`touch`], [`shift`] | what the pointer lights up, and a token that is dragged |
 
 pub mod boxes;
@@ -35,6 +36,7 @@ pub mod shift;
 pub mod sprites;
 mod stands;
 pub mod suggestions;
+pub mod textbook;
 pub mod touch;
 mod track;
 pub mod zones;

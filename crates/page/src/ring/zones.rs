@@ -2,6 +2,7 @@
 
 use super::scene::Scene;
 use crate::drawing::picture::Offer;
+use crate::given_ring::RingNames;
 use crate::text;
 use ringscope_engine::base::heap_sort;
 use ringscope_engine::ring::Zone;
@@ -19,18 +20,14 @@ pub fn name(zone: Zone) -> String {
 }
 
 /// Returns a button for each zone, which crashes its nodes or restarts them.
-pub fn switches(scene: &Scene) -> Vec<Offer> {
-    let switch = |(zone, is_down): (Zone, bool)| {
-        let number = zone.number();
-        match is_down {
-            true => Offer::new(
-                text!("Restart zone {number}", number),
-                &format!("restart zone={number}"),
-            ),
-            false => {
-                Offer::new(text!("Crash zone {number}", number), &format!("crash zone={number}"))
-            }
-        }
-    };
-    of(scene).into_iter().map(switch).collect()
+pub fn switches(scene: &Scene, names: &RingNames) -> Vec<Offer> {
+    of(scene).into_iter().map(|(zone, is_down)| switch(zone, is_down, names)).collect()
+}
+
+pub fn switch(zone: Zone, is_down: bool, names: &RingNames) -> Offer {
+    let (node, number) = (names.zone(zone), zone.number());
+    match is_down {
+        true => Offer::new(text!("Restart {node}", node), &format!("restart zone={number}")),
+        false => Offer::new(text!("Crash {node}", node), &format!("crash zone={number}")),
+    }
 }

@@ -74,6 +74,7 @@ pub(crate) use query::Journal;
 pub use query::{Position, Query, cursor};
 pub use replaying::Until;
 
+use crate::given_ring::RingNames;
 use crate::item::Failover;
 use crate::story::Story;
 use motion::AlteredMessages;
@@ -82,6 +83,7 @@ use ringscope_engine::base::{Duration, EventSeq, RequestId, SortedMap};
 use ringscope_engine::data::TableSchema;
 use ringscope_engine::partition::{Partition, PartitionId};
 use ringscope_engine::protocol::Capability;
+use ringscope_engine::ring::Layout;
 use ringscope_engine::ring::PreferenceLists;
 use ringscope_engine::sim::World;
 use ringscope_engine::storage::ItemKey;
@@ -157,9 +159,21 @@ pub struct PageSession {
     pub(crate) is_figure: bool,
     /// Whether an exercise leaves out the nodes of its keys.
     pub(crate) hides_answer: bool,
+    /// The names that a lecturer has given to the ring with this layout.
+    pub given_names: (Layout, RingNames),
 }
 
 impl PageSession {
+    /// The names of the nodes and zones of a numbered ring.
+    pub fn ring_names(&self) -> RingNames {
+        let (layout, names) = &self.given_names;
+        if *layout == self.world().initial_config().layout {
+            names.clone()
+        } else {
+            RingNames::default()
+        }
+    }
+
     pub fn new(world: World) -> Self {
         let mut session = Self {
             pace: Pace::new(world.network()),
@@ -200,6 +214,7 @@ impl PageSession {
             client_names: Vec::new(),
             is_figure: false,
             hides_answer: false,
+            given_names: Default::default(),
         };
         session.catch_up_with_events();
         session

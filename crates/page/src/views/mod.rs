@@ -32,7 +32,6 @@ pub mod transaction;
 pub mod versions;
 
 use crate::address::{ignored, value_of};
-use crate::cluster::exercise;
 use crate::drawing::picture::Picture;
 use crate::ring::scene::Scene;
 use crate::session::{PageSession, Query};
@@ -288,7 +287,10 @@ fn is_exercise(session: &PageSession) -> bool {
     world.config().layout.positions().is_some()
         && session.story().is_none_or(is_bare)
         && !world.has_workload()
-        && world.tables().next().is_some_and(|it| it.name.as_str() == exercise::TABLE)
+        && world
+            .tables()
+            .next()
+            .is_some_and(|it| it.name.as_str() == crate::given_ring::keys::TABLE)
 }
 
 /// Whether the ring changes in a way that the balancer never chooses.

@@ -6,9 +6,9 @@
 use super::Frame;
 use super::offer::{Offer, new_table};
 use crate::drawing::geometry::Point;
-use crate::drawing::picture::{Anchor, End, Ink, Picture, Sheet, around, width_of};
+use crate::drawing::graph::Graph;
+use crate::drawing::picture::{Anchor, Area, Ink, Picture, Sheet, width_of};
 use crate::item::{ItemState, timestamp};
-use crate::ring::scene::Scene;
 use crate::session::PageSession;
 use crate::text;
 use crate::text::counts;
@@ -97,31 +97,29 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
     let is_lost = |it: &Version| {
         it.context.is_none() && number(it) > number(newest.newest()) && item.is_old(it.stamp)
     };
-    let (step, mut placed) = (
-        sheet.share(rows.len(), CARD - ROW + 2.0, [ROW, 112.0]),
-        Vec::<(&Version, Point, f64)>::new(),
-    );
-    for (depth, row) in rows.iter().enumerate() {
-        let row = &row[row.len().saturating_sub((sheet.width / NARROWEST) as usize)..];
-        let (column, y) = (sheet.width / row.len() as f64, CARD / 2.0 + 1.0 + depth as f64 * step);
-        for (place, &version) in row.iter().enumerate() {
-            let ink = match item.is_old(version.stamp) {
-                true if is_lost(version) => Ink::Bad,
-                true => Ink::Plain,
-                false if newest.versions().len() > 1 => Ink::Warn,
-                false => Ink::Good,
-            };
-            let at = Point::new((place as f64 + 0.5) * column, y);
-            let (mut texts, width) =
-                (describe(version, item, &focus.replicas, world), (column - 10.0).min(190.0));
-            if width_of(&texts[..2].join(" "), Ink::Strong) > width - 3.0 {
-                texts[1] = item.values.of_item(version.item.as_deref()).short;
-            }
-            edges(&mut sheet, frame.scene, item, &placed, (version, at, width));
-            card(&mut sheet, at, width, &texts, ink);
-            placed.push((version, at, width));
+    let most = (sheet.width / NARROWEST) as usize;
+    let shown =
+        Vec::from_iter(rows.iter().flat_map(|it| &it[it.len().saturating_sub(most)..]).copied());
+    let parents = (0..shown.len()).map(|at| parents(shown[at], &shown[..at])).collect();
+    let graph = Graph { parents, card: [190.0, CARD], gaps: [ROW - CARD, 60.0] };
+    let areas = graph.draw(&mut sheet);
+    for ((version, area), parents) in shown.iter().zip(&areas).zip(&graph.parents) {
+        let ink = match item.is_old(version.stamp) {
+            true if is_lost(version) => Ink::Bad,
+            true => Ink::Plain,
+            false if newest.versions().len() > 1 => Ink::Warn,
+            false => Ink::Good,
+        };
+        let mut texts = describe(version, item, &focus.replicas, world);
+        if width_of(&texts[..2].join(" "), Ink::Strong) > area[1].x - area[0].x - 3.0 {
+            texts[1] = item.values.of_item(version.item.as_deref()).short;
         }
-        sheet.y = y + CARD / 2.0 + 1.0;
+        let writer = item.log.requests.iter().find(|story| story.written() == Some(version.stamp));
+        if let Some((story, from)) = writer.zip(parents.last()) {
+            let client = frame.scene.client_name(story.client_request.client);
+            name_writer(&mut sheet, client, [areas[*from], *area], parents.len() > 1);
+        }
+        card(&mut sheet, *area, &texts, ink);
     }
     let (key, count) = (focus.key.in_table(), newest.versions().len());
     sheet.offers.push(if count > 1 { merge(item, newest) } else { example(session) });
@@ -161,8 +159,8 @@ fn describe(
     [item.name(version.stamp), value, clock(version, world), counts::names(&holders)]
 }
 
-fn card(sheet: &mut Sheet, at: Point, width: f64, texts: &[String; 4], ink: Ink) {
-    let ([name, value, clock, nodes], area) = (texts, around(at, width, CARD));
+fn card(sheet: &mut Sheet, area: Area, texts: &[String; 4], ink: Ink) {
+    let [name, value, clock, nodes] = texts;
     let state = match ink {
         _ if !nodes.is_empty() => text!("on {nodes}", nodes),
         Ink::Bad => text!("lost").into(),
@@ -175,41 +173,23 @@ fn card(sheet: &mut Sheet, at: Point, width: f64, texts: &[String; 4], ink: Ink)
     sheet.facts.add(&[name, value, clock, nodes]);
 }
 
-/// Draws an arrow from each version that a new one replaces directly, and names its writer. A version comes with
-/// the middle and the width of its card.
-fn edges(
-    sheet: &mut Sheet,
-    scene: &Scene,
-    item: &ItemState,
-    placed: &[(&Version, Point, f64)],
-    (new, to, width): (&Version, Point, f64),
-) {
-    let replaced = || placed.iter().filter(|(old, ..)| replaces(new, old));
-    let parents: Vec<(Point, f64)> = replaced()
-        .filter(|(old, ..)| !replaced().any(|it| replaces(it.0, old)))
-        .map(|it| (it.1, it.2))
-        .collect();
-    for (from, from_width) in &parents {
-        // Each end leans towards the other one, but stays on its card.
-        let lean = |width: f64| ((to.x - from.x) * 0.25).min(0.4 * width).max(-0.4 * width);
-        let ends = [
-            Point::new(from.x + lean(*from_width), from.y + CARD / 2.0),
-            Point::new(to.x - lean(width), to.y - CARD / 2.0),
-        ];
-        sheet.arrow(ends, Ink::Plain, End::Arrived);
-    }
-    let writer = item.log.requests.iter().find(|story| story.written() == Some(new.stamp));
-    if let Some((story, (from, _))) = writer.zip(parents.last()) {
-        let client = scene.client_name(story.client_request.client);
-        let words = if parents.len() > 1 { text!("merged by {client}", client) } else { client };
-        let (x, y) = (to.toward(*from, 0.4).x, to.y - CARD / 2.0 - 12.0);
-        let (x, anchor) = if to.x < from.x && parents.len() == 1 {
-            (x - 14.0, Anchor::End)
-        } else {
-            (x + 14.0, Anchor::Start)
-        };
-        sheet.text(Point::new(x, y), anchor, &words, Ink::Plain, sheet.width);
-    }
+/// Returns the places of the versions that a new one replaces directly.
+fn parents(new: &Version, earlier: &[&Version]) -> Vec<usize> {
+    let replaced = || (0..earlier.len()).filter(|old| replaces(new, earlier[*old]));
+    replaced().filter(|old| !replaced().any(|it| replaces(earlier[it], earlier[*old]))).collect()
+}
+
+/// Names the client that wrote a version, beside the arrow between two cards.
+fn name_writer(sheet: &mut Sheet, client: String, cards: [Area; 2], is_merge: bool) {
+    let [from, to] = cards.map(|[one, other]| one.toward(other, 0.5));
+    let words = if is_merge { text!("merged by {client}", client) } else { client };
+    let (x, y) = (to.toward(from, 0.4).x, to.y - CARD / 2.0 - 12.0);
+    let (x, anchor) = if to.x < from.x && !is_merge {
+        (x - 14.0, Anchor::End)
+    } else {
+        (x + 14.0, Anchor::Start)
+    };
+    sheet.text(Point::new(x, y), anchor, &words, Ink::Plain, sheet.width);
 }
 
 /// Writes all attributes of all siblings, with their context. Of two values for one attribute, the later

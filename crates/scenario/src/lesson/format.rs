@@ -2,7 +2,7 @@
 
 use super::pieces::{Mistake, Numbered, after, after_word, join, pieces};
 use super::{Button, Condition, ExpectedEvent, Goal, Options, Pattern, Question, StepView, varied};
-use ringscope_engine::base::Result;
+use ringscope_engine::base::{Result, joined};
 use ringscope_syntax::{Line, parse};
 
 /// A lesson.
@@ -34,6 +34,8 @@ pub enum Block {
     Try(Vec<String>),
     /// The goal with this number.
     Goal(usize),
+    /// The line of an exercise, which the page reads, and its number in the file.
+    Exercise(String, usize),
 }
 
 impl Lesson {
@@ -63,6 +65,14 @@ impl Lesson {
     pub fn questions(&self) -> impl Iterator<Item = &Question> {
         self.blocks.iter().filter_map(|block| match block {
             Block::Predict(question) => Some(question),
+            _ => None,
+        })
+    }
+
+    /// Returns the line of each exercise, and its number in the file.
+    pub fn exercises(&self) -> impl Iterator<Item = (&str, usize)> {
+        self.blocks.iter().filter_map(|block| match block {
+            Block::Exercise(line, number) => Some((line.as_str(), *number)),
             _ => None,
         })
     }
@@ -141,10 +151,14 @@ impl Reading {
             "predict" => self.predict(number, body),
             "goal" => self.goal(number, body),
             "options" => self.options(body),
+            "exercise" => {
+                let line = joined(body.iter().map(|it| it.1).filter(|it| is_command(it)), " ");
+                self.lesson.blocks.push(Block::Exercise(line, number));
+            }
             other => self.refuse(
                 number,
                 format!(
-                    "unknown block {other:?}: choose setup, view, predict, try, goal or solution"
+                    "unknown block {other:?}: choose setup, view, predict, try, goal, exercise or solution"
                 ),
             ),
         }
@@ -271,9 +285,11 @@ impl Reading {
     fn finish(mut self) -> std::result::Result<Lesson, Vec<Mistake>> {
         self.end_paragraph();
         let lesson = &mut self.lesson;
-        // It may only ask questions, or only demonstrate something with its buttons.
+        // It may only ask questions, pose exercises, or demonstrate something with its buttons.
         let needs_no_goal = lesson.goals.is_empty()
-            && (lesson.questions().next().is_some() || !lesson.buttons.is_empty());
+            && (lesson.questions().next().is_some()
+                || lesson.exercises().next().is_some()
+                || !lesson.buttons.is_empty());
         if needs_no_goal && lesson.setup.is_empty() && lesson.buttons.is_empty() {
             lesson.setup.push("cluster".to_owned());
         }
@@ -378,7 +394,7 @@ fn continues(line: &str) -> bool {
 fn is_code(kind: &str, body: &[Numbered<'_>]) -> bool {
     let explains =
         |(_, line): &Numbered<'_>| after(line, "why:").or(after(line, "because:")).is_some();
-    let is_own = ["setup", "try", "solution", "predict", "goal", "options"]
+    let is_own = ["setup", "try", "solution", "predict", "goal", "options", "exercise"]
         .iter()
         .any(|it| it.eq_ignore_ascii_case(kind));
     kind == "markdown" || !(is_own || after(kind, "view").is_some() || body.iter().any(explains))

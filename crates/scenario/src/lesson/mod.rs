@@ -41,6 +41,10 @@
 //! instead: {lost} came first.                       shown when spoiled
 //! ```
 //!
+//! ```exercise                                       an exercise of Practice, in a step of its own
+//! quorums n=3
+//! ```
+//!
 //! ```solution                                       lines that reach every goal: the lesson's own test
 //! crash C
 //! put Airports SEA '{}' w=3

@@ -33,11 +33,24 @@ pub fn parse(text: &str) -> Result<(Line, ClientId)> {
 }
 
 fn read(text: &str) -> Result<(Line, ClientId)> {
+    let (command, prefix) = split(text)?;
+    Ok((understand(&command)?, client_of(prefix.as_deref())?))
+}
+
+/// Returns the arguments of a line, whatever its command is.
+///
+/// # Errors
+/// If its syntax is wrong.
+pub fn arguments(text: &str) -> Result<Vec<Argument>> {
+    Ok(split(&typed(text))?.0.args)
+}
+
+/// Returns the command of a line, and its prefix.
+fn split(text: &str) -> Result<(goldenscript::Command, Option<String>)> {
     let mut reader = Reader { read: None };
     goldenscript::generate(&mut reader, &format!("{}\n---\n", pasted::plain(text)))
         .map_err(|error| unreadable(text, &error.to_string()))?;
-    let (command, prefix) = reader.read.ok_or_else(|| unreadable(text, ""))?;
-    Ok((understand(&command)?, client_of(prefix.as_deref())?))
+    reader.read.ok_or_else(|| unreadable(text, ""))
 }
 
 /// Converts a command that `goldenscript` has read from a [`marked`] script.

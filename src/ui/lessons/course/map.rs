@@ -10,14 +10,14 @@ use crate::ui::driver::{Feature, Handle};
 use crate::ui::host::controls;
 use crate::ui::lessons::Lessons;
 use crate::ui::lessons::list::open_tab;
-use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::stars::stars;
+use crate::ui::{platform, practice};
 use ringscope_page::address::chapter_of_query;
 use ringscope_page::course::progress::{self, Progress, Standing};
 use ringscope_page::course::{Chapter, Course};
 use ringscope_page::lessons::index::Kind;
-use ringscope_page::lessons::{CHALLENGES, Listed};
+use ringscope_page::lessons::{CHALLENGES, Listed, PRACTICE};
 use ringscope_page::{data, text};
 
 /// The map on a screen of its own.
@@ -80,7 +80,10 @@ fn chapters(course: &Course, driver: &Handle) -> Html {
         <div class="course">
             <div class="course-head">
                 <h3 id="course-title" tabindex="-1">{ text!("From one server to Dynamo") }</h3>
-                { map.continue_button(is_new) }
+                <div class="buttons">
+                    if alone.is_none() { <button type="button" id="open-practice" onclick={open_tab(PRACTICE, driver)}>{ PRACTICE.label() }</button> }
+                    { map.continue_button(is_new) }
+                </div>
             </div>
             if let Some(name) = wanted.filter(|_| linked.is_none()) {
                 <p class="notice" role="status">{ text!("There is no chapter “{name}”.", name) }</p>
@@ -155,8 +158,21 @@ impl Map<'_> {
                     </span>
                 </summary>
                 <ol class="unmarked">{ for chapter.entries.iter().map(|entry| self.card(entry)) }</ol>
+                { self.exercises(chapter) }
                 if !self.is_alone { <ShareChapter name={chapter.name.clone()} driver={self.driver.clone()} /> }
             </details>
+        }
+    }
+
+    fn exercises(&self, chapter: &Chapter) -> Html {
+        let button = |kind: ringscope_page::practice::Kind| {
+            let onclick = self.driver.on_click(move |driver| practice::open(kind.name(), driver));
+            html! { <button type="button" class="link to-practice" {onclick}>{ kind.title() }</button> }
+        };
+        html! {
+            if chapter.exercises().next().is_some() {
+                <p class="chapter-exercises"><span class="hint">{ PRACTICE.label() }{ ":" }</span>{ for chapter.exercises().map(button) }</p>
+            }
         }
     }
 

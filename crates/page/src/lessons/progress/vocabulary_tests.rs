@@ -70,6 +70,7 @@ fn texts(lesson: &Lesson, at: usize) -> [String; 2] {
             let labels: Vec<&str> = lesson.buttons[group].iter().map(|it| &*it.words).collect();
             [labels.join(". "), String::new()]
         }
+        Block::Exercise(..) => Default::default(),
         Block::Goal(at) => [lesson.goals[*at].words.clone(), lesson.goals[*at].because.clone()],
     }
 }

@@ -2,7 +2,7 @@
 //! figures call [`misdrawn`] for each of their steps.
 
 use super::{AIRPORTS, STALE_READ, play, played, watch};
-use crate::cluster::exercise::Exercise;
+use crate::cluster::own_ring::OwnRing;
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{CENTRE, Point, Rect, at_turn};
 use crate::drawing::picture::{FONT, Ink, width_of};
@@ -332,7 +332,7 @@ fn an_exercise_names_all_its_keys_also_if_their_positions_have_no_room() {
     let [positions, tokens, keys, n] =
         ["64", "A:8,40 B:20 C:33 D:55", "apple:3 pear:20 fig:21 plum:38 kiwi:47 lime:60 0", "2"]
             .map(str::to_owned);
-    let exercise = Exercise { positions, tokens, keys, n, zones: String::new() };
+    let exercise = OwnRing { positions, tokens, keys, n, zones: String::new() };
     let mut session = opening::session();
     exercise.offer("").unwrap().take(&mut session).unwrap();
     watch(&mut session, |_| {});

@@ -1,19 +1,21 @@
 //! The view Keys and nodes: a ring as a textbook draws it, and each key's nodes before and after the latest
 //! change of the ring.
 
-mod circle;
 mod table;
 #[cfg(test)]
 mod tests;
 
 use super::offer::Offer;
 use super::{Frame, movement};
-use crate::cluster::exercise::{Exercise, MOST_KEYS};
+use crate::cluster::own_ring::OwnRing;
 use crate::drawing::geometry::{Point, Rect};
-use crate::drawing::picture::{Picture, Sheet};
+use crate::drawing::picture::{Ink, Picture, Sheet};
+use crate::given_ring::RingNames;
+use crate::given_ring::keys::MOST_KEYS;
 use crate::item::sort_by_position;
 use crate::ring::items::{Items, State};
 use crate::ring::scene::Scene;
+use crate::ring::textbook::{Dot, Textbook};
 use crate::ring::zones;
 use crate::session::PageSession;
 use crate::session::forecast::title;
@@ -54,6 +56,7 @@ impl Row<'_> {
 struct Content<'a> {
     scene: &'a Scene,
     positions: Positions,
+    names: RingNames,
     /// The ring once all agreed changes are done.
     ring: Ring,
     /// The parts of the ring that the latest change has given to another node.
@@ -88,7 +91,7 @@ fn picture(session: &PageSession, frame: &Frame, has_ring: bool, shows_answer: b
         let mut picture = Picture::empty(
             text!("This ring has no numbers"),
             text!("On a numbered ring, you choose the positions of nodes and keys yourself."),
-            Exercise::example().offer(text!("Show an example")).expect("the example is valid"),
+            OwnRing::example().offer(text!("Show an example")).expect("the example is valid"),
         );
         picture.offers.retain(|_| session.live().is_none());
         return picture;
@@ -114,7 +117,9 @@ fn picture(session: &PageSession, frame: &Frame, has_ring: bool, shows_answer: b
         }
         false => (None, area(0.0, 0.0, [width, height.min(1.5 * table::height(&content, width))])),
     };
-    ring.into_iter().for_each(|room| circle::draw(&mut sheet, &content, room));
+    if let Some(room) = ring {
+        content.textbook().draw(&mut sheet, room);
+    }
     let bottom = table::draw(&mut sheet, &content, table);
     sheet.y = bottom.max(ring.map_or(0.0, |it| it.corners()[1].y));
     sheet.offers = offers(&content, session.world());
@@ -130,15 +135,22 @@ fn area(left: f64, top: f64, size: [f64; 2]) -> Rect {
 fn offers(content: &Content, world: &World) -> Vec<Offer> {
     let (members, n) = (content.ring.members(), content.scene.lists.n());
     let last = members.last().filter(|_| members.len() > n);
-    let remove =
-        last.map(|node| Offer::new(text!("Remove {node}", node), &format!("remove {node}")));
+    let remove = last.map(|it| {
+        Offer::new(text!("Remove {node}", node = content.names.node(*it)), &format!("remove {it}"))
+    });
     let node = NodeId(world.config().nodes);
     let forecast = world.forecast(&Change::Add { node, zone: Zone(0), weight: Weight::ONE }).ok();
     let add = forecast.and_then(|it| {
-        let at = it.ends()[1].ring().vnodes().iter().find(|it| it.node == node)?.token;
-        Some(Offer::new(text!("Add {node} at {at}", node, at), &format!("add {node} at={at}")))
+        let ring = it.ends()[1].ring();
+        let at = ring.vnodes().iter().find(|it| it.node == node)?.token;
+        let title = text!(
+            "Add {node} at {at}",
+            node = content.names.clone().completed(ring).node(node),
+            at
+        );
+        Some(Offer::new(title, &format!("add {node} at={at}")))
     });
-    let mut switches = zones::switches(content.scene).into_iter();
+    let mut switches = zones::switches(content.scene, &content.names).into_iter();
     let restart = switches.clone().find(|it| it.commands[0].starts_with("restart"));
     add.into_iter().chain(restart.or_else(|| switches.nth(1)).or(remove)).collect()
 }
@@ -163,6 +175,7 @@ impl<'a> Content<'a> {
         Some(Self {
             scene,
             positions,
+            names: session.ring_names().completed(&ring),
             taken: latest.as_ref().map_or(Vec::new(), |it| taken(&it.1, &ring)),
             gone: match &latest {
                 Some((Change::Remove { node }, before)) => {
@@ -175,6 +188,37 @@ impl<'a> Content<'a> {
             ring,
             shows_answer,
         })
+    }
+
+    fn textbook(&self) -> Textbook<'_> {
+        let dot = |row: &Row| Dot {
+            name: row.name.clone(),
+            position: row.position,
+            ink: if self.shows_answer { Ink::Node(row.now[0]) } else { Ink::Strong },
+            is_large: self.shows_answer && row.has_moved(),
+        };
+        // An only key gets an arrow to the token of its last replica.
+        let only = self.rows.first().filter(|_| self.shows_answer && self.rows.len() == 1);
+        let search = only.and_then(|row| {
+            let last = self.ring.walk_to_owners(row.key.position, row.now.len()).pop()?;
+            Some([self.positions.wrapping_token(row.position), last.vnode.token])
+        });
+        let taken = self.taken.iter().filter(|_| self.shows_answer);
+        Textbook {
+            has_zones: !zones::of(self.scene).is_empty(),
+            gone: self.gone.clone(),
+            down: self.down(),
+            newcomer: self.newcomer(),
+            is_coloured: self.shows_answer,
+            lit: taken.map(|it| ([it.from, it.to], it.nodes[1])).collect(),
+            keys: self.shown().iter().map(dot).collect(),
+            search,
+            ..Textbook::plain(&self.ring, self.positions, &self.names)
+        }
+    }
+
+    fn down(&self) -> Vec<NodeId> {
+        self.ring.members().iter().copied().filter(|it| !self.is_up(*it)).collect()
     }
 
     /// The rows that are drawn. The sentences count all.
@@ -196,9 +240,11 @@ impl<'a> Content<'a> {
             (_, Some(node)) => {
                 let own = self.ring.vnodes().iter().filter(|it| it.node == node).take(MOST_NAMED);
                 let at = counts::list(&Vec::from_iter(own.map(|it| it.token.to_string())));
-                text!("{node} joins at {at}.", node, at)
+                text!("{node} joins at {at}.", node = self.names.node(node), at)
             }
-            (Some(Change::Remove { node }), _) => text!("{node} leaves.", node),
+            (Some(Change::Remove { node }), _) => {
+                text!("{node} leaves.", node = self.names.node(*node))
+            }
             (Some(Change::Shift { token, to }), _) => {
                 text!("The token at {token} moves to {to}.", token, to)
             }
@@ -222,8 +268,7 @@ impl<'a> Content<'a> {
             )
             .into(),
         };
-        let down =
-            Vec::from_iter(self.ring.members().iter().copied().filter(|it| !self.is_up(*it)));
+        let down = self.down();
         let title = match () {
             () if matches!(self.scene.items, Items::Many(_)) => {
                 text!("Too many keys to list").into()
@@ -236,7 +281,7 @@ impl<'a> Content<'a> {
             () if self.has_changed() => return self.movement(),
             () if all == 1 => {
                 let Row { name, now, .. } = &self.rows[0];
-                text!("{name} is on {nodes}", name, nodes = counts::all(now))
+                text!("{name} is on {nodes}", name, nodes = self.names.all(now))
             }
             () => text!(
                 "{all} keys on {nodes}",
@@ -257,14 +302,15 @@ impl<'a> Content<'a> {
             (0, _) => text!("No key has moved").into(),
             _ if all == 1 => {
                 let Row { name, now, .. } = &self.rows[0];
-                text!("{name} is now on {nodes}", name, nodes = counts::all(now))
+                text!("{name} is now on {nodes}", name, nodes = self.names.all(now))
             }
             (1, 1) => text!("1 of {all} keys has moved", all),
             (_, 1) => text!("{moved} of {all} keys have moved", moved, all),
             (1, _) => text!("1 of {all} keys has a new replica", all),
             _ => text!("{moved} of {all} keys have a new replica", moved, all),
         };
-        let words = |Taken { from, to, nodes: [before, now] }: &Taken| {
+        let words = |Taken { from, to, nodes }: &Taken| {
+            let [before, now] = nodes.map(|it| self.names.node(it));
             let (from, to) = (self.positions.wrapping_token(self.positions.of(*from) + 1), *to);
             match from == to {
                 true => text!("{now} takes position {to} from {before}.", now, to, before),
@@ -296,7 +342,7 @@ impl<'a> Content<'a> {
             0 => text!("For each key, at least {least} of {n} replicas are up.", least, n),
             _ => text!("Keys with no replica up: {lost} of {all}.", lost, all),
         };
-        [text!("Down: {nodes}", nodes = counts::all(down)), sentence]
+        [text!("Down: {nodes}", nodes = self.names.all(down)), sentence]
     }
 }
 

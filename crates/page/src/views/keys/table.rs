@@ -4,13 +4,13 @@ use super::{Content, Row};
 use crate::drawing::element::Element;
 use crate::drawing::geometry::{Point, Rect};
 use crate::drawing::labels::shortened;
-use crate::drawing::picture::{Anchor, Ink, Shape, Sheet, band, width_of};
+use crate::drawing::picture::{Anchor, Ink, Shape, Sheet, around, badge_width, band, width_of};
 use crate::text;
-use ringscope_engine::base::{NodeId, joined};
+use ringscope_engine::base::NodeId;
 
 /// The least and the greatest height of a row.
 const ROW: [f64; 2] = [22.0, 33.0];
-/// The radius of a node's disc, and the distance between two.
+/// The radius of a node's disc, and the least distance between two.
 const DISC: f64 = 9.0;
 const STEP: f64 = 20.0;
 const PADDING: f64 = 7.0;
@@ -65,8 +65,9 @@ impl Column {
     }
 
     fn width(self, content: &Content) -> f64 {
-        let own =
-            |row| width_of(&self.text(row), Ink::Strong) + STEP * self.nodes(row).len() as f64;
+        let own = |row| {
+            width_of(&self.text(row), Ink::Strong) + step(content) * self.nodes(row).len() as f64
+        };
         let title = width_of(self.title(content), Ink::Plain).max(STEP + PADDING);
         content.shown().iter().map(own).fold(title, f64::max) + 2.0 * PADDING
     }
@@ -108,17 +109,17 @@ pub(super) fn draw(sheet: &mut Sheet, content: &Content, room: Rect) -> f64 {
     }
     let height = (room.size[1] / (count + 1) as f64).clamp(ROW[0], ROW[1]).floor();
     let top = from.y + ((room.size[1] - height * (count + 1) as f64) / 2.0).max(0.0);
-    let step = block_width(content) + BETWEEN_BLOCKS;
-    let width = step * content.shown().len().div_ceil(count) as f64 - BETWEEN_BLOCKS;
+    let pitch = block_width(content) + BETWEEN_BLOCKS;
+    let width = pitch * content.shown().len().div_ceil(count) as f64 - BETWEEN_BLOCKS;
     let left = from.x + ((room.size[0] - width) / 2.0).max(0.0);
     for (number, rows) in (0..).zip(content.shown().chunks(count)) {
-        block(sheet, content, rows, Point::new(left + step * f64::from(number), top), height);
+        block(sheet, content, rows, Point::new(left + pitch * f64::from(number), top), height);
     }
     for row in &content.rows {
         let cell = |column: Column| match column.nodes(row) {
             [] => column.text(row),
             _ if !content.shows_answer => "?".to_owned(),
-            nodes => joined(nodes, ", "),
+            nodes => content.names.nodes(nodes).join(", "),
         };
         sheet.facts.rows.push(Column::all(content).into_iter().map(cell).collect());
     }
@@ -151,10 +152,19 @@ fn block(sheet: &mut Sheet, content: &Content, rows: &[Row], corner: Point, heig
                 sheet.on_card(at(number), Anchor::Start, &column.text(row), ink, width);
             }
             for (place, node) in (0..).zip(column.nodes(row)) {
-                let centre = Point::new(left + DISC + STEP * f64::from(place), middle(number));
+                let centre = Point::new(
+                    left - 1.0 + step(content) * (f64::from(place) + 0.5),
+                    middle(number),
+                );
                 match content.shows_answer {
-                    true => sheet.node(centre, DISC, *node, content.is_up(*node)),
-                    false => sheet.add(Shape::Element(blank(centre))),
+                    true => sheet.named_node(
+                        centre,
+                        DISC,
+                        *node,
+                        &content.names.node(*node),
+                        content.is_up(*node),
+                    ),
+                    false => sheet.add(Shape::Element(blank(centre, step(content) - 2.0))),
                 }
             }
         }
@@ -162,7 +172,12 @@ fn block(sheet: &mut Sheet, content: &Content, rows: &[Row], corner: Point, heig
     }
 }
 
-/// The place for a node's letter.
-fn blank(centre: Point) -> Element {
-    Element::circle(centre, DISC).set("fill", "none").stroke("edge", 1.0)
+/// The distance between two nodes in a row. It is the same for all, so that a blank gives no name away.
+fn step(content: &Content) -> f64 {
+    content.names.renamed().map(|it| badge_width(it.1, DISC) + 2.0).fold(STEP, f64::max)
+}
+
+/// The place for a node's name.
+fn blank(centre: Point, width: f64) -> Element {
+    Element::rect(around(centre, width, 2.0 * DISC), DISC).set("fill", "none").stroke("edge", 1.0)
 }

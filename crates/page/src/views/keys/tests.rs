@@ -5,7 +5,7 @@ use crate::session::opening;
 fn session(fields: [&str; 5], changes: &[&str]) -> PageSession {
     let [positions, tokens, keys, n, zones] = fields.map(str::to_owned);
     let mut session = opening::session();
-    let commands = Exercise { positions, tokens, keys, n, zones }.commands().unwrap();
+    let commands = OwnRing { positions, tokens, keys, n, zones }.commands().unwrap();
     for command in
         commands.iter().map(String::as_str).chain(changes.iter().copied()).chain(["run 20s"])
     {

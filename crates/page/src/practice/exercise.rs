@@ -1,0 +1,194 @@
+//! One exercise: its question, its picture, its key, its marking and its solution.
+
+use serde_json::Value;
+
+use super::dice::Dice;
+use super::{Field, Kind, Line, Part, Reply};
+use crate::drawing::picture::{Area, Facts, Offer, Picture, Sheet};
+use crate::text;
+use ringscope_engine::base::Result;
+
+/// How often the open values are drawn. If the given ones allow no exercise of the level, any valid one will do.
+const TRIES: usize = 1_000;
+
+/// The code of a kind.
+pub(super) struct Rules {
+    pub fields: &'static [Field],
+    /// The rule that solves it, and its largest size, in English.
+    pub rule: &'static str,
+    pub limit: &'static str,
+    /// Fills in what a line leaves out. A value that may be absent is drawn only together with one that may
+    /// not, so that a completed line stays as it is.
+    pub draw: fn(&mut Line, &mut Dice) -> Result<()>,
+    pub read: fn(&Line) -> Result<Box<dyn Problem>>,
+}
+
+/// A completed line that has been read.
+pub(super) trait Problem {
+    /// Whether it is a good exercise for the level, and has the answer that the dice want.
+    fn suits(&self, dice: &Dice) -> bool;
+
+    fn question(&self) -> String;
+
+    /// All that the picture shows before the answer.
+    fn facts(&self) -> Facts;
+
+    fn parts(&self) -> Vec<Part>;
+
+    /// The key, for programs.
+    fn answer(&self) -> Value;
+
+    /// Whether a whole reply is right, although it is not the key.
+    fn accepts(&self, _part: usize, _reply: &Reply) -> bool {
+        false
+    }
+
+    /// Names the mistake in a whole reply that is wrong, if it is a typical one.
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<String>;
+
+    /// Has at least one step for each part.
+    fn solution(&self) -> Vec<Step>;
+
+    /// Draws the picture in the sheet's size, or as much higher as it needs. Returns what can be clicked.
+    fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)>;
+
+    /// The commands that let a cluster do the same. Empty if it cannot.
+    fn commands(&self) -> Vec<String> {
+        Vec::new()
+    }
+}
+
+/// A step of a solution.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Step {
+    pub part: usize,
+    /// Its place among the steps of its part.
+    pub stage: usize,
+    pub title: String,
+    pub sentence: String,
+}
+
+impl Step {
+    /// The steps of a part.
+    pub(super) fn all(part: usize, title: &str, sentences: Vec<String>) -> Vec<Self> {
+        let step = |(stage, sentence)| Self { part, stage, title: title.to_owned(), sentence };
+        sentences.into_iter().enumerate().map(step).collect()
+    }
+}
+
+/// What a picture shows beyond what is given.
+pub(super) struct Shown<'a> {
+    /// None until the answer is marked.
+    pub step: Option<&'a Step>,
+    /// The part that is being answered or explained.
+    pub part: usize,
+    pub replies: &'a [Reply],
+}
+
+/// The meaning of a click in a picture.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub enum Target {
+    Part(usize),
+    /// The label of an option.
+    Option(String),
+}
+
+pub struct Exercise {
+    /// It gives all values, and neither a level nor a seed.
+    pub line: Line,
+    pub parts: Vec<Part>,
+    pub solution: Vec<Step>,
+    pub(super) problem: Box<dyn Problem>,
+}
+
+impl Exercise {
+    /// Completes a line. Its own level and seed are ignored.
+    ///
+    /// # Errors
+    /// If its values are impossible, or too many.
+    pub fn draw(line: &Line, level: u8, seed: u64) -> Result<Self> {
+        line.check_length()?;
+        let (rules, mut dice) = (line.kind.rules(), Dice::new(line.kind.name(), level, seed));
+        let mut given = line.clone();
+        (given.level, given.seed) = (None, None);
+        let mut attempt = || {
+            let mut line = given.clone();
+            let problem = (rules.draw)(&mut line, &mut dice).and_then(|()| (rules.read)(&line));
+            let is_final = line == given || problem.as_ref().is_ok_and(|it| it.suits(&dice));
+            (problem.map(|it| (line, it)), is_final)
+        };
+        let (mut best, mut is_final) = attempt();
+        for _ in 1..TRIES {
+            if is_final {
+                break;
+            }
+            let (next, suits) = attempt();
+            (best, is_final) = (next.or(best), suits);
+        }
+        let (line, problem) = best?;
+        Ok(Self { line, parts: problem.parts(), solution: problem.solution(), problem })
+    }
+
+    /// Completes a line at its own level, by default 2. The seed is its own, by default 1, plus `number`.
+    ///
+    /// # Errors
+    /// If its values are impossible, or too many.
+    pub fn completing(line: &Line, number: u64) -> Result<Self> {
+        Self::draw(line, line.level.unwrap_or(2), line.seed.unwrap_or(1) + number)
+    }
+
+    /// Reads a line, and completes it.
+    ///
+    /// # Errors
+    /// If the line is wrong.
+    pub fn of(text: &str) -> Result<Self> {
+        Self::completing(&Line::parse(text)?, 0)
+    }
+
+    pub fn kind(&self) -> Kind {
+        self.line.kind
+    }
+
+    pub fn question(&self) -> String {
+        self.problem.question()
+    }
+
+    /// What is given, as a table.
+    pub fn facts(&self) -> Facts {
+        self.problem.facts()
+    }
+
+    /// The key, for programs.
+    pub fn answer(&self) -> Value {
+        self.problem.answer()
+    }
+
+    pub fn is_right(&self, part: usize, reply: &Reply) -> bool {
+        let own = &self.parts[part];
+        own.is_answered_by(reply) && (own.is_key(reply) || self.problem.accepts(part, reply))
+    }
+
+    /// Names the mistake in a reply, if it is a typical one.
+    pub fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+        let is_wrong = self.parts[part].is_answered_by(reply) && !self.is_right(part, reply);
+        is_wrong.then(|| self.problem.mistake(part, reply)).flatten()
+    }
+
+    /// The button that lets a cluster do the same, if one can.
+    pub fn offer(&self) -> Option<Offer> {
+        let (title, commands) =
+            (text!("Open in the playground").to_owned(), self.problem.commands());
+        (!commands.is_empty()).then_some(Offer { title, commands })
+    }
+
+    pub(super) fn picture(&self, size: [f64; 2], shown: &Shown) -> (Picture, Vec<(Area, Target)>) {
+        let mut sheet = Sheet::new(size, &[]);
+        let targets = self.problem.draw(&mut sheet, shown);
+        (sheet.finish("", ""), targets)
+    }
+}
+
+/// Returns a table with these columns.
+pub(super) fn table(columns: &[&str], rows: impl Iterator<Item = Vec<String>>) -> Facts {
+    Facts { columns: columns.iter().map(|it| (*it).to_owned()).collect(), rows: rows.collect() }
+}
