@@ -9,7 +9,7 @@ use crate::ui::driver::{Access, Feature, Handle};
 use crate::ui::widgets::hooks::reveal;
 use crate::ui::widgets::{PanelProps, tone_class};
 use crate::ui::{lessons, platform};
-use ringscope_page::address::with_lesson;
+use ringscope_page::address::Activity;
 use ringscope_page::session::PageSession;
 use ringscope_page::text;
 use ringscope_page::why::{RowView, StepView, Why};
@@ -57,7 +57,7 @@ impl Explainer {
                 platform::breathe().await;
                 let (has_time, mut progress) = (platform::slice(SLICE_MS), Some(false));
                 while progress == Some(false) && has_time() {
-                    progress = self.why.borrow_mut().advance();
+                    progress = self.why.borrow_mut().advance(&self.driver.session());
                 }
                 self.is_replaying.set(progress.is_some());
                 if progress == Some(true) {
@@ -166,5 +166,5 @@ fn lesson_link(name: &'static str, driver: &Handle) -> Html {
             driver.spawn(async move |driver| lessons::open_by_name(driver, name).await);
         }
     });
-    html! { <a id="why-lesson" href={with_lesson(&platform::query(), Some(name))} {onclick}>{ text!("Open the lesson") }</a> }
+    html! { <a id="why-lesson" href={Activity::Lesson.query(&platform::query(), Some(name))} {onclick}>{ text!("Open the lesson") }</a> }
 }

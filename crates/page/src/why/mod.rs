@@ -63,6 +63,8 @@ struct Shown {
 }
 
 enum Row {
+    /// Its replay has not begun, so that the steps are shown first.
+    Waiting,
     Running(Box<Replay>),
     Done(Outcome),
 }
@@ -136,8 +138,7 @@ impl Why {
     /// Brings the request and its item into the picture.
     fn show(&mut self, session: &mut PageSession, explanation: Explanation) -> Shown {
         let (branch, request) = (session.history().branch().id, explanation.request);
-        let replays = explanation.what_ifs.iter().filter_map(|it| it.replay(session.history()));
-        let rows = replays.map(|it| Row::Running(Box::new(it))).collect();
+        let rows = explanation.what_ifs.iter().map(|_| Row::Waiting).collect();
         let mut wording = Wording::of(session);
         session.perform(Action::FocusRequest(request));
         if let Some(key) = &explanation.item {
@@ -168,11 +169,16 @@ impl Why {
     }
 
     /// Does a few milliseconds of work on the replays. Returns whether a row has got its outcome; None if
-    /// all have one.
-    pub fn advance(&mut self) -> Option<bool> {
-        let rows = &mut self.shown.as_mut()?.as_mut().ok()?.rows;
-        let row = rows.iter_mut().find(|it| matches!(it, Row::Running(_)))?;
-        let Row::Running(replay) = row else { return None };
+    /// all have one, or the explained branch is not open.
+    pub fn advance(&mut self, session: &PageSession) -> Option<bool> {
+        let Shown { explanation, branch, rows, .. } = self.shown.as_mut()?.as_mut().ok()?;
+        let (row, what_if) =
+            rows.iter_mut().zip(&explanation.what_ifs).find(|it| !matches!(it.0, Row::Done(_)))?;
+        let Row::Running(replay) = row else {
+            let history = Some(session.history()).filter(|it| it.branch().id == *branch)?;
+            *row = Row::Running(Box::new(what_if.replay(history)?));
+            return Some(false);
+        };
         Some(replay.advance().map(|outcome| *row = Row::Done(outcome)).is_some())
     }
 

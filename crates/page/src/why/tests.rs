@@ -30,7 +30,7 @@ fn asked(session: &mut PageSession) -> Why {
     let mut why = Why::default();
     session.perform(Action::AskWhy(headline(session).why.expect("the status offers it")));
     assert!(why.follow(session));
-    while why.advance().is_some() {}
+    while why.advance(session).is_some() {}
     why
 }
 
