@@ -146,5 +146,5 @@ test("given names are in the picture, the buttons, the file and the HTML, also a
   await course.getByRole("button", { name: "Add N4 at 55" }).click();
   await says(course, "N4 joins at 55.");
   await course.getByRole("button", { name: "Crash r2" }).waitFor();
-  assert.match(await course.locator("#view-keys").ariaSnapshot(), /row "5 N1, N3 N1, N3"/);
+  assert.match(await course.locator("#view-keys").ariaSnapshot(), /row "5 N1, N3 N1, N4"/);
 });
