@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { after } from "node:test";
 import axe from "axe-core";
 import { LAPTOP, inView } from "./in-view.mjs";
+import { until } from "./lesson.mjs";
 import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
 import { NARROW, newPage, open, test } from "./support.mjs";
@@ -86,6 +87,15 @@ test("the course leads to a kind, whose level rises and is kept", async () => {
   await page.click("#to-course");
   await page.click("#open-practice");
   await shows(page, "#skill-history", "not tried");
+  assert.deepEqual(page.complaints, []);
+});
+
+test("the last step of a lesson leads to its kind", async () => {
+  const page = await newPage(browser, { reducedMotion: "reduce" });
+  await open(page, "?lesson=05-stale-read");
+  await until(page, "#lesson-goals");
+  await page.locator(".lesson-end .to-practice", { hasText: "Choose R and W" }).click();
+  assert.match(await line(page), /^quorums /);
   assert.deepEqual(page.complaints, []);
 });
 
