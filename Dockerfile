@@ -1,6 +1,6 @@
 # `ringscope serve` for test suites in CI: docs/command-line.md#container
 
-FROM rust:1.95-slim-trixie AS build
+FROM rust:1.100-slim-trixie AS build
 RUN rustup target add wasm32-unknown-unknown
 WORKDIR /source
 COPY . .

@@ -14,7 +14,7 @@ defaults:
     shell: bash
 
 env:
-  RUSTUP_TOOLCHAIN: "1.95"
+  RUSTUP_TOOLCHAIN: "1.100"
 
 jobs:
   page:
@@ -23,7 +23,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - name: Check that the tag names the version
         run: test "$GITHUB_REF_NAME" = "v$(node -p 'require("./package.json").version')"
       - run: rustup toolchain install "$RUSTUP_TOOLCHAIN" --profile minimal
@@ -44,7 +44,7 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - uses: actions/setup-python@v6
         with:
           python-version: "3.12"
@@ -108,10 +108,9 @@ jobs:
         with:
           pattern: packages-*
           merge-multiple: true
-      # Trusted publishing needs Node 22.14 and npm 11.5.1. Node 24 comes with such an npm.
       - uses: actions/setup-node@v6
         with:
-          node-version: 24
+          node-version: 26
           registry-url: https://registry.npmjs.org
       - name: Publish the packages of the platforms, and then the one that depends on them
         run: for file in ./ringscope-[a-z]*.tgz ./registry/*.tgz; do npm publish --access public "$file"; done

@@ -30,7 +30,7 @@ jobs:
     runs-on: ubuntu-latest
     # Debian has the three browsers as packages. Ubuntu has Chromium and Firefox only as snaps.
     container:
-      image: rust:1.95-trixie
+      image: rust:1.100-trixie
       options: --init --shm-size=2g
     env:
       RINGSCOPE_CACHE: /var/cache/ringscope
@@ -40,14 +40,14 @@ jobs:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: git config --global --add safe.directory "$PWD"
       - uses: actions/cache@v5
         with:
           path: |
             /var/cache/ringscope
             /usr/local/cargo/registry
-          key: 1.95 ${{ strategy.job-index }} ${{ hashFiles('Cargo.*', 'xtask/src/setup/*') }}
+          key: 1.100 ${{ strategy.job-index }} ${{ hashFiles('Cargo.*', 'xtask/src/setup/*') }}
       - run: ${{ matrix.command }}
 
   # The README's two commands. `dist --quick` builds the page of `play`, and ends instead of serving it.
@@ -58,13 +58,13 @@ jobs:
         system: [macos-15, windows-2025]
     runs-on: ${{ matrix.system }}
     env:
-      RUSTUP_TOOLCHAIN: "1.95"
+      RUSTUP_TOOLCHAIN: "1.100"
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
       - uses: actions/setup-node@v6
         with:
-          node-version: 20
+          node-version: 26
       - run: rustup toolchain install ${{ env.RUSTUP_TOOLCHAIN }} --profile minimal
       - uses: actions/cache@v5
         with:

@@ -22,7 +22,7 @@
 use std::fmt::{Debug, Display};
 use std::sync::LazyLock;
 
-use postcard::{from_bytes, to_allocvec};
+use postcard::{from_bytes, to_vec};
 use ringscope::api::{Call, span_of};
 use ringscope::base::{ClientId, Error, NodeId, RequestId};
 use ringscope::data::{AttributeValue, Item, KeyAttribute, KeyKind, MAX_ITEM_SIZE};
@@ -160,7 +160,7 @@ where
     T: Debug + Display + PartialEq + serde::Serialize + serde::de::DeserializeOwned,
 {
     assert!(!parsed.to_string().is_empty());
-    let bytes = to_allocvec(parsed).expect("memory suffices");
+    let bytes = to_vec(parsed).expect("memory suffices");
     assert_eq!(from_bytes::<T>(&bytes).as_ref(), Ok(parsed));
 }
 

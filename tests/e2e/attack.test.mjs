@@ -170,7 +170,7 @@ test("the command says what is missing", async () => {
   const bare = readFileSync(join(fromXtask("RINGSCOPE_DIST"), "ringscope.html"), "utf8").replace(/id="quickjs-\w+\.wasm"/, "");
   const files = { "a.js": "", "long.js": " ".repeat(70_000), "bare.html": bare };
   for (const [args, message, env] of [
-    [["a.js", "--level", "disk"], /need Node 20 or later/, { PATH: "" }],
+    [["a.js", "--level", "disk"], /need Node 26 or later/, { PATH: "" }],
     [["a.js", "--level", "disk", "--page", "bare.html"], /installed without npm/],
     [["a.js", "--level", "risk"], new RegExp(LEVELS.toSorted().join(", "))],
     [["b.js", "--level", "disk"], /cannot read b\.js/],

@@ -123,8 +123,12 @@ export function guest(ringOf) {
     waits.delete(id);
   }
 
-  /** @type {typeof globalThis.ask} */
-  function ask(node, /** @type {string | Function} */ what, ...args) {
+  /**
+   * @param {string} node
+   * @param {string | Function} what
+   * @param {unknown[]} args
+   */
+  function ask(node, what, ...args) {
     const to = names.indexOf(node);
     if (to < 0) {
       act({ Advise: { UnknownNode: shown(node) } });

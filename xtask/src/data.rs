@@ -1,8 +1,8 @@
 //! `cargo xtask data`: rebuilds the sample data in `www/data` from the npm package `vega-datasets`.
 //!
 //! The file names the columns once, which takes a third of the size of a JSON object per row. It is
-//! committed, so that building the page needs neither this command nor the package. Only a new
-//! version of the package is a reason to run it again.
+//! committed, so that building the page needs neither this command nor the package. The package
+//! keeps its version: later ones have other rows, and stored links replay their commands on these.
 //!
 //! In the source, `NA` means that an airport has no city or state. Here that is `null`, and the
 //! item gets no such attribute. Coordinates are rounded to five decimals, which is about a metre.

@@ -84,7 +84,8 @@ fn random_call(dice: &mut Dice, values: u64, actions: u64) -> Call {
         }
     };
     let began = dice.below(12);
-    let ended = Some(began + dice.below(6)).filter(|_| dice.below(5) > 0);
+    let ended = began + dice.below(6);
+    let ended = (dice.below(5) > 0).then_some(ended);
     Call { process: String::new(), key: None, action, began, ended, line: 0 }
 }
 
@@ -144,7 +145,7 @@ fn linearizable(dice: &mut Dice, clients: u64, length: u64, values: u64) -> Vec<
         state =
             after(&mut Plain, &Operation { began, ended: None, kind }, 0, state).expect("it fits");
         let is_known = matches!(kind, Kind::Read(_)) || dice.below(20) > 0;
-        history.push(Operation { began, ended: Some(ended).filter(|_| is_known), kind });
+        history.push(Operation { began, ended: is_known.then_some(ended), kind });
     }
     history
 }

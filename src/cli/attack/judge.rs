@@ -16,7 +16,7 @@ use ringscope_judge::{Job, LONGEST_RUN_S, Report, Verdict};
 use ringscope_page::address::versioned;
 use ringscope_page::data::code::without_packages;
 
-const OLDEST_NODE: u32 = 20;
+const OLDEST_NODE: u32 = 26;
 
 /// The page in one file, which has the levels and the judge.
 pub struct Page {

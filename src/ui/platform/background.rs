@@ -37,7 +37,7 @@ impl Drop for Background {
 impl Background {
     /// Starts a task. `on_report` gets each report, encoded, or the reason why there will be none.
     pub fn start(task: &Task, on_report: Callback<Result<Vec<u8>>>) -> Self {
-        let task: Rc<[u8]> = postcard::to_allocvec(task).expect("memory suffices").into();
+        let task: Rc<[u8]> = postcard::to_vec(task).expect("memory suffices").into();
         let is_wanted = Rc::new(Cell::new(true));
         let has_begun = Rc::new(Cell::new(false));
         let in_page = {

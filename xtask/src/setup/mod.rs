@@ -36,10 +36,7 @@ use std::path::PathBuf;
 pub use python::{maturin, openedx, python};
 pub use system::{browsers, wine};
 
-/// The oldest Node on which the build of the page is known to run.
-const NODE_FOR_PAGE: u32 = 18;
-/// The oldest Node that Playwright supports.
-const NODE_FOR_TESTS: u32 = 20;
+const OLDEST_NODE: u32 = 26;
 
 /// A program that `cargo install` builds into the cache folder.
 struct Tool {
@@ -57,7 +54,7 @@ struct Tool {
 const TEST_RUNNER: Tool = Tool {
     package: "wasm-bindgen-cli",
     program: "wasm-bindgen-test-runner",
-    version: "0.2.126",
+    version: "0.2.132",
     options: &["--no-default-features", "--bin=wasm-bindgen-test-runner"],
     optimised: "0",
     minutes: 1,
@@ -80,7 +77,7 @@ const WASM_SPLIT: Tool = Tool {
 const TRUNK: Tool = Tool {
     package: "trunk",
     program: "trunk",
-    version: "0.21.14",
+    version: "0.22.1",
     options: &["--no-default-features", "--features=rustls"],
     optimised: "0",
     minutes: 3,
@@ -114,7 +111,7 @@ pub enum Need {
 impl Need {
     pub fn install(self, project: &Project) -> Result<()> {
         match self {
-            Need::Node => npm_packages(project, NODE_FOR_TESTS),
+            Need::Node => npm_packages(project),
             Need::Rustfmt => rust_component(project, "rustfmt", "fmt"),
             Need::Clippy => rust_component(project, "clippy", "clippy"),
             Need::WasmTarget => rust_target(project, WASM_TARGET),
@@ -129,7 +126,7 @@ impl Need {
 
 /// Installs the tools that build the page.
 pub fn for_page(project: &Project, how: Build) -> Result<()> {
-    npm_packages(project, NODE_FOR_PAGE)?;
+    Need::Node.install(project)?;
     Need::WasmTarget.install(project)?;
     if how == Build::Release {
         Need::WasmSplit.install(project)?;
@@ -139,7 +136,6 @@ pub fn for_page(project: &Project, how: Build) -> Result<()> {
 
 /// Installs the tools that build the page, and Chromium.
 pub fn for_chromium(project: &Project, how: Build) -> Result<()> {
-    Need::Node.install(project)?;
     Need::Chromium.install(project)?;
     for_page(project, how)
 }
@@ -246,8 +242,8 @@ fn is_listed(installed: &str, package: &str, version: &str) -> bool {
     installed.lines().any(|line| line.starts_with(&format!("\"{package} {version} (")))
 }
 
-fn npm_packages(project: &Project, oldest_node: u32) -> Result<()> {
-    check_node(project, oldest_node)?;
+fn npm_packages(project: &Project) -> Result<()> {
+    check_node(project)?;
     if npm_is_current(project) {
         return Ok(());
     }
@@ -260,12 +256,14 @@ fn npm_packages(project: &Project, oldest_node: u32) -> Result<()> {
 }
 
 /// Fails if Node is missing or too old.
-fn check_node(project: &Project, oldest: u32) -> Result<()> {
+fn check_node(project: &Project) -> Result<()> {
     let node = probe(project.command("node").arg("--version"));
     let major = node.as_deref().and_then(|it| it.trim_start_matches('v').split('.').next());
-    if major.and_then(|it| it.parse().ok()).unwrap_or(0) < oldest {
+    if major.and_then(|it| it.parse().ok()).unwrap_or(0) < OLDEST_NODE {
         let found = node.unwrap_or_else(|| "none".to_owned());
-        bail!("Node {oldest} or later is needed, with npm (https://nodejs.org); found: {found}");
+        bail!(
+            "Node {OLDEST_NODE} or later is needed, with npm (https://nodejs.org); found: {found}"
+        );
     }
     Ok(())
 }
@@ -328,6 +326,22 @@ mod tests {
         }
         let image = format!("image: rust:{}-", version.trim_matches('"'));
         assert!(repository(".github/workflows/test.yml").contains(&image));
+    }
+
+    #[test]
+    fn every_file_requires_the_same_node() {
+        let manifest: Value = serde_json::from_str(&repository("package.json")).unwrap();
+        assert_eq!(manifest["engines"]["node"], format!(">={OLDEST_NODE}"));
+        let constant = format!("const OLDEST_NODE: u32 = {OLDEST_NODE};");
+        assert!(repository("src/cli/attack/judge.rs").contains(&constant));
+        for name in ["pages", "release", "test"] {
+            let workflow = repository(&format!(".github/workflows/{name}.yml"));
+            for version in
+                workflow.lines().filter_map(|it| it.trim().strip_prefix("node-version: "))
+            {
+                assert_eq!(version, OLDEST_NODE.to_string(), "{name}");
+            }
+        }
     }
 
     #[test]

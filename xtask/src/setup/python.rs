@@ -13,19 +13,19 @@ const NEWEST_MINOR: u32 = 20;
 /// Packages from PyPI, with their versions. boto3 is AWS's SDK for Python. Tests put a figure into
 /// MkDocs, and validate a SCORM manifest with xmlschema.
 const PYTHON_PACKAGES: [(&str, &str); 7] = [
-    ("boto3", "1.45.5"),
+    ("boto3", "1.45.14"),
     ("mkdocs", "1.6.1"),
-    ("xmlschema", "4.1.0"),
-    ("pytest", "8.4.2"),
+    ("xmlschema", "4.3.2"),
+    ("pytest", "9.2.0"),
     ("pytest-xdist", "3.9.0"),
     ("mypy", "2.5.0"),
     ("ruff", "0.17.8"),
 ];
 /// Zig links the program for an old glibc.
-const WHEEL_PACKAGES: [(&str, &str); 2] = [("maturin", "1.17.1"), ("ziglang", "0.15.2")];
+const WHEEL_PACKAGES: [(&str, &str); 2] = [("maturin", "1.17.3"), ("ziglang", "0.17.1")];
 /// The workbench imports `lazy`, but does not require it.
 const OPENEDX_PACKAGES: [(&str, &str); 3] =
-    [("openedx-scorm-xblock", "19.0.5"), ("xblock-sdk", "0.14.0"), ("lazy", "2.0")];
+    [("openedx-scorm-xblock", "19.1.0"), ("xblock-sdk", "0.14.0"), ("lazy", "2.0")];
 
 /// Returns a Python that has [`PYTHON_PACKAGES`], installed in the cache folder: the system's Python
 /// stays unchanged.

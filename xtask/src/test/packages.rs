@@ -162,6 +162,6 @@ fn unpack(project: &Project, outside: &Outside) -> Result<PathBuf> {
 
 /// Runs a file of `tests/packages`.
 fn test(project: &Project, mut node: Command, file: &str) -> Result<()> {
-    node.args(["--test", "--test-reporter=spec", "--test-force-exit"]);
+    node.args(["--test", "--test-force-exit"]);
     run(node.arg(project.at("tests/packages").join(file)))
 }

@@ -16,7 +16,7 @@ use crate::page::Build;
 use crate::program::{built, optimised};
 use crate::project::{Project, WASM_TARGET, copy, empty, run as run_command};
 use crate::{bounded, e2e, page, setup};
-use anyhow::{Context, Result, bail, ensure};
+use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -116,8 +116,7 @@ pub fn clients(project: &Project) -> Result<()> {
             run_command(command.env("REPLICATION", replication))
                 .with_context(|| format!("with REPLICATION={replication}"))
         };
-        let files = test_files(project, "tests/clients")?;
-        run(project.command("node").args(["--test", "--test-reporter=spec"]).args(files))?;
+        run(project.command("node").args(["--test", "tests/clients/*.test.mjs"]))?;
         for tests in ["session.py", "model.py", "examples.py"] {
             run(project.command(&python).arg(project.at("tests/clients").join(tests)))?;
         }
@@ -242,7 +241,8 @@ pub fn slow(project: &Project) -> Result<()> {
 fn test_page(project: &Project, folder: &str, sizes: &str, more: &[(&str, &str)]) -> Result<()> {
     let mut node = e2e_command(project, folder)?;
     node.env("RINGSCOPE_SIZES", sizes).envs(more.iter().copied());
-    let mut files = test_files(project, "tests/e2e")?;
+    let mut files = files(project, "tests/e2e")?;
+    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
     if !sizes.contains("published") {
         // A file starts its browsers even if none of its tests runs.
         let mark = format!("test.{sizes}");
@@ -272,7 +272,7 @@ fn node_test(project: &Project, folder: &str) -> Result<Command> {
     let mut node = e2e::node(project, &project.at(folder))?;
     // Two files at once, because pages often wait for their frames, and tests for their page. The
     // tests end even if a browser does not close.
-    node.args(["--test", "--test-reporter=spec", "--test-concurrency=2", "--test-force-exit"]);
+    node.args(["--test", "--test-concurrency=2", "--test-force-exit"]);
     Ok(node)
 }
 
@@ -325,16 +325,6 @@ pub fn soak(project: &Project) -> Result<()> {
     let program = optimised(project, "dist")?;
     let mut node = project.command("node");
     run_command(node.arg(project.at("tests/clients/soak.mjs")).env("RINGSCOPE", program))
-}
-
-/// Returns the test files of a folder. Node 20 does not expand patterns itself.
-fn test_files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {
-    let mut files = files(project, folder)?;
-    files.retain(|file| file.to_string_lossy().ends_with(".test.mjs"));
-    if files.is_empty() {
-        bail!("there are no tests in {folder}");
-    }
-    Ok(files)
 }
 
 fn files(project: &Project, folder: &str) -> Result<Vec<PathBuf>> {

@@ -89,8 +89,10 @@ impl<'a> Crate<'a> {
                     1
                 }
                 _ if token.is_name() && starts_with(&rest[1..], &["::"]) => {
-                    let more = rest[1..].chunks_exact(2);
-                    let more = more.take_while(|it| it[0].text == "::" && it[1].is_name()).count();
+                    let more = rest[1..].as_chunks().0.iter();
+                    let more = more
+                        .take_while(|[colons, name]| colons.text == "::" && name.is_name())
+                        .count();
                     let (own, after) = rest.split_at(1 + 2 * more);
                     // After `::`, the path is another crate's or continues a type: `<T>::a::b`.
                     if before.last().is_none_or(|it| it.text != "::") {

@@ -283,7 +283,7 @@ pub(in super::super) fn transact_write(input: Input<'_>, world: &World) -> Resul
     let token = input.text("ClientRequestToken").map(|token| {
         let content = parts.iter().map(|(part_key, (change, _))| (part_key.item_key(), change));
         let content = (content.collect::<Vec<_>>(), returned);
-        Token::new(token, &postcard::to_allocvec(&content).expect("memory suffices"))
+        Token::new(token, &postcard::to_vec(&content).expect("memory suffices"))
     });
     let metrics = input.text("ReturnItemCollectionMetrics") == Some("SIZE");
     Ok(Box::new(TransactWrite { parts, token, detail: CapacityDetail::of(input), metrics }))

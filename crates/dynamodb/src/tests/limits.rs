@@ -100,7 +100,7 @@ fn the_condition_of_an_update_can_have_a_value_deeper_than_any_item() {
             .iter()
             .flat_map(|call| call.commands(ClientId(0)))
         {
-            let bytes = postcard::to_allocvec(&command).expect("memory suffices");
+            let bytes = postcard::to_vec(&command).expect("memory suffices");
             assert!(postcard::from_bytes::<Command>(&bytes).is_ok(), "{depth}");
         }
         let response = done(&mut world, "UpdateItem", &body);

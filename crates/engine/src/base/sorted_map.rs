@@ -163,7 +163,7 @@ mod tests {
         *map.get_or_default(3) += 1;
         *tree.entry(3).or_default() += 1;
         assert!(map.iter().eq(&tree));
-        let bytes = postcard::to_allocvec(&map).unwrap();
+        let bytes = postcard::to_vec(&map).unwrap();
         assert_eq!(postcard::from_bytes(&bytes), Ok(map));
         assert!(postcard::from_bytes::<SortedMap<u8, u8>>(&[2, 2, 0, 1, 0]).is_err());
     }

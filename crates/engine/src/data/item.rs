@@ -204,14 +204,14 @@ mod tests {
     #[test]
     fn stored_items_are_read_back_and_forged_ones_are_refused() {
         let item: Item = [("n", nested(MAX_NESTING)), ("s", "x".into())].into_iter().collect();
-        let bytes = postcard::to_allocvec(&item).expect("memory suffices");
+        let bytes = postcard::to_vec(&item).expect("memory suffices");
         assert_eq!(postcard::from_bytes(&bytes), Ok(item));
 
         let unsorted = [("b", AttributeValue::NULL), ("a", AttributeValue::NULL)];
-        let bytes = postcard::to_allocvec(&unsorted[..]).expect("memory suffices");
+        let bytes = postcard::to_vec(&unsorted[..]).expect("memory suffices");
         assert!(postcard::from_bytes::<Item>(&bytes).is_err());
 
-        let too_deep = postcard::to_allocvec(&nested(MAX_NESTING + 1)).expect("memory suffices");
+        let too_deep = postcard::to_vec(&nested(MAX_NESTING + 1)).expect("memory suffices");
         assert!(postcard::from_bytes::<AttributeValue>(&too_deep).is_err());
         // A list (variant 6) of one list of one list, and so on: derived code would overflow the
         // stack.

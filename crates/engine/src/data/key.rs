@@ -251,15 +251,15 @@ mod tests {
     #[test]
     fn stored_keys_are_checked_when_read() {
         let good = key("SEA", "2026");
-        let bytes = postcard::to_allocvec(&good).expect("memory suffices");
+        let bytes = postcard::to_vec(&good).expect("memory suffices");
         assert_eq!(postcard::from_bytes(&bytes), Ok(good));
         let entry = Key::of_entry(KeyValue::S("WA".into()), vec![1; 5000].into());
-        let bytes = postcard::to_allocvec(&entry).expect("memory suffices");
+        let bytes = postcard::to_vec(&entry).expect("memory suffices");
         assert_eq!(postcard::from_bytes(&bytes), Ok(entry));
         let empty = (KeyValue::S("".into()), None::<KeyValue>);
         let long = (KeyValue::S("k".into()), Some(KeyValue::B(vec![1; 1 << 16].into())));
         for bad in [empty, long] {
-            let bytes = postcard::to_allocvec(&bad).expect("memory suffices");
+            let bytes = postcard::to_vec(&bad).expect("memory suffices");
             assert!(postcard::from_bytes::<Key>(&bytes).is_err());
         }
     }

@@ -146,7 +146,7 @@ mod tests {
             assert!(TableName::new(name).is_err(), "{name}");
         }
         for stored in ["a/b", "a/bcd/e", "/bcd", "a b"] {
-            let bytes = postcard::to_allocvec(stored).expect("memory suffices");
+            let bytes = postcard::to_vec(stored).expect("memory suffices");
             assert!(postcard::from_bytes::<TableName>(&bytes).is_err(), "{stored}");
         }
     }

@@ -244,7 +244,7 @@ proptest! {
 
     #[test]
     fn stored_items_are_read_back(item in item_of(any_value())) {
-        let bytes = postcard::to_allocvec(&item).expect("memory suffices");
+        let bytes = postcard::to_vec(&item).expect("memory suffices");
         prop_assert_eq!(postcard::from_bytes::<Item>(&bytes), Ok(item));
     }
 
@@ -259,7 +259,7 @@ proptest! {
     #[test]
     fn hostile_bytes_are_an_item_or_an_error(bytes in vec(0u8..12, 0..60)) {
         if let Ok(item) = postcard::from_bytes::<Item>(&bytes) {
-            let again = postcard::to_allocvec(&item).expect("memory suffices");
+            let again = postcard::to_vec(&item).expect("memory suffices");
             prop_assert_eq!(postcard::from_bytes::<Item>(&again), Ok(item));
         }
     }

@@ -284,7 +284,7 @@ mod tests {
         assert_eq!(name.as_str(), "Flights/by-number");
         assert_eq!(name.as_index(), Some((table.clone(), index)));
         assert_eq!(table.as_index(), None);
-        let bytes = postcard::to_allocvec(&name).expect("memory suffices");
+        let bytes = postcard::to_vec(&name).expect("memory suffices");
         assert_eq!(postcard::from_bytes(&bytes), Ok(name));
     }
 

@@ -35,7 +35,7 @@ use crate::data::{IndexSchema, TableName};
 /// Returns a number that tells an index from a deleted one with the same name.
 pub fn index_definition(index: &IndexSchema, name: &TableName) -> u64 {
     let defined = (name, &index.partition, &index.sort, &index.projection);
-    let bytes = postcard::to_allocvec(&defined).expect("memory suffices");
+    let bytes = postcard::to_vec(&defined).expect("memory suffices");
     let Digest(digest) = Digest::of(&bytes);
     u64::from_le_bytes(digest[..8].try_into().expect("eight bytes of sixteen"))
 }

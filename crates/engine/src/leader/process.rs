@@ -129,7 +129,7 @@ impl protocol::Node for Node {
     }
 
     fn state(&self) -> Vec<u8> {
-        postcard::to_allocvec(&(&self.host, &self.roles)).expect("a node can be encoded")
+        postcard::to_vec(&(&self.host, &self.roles)).expect("a node can be encoded")
     }
 
     fn weight_beside(&self, _: Option<&dyn protocol::Node>) -> usize {

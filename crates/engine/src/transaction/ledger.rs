@@ -78,7 +78,7 @@ pub(super) fn record(
 ) -> Arc<Item> {
     let keys: Vec<&ItemKey> = transaction.parts.iter().map(|part| &part.key).collect();
     let words = keys.iter().map(|key| AttributeValue::string(key.to_string())).collect();
-    let bytes = postcard::to_allocvec(&keys).expect("memory suffices");
+    let bytes = postcard::to_vec(&keys).expect("memory suffices");
     let mut attributes = vec![
         ("id", AttributeValue::string(id(request, transaction))),
         ("state", state.word().into()),

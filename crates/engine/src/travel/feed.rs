@@ -59,7 +59,7 @@ impl Message {
     pub fn write(&self, bytes: &mut Vec<u8>) {
         let start = bytes.len();
         bytes.extend([0; HEAD]);
-        *bytes = postcard::to_extend(self, std::mem::take(bytes)).expect("it can be encoded");
+        postcard::to_extend(self, bytes).expect("it can be encoded");
         let length = u32::try_from(bytes.len() - start - HEAD).expect("no message is that large");
         bytes[start..start + HEAD].copy_from_slice(&length.to_le_bytes());
     }

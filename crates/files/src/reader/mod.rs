@@ -55,7 +55,7 @@ pub struct Batch {
 impl Batch {
     /// Serialises the batch, for a message between threads.
     pub fn to_bytes(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("memory suffices")
+        postcard::to_vec(self).expect("memory suffices")
     }
 
     /// # Errors

@@ -200,7 +200,7 @@ impl Judge<'_> {
                 "once: {item:?} went through {states:?}"
             );
             for write in writes.iter().filter(|it| it.has_succeeded()) {
-                let result = Some(write.id).filter(|_| !write.is_delete);
+                let result = (!write.is_delete).then_some(write.id);
                 let fits = |at: usize| {
                     let is_no_change = result.is_none() && write.replaced == Some(None);
                     states[at] == result
@@ -240,7 +240,7 @@ impl Judge<'_> {
             let is_failed_write = |it: &Write| {
                 it.outcome == Outcome::Unknown
                     && !is_later(it)
-                    && Some(it.id).filter(|_| !it.is_delete) == found
+                    && (!it.is_delete).then_some(it.id) == found
             };
             let mut possible = possible(&states, &writes, |it| it.ended < first, is_later);
             let fits = possible.any(|at| states[at] == found) || writes.iter().any(is_failed_write);
@@ -276,8 +276,7 @@ impl Judge<'_> {
             let mut last =
                 writes.iter().filter(|it| it.outcome != Outcome::Refused).filter(is_last);
             let is_untouched = found.is_none() && !writes.iter().any(Write::has_succeeded);
-            let fits =
-                is_untouched || last.any(|it| Some(it.id).filter(|_| !it.is_delete) == found);
+            let fits = is_untouched || last.any(|it| (!it.is_delete).then_some(it.id) == found);
             assert!(fits, "last writer: {} is {found:?} after {writes:?}", id_of(pair, item));
         }
     }

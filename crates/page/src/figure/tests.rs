@@ -222,8 +222,10 @@ fn essay() -> impl Iterator<Item = (&'static str, (Player, PageSession))> {
         let (tag, script) = html.split_once("</ring-figure>").unwrap().0.split_once('>').unwrap();
         let parts: Vec<&str> = tag.split('"').collect();
         let query: String = parts[1..]
-            .chunks_exact(2)
-            .map(|it| format!("{}{}&", it[0].trim(), encoded(it[1])))
+            .as_chunks()
+            .0
+            .iter()
+            .map(|[name, value]| format!("{}{}&", name.trim(), encoded(value)))
             .collect();
         (parts[0], open(&query, script))
     })

@@ -25,7 +25,7 @@ impl Work for Defending {
         while verdict.is_none() && time_left() {
             *verdict = defence.step();
         }
-        postcard::to_allocvec(&(defence.runs, &*verdict)).expect("memory suffices")
+        postcard::to_vec(&(defence.runs, &*verdict)).expect("memory suffices")
     }
 
     fn is_over(&self) -> bool {
@@ -51,7 +51,7 @@ impl Work for Reviewing {
             Some(claim) => claims.push(claim),
             None => *is_over = true,
         }
-        postcard::to_allocvec(&self.1).expect("memory suffices")
+        postcard::to_vec(&self.1).expect("memory suffices")
     }
 
     fn is_over(&self) -> bool {

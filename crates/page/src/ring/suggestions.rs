@@ -201,7 +201,7 @@ pub fn suggestions(scene: &Scene) -> Vec<Suggestion> {
     let has_partition =
         scene.focus.as_ref().is_some_and(|it| it.key == target.key && it.partition.is_some());
     // The items of a server belong to an application, so no suggestion writes them.
-    let read_only = || Some(read(&target)).filter(|_| scene.subject.1.is_some());
+    let read_only = || scene.subject.1.is_some().then(|| read(&target));
     if scene.has(Capability::Partitions) && !has_partition && scene.trouble.splits.is_empty() {
         // The ring shows the leaders of another table, or of none.
         return if scene.is_live { read_only().into_iter().collect() } else { vec![write(scene)] };

@@ -70,7 +70,8 @@ pub fn read(bytes: &[u8]) -> Result<Contents> {
 }
 
 fn write_frame(value: &impl Serialize, bytes: &mut Vec<u8>) {
-    let body = postcard::to_extend(value, Vec::new()).expect("memory suffices");
+    let mut body = Vec::new();
+    postcard::to_extend(value, &mut body).expect("memory suffices");
     let length = u32::try_from(body.len()).expect("a page has less than 4 GiB of memory");
     bytes.extend(length.to_le_bytes());
     bytes.extend(crc32c(&body).to_le_bytes());

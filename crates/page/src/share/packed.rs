@@ -50,36 +50,38 @@ struct Head {
 }
 
 impl Head {
-    fn to_bytes(&self) -> postcard::Result<Vec<u8>> {
+    fn to_bytes(&self) -> Vec<u8> {
         let Self { version, gaps, snapshot, .. } = self;
-        match (self.digests, snapshot) {
-            (Digests::Results(results), _) => {
-                postcard::to_allocvec(&(version, results, gaps, snapshot))
-            }
+        let bytes = match (self.digests, snapshot) {
+            (Digests::Results(results), _) => postcard::to_vec(&(version, results, gaps, snapshot)),
             (Digests::Exact { trace, state }, Some(snapshot)) => {
-                postcard::to_allocvec(&(version, trace, state, gaps, snapshot))
+                postcard::to_vec(&(version, trace, state, gaps, snapshot))
             }
             (Digests::Exact { trace, state }, None) => {
-                postcard::to_allocvec(&(version, trace, state, gaps))
+                postcard::to_vec(&(version, trace, state, gaps))
             }
-        }
+        };
+        bytes.expect("memory suffices")
     }
 
     /// Reads a head of this format, and returns it with the bytes after it.
-    fn take(format: u8, bytes: &[u8]) -> postcard::Result<(Self, &[u8])> {
+    fn take(format: u8, bytes: &[u8]) -> Option<(Self, &[u8])> {
         if format == WITH_RESULTS {
-            let ((version, results, gaps, snapshot), rest) = postcard::take_from_bytes(bytes)?;
-            return Ok((
+            let ((version, results, gaps, snapshot), rest) =
+                postcard::take_from_bytes(bytes).ok()?;
+            return Some((
                 Self { version, digests: Digests::Results(results), gaps, snapshot },
                 rest,
             ));
         }
-        let ((version, trace, state, gaps), rest) = postcard::take_from_bytes(bytes)?;
+        let ((version, trace, state, gaps), rest) = postcard::take_from_bytes(bytes).ok()?;
         let (snapshot, rest) = match format {
-            WITH_SNAPSHOT => postcard::take_from_bytes(rest).map(|(it, rest)| (Some(it), rest))?,
+            WITH_SNAPSHOT => {
+                postcard::take_from_bytes(rest).map(|(it, rest)| (Some(it), rest)).ok()?
+            }
             _ => (None, rest),
         };
-        Ok((Self { version, digests: Digests::Exact { trace, state }, gaps, snapshot }, rest))
+        Some((Self { version, digests: Digests::Exact { trace, state }, gaps, snapshot }, rest))
     }
 }
 
@@ -99,7 +101,7 @@ impl Run {
         };
         let gaps = self.steps.iter().map(gap).collect();
         let head = Head { version: self.version.clone(), digests: self.digests, gaps, snapshot };
-        let mut bytes = head.to_bytes().expect("memory suffices");
+        let mut bytes = head.to_bytes();
         for step in &self.steps {
             script.push('\n');
             script += &step.action.to_text();
@@ -153,7 +155,7 @@ impl Run {
         if checked != check(bytes) {
             return Err(damaged());
         }
-        let (head, rest) = Head::take(format, bytes).map_err(|_| damaged())?;
+        let (head, rest) = Head::take(format, bytes).ok_or_else(damaged)?;
         let script = String::from_utf8(inflate(rest)?).map_err(|_| damaged())?;
         let mut lines = script.split('\n');
         let cluster = lines.next().unwrap_or_default().to_owned();

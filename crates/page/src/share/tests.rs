@@ -321,7 +321,7 @@ fn links_and_stored_commands_keep_the_node_of_a_request() {
     for line in ["split A", "put T a via=A", "in 1ms 'update T b \\'SET n = 1\\' via=E'"] {
         session.act(line).expect(line);
         let command = session.world().run().last().expect("it is logged").command;
-        assert_eq!(postcard::from_bytes(&postcard::to_allocvec(&command).unwrap()), Ok(command));
+        assert_eq!(postcard::from_bytes(&postcard::to_vec(&command).unwrap()), Ok(command));
         play_out(&mut session);
     }
     assert_same_after_replay(&session, "");

@@ -166,7 +166,7 @@ impl Rows<'_> {
     }
 
     fn with_consistency(&self) -> Option<WhatIf> {
-        let command = Some(self.goal.command).filter(|_| self.course.sent.action == Action::Get)?;
+        let command = (self.course.sent.action == Action::Get).then_some(self.goal.command)?;
         self.row(phrase!("The read were strongly consistent"), command, &|at, it| match at
             == command
         {

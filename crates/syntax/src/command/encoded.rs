@@ -52,7 +52,7 @@ pub(super) fn table_line(command: &Command) -> Option<String> {
         _ => true,
     };
     (!is_plain).then(|| {
-        let bytes = postcard::to_allocvec(command).expect("memory suffices");
+        let bytes = postcard::to_vec(command).expect("memory suffices");
         format!("schema {}", quoted(&BASE64.encode(bytes)))
     })
 }
@@ -70,6 +70,6 @@ pub fn asked_as_logged(text: &str, client: ClientId) -> Result<Vec<Command>> {
 
 /// Encodes a request in an `ask` line, for requests that no readable line can express.
 pub(super) fn ask_line(wanted: &ClientRequest) -> String {
-    let bytes = postcard::to_allocvec(wanted).expect("memory suffices");
+    let bytes = postcard::to_vec(wanted).expect("memory suffices");
     format!("ask {}", quoted(&BASE64.encode(bytes)))
 }

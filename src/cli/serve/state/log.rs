@@ -100,7 +100,7 @@ impl Log {
         let happenings = happened - std::mem::replace(&mut self.last, happened);
         let start = self.bytes.len();
         self.bytes.extend([0; HEAD]);
-        self.bytes = postcard::to_extend(&(happenings, begin), std::mem::take(&mut self.bytes))
+        postcard::to_extend(&(happenings, begin), &mut self.bytes)
             .expect("commands can be encoded");
         self.bytes.extend_from_slice(end);
         let (head, body) = self.bytes[start..].split_at_mut(HEAD);

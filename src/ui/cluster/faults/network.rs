@@ -66,10 +66,10 @@ fn chosen_nodes(
     }
     let choice = |node: NodeId| {
         let name = node.to_string();
-        let set = edit(state, move |names, is_chosen| {
+        let set = edit(state, move |names, is_chosen: bool| {
             let name = node.to_string();
             let others = names.split(' ').filter(|other| !other.is_empty() && *other != name);
-            *names = Vec::from_iter(others.chain(Some(&*name).filter(|_| is_chosen))).join(" ");
+            *names = Vec::from_iter(others.chain(is_chosen.then_some(&*name))).join(" ");
         });
         checkbox(&format!("{id}-{name}"), state.split(' ').any(|other| other == name), &name, set)
     };

@@ -176,7 +176,7 @@ fn start_worker(
         let files = Rc::clone(files);
         move || files.read_without_worker(number)
     };
-    let options = postcard::to_allocvec(options).expect("memory suffices");
+    let options = postcard::to_vec(options).expect("memory suffices");
     let contents = [
         ("file", JsValue::from(AsRef::<web_sys::Blob>::as_ref(&**file).clone())),
         ("options", Uint8Array::from(&options[..]).into()),

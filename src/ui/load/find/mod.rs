@@ -119,9 +119,9 @@ impl Finder {
         self.progress.set(Some(begun.clone()));
         let finder = self.clone();
         let on_report = Callback::from(move |report: Result<Vec<u8>>| {
-            let report = report.map_err(|error| error.message).and_then(|bytes| {
-                postcard::from_bytes(&bytes).map_err(|error: postcard::Error| error.to_string())
-            });
+            let report = report
+                .map_err(|error| error.message)
+                .and_then(|bytes| postcard::from_bytes(&bytes).map_err(|error| error.to_string()));
             finder.show_progress(Progress { report, ..begun.clone() });
         });
         *self.shared.background.borrow_mut() = Some(Background::start(&task, on_report));

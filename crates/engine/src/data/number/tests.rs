@@ -145,14 +145,14 @@ fn size_counts_pairs_of_digits_on_either_side_of_the_point() {
 
 #[test]
 fn stored_bytes_are_few_and_are_checked() {
-    let stored = |text| postcard::to_allocvec(&number(text)).expect("memory suffices");
+    let stored = |text| postcard::to_vec(&number(text)).expect("memory suffices");
     assert_eq!(stored("7").len(), 2);
     assert_eq!(stored("-1E-130").len(), 3);
     assert_eq!(postcard::from_bytes::<Number>(&stored("-12.5")), Ok(number("-12.5")));
     // Invalid: ten as a coefficient; minus zero; 39 digits; a magnitude of 126; a zero with an
     // exponent.
     for forged in [(0, 10), (1, 0), (0, 10u128.pow(38) + 1), (2 * 126, 1), (2, 0)] {
-        let bytes = postcard::to_allocvec::<Wire>(&forged).expect("memory suffices");
+        let bytes = postcard::to_vec::<Wire>(&forged).expect("memory suffices");
         assert!(postcard::from_bytes::<Number>(&bytes).is_err(), "{forged:?}");
     }
 }

@@ -94,8 +94,6 @@ impl<'a> Parser<'a> {
 
     /// Takes the next token if it is of this kind.
     pub fn took(&mut self, kind: Kind) -> bool {
-        // Not `self.at += usize::from(is_next)`: rustc 1.95 miscompiles that when it optimises
-        // (rust-lang/rust issue 158206).
         let is_next = self.kind() == kind;
         if is_next {
             self.at += 1;

@@ -304,7 +304,7 @@ proptest! {
             let mut placeholders = style.placeholders();
             prop_assert_eq!(Condition::parse(&text, &mut placeholders), Ok(condition.clone()));
             prop_assert_eq!(placeholders.unused(), Ok(()));
-            let bytes = postcard::to_allocvec(&condition).expect("memory suffices");
+            let bytes = postcard::to_vec(&condition).expect("memory suffices");
             prop_assert_eq!(postcard::from_bytes(&bytes), Ok(condition));
         }
     }
@@ -333,7 +333,7 @@ proptest! {
     fn hostile_bytes_are_refused_or_harmless(bytes in vec(any::<u8>(), 0..60), at in any::<prop::sample::Index>()) {
         let text = "a.b IN (:v, c) AND NOT contains(d, :v)";
         let valid = Condition::parse(text, &mut given()).expect("valid");
-        let mut damaged = postcard::to_allocvec(&valid).expect("memory suffices");
+        let mut damaged = postcard::to_vec(&valid).expect("memory suffices");
         let at = at.index(damaged.len());
         damaged.splice(at..at + 1, bytes.iter().copied().take(3));
         for bytes in [&bytes, &damaged] {

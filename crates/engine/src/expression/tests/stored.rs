@@ -18,16 +18,16 @@ fn update() -> Update {
 
 #[test]
 fn programs_are_read_back_and_are_compact() {
-    let bytes = postcard::to_allocvec(&condition()).expect("memory suffices");
+    let bytes = postcard::to_vec(&condition()).expect("memory suffices");
     assert!(bytes.len() <= 49, "{}", bytes.len());
     assert_eq!(postcard::from_bytes(&bytes), Ok(condition()));
-    let bytes = postcard::to_allocvec(&update()).expect("memory suffices");
+    let bytes = postcard::to_vec(&update()).expect("memory suffices");
     assert!(bytes.len() <= 56, "{}", bytes.len());
     assert_eq!(postcard::from_bytes(&bytes), Ok(update()));
     let projection = update().changed();
-    let bytes = postcard::to_allocvec(&projection).expect("memory suffices");
+    let bytes = postcard::to_vec(&projection).expect("memory suffices");
     assert_eq!(postcard::from_bytes(&bytes), Ok(projection));
-    let bytes = postcard::to_allocvec(&Rejection::TooDeep).expect("memory suffices");
+    let bytes = postcard::to_vec(&Rejection::TooDeep).expect("memory suffices");
     assert_eq!(bytes.len(), 1);
 }
 
@@ -55,18 +55,18 @@ fn forged_programs_are_refused() {
         vec![path(), value(), equal(), size()],
         vec![path(), value(), Step::Plus, value(), equal()],
     ] {
-        let bytes = postcard::to_allocvec(&steps).expect("memory suffices");
+        let bytes = postcard::to_vec(&steps).expect("memory suffices");
         assert!(postcard::from_bytes::<Condition>(&bytes).is_err(), "{steps:?}");
     }
     let empty: Vec<Part> = Vec::new();
     for parts in [empty, vec![Part::Index(0)], vec![Part::Name("a".into()); 33]] {
-        let bytes = postcard::to_allocvec(&parts).expect("memory suffices");
+        let bytes = postcard::to_vec(&parts).expect("memory suffices");
         assert!(postcard::from_bytes::<Path>(&bytes).is_err(), "{parts:?}");
     }
     let (a, ab) = (Path::attribute("a"), vec![Part::Name("a".into()), Part::Name("b".into())]);
     let ab = Path::try_from(ab.into_boxed_slice()).expect("valid");
     for paths in [vec![ab.clone(), a.clone()], vec![a.clone(), a.clone()], vec![a, ab]] {
-        let bytes = postcard::to_allocvec(&paths).expect("memory suffices");
+        let bytes = postcard::to_vec(&paths).expect("memory suffices");
         assert!(postcard::from_bytes::<Projection>(&bytes).is_err(), "{paths:?}");
     }
 }

@@ -105,8 +105,7 @@ mod tests {
         for (write, numbers) in writes.iter().zip(numbers) {
             for (guard, number) in guards.iter().zip(numbers) {
                 let action = Action::Write(write.clone(), guard.clone());
-                let bytes =
-                    postcard::to_allocvec(&Stored(action.clone())).expect("memory suffices");
+                let bytes = postcard::to_vec(&Stored(action.clone())).expect("memory suffices");
                 assert_eq!(bytes[0], number, "{action:?}");
                 assert_eq!(postcard::from_bytes(&bytes), Ok(Stored(action)));
             }

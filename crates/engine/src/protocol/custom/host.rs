@@ -222,6 +222,6 @@ impl<P: Protocol> Node for CustomNode<P> {
     fn state(&self) -> Vec<u8> {
         let Host { stamps, random, disk, appended, .. } = &self.host;
         let state = (&self.memory, stamps, random, disk, appended);
-        postcard::to_allocvec(&state).expect("the state of a protocol can be encoded")
+        postcard::to_vec(&state).expect("the state of a protocol can be encoded")
     }
 }

@@ -49,7 +49,7 @@ trait Content: Payload {
 
 impl<T: Payload + Serialize> Content for T {
     fn encoded(&self) -> Vec<u8> {
-        postcard::to_allocvec(self).expect("a message can be encoded")
+        postcard::to_vec(self).expect("a message can be encoded")
     }
 }
 

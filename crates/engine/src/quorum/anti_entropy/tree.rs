@@ -172,7 +172,7 @@ impl Hashes {
         if self.stale == 0 {
             return;
         }
-        for (at, children) in self.leaves.chunks_exact(FAN_OUT).enumerate() {
+        for (at, children) in self.leaves.as_chunks::<FAN_OUT>().0.iter().enumerate() {
             if self.stale >> at & 1 == 1 {
                 self.branches[at] = node_hash(children);
             }

@@ -200,7 +200,7 @@ fn phi_grows_with_silence() {
 #[test]
 fn a_view_survives_serialization() {
     let view = view_after(10);
-    let bytes = postcard::to_allocvec(&view).unwrap();
+    let bytes = postcard::to_vec(&view).unwrap();
     assert_eq!(postcard::from_bytes::<View>(&bytes), Ok(view.clone()));
     assert!(view.is_sound(NodeId(0), 3));
     assert!(!view.is_sound(NodeId(1), 3) && !view.is_sound(NodeId(0), 4));
@@ -212,7 +212,7 @@ fn a_view_survives_serialization() {
 fn damaged_views_are_rejected_or_harmless() {
     let mut view = view_after(10);
     view.refused(B);
-    let bytes = postcard::to_allocvec(&view).unwrap();
+    let bytes = postcard::to_vec(&view).unwrap();
     let mut stream = RandomStream::new(5, "damage");
     let mut sound = 0;
     for _ in 0..20_000 {

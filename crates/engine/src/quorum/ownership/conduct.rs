@@ -306,10 +306,9 @@ impl Node {
             topology.without(leaver)
         } else if !topology.is_settled() && conduct.is_stage_done(&self.lists, &self.settings) {
             topology.advanced()?
-        } else if let Some(step) = self.planned_step() {
-            topology.with_planned(&step.change.into(), &step.to_string())
         } else {
-            return None;
+            let step = self.planned_step()?;
+            topology.with_planned(&step.change.into(), &step.to_string())
         };
         Some(PreferenceLists::of(next))
     }

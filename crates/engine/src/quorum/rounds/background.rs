@@ -283,7 +283,7 @@ impl Node {
             Some(_) => Note::Sweeps { key: key.clone(), expired: stamp, stamp: ballot },
             None => Note::ProposesAgain { key: key.clone(), ballot, found: stamp },
         });
-        let kept = Some(found).filter(|_| swept.is_none());
+        let kept = swept.is_none().then_some(found);
         let mark = RoundMark {
             transaction: kept.and_then(Version::transaction).cloned(),
             lineage: Some(self.lineage_for(key, attempt, false)),

@@ -62,7 +62,7 @@ pub(super) mod scheduled {
     struct Borrowed<'a>(#[serde(with = "command")] &'a Command);
 
     pub fn serialize<S: Serializer>(command: &Command, s: S) -> Result<S::Ok, S::Error> {
-        postcard::to_allocvec(&Borrowed(command)).map_err(ser::Error::custom)?.serialize(s)
+        postcard::to_vec(&Borrowed(command)).map_err(ser::Error::custom)?.serialize(s)
     }
 
     pub fn deserialize<'de, D: Deserializer<'de>>(d: D) -> Result<Box<Command>, D::Error> {
@@ -84,7 +84,7 @@ mod tests {
     struct Live(#[serde(with = "command")] Box<Command>);
 
     fn read_back(command: &Command) -> Option<Command> {
-        let bytes = postcard::to_allocvec(&Live(Box::new(command.clone()))).unwrap();
+        let bytes = postcard::to_vec(&Live(Box::new(command.clone()))).unwrap();
         postcard::from_bytes(&bytes).ok().map(|Live(command)| *command)
     }
 

@@ -43,7 +43,7 @@ impl GatheredState<'_> {
         world.machines.iter().for_each(|machine| add(machine, &mut pool));
         let (versions, places) = pool.settle();
         let (backups, others) = places.split_at(archive.backups().len());
-        let exact = postcard::to_allocvec(&world.exact(others.iter().cloned()));
+        let exact = postcard::to_vec(&world.exact(others.iter().cloned()));
         let exact = exact.expect("a world can be encoded");
         take(world, &GatheredState { versions: &versions, backups, exact: &exact })
     }
@@ -81,7 +81,7 @@ impl GatheredState<'_> {
 }
 
 fn encode(value: &impl Serialize, bytes: &mut Vec<u8>) {
-    *bytes = postcard::to_extend(value, std::mem::take(bytes)).expect("a world can be encoded");
+    postcard::to_extend(value, bytes).expect("a world can be encoded");
 }
 
 impl World {

@@ -107,7 +107,7 @@ pub(in crate::sim) mod scheduled {
     const SCHEDULE: u32 = 15;
 
     pub fn encode(command: &Command) -> Vec<u8> {
-        postcard::to_allocvec(command).expect("commands can be encoded")
+        postcard::to_vec(command).expect("commands can be encoded")
     }
 
     pub fn decode(bytes: Vec<u8>) -> Option<Box<Command>> {
@@ -124,7 +124,7 @@ mod tests {
     use crate::sim::{Operation, RequestFault, Rule};
 
     fn read_back(command: &Command) -> Option<Command> {
-        postcard::from_bytes(&postcard::to_allocvec(command).unwrap()).ok()
+        postcard::from_bytes(&postcard::to_vec(command).unwrap()).ok()
     }
 
     #[test]
@@ -146,7 +146,7 @@ mod tests {
             (&[39, 25, 2, 0, 3], Command::Group { requests: 25, rules: vec![0, 3] }),
         ];
         for (bytes, command) in stored {
-            assert_eq!(postcard::to_allocvec(&command).unwrap(), bytes);
+            assert_eq!(postcard::to_vec(&command).unwrap(), bytes);
             assert_eq!(postcard::from_bytes(bytes), Ok(command));
         }
     }

@@ -92,7 +92,8 @@ impl SnapshotEntry {
     /// Encodes the entry as text, with its version and a checksum. This text is the value of the
     /// index key, and also the beginning of the snapshot's own text.
     pub(super) fn to_text(&self) -> String {
-        let bytes = postcard::to_extend(self, vec![VERSION]).expect("memory suffices");
+        let mut bytes = vec![VERSION];
+        postcard::to_extend(self, &mut bytes).expect("memory suffices");
         let sum = crc32c(&bytes).to_le_bytes();
         let mut text = String::new();
         packed::pack(&[&bytes[..], &sum].concat(), &mut text);

@@ -221,7 +221,7 @@ fn snapshots_of_earlier_versions_are_read() {
     let digests = (summary.state_digest, summary.trace_digest);
     let earlier =
         vec![("7-ab", "kept in May", 7_u64, 9_usize, (summary.at, 5_u16, 0_usize), digests)];
-    let index = BASE64.encode(postcard::to_allocvec(&earlier).unwrap());
+    let index = BASE64.encode(postcard::to_vec(&earlier).unwrap());
     let texts =
         [("ringscope/snapshots", index), ("ringscope/snapshot/7-ab", BASE64.encode(b"bytes"))];
     for (key, text) in &texts {

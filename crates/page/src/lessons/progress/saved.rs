@@ -56,7 +56,7 @@ type SavedPoint = (u64, u64, String, Option<(u64, u64)>);
 
 impl SavedPlace {
     pub fn to_text(&self) -> String {
-        FORMAT.to_owned() + &BASE64.encode(postcard::to_allocvec(self).expect("memory suffices"))
+        FORMAT.to_owned() + &BASE64.encode(postcard::to_vec(self).expect("memory suffices"))
     }
 
     /// Reads the text of [`SavedPlace::to_text`]. None if it is damaged.

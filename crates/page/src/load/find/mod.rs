@@ -59,7 +59,7 @@ impl Searching {
 
 impl Work for Searching {
     fn go_on(&mut self, time_left: &mut dyn FnMut() -> bool) -> Vec<u8> {
-        postcard::to_allocvec(&self.report(time_left)).expect("memory suffices")
+        postcard::to_vec(&self.report(time_left)).expect("memory suffices")
     }
 
     fn is_over(&self) -> bool {
@@ -105,7 +105,7 @@ mod tests {
     fn reports(config: ClusterConfig, seeds: u64, runs: u32) -> Vec<Report> {
         let search =
             Search { anomaly: Anomaly::StaleRead, config, seeds: 0..seeds, has_faults: false };
-        let task = postcard::to_allocvec(&Task::Find(search)).expect("memory suffices");
+        let task = postcard::to_vec(&Task::Find(search)).expect("memory suffices");
         let mut work = begin(&task).expect("it was just encoded");
         let mut reports = Vec::new();
         while !work.is_over() {
