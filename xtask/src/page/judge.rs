@@ -13,7 +13,6 @@ use crate::project::{Project, WASM_TARGET, copy, prepare};
 use anyhow::{Context, Result};
 use std::fs;
 use std::path::Path;
-use wasm_bindgen_cli_support::Bindgen;
 
 pub const PROGRAM: &str = "ringscope-judge";
 /// Holds the compiled module until [`write_into`] has taken it.
@@ -25,7 +24,7 @@ pub fn compile(project: &Project, options: &[&str], folder: &Path) -> Result<()>
     let mut cargo = project.cargo(["build", MESSAGES, "--target", WASM_TARGET, NAMES]);
     cargo.args(["--package=ringscope", "--package=ringscope-js", "--bin", PROGRAM]).args(options);
     let [compiled] = run_cargo(&mut cargo, [PROGRAM])?;
-    bind(Bindgen::new().remove_name_section(true), &compiled, folder)
+    bind(&mut super::without_names(), &compiled, folder)
 }
 
 pub fn compile_small(project: &Project, folder: &Path) -> Result<()> {

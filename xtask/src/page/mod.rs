@@ -105,12 +105,20 @@ pub fn build_into(project: &Project, how: Build, folder: &Path) -> Result<()> {
             let [page, judge] = compile_quickly(project, ["ringscope", judge::PROGRAM])?;
             say("Binding the page to JavaScript");
             both(
-                || bind(&mut Bindgen::new(), &page, folder),
-                || bind(&mut Bindgen::new(), &judge, &folder.join(judge::COMPILED)),
+                || bind(&mut without_names(), &page, folder),
+                || bind(&mut without_names(), &judge, &folder.join(judge::COMPILED)),
             )?;
         }
     }
     write_around(project, how, folder)
+}
+
+/// The names of functions would be half of a file. Cargo's `strip` would also remove the list of features that
+/// wasm-bindgen reads.
+fn without_names() -> Bindgen {
+    let mut bindgen = Bindgen::new();
+    bindgen.remove_name_section(true);
+    bindgen
 }
 
 /// Runs two jobs at the same time, each of which keeps only one core busy most of the time.
@@ -184,10 +192,10 @@ pub fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
         let what = ["--profile=dist", "--package=ringscope-js", "--bin=ringscope-js"];
         // Only the judge needs the default features.
         let api = compile(project, what, &["--no-default-features"])?;
-        bind(Bindgen::new().remove_name_section(true), &api, folder)?;
+        bind(&mut without_names(), &api, folder)?;
     } else {
         let [api] = compile_quickly(project, ["ringscope-js"])?;
-        bind(&mut Bindgen::new(), &api, folder)?;
+        bind(&mut without_names(), &api, folder)?;
     }
     copy(&project.at("www/api"), folder)
 }
@@ -195,7 +203,7 @@ pub fn build_api(project: &Project, how: Build, folder: &Path) -> Result<()> {
 /// Compiles one target for wasm32 and writes it with wasm-bindgen's glue: `engine.js` and
 /// `engine_bg.wasm`.
 fn build_module(project: &Project, what: [&str; 3], folder: &Path) -> Result<()> {
-    bind(&mut Bindgen::new(), &compile(project, what, &[])?, folder)
+    bind(&mut without_names(), &compile(project, what, &[])?, folder)
 }
 
 /// Compiles programs of [`Build::Quick`], and returns the paths of their files.
