@@ -92,4 +92,5 @@ pub(super) fn mistake(clocks: &Clocks, version: usize) -> Option<String> {
         (node.index(), &node.to_string()),
         &clock(version),
     )
+    .map(|it| it.sentence)
 }

@@ -174,7 +174,7 @@ fn replicas(attempt: &Attempt, replicas: &Replicas, key: &str) -> Status {
                 (key, position),
                 &given,
             );
-            (Tone::Warn, mistake.unwrap_or_default())
+            (Tone::Warn, mistake.map(|it| it.sentence).unwrap_or_default())
         }
         (None, Some(node)) => (Tone::Plain, text!("Yes, {node}. Go on clockwise.", node)),
         (None, None) => (Tone::Plain, text!("Which node has the arc beside {key}?", key)),

@@ -176,7 +176,7 @@ impl Reply {
         self.numbers().any(|it| tenths(it) == tenths(number))
     }
 
-    pub(super) fn clock(&self, names: &[String]) -> Option<Vec<u32>> {
+    pub(crate) fn clock(&self, names: &[String]) -> Option<Vec<u32>> {
         clock::read(self.typed(), names)
     }
 }

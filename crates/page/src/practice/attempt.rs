@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::exercise::Shown;
-use super::{Exercise, Input, Reply, Step, Target, clock};
+use super::{Exercise, Input, Mistake, Reply, Step, Target, clock};
 use crate::drawing::picture::{Area, Picture};
 use crate::text;
 
@@ -40,16 +40,24 @@ pub struct Attempt {
 }
 
 impl Attempt {
-    pub fn new(exercise: Exercise) -> Self {
+    pub fn new(exercise: impl Into<Rc<Exercise>>) -> Self {
+        let exercise = exercise.into();
         let replies = vec![Reply::Missing; exercise.parts.len()];
-        Self {
-            exercise: Rc::new(exercise),
-            replies,
-            part: 0,
-            step: None,
-            is_playing: false,
-            notice: None,
+        Self { exercise, replies, part: 0, step: None, is_playing: false, notice: None }
+    }
+
+    /// Marks stored replies. One that cannot be read counts as missing.
+    pub fn marked(exercise: Rc<Exercise>, replies: &[Reply]) -> Self {
+        let mut attempt = Self::new(exercise);
+        for ((own, part), reply) in
+            attempt.replies.iter_mut().zip(&attempt.exercise.parts).zip(replies)
+        {
+            if part.is_answered_by(reply) {
+                own.clone_from(reply);
+            }
         }
+        attempt.mark();
+        attempt
     }
 
     pub fn make(&mut self, made: Move) {
@@ -109,7 +117,7 @@ impl Attempt {
     }
 
     /// Whether each part has a whole reply. Otherwise it goes to the first one without, and says what it needs.
-    pub(super) fn is_complete(&mut self) -> bool {
+    pub(crate) fn is_complete(&mut self) -> bool {
         let Some(at) = (0..self.replies.len()).find(|it| !self.is_answered(*it)) else {
             return true;
         };
@@ -134,7 +142,7 @@ impl Attempt {
     }
 
     /// Marks the replies. The solution plays for the first wrong one, from which others may follow.
-    pub(super) fn mark(&mut self) {
+    pub(crate) fn mark(&mut self) {
         let solution = &self.exercise.solution;
         match solution.iter().position(|it| !self.is_right(it.part)) {
             Some(step) => self.show(step, true),
@@ -163,6 +171,11 @@ impl Attempt {
     /// The number of right parts, and that of all parts.
     pub fn score(&self) -> [usize; 2] {
         [(0..self.replies.len()).filter(|it| self.is_right(*it)).count(), self.replies.len()]
+    }
+
+    /// The typical mistakes in its replies.
+    pub fn mistakes(&self) -> impl Iterator<Item = Mistake> {
+        (0..).zip(&self.replies).filter_map(|(at, it)| Some(self.exercise.mistake(at, it)?.mistake))
     }
 
     /// Whether no part has a reply.
@@ -204,7 +217,8 @@ impl Attempt {
         let right = || text!("The right answer is: {answer}.", answer = part.written(&part.key));
         let is_wrong =
             self.step.is_some() && self.is_answered(self.part) && !self.is_right(self.part);
-        is_wrong.then(|| self.exercise.mistake(self.part, reply).unwrap_or_else(right))
+        is_wrong
+            .then(|| self.exercise.mistake(self.part, reply).map_or_else(right, |it| it.sentence))
     }
 
     /// Draws the picture, and returns what can be clicked in it.

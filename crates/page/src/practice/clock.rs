@@ -1,6 +1,7 @@
 //! Vector clocks as a textbook has them: a counter for each node, in a fixed order.
 
 use super::line::place_of;
+use super::{Diagnosis, Mistake};
 use crate::text;
 use ringscope_engine::base::joined;
 
@@ -55,45 +56,42 @@ pub fn is_before(one: &[u32], other: &[u32]) -> bool {
 
 /// Names a typical mistake in the clock of a step at `node`, which has the entry `own` and starts from the
 /// `known` clocks.
-pub fn mistake(known: &[&[u32]], (own, node): (usize, &str), given: &[u32]) -> Option<String> {
+pub fn mistake(known: &[&[u32]], (own, node): (usize, &str), given: &[u32]) -> Option<Diagnosis> {
     let zero = vec![0; given.len()];
     let merged = highest(&[known, &[&zero]].concat());
     let sum = Vec::from_iter((0..given.len()).map(|entry| known.iter().map(|it| it[entry]).sum()));
     let is_from = |clock: &[u32]| given == ticked(clock, own);
     Some(match () {
         () if is_from(&merged) => return None,
-        () if given == merged => {
-            text!("The tick is missing: {node} adds 1 to its own entry.", node)
-        }
-        () if is_from(&sum) || given == sum => {
-            text!("You added the clocks. Take the highest value of each entry instead.").into()
-        }
-        () if is_from(&zero) => {
-            text!("The other entries are kept. They do not start from 0 again.").into()
-        }
+        () if given == merged => Mistake::NoTick
+            .with(text!("The tick is missing: {node} adds 1 to its own entry.", node)),
+        () if is_from(&sum) || given == sum => Mistake::Sum
+            .with(text!("You added the clocks. Take the highest value of each entry instead.")),
+        () if is_from(&zero) => Mistake::IgnoredClock
+            .with(text!("The other entries are kept. They do not start from 0 again.")),
         () if let Some(one) = known.iter().find(|it| is_from(it) || given == **it) => {
-            text!(
+            Mistake::IgnoredClock.with(text!(
                 "You used only {clock}. Take the highest value of each entry from all clocks.",
                 clock = written(one)
-            )
+            ))
         }
         () if (0..given.len()).any(|entry| entry != own && given[entry] > merged[entry]) => {
-            text!(
+            Mistake::WrongTick.with(text!(
                 "Only the entry of {node} gets 1 more, and that is entry {place}.",
                 node,
                 place = own + 1
-            )
+            ))
         }
         () if given[own] > merged[own] + 1 => {
-            text!("The entry of {node} grows by exactly 1.", node)
+            Mistake::WrongTick.with(text!("The entry of {node} grows by exactly 1.", node))
         }
         () => {
             let low = (0..given.len()).find(|it| given[*it] < merged[*it])?;
-            text!(
+            Mistake::IgnoredClock.with(text!(
                 "Entry {place} is too low: an earlier clock has {count} there.",
                 place = low + 1,
                 count = merged[low]
-            )
+            ))
         }
     })
 }

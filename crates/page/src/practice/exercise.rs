@@ -3,13 +3,13 @@
 use serde_json::Value;
 
 use super::dice::Dice;
-use super::{Field, Kind, Line, Part, Reply};
+use super::{Diagnosis, Field, Kind, Line, Part, Reply};
 use crate::drawing::picture::{Area, Facts, Offer, Picture, Sheet};
 use crate::text;
 use ringscope_engine::base::Result;
 
 /// How often the open values are drawn. If the given ones allow no exercise of the level, any valid one will do.
-const TRIES: usize = 1_000;
+const MOST_DRAWS: usize = 1_000;
 
 /// The code of a kind.
 pub(super) struct Rules {
@@ -43,8 +43,13 @@ pub(super) trait Problem {
         false
     }
 
+    /// A question with one part to ask instead, where only one reply can be right. None if the parts will do.
+    fn yes_or_no(&self) -> Option<(String, Part)> {
+        None
+    }
+
     /// Names the mistake in a whole reply that is wrong, if it is a typical one.
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String>;
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis>;
 
     /// Has at least one step for each part.
     fn solution(&self) -> Vec<Step>;
@@ -80,7 +85,7 @@ impl Step {
 pub(super) struct Shown<'a> {
     /// None until the answer is marked.
     pub step: Option<&'a Step>,
-    /// The part that is being answered or explained.
+    /// The part that is being answered or explained. On paper, it is beyond the last one.
     pub part: usize,
     pub replies: &'a [Reply],
 }
@@ -98,6 +103,8 @@ pub struct Exercise {
     pub line: Line,
     pub parts: Vec<Part>,
     pub solution: Vec<Step>,
+    /// How often its open values were drawn.
+    pub draws: usize,
     pub(super) problem: Box<dyn Problem>,
 }
 
@@ -117,16 +124,13 @@ impl Exercise {
             let is_final = line == given || problem.as_ref().is_ok_and(|it| it.suits(&dice));
             (problem.map(|it| (line, it)), is_final)
         };
-        let (mut best, mut is_final) = attempt();
-        for _ in 1..TRIES {
-            if is_final {
-                break;
-            }
+        let ((mut best, mut is_final), mut draws) = (attempt(), 1);
+        while !is_final && draws < MOST_DRAWS {
             let (next, suits) = attempt();
-            (best, is_final) = (next.or(best), suits);
+            (best, is_final, draws) = (next.or(best), suits, draws + 1);
         }
         let (line, problem) = best?;
-        Ok(Self { line, parts: problem.parts(), solution: problem.solution(), problem })
+        Ok(Self { line, parts: problem.parts(), solution: problem.solution(), draws, problem })
     }
 
     /// Completes a line at its own level, by default 2. The seed is its own, by default 1, plus `number`.
@@ -158,6 +162,13 @@ impl Exercise {
         self.problem.facts()
     }
 
+    /// Exercises of one kind, level and size take about the same work. The size has the numbers of given
+    /// facts and of parts, the number of replicas, and whether a node joins.
+    pub fn size(&self) -> (usize, usize, String, bool) {
+        let is_join = self.line.get("change").starts_with("add");
+        (self.facts().rows.len(), self.parts.len(), self.line.get("n").to_owned(), is_join)
+    }
+
     /// The key, for programs.
     pub fn answer(&self) -> Value {
         self.problem.answer()
@@ -169,9 +180,21 @@ impl Exercise {
     }
 
     /// Names the mistake in a reply, if it is a typical one.
-    pub fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    pub fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let is_wrong = self.parts[part].is_answered_by(reply) && !self.is_right(part, reply);
         is_wrong.then(|| self.problem.mistake(part, reply)).flatten()
+    }
+
+    /// A question with one part for a form that accepts only the key, if the exercise has other right answers.
+    pub fn yes_or_no(&self) -> Option<(String, Part)> {
+        self.problem.yes_or_no()
+    }
+
+    /// Draws only what is given, or else a step of the solution.
+    pub fn still(&self, size: [f64; 2], step: Option<&Step>) -> Picture {
+        let (part, replies) =
+            (step.map_or(usize::MAX, |it| it.part), &vec![Reply::Missing; self.parts.len()]);
+        self.picture(size, &Shown { step, part, replies }).0
     }
 
     /// The button that lets a cluster do the same, if one can.

@@ -14,6 +14,7 @@
 //! | `line`, `dice` | what is given; random numbers for the rest |
 //! | `exercise` | one exercise, and what a kind has to implement |
 //! | `answer`, [`clock`] | the parts of an answer, and replies as people type them |
+//! | `mistake` | the names of typical mistakes |
 //! | [`kinds`] | the list of kinds, and a file for each |
 //! | `attempt`, `round` | the state of the screen |
 //! | [`skill`] | the reader's level in each kind |
@@ -27,6 +28,7 @@ mod dice;
 mod exercise;
 pub mod kinds;
 mod line;
+mod mistake;
 mod round;
 pub mod skill;
 #[cfg(test)]
@@ -37,4 +39,5 @@ pub use attempt::{Attempt, Move};
 pub use exercise::{Exercise, Step, Target};
 pub use kinds::Kind;
 pub use line::{Field, LEVELS, Line};
+pub use mistake::{Diagnosis, Mistake};
 pub use round::{MIXED, Round};

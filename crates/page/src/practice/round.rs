@@ -82,6 +82,13 @@ impl Round {
         self.attempts.get_mut(self.at)
     }
 
+    /// The line with the level that is shown. None for mixed exercises.
+    pub fn line_at_level(&self) -> Option<Line> {
+        let mut line = self.line.clone()?;
+        line.level = self.level;
+        Some(line)
+    }
+
     /// The right answers in a row at the level of the exercise that is shown.
     pub fn streak(&self) -> u8 {
         if self.level < Some(self.skill.level) { IN_A_ROW } else { self.skill.streak }

@@ -7,7 +7,7 @@ use crate::drawing::picture::{Anchor, Area, Facts, Ink, Shape, Sheet, around, ba
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, checked_name};
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::{later, text};
 use ringscope_engine::base::{Result, joined, quoted};
 
@@ -344,19 +344,19 @@ impl Problem for Access {
         self.best(&self.searches[part]).contains(&self.operations()[reply.chosen()[0]])
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let search = &self.searches[part];
         Some(match (self.operations()[reply.chosen()[0]], self.best(search)[0]) {
-            (Operation::Get, Operation::Query(1..)) => text!("GetItem works only on the table's own key. Several items can have the same key in an index.").into(),
+            (Operation::Get, Operation::Query(1..)) => Mistake::GetWithoutKey.with(text!("GetItem works only on the table's own key. Several items can have the same key in an index.")),
             (Operation::Get, _) => {
                 let key = self.sources[0].keys.iter().find(|it| search.sign(it) != Some("="))?;
-                text!("GetItem needs one value for each attribute of the key, and the search has no single value for {key}.", key)
+                Mistake::GetWithoutKey.with(text!("GetItem needs one value for each attribute of the key, and the search has no single value for {key}.", key))
             }
             (Operation::Query(at), _) if self.sources[at].fit(search) == 0 => match (&self.sources[at].keys[0], search.sign(&self.sources[at].keys[0])) {
-                (key, Some(_)) => text!("The partition key {key} is hashed, so Query can compare it only by =.", key),
-                (key, None) => text!("This Query needs the partition key {key}, which the search does not give.", key),
+                (key, Some(_)) => Mistake::QueryWithoutKey.with(text!("The partition key {key} is hashed, so Query can compare it only by =.", key)),
+                (key, None) => Mistake::QueryWithoutKey.with(text!("This Query needs the partition key {key}, which the search does not give.", key)),
             },
-            (_, best) => text!("That finds the items too, but {best} reads fewer.", best = self.name(best)),
+            (_, best) => Mistake::CostlyOperation.with(text!("That finds the items too, but {best} reads fewer.", best = self.name(best))),
         })
     }
 
@@ -369,15 +369,17 @@ impl Problem for Access {
     }
 
     fn draw(&self, sheet: &mut Sheet, shown: &Shown) -> Vec<(Area, Target)> {
-        let (search, y) = (&self.searches[shown.part], sheet.row(26.0));
-        sheet.centred(sheet.width / 2.0, y, &search.label(), Ink::Accent);
-        let chosen = match shown.step {
-            Some(_) => Some((self.best(search)[0], Ink::Good)),
-            None => shown.replies[shown.part]
-                .chosen()
-                .first()
-                .and_then(|it| Some((*self.operations().get(*it)?, Ink::Accent))),
-        };
+        let chosen = self.searches.get(shown.part).and_then(|search| {
+            let y = sheet.row(26.0);
+            sheet.centred(sheet.width / 2.0, y, &search.label(), Ink::Accent);
+            Some(match shown.step {
+                Some(_) => (self.best(search)[0], Ink::Good),
+                None => (
+                    *self.operations().get(*shown.replies[shown.part].chosen().first()?)?,
+                    Ink::Accent,
+                ),
+            })
+        });
         (0..self.sources.len()).flat_map(|at| self.card(sheet, at, chosen)).collect()
     }
 

@@ -7,7 +7,7 @@ use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, checked_name, place_of};
-use crate::practice::{Field, Line, Part, Reply, Step, Target, clock};
+use crate::practice::{Diagnosis, Field, Line, Part, Reply, Step, Target, clock};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{Error, Result, heap_sort, joined};
@@ -169,7 +169,7 @@ impl Problem for Clocks {
         json!({ "clocks": clocks, "siblings": siblings })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let Some(Version { via, parents, .. }) = self.0.versions.get(part) else {
             return self.0.mistake_in_siblings(reply);
         };

@@ -7,7 +7,7 @@ use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
 use crate::practice::line::check_count;
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::{later, text};
 use ringscope_engine::base::{Error, NodeId, Result, joined};
 
@@ -103,7 +103,7 @@ impl Hints {
         self.votes(part) >= self.w
     }
 
-    fn mistake_in_nodes(&self, part: usize, given: &[usize]) -> Option<String> {
+    fn mistake_in_nodes(&self, part: usize, given: &[usize]) -> Option<Diagnosis> {
         let right = if part == HINTS { &self.hints } else { &self.replicas };
         let name = |node: NodeId| self.on.names().node(node);
         let (key, first) = (&self.key[0], self.owners()[0]);
@@ -112,41 +112,41 @@ impl Hints {
             && given.contains(&first.index()) == (part == HINTS)
         {
             let (key, next) = (&key.name, name(first));
-            return Some(text!(
+            return Some(Mistake::OnToken.with(text!(
                 "A token at the very position of {key} counts, so {next} is replica 1.",
                 key,
                 next
-            ));
+            )));
         }
         let Some(extra) = given.iter().map(|it| NodeId(*it as u16)).find(|it| !right.contains(it))
         else {
             let node = name(*right.iter().find(|it| !given.contains(&it.index()))?);
             return Some(match part {
-                HINTS => text!(
+                HINTS => Mistake::MissingNode.with(text!(
                     "{node} is missing. Each replica that is down gets a hint, even if W is reached without it.",
                     node
-                ),
-                _ => text!(
+                )),
+                _ => Mistake::MissingNode.with(text!(
                     "{node} is missing. It is a replica, and a write goes to every replica that is up.",
                     node
-                ),
+                )),
             });
         };
         let (node, is_owner) = (name(extra), self.owners().contains(&extra));
         Some(match part {
-            _ if self.down.contains(&extra) => text!("{node} is down, so it stores nothing.", node),
+            _ if self.down.contains(&extra) => Mistake::DownNode.with(text!("{node} is down, so it stores nothing.", node)),
             HINTS if is_owner => {
-                text!("{node} is a replica. It stores the write itself, and no hint.", node)
+                Mistake::NeedlessHint.with(text!("{node} is a replica. It stores the write itself, and no hint.", node))
             }
-            HINTS => text!(
+            HINTS => Mistake::NeedlessHint.with(text!(
                 "{node} is not needed. There is one hint for each replica that is down, on the nearest nodes clockwise.",
                 node
-            ),
-            _ => text!(
+            )),
+            _ => Mistake::WrongNode.with(text!(
                 "{node} is not one of the first {n} nodes clockwise, so it is no replica.",
                 node,
                 n = self.on.lists.n()
-            ),
+            )),
         })
     }
 }
@@ -193,20 +193,25 @@ impl Problem for Hints {
         json!({ "replicas": replicas, "hints": hints, "strict": self.succeeds(STRICT), "sloppy": self.succeeds(SLOPPY) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let (votes, w) = (self.votes(part), self.w);
         Some(match (part, reply.is_yes()) {
             (REPLICAS | HINTS, _) => return self.mistake_in_nodes(part, reply.chosen()),
             (STRICT, true) if self.succeeds(SLOPPY) => {
-                text!("Hints do not count towards a strict quorum.").into()
+                Mistake::StrictOrSloppy.with(text!("Hints do not count towards a strict quorum."))
             }
-            (SLOPPY, false) if !self.succeeds(STRICT) => {
-                text!("In a sloppy quorum, each hint counts as a vote.").into()
-            }
-            (_, true) => {
-                text!("Too few nodes are up: the write gets {votes} of {w} votes.", votes, w)
-            }
-            (_, false) => text!("The write gets enough votes: {votes}, with W = {w}.", votes, w),
+            (SLOPPY, false) if !self.succeeds(STRICT) => Mistake::StrictOrSloppy
+                .with(text!("In a sloppy quorum, each hint counts as a vote.")),
+            (_, true) => Mistake::Votes.with(text!(
+                "Too few nodes are up: the write gets {votes} of {w} votes.",
+                votes,
+                w
+            )),
+            (_, false) => Mistake::Votes.with(text!(
+                "The write gets enough votes: {votes}, with W = {w}.",
+                votes,
+                w
+            )),
         })
     }
 

@@ -4,7 +4,7 @@ use super::stage::WITHOUT_REPAIR;
 use crate::drawing::graph::Graph;
 use crate::drawing::picture::{Area, Ink, Sheet};
 use crate::practice::dice::Dice;
-use crate::practice::{Part, Reply, Step, clock};
+use crate::practice::{Diagnosis, Mistake, Part, Reply, Step, clock};
 use crate::text;
 use crate::text::counts;
 use ringscope_engine::base::{NodeId, joined};
@@ -118,20 +118,20 @@ impl Lineage {
         )
     }
 
-    pub fn mistake_in_siblings(&self, reply: &Reply) -> Option<String> {
+    pub fn mistake_in_siblings(&self, reply: &Reply) -> Option<Diagnosis> {
         let (count, siblings) = (self.versions.len(), self.siblings());
         let wrong = (0..count).find(|it| reply.chosen().contains(it) != siblings.contains(it))?;
         let old = self.label(wrong);
         Some(match siblings.iter().find(|new| self.is_before(wrong, **new)) {
-            Some(new) => text!(
+            Some(new) => Mistake::Siblings.with(text!(
                 "{old} is replaced by {new}, which is at least as high in each entry.",
                 old,
                 new = self.label(*new)
-            ),
-            None => text!(
+            )),
+            None => Mistake::Siblings.with(text!(
                 "{old} is missing. No other clock is at least as high in each entry, so it stays.",
                 old
-            ),
+            )),
         })
     }
 

@@ -7,7 +7,7 @@ use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::practice::answer::decimal;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{NodeId, Result, joined};
@@ -140,30 +140,29 @@ impl Load {
         ]
     }
 
-    fn mistake_in_rate(&self, reply: &Reply) -> Option<String> {
+    fn mistake_in_rate(&self, reply: &Reply) -> Option<Diagnosis> {
         let (held, node) = (self.held(self.busiest()), self.on.names().node(self.busiest()));
         let (highest, all) =
             (self.highest_rate(held), f64::from(self.capacity) * self.nodes().len() as f64);
         let even = all / self.on.lists.n() as f64;
         Some(match () {
             () if reply.is(highest + 1.0) => {
-                text!("At that rate, {node} is just overloaded. Round down.", node)
+                Mistake::RoundedUp.with(text!("At that rate, {node} is just overloaded. Round down.", node))
             }
             () if reply.is(all) || reply.is(even) || reply.is(even.floor()) => {
-                text!(
+                Mistake::EvenLoad.with(text!(
                     "That needs an even load. But {node} has the largest share, and is overloaded first.",
                     node
-                )
+                ))
             }
-            () if reply.is(self.capacity.into()) => text!(
+            () if reply.is(self.capacity.into()) => Mistake::WrongShare.with(text!(
                 "That is the capacity of one node. But a node gets only a share of the requests."
-            )
-            .into(),
+            )),
             () if reply.numbers().all(|it| it > highest) => {
-                text!(
+                Mistake::WrongShare.with(text!(
                     "At that rate, {node} is overloaded. It has the largest share, so it sets the limit.",
                     node
-                )
+                ))
             }
             () => return None,
         })
@@ -213,7 +212,7 @@ impl Problem for Load {
         json!({ "operations": operations, "highest_rate": keys.next() })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let Some(&node) = self.nodes().get(part) else { return self.mistake_in_rate(reply) };
         let (ring, n) = (self.on.ring(), self.on.lists.n());
         let after =
@@ -224,20 +223,20 @@ impl Problem for Load {
             (self.positions(self.on.lists.shares().first[part]), self.on.names().node(node));
         Some(match () {
             () if n > 1 && reply.is(self.operations(first)) => {
-                text!(
+                Mistake::FirstReplicaOnly.with(text!(
                     "That counts only the keys of which {name} is replica 1. A request goes to every replica.",
                     name
-                )
+                ))
             }
-            () if reply.is(self.operations(after)) => text!(
+            () if reply.is(self.operations(after)) => Mistake::RangeAfterToken.with(text!(
                 "You counted the positions after the token of {name}. Its keys come before that token.",
                 name
-            ),
+            )),
             () if reply.is(f64::from(self.rate) * n as f64 / self.nodes().len() as f64) => {
-                text!("That is an even share. But the token ranges have different sizes.").into()
+                Mistake::EvenLoad.with(text!("That is an even share. But the token ranges have different sizes."))
             }
             () if reply.is(self.held(node).into()) => {
-                text!("That is the number of positions. Multiply their share by the rate.").into()
+                Mistake::WrongShare.with(text!("That is the number of positions. Multiply their share by the rate."))
             }
             () => return None,
         })

@@ -13,7 +13,7 @@ use crate::drawing::tree::Branch;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::checked_name;
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{Error, Result, joined};
@@ -160,20 +160,20 @@ impl Problem for Merkle {
         json!({ "comparisons": self.comparisons(), "sends": Vec::from_iter(self.sends().iter().map(|it| it + 1)) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         if part == SENDS {
             let number = (0..self.leaves.len())
                 .find(|it| reply.chosen().contains(it) != self.sends().contains(it))?
                 + 1;
-            return Some(match self.sends().contains(&(number - 1)) {
+            return Some(Mistake::Leaves.with(match self.sends().contains(&(number - 1)) {
                 true => text!("Leaf {number} differs too.", number),
                 false => {
                     text!("Leaf {number} is equal on both replicas, so it is not sent.", number)
                 }
-            });
+            }));
         }
         let (all, is) = (self.rows().concat(), |count: usize| reply.is(count as f64));
-        Some(match () {
+        Some(Mistake::Comparisons.with(match () {
             () if is(all.len() - 1) => text!("The comparison of the roots counts too."),
             () if is(all.iter().filter(|it| self.differs(**it)).count()) => {
                 text!("You counted only the hashes that differ. Each equal sibling takes a comparison too.")
@@ -182,7 +182,7 @@ impl Problem for Merkle {
             () if is(all.iter().filter(|it| **it < self.leaves.len()).count()) => text!("The comparisons of leaves count too."),
             () if is(self.leaves.len()) || is(self.sends().len()) => text!("You counted only leaves. The hashes above them are compared first."),
             () => return None,
-        }.into())
+        }))
     }
 
     fn solution(&self) -> Vec<Step> {

@@ -11,7 +11,7 @@ use crate::given_ring::RingNames;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
 use crate::practice::line::{check_count, checked_name, whole};
-use crate::practice::{Choice, Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Choice, Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{Error, NodeId, Result, joined, quoted};
@@ -197,48 +197,50 @@ impl Problem for Moves {
         json!({ "receives": Map::from_iter(self.keys.iter().map(|it| (it.name.clone(), receives(it)))) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let (key, Change { node: changed, names, after, .. }) = (&self.keys[part], &self.change);
         let (before, after, changing) =
             (self.on.lists.at(key.token), after.at(key.token), names.node(*changed));
         let (name, chosen) = (&key.name, reply.chosen().first().map(|it| self.members()[*it]));
         Some(match (chosen, self.swap(key)) {
-            (Some(node), _) if before.contains(&node) => text!(
+            (Some(node), _) if before.contains(&node) => Mistake::NodeTwice.with(text!(
                 "{node} has a copy of {name} already, so it receives none.",
                 node = names.node(node),
                 name
-            ),
-            (Some(_), None) if !self.change.is_join() => text!(
+            )),
+            (Some(_), None) if !self.change.is_join() => Mistake::NeedlessMove.with(text!(
                 "{changing} had no copy of {name}, so that key stays where it is.",
                 changing,
                 name
-            ),
-            (Some(node), _) if node == self.on.lists.ring().walk(key.token).last()?.node => text!(
-                "{node} comes before {key}: you went counter-clockwise.",
-                node = names.node(node),
-                key = name
-            ),
-            (Some(node), _) => text!(
+            )),
+            (Some(node), _) if node == self.on.lists.ring().walk(key.token).last()?.node => {
+                Mistake::CounterClockwise.with(text!(
+                    "{node} comes before {key}: you went counter-clockwise.",
+                    node = names.node(node),
+                    key = name
+                ))
+            }
+            (Some(node), _) => Mistake::WrongNode.with(text!(
                 "Clockwise from {name}, the search ends before it comes to {node}.",
                 name,
                 node = names.node(node)
-            ),
+            )),
             (None, _) => {
                 let list = if self.change.is_join() { after } else { before };
                 let place = list.iter().position(|it| it == changed)? + 1;
                 match self.change.is_join() {
-                    true => text!(
+                    true => Mistake::MissedMove.with(text!(
                         "{changing} becomes replica {place} of the key {name}, so it needs a copy.",
                         changing,
                         place,
                         name
-                    ),
-                    false => text!(
+                    )),
+                    false => Mistake::MissedMove.with(text!(
                         "{changing} was replica {place} of the key {name}, so another node must take its place.",
                         changing,
                         place,
                         name
-                    ),
+                    )),
                 }
             }
         })

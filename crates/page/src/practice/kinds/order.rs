@@ -8,7 +8,7 @@ use crate::drawing::picture::{Area, End, Facts, Ink, Sheet, width_of};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, place_of};
-use crate::practice::{Field, Line, Part, Reply, Step, Target, clock};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined};
@@ -214,7 +214,7 @@ impl Problem for Order {
         json!({ "parents": parents, "siblings": sorted(&self.0.siblings()) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let Some(Version { parents, .. }) = self.0.versions.get(part) else {
             return self.0.mistake_in_siblings(reply);
         };
@@ -226,25 +226,25 @@ impl Problem for Order {
             .copied()?;
         let (own, other) = (self.0.label(part), self.0.label(wrong));
         Some(match parents.iter().find(|it| self.0.is_before(wrong, **it)) {
-            Some(between) => text!(
+            Some(between) => Mistake::IndirectParent.with(text!(
                 "{other} is older, but {between} lies between it and {own}.",
                 other,
                 between = self.0.label(*between),
                 own
-            ),
-            None if parents.contains(&wrong) => text!(
+            )),
+            None if parents.contains(&wrong) => Mistake::OlderVersion.with(text!(
                 "{other} is missing: none of its entries is higher than in {own}.",
                 other,
                 own
-            ),
+            )),
             None if self.0.is_before(part, wrong) => {
-                text!("It is the other way round: {other} is newer than {own}.", other, own)
+                Mistake::OlderVersion.with(text!("It is the other way round: {other} is newer than {own}.", other, own))
             }
-            None => text!(
+            None => Mistake::Concurrent.with(text!(
                 "{own} and {other} are concurrent: each has a higher entry. Their sums do not matter.",
                 own,
                 other
-            ),
+            )),
         })
     }
 

@@ -9,7 +9,7 @@ use super::stage::{self, Message, Replica, WITHOUT_REPAIR};
 use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::{later, text};
 use ringscope_engine::base::{NodeId, Result, joined};
 
@@ -72,25 +72,25 @@ impl Quorums {
         reply: &Reply,
         (name, quorum): (&str, u32),
         other: u32,
-    ) -> Option<String> {
+    ) -> Option<Diagnosis> {
         let n = self.n;
         Some(match () {
-            () if reply.is(quorum.into()) => text!(
+            () if reply.is(quorum.into()) => Mistake::UpForDown.with(text!(
                 "That is how many replicas must be up. The question is how many of the {n} may be down.",
                 n
-            ),
+            )),
             () if reply.is((n - other).into()) => {
-                text!("You took the other quorum. Here {name} = {quorum} counts.", name, quorum)
+                Mistake::OtherQuorum.with(text!("You took the other quorum. Here {name} = {quorum} counts.", name, quorum))
             }
             () if reply.is((n - quorum + 1).into()) => {
-                text!("Then too few replicas would be left for {name} = {quorum}.", name, quorum)
+                Mistake::OffByOne.with(text!("Then too few replicas would be left for {name} = {quorum}.", name, quorum))
             }
             () if reply.is(f64::from(n - quorum) - 1.0) => {
-                text!(
+                Mistake::OffByOne.with(text!(
                     "One more may be down: the quorum needs only {name} = {quorum}.",
                     name,
                     quorum
-                )
+                ))
             }
             () => return None,
         })
@@ -159,31 +159,31 @@ impl Problem for Quorums {
         })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let &Self { n, r, w } = self;
         let not_enough = || {
-            text!("R + W = N is not enough: the two quorums need not overlap. It takes R + W > N.")
-                .into()
+            Mistake::EqualSum.with(text!(
+                "R + W = N is not enough: the two quorums need not overlap. It takes R + W > N."
+            ))
         };
         Some(match part {
             READS => return self.mistake_in_failures(reply, ("R", r), w),
             WRITES => return self.mistake_in_failures(reply, ("W", w), r),
             STALE if r + w == n => not_enough(),
-            STALE if r + w < n => text!(
+            STALE if r + w < n => Mistake::Overlap.with(text!(
                 "R + W = {sum} is less than N, so a read can avoid all replicas of the write.",
                 sum = r + w
-            ),
-            STALE => text!(
+            )),
+            STALE => Mistake::Overlap.with(text!(
                 "R + W = {sum} is more than N, so at least one replica is in both quorums.",
                 sum = r + w
-            ),
+            )),
             _ if reply.is((n - w).into()) => not_enough(),
             _ if reply.is((n / 2 + 1).into()) => {
-                text!("That is a majority. But the least R depends on W.").into()
+                Mistake::Majority.with(text!("That is a majority. But the least R depends on W."))
             }
-            _ if reply.is((n - r + 1).into()) => {
-                text!("That is the least W for this R. The question keeps W = {w}.", w)
-            }
+            _ if reply.is((n - r + 1).into()) => Mistake::OtherQuorum
+                .with(text!("That is the least W for this R. The question keeps W = {w}.", w)),
             _ => return None,
         })
     }

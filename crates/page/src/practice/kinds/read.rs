@@ -7,7 +7,7 @@ use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, place_of, whole};
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
 use ringscope_engine::base::{Error, NodeId, Result, heap_sort, joined};
@@ -165,42 +165,42 @@ impl Problem for Read {
         json!({ "returns": self.returned(), "is_newest": self.is_newest(), "repairs": self.named(self.repairs()) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let (returned, newest, given) = (self.returned(), self.newest(), reply.chosen());
         let extra = given.iter().copied().find(|it| !self.repairs().contains(it));
         Some(match part {
             RETURNS => match self.different()[given[0]] {
                 version if self.votes_for(version) == 0 => {
-                    text!("No response has v{version}, so the read cannot return it.", version)
+                    Mistake::LostResponse.with(text!("No response has v{version}, so the read cannot return it.", version))
                 }
                 version if self.votes_for(version) > self.votes_for(returned) => {
-                    text!(
+                    Mistake::Majority.with(text!(
                         "Most responses have v{version}, but the newest one wins, and not the majority.",
                         version
-                    )
+                    ))
                 }
-                version => text!("v{version} is older than another response.", version),
+                version => Mistake::NewestVersion.with(text!("v{version} is older than another response.", version)),
             },
             IS_NEWEST if self.is_newest() => {
-                text!("No replica has a higher version than v{returned}.", returned)
+                Mistake::NewestVersion.with(text!("No replica has a higher version than v{returned}.", returned))
             }
-            IS_NEWEST => text!("v{newest} is newer, although no response has it.", newest),
+            IS_NEWEST => Mistake::NewestVersion.with(text!("v{newest} is newer, although no response has it.", newest)),
             _ => match extra.map(|it| (&self.names[it], self.responses.contains(&it))) {
-                Some((node, false)) => text!(
+                Some((node, false)) => Mistake::LostResponse.with(text!(
                     "The response of {node} is lost, so the coordinator does not know its version.",
                     node
-                ),
-                Some((node, true)) => text!(
+                )),
+                Some((node, true)) => Mistake::Repairs.with(text!(
                     "{node} has v{returned} already, and the read knows of no newer version.",
                     node,
                     returned
-                ),
+                )),
                 None => {
                     let missing = self.repairs().into_iter().find(|it| !given.contains(it))?;
-                    text!(
+                    Mistake::Repairs.with(text!(
                         "{node} is missing. It has responded with an older version.",
                         node = self.names[missing]
-                    )
+                    ))
                 }
             },
         })

@@ -7,7 +7,7 @@ use crate::drawing::picture::{Area, Facts, Ink, Sheet};
 use crate::given_ring::RingNames;
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
-use crate::practice::{Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::{later, text};
 use ringscope_engine::base::{NodeId, Result, joined};
 use ringscope_engine::ring::{PreferenceLists, SearchStep, Token, Verdict};
@@ -126,36 +126,36 @@ pub fn mistake(
     names: &RingNames,
     (key, position): (&str, Token),
     given: &[NodeId],
-) -> Option<String> {
+) -> Option<Diagnosis> {
     let (ring, right) = (lists.ring(), lists.at(position));
     let at = given.iter().zip(right).position(|(given, right)| given != right)?;
     let (earlier, [node, next]) = (&given[..at], [given[at], right[at]].map(|it| names.node(it)));
     let (after, before) = (ring.walk(position).next()?, ring.walk(position).last()?);
     let shares_zone = |node: NodeId| earlier.iter().find(|it| ring.zone(**it) == ring.zone(node));
     Some(match shares_zone(given[at]) {
-        _ if earlier.contains(&given[at]) => text!(
+        _ if earlier.contains(&given[at]) => Mistake::NodeTwice.with(text!(
             "{node} has a replica already. A further token of the same node is skipped.",
             node
-        ),
-        _ if at == 0 && after.token == position => text!(
+        )),
+        _ if at == 0 && after.token == position => Mistake::OnToken.with(text!(
             "A token at the very position of {key} counts, so {next} is replica 1.",
             key,
             next
-        ),
+        )),
         _ if at == 0 && given[0] == before.node => {
             match before.token.distance_to(position) < position.distance_to(after.token) {
-                true => text!("{node} is the nearest node, but it comes before {key}.", node, key),
-                false => text!("{node} comes before {key}: you went counter-clockwise.", node, key),
+                true => Mistake::NearestToken.with(text!("{node} is the nearest node, but it comes before {key}.", node, key)),
+                false => Mistake::CounterClockwise.with(text!("{node} comes before {key}: you went counter-clockwise.", node, key)),
             }
         }
         Some(other) if shares_zone(right[at]).is_none() => {
-            text!(
+            Mistake::SameZone.with(text!(
                 "{node} is in the same zone as {other}. It is skipped while another zone has no replica.",
                 node,
                 other = names.node(*other)
-            )
+            ))
         }
-        _ => text!("Clockwise from {key}, {next} comes before {node}.", key, next, node),
+        _ => Mistake::WrongNode.with(text!("Clockwise from {key}, {next} comes before {node}.", key, next, node)),
     })
 }
 
@@ -205,7 +205,7 @@ impl Problem for Replicas {
         json!({ "nodes": Map::from_iter(nodes) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let (key, given) =
             (&self.keys[part], Vec::from_iter(reply.chosen().iter().map(|it| NodeId(*it as u16))));
         mistake(&self.on.lists, self.on.names(), (&key.name, key.token), &given)

@@ -125,7 +125,7 @@ fn a_typical_mistake_is_named() {
         ),
     ] {
         let exercise = Exercise::of(line).unwrap();
-        let mistake = exercise.mistake(part, &reply(&exercise, part, text)).unwrap_or_default();
+        let mistake = exercise.mistake(part, &reply(&exercise, part, text)).unwrap().sentence;
         assert!(mistake.contains(words), "{line}: {text}: {mistake}");
     }
 }

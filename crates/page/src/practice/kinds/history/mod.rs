@@ -10,10 +10,10 @@ use crate::drawing::picture::{Area, Facts, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, place_of, whole};
-use crate::practice::{Choice, Field, Line, Part, Reply, Step, Target};
+use crate::practice::{Choice, Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::text::counts;
 use crate::{later, text};
-use ringscope_engine::base::{Error, Result, heap_sort};
+use ringscope_engine::base::{Error, Result, heap_sort, joined};
 use ringscope_linearizability::{
     Budget, Kind, Operation, Plain, Reason, State, Verdict, find_conflict, find_order,
 };
@@ -202,6 +202,18 @@ impl History {
         self.flaw(&order).is_none()
     }
 
+    fn question_with(&self, more: Option<&str>) -> String {
+        let question = text!(
+            "An item has the value {start}. Can each operation take effect at one point of its bar, so that every read returns the latest write?",
+            start = self.start.0
+        );
+        let swap =
+            self.operations.iter().any(|it| matches!(it.kind, Kind::Swap { .. })).then(|| {
+                text!("A compare-and-set such as “cas 7→9” finds 7, and writes 9 in the same step.")
+            });
+        joined([&*question].into_iter().chain(more).chain(swap), " ")
+    }
+
     fn contradiction(&self, involved: &[usize], reason: Reason) -> Vec<String> {
         let (needs, leaves) = (
             |at: usize| values(self.operations[at].kind).0.unwrap_or_default(),
@@ -274,19 +286,14 @@ impl Problem for History {
     }
 
     fn question(&self) -> String {
-        let question = text!(
-            "An item has the value {start}. Can each operation take effect at one point of its bar, so that every read returns the latest write? If so, choose the operations in that order.",
-            start = self.start.0
-        );
-        match self.operations.iter().any(|it| matches!(it.kind, Kind::Swap { .. })) {
-            true => format!(
-                "{question} {}",
-                text!(
-                    "A compare-and-set such as “cas 7→9” finds 7, and writes 9 in the same step."
-                )
-            ),
-            false => question,
-        }
+        self.question_with(Some(text!("If so, put the operations in that order.")))
+    }
+
+    fn yes_or_no(&self) -> Option<(String, Part)> {
+        Some((
+            self.question_with(None),
+            Part::yes_or_no(text!("Linearizable"), self.verdict.is_ok()),
+        ))
     }
 
     fn facts(&self) -> Facts {
@@ -326,18 +333,17 @@ impl Problem for History {
         !reply.chosen().is_empty() && self.flaw(reply.chosen()).is_none()
     }
 
-    fn mistake(&self, _: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, _: usize, reply: &Reply) -> Option<Diagnosis> {
         let other = if self.verdict.is_ok() {
             text!("Another order fits.")
         } else {
             text!("No other order fits either.")
         };
         Some(match self.flaw(reply.chosen()) {
-            Some(flaw) => format!("{flaw} {other}"),
-            None => {
-                text!("There is an order. An operation can take effect early or late in its bar.")
-                    .into()
-            }
+            Some(flaw) => Mistake::UnfitOrder.with(format!("{flaw} {other}")),
+            None => Mistake::MissedOrder.with(text!(
+                "There is an order. An operation can take effect early or late in its bar."
+            )),
         })
     }
 

@@ -9,7 +9,7 @@ use crate::drawing::picture::{Area, Facts, Sheet};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
 use crate::practice::line::{check_count, check_distinct, checked_name};
-use crate::practice::{Field, Line, Part, Reply, Step, Target, clock};
+use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target, clock};
 use crate::{later, text};
 use ringscope_engine::base::{Error, Result, heap_sort, joined};
 
@@ -231,18 +231,18 @@ impl Stamps {
         ]
     }
 
-    fn mistake_in_lamport(&self, event: &Event, reply: &Reply) -> Option<String> {
+    fn mistake_in_lamport(&self, event: &Event, reply: &Reply) -> Option<Diagnosis> {
         let ((own, carried), is) = (self.lamports(event), |number: u32| reply.is(number.into()));
         Some(match carried {
-            _ if is(event.lamport - 1) && event.before.is_none() && carried.is_none() => text!("A clock starts at 0, so the first event has 1."),
-            Some(carried) if is(event.lamport - 1) && own.abs_diff(carried) == 1 => text!("First take the maximum of both clocks, and then add 1. You left out one of these steps."),
-            Some(_) if is(own + 1) => text!("You ignored the message. Its clock is higher than that of the receiver."),
-            Some(carried) if is(carried + 1) => text!("You took only the clock of the message. That of the receiver is higher."),
-            _ if is(event.lamport - 1) => text!("The tick is missing: each event adds 1."),
-            Some(carried) if is(own + carried) || is(own + carried + 1) => text!("You added the two clocks. Take their maximum instead."),
-            _ if is(event.vector[event.process]) => text!("You counted only the events of this process. An earlier message has raised its clock."),
+            _ if is(event.lamport - 1) && event.before.is_none() && carried.is_none() => Mistake::NoTick.with(text!("A clock starts at 0, so the first event has 1.")),
+            Some(carried) if is(event.lamport - 1) && own.abs_diff(carried) == 1 => Mistake::NoTick.with(text!("First take the maximum of both clocks, and then add 1. You left out one of these steps.")),
+            Some(_) if is(own + 1) => Mistake::IgnoredClock.with(text!("You ignored the message. Its clock is higher than that of the receiver.")),
+            Some(carried) if is(carried + 1) => Mistake::IgnoredClock.with(text!("You took only the clock of the message. That of the receiver is higher.")),
+            _ if is(event.lamport - 1) => Mistake::NoTick.with(text!("The tick is missing: each event adds 1.")),
+            Some(carried) if is(own + carried) || is(own + carried + 1) => Mistake::Sum.with(text!("You added the two clocks. Take their maximum instead.")),
+            _ if is(event.vector[event.process]) => Mistake::IgnoredClock.with(text!("You counted only the events of this process. An earlier message has raised its clock.")),
             _ => return None,
-        }.into())
+        })
     }
 }
 
@@ -313,7 +313,7 @@ impl Problem for Stamps {
         json!({ "lamport": by_process(|it| json!(it.lamport)), "vectors": by_process(|it| json!(it.vector)) })
     }
 
-    fn mistake(&self, part: usize, reply: &Reply) -> Option<String> {
+    fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {
         let event = &self.events[part / 2];
         match part % 2 {
             0 => self.mistake_in_lamport(event, reply),
