@@ -33,6 +33,8 @@ mod files_77c48607;
 mod files_d1764a16;
 #[path = "compatibility/homework-1/grades.rs"]
 mod homework_1;
+#[path = "compatibility/homework-2/grades.rs"]
+mod homework_2;
 #[path = "compatibility/lesson.rs"]
 mod lesson;
 #[path = "compatibility/lines.rs"]

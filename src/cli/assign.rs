@@ -1,7 +1,8 @@
-//! `ringscope assign`: makes an assignment of lessons and challenges.
+//! `ringscope assign`: makes an assignment of lessons, challenges, levels and exercises.
 
 use std::path::{Path, PathBuf};
 
+use clap::builder::RangedU64ValueParser;
 use percent_encoding::percent_decode_str;
 
 use super::files::save;
@@ -9,14 +10,24 @@ use super::reading::read_text;
 use super::serve::page::{self, Bundled, files_in};
 use crate::base::{Error, Result};
 use ringscope_page::course::Course;
-use ringscope_page::homework::{Assignment, Task, package};
+use ringscope_page::homework::{Assignment, MOST_TRIES, Task, handout, package};
 
-/// Make homework of lessons, challenges and levels, and print its file.
+/// Make homework, an exam on paper or a question bank, and print the assignment's file.
 #[derive(clap::Args)]
+#[command(group = clap::ArgGroup::new("handout").multiple(true))]
 pub struct Options {
     /// Text files with lessons, challenges or levels, or names of bundled ones and of chapters: 05-stale-read, missing-eggs, build-ring, de/cap, quorums.
-    #[arg(required = true, value_name = "FILE")]
+    #[arg(required_unless_present = "exercises", value_name = "FILE")]
     files: Vec<PathBuf>,
+    /// Add an exercise after the files, such as "replicas level=2 points=6". Can be repeated.
+    #[arg(long = "exercise", value_name = "LINE")]
+    exercises: Vec<String>,
+    /// Another seed gives the exercises other numbers.
+    #[arg(long, default_value_t = 1, requires = "exercises")]
+    seed: u32,
+    /// How many tries at an exercise count in homework. The default is 3.
+    #[arg(long, requires = "exercises", value_parser = RangedU64ValueParser::<usize>::new().range(1..=MOST_TRIES as u64))]
+    tries: Option<usize>,
     /// The title that students see.
     #[arg(long, default_value = "Homework")]
     title: String,
@@ -29,6 +40,18 @@ pub struct Options {
     /// Also write a SCORM 1.2 package for a course system.
     #[arg(long, value_name = "OUT.zip")]
     scorm: Option<PathBuf>,
+    /// Also write the exercises and their answers for printing.
+    #[arg(long, value_name = "OUT.html", group = "handout")]
+    paper: Option<PathBuf>,
+    /// Also write the pictures of that paper as SVG.
+    #[arg(long, value_name = "OUT.zip", group = "handout")]
+    pictures: Option<PathBuf>,
+    /// Also write the exercises as a question bank in Moodle XML.
+    #[arg(long, value_name = "OUT.xml", group = "handout")]
+    moodle: Option<PathBuf>,
+    /// Number of variants on paper, and of questions for each exercise in a bank.
+    #[arg(long, default_value_t = 1, requires = "handout")]
+    variants: usize,
     /// The page in one file, for a program that does not contain it.
     #[arg(long, value_name = "FILE")]
     page: Option<PathBuf>,
@@ -37,12 +60,16 @@ pub struct Options {
 pub fn run(options: &Options) -> Result<()> {
     let page = page::find(options.page.as_deref())?;
     let (title, any_answer) = (options.title.clone(), options.any_answer);
-    let mut assignment = Assignment { title, tasks: Vec::new(), any_answer };
+    let mut assignment = Assignment { title, tasks: Vec::new(), any_answer, tries: options.tries };
     let bundled = page.as_deref().and_then(files_in);
     for file in options.files.iter().flat_map(|it| tasks_of(it, bundled.as_ref())) {
         let added = task(&file, bundled.as_ref()).and_then(|task| assignment.add(task));
         added.map_err(|error| error.about(file.display()))?;
     }
+    for line in &options.exercises {
+        assignment.add_exercise(line, options.seed).map_err(|error| error.about(line))?;
+    }
+    save_handouts(&assignment, options)?;
     let page = || page.as_deref().ok_or_else(|| Error::refused(page::MISSING));
     if let Some(file) = &options.html {
         save(file, package::html(&assignment, page()?)?.as_bytes())?;
@@ -51,6 +78,28 @@ pub fn run(options: &Options) -> Result<()> {
         save(file, &package::scorm(&assignment, page()?)?)?;
     }
     outln!("{}", assignment.to_text());
+    Ok(())
+}
+
+fn save_handouts(assignment: &Assignment, options: &Options) -> Result<()> {
+    let Options { paper, pictures, moodle, variants, .. } = options;
+    if [paper, pictures, moodle].iter().all(|it| it.is_none()) {
+        return Ok(());
+    }
+    if let Some(task) = assignment.tasks.iter().find(|it| it.pool.is_none()) {
+        let why = "lessons, challenges and levels cannot go on paper or into a question bank";
+        return Err(Error::refused(why).about(&task.name));
+    }
+    if let Some(file) = paper {
+        save(file, handout::paper(assignment, *variants)?.as_bytes())?;
+    }
+    if let Some(file) = pictures {
+        save(file, &handout::pictures(assignment, *variants)?)?;
+    }
+    if let Some(file) = moodle {
+        save(file, handout::moodle(assignment, *variants)?.as_bytes())?;
+    }
+    handout::shortages(assignment, *variants).iter().for_each(|it| eprintln!("warning: {it}"));
     Ok(())
 }
 

@@ -9,8 +9,10 @@ use super::reading::{decode, read_text};
 use crate::base::{Error, Result};
 use ringscope_judge::LONGEST_GRADING_S;
 use ringscope_page::homework::{
-    Assignment, Filled, Gradebook, Sender, Sheet, Submission, Task, WrongAnswer, download,
+    Assignment, Filled, FrequentMistake, Gradebook, Sender, Sheet, Submission, Task, WrongAnswer,
+    download,
 };
+use ringscope_page::practice::Attempt;
 
 /// The width to which a column is filled up at most.
 const WIDEST: usize = 60;
@@ -26,6 +28,9 @@ pub struct Options {
     /// Print the table as CSV.
     #[arg(long)]
     csv: bool,
+    /// Also print each try at an exercise: its line, the student's answer, and the key.
+    #[arg(long, conflicts_with = "csv")]
+    tries: bool,
     /// Moodle's grading worksheet or the export of Canvas's gradebook, to fill in the points.
     #[arg(long, value_name = "FILE", requires = "out")]
     sheet: Option<PathBuf>,
@@ -62,6 +67,9 @@ pub fn run(options: &Options) -> Result<()> {
     match options.csv {
         true => out!("{}", book.to_csv()),
         false => print(&book),
+    }
+    if options.tries {
+        print_tries(&book);
     }
     book.refused
         .iter()
@@ -165,5 +173,33 @@ fn print(book: &Gradebook) {
     }
     for WrongAnswer { count, task, question, answer } in wrong {
         outln!("{count:4} × {}\n       {task}: {question}", printable(&answer));
+    }
+    let mistakes = book.mistakes();
+    if !mistakes.is_empty() {
+        outln!("\nMost frequent mistakes in exercises, by students");
+    }
+    for FrequentMistake { students, task, mistake } in mistakes {
+        outln!("{students:4} × {}: {}", printable(&task), mistake.name());
+    }
+}
+
+fn print_tries(book: &Gradebook) {
+    for row in &book.rows {
+        for (Attempt { exercise, replies, .. }, points) in
+            row.records.iter().flat_map(|it| &it.attempts)
+        {
+            outln!("\n{}", printable(&format!("{}: {}", row.student, exercise.line)));
+            for (at, (part, reply)) in exercise.parts.iter().zip(replies).enumerate() {
+                let mark = match exercise.is_right(at, reply) {
+                    true => "✓".to_owned(),
+                    false => format!("✗ key: {}", part.written(&part.key)),
+                };
+                outln!(
+                    "  {}",
+                    printable(&format!("{}: {} {mark}", part.name(), part.written(reply)))
+                );
+            }
+            outln!("  Points: {points}");
+        }
     }
 }

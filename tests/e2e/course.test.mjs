@@ -98,8 +98,8 @@ test.full("a lecturer links to a chapter, embeds it, and sets it as homework", a
   assert.equal(await page.inputValue("#link-load"), new URL("ringscope/?chapter=load", site.url).href);
   const iframe = await page.inputValue("#frame-load");
   await page.click("#assign-load");
-  await page.locator("#assigned li").nth(7).waitFor();
-  assert.deepEqual([await page.locator("#assigned li").count(), await page.inputValue("#assignment-title")], [8, "Load"]);
+  await page.locator("#assigned li").nth(9).locator(".numbers").waitFor();
+  assert.deepEqual([await page.locator("#assigned li").count(), await page.inputValue("#assignment-title")], [10, "Load"]);
 
   const element = '<script src="ringscope/ring-scope.js"></script><ring-scope chapter="load" loading="eager"></ring-scope>';
   for (const html of [iframe, element]) {

@@ -94,6 +94,7 @@ test.full("the page in one file makes the same files from a disk", async () => {
     await download(page, `#save-assignment-${ending}`, `disk.${ending}`);
     assert.ok(read(`disk.${ending}`) === read(`week.${ending}`), ending);
   }
+  await page.goto(pathToFileURL(site.path("ringscope/ringscope.html")) + "#panel=nodes");
   await page.click("#share");
   await page.locator("#dialog .local-links").waitFor();
 });

@@ -250,6 +250,16 @@ const PICTURES = {
     return shot(page, "#panel-grade");
   },
 
+  async "lecturer-exam"() {
+    ringscope("assign", "--exercise", "replicas", "--exercise", "clocks", "--title", "Week 3", "--variants", "3", "--paper", "exam.html");
+    const home = pathToFileURL(join(scratch, "exam.html")).href;
+    const page = await visit({ width: 1480, height: 940 }, { home });
+    await page.goto(home);
+    const beside = "body { display: flex; align-items: start; gap: 16mm; width: 372mm } .sheet { margin: 8mm 0 } .sheet:not(:nth-child(3n + 1)) { display: none }";
+    await page.addStyleTag({ content: beside });
+    return page.screenshot();
+  },
+
   "developer-fault": async () => shot(await openBug()),
 
   async "developer-retry"() {

@@ -6,6 +6,7 @@
 mod age;
 mod airports;
 mod allocation;
+mod assign;
 mod campaign;
 mod cli;
 mod cures;

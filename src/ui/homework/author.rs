@@ -7,33 +7,42 @@ use web_sys::HtmlSelectElement;
 use yew::prelude::*;
 
 use super::fields::{back, files, on, problem, use_homework};
+use super::numbers::Numbers;
+use super::outputs;
 use super::state::{Homework, SLICE_MS, read, read_bytes};
 use crate::base::{Error, Result};
-use crate::ui::driver::{Driver, Feature};
+use crate::ui::driver::{Driver, Feature, Handle};
 use crate::ui::lessons::course::Index;
 use crate::ui::lessons::{Handover, Lessons};
-use crate::ui::platform;
 use crate::ui::widgets::PanelProps;
 use crate::ui::widgets::draft as stored;
-use crate::ui::widgets::fields::{checkbox, typed_value};
-use ringscope_page::address::Destination;
+use crate::ui::widgets::fields::typed_value;
+use crate::ui::widgets::hooks::use_text;
+use crate::ui::{platform, practice};
 use ringscope_page::course::{Chapter, Course};
-use ringscope_page::homework::{Assignment, Exercise, Kind, Task, image_type, package};
-use ringscope_page::lessons::{ASSIGN, HOMEWORK, Listed, slips};
+use ringscope_page::homework::{Assignment, Content, Kind, Task, image_type};
+use ringscope_page::lessons::{ASSIGN, Listed, slips};
+use ringscope_page::practice::Kind as Skill;
 use ringscope_page::session::on_demand::Code;
 use ringscope_page::text;
 
 /// The storage key of the assignment that is being made.
 const DRAFT_KEY: &str = "ringscope/assignment-draft";
+/// In the list of what can be added, it stands before the line of an exercise.
+const EXERCISE: &str = "exercise:";
 
 #[component]
 pub fn Author(props: &PanelProps) -> Html {
     let (homework, options) = (use_homework(props, ASSIGN), use_state(Html::default));
+    let counts = [use_text("3"), use_text("30")];
     let (fetching, setter) = (Rc::clone(&homework), options.setter());
     use_effect_with(props.is_hidden, move |is_hidden| {
         if !is_hidden {
             fetching.spawn(async move |it| {
                 it.restore_draft();
+                if let Some(line) = practice::take_line_for_sheet(&it.driver) {
+                    it.add_exercise(&line)?;
+                }
                 let course = Index::of(&it.driver).fetch().await?;
                 setter.set(bundled(&course));
                 let wanted = Handover::of(&it.driver).to_assign.take();
@@ -53,32 +62,30 @@ pub fn Author(props: &PanelProps) -> Html {
     }
     let (draft, typing) = (&homework.state.borrow().draft, Rc::clone(&homework));
     let oninput = move |event| typing.change_draft(|draft| draft.title = typed_value(&event));
-    let ticking = Rc::clone(&homework);
-    let set_any_answer = Callback::from(move |is_on| {
-        ticking.change_draft(|draft| draft.any_answer = is_on);
-        ticking.driver.redraw();
-    });
     html! {
         <div class="lesson homework">
             { back(&props.driver) }
             <h3>{ ASSIGN.label() }</h3>
+            <p class="hint">{ text!("Add tasks, and then save them as homework. Exercises can also become an exam on paper, or a question bank for Moodle.") }</p>
             <label>{ text!("Title") }
                 <input id="assignment-title" value={draft.title.clone()} placeholder={text!("Homework")} maxlength="200" {oninput} />
             </label>
-            <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &homework)) }</ol>
+            <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &props.driver)) }</ol>
             { additions(&options, &homework) }
             if let Some((words, [done, all])) = &homework.state.borrow().checking {
                 <label id="checking-task">{ words }<progress max={all.to_string()} value={done.to_string()} /></label>
             }
             { problem(&homework) }
             { stored::warning("assignment-unsaved", DRAFT_KEY, "assignment.json".to_owned()) }
-            { checkbox("any-answer", draft.any_answer, text!("Give the point for any prediction, right or wrong"), set_any_answer) }
-            if !draft.tasks.is_empty() { { outputs(&homework) } }
+            if !draft.tasks.is_empty() {
+                { outputs::for_homework(draft, &homework) }
+                { outputs::handouts(draft, &counts, &homework) }
+            }
         </div>
     }
 }
 
-/// Returns the chapters, lessons and challenges of the page as options, whose values are their names.
+/// Returns the exercises, chapters, lessons and challenges of the page as options, whose values are their names.
 fn bundled(course: &Course) -> Html {
     let option =
         |name: &str, label: String| html! { <option value={name.to_owned()}>{ label }</option> };
@@ -90,22 +97,36 @@ fn bundled(course: &Course) -> Html {
             </optgroup>
         }
     };
-    course.chapters.iter().map(group).collect()
+    let exercises = Skill::ALL.map(|it| option(&[EXERCISE, it.name()].concat(), it.title().into()));
+    html! {
+        <>
+            <optgroup label={text!("Exercises")}>{ for exercises }</optgroup>
+            { for course.chapters.iter().map(group) }
+        </>
+    }
 }
 
-fn task(at: usize, task: &Task, homework: &Rc<Homework>) -> Html {
-    let Ok(exercise) = Exercise::parse(&task.text) else { return Html::default() };
+fn task(at: usize, task: &Task, driver: &Handle) -> Html {
+    let content = || Content::parse(&task.text).map_or(0, |it| it.points().len());
+    let points = task.pool.as_ref().map_or_else(content, |it| it.points);
+    let numbers = match task.varies() {
+        true => text!("Other numbers for each student"),
+        false => text!("The same for all students"),
+    };
     let change = |change: fn(&mut Vec<Task>, usize)| {
-        homework.driver.on_click(move |driver| {
+        driver.on_click(move |driver| {
             Homework::of(driver).change_draft(|draft| change(&mut draft.tasks, at));
             driver.redraw();
         })
     };
     html! {
-        <li>
+        <li key={task.name.clone()}>
             <span>
-                <b>{ exercise.title() }</b><small>{ text!("Points: {count}", count = exercise.points().len()) }</small>
-                for slip in slips(&task.text) { <small class="missing" lang="en">{ slip.to_string() }</small> }
+                <b>{ task.title_for("").unwrap_or_default() }</b>
+                <small>{ text!("Points: {count}", count = points) }{ " · " }{ numbers }</small>
+                if task.pool.is_none() {
+                    for slip in slips(&task.text) { <small class="missing" lang="en">{ slip.to_string() }</small> }
+                }
                 for address in task.missing_images() {
                     <small class="missing">{ text!("The image {address} is missing. Add its file.", address) }</small>
                 }
@@ -114,6 +135,7 @@ fn task(at: usize, task: &Task, homework: &Rc<Homework>) -> Html {
                 <button type="button" class="icon" aria-label={text!("Move up")} onclick={change(|tasks, at| tasks.swap(at, at - 1))}>{ "↑" }</button>
             }
             <button type="button" class="icon" aria-label={text!("Remove")} onclick={change(|tasks, at| drop(tasks.remove(at)))}>{ "✕" }</button>
+            if task.pool.is_some() { <Numbers {at} task={task.clone()} driver={driver.clone()} /> }
         </li>
     }
 }
@@ -128,12 +150,12 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
     };
     let add_draft = on(homework, async |it| {
         let text = Lessons::of(&it.driver).draft().unwrap_or_default();
-        it.add(&platform::file_name(Exercise::parse(&text)?.title(), "md"), Ok(text)).await
+        it.add(&platform::file_name(Content::parse(&text)?.title(), "md"), Ok(text)).await
     });
     html! {
         <>
-            <select id="add-task" aria-label={text!("Add a lesson or challenge")} {onchange}>
-                <option value="" selected=true>{ text!("Add a lesson or challenge") }</option>{ options.clone() }
+            <select id="add-task" aria-label={text!("Add an exercise, lesson or challenge")} {onchange}>
+                <option value="" selected=true>{ text!("Add an exercise, lesson or challenge") }</option>{ options.clone() }
             </select>
             <div class="buttons">
                 { files("add-task-files", text!("Add your own files"), homework, Homework::add_files) }
@@ -145,48 +167,8 @@ fn additions(options: &Html, homework: &Rc<Homework>) -> Html {
     }
 }
 
-fn outputs(homework: &Rc<Homework>) -> Html {
-    let output = |ending: &'static str, label: &'static str, about: &'static str| {
-        let onclick = on(homework, async move |it| save(&it.drafted(), ending).await);
-        html! {
-            <li>
-                <button type="button" id={format!("save-assignment-{ending}")} {onclick}>
-                    <span class="number" aria-hidden="true">{ "↓" }</span>
-                    <span class="what"><b>{ label }</b><span class="about">{ about }</span></span>
-                </button>
-            </li>
-        }
-    };
-    let try_it = on(homework, async |it| {
-        it.set_assignment(it.drafted()).await;
-        it.driver.open(Destination::Tab(HOMEWORK));
-        Ok(())
-    });
-    html! {
-        <>
-            <div class="lesson-list"><ol class="unmarked">
-                { output("json", text!("Save as a file"), text!("Students drop it onto this page. Keep a copy for grading.")) }
-                { output("html", text!("Save as a web page"), text!("One file with the simulator in it. It opens without a network.")) }
-                { output("zip", text!("Save as a SCORM package"), text!("For Moodle, Canvas, Blackboard or ILIAS. It reports the score.")) }
-            </ol></div>
-            <div><button type="button" id="try-assignment" onclick={try_it}>{ text!("Try as a student") }</button></div>
-            <p class="hint">{ text!("The page hides all solutions, but students can read them in these files. Only the web page and the package leave out the solutions of your own levels.") }</p>
-        </>
-    }
-}
-
-async fn save(assignment: &Assignment, ending: &str) -> Result<()> {
-    let page = platform::fetch_text("ringscope.html");
-    let bytes = match ending {
-        "json" => assignment.to_text().into_bytes(),
-        "html" => package::html(assignment, &page.await?)?.into_bytes(),
-        _ => package::scorm(assignment, &page.await?)?,
-    };
-    platform::save_file(&platform::file_name(&assignment.title, ending), &bytes)
-}
-
 impl Homework {
-    fn drafted(&self) -> Assignment {
+    pub fn drafted(&self) -> Assignment {
         let draft = self.state.borrow().draft.clone();
         let title =
             Some(draft.title.trim()).filter(|it| !it.is_empty()).unwrap_or(text!("Homework"));
@@ -202,15 +184,23 @@ impl Homework {
         }
     }
 
-    fn change_draft<T>(&self, change: impl FnOnce(&mut Assignment) -> T) -> T {
+    pub fn change_draft<T>(&self, change: impl FnOnce(&mut Assignment) -> T) -> T {
         let draft = &mut self.state.borrow_mut().draft;
         let result = change(draft);
         stored::keep(DRAFT_KEY, Some(&draft.to_text()));
         result
     }
 
-    /// Adds a lesson or a challenge of the page, or those of a chapter that the assignment lacks.
+    /// It gets a random seed, so that students cannot draw the same variants.
+    fn add_exercise(&self, line: &str) -> Result<()> {
+        self.change_draft(|draft| draft.add_exercise(line, practice::seed() as u32))
+    }
+
+    /// Adds an exercise, a lesson or a challenge of the page, or those of a chapter that the assignment lacks.
     async fn add_bundled(&self, name: &str) -> Result<()> {
+        if let Some(line) = name.strip_prefix(EXERCISE) {
+            return self.add_exercise(line);
+        }
         let course = Index::of(&self.driver).fetch().await?;
         let is_missing =
             |it: &&Listed| self.drafted().tasks.iter().all(|task| task.name != it.name());
@@ -231,7 +221,13 @@ impl Homework {
             self.add(&format!("{}.md", task.name()), text).await?;
             self.driver.redraw();
         }
-        Ok(())
+        let mut kinds = course.chapter(name).into_iter().flat_map(Chapter::exercises);
+        kinds.try_for_each(|kind| {
+            match self.drafted().tasks.iter().any(|it| it.name == kind.name()) {
+                true => Ok(()),
+                false => self.add_exercise(kind.name()),
+            }
+        })
     }
 
     /// Adds a lesson, a challenge, or the title, the rules and the tasks of a saved assignment.
@@ -244,9 +240,9 @@ impl Homework {
             let text = text?;
             let tasks = match Kind::of(&text) {
                 Some(_) => {
-                    let Assignment { title, tasks, any_answer } = Assignment::parse(&text)?;
+                    let Assignment { title, tasks, any_answer, tries } = Assignment::parse(&text)?;
                     self.change_draft(|draft| {
-                        (draft.title, draft.any_answer) = (title, any_answer)
+                        (draft.title, draft.any_answer, draft.tries) = (title, any_answer, tries)
                     });
                     tasks
                 }

@@ -5,6 +5,7 @@ use std::rc::Rc;
 use web_sys::HtmlTextAreaElement;
 use yew::prelude::*;
 
+use super::exercise;
 use super::fields::{back, files, folder, on, problem, use_homework};
 use super::sheet::sheet;
 use super::state::Homework;
@@ -12,7 +13,7 @@ use crate::ui::driver::Handle;
 use crate::ui::lessons::markdown;
 use crate::ui::widgets::{PanelProps, manual};
 use ringscope_page::help;
-use ringscope_page::homework::{Exercise, Gradebook, Kind, Mark, Point, Row};
+use ringscope_page::homework::{Content, Gradebook, Kind, Mark, Point, Row, score};
 use ringscope_page::lessons::GRADE;
 use ringscope_page::text;
 
@@ -29,6 +30,9 @@ pub fn Grades(props: &PanelProps) -> Html {
     });
     if props.is_hidden {
         return Html::default();
+    }
+    if let Some(graded) = &state.shown_tries {
+        return exercise::of_lecturer(graded, &homework);
     }
     let clear = on(&homework, async |it| {
         it.clear();
@@ -93,7 +97,7 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
         super::grading::save(&book.assignment.title, &csv)
     });
     let titles = book.assignment.tasks.iter().map(|task| {
-        html! { <th scope="col" title={task.name.clone()}>{ Exercise::parse(&task.text).as_ref().map_or("", Exercise::title) }</th> }
+        html! { <th scope="col" title={task.name.clone()}>{ task.title_for("").unwrap_or_default() }</th> }
     });
     html! {
         <>
@@ -113,9 +117,10 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
                         <tbody>{ for book.notes().iter().enumerate().map(|(at, notes)| row(book, at, notes, homework)) }</tbody>
                     </table>
                 </div>
-                <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run.") }</p>
+                <p class="hint">{ text!("✓ correct, ✗ incorrect, – not done. Point at a mark for its task or answer. A button ▸ shows the student’s run, or their exercise.") }</p>
                 <p class="hint">{ text!("“Same work” is no proof of a copy: students can make the same mistake. A copy that has only right answers gets no note.") }</p>
                 if book.assignment.any_answer { <p class="hint">{ text!("(✓) incorrect, but any answer earns the point.") }</p> }
+                { mistakes(book) }
                 { wrong_answers(book, &homework.driver) }
             }
         </>
@@ -125,7 +130,10 @@ fn results(book: &Gradebook, homework: &Rc<Homework>) -> Html {
 fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -> Html {
     let row @ Row { submission, .. } = &book.rows[at];
     let cells = book.assignment.tasks.iter().enumerate().filter_map(|(number, task)| {
-        let exercise = Exercise::parse(&task.text_for(&submission.student).ok()?).ok()?;
+        if task.pool.is_some() {
+            return Some(html! { <td><div class="grade-marks">{ tries(row, [at, number], !submission.tries(&task.name).is_empty(), homework) }</div></td> });
+        }
+        let content = Content::parse(&task.text_for(&submission.student).ok()?).ok()?;
         let marks = row.tasks[number].iter().map(|(point, mark)| {
             let (sign, class) = match mark {
                 Mark::Earned => ("✓", "is-earned"),
@@ -133,9 +141,9 @@ fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -
                 Mark::Missing => ("–", ""),
                 _ => ("✗", "is-lost"),
             };
-            let label = exercise.label(*point);
+            let label = content.label(*point);
             let labelled = |label: String| html! { <span {class} role="img" tabindex={matches!(mark, Mark::Wrong | Mark::Attempted).then_some("0")} aria-label={format!("{sign} {label}")} title={label}>{ sign }</span> };
-            match (*point, mark, submission.given(&task.name, *point).and_then(|it| exercise.words(*point, it))) {
+            match (*point, mark, submission.given(&task.name, *point).and_then(|it| content.words(*point, it))) {
                 (_, _, Some(words)) => labelled(format!("{label}: {words}")),
                 (Point::Proof(goal), Mark::Earned | Mark::Wrong | Mark::Invalid(_), _) if task.is_level() || !matches!(mark, Mark::Invalid(_)) => {
                     let onclick = on(homework, async move |it| it.show_run(at, number, goal).await);
@@ -154,6 +162,37 @@ fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -
             <td>{ format!("{}\u{a0}/\u{a0}{}", row.score(), row.most()) }</td>
             { for cells }
         </tr>
+    }
+}
+
+/// The points of an exercise, as a button if there are tries to show.
+fn tries(row: &Row, [at, task]: [usize; 2], has_tries: bool, homework: &Rc<Homework>) -> Html {
+    let (score, most) = (score(&row.tasks[task]), row.tasks[task].len());
+    if row.records[task].attempts.is_empty() {
+        return html! { <span>{ if has_tries { format!("{score}/{most}") } else { "–".into() } }</span> };
+    }
+    let onclick = on(homework, async move |it| {
+        it.show_tries(at, task);
+        Ok(())
+    });
+    html! {
+        <button type="button" id={exercise::opener(at, task)} class={(score == most).then_some("is-earned")} title={text!("Show the answers")} {onclick}>
+            { format!("{score}/{most} ▸") }
+        </button>
+    }
+}
+
+fn mistakes(book: &Gradebook) -> Html {
+    let all = book.mistakes();
+    let title =
+        |name: &str| book.assignment.tasks.iter().find(|it| it.name == name)?.title_for("").ok();
+    html! {
+        if !all.is_empty() {
+            <h4>{ text!("Most frequent mistakes, by students") }</h4>
+            <ul id="mistakes" class="unmarked">
+                for it in &all { <li><b>{ format!("{} × {}", it.students, it.mistake.name()) }</b><small>{ title(&it.task) }</small></li> }
+            </ul>
+        }
     }
 }
 

@@ -13,7 +13,7 @@ use crate::ui::lessons::OpenTask;
 use crate::ui::platform::{self, Unsaved};
 use ringscope_judge::{Job, LONGEST_GRADING_S};
 use ringscope_page::homework::{
-    Exercise, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,
+    Content, Gradebook, Kind, Point, Sender, Sheet, Submission, code_in, download, proof_of_run,
 };
 use ringscope_page::lessons::{GRADE, Origin};
 use ringscope_page::session::on_demand::{Code, not_loaded};
@@ -163,8 +163,8 @@ impl Homework {
         let Some((task, submission, name)) = found else { return Ok(()) };
         let text = task.text_for(&submission.student)?;
         let proof = submission.given(&task.name, Point::Proof(goal)).unwrap_or_default().to_owned();
-        if let Exercise::Lesson(lesson) = Exercise::parse(&text)? {
-            return Exercise::replay(&lesson, goal, &proof, &mut self.driver.session_mut())
+        if let Content::Lesson(lesson) = Content::parse(&text)? {
+            return Content::replay(&lesson, goal, &proof, &mut self.driver.session_mut())
                 .map(drop);
         }
         let origin = Origin::Task { name, address: String::new() };

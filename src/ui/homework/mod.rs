@@ -1,9 +1,12 @@
 //! Homework in the place Learn: a student's tasks, and a lecturer's assignment and grades.
 
 mod author;
+mod exercise;
 mod fields;
 mod grades;
 mod grading;
+mod numbers;
+mod outputs;
 mod scorm;
 mod sheet;
 mod state;

@@ -6,13 +6,15 @@ use std::rc::Rc;
 use gloo::events::EventListener;
 use gloo::file::File;
 
+use super::exercise::Graded;
 use super::{EMBEDDED, is_awaited};
 use crate::base::{Error, Result};
 use crate::ui::driver::{Access, Driver, Feature};
 use crate::ui::platform;
 use ringscope_page::address::{Destination, Tab, assignment_of_query};
 use ringscope_page::homework::{
-    Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, download, too_large,
+    Assignment, Gradebook, Kind, LARGEST, Sender, Sheet, Student, Submission, Turn, download,
+    too_large,
 };
 use ringscope_page::lessons::{ASSIGN, GRADE, HOMEWORK};
 use ringscope_page::session::on_demand::Code;
@@ -40,6 +42,9 @@ pub struct HomeworkState {
     /// Whether the page contains it.
     pub is_embedded: bool,
     pub student: Option<Student>,
+    /// The exercise that the student has open, and the tries that the lecturer has open.
+    pub turn: Option<Rc<Turn>>,
+    pub shown_tries: Option<Rc<Graded>>,
     /// The assignment that a lecturer is making.
     pub draft: Assignment,
     /// A sentence about the task that is being added to it, and its checks that are done and planned.
@@ -141,6 +146,7 @@ impl Homework {
 
     pub fn open_files(self: &Rc<Self>, files: Vec<(String, File)>) {
         self.has_started.set(true);
+        self.state.borrow_mut().shown_tries = None;
         self.spawn(async move |this| {
             let (mut is_grading, is_one) = (this.shown.get() == Some(GRADE), files.len() == 1);
             let (mut assignments, mut others) = (Vec::new(), Vec::new());

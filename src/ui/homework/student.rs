@@ -106,6 +106,7 @@ impl Homework {
 
     /// Ends a student's work. It stays stored under their name.
     pub fn leave(&self) {
+        self.state.borrow_mut().turn = None;
         if let Some(student) = self.state.borrow_mut().student.take() {
             platform::text_storage().remove(&storage_key(&student.id, ""));
         }
@@ -113,6 +114,22 @@ impl Homework {
     }
 
     pub async fn open_task(self: &Rc<Self>, at: usize) -> Result<()> {
+        match self.assignment()?.tasks[at].pool {
+            Some(_) => self.open_exercise(at)?,
+            None => self.open_content(at).await?,
+        }
+        // A reload and Back return to the list of tasks. That is worth an entry also in a frame.
+        let list = format!("#panel={}", HOMEWORK.id);
+        if !platform::fragment().contains(IN_TASK) {
+            platform::set_fragment(|_| list.clone());
+            platform::push_entry(&platform::query(), None);
+        }
+        platform::set_fragment(|_| format!("{list}&{IN_TASK}"));
+        Ok(())
+    }
+
+    /// Opens a lesson, a challenge or a level in its own tab.
+    async fn open_content(self: &Rc<Self>, at: usize) -> Result<()> {
         let Some(name) =
             self.state.borrow().student.as_ref().map(|it| it.submission.student.clone())
         else {
@@ -157,13 +174,6 @@ impl Homework {
             Lessons::of(&self.driver).open_task(task, &text).await;
             self.driver.open(Destination::Tab(LESSONS));
         }
-        // A reload and Back return to the list of tasks. That is worth an entry also in a frame.
-        let list = format!("#panel={}", HOMEWORK.id);
-        if !platform::fragment().contains(IN_TASK) {
-            platform::set_fragment(|_| list.clone());
-            platform::push_entry(&platform::query(), None);
-        }
-        platform::set_fragment(|_| format!("{list}&{IN_TASK}"));
         Ok(())
     }
 
@@ -173,7 +183,9 @@ impl Homework {
             return;
         }
         let lessons = Lessons::of(&self.driver);
-        if lessons.state(|it| it.open.as_ref().is_some_and(|open| open.origin.is_task())) {
+        if self.state.borrow_mut().turn.take().is_some() {
+            self.driver.redraw();
+        } else if lessons.state(|it| it.open.as_ref().is_some_and(|open| open.origin.is_task())) {
             lessons.leave_lesson();
         } else if self.driver.open_in(CHALLENGES).is_some() {
             Challenges::of(&self.driver).close();

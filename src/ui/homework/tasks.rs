@@ -5,8 +5,8 @@ use std::rc::Rc;
 use yew::prelude::*;
 
 use super::fields::{back, back_to, files, on, problem, use_homework};
-use super::is_awaited;
 use super::state::Homework;
+use super::{exercise, is_awaited};
 use crate::ui::driver::Feature;
 use crate::ui::host::controls;
 use crate::ui::lessons::open_tab;
@@ -25,6 +25,9 @@ pub fn Tasks(props: &PanelProps) -> Html {
         return Html::default();
     }
     let state = homework.state.borrow();
+    if let Some((turn, student)) = state.turn.as_ref().zip(state.student.as_ref()) {
+        return exercise::of_student(turn, student, &homework);
+    }
     html! {
         <>
             <div class="lesson homework">
@@ -109,7 +112,10 @@ fn list(student: &Student, homework: &Rc<Homework>) -> Html {
                 <span id="student-name">{ &student.submission.student }</span>
                 <b id="homework-score">{ text!("{score} of {most} points", score, most) }</b>
             </div>
-            <p class="hint">{ rules }</p>
+            if student.assignment.tasks.iter().any(|it| it.pool.is_none()) { <p class="hint">{ rules }</p> }
+            if student.assignment.exercises().next().is_some() {
+                <p class="hint">{ text!("In an exercise, each right part earns a share of the points. Each try has other numbers, and the best one counts. Tries: {count}.", count = student.assignment.tries()) }</p>
+            }
             <div class="lesson-list"><ol class="unmarked">{ for student.tasks.iter().enumerate().map(task) }</ol></div>
         </>
     }

@@ -5,7 +5,7 @@ use std::rc::Rc;
 use yew::prelude::*;
 use yew_autoprops::autoprops;
 
-use super::card::{Act, Card};
+use super::card::{Act, Card, Posed};
 use super::seed;
 use crate::ui::platform;
 use ringscope_page::practice::{Line, Round};
@@ -21,7 +21,7 @@ pub fn Block(line: &String) -> Html {
             Line::parse(line).and_then(|_| Round::open(line, &*platform::text_storage(), seed()));
         round.map(|it| std::cell::RefCell::new(Rc::new(it)))
     });
-    let round = match &*opened {
+    let posed: Rc<dyn Posed> = match &*opened {
         Ok(round) => round.borrow().clone(),
         Err(error) => {
             return html! { <p class="problem" role="alert">{ text!("Note for the author:") }{ " " }{ error.message.clone() }</p> };
@@ -31,5 +31,5 @@ pub fn Block(line: &String) -> Html {
         opened.iter().for_each(|round| act.clone().apply(Rc::make_mut(&mut round.borrow_mut())));
         redraw.force_update();
     });
-    html! { <Card {round} {act} is_alone=false /> }
+    html! { <Card {posed} {act} is_alone=false /> }
 }

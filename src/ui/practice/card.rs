@@ -28,6 +28,8 @@ pub enum Act {
     /// Shows a mixed exercise again, or after the last one their summary.
     Review(usize),
     OpenPlayground,
+    /// Returns to the homework that has opened it.
+    Leave,
 }
 
 impl Act {
@@ -40,15 +42,56 @@ impl Act {
             Self::GiveUp => round.hand_in(true, &mut *platform::text_storage()),
             Self::Another => round.another(seed()),
             Self::Review(at) => round.at = at,
-            Self::OpenPlayground => {}
+            Self::OpenPlayground | Self::Leave => {}
         }
+    }
+}
+
+/// An attempt, and what its place makes of it: Practice, homework or grading.
+pub trait Posed {
+    fn attempt(&self) -> &Attempt;
+
+    /// The button that leads on. It keeps its element, and so the focus, when it changes.
+    fn onward(&self) -> (Act, &'static str);
+
+    /// The label of the button that ends an attempt without a complete answer.
+    fn giving_up(&self) -> &'static str {
+        text!("Show solution")
+    }
+
+    fn news(&self) -> Option<&String> {
+        None
+    }
+}
+
+/// It must show an exercise, and not its summary.
+impl Posed for Round {
+    fn attempt(&self) -> &Attempt {
+        &self.attempts[self.at]
+    }
+
+    fn onward(&self) -> (Act, &'static str) {
+        match (self.line.is_some(), self.attempts[self.at].step.is_some()) {
+            (true, false) => (Act::HandIn, text!("Check answer")),
+            (true, true) => (Act::Another, text!("Another one")),
+            (false, false) if self.at + 1 < self.attempts.len() => (Act::HandIn, text!("Next")),
+            (false, false) => (Act::HandIn, text!("Show results")),
+            (false, true) => (Act::Review(self.attempts.len()), text!("Show results")),
+        }
+    }
+
+    fn giving_up(&self) -> &'static str {
+        if self.line.is_some() { text!("Show solution") } else { text!("Skip") }
+    }
+
+    fn news(&self) -> Option<&String> {
+        self.news.as_ref()
     }
 }
 
 #[derive(Properties)]
 pub struct CardProps {
-    /// It must show an exercise.
-    pub round: Rc<Round>,
+    pub posed: Rc<dyn Posed>,
     pub act: Callback<Act>,
     /// Whether it has the screen to itself, and may lead to a lesson or to the playground.
     pub is_alone: bool,
@@ -56,16 +99,16 @@ pub struct CardProps {
 
 impl PartialEq for CardProps {
     fn eq(&self, other: &Self) -> bool {
-        Rc::ptr_eq(&self.round, &other.round)
+        Rc::ptr_eq(&self.posed, &other.posed)
     }
 }
 
 #[component]
-pub fn Card(CardProps { round, act, is_alone }: &CardProps) -> Html {
-    let (attempt, form) = (&round.attempts[round.at], use_node_ref());
+pub fn Card(CardProps { posed, act, is_alone }: &CardProps) -> Html {
+    let (attempt, form) = (posed.attempt(), use_node_ref());
     use_playback(attempt, act);
     use_focus(attempt, &form);
-    let (next, label) = onward(round, attempt);
+    let (next, label) = posed.onward();
     let onsubmit = act.reform(move |event: SubmitEvent| {
         event.prevent_default();
         next.clone()
@@ -80,11 +123,11 @@ pub fn Card(CardProps { round, act, is_alone }: &CardProps) -> Html {
                         <div class="aloud">{ facts(&attempt.exercise.facts()) }</div>
                         { parts::rows(attempt, &make) }
                     </div>
-                    <div class="exercise-feedback" role="status">{ feedback(round, attempt, *is_alone) }</div>
+                    <div class="exercise-feedback" role="status">{ feedback(posed.news(), attempt, *is_alone) }</div>
                     <div class="exercise-foot">
                         if attempt.step.is_none() {
                             <button type="button" class="link give-up" onclick={act.reform(|_| Act::GiveUp)}>
-                                { if round.line.is_some() { text!("Show solution") } else { text!("Skip") } }
+                                { posed.giving_up() }
                             </button>
                         } else {
                             { score(attempt) }
@@ -93,22 +136,11 @@ pub fn Card(CardProps { round, act, is_alone }: &CardProps) -> Html {
                     </div>
                 </div>
                 <div class="card exercise-picture">
-                    { picture(round, &make) }
+                    { picture(posed, &make) }
                     { caption(attempt, act, *is_alone) }
                 </div>
             </form>
         </div>
-    }
-}
-
-/// The button that leads on. It keeps its element, and so the focus, when it changes.
-fn onward(round: &Round, attempt: &Attempt) -> (Act, &'static str) {
-    match (round.line.is_some(), attempt.step.is_some()) {
-        (true, false) => (Act::HandIn, text!("Check answer")),
-        (true, true) => (Act::Another, text!("Another one")),
-        (false, false) if round.at + 1 < round.attempts.len() => (Act::HandIn, text!("Next")),
-        (false, false) => (Act::HandIn, text!("Show results")),
-        (false, true) => (Act::Review(round.attempts.len()), text!("Show results")),
     }
 }
 
@@ -127,10 +159,10 @@ pub fn score(attempt: &Attempt) -> Html {
     }
 }
 
-fn picture(round: &Rc<Round>, make: &Callback<Move>) -> Html {
-    let (round, make) = (Rc::clone(round), make.clone());
+fn picture(posed: &Rc<dyn Posed>, make: &Callback<Move>) -> Html {
+    let (posed, make) = (Rc::clone(posed), make.clone());
     let draw = Callback::from(move |size| {
-        let (picture, targets) = round.attempts[round.at].picture(size);
+        let (picture, targets) = posed.attempt().picture(size);
         // The rows of the answer do the same for the keyboard.
         let control = |(at, (area, target)): (usize, (_, Target))| {
             let onclick = make.reform(move |_| Move::Click(target.clone()));
@@ -168,7 +200,7 @@ fn caption(attempt: &Attempt, act: &Callback<Act>, is_alone: bool) -> Html {
     }
 }
 
-fn feedback(round: &Round, attempt: &Attempt, is_alone: bool) -> Html {
+fn feedback(news: Option<&String>, attempt: &Attempt, is_alone: bool) -> Html {
     let kind = attempt.exercise.kind();
     let lesson =
         Activity::Lesson.query(&without_embed(&platform::query()), kind.lessons().first().copied());
@@ -186,7 +218,7 @@ fn feedback(round: &Round, attempt: &Attempt, is_alone: bool) -> Html {
             } else if attempt.step.is_some() {
                 <p class="aloud">{ text!("Correct") }</p>
             }
-            if let Some(news) = &round.news { <p class="exercise-news">{ news.clone() }</p> }
+            if let Some(news) = news { <p class="exercise-news">{ news.clone() }</p> }
         </>
     }
 }

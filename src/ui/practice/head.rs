@@ -54,7 +54,10 @@ pub fn fill(slot: Slot, PanelProps { driver, .. }: &PanelProps) -> Html {
         }
         (Slot::Menu, round) => html! {
             <>
-                if round.as_ref().is_some_and(|it| it.line.is_some()) { { own_numbers("more-own-numbers", "ghost", driver) } }
+                if round.as_ref().is_some_and(|it| it.line.is_some()) {
+                    { own_numbers("more-own-numbers", "ghost", driver) }
+                    { make_sheet("more-make-sheet", Some("ghost"), driver) }
+                }
                 { controls::new_tab(&FRAME.query(Some(&state.line)), "button ghost") }
             </>
         },
@@ -101,6 +104,15 @@ fn tools(round: &Round, driver: &Handle) -> Html {
             { own_numbers("own-numbers", "ghost is-roomy", driver) }
         </>
     }
+}
+
+/// A course page has its own way to set homework.
+pub fn make_sheet(id: &'static str, class: Option<&'static str>, driver: &Handle) -> Html {
+    let onclick = on(driver, |practice| {
+        popovers::escape_all();
+        practice.make_sheet();
+    });
+    html! { if !controls::is_embedded() { <button type="button" {id} {class} {onclick}>{ text!("Make a sheet") }</button> } }
 }
 
 fn own_numbers(id: &'static str, class: &'static str, driver: &Handle) -> Html {

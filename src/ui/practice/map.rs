@@ -2,7 +2,7 @@
 
 use yew::prelude::*;
 
-use super::on;
+use super::{head, on};
 use crate::ui::driver::Handle;
 use crate::ui::host::controls;
 use crate::ui::platform;
@@ -40,7 +40,10 @@ pub fn map(problem: Option<&String>, driver: &Handle) -> Html {
                     <h3>{ text!("Can you do it yourself?") }</h3>
                     <p class="hint">{ text!("Each exercise has new numbers, and shows its solution. Three right answers in a row pass a level.") }</p>
                 </div>
-                <button type="button" class="primary" id="mixed-exercises" onclick={on(driver, |it| it.choose(Some(MIXED)))}>{ text!("Ten mixed exercises") }</button>
+                <div class="buttons">
+                    { head::make_sheet("make-sheet", None, driver) }
+                    <button type="button" class="primary" id="mixed-exercises" onclick={on(driver, |it| it.choose(Some(MIXED)))}>{ text!("Ten mixed exercises") }</button>
+                </div>
             </div>
             { for Kind::ALL.chunk_by(|one, next| one.topic() == next.topic()).map(topic) }
         </div>

@@ -28,6 +28,8 @@ use ringscope_page::address::{Activity, Destination};
 use ringscope_page::lessons::PRACTICE;
 use state::Practice;
 
+pub use card::{Act, Card, Posed};
+
 pub static FRAME: Frame = Frame {
     activity: Activity::Exercise,
     tab: PRACTICE,
@@ -52,6 +54,11 @@ pub fn open(line: &'static str, driver: &Handle) {
             Err(_) => driver.open(Destination::Tab(PRACTICE)),
         }
     });
+}
+
+/// Returns the line with which the reader has clicked Make a sheet, once.
+pub fn take_line_for_sheet(driver: &Handle) -> Option<String> {
+    Practice::of(driver).state.borrow_mut().for_sheet.take()
 }
 
 /// Draws an exercise within a lesson, and first fetches its code.
@@ -83,7 +90,9 @@ fn Panel(props: &PanelProps) -> Html {
             html! { <own::OwnNumbers line={line.clone()} driver={driver.clone()} /> }
         }
         Some(round) if round.attempt().is_none() => summary::summary(round, driver),
-        Some(round) => html! { <card::Card round={Rc::clone(round)} {act} is_alone=true /> },
+        Some(round) => {
+            html! { <Card posed={Rc::clone(round) as Rc<dyn Posed>} {act} is_alone=true /> }
+        }
     }
 }
 
@@ -93,6 +102,6 @@ fn on(driver: &Handle, act: impl Fn(&Rc<Practice>) + 'static) -> Callback<MouseE
 }
 
 /// Returns a seed for the next exercise.
-fn seed() -> u64 {
+pub fn seed() -> u64 {
     (js_sys::Math::random() * f64::from(u32::MAX)) as u64
 }

@@ -12,7 +12,7 @@ use crate::ui::driver::{Access, Feature};
 use crate::ui::views::picture::take_offer;
 use crate::ui::{platform, saving};
 use ringscope_page::address::{Destination, Tab};
-use ringscope_page::lessons::{COURSE, PRACTICE};
+use ringscope_page::lessons::{ASSIGN, COURSE, PRACTICE};
 use ringscope_page::practice::{Line, Move, Round};
 use ringscope_page::session::{Action, Cue};
 use ringscope_page::{data, text};
@@ -34,6 +34,8 @@ pub struct State {
     /// The values with which the form Own numbers opens, while it is shown.
     pub own: Option<Line>,
     pub problem: Option<String>,
+    /// The line that the form for an assignment is to add.
+    pub for_sheet: Option<String>,
     /// The line of the address that was followed last, and the language of the round's texts.
     followed: Option<(Option<String>, &'static str)>,
 }
@@ -117,6 +119,16 @@ impl Practice {
         self.open(None, None);
         self.driver.open(Destination::Tab(COURSE));
         platform::focus_when_drawn("course-title");
+    }
+
+    /// Opens the form for an assignment. It gets the open exercise, if there is one.
+    pub fn make_sheet(&self) {
+        let line = self.state.borrow().round.as_ref().and_then(|it| it.line_at_level());
+        self.state.borrow_mut().for_sheet = line.map(|it| it.to_string());
+        self.add_entry(None);
+        self.open(None, None);
+        self.driver.open(Destination::Tab(ASSIGN));
+        platform::focus_when_drawn("assignment-title");
     }
 
     fn add_entry(&self, line: Option<&str>) {

@@ -144,9 +144,9 @@ impl Layout {
         self.tab() == Some(lessons::COURSE)
     }
 
-    /// Whether a student's list of tasks has the page to itself.
+    /// Whether a student's list of tasks has the page to itself, or the lecturer's form for it.
     pub fn is_homework(&self) -> bool {
-        self.tab() == Some(lessons::HOMEWORK)
+        self.tab().is_some_and(|it| [lessons::HOMEWORK, lessons::ASSIGN].contains(&it))
     }
 
     /// Whether the page is the screen of the course, homework, a lesson, a game, Build or Practice, and not the playground.

@@ -38,7 +38,9 @@ impl Piece {
         let is_for_game = self.is_for("challenges");
         let name = match entrances[..] {
             // An exercise needs little of a lesson, and a lesson little of an exercise.
-            [(_, "practice")] if self.parts.len() == 1 => "practice",
+            [(_, "practice")] if self.parts.len() == 1 + usize::from(self.is_for("homework")) => {
+                "practice"
+            }
             [(_, "lessons"), .., (_, "practice")] if is_for_game => "entrances",
             [(_, "lessons"), .., (_, "practice")] => "basics",
             [.., (_, "practice")] if is_for_game => "diagrams",
@@ -96,6 +98,7 @@ mod tests {
             ("data", 1, "data"),
             ("run", 1, "run"),
             ("practice", 1, "practice"),
+            ("homework practice", 1, "practice"),
             ("practice view_others", 1, "drawings"),
             ("figure practice", 1, "drawings"),
             ("challenges practice", 1, "diagrams"),

@@ -37,6 +37,21 @@ pub fn on_paper(variable: &str) -> String {
     all.find(|it| it.0 == variable).map_or("#fff", |it| it.1).to_owned()
 }
 
+/// The same in black, white and grey.
+pub fn in_black(variable: &str) -> String {
+    match variable {
+        "line" => "#bbb",
+        "muted" => "#555",
+        _ if ["surface", "ink-"].iter().any(|it| variable.starts_with(it))
+            || variable.ends_with("-soft") =>
+        {
+            "#fff"
+        }
+        _ => "#000",
+    }
+    .to_owned()
+}
+
 #[cfg(test)]
 mod tests {
     use super::*;

@@ -38,6 +38,12 @@ pub fn stacked(pictures: &[Picture], width: f64, colours: Colours) -> String {
 /// Returns a drawing as a file, without a margin or a caption.
 pub fn bare(drawing: Element, size: Point, colours: Colours) -> String {
     let mut xml = String::new();
+    document(drawing, size).write(&mut xml, colours);
+    xml
+}
+
+/// Returns the outermost element of a drawing.
+pub fn document(drawing: Element, size: Point) -> Element {
     Element::new("svg")
         .set("xmlns", "http://www.w3.org/2000/svg")
         .length("width", size.x)
@@ -47,8 +53,6 @@ pub fn bare(drawing: Element, size: Point, colours: Colours) -> String {
         .length("font-size", FONT)
         .child(Element::rect([Point::new(0.0, 0.0), size], 0.0).fill("surface"))
         .child(drawing)
-        .write(&mut xml, colours);
-    xml
 }
 
 impl Ink {

@@ -1,9 +1,10 @@
-//! An assignment: lessons and challenges with their whole texts, so that no update of the page changes it.
+//! An assignment: tasks with their whole texts and all their numbers, so that no update of the page changes it.
 
 use serde::{Deserialize, Serialize};
 
-use super::{Exercise, Kind, package};
+use super::{Content, Kind, Pool, package};
 use crate::lessons::origin::LONGEST;
+use crate::practice::Line;
 use crate::text;
 use ringscope_engine::base::{Digest, Error, Result, joined};
 use ringscope_judge::LevelFile;
@@ -18,16 +19,23 @@ pub struct Assignment {
     /// Whether a wrong answer earns the point of its question too.
     #[serde(default, skip_serializing_if = "std::ops::Not::not")]
     pub any_answer: bool,
+    /// How many tries at an exercise count, if the lecturer has chosen that.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub tries: Option<usize>,
 }
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Task {
     /// The name of its file, without the ending. Submissions refer to the task by it.
     pub name: String,
+    /// That of an exercise is its line.
     pub text: String,
     /// The address of each image as the text has it, and the image as a `data:` address.
     #[serde(default, skip_serializing_if = "Vec::is_empty")]
     pub images: Vec<(String, String)>,
+    /// Only an exercise has one.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub pool: Option<Pool>,
 }
 
 impl Assignment {
@@ -49,7 +57,7 @@ impl Assignment {
     }
 
     pub fn to_text(&self) -> String {
-        Kind::Assignment.write(self)
+        Kind::Assignment.write(self, self.exercises().next().is_some())
     }
 
     /// # Errors
@@ -70,7 +78,10 @@ impl Assignment {
         if task.is_level() {
             task.text = LevelFile::with_stated_search(&task.text);
         }
-        Exercise::parse(&task.text_for("")?)?;
+        match &task.pool {
+            Some(pool) => Line::parse(&task.text).and(pool.check())?,
+            None => drop(Content::parse(&task.text_for("")?)?),
+        }
         self.tasks.push(task);
         Ok(())
     }
@@ -88,6 +99,26 @@ impl Task {
             name: file_name.rsplit_once('.').map_or(file_name, |(name, _)| name).to_owned(),
             text,
             images: Vec::new(),
+            pool: None,
+        }
+    }
+
+    /// Returns its title with the values of a student.
+    ///
+    /// # Errors
+    /// If it has a mistake with these values.
+    pub fn title_for(&self, student: &str) -> Result<String> {
+        Ok(match self.line() {
+            Some(line) => line.kind.title().to_owned(),
+            None => Content::parse(&self.text_for(student)?)?.title().to_owned(),
+        })
+    }
+
+    /// Whether students get different values.
+    pub fn varies(&self) -> bool {
+        match &self.pool {
+            Some(pool) => pool.lines.len() > 1,
+            None => self.variation().is_ok_and(|it| it.all().nth(1).is_some()),
         }
     }
 
@@ -124,9 +155,10 @@ impl Task {
     /// As [`Task::text_for`].
     pub fn checks(&self) -> Result<impl ExactSizeIterator<Item = Result<()>>> {
         let variation = self.variation()?;
-        let all: Vec<Values> = variation.all().collect();
+        // The lines of a pool were solved when they were drawn.
+        let all: Vec<Values> = variation.all().filter(|_| self.pool.is_none()).collect();
         Ok(all.into_iter().map(move |values| {
-            let checked = Exercise::parse(&variation.text_with(&values)).and_then(|it| it.check());
+            let checked = Content::parse(&variation.text_with(&values)).and_then(|it| it.check());
             checked.map_err(|error| match values.is_empty() {
                 true => error,
                 false => Error::invalid(text!(

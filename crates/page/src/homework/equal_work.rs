@@ -3,7 +3,7 @@
 //! Right answers are often equal, and so are the runs that a lesson's buttons make. Such work is named only
 //! if it also has the same typed name.
 
-use super::{Exercise, Gradebook, Mark, Marks, Point, Row, code_in};
+use super::{Content, Gradebook, Mark, Marks, Point, Row, code_in};
 use crate::lessons::progress::needs_playground;
 use crate::share::Run;
 use crate::text;
@@ -16,23 +16,23 @@ const NAMED: usize = 3;
 
 /// Whether the work on a task has anything that differs from student to student.
 pub(super) fn is_personal<'a>(
-    exercise: &Exercise,
+    content: &Content,
     marks: &Marks,
     given: &dyn Fn(Point) -> Option<&'a str>,
 ) -> bool {
     let squeezed = |code: &str| code.replace(char::is_whitespace, "");
     marks.iter().any(|(point, mark)| {
         let proof = given(*point).unwrap_or_default();
-        match (mark, point, exercise) {
+        match (mark, point, content) {
             (Mark::Missing | Mark::Omitted, ..) | (Mark::Earned, Point::Question(_), _) => false,
             (Mark::Wrong | Mark::Attempted | Mark::Invalid(_), ..) => true,
-            (_, _, Exercise::Level(level)) => {
+            (_, _, Content::Level(level)) => {
                 code_in(proof).is_some_and(|it| squeezed(it.1) != squeezed(&level.solution))
             }
-            (_, _, Exercise::Lesson(lesson)) => has_own_commands(lesson, proof),
+            (_, _, Content::Lesson(lesson)) => has_own_commands(lesson, proof),
             // The first star was won with more moves than par.
-            (_, Point::Proof(0), Exercise::Challenge(_)) => given(Point::Proof(1)) != Some(proof),
-            (_, _, Exercise::Challenge(_)) => false,
+            (_, Point::Proof(0), Content::Challenge(_)) => given(Point::Proof(1)) != Some(proof),
+            (_, _, Content::Challenge(_)) => false,
         }
     })
 }
@@ -73,7 +73,8 @@ impl Gradebook {
                 .iter()
                 .map(|(point, _)| row.submission.given(&task.name, *point).unwrap_or_default())
         });
-        Digest::of(joined(given, "\0").as_bytes()).0
+        let tries = row.submission.tasks.iter().flat_map(|it| &it.tries).map(|it| &*it.digest);
+        Digest::of(joined(given.chain(tries), "\0").as_bytes()).0
     }
 
     /// Returns all notes on each row.

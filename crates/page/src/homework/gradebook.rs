@@ -1,14 +1,17 @@
-//! The grades of all students, and their most frequent wrong answers.
+//! The grades of all students, and their most frequent wrong answers and mistakes.
 
 use super::assignment::identity;
 use super::equal_work::is_personal;
 use super::names::is_typed;
-use super::{Assignment, Attacks, Exercise, Grader, Mark, Marks, Point, Sender, Submission, score};
+use super::{
+    Assignment, Attacks, Content, Grader, Mark, Marks, Point, Record, Sender, Submission, score,
+};
+use crate::practice::Mistake;
 use crate::text;
 use ringscope_engine::base::{Digest, Error, Result, SortedMap, heap_sort};
 use ringscope_files::write_for_spreadsheet;
 
-/// The number of wrong answers that are listed.
+/// The number of wrong answers that are listed, and of mistakes.
 const LISTED: usize = 10;
 
 pub struct Gradebook {
@@ -34,6 +37,8 @@ pub struct Row {
     pub file: String,
     pub submission: Submission,
     pub tasks: Vec<Marks>,
+    /// The tries at each task. Only an exercise has any.
+    pub records: Vec<Record>,
     /// Anything in this file that the lecturer should look at. [`Gradebook::notes`] adds to it.
     pub notes: Vec<String>,
     /// Whether the work differs from what any student would give as the right answer.
@@ -48,6 +53,14 @@ pub struct WrongAnswer {
     pub task: String,
     pub question: String,
     pub answer: String,
+}
+
+#[derive(Debug, PartialEq, Eq)]
+pub struct FrequentMistake {
+    /// The number of students who have made it in any try.
+    pub students: usize,
+    pub task: String,
+    pub mistake: Mistake,
 }
 
 impl Row {
@@ -95,7 +108,15 @@ impl Gradebook {
         {
             return Ok(());
         }
-        let tasks = self.assignment.tasks.iter().map(|task| {
+        let records = self.assignment.tasks.iter().map(|task| match &task.pool {
+            Some(pool) => self.grader.examiner.record((task, pool), &submission),
+            None => Ok(Record::default()),
+        });
+        let records: Vec<Record> = records.collect::<Result<_>>()?;
+        let tasks = self.assignment.tasks.iter().zip(&records).map(|(task, record)| {
+            if let Some(pool) = &task.pool {
+                return Ok(record.marks(pool));
+            }
             let mut marks = self.grader.marks(task, &submission)?;
             if let ([(_, mark @ Mark::Earned)], true) = (&mut marks[..], task.is_level()) {
                 let due = || Error::refused(text!("its code was not attacked"));
@@ -109,6 +130,7 @@ impl Gradebook {
             key,
             file: file.to_owned(),
             tasks: tasks.collect::<Result<_>>()?,
+            records,
             submission,
             notes: Vec::new(),
             is_personal: false,
@@ -129,6 +151,7 @@ impl Gradebook {
         }
         note_sender(&mut row);
         self.note_failures(&mut row, is_repeated)?;
+        self.find_copies(&mut row);
         self.rows.insert(end, row);
         Ok(())
     }
@@ -145,14 +168,21 @@ impl Gradebook {
             row.notes.push(text!("The assignment has no task {name}.", name = work.name));
         }
         for (at, (task, marks)) in tasks.iter().zip(&row.tasks).enumerate() {
+            if task.pool.is_some() {
+                let record = &row.records[at];
+                row.is_personal |= !record.attempts.is_empty();
+                let flaw = flaw(record).map(str::to_owned).filter(|it| !row.notes.contains(it));
+                row.notes.extend(flaw);
+                continue;
+            }
             let text = task.text_for(&submission.student)?;
-            let exercise = Exercise::parse(&text)?;
+            let content = Content::parse(&text)?;
             let is_missed =
                 |it: &(Point, Mark)| matches!(it.0, Point::Proof(_)) && it.1 != Mark::Earned;
             if marks.iter().any(is_missed) {
                 let Digest(digest) = Digest::of(text.as_bytes());
                 if self.flaws.get(&digest).is_none() {
-                    self.flaws.insert(digest, exercise.check().err().map(|it| it.message));
+                    self.flaws.insert(digest, content.check().err().map(|it| it.message));
                 }
                 if let Some(Some(why)) = self.flaws.get(&digest) {
                     row.has_flawed_task = true;
@@ -163,8 +193,7 @@ impl Gradebook {
                     ));
                 }
             }
-            row.is_personal |=
-                is_personal(&exercise, marks, &|it| submission.given(&task.name, it));
+            row.is_personal |= is_personal(&content, marks, &|it| submission.given(&task.name, it));
             for (point, mark) in marks {
                 let why = match (mark, *point) {
                     (Mark::Missing | Mark::Earned, _) => continue,
@@ -172,7 +201,7 @@ impl Gradebook {
                     (Mark::Wrong | Mark::Attempted, Point::Question(question)) => {
                         let words = submission
                             .given(&task.name, *point)
-                            .and_then(|it| exercise.words(*point, it));
+                            .and_then(|it| content.words(*point, it));
                         *self.wrong.get_or_default((at, question, words.unwrap_or_default())) += 1;
                         continue;
                     }
@@ -180,7 +209,7 @@ impl Gradebook {
                     (Mark::Omitted, _) => text!("the run is missing"),
                     (Mark::Invalid(why), _) => why,
                 };
-                row.notes.push(format!("{}, {}: {why}.", task.name, exercise.label(*point)));
+                row.notes.push(format!("{}, {}: {why}.", task.name, content.label(*point)));
             }
         }
         Ok(())
@@ -193,7 +222,7 @@ impl Gradebook {
         let listed =
             all.into_iter().take(LISTED).filter_map(|((task, question, answer), count)| {
                 let task = &self.assignment.tasks[*task];
-                let Exercise::Lesson(lesson) = Exercise::parse(&task.text).ok()? else {
+                let Content::Lesson(lesson) = Content::parse(&task.text).ok()? else {
                     return None;
                 };
                 let question = task.with_images(&lesson.questions().nth(*question)?.words);
@@ -205,6 +234,28 @@ impl Gradebook {
                 })
             });
         listed.collect()
+    }
+
+    /// The most frequent typical mistakes in exercises. A student counts once for each.
+    pub fn mistakes(&self) -> Vec<FrequentMistake> {
+        let mut counts = SortedMap::<(usize, Mistake), usize>::default();
+        for rows in self.rows.chunk_by(|one, next| one.key == next.key) {
+            let mut own = SortedMap::default();
+            for (task, record) in rows.iter().flat_map(|it| it.records.iter().enumerate()) {
+                for mistake in record.attempts.iter().flat_map(|it| it.0.mistakes()) {
+                    own.insert((task, mistake), ());
+                }
+            }
+            own.keys().for_each(|it| *counts.get_or_default(*it) += 1);
+        }
+        let mut all: Vec<_> = counts.iter().collect();
+        heap_sort(&mut all, |a, b| b.1.cmp(a.1).then(a.0.cmp(b.0)));
+        let listed = |(&(task, mistake), &students): (&(usize, Mistake), &usize)| FrequentMistake {
+            students,
+            task: self.assignment.tasks[task].name.clone(),
+            mistake,
+        };
+        all.into_iter().take(LISTED).map(listed).collect()
     }
 
     /// Returns the names of the columns, and then a line for each student.
@@ -234,6 +285,19 @@ impl Gradebook {
         let mut csv = String::new();
         self.table().iter().for_each(|cells| write_for_spreadsheet(cells, &mut csv));
         csv
+    }
+}
+
+/// Says why tries earn less than they claim.
+fn flaw(record: &Record) -> Option<&'static str> {
+    match () {
+        () if record.has_foreign => Some(text!(
+            "Tries that were made under another name, or with other numbers, earn nothing."
+        )),
+        () if record.omitted > record.earned() => {
+            Some(text!("The best try at an exercise is missing in this file."))
+        }
+        () => None,
     }
 }
 

@@ -1,7 +1,8 @@
 //! Marks the answers and proofs of a submission.
 
 use super::submission::OMITTED;
-use super::{Assignment, Exercise, Point, Submission, Task};
+use super::tries::Examiner;
+use super::{Assignment, Content, Point, Submission, Task};
 use ringscope_engine::base::{Digest, Result, SortedMap};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,19 +35,27 @@ pub fn score(marks: &Marks) -> usize {
 pub struct Grader {
     known: SortedMap<[u8; 16], Mark>,
     any_answer: bool,
+    pub(super) examiner: Examiner,
 }
 
 impl Grader {
     pub fn new(assignment: &Assignment) -> Self {
-        Self { known: SortedMap::default(), any_answer: assignment.any_answer }
+        Self {
+            known: SortedMap::default(),
+            any_answer: assignment.any_answer,
+            examiner: Examiner::new(assignment),
+        }
     }
 
     /// # Errors
     /// If the task has a mistake with this student's values.
     pub fn marks(&mut self, task: &Task, submission: &Submission) -> Result<Marks> {
+        if let Some(pool) = &task.pool {
+            return Ok(self.examiner.record((task, pool), submission)?.marks(pool));
+        }
         let text = task.text_for(&submission.student)?;
-        let (exercise, variant) = (Exercise::parse(&text)?, Digest::of(text.as_bytes()));
-        let marks = exercise.points().into_iter().enumerate().map(|(at, point)| {
+        let (content, variant) = (Content::parse(&text)?, Digest::of(text.as_bytes()));
+        let marks = content.points().into_iter().enumerate().map(|(at, point)| {
             let mark = match submission.given(&task.name, point) {
                 None => Mark::Missing,
                 Some(OMITTED) => Mark::Omitted,
@@ -54,7 +63,7 @@ impl Grader {
                     let Digest(key) =
                         Digest::of_parts(&[&variant.0, &at.to_be_bytes(), given.as_bytes()]);
                     let known = self.known.get(&key).cloned();
-                    let mark = known.unwrap_or_else(|| self.mark(&exercise, point, given));
+                    let mark = known.unwrap_or_else(|| self.mark(&content, point, given));
                     self.known.insert(key, mark.clone());
                     mark
                 }
@@ -64,8 +73,8 @@ impl Grader {
         Ok(marks.collect())
     }
 
-    fn mark(&self, exercise: &Exercise, point: Point, given: &str) -> Mark {
-        match exercise.earns(point, given) {
+    fn mark(&self, content: &Content, point: Point, given: &str) -> Mark {
+        match content.earns(point, given) {
             Ok(true) => Mark::Earned,
             Ok(false) if self.any_answer && matches!(point, Point::Question(_)) => Mark::Attempted,
             Ok(false) => Mark::Wrong,

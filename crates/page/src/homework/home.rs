@@ -1,6 +1,6 @@
 //! Where an assignment has come from, and so under which name a browser stores the work on it.
 
-use super::{Assignment, Exercise};
+use super::{Assignment, Content};
 use crate::course::former::{HOMEWORK, copy_work};
 use crate::lessons::TaskId;
 use crate::storage::TextStorage;
@@ -25,8 +25,9 @@ impl Assignment {
     pub fn open_in(&self, storage: &mut dyn TextStorage, home: &Home) -> TaskId {
         let digest = |text: &str| Digest::of(format!("{}\n{text}", self.title).as_bytes()).short();
         let titles = self.tasks.iter().map(|task| {
-            let exercise = Exercise::parse(&task.text);
-            format!("{} {}", task.name, exercise.as_ref().map_or("", Exercise::title))
+            // The title of an exercise depends on the language.
+            let content = task.pool.is_none().then(|| Content::parse(&task.text).ok()).flatten();
+            format!("{} {}", task.name, content.as_ref().map_or("", Content::title))
         });
         let titles = digest(&joined(titles, "\n"));
         let task = match *home {

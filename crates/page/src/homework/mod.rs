@@ -2,9 +2,9 @@
 //!
 //! ```text
 //!   lessons, challenges ──▶ Assignment ──▶ a file, a page, or a SCORM package
-//!                              │ with a student's values
-//!                              ▼
-//!                           Exercise ──▶ Submission: answers, and a proof for each goal and star
+//!   exercises ──▶ Pool ──────▶ │ └───────▶ a handout: paper, or a question bank
+//!                              ▼ with a student's values
+//!                           Content ───▶ Submission: answers, tries, and a proof for each goal and star
 //!                              └────────────┴──▶ Grader ──▶ Gradebook ──▶ a table, CSV, or a course system's Sheet
 //! ```
 //!
@@ -15,35 +15,43 @@
 
 mod assignment;
 mod attacks;
+mod content;
+mod copies;
 mod course;
 pub mod download;
 mod equal_work;
-mod exercise;
 mod gradebook;
 mod grader;
+pub mod handout;
 mod home;
 mod images;
 mod names;
 pub mod package;
+pub mod pool;
 mod sender;
 mod sheet;
 mod student;
 mod submission;
 #[cfg(test)]
 mod tests;
+mod tries;
+mod turn;
 
 pub use assignment::{Assignment, Task};
 pub use attacks::Attacks;
+pub use content::{Content, Point, code_in, proof_of_code, proof_of_fix, proof_of_run};
 pub use course::{Api, CourseSystem};
-pub use exercise::{Exercise, Point, code_in, proof_of_code, proof_of_fix, proof_of_run};
-pub use gradebook::{Gradebook, Row, WrongAnswer};
+pub use gradebook::{FrequentMistake, Gradebook, Row, WrongAnswer};
 pub use grader::{Grader, Mark, Marks, score};
 pub use home::{Home, storage_key};
 pub use images::image_type;
+pub use pool::Pool;
 pub use sender::Sender;
 pub use sheet::{Filled, Sheet};
 pub use student::{Student, points};
 pub use submission::{Submission, Work};
+pub use tries::{MOST_TRIES, Record, Try};
+pub use turn::Turn;
 
 use crate::text;
 use ringscope_engine::base::{Error, Result, named};
@@ -52,7 +60,8 @@ use serde::{Deserialize, Serialize};
 
 /// The largest file in bytes. That is room for a page with its assignment.
 pub const LARGEST: u64 = 32 << 20;
-const FORMAT: u32 = 1;
+/// The format of a file with exercises. A file without them has format 1, which earlier versions read.
+const FORMAT: u32 = 2;
 /// Stands before the submission in a link.
 const IN_LINK: &str = "#submission=";
 
@@ -78,8 +87,9 @@ impl Kind {
         named.or(text.contains(&format!("{IN_LINK}eN")).then_some(Self::Submission))
     }
 
-    fn write(self, content: &impl Serialize) -> String {
-        let file = File { kind: self.name().to_owned(), format: FORMAT, content };
+    fn write(self, content: &impl Serialize, has_exercises: bool) -> String {
+        let format = if has_exercises { FORMAT } else { 1 };
+        let file = File { kind: self.name().to_owned(), format, content };
         serde_json::to_string(&file).expect("all keys are names")
     }
 

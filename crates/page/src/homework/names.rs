@@ -56,6 +56,17 @@ pub(super) fn is_typed(in_path: &str, typed: &str) -> bool {
     sorted(letters(in_path)) == sorted(letters(typed))
 }
 
+/// The same, also if only a part of the name was typed.
+pub(super) fn may_be_typed(in_path: &str, typed: &str) -> bool {
+    let (all, typed) = (letters(in_path), typed.split(" (").next().unwrap_or_default());
+    !letters(typed).is_empty() && typed.split([' ', ',']).all(|it| all.contains(&letters(it)))
+}
+
+/// Whether two paths name members of one group, as `Team A-Ada Byron` does.
+pub(super) fn share_group(one: &str, other: &str) -> bool {
+    one.split_once('-').zip(other.split_once('-')).is_some_and(|(one, other)| one.0 == other.0)
+}
+
 /// Returns what the spellings of a name or of a student's ID have in common: its words in alphabetical
 /// order, without case, accents and signs. SCORM's ID in brackets is left out.
 pub(super) fn of_person(name: &str) -> String {

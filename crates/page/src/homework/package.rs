@@ -70,11 +70,15 @@ pub fn scorm(assignment: &Assignment, page: &str) -> Result<Vec<u8>> {
     zip(&files).map_err(|error| Error::refused(error.to_string()))
 }
 
-pub(super) fn zip(files: &[(&str, String)]) -> std::result::Result<Vec<u8>, rawzip::Error> {
+pub(super) fn zip(
+    files: &[(impl AsRef<str>, String)],
+) -> std::result::Result<Vec<u8>, rawzip::Error> {
     let mut archive = ZipArchiveWriter::new(Vec::new());
     for (name, text) in files {
-        let (mut entry, sums) =
-            archive.new_file(*name).compression_method(CompressionMethod::DEFLATE).start()?;
+        let (mut entry, sums) = archive
+            .new_file(name.as_ref())
+            .compression_method(CompressionMethod::DEFLATE)
+            .start()?;
         let mut content = sums.wrap(DeflateEncoder::new(&mut entry, Compression::fast()));
         content.write_all(text.as_bytes())?;
         let (deflated, sums) = content.finish()?;

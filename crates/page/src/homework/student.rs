@@ -3,8 +3,7 @@
 use std::rc::Rc;
 
 use super::{
-    Assignment, CourseSystem, Exercise, Grader, Mark, Marks, Point, Submission, code_in,
-    storage_key,
+    Assignment, CourseSystem, Grader, Mark, Marks, Point, Submission, code_in, storage_key,
 };
 use crate::lessons::TaskId;
 use crate::storage::TextStorage;
@@ -22,7 +21,7 @@ pub struct Student {
     pub course: Option<CourseSystem>,
     /// None if the browser denies it.
     pub(super) storage: Option<Box<dyn TextStorage>>,
-    grader: Grader,
+    pub(super) grader: Grader,
 }
 
 /// The points that a student sees. A run that was left out had been checked before.
@@ -97,9 +96,8 @@ impl Student {
     /// # Errors
     /// If neither the browser nor a course system stores the work.
     pub fn store(&mut self, repeats: bool) -> Result<()> {
-        let key = storage_key(&self.id, &self.submission.identity());
-        let was_handed_in = self.submission.is_handed_in;
-        self.merge(&key);
+        let (key, was_handed_in) = (self.key(), self.submission.is_handed_in);
+        self.merge();
         self.count()?;
         if self.is_in_review() {
             return Ok(());
@@ -127,10 +125,15 @@ impl Student {
         Ok(())
     }
 
+    fn key(&self) -> String {
+        storage_key(&self.id, &self.submission.identity())
+    }
+
     /// Adds the browser's copy, which has the work of other tabs and of failed reports. The copy of
     /// another attempt does not count.
-    fn merge(&mut self, key: &str) {
-        let stored = self.storage.as_ref().and_then(|it| Submission::unpack(&it.read(key)?).ok());
+    pub(super) fn merge(&mut self) {
+        let stored =
+            self.storage.as_ref().and_then(|it| Submission::unpack(&it.read(&self.key())?).ok());
         let is_same_attempt = |stored: &Submission| {
             stored.attempt.zip(self.course.as_ref()).is_none_or(|(it, course)| it == course.attempt)
         };
@@ -142,8 +145,7 @@ impl Student {
 
     fn count(&mut self) -> Result<()> {
         let tasks = self.assignment.tasks.iter().map(|task| {
-            let title =
-                Exercise::parse(&task.text_for(&self.submission.student)?)?.title().to_owned();
+            let title = task.title_for(&self.submission.student)?;
             Ok((title, self.grader.marks(task, &self.submission)?))
         });
         self.tasks = tasks.collect::<Result<_>>()?;
@@ -151,7 +153,7 @@ impl Student {
         Ok(())
     }
 
-    fn is_in_review(&self) -> bool {
+    pub(super) fn is_in_review(&self) -> bool {
         self.course.as_ref().is_some_and(|it| it.is_review)
     }
 }

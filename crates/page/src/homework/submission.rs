@@ -7,7 +7,7 @@ use miniz_oxide::inflate::decompress_to_vec_zlib_with_limit;
 use serde::{Deserialize, Serialize};
 
 use super::assignment::identity;
-use super::{IN_LINK, Kind, Point, damaged};
+use super::{IN_LINK, Kind, Point, Try, damaged};
 use crate::lessons::StoredProgress;
 use ringscope_engine::base::Result;
 
@@ -24,6 +24,9 @@ pub struct Submission {
     /// The points that the student's page has shown. Grading only compares them with its own.
     pub score: usize,
     pub tasks: Vec<Work>,
+    /// The random number that chooses the lines of the next tries at exercises.
+    #[serde(default, skip_serializing_if = "Option::is_none")]
+    pub draw: Option<u32>,
     /// The attempt in a course system, once that is known to have this work.
     #[serde(default, skip_serializing_if = "Option::is_none")]
     pub attempt: Option<u64>,
@@ -38,6 +41,17 @@ pub struct Work {
     pub name: String,
     pub answers: Vec<String>,
     pub proofs: Vec<String>,
+    #[serde(default, skip_serializing_if = "Vec::is_empty")]
+    pub tries: Vec<Try>,
+}
+
+impl Work {
+    /// The tries that still have their replies, except the best one.
+    fn beaten_tries(&mut self) -> impl Iterator<Item = &mut Try> {
+        let best = (0..self.tries.len()).max_by_key(|at| self.tries[*at].points);
+        let others = self.tries.iter_mut().enumerate().filter(move |it| Some(it.0) != best);
+        others.map(|it| it.1).filter(|it| !it.is_omitted())
+    }
 }
 
 impl Submission {
@@ -59,7 +73,7 @@ impl Submission {
     }
 
     pub fn to_text(&self) -> String {
-        Kind::Submission.write(self)
+        Kind::Submission.write(self, self.draw.is_some())
     }
 
     /// `page` is the address of the page, with its query.
@@ -71,7 +85,7 @@ impl Submission {
         BASE64.encode(compress_to_vec_zlib(self.to_text().as_bytes(), 9))
     }
 
-    /// Packs it into so many characters, if necessary without its longest proofs. None if that is not enough.
+    /// Packs it into so many characters, if necessary without some of its work. None if that is not enough.
     pub fn pack_within(&self, most: usize) -> Option<String> {
         let mut shorter = self.clone();
         loop {
@@ -79,11 +93,27 @@ impl Submission {
             if packed.len() <= most {
                 return Some(packed);
             }
-            let proofs = shorter.tasks.iter_mut().flat_map(|work| &mut work.proofs);
-            OMITTED.clone_into(
-                proofs.filter(|it| it.len() > OMITTED.len()).max_by_key(|it| it.len())?,
-            );
+            shorter.shorten()?;
         }
+    }
+
+    /// Omits the tries that another one has beaten. Otherwise it omits the longest proof, or else one more try.
+    fn shorten(&mut self) -> Option<()> {
+        let mut beaten = self.tasks.iter_mut().flat_map(Work::beaten_tries).peekable();
+        if beaten.peek().is_some() {
+            beaten.for_each(Try::omit);
+            return Some(());
+        }
+        drop(beaten);
+        let proofs = self.tasks.iter_mut().flat_map(|work| &mut work.proofs);
+        match proofs.filter(|it| it.len() > OMITTED.len()).max_by_key(|it| it.len()) {
+            Some(proof) => OMITTED.clone_into(proof),
+            None => {
+                let tries = self.tasks.iter_mut().flat_map(|work| &mut work.tries);
+                tries.filter(|it| !it.is_omitted()).max_by_key(|it| it.replies.len())?.omit();
+            }
+        }
+        Some(())
     }
 
     /// # Errors
@@ -105,6 +135,7 @@ impl Submission {
         let given = match point {
             Point::Question(at) => work.answers.get(at),
             Point::Proof(at) => work.proofs.get(at),
+            Point::Share => None,
         };
         given.map(String::as_str).filter(|it| !it.is_empty())
     }
@@ -114,21 +145,39 @@ impl Submission {
         if self.given(task, point).is_some_and(|it| it != OMITTED) || given.is_empty() {
             return;
         }
-        let at = self.tasks.iter().position(|work| work.name == task).unwrap_or_else(|| {
-            self.tasks.push(Work { name: task.to_owned(), ..Work::default() });
-            self.tasks.len() - 1
-        });
         let (texts, at) = match point {
-            Point::Question(question) => (&mut self.tasks[at].answers, question),
-            Point::Proof(goal) => (&mut self.tasks[at].proofs, goal),
+            Point::Question(question) => (&mut self.work_on(task).answers, question),
+            Point::Proof(goal) => (&mut self.work_on(task).proofs, goal),
+            Point::Share => return,
         };
         texts.resize(texts.len().max(at + 1), String::new());
         given.clone_into(&mut texts[at]);
     }
 
+    pub fn tries(&self, task: &str) -> &[Try] {
+        self.tasks.iter().find(|work| work.name == task).map_or(&[], |it| &it.tries)
+    }
+
+    pub(super) fn work_on(&mut self, task: &str) -> &mut Work {
+        let at = self.tasks.iter().position(|work| work.name == task).unwrap_or_else(|| {
+            self.tasks.push(Work { name: task.to_owned(), ..Work::default() });
+            self.tasks.len() - 1
+        });
+        &mut self.tasks[at]
+    }
+
     /// Adds the work of another copy, where this one has none.
     pub fn take_from(&mut self, other: &Self) {
-        for Work { name, answers, proofs } in &other.tasks {
+        self.draw = self.draw.or(other.draw);
+        for Work { name, answers, proofs, tries } in &other.tasks {
+            for (at, made) in tries.iter().enumerate() {
+                let own = &mut self.work_on(name).tries;
+                match own.get_mut(at) {
+                    Some(own) if own.is_omitted() => own.clone_from(made),
+                    Some(_) => {}
+                    None => own.push(made.clone()),
+                }
+            }
             for (point, given) in
                 (0..).map(Point::Question).zip(answers).chain((0..).map(Point::Proof).zip(proofs))
             {

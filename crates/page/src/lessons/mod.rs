@@ -57,8 +57,7 @@ pub const CHALLENGES: Tab = Tab::new("challenges", later!("Challenges"), &[Panel
 pub const BUILD: Tab = Tab::new("build", later!("Build"), &[Panel::Lessons]);
 pub const PRACTICE: Tab = Tab::new("practice", later!("Practice"), &[Panel::Lessons]);
 pub const HOMEWORK: Tab = Tab::new("homework", later!("Homework"), &[Panel::Lessons]);
-pub const ASSIGN: Tab =
-    Tab::new("assign", later!("Create an assignment"), &[Panel::Lessons]).wide();
+pub const ASSIGN: Tab = Tab::new("assign", later!("Create an assignment"), &[Panel::Lessons]);
 pub const GRADE: Tab = Tab::new("grade", later!("Grade submissions"), &[Panel::Lessons]).wide();
 
 pub const PLACE: Place = Place {

@@ -72,7 +72,7 @@ pub fn tools(driver: &Handle) -> Html {
     html! {
         <div class="course-tools">
             <section class="own-lesson">
-                <h4>{ text!("Homework") }</h4>
+                <h4>{ text!("Homework and exams") }</h4>
                 <div class="buttons">
                     { button(HOMEWORK, text!("Open an assignment")) }
                     { for [ASSIGN, GRADE].map(|tab| button(tab, tab.label())) }

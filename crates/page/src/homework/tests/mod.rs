@@ -2,6 +2,8 @@
 
 mod course;
 mod downloads;
+mod exercises;
+mod handouts;
 mod storage;
 
 use std::fs;
@@ -24,15 +26,15 @@ fn read(path: &str) -> String {
 
 fn quorums() -> Assignment {
     let task = Task::new("quorum.md", read("tests/compatibility/homework-1/quorum.md"));
-    Assignment { title: "Week <3>".to_owned(), tasks: vec![task], any_answer: false }
+    Assignment { title: "Week <3>".to_owned(), tasks: vec![task], ..Assignment::default() }
 }
 
 /// Does each task as its file says.
 fn solved(assignment: &Assignment, student: &str) -> Submission {
     let mut submission = Submission::new(&assignment.title, student);
     for task in &assignment.tasks {
-        let exercise = Exercise::parse(&task.text_for(student).unwrap()).unwrap();
-        for (point, given) in exercise.points().into_iter().zip(solutions(exercise)) {
+        let content = Content::parse(&task.text_for(student).unwrap()).unwrap();
+        for (point, given) in content.points().into_iter().zip(solutions(content)) {
             submission.give(&task.name, point, &given);
             submission.score += 1;
         }
@@ -40,11 +42,11 @@ fn solved(assignment: &Assignment, student: &str) -> Submission {
     submission
 }
 
-fn solutions(exercise: Exercise) -> Vec<String> {
-    let lesson = match exercise {
-        Exercise::Level(file) => return vec![proof_of_code(&file.solution)],
-        Exercise::Lesson(lesson) => Rc::from(lesson),
-        Exercise::Challenge(file) => {
+fn solutions(content: Content) -> Vec<String> {
+    let lesson = match content {
+        Content::Level(file) => return vec![proof_of_code(&file.solution)],
+        Content::Lesson(lesson) => Rc::from(lesson),
+        Content::Challenge(file) => {
             let first = Playing::new(file.clone()).unwrap().known_solution();
             let third = match file {
                 File::Game(game) => {
@@ -137,11 +139,11 @@ fn only_what_a_replay_shows_counts() {
 
 #[test]
 fn stars_need_the_moves_and_a_fix_that_holds() {
-    let game = Exercise::parse(&read("lessons/challenges/missing-eggs.md")).unwrap();
+    let game = Content::parse(&read("lessons/challenges/missing-eggs.md")).unwrap();
     for (star, proof) in [(0, "1 wipe A"), (1, " "), (2, "99"), (2, "seed=8")] {
         assert_eq!(game.earns(Point::Proof(star), proof), Ok(false), "{proof}");
     }
-    let puzzle = || Exercise::parse(&read("lessons/challenges/find-the-replicas.md")).unwrap();
+    let puzzle = || Content::parse(&read("lessons/challenges/find-the-replicas.md")).unwrap();
     assert_eq!(puzzle().earns(Point::Proof(2), &solutions(puzzle())[0]), Ok(false));
 }
 
@@ -154,7 +156,7 @@ fn a_damaged_file_is_named_and_the_others_count() {
         file[..120].to_owned(),
         link[..120].to_owned(),
         file.replace("Week", "Day"),
-        file.replace("\"format\":1", "\"format\":2"),
+        file.replace("\"format\":1", "\"format\":3"),
         assignment.to_text(),
         format!("<a href='{link}'>{link}</a>\n{}", ada.to_link("")),
         file,

@@ -1,4 +1,4 @@
-//! A task with one student's values: its points, and the test of a proof.
+//! A lesson, challenge or level with one student's values: its points, and the test of a proof.
 
 use std::rc::Rc;
 
@@ -15,7 +15,7 @@ use ringscope_judge::LevelFile;
 use ringscope_lab::challenge::{Arena, Challenge, Defence, File, Remedy, Verdict};
 use ringscope_scenario::lesson::{Lesson, Watch};
 
-pub enum Exercise {
+pub enum Content {
     Lesson(Box<Lesson>),
     Challenge(File),
     Level(Box<LevelFile>),
@@ -27,6 +27,8 @@ pub enum Point {
     Question(usize),
     /// A goal of a lesson, a star of a challenge, or the win of a level.
     Proof(usize),
+    /// One of the points of an exercise, which its parts earn together.
+    Share,
 }
 
 /// The star of a game that a fix wins.
@@ -58,7 +60,7 @@ pub fn code_in(proof: &str) -> Option<(&str, &str)> {
     proof.split_once('\n')
 }
 
-impl Exercise {
+impl Content {
     /// # Errors
     /// The first mistake in the text.
     pub fn parse(text: &str) -> Result<Self> {
@@ -93,6 +95,7 @@ impl Exercise {
             (Point::Proof(at), Self::Lesson(_)) => text!("Goal {number}", number = at + 1),
             (Point::Proof(at), Self::Challenge(_)) => text!("Star {number}", number = at + 1),
             (Point::Proof(_), Self::Level(_)) => text!("Code").to_owned(),
+            (Point::Share, _) => String::new(),
         }
     }
 
@@ -134,7 +137,9 @@ impl Exercise {
                 Ok(Playing::new(file.clone())?.stars_for(given)?.stars()[star])
             }
             (Point::Proof(_), Self::Level(_)) => Ok(true),
-            (Point::Question(_), Self::Challenge(_) | Self::Level(_)) => Ok(false),
+            (Point::Question(_), Self::Challenge(_) | Self::Level(_)) | (Point::Share, _) => {
+                Ok(false)
+            }
         }
     }
 

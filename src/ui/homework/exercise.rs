@@ -1,0 +1,153 @@
+//! An exercise in homework: a student's try, and the lecturer's look at it.
+
+use std::rc::Rc;
+
+use yew::prelude::*;
+
+use super::fields::problem;
+use super::state::Homework;
+use crate::base::Result;
+use crate::ui::driver::Feature;
+use crate::ui::platform;
+use crate::ui::practice::{Act, Card, Posed, seed};
+use ringscope_page::homework::{Student, Turn, points};
+use ringscope_page::practice::Attempt;
+use ringscope_page::text;
+
+const TITLE: &str = "exercise-title";
+
+/// The tries of one student at one task, as the lecturer sees them.
+#[derive(Clone)]
+pub struct Graded {
+    student: String,
+    attempts: Vec<(Attempt, usize)>,
+    at: usize,
+    /// The id of the button that has opened it.
+    opener: String,
+}
+
+impl Posed for Turn {
+    fn attempt(&self) -> &Attempt {
+        &self.attempt
+    }
+
+    fn onward(&self) -> (Act, &'static str) {
+        match (self.attempt.step, self.can_repeat) {
+            (None, _) => (Act::HandIn, text!("Check answer")),
+            (Some(_), true) => (Act::Another, text!("Try with other numbers")),
+            (Some(_), false) => (Act::Leave, text!("Back to the tasks")),
+        }
+    }
+
+    fn giving_up(&self) -> &'static str {
+        text!("End this try")
+    }
+
+    fn news(&self) -> Option<&String> {
+        self.news.as_ref()
+    }
+}
+
+impl Posed for Graded {
+    fn attempt(&self) -> &Attempt {
+        &self.attempts[self.at].0
+    }
+
+    fn onward(&self) -> (Act, &'static str) {
+        match self.at + 1 < self.attempts.len() {
+            true => (Act::Another, text!("Next try")),
+            false => (Act::Leave, text!("Back to the grades")),
+        }
+    }
+}
+
+pub fn of_student(turn: &Rc<Turn>, student: &Student, homework: &Homework) -> Html {
+    let ((title, marks), [number, count]) = (&student.tasks[turn.task], turn.tries);
+    let standing = [
+        text!("Try {number} of {count}", number, count),
+        text!("{score} of {most} points", score = points(marks), most = marks.len()),
+    ];
+    let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_student(act));
+    screen(turn.clone(), [text!("Tasks"), title, &standing.join(" · ")], act, homework)
+}
+
+pub fn of_lecturer(graded: &Rc<Graded>, homework: &Homework) -> Html {
+    let Graded { student, attempts, at, .. } = &**graded;
+    let standing =
+        [text!("Try {number}", number = at + 1), text!("Points: {count}", count = attempts[*at].1)];
+    let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_lecturer(act));
+    screen(graded.clone(), [text!("Grades"), student, &standing.join(" · ")], act, homework)
+}
+
+fn screen(posed: Rc<dyn Posed>, texts: [&str; 3], act: Callback<Act>, homework: &Homework) -> Html {
+    let [back, title, standing] = texts.map(str::to_owned);
+    html! {
+        <>
+            <div class="homework exercise-head">
+                <button type="button" id="leave-exercise" class="link back" onclick={act.reform(|_| Act::Leave)}>{ "← " }{ back }</button>
+                <h3 id={TITLE} tabindex="-1"><bdi>{ title }</bdi></h3>
+                <span id="exercise-standing" class="hint">{ standing }</span>
+                { problem(homework) }
+            </div>
+            <Card {posed} {act} is_alone=false />
+        </>
+    }
+}
+
+/// The id of the button that shows the tries of a row at a task.
+pub fn opener(row: usize, task: usize) -> String {
+    format!("tries-{row}-{task}")
+}
+
+impl Homework {
+    pub fn open_exercise(&self, task: usize) -> Result<()> {
+        let state = &mut *self.state.borrow_mut();
+        let Some(student) = &mut state.student else { return Ok(()) };
+        state.turn = Some(Rc::new(student.open_exercise(task, seed() as u32)?));
+        platform::focus_when_drawn(TITLE);
+        Ok(())
+    }
+
+    fn act_as_student(&self, act: Act) {
+        let state = &mut *self.state.borrow_mut();
+        let Some((student, open)) = state.student.as_mut().zip(state.turn.as_mut()) else { return };
+        let (turn, mut result) = (Rc::make_mut(open), Ok(()));
+        match act {
+            Act::Make(made) => turn.attempt.make(made),
+            Act::HandIn => result = student.hand_in(turn, false),
+            Act::GiveUp => result = student.hand_in(turn, true),
+            Act::Another => {
+                result = student.open_exercise(turn.task, seed() as u32).map(|it| *turn = it)
+            }
+            Act::Leave | Act::Review(_) | Act::OpenPlayground => {
+                platform::focus_when_drawn(&format!("task-{}", turn.task + 1));
+                state.turn = None;
+            }
+        }
+        state.problem = result.err().map(|it| it.message).or(state.problem.take());
+        self.driver.redraw();
+    }
+
+    pub fn show_tries(&self, row: usize, task: usize) {
+        let state = &mut *self.state.borrow_mut();
+        let Some(own) = state.book.as_ref().and_then(|it| it.rows.get(row)) else { return };
+        let (student, attempts) = (own.student.clone(), own.records[task].attempts.clone());
+        state.shown_tries =
+            Some(Rc::new(Graded { student, attempts, at: 0, opener: opener(row, task) }));
+        platform::focus_when_drawn(TITLE);
+    }
+
+    fn act_as_lecturer(&self, act: Act) {
+        let state = &mut *self.state.borrow_mut();
+        let Some(graded) = state.shown_tries.as_mut().map(Rc::make_mut) else { return };
+        match act {
+            Act::Make(made) => graded.attempts[graded.at].0.make(made),
+            Act::Another => graded.at = (graded.at + 1) % graded.attempts.len(),
+            _ => {
+                platform::focus_when_drawn(&graded.opener);
+                state.shown_tries = None;
+            }
+        }
+        self.driver.redraw();
+    }
+}
