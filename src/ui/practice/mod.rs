@@ -19,6 +19,7 @@ mod summary;
 use std::rc::Rc;
 
 use yew::prelude::*;
+use yew_autoprops::autoprops;
 
 use super::driver::{Feature, Handle};
 use super::platform::parts::part;
@@ -63,13 +64,31 @@ pub fn take_line_for_sheet(driver: &Handle) -> Option<String> {
 
 /// Draws an exercise within a lesson, and first fetches its code.
 pub fn block(line: &str, driver: &Handle) -> Html {
-    if let Some(draw) = BLOCK.get() {
-        return draw(line);
+    html! { <Awaited line={line.to_owned()} driver={driver.clone()} /> }
+}
+
+/// It draws itself again when its code has arrived, since the lesson around it has not changed.
+#[autoprops]
+#[component]
+fn Awaited(line: &String, driver: &Handle) -> Html {
+    let redraw = use_force_update();
+    let loaded = redraw.clone();
+    use_effect_with(BLOCK.get().is_none() && !BLOCK.has_failed(), move |is_awaited| {
+        if *is_awaited {
+            wasm_bindgen_futures::spawn_local(async move {
+                // The part keeps a failure, and `missing` shows it.
+                let _ = BLOCK.load().await;
+                loaded.force_update();
+            });
+        }
+    });
+    match BLOCK.get() {
+        Some(draw) => draw(line),
+        // The click is that on Try again.
+        None => {
+            html! { <div onclick={move |_| redraw.force_update()}>{ widgets::missing(&BLOCK, driver) }</div> }
+        }
     }
-    if !BLOCK.has_failed() {
-        widgets::fetch(&BLOCK, driver);
-    }
-    widgets::missing(&BLOCK, driver)
 }
 
 #[component]
