@@ -187,7 +187,7 @@ test("the SCORM package unpacks, and its manifest is valid", () => {
   const program = `
 import os, xmlschema, zipfile
 zipfile.ZipFile("week.zip").extractall("unpacked")
-folder = "package/lib/schemas/definitionFiles/scorm12edition/"
+folder = os.path.abspath("package/lib/schemas/definitionFiles/scorm12edition") + "/"
 # It binds a reserved name, which parsers refuse. The validator knows the namespace xml by itself.
 os.remove(folder + "ims_xml.xsd")
 schema = xmlschema.XMLSchema([folder + "imscp_rootv1p1p2.xsd", folder + "adlcp_rootv1p2.xsd"], allow="local")

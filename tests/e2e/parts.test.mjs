@@ -15,7 +15,7 @@ after(() => Promise.all(Object.values(browsers).map((browser) => browser.close()
 afterEach(closePages);
 
 const PART = /_cluster\.wasm/;
-const BESIDE_LESSON = /_(?!(bg|entrances|scripts|tasks|lessons)\.)\w+\.wasm/;
+const BESIDE_LESSON = /_(?!(bg|basics|entrances|scripts|tasks|lessons)\.)\w+\.wasm/;
 const panel = (page) => page.locator("#panel-faults");
 const fields = (page) => panel(page).locator("#fault-node");
 
@@ -100,7 +100,7 @@ test("a page instead of a part is a failure, not a broken part", async () => {
 
 test("a script is usable with the files of its entrance", async () => {
   const page = await newPage(browsers.chromium);
-  await hold(page, /_(?!(bg|entrances|scripts|replays|run)\.)\w+\.wasm/);
+  await hold(page, /_(?!(bg|basics|drawings|entrances|scripts|replays|run)\.)\w+\.wasm/);
   await open(page, `?scenario=${encodeURIComponent("cluster nodes=4\nput Cities rome '{}'\nget Cities rome")}`);
   await says(page, /^Read succeeded/);
   assert.deepEqual(page.complaints, []);
