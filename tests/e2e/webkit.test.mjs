@@ -91,7 +91,7 @@ test("in WebKit the page loads with its parts, writes, reads with a crashed repl
 
 test("in WebKit a page that is left while it reads the saved clusters does not keep the next one from saving", async () => {
   await open("#explore");
-  await webkit.click('.steps [data-step="c"]');
+  await webkit.click('.steps [data-step="w"]');
   await textOf('#saved[data-state="saved"]');
   await webkit.evaluate(() => {
     // No reading ends: neither this one, nor one that begins when the page is hidden.
