@@ -116,6 +116,7 @@ test.main("grading shows each try and names its mistake, and a copy earns nothin
   assert.deepEqual(await page.locator("#grades tbody td:first-of-type").allTextContents(), ["4\u00a0/\u00a010", "0\u00a0/\u00a010"]);
   await page.click("#tries-0-0");
   await shows(page, ".exercise-score", "3 of 4 right");
+  assert.ok((await page.locator(".exercise").boundingBox()).width > 0.9 * LAPTOP.width, "the try has the whole page");
   await submit(page, "Next try");
   await submit(page, "Back to the grades");
   await page.waitForSelector("#tries-0-0:focus");

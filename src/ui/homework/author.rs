@@ -191,6 +191,10 @@ impl Homework {
         result
     }
 
+    fn has_task(&self, name: &str) -> bool {
+        self.state.borrow().draft.tasks.iter().any(|it| it.name == name)
+    }
+
     /// It gets a random seed, so that students cannot draw the same variants.
     fn add_exercise(&self, line: &str) -> Result<()> {
         self.change_draft(|draft| draft.add_exercise(line, practice::seed() as u32))
@@ -202,8 +206,7 @@ impl Homework {
             return self.add_exercise(line);
         }
         let course = Index::of(&self.driver).fetch().await?;
-        let is_missing =
-            |it: &&Listed| self.drafted().tasks.iter().all(|task| task.name != it.name());
+        let is_missing = |it: &&Listed| !self.has_task(it.name());
         let tasks: Vec<&Listed> = match course.chapter(name) {
             Some(chapter) => {
                 self.change_draft(|draft| {
@@ -222,11 +225,9 @@ impl Homework {
             self.driver.redraw();
         }
         let mut kinds = course.chapter(name).into_iter().flat_map(Chapter::exercises);
-        kinds.try_for_each(|kind| {
-            match self.drafted().tasks.iter().any(|it| it.name == kind.name()) {
-                true => Ok(()),
-                false => self.add_exercise(kind.name()),
-            }
+        kinds.try_for_each(|kind| match self.has_task(kind.name()) {
+            true => Ok(()),
+            false => self.add_exercise(kind.name()),
         })
     }
 

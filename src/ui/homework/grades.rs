@@ -131,7 +131,7 @@ fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -
     let row @ Row { submission, .. } = &book.rows[at];
     let cells = book.assignment.tasks.iter().enumerate().filter_map(|(number, task)| {
         if task.pool.is_some() {
-            return Some(html! { <td><div class="grade-marks">{ tries(row, [at, number], !submission.tries(&task.name).is_empty(), homework) }</div></td> });
+            return Some(html! { <td><div class="grade-marks">{ tries(book, [at, number], homework) }</div></td> });
         }
         let content = Content::parse(&task.text_for(&submission.student).ok()?).ok()?;
         let marks = row.tasks[number].iter().map(|(point, mark)| {
@@ -166,9 +166,11 @@ fn row(book: &Gradebook, at: usize, notes: &[String], homework: &Rc<Homework>) -
 }
 
 /// The points of an exercise, as a button if there are tries to show.
-fn tries(row: &Row, [at, task]: [usize; 2], has_tries: bool, homework: &Rc<Homework>) -> Html {
+fn tries(book: &Gradebook, [at, task]: [usize; 2], homework: &Rc<Homework>) -> Html {
+    let row = &book.rows[at];
     let (score, most) = (score(&row.tasks[task]), row.tasks[task].len());
     if row.records[task].attempts.is_empty() {
+        let has_tries = !row.submission.tries(&book.assignment.tasks[task].name).is_empty();
         return html! { <span>{ if has_tries { format!("{score}/{most}") } else { "–".into() } }</span> };
     }
     let onclick = on(homework, async move |it| {
