@@ -1,7 +1,7 @@
 //! Finds the tries at exercises that a student has handed in from the file of another.
 //!
 //! A copy under another name earns nothing anyway: `tries`. An unchanged one is found here, if a course system
-//! says who has sent each file.
+//! names the sender of each file.
 
 use super::names::{may_be_typed, share_group};
 use super::{Gradebook, Mark, Point, Record, Row, Sender};

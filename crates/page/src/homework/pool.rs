@@ -1,6 +1,6 @@
 //! Exercises as tasks. Each is a line with open values, and a pool of lines that complete it.
 //!
-//! Students, paper and question banks get only the lines of the pool. So a stored assignment stays as it is
+//! Students, paper and question banks get only the lines of the pool. So a stored assignment does not change
 //! when a later version draws other numbers from a seed.
 
 use serde::{Deserialize, Serialize};
@@ -17,8 +17,9 @@ const POINTS: usize = 4;
 const MOST_REPEATS: usize = 50;
 /// Bounds the time for a pool whose given values seldom suit its level.
 const MOST_DRAWS: usize = 50_000;
-/// The distance between the seeds of two tasks, and of two assignments. Closer ones would share variants.
-const SEEDS: [u32; 2] = [10_000, 1_000_000];
+/// The distances between the first seeds of two tasks, and of two assignments. Closer ones would share variants.
+const SEEDS_PER_TASK: u32 = 10_000;
+const SEEDS_PER_ASSIGNMENT: u32 = 1_000_000;
 
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub struct Pool {
@@ -102,7 +103,10 @@ impl Assignment {
             given.last().and_then(|it| it.split_once('=')).map(|it| points(it.1)).transpose()?;
         let mut line = Line::parse(&joined(rest, " "))?;
         let (earlier, name) = self.free_name(line.kind);
-        let own = seed.wrapping_sub(1).wrapping_mul(SEEDS[1]).wrapping_add(earlier * SEEDS[0] + 1);
+        let own = seed
+            .wrapping_sub(1)
+            .wrapping_mul(SEEDS_PER_ASSIGNMENT)
+            .wrapping_add(earlier * SEEDS_PER_TASK + 1);
         line.seed.get_or_insert(own.into());
         let pool = Some(Pool::draw(&line, points.unwrap_or(POINTS))?);
         self.add(Task { name, text: line.to_string(), images: Vec::new(), pool })

@@ -26,7 +26,7 @@ impl Student {
     pub fn open_exercise(&mut self, at: usize, random: u32) -> Result<Turn> {
         self.merge();
         let draw = *self.submission.draw.get_or_insert(random);
-        // A student has been told at the start if the work is not stored.
+        // If storage fails, the list of tasks has shown that error already.
         let _ = self.store(false);
         let task = &self.assignment.tasks[at];
         let task = (task, task.pool.as_ref().ok_or_else(super::damaged)?);

@@ -18,7 +18,7 @@ pub(super) struct Rules {
     pub rule: &'static str,
     pub limit: &'static str,
     /// Fills in what a line leaves out. A value that may be absent is drawn only together with one that may
-    /// not, so that a completed line stays as it is.
+    /// not, so that a completed line does not change.
     pub draw: fn(&mut Line, &mut Dice) -> Result<()>,
     pub read: fn(&Line) -> Result<Box<dyn Problem>>,
 }
@@ -81,7 +81,7 @@ impl Step {
     }
 }
 
-/// What a picture shows beyond what is given.
+/// The replies and the step of the solution that a picture shows.
 pub(super) struct Shown<'a> {
     /// None until the answer is marked.
     pub step: Option<&'a Step>,
@@ -157,16 +157,16 @@ impl Exercise {
         self.problem.question()
     }
 
-    /// What is given, as a table.
+    /// The given values as a table.
     pub fn facts(&self) -> Facts {
         self.problem.facts()
     }
 
     /// Exercises of one kind, level and size take about the same work. The size has the numbers of given
-    /// facts and of parts, the number of replicas, and whether a node joins.
-    pub fn size(&self) -> (usize, usize, String, bool) {
-        let is_join = self.line.get("change").starts_with("add");
-        (self.facts().rows.len(), self.parts.len(), self.line.get("n").to_owned(), is_join)
+    /// facts and of parts, the number of replicas, and whether a node joins and zones matter.
+    pub fn size(&self) -> (usize, usize, String, [bool; 2]) {
+        let has = [self.line.get("change").starts_with("add"), !self.line.lacks("zones")];
+        (self.facts().rows.len(), self.parts.len(), self.line.get("n").to_owned(), has)
     }
 
     /// The key, for programs.

@@ -15,7 +15,7 @@ const IN_A_MIX: usize = 10;
 
 #[derive(Clone)]
 pub struct Round {
-    /// What the address or the lesson gives. None for mixed exercises.
+    /// The line from the address or the lesson. None for mixed exercises.
     pub line: Option<Line>,
     /// One for a line. Mixed exercises are marked only after the last one.
     pub attempts: Vec<Attempt>,

@@ -67,6 +67,9 @@ fn variants_have_one_size_and_are_not_in_the_bank() {
     let sheets = between(&html, "<h1>", "<h1>");
     assert!(sheets.iter().all(|it| shape(it) == shape(sheets[0])));
 
+    let zoned = handout::paper(&assigned(&["replicas level=3"]), 6).unwrap();
+    assert!([0, 12].contains(&zoned.matches("Each zone").count()));
+
     let first = crate::practice::Exercise::of("replicas").unwrap().solution;
     let sentences =
         Vec::from_iter(first.iter().filter(|it| it.part == 0).map(|it| &*it.sentence)).join(" ");
