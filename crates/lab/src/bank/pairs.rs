@@ -1,8 +1,9 @@
-//! Pairs of items on which transactions meet plain writes, conditions, updates and reads.
+//! Checks that transactions are serializable together with plain writes, conditions, updates and
+//! reads. All of these go to a pair of items.
 //!
-//! The time of a run is cut into slots of a few round trips. A third of them belong to the
-//! payments. Another third have a new pair each, because the first round about an item races with
-//! plain writes. The rest share one pair, which lives through all faults.
+//! A run is divided into time slots of a few round trips. Every third slot has the bank's payments.
+//! The next slot uses a new pair, because an item's first round of consensus can race with plain
+//! writes. The third slot always uses pair 0, which so meets all faults of the run.
 
 use std::collections::BTreeMap;
 use std::sync::Arc;
@@ -21,22 +22,22 @@ use ringscope_engine::storage::ItemKey;
 
 /// The length of a slot, in typical message delays.
 const SLOT: u64 = 24;
-/// The most requests about a pair that wait at a time. Checking takes time exponential in this.
+/// The most open requests about one pair. The time of the check grows exponentially with it.
 const MOST_WAITING: usize = 10;
 
 /// A request about a pair, before its response.
 pub(super) struct Asked {
     pair: u64,
-    /// The item, unless the request is about both.
+    /// The item of the pair, 0 or 1. A transaction uses both.
     item: usize,
     access: Access,
 }
 
 pub(super) struct Pairs<'a> {
     plan: &'a Plan,
-    /// Whether the plan's settings promise an order for plain writes. If not, there are none.
+    /// Whether the plan sends plain writes. It does so only if its settings promise their order.
     pub has_plain_writes: bool,
-    /// The number of requests so far, which is the value that the last one writes.
+    /// The number of requests so far. Each request writes its own number as the value.
     drawn: i64,
     asked: BTreeMap<RequestId, Asked>,
     /// The requests that have their response, by pair.
@@ -57,8 +58,9 @@ impl<'a> Pairs<'a> {
         }
     }
 
-    /// Draws the request for this time; `None` if it is the turn of a payment. Its kind depends on
-    /// nothing but the time, so it stays the same while a plan is shrunk.
+    /// Draws the request for this time, or returns `None` in a slot for payments or if too many
+    /// requests are open. The request depends only on the seed and the time, so shrinking a plan
+    /// does not change it.
     pub fn draw(&mut self, now: VirtualTime) -> Option<(ItemKey, Action, Asked)> {
         let slot = now.0 / (SLOT * self.plan.config.network.typical_us());
         let pair = [None, Some(slot), Some(0)][(slot % 3) as usize]?;
@@ -133,7 +135,8 @@ impl<'a> Pairs<'a> {
                 }
                 _ => return,
             },
-            // A refused write is in no history: if its value is ever found, no order explains that.
+            // A refused write is left out of the history. So the check fails if a read returns its
+            // value.
             _ => return,
         }
         self.histories.entry(pair).or_default().push(access);

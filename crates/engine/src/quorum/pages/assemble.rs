@@ -8,15 +8,15 @@
 //!                then runs a round about each undecided item
 //! ```
 //!
-//! One answer for each token range is enough, unless the page is *consistent*. Then N − W + 1
-//! owners have to answer, which overlap the W owners of each acknowledged write. And W owners must
-//! have everything that is returned, before it is. An item that had rounds of consensus is returned
-//! if a majority has accepted its version. Otherwise a round about it comes first, as in a
-//! consistent read of the item.
+//! One answer for each token range is enough, unless the page is *consistent*. A consistent page
+//! needs the answers of N − W + 1 owners, which overlap the W owners of each acknowledged write. It
+//! returns a version only once W owners have stored it. For an item that had rounds of consensus, a
+//! majority must have accepted the version. Otherwise a round about that item comes first, as in a
+//! consistent read.
 //!
-//! In a sloppy quorum, fallbacks answer for token ranges whose owners are all down, as they do when
-//! a single item is read. Then the page has the hints that they keep, but not what only the owners
-//! have. A consistent page never asks fallbacks.
+//! In a sloppy quorum, fallbacks answer for a token range whose owners are all down, as they do for
+//! a single item. The page then has the fallbacks' hints, and lacks the items that only the owners
+//! store. A consistent page never asks fallbacks.
 //!
 //! Caveats: a page is no snapshot. Each item is returned in a version that it had at some moment
 //! while the page was put together. A scan that takes longer than a request may take ends early
@@ -54,12 +54,13 @@ impl NodeSettings {
             return Needed { answers, w: None, fallbacks_count: false };
         }
         if !page.is_consistent() {
-            // The parts of a search lack the versions that a second answer would be compared with.
+            // The parts of a vector search have no versions, so a second answer could not be
+            // compared with the first.
             let r = client_request.overrides.r.filter(|_| page.search().is_none());
             let answers = r.map_or(1, usize::from).min(n);
             return Needed { answers, w: None, fallbacks_count: self.is_sloppy() };
         }
-        // W owners need what is returned, so the page asks as many at once.
+        // W owners must store each returned version, so the page asks at least W of them.
         let fewer = usize::from(mutated(Mutation::PageOfFewer) && meets_all > 1);
         let answers = r.max(meets_all).max(w) - fewer;
         Needed { answers, w: Some(w), fallbacks_count: false }
@@ -98,14 +99,15 @@ impl Node {
         self.ask_for_parts_after(Vote::Refused, request, effects);
     }
 
-    /// Does the same after a lost vote, which is the cause if too few replicas are left.
+    /// Asks for the next part after a replica has failed. If too few replicas are left, that
+    /// failure is reported as the cause.
     fn ask_for_parts_after(&mut self, lost: Vote, request: RequestId, effects: &mut Effects) {
         let lists = Arc::clone(&self.lists);
         let Some(paging) = self.paging(request) else { return };
         let client_request = Arc::clone(&paging.progress.client_request);
         let (given_up, silent) = (paging.given_up.clone(), paging.silent.clone());
         let needed = self.settings.answers_needed(&client_request, lists.n());
-        // An eighth of the time is used up.
+        // The page hurries once an eighth of its time is used up.
         let left = self.operation(request).deadline.since(self.time.now);
         let is_hurried =
             left.0 < self.settings.timeout.0 / 8 * 7 && !mutated(Mutation::ScanNeverHurries);
@@ -151,8 +153,8 @@ impl Node {
         }
     }
 
-    /// Returns until when replicas may be silent before others are asked instead: a quarter of the
-    /// timeout. With capacities, the work on a part can take another quarter.
+    /// Returns the time at which other replicas are asked instead of silent ones. That is after a
+    /// quarter of the timeout. With capacities, the work on a part can take another quarter.
     fn page_patience(&self) -> VirtualTime {
         let share = if self.settings.has_capacities() { 2 } else { 4 };
         self.time.now + Duration((self.settings.timeout.0 / share).max(1))
@@ -229,7 +231,8 @@ impl Node {
             Freshness::AsOf(at) => self.gather_as_of(&parts, at),
             Freshness::Since(_) | Freshness::Between(..) => gather_versions(&parts),
         };
-        // First of all, so that nothing beyond the page is repaired or needs a round.
+        // The page is cut to its length first, so that no item beyond it is repaired or gets a
+        // round.
         cut(&mut found, &mut end, room, &page);
         self.end_patience(patience, request);
         let (lacking, undecided) = match page.is_consistent() {
@@ -337,8 +340,8 @@ impl Node {
         let (have, needed) = (quorum.have(), quorum.needed());
         effects.note(|| Note::Voted { request, replica, vote, stamp: None, have, needed });
         let was_asked = paging.asked.iter().any(|(node, _)| *node == replica);
-        // The node was not asked for a part. It has to store a repair as a new owner, and no other
-        // node can do that for it.
+        // The replica is a new owner that must store a repair. It was not asked for a part, and no
+        // other node can replace it.
         if !was_asked && vote != Vote::TimedOut {
             return self.fail_page(request, vote.failure(quorum.shortfall()), effects);
         }
@@ -379,11 +382,11 @@ impl Node {
         true
     }
 
-    /// Asks anew in an epoch that has just begun.
+    /// Asks the replicas again after the ring has changed.
     pub(in crate::quorum) fn rerun_page(&mut self, request: RequestId, effects: &mut Effects) {
         self.operation_mut(request).epoch = self.lists.epoch();
         if let Some(paging) = self.paging(request) {
-            // Both lists are about the owners of the last epoch.
+            // The lists of failed and of silent replicas describe the previous ring.
             paging.given_up.clear();
             paging.silent.clear();
         }

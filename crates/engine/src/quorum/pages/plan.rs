@@ -25,9 +25,9 @@ impl Plan {
 }
 
 impl Node {
-    /// Chooses the replicas for these token ranges: first this node itself, then the other trusted
-    /// owners, then fallbacks if they count, and last the owners under suspicion. Replicas that
-    /// were `given_up` or stay `silent` are left out. The error says how many are missing.
+    /// Chooses the replicas for these token ranges. This node comes first, then the other trusted
+    /// owners, then fallbacks if they may answer, and last the suspected owners. The replicas in
+    /// `given_up` and `silent` are left out. The error says how many replicas are missing.
     pub(super) fn plan_parts(
         &self,
         ranges: &[(Token, Token)],
@@ -43,9 +43,9 @@ impl Node {
             let mut owners = list.to_vec();
             owners.retain(|node| !given_up.contains(node) && !silent.contains(node));
             let rank = |node: &NodeId| {
-                // While the range changes hands, a consistent page may return only what W of the
-                // new owners have as well. Owners that stay count for both lists, so they come
-                // before the one that leaves.
+                // While the token range moves, a consistent page may return only versions that W of
+                // the new owners have too. An owner that stays counts as an old and as a new owner,
+                // so it is asked before the one that leaves.
                 let is_leaving = needed.w.is_some() && leaves == Some(*node);
                 (self.suspects(*node), is_leaving, *node != self.id, place(*node))
             };
@@ -56,7 +56,7 @@ impl Node {
             // fallback would return a page without its items.
             let is_away = |node: &NodeId| given_up.contains(node) || self.suspects(*node);
             let away = list.iter().copied().filter(is_away);
-            // Only for answers that the trusted owners cannot give.
+            // Fallbacks give only the answers that trusted owners cannot give.
             let away: Vec<NodeId> = away.take(needed.answers.saturating_sub(trusted)).collect();
             let mut fallbacks = match needed.fallbacks_count && !away.is_empty() {
                 true => self.lists.fallbacks(*last),

@@ -8,8 +8,8 @@
 //!   search  all token ranges at once, because a part has only the nearest items of its replica
 //! ```
 //!
-//! Parts are large. So only as many owners of a token range are asked as have to answer, and others
-//! only if these cannot answer, or are slow.
+//! Parts are large, so the coordinator asks only as many owners of a token range as it needs. It
+//! asks further ones only if these fail or are slow.
 
 use std::sync::Arc;
 
@@ -37,9 +37,9 @@ pub(in crate::quorum) struct Paging {
     pub given_up: Vec<NodeId>,
     /// The replicas that have been silent for too long, and are not asked again, either.
     pub silent: Vec<NodeId>,
-    /// The number of the present questions.
+    /// Numbers the current requests for parts, so that responses to earlier ones are ignored.
     pub number: u32,
-    /// The token ranges of these questions, in order: the first and the last position of each.
+    /// The token ranges of these requests in order, each as its first and its last position.
     pub ranges: Vec<(Token, Token)>,
     /// The replicas that were asked, each with its token ranges by number.
     pub asked: Vec<(NodeId, Vec<u32>)>,
@@ -76,8 +76,8 @@ pub(super) struct Needed {
     pub answers: usize,
     /// For a consistent page: how many owners must have each version that it returns.
     pub w: Option<usize>,
-    /// Whether fallbacks may answer for owners that are down. They have only recent writes, and
-    /// nothing of the past.
+    /// Whether fallbacks may answer for owners that are down. Fallbacks have only recent writes,
+    /// and no earlier versions.
     pub fallbacks_count: bool,
 }
 
@@ -191,7 +191,7 @@ impl Paging {
     }
 }
 
-/// Drops the items that are beyond the page, before they are repaired for nothing.
+/// Drops the items beyond the end of the page, which need no repair.
 pub(in crate::quorum) fn cut(
     found: &mut Vec<MergedItem>,
     end: &mut Option<ItemKey>,

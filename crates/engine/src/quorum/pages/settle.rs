@@ -1,9 +1,9 @@
 //! The node as coordinator of a consistent page: no later read may miss what the page returns.
 //!
-//! Replicas that lack a returned version are repaired first, as for a consistent read of one item.
-//! Items that had rounds of consensus are treated differently. If a majority has accepted the
-//! version found, it is chosen, and needs nothing more. Otherwise this node runs a round about the
-//! item. The page waits meanwhile.
+//! For most items, the coordinator first repairs the replicas that lack the returned version, as a
+//! consistent read of one item does. An item that had rounds of consensus needs a chosen version
+//! instead. If a majority has accepted the version that was found, that version is chosen.
+//! Otherwise the item is *undecided*, and the page waits while this node runs a round about it.
 
 use std::sync::Arc;
 
@@ -21,8 +21,7 @@ use crate::storage::{Held, ItemKey};
 type Lacking = Vec<(NodeId, Vec<(ItemKey, Held)>)>;
 
 impl Node {
-    /// Returns what each replica lacks of the versions found, and the items that need a round
-    /// first.
+    /// Returns the found versions that each replica lacks, and the keys of the undecided items.
     pub(super) fn lacking_and_undecided(
         &mut self,
         request: RequestId,
@@ -40,14 +39,14 @@ impl Node {
         for MergedItem { key, held, replicas: having, in_rounds, votes } in found {
             let swap = lists.swap_at(key.position);
             if *in_rounds {
-                // The votes were not counted for each list, so while there are two lists they prove
-                // nothing.
+                // While the token range moves, a version needs a majority of its old and of its new
+                // owners. The votes were not counted separately, so they prove neither.
                 if *votes < votes_needed || swap.is_some() {
                     undecided.push(key.clone());
                 }
                 continue;
             }
-            // While the range changes hands, the version must be on W of the new owners as well.
+            // While the token range moves, W of its new owners must have the version too.
             let stay = |node: &NodeId| swap.is_none_or(|swap| *node != swap.leaves);
             let is_short = paging.asked_at(key.position).filter(stay).count() < w;
             let joins = swap.filter(|_| is_short).map(|swap| swap.joins);
@@ -60,13 +59,13 @@ impl Node {
                 }
             }
         }
-        // `settle_page` takes them from the end.
+        // `settle_page` takes the keys from the end of this list.
         undecided.reverse();
         (lacking, undecided)
     }
 
-    /// Counts a replica's confirmation that it has what it lacked. `in_rounds`: the items that need
-    /// a round all the same.
+    /// Counts a replica's confirmation that it has stored the repairs. `in_rounds` has the items of
+    /// which that replica knows a round, and which therefore become undecided.
     pub(in crate::quorum) fn count_page_repair(
         &mut self,
         replica: NodeId,
@@ -104,8 +103,8 @@ impl Node {
             return self.turn_page(request, gathered, effects);
         };
         let Some(operation) = self.operation_in_time(request) else { return };
-        // For the time of the round, the operation is a consistent read of this item, and the page
-        // waits in the `Attempt`.
+        // During the round, the operation is a consistent read of this item. The `Attempt` keeps
+        // the page until then.
         let client = operation.client_request.client;
         let action = Action::GetConsistent;
         let overrides = Overrides::default();
@@ -135,10 +134,10 @@ impl Node {
         let operation = self.operation_mut(request);
         let VotingStage::Round(attempt) = &mut operation.stage else { return };
         let Some(mut paging) = attempt.page.take() else { return };
-        // The operation is about the page again.
+        // The operation gets the request for the page back.
         operation.client_request = Arc::clone(&paging.progress.client_request);
         let mut gathered = paging.take_gathered();
-        // The page can end before the first item that is still undecided.
+        // After a failed round, the page keeps the items before the first undecided one.
         if let Answer::Failed(_) = answer {
             let is_decided = |(key, _): &PageEntry| !gathered.undecided.contains(key);
             paging

@@ -8,12 +8,12 @@
 //!
 //! An accepted version is only a *proposal*, until [`super::learner`] finds it chosen.
 //!
-//! A promise binds the owner from the moment when its record is appended. It is sent once the
-//! record is durable, and the item's version is looked up only then: so it includes everything that
-//! was appended before.
+//! An owner obeys a promise as soon as it has appended the record. It sends the promise once that
+//! record is durable, and reads the item's version only then. So the promise reports every version
+//! that was appended before it.
 //!
-//! Even a refusal waits until the reason for it is durable. For the proposer may conclude from it
-//! that this owner will never accept its version, and that must remain true after a crash.
+//! A refusal also waits until its reason is durable. The proposer may conclude from a refusal that
+//! this owner will never accept its version, and that must remain true after a crash.
 
 use serde::{Deserialize, Serialize};
 
@@ -50,7 +50,7 @@ pub(in crate::quorum) struct Refusal {
     pub ballot: Stamp,
     /// The higher ballot that it knows of.
     pub highest: Stamp,
-    /// Whether it has never accepted anything at that ballot. If so, it never will.
+    /// Whether the owner has accepted nothing at the refused ballot. In that case it never will.
     pub never: bool,
 }
 
@@ -80,8 +80,9 @@ impl Node {
     /// Returns this node's state as an acceptor: the highest ballot that it has promised for an
     /// item, and the highest stamp that it holds.
     ///
-    /// Of collected tombstones and released ballots only the highest time is known. It counts as a
-    /// promise, because a lower ballot could be older than one of them.
+    /// After collecting tombstones or releasing ballots, the node remembers only their highest
+    /// time. That time counts as a promise, because a lower ballot could be older than a collected
+    /// tombstone.
     pub(in crate::quorum) fn acceptor(&self, key: &ItemKey) -> Acceptor<Stamp, ()> {
         let promised = self.store.promised(key).max(self.state.log.promised(key));
         let floor = self.store.floor();
@@ -129,10 +130,11 @@ impl Node {
             true => Record::Own { key: key.clone(), version },
         };
         self.append(record, request, Cause::Round, OnceDurable::Nothing, effects);
-        // In memory only: after a restart this owner cannot say what a plain version has replaced.
+        // The last vote is kept only in memory. After a restart, this owner does not know which
+        // accepted version a plain write has replaced.
         let vote = LastVote { ballot: Some(ballot), lineage, at: self.time.now };
         self.state.last_votes.insert(key.clone(), vote);
-        // The vote has the later record of the two. Once it is durable, so is the version.
+        // The vote is appended after the version. So once the vote is durable, the version is too.
         let then = OnceDurable::Accepted(Box::new(asked));
         self.append(Record::Accepted { key, ballot }, request, Cause::Round, then, effects);
     }
@@ -211,11 +213,12 @@ impl Node {
         self.send_round_step(asked.proposer, asked.key.clone(), step, effects);
     }
 
-    /// Refuses a plain write or a consistent read of an item that had rounds. False if it had none,
-    /// so that the request may go on.
+    /// Refuses a plain write or a consistent read of an item that had rounds. Returns false if the
+    /// item had no round, and the request may go on.
     ///
-    /// A round knows only what its promises contain. A plain write could be acknowledged beside it,
-    /// by owners that the round has not asked. The repair of a consistent read is such a write.
+    /// A round sees only the versions that its promises report. Owners outside its quorum could
+    /// acknowledge a plain write that the round never sees. A consistent read is refused too,
+    /// because its repair is a plain write.
     pub(in crate::quorum) fn refuses_plain(
         &mut self,
         coordinator: NodeId,
@@ -249,7 +252,8 @@ impl Node {
         let count = promises.len() as u32;
         effects.note(|| Note::LearnsPromises { peer, count });
         for (key, ballot) in promises {
-            // Votes up to that ballot may have been given in this node's place.
+            // This node before it lost its disk, or the former owner, may have voted up to that
+            // ballot.
             if self.state.last_votes.get(&key).is_some_and(|vote| vote.ballot < Some(ballot)) {
                 self.state.last_votes.remove(&key);
             }

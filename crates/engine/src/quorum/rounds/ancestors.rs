@@ -1,4 +1,5 @@
-//! The versions that a proposal carries or withdraws, so that an item's history has each change once.
+//! Keeps an item's history complete when rounds are interrupted. A proposal *carries* copies of
+//! earlier versions that too few owners have stored.
 //!
 //! ```text
 //!   A   v1  v2           v2 timed out: only A has accepted it
@@ -6,22 +7,21 @@
 //!   C   v1      v2 v3    v3 carries v2, so B and C have it as well
 //! ```
 //!
-//! Readers of the change log ask so many owners that they meet every version which a quorum has.
-//! Without its copy in v3, they could miss v2 if A is down, and take v3 for a change of v1.
+//! A reader of the change log asks enough owners to find every version that a quorum has stored. If
+//! v3 did not carry v2, and A were down, the reader would miss v2 and report v3 as a change of v1.
 //!
-//! **Each version from which a chosen one was made is on a quorum of owners.** Say x is such a
-//! version, and y was made from it. Either the proposer of y knew of a quorum that had x, or y
-//! carries x. A proposer that makes the next version from y follows the same rule: that version
-//! carries x, too, as long as no quorum is known to have it. So once one of them is chosen, a quorum
-//! has x: it was known to have it, or has stored it with the chosen version. Copies that replicas
-//! pass on carry x as well.
+//! **The rule: a quorum of owners stores every ancestor of a chosen version.** A new version
+//! carries each of its ancestors, unless its proposer knows that a quorum has stored that ancestor.
+//! When the new version is chosen, a quorum has stored it together with the ancestors that it
+//! carries. Repairs copy those ancestors too.
 //!
-//! An owner whose newest version is y has what y carries. So the promises show which versions a
-//! quorum has. The version that was found is always carried: as the old image of its successor it is
-//! needed wherever that is stored.
+//! The proposer learns what a quorum has from the promises: an owner that reports a version also
+//! has the ancestors which that version carries. The direct predecessor is always carried, because
+//! a stream record needs it as its old image.
 //!
-//! **A plain version names no predecessor**: in a history it follows the next lower stamp. So a
-//! request that had to try again settles the history of its earlier versions. It carries the one
+//! **A plain write does not record its predecessor.** In a history, it follows the version with the
+//! next lower stamp. So a request that needed several attempts must say which of its own versions
+//! counts. Its proposal carries the version that took effect, and *withdraws* the others.
 //! that has taken effect, and withdraws the others.
 
 use super::attempt::Attempt;
@@ -31,9 +31,9 @@ use crate::quorum::Node;
 use crate::storage::{Ancestor, ItemKey, Origin, RoundMark, Version};
 
 impl Node {
-    /// Returns the notes of an attempt's proposal about the item's history: none if the table does
-    /// not record its changes. `made_as`: if it is the request's own write, the stamp under which
-    /// that was made.
+    /// Returns the predecessor, the carried versions and the withdrawn versions for a proposal. The
+    /// result is empty if the table keeps no history. If the proposal is the request's own write,
+    /// `made_as` is the stamp with which that write was first proposed.
     pub(super) fn history_for(
         &self,
         key: &ItemKey,
@@ -46,7 +46,8 @@ impl Node {
             return RoundMark::default();
         }
         let found = attempt.proposal.found().map(|(_, found)| found);
-        // While there are two lists of owners, the promises were not counted for each.
+        // While the token range moves, it has an old and a new list of owners. The promises were
+        // not counted for each list, so they do not show what a quorum has.
         let is_in_one_list = self.lists.swap_at(key.position).is_none();
         let quorum =
             is_in_one_list.then(|| usize::from(self.settings.votes_in_round(self.lists.n())));
@@ -68,14 +69,14 @@ impl Node {
     }
 }
 
-/// Returns a version after those that it carries.
+/// Returns the versions that a version carries, and then the version itself.
 fn with_carried(version: &Version) -> Vec<Ancestor> {
     version.ancestors().iter().cloned().chain([version.into()]).collect()
 }
 
-/// Returns what a version carries that is made from `found`. `reported`: the newest version of each
-/// owner that was asked. `quorum`: how many owners must have a version; `None` if that cannot be
-/// told from these.
+/// Returns the versions that a successor of `found` must carry. `reported` has the newest stamp of
+/// each owner that has promised. `quorum` is the number of owners that must have a version, or
+/// `None` if the promises cannot prove that.
 fn carried(found: &Version, reported: &[Stamp], quorum: Option<usize>) -> Vec<Ancestor> {
     let mut all = with_carried(found);
     let is_known = |stamp: Stamp| all.iter().any(|ancestor| ancestor.stamp == stamp);
@@ -84,7 +85,7 @@ fn carried(found: &Version, reported: &[Stamp], quorum: Option<usize>) -> Vec<An
         quorum.is_some_and(|quorum| having.count() >= quorum)
     };
     let begin = match all.iter().position(|ancestor| !is_on_quorum(ancestor)) {
-        // The version before it is its old image.
+        // The first version that a quorum lacks needs its predecessor as its old image.
         Some(missing) => missing.saturating_sub(1),
         None => all.len() - 1,
     };

@@ -49,19 +49,19 @@ pub(in crate::quorum) struct Attempt {
     pub phase: Phase,
     /// The highest ballot that has preempted this attempt.
     pub preempted_by: Option<Stamp>,
-    /// When it ends at the latest, if it was preempted and depends on owners that are silent.
+    /// The latest end of an attempt that was preempted and still waits for silent owners.
     pub patience: Option<VirtualTime>,
     /// How many attempts have failed before.
     pub earlier: u8,
-    /// Whether a write of its own was ever proposed.
+    /// Whether the request has ever proposed its own write.
     pub has_proposed: bool,
-    /// Those of its own versions that an owner may have stored.
+    /// The request's own versions that an owner may have stored.
     pub pending: Vec<PendingWrite>,
     /// The owners that have refused the plain write with which the request began.
     pub refused_plain: Vec<NodeId>,
     pub votes: LastVotes,
-    /// The request's own earlier version that the found one includes. The request is done once the
-    /// found version is chosen.
+    /// The request's own earlier version, if the found version was made from it. Then the request
+    /// is done once the found version is chosen.
     pub made: Option<PendingWrite>,
     /// The consistent page that needs this round, as one of its items is undecided.
     pub page: Option<Box<Paging>>,
@@ -121,7 +121,7 @@ impl Attempt {
         }
     }
 
-    /// Returns the question for an owner; `None` while no votes are needed.
+    /// Returns the message that asks an owner for its vote, or `None` while no votes are needed.
     pub fn question(&self, key: ItemKey) -> Option<Body> {
         match &self.phase {
             Phase::Preparing => Some(Body::Prepare { key, ballot: self.proposal.ballot() }),
@@ -157,15 +157,15 @@ impl NodeSettings {
         majority.max(self.w.min(asked as u8)) - fewer
     }
 
-    /// Whether so many votes of `n` owners always include one of each round's quorum.
+    /// Whether any set of this many votes among `n` owners overlaps the quorum of every round.
     pub(in crate::quorum) fn meets_rounds(&self, votes: u8, n: usize) -> bool {
         !self.is_sloppy() && usize::from(votes + self.votes_in_round(n)) > n
     }
 }
 
 impl Node {
-    /// Returns an empty tally of all owners. While the token range changes hands, it needs a quorum
-    /// in both lists.
+    /// Returns an empty tally of all owners. While the token range moves, the tally needs a quorum
+    /// of the old owners and one of the new owners.
     pub(super) fn round_tally(&self, key: &ItemKey) -> Tally {
         self.tally_of_owners(key, self.settings.votes_in_round(self.lists.n()))
     }
@@ -212,8 +212,8 @@ impl Node {
         self.prepare_in_turn(request, effects);
     }
 
-    /// Returns the first attempt of a request. `above`: the stamp that its ballot has to surpass,
-    /// of the request's own plain write or of a transaction's commit.
+    /// Returns the first attempt of a request. Its ballot must be higher than `above`, which is the
+    /// stamp of the request's own plain write, or of a transaction's commit.
     pub(in crate::quorum) fn first_attempt(
         &mut self,
         key: &ItemKey,
@@ -235,8 +235,8 @@ impl Node {
         effects: &mut Effects,
     ) -> Stamp {
         let highest = self.acceptor(key).highest().max(above).map(|stamp| stamp.time);
-        // The ballot becomes the stamp of the chosen version. So its time comes from the same
-        // source.
+        // The ballot becomes the stamp of the chosen version. So its time comes from the same clock
+        // as the stamps of plain writes.
         let clock = self.time.clock;
         let time = match self.settings.modes.timestamps {
             Timestamps::Hlc => {
@@ -253,7 +253,7 @@ impl Node {
                 clock.max(highest.map_or(HybridTime::default(), HybridTime::next))
             }
         };
-        // Nothing is above the end of time, which a snapshot may contain.
+        // A snapshot may contain the highest possible time, and no ballot can be above that.
         let is_above = |highest| time > highest || highest.clock_us() == u64::MAX;
         debug_assert!(highest.is_none_or(is_above), "a ballot is not above those that are known");
         Stamp { time, dot: self.state.stamps.next_dot(self.id, self.expires) }
@@ -284,8 +284,8 @@ impl Node {
         let key = client_request.key.clone();
         let stamp = written.as_ref().map(|version| version.stamp);
         effects.note(|| Note::TurnsToRound { request, replica, stamp });
-        // The plain write may be on some replicas already. The round has to go above it, and to
-        // find out whether it has taken effect.
+        // Some replicas may have stored the plain write already. So the round needs a higher
+        // ballot, and must find out whether that write has taken effect.
         let mut stage = self.first_attempt(&key, stamp, effects);
         if let VotingStage::Round(attempt) = &mut stage {
             attempt.pending.extend(written.map(PendingWrite::plain));

@@ -8,8 +8,9 @@
 //!                         └ otherwise                             ──▶ accept it again ────┘
 //! ```
 //!
-//! A majority is enough, even if W is more, because no write is acknowledged here. A round that is
-//! preempted or lacks votes just ends. Its cause remains, and starts the next one.
+//! A majority is enough, even if W is more, because these rounds acknowledge no write. A round that
+//! is preempted or lacks votes just ends. The proposal is then still undecided, or the item still
+//! expired, so the owner starts another round later.
 
 use std::collections::{BTreeMap, VecDeque};
 
@@ -26,7 +27,7 @@ use crate::quorum::replica::OnceDurable;
 use crate::ring::Epoch;
 use crate::storage::{Held, ItemKey, Record, RoundMark, Version};
 
-/// How many rounds run at a time, besides those that reads wait for.
+/// The most rounds that run at a time. Rounds that a read waits for do not count.
 const MOST: usize = 64;
 
 #[derive(Clone, Debug, Default, PartialEq, Eq, Serialize, Deserialize)]
@@ -42,7 +43,8 @@ pub(in crate::quorum) struct BackgroundRounds {
 struct Running {
     key: ItemKey,
     epoch: Epoch,
-    /// The start of its phase. Each has a timeout of its own, as one may be too short for both.
+    /// The start of the round's current phase. Each phase gets a whole timeout, which may be too
+    /// short for both together.
     began: VirtualTime,
     attempt: Attempt,
 }
@@ -116,7 +118,8 @@ impl Node {
         }
     }
 
-    /// Returns a span up to `most`, so that owners do not preempt each other in step.
+    /// Returns a delay of up to `most`, so that the owners do not start together and preempt each
+    /// other.
     pub(super) fn random_span(&mut self, most: Duration) -> Duration {
         Duration(1 + self.state.background.choices.below(most.0.max(1)))
     }
@@ -200,7 +203,7 @@ impl Node {
         }
     }
 
-    /// Stores the result of another node's round, which makes this node's needless.
+    /// Stores the result of another node's round, so this node needs no round of its own.
     pub(in crate::quorum) fn take_result(
         &mut self,
         key: &ItemKey,
@@ -269,10 +272,11 @@ impl Node {
         };
         let (stamp, ballot) = (*stamp, attempt.proposal.ballot());
         let swept = self.is_swept_by_round(key, found).then_some(self.time.date);
-        // While there are two lists of owners, the votes were not counted for each.
+        // While the token range moves, the votes were not counted for its old and new owners
+        // separately.
         let is_chosen = attempt.proposal.votes_for_found() >= attempt.tally.quorum().needed()
             && self.lists.swap_at(key.position).is_none();
-        // A higher proposal of this node ends only by a version above it.
+        // If this node has a higher proposal, only a version above that proposal can end it.
         if is_chosen
             && swept.is_none()
             && self.store.highest(key).is_none_or(|it| it.stamp <= stamp)

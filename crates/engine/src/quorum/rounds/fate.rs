@@ -1,9 +1,10 @@
-//! A write takes effect at most once: how a round finds out whether it has done so already.
+//! Finds out whether an earlier attempt of a request has taken effect, so that no write is applied
+//! twice.
 //!
-//! A version that too few owners have stored is not lost. Other proposers may have found it, chosen
-//! it, and gone on from it. That goes for the proposal of an attempt that was preempted, and for a
-//! plain write that some owners stored before another one refused it. So each attempt first looks
-//! for the request's earlier versions in the [`Lineage`] of the newest one:
+//! A version can take effect although too few owners have stored it. Another proposer may find it,
+//! choose it, and make the next version from it. This can happen to the proposal of a preempted
+//! attempt, and to a plain write that some owners stored before another one refused it. So each
+//! attempt first looks for the request's earlier versions in the [`Lineage`] of the newest version:
 //!
 //! | the newest version | the request |
 //! |---|---|
@@ -23,7 +24,7 @@
 //!                                              between v and p2 has had no effect.
 //! ```
 //!
-//! The first line relies on stamps that follow real time, as every plain write does.
+//! The first case assumes that stamps follow real time, as every plain write does.
 
 use std::sync::Arc;
 
@@ -41,11 +42,12 @@ use crate::quorum::Node;
 use crate::quorum::request::{Operation, VotingStage};
 use crate::storage::{ItemKey, Version};
 
-/// A version of the request's own write, of which it is unknown whether it has taken effect.
+/// A version of the request's own write that may or may not have taken effect.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::quorum) struct PendingWrite {
     pub version: Version,
-    /// The stamp under which the version was made. It has another one if it was proposed again.
+    /// The stamp of the version's first proposal. Each further proposal gives the version a new
+    /// stamp.
     pub made_as: Stamp,
     /// The item that it replaces.
     pub before: Option<Arc<Item>>,
@@ -116,7 +118,8 @@ impl PendingWrite {
         Self { made_as: version.stamp, version, before: None, owners: None }
     }
 
-    /// Whether it is part of a version with this lineage; `None` if that is unknown.
+    /// Whether this write is part of a version with that lineage, or `None` if the lineage is too
+    /// short to tell.
     fn is_in(&self, lineage: &Lineage<Stamp>) -> Option<bool> {
         let stamp = self.version.stamp;
         match self.owners.is_none() && Some(stamp) <= lineage.parts().beginning {
@@ -149,8 +152,8 @@ impl Attempt {
         }
     }
 
-    /// Takes into account that an owner will never accept the proposal at this ballot. A proposal
-    /// without any such owner left is forgotten.
+    /// Records that an owner will never accept the proposal at this ballot. Once no owner can have
+    /// accepted a proposal, the request forgets it.
     pub(super) fn forget_pending(&mut self, ballot: Stamp, owner: NodeId) {
         let at_ballot = self.pending.iter_mut().filter(|own| own.version.stamp == ballot);
         for owners in at_ballot.filter_map(|own| own.owners.as_mut()) {
@@ -182,8 +185,9 @@ impl Node {
 
     /// Returns the lineage of an attempt's proposal. `is_own`: it is the request's own write.
     ///
-    /// Only the coordinator of a write looks for it. So each coordinator removes its own writes
-    /// that are over, and a lineage has about one entry for each, however busy the item is.
+    /// Only a write's own coordinator looks for it in a lineage. So each coordinator removes its
+    /// finished writes, and a lineage keeps about one entry for each coordinator, however busy the
+    /// item is.
     pub(super) fn lineage_for(
         &self,
         key: &ItemKey,
@@ -203,8 +207,8 @@ impl Node {
         if !is_own {
             return lineage;
         }
-        // The writes of other coordinators are dropped after two timeouts: no request waits longer
-        // than one, and clocks nearly always differ by less than another.
+        // The writes of other coordinators are dropped after two timeouts. A request waits for at
+        // most one timeout, and the second one allows for clocks that differ.
         let ballot = attempt.proposal.ballot();
         let needed_from = ballot.time.clock_us().saturating_sub(self.time.two_timeouts.0);
         lineage.of_next(ballot, |older| older.time.clock_us() >= needed_from)

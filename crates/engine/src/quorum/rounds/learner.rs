@@ -8,10 +8,11 @@
 //!               chosen v ─────────────────▶ v is stored: reads, indexes and anti-entropy see it
 //! ```
 //!
-//! A proposal can lose against another one, and its write is then refused. If a client had read it,
-//! that client could overwrite the winner: with optimistic locking, both have the same version number.
+//! Reads must not see a proposal, because it can lose against another one. With optimistic locking,
+//! both have the same version number. So a client that had read the loser could overwrite the
+//! winner.
 //!
-//! No owner acknowledges the last message. One that misses it finds out by a round of its own
+//! Owners do not acknowledge the message "chosen". An owner that misses it runs a round of its own
 //! ([`super::background`]), and reads wait meanwhile ([`super::waiting`]).
 //!
 //! Caveat: a proposal that is on the disk is stored without another sync.
@@ -33,7 +34,7 @@ impl Node {
     ) {
         effects.note(|| Note::Accepted { request, stamp: version.stamp });
         effects.propose(&self.store, &key, &version);
-        // No proposer is at work on the tombstone of a sweep.
+        // The tombstone of an expiry sweep has no proposer that would finish its round.
         if self.needs_round_for(&key, &version) {
             self.state.rounds.enqueue(key.clone(), self.time.now);
         }

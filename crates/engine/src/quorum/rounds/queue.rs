@@ -1,9 +1,8 @@
 //! Rounds of one coordinator about the same item: one after the other.
 //!
-//! Concurrent rounds about one item preempt each other: each prepare makes the ballots of the
-//! others too low. Between coordinators, only random waiting can settle that. But a single
-//! coordinator can queue its own rounds. So if many clients increment the same counter, at most N
-//! coordinators compete, and not all clients.
+//! Concurrent rounds about one item preempt each other, because each prepare makes the other
+//! ballots too low. Different coordinators can only wait for a random time, but one coordinator can
+//! queue its own rounds. So if many clients increment the same counter, at most N rounds compete.
 //!
 //! Reads start without queueing, because they mostly need nothing but the promises. A read that was
 //! preempted queues before it tries again: two reads could otherwise preempt each other for ever.
@@ -30,8 +29,8 @@ impl Operation {
         if self.client_request.key != *key || !attempt.tally.is_open() {
             return None;
         }
-        // The first attempt of a read runs beside others: mostly it needs nothing but their
-        // promises.
+        // The first attempt of a read does not queue, because promises are usually all that it
+        // needs.
         let is_to_be_alone = self.client_request.action.is_write() || attempt.earlier > 0;
         is_to_be_alone.then_some(match attempt.phase {
             Phase::Queued => QueuePosition::Queued,
@@ -76,7 +75,7 @@ impl Node {
     /// request queues, and [`Node::call_next`] wakes it.
     pub(super) fn is_its_turn(&mut self, request: RequestId, effects: &mut Effects) -> bool {
         let key = &self.operation(request).client_request.key;
-        // Queued requests do not hold it up, only a running round does.
+        // Only a running round delays this request. Queued requests do not.
         let is_ahead = |other, place| other != request && place == QueuePosition::AtWork;
         let ahead = self.state.operations.first_round_about(key, is_ahead);
         if let Some(ahead) = ahead {
@@ -92,8 +91,8 @@ impl Node {
         if let Some(next) = operations.first_round_about(key, |_, _| true)
             && operations.first_round_about(key, is_at_work).is_none()
         {
-            // Through the alarm, not by a call: if each round in a long queue fails at once, the
-            // calls would nest as deep as the queue is long.
+            // An alarm wakes the round. A direct call would nest as deep as the queue is long, if
+            // each round in the queue fails at once.
             self.deadlines.set(self.time.now, next);
         }
     }

@@ -28,7 +28,7 @@ use crate::storage::{RoundMark, Version};
 enum Decision {
     /// Propose the version that was found again.
     Again(Version),
-    /// The same, where that version includes the request's own earlier one, `made`.
+    /// Propose the found version again. It was made from `made`, the request's own earlier version.
     Made { version: Version, made: PendingWrite },
     /// Propose the request's own write.
     Own(Version, OwnWrite),
@@ -49,15 +49,15 @@ impl Node {
         let ballot = attempt.proposal.ballot();
         let (needed, w) = (attempt.tally.quorum().needed(), self.settings.w);
         let is_strict = self.settings.modes.quorum == QuorumMode::Strict;
-        // If every quorum of a plain write overlaps this one, an owner that has promised refuses
-        // it.
+        // If this quorum overlaps every quorum of a plain write, some owner that has promised will
+        // refuse that write.
         let is_exclusive = is_strict && needed + w > attempt.tally.quorum().asked();
         effects.note(|| Note::Prepares { request, ballot, needed, is_exclusive });
         self.ask_all(request, effects);
     }
 
-    /// Begins another attempt in an epoch that has just begun. The votes of the last one do not
-    /// count any longer.
+    /// Begins another attempt after the ring has changed. The votes of the previous attempt no
+    /// longer count.
     pub(in crate::quorum) fn rerun_round(&mut self, request: RequestId, effects: &mut Effects) {
         let epoch = self.lists.epoch();
         let key = self.operation(request).client_request.key.clone();
@@ -98,8 +98,9 @@ impl Node {
         }
         let Some((_, vote, reached)) = attempt.tally.voted(owner) else { return };
         let stamp = attempt.add_promise(content);
-        // If there is no version, nothing was chosen, and a proposer is free. It goes on from its own
-        // earlier version, which could otherwise come to light after the answer.
+        // If the owners have no version, nothing was chosen, and the proposer may propose any. It
+        // continues from its own earlier version, which a later round could otherwise find after
+        // the answer.
         if reached
             && attempt.proposal.found().is_none()
             && let Some(PendingWrite { version, .. }) = attempt.pending.last()
@@ -137,8 +138,8 @@ impl Node {
             let mark = RoundMark { transaction, ..RoundMark::default() }.stored();
             Decision::Own(Version { mark, ..Version::new(ballot, item) }, own)
         };
-        // First of all it must be clear whether the write is already done: it would otherwise be
-        // applied twice.
+        // The proposer first checks whether the write has taken effect, so that it is not applied
+        // twice.
         let is_careless =
             mutated(Mutation::PlainWriteAppliedAgain) && !client_request.action.depends_on_found();
         if let Some(found) = found.filter(|_| !is_careless) {
@@ -167,8 +168,8 @@ impl Node {
                 let before = found.and_then(|found| found.item.clone());
                 return own(item, transaction, OwnWrite { made_as: ballot, before });
             }
-            // A read may have returned this write, so it is too late to refuse it. It replaces the
-            // lock, as it would if its owner had promised first.
+            // A read may have returned this write, so it is too late to refuse it. The write
+            // replaces the lock, as it would have done if it had reached the owner before the lock.
             Some(WriteOutcome::Locked) if self.may_be_stored(&client_request.key, attempt) => {
                 let item = client_request.action.item().cloned();
                 return own(item, None, OwnWrite { made_as: ballot, before: None });
@@ -182,14 +183,14 @@ impl Node {
             }
             Some(WriteOutcome::Seen) | None => {}
         }
-        // There is nothing to write, and the answer will be the version that was found. It must be
-        // chosen before, or a later round could miss it. If a majority has accepted it, it is
-        // chosen.
+        // There is nothing to write, so the answer is the found version. That version must be
+        // chosen first, or a later round could miss it. If a majority has accepted it, it is chosen
+        // already.
         //
-        // In two cases that cannot be concluded, and it is proposed again. While there are two
-        // lists of owners, the votes were not counted for each. And if an owner may have stored
-        // an earlier version of this request, that one could still be found and chosen after a
-        // refusal, unless a majority now votes at a higher ballot.
+        // It is proposed again in two cases, even with such a majority. First, while the token
+        // range moves, the votes were not counted for its old and new owners separately. Second, an
+        // owner may have stored an earlier version of this request. A later round could choose that
+        // version after the refusal, unless a majority now votes at a higher ballot.
         let is_in_one_list = self.lists.swap_at(client_request.key.position).is_none();
         let votes = attempt.proposal.votes_for_found();
         let is_chosen = is_in_one_list
@@ -314,7 +315,7 @@ impl Node {
     ) {
         let Some(operation) = self.operation_in_time(request) else { return };
         let VotingStage::Round(attempt) = &mut operation.stage else { return };
-        // One owner less that could bring the proposal back.
+        // This owner has not accepted the proposal, so no later round can find it there.
         if never {
             attempt.forget_pending(ballot, owner);
         }
@@ -326,8 +327,9 @@ impl Node {
         }
     }
 
-    /// Begins or ends the short wait of an attempt that one owner has preempted, and another one has
-    /// voted for. The third may be paused, but the next attempt can do without it.
+    /// Begins or ends a short wait for the remaining owners, after one owner has preempted the
+    /// attempt and another has voted for it. The remaining owners may be paused, and the next
+    /// attempt does not need them.
     fn limit_wait(&mut self, request: RequestId) {
         let Some(Operation { stage: VotingStage::Round(attempt), deadline, .. }) =
             self.state.operations.get_mut(request)

@@ -1,10 +1,13 @@
-//! Reads that meet a proposal. Its write may be acknowledged already, so the replica responds only
-//! when it knows the result: mostly within one round trip.
+//! Reads that find a proposal on a replica. The proposal's write may be acknowledged already, so
+//! the replica responds only when it knows whether the proposal was chosen. That usually takes one
+//! round trip.
 //!
-//! After a fifth of the timeout, the replica starts a round of its own. A read that may be stale then
-//! gets the stored version, as that round may lack a majority. Any other read goes on waiting.
+//! After a fifth of the timeout, the replica starts a round of its own. That round may lack a
+//! majority, so an eventually consistent read now gets the stored version. Any other read goes on
+//! waiting.
 //!
-//! A read waits only for the proposals that it has met, so later writes cannot hold it up.
+//! A read waits only for the proposals that existed when it arrived, so later writes cannot delay
+//! it.
 
 use serde::{Deserialize, Serialize};
 
@@ -15,7 +18,7 @@ use crate::quorum::Node;
 use crate::ring::Epoch;
 use crate::storage::{ItemKey, Proposals, Version};
 
-/// What a coordinator wants to read.
+/// The items that a coordinator wants to read.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize, Deserialize)]
 pub(in crate::quorum) enum Question {
     Item { key: ItemKey, is_quorum: bool },
@@ -30,9 +33,9 @@ pub(in crate::quorum) struct WaitingRead {
     question: Question,
     /// The proposals that it waits for.
     pub awaited: Vec<(ItemKey, Stamp)>,
-    /// When the replica starts its next round about them.
+    /// The time at which the replica starts its next round about these proposals.
     pub next: VirtualTime,
-    /// When the coordinator has given up.
+    /// The time after which the coordinator no longer waits for a response.
     deadline: VirtualTime,
 }
 
