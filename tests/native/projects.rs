@@ -123,6 +123,8 @@ fn a_fallback_is_evaluated_only_if_it_is_needed() {
         (r#"${self:custom.table, "${cf:base.Prefix}-orders"}"#, "own"),
         (r#"${self:custom.none, "${self:service}-orders"}"#, "shop-orders"),
         ("${self:custom.none, ${self:custom.table}}", "own"),
+        ("${env:SHOP_A, ${env:SHOP_B}, 'last'}", "last"),
+        ("${env:SHOP_A, ${env:SHOP_B, ${self:custom.table}}, 'last'}", "own"),
         ("${env:SHOP_TABLE, null}", "Orders"),
         ("${env:SHOP_TABLE, 'null'}", "null"),
         (r#"!Select [1, !Split [',', "${env:SHOP_TABLES, 'carts,orders'}"]]"#, "orders"),
@@ -153,6 +155,7 @@ fn seeds_have_binary_values_and_a_mistake_in_their_list_is_named() {
     for wrong in [
         "[{table: orders, sources: [items.json]}]",
         "{table: orders, source: [items.json]}",
+        "{table: orders, sources: [items.json]}",
         "{sources: [{table: orders, sources: items.json}]}",
         "{sources: [{sources: [items.json]}]}",
     ] {

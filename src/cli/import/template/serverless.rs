@@ -90,10 +90,10 @@ impl<'a> Resolver<'a> {
         let is_empty = category.is_null() || category.as_object().is_some_and(Map::is_empty);
         let mut seeds = Vec::new();
         for source in list(category, "sources").filter(|it| is_empty || !it.is_empty())? {
+            let table = source["table"].as_str()?;
             for (name, has_buffers) in [("sources", true), ("rawsources", false)] {
                 for file in list(source, name)? {
-                    let (table, file) =
-                        (source["table"].as_str()?, self.stack.beside(file.as_str()?));
+                    let file = self.stack.beside(file.as_str()?);
                     seeds.push(Seed { table: table.to_owned(), file, has_buffers });
                 }
             }
@@ -113,7 +113,7 @@ impl<'a> Resolver<'a> {
         own: Option<&Value>,
     ) -> Result<Cow<'a, Value>> {
         let mut first = None;
-        for written in variables::alternatives(alternatives) {
+        for written in variables::in_order(alternatives) {
             if written == "null" {
                 return Ok(Cow::Owned(Value::Null));
             }

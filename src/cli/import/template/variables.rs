@@ -1,5 +1,8 @@
 //! The syntax of `${…}`. A variable can be inside another one, and a quoted fallback can have any sign.
 
+/// Bounds the recursion of [`in_order`]. A variable that is nested deeper must have a value.
+const MOST_OPENED: usize = 16;
+
 /// Returns the position of each comma and brace that belongs to the variable itself. `inside` is the
 /// text after its `${`.
 fn own_signs(inside: &str) -> impl Iterator<Item = (usize, char)> {
@@ -28,9 +31,23 @@ pub fn split(inside: &str) -> Option<(&str, &str)> {
 }
 
 /// Returns the source and the fallbacks in `opt:stage, self:provider.stage, 'dev'`.
-pub fn alternatives(variable: &str) -> impl Iterator<Item = &str> {
+fn alternatives(variable: &str) -> impl Iterator<Item = &str> {
     let ends = own_signs(variable).map(|(at, _)| at).chain([variable.len()]);
     ends.scan(0, |begin, end| Some(variable[std::mem::replace(begin, end + 1)..end].trim()))
+}
+
+/// The same, but a fallback that is a whole variable gives its own alternatives. So if it has no value, the
+/// next fallback is tried.
+pub fn in_order(variable: &str) -> Vec<&str> {
+    fn opened(written: &str, levels: usize) -> Vec<&str> {
+        match written.strip_prefix("${").and_then(split) {
+            Some((inner, "")) if levels > 0 && is_serverless(inner) => {
+                alternatives(inner).flat_map(|it| opened(it, levels - 1)).collect()
+            }
+            _ => vec![written],
+        }
+    }
+    alternatives(variable).flat_map(|it| opened(it, MOST_OPENED)).collect()
 }
 
 /// Whether a variable is one of the Serverless Framework, and not of `Fn::Sub`.
