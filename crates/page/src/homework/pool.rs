@@ -6,7 +6,7 @@
 use serde::{Deserialize, Serialize};
 
 use super::{Assignment, Task};
-use crate::practice::{Exercise, Kind, Line};
+use crate::practice::{Exercise, Kind, Line, MOST_DRAWS};
 use crate::text;
 use ringscope_engine::base::{Error, Result, joined};
 
@@ -15,8 +15,10 @@ pub const MOST_POINTS: usize = 100;
 const POINTS: usize = 4;
 /// After so many lines in a row that the pool has already, the open values allow hardly any other.
 const MOST_REPEATS: usize = 50;
-/// Bounds the time for a pool whose given values seldom suit its level.
-const MOST_DRAWS: usize = 50_000;
+/// After so many exercises that have not reached their level, the given values hardly allow that level. Each
+/// further exercise then gets only a few draws.
+const MOST_MISSES: usize = 3;
+const FEW_DRAWS: usize = 20;
 /// The distances between the first seeds of two tasks, and of two assignments. Closer ones would share variants.
 const SEEDS_PER_TASK: u32 = 10_000;
 const SEEDS_PER_ASSIGNMENT: u32 = 1_000_000;
@@ -32,18 +34,18 @@ pub struct Pool {
 impl Pool {
     /// Completes a line from its seed and the following ones.
     fn draw(line: &Line, points: usize) -> Result<Self> {
-        let (mut lines, mut repeats, mut draws) = (Vec::new(), 0, 0);
+        let (mut lines, mut repeats, mut misses) = (Vec::new(), 0, 0);
         for number in 0.. {
-            let exercise = match Exercise::completing(line, number) {
-                Ok(exercise) => exercise,
+            let most_draws = if misses < MOST_MISSES { MOST_DRAWS } else { FEW_DRAWS };
+            let drawn = match Exercise::completing_within(line, number, most_draws) {
                 Err(error) if lines.is_empty() => return Err(error),
-                Err(_) => break,
+                drawn => drawn.ok(),
             };
-            let drawn = exercise.line.to_string();
-            repeats = if lines.contains(&drawn) { repeats + 1 } else { 0 };
-            lines.extend((repeats == 0).then_some(drawn));
-            draws += exercise.draws;
-            if lines.len() == MOST_LINES || repeats == MOST_REPEATS || draws >= MOST_DRAWS {
+            misses += usize::from(drawn.as_ref().is_none_or(|it| it.draws == MOST_DRAWS));
+            let new = drawn.map(|it| it.line.to_string()).filter(|it| !lines.contains(it));
+            repeats = if new.is_some() { 0 } else { repeats + 1 };
+            lines.extend(new);
+            if lines.len() == MOST_LINES || repeats == MOST_REPEATS {
                 break;
             }
         }

@@ -9,7 +9,7 @@ use crate::text;
 use ringscope_engine::base::Result;
 
 /// How often the open values are drawn. If the given ones allow no exercise of the level, any valid one will do.
-const MOST_DRAWS: usize = 1_000;
+pub(crate) const MOST_DRAWS: usize = 1_000;
 
 /// The code of a kind.
 pub(super) struct Rules {
@@ -104,7 +104,7 @@ pub struct Exercise {
     pub parts: Vec<Part>,
     pub solution: Vec<Step>,
     /// How often its open values were drawn.
-    pub draws: usize,
+    pub(crate) draws: usize,
     pub(super) problem: Box<dyn Problem>,
 }
 
@@ -114,6 +114,10 @@ impl Exercise {
     /// # Errors
     /// If its values are impossible, or too many.
     pub fn draw(line: &Line, level: u8, seed: u64) -> Result<Self> {
+        Self::draw_within(line, level, seed, MOST_DRAWS)
+    }
+
+    fn draw_within(line: &Line, level: u8, seed: u64, most_draws: usize) -> Result<Self> {
         line.check_length()?;
         let (rules, mut dice) = (line.kind.rules(), Dice::new(line.kind.name(), level, seed));
         let mut given = line.clone();
@@ -125,7 +129,7 @@ impl Exercise {
             (problem.map(|it| (line, it)), is_final)
         };
         let ((mut best, mut is_final), mut draws) = (attempt(), 1);
-        while !is_final && draws < MOST_DRAWS {
+        while !is_final && draws < most_draws {
             let (next, suits) = attempt();
             (best, is_final, draws) = (next.or(best), suits, draws + 1);
         }
@@ -138,7 +142,17 @@ impl Exercise {
     /// # Errors
     /// If its values are impossible, or too many.
     pub fn completing(line: &Line, number: u64) -> Result<Self> {
-        Self::draw(line, line.level.unwrap_or(2), line.seed.unwrap_or(1) + number)
+        Self::completing_within(line, number, MOST_DRAWS)
+    }
+
+    /// The same, but after `most_draws` any valid exercise will do.
+    pub(crate) fn completing_within(line: &Line, number: u64, most_draws: usize) -> Result<Self> {
+        Self::draw_within(
+            line,
+            line.level.unwrap_or(2),
+            line.seed.unwrap_or(1) + number,
+            most_draws,
+        )
     }
 
     /// Reads a line, and completes it.

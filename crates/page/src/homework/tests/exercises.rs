@@ -243,6 +243,13 @@ fn the_same_list_and_seed_give_the_same_pools() {
 }
 
 #[test]
+fn values_that_cannot_reach_their_level_still_fill_the_pool() {
+    // With one replica, no search skips a token, as level 3 asks.
+    let assignment = assigned(&["replicas n=1 level=3"]);
+    assert_eq!(assignment.exercises().next().unwrap().1.lines.len(), pool::MOST_LINES);
+}
+
+#[test]
 fn a_wrong_exercise_is_refused_with_its_cause() {
     for (line, cause) in [
         ("rings", "no kind of exercise"),
