@@ -129,7 +129,8 @@ impl Map<'_> {
 
     fn continue_button(&self, is_new: bool) -> Html {
         let Some(next) = self.next else {
-            return html! { <p id="course-done">{ "✓ " }{ text!("All done") }</p> };
+            let done = if self.is_alone { text!("Chapter done") } else { text!("All done") };
+            return html! { <p id="course-done">{ "✓ " }{ done }</p> };
         };
         let label = match is_new {
             true => text!("Start: {title}", title = next.title),

@@ -179,7 +179,7 @@ pub fn draw(session: &PageSession, frame: &Frame) -> Picture {
             Some(_) => text!("Restoring {table}", table),
             None => text!("Restored {table} as of {time}", table, time = time(at)),
         };
-        sheet.paragraph(&words, Ink::Good);
+        sheet.paragraph(&words, Ink::Accent);
     }
 
     let (table, new) = (&schema.name, new_table(world, schema.name.as_str()));

@@ -66,8 +66,9 @@ pub(super) fn columns(
     });
     let done =
         done.filter(|it| cursor.is_none_or(|at| at == it.1) && world.restore_into(it.0).is_none());
+    // A restored table is not green, because its time may be the wrong one.
     let restore = match (done.and_then(|(name, at)| Some((world.table(name)?, at))), cursor) {
-        (Some((table, at)), _) => Some((table.name.to_string(), at, Ink::Good, stored(table))),
+        (Some((table, at)), _) => Some((table.name.to_string(), at, Ink::Accent, stored(table))),
         (None, Some(at)) => {
             let cell = |lane: &Lane| {
                 let period = lane.at(at).filter(|it| it.is_stored)?;

@@ -252,3 +252,20 @@ fn history_has_round_times_and_does_not_mark_the_newest_value_as_good() {
     assert!(!picture.shapes.iter().any(|it| matches!(it, Shape::Card { ink: Ink::Good, .. })));
     assert!(!picture.sentence.contains("restore"));
 }
+
+#[test]
+fn history_does_not_mark_a_restore_of_the_mistake_as_good() {
+    let session = staged(
+        r#"cluster
+        put Shop tea '{"price":4}'
+        pitr Shop on
+        run until=35s
+        put Shop tea '{"price":0}'
+        run until=45s
+        restore Shop at=40s as=Saved
+        run"#,
+    );
+    let picture = drawn(Kind::History, &session);
+    assert_shows(&picture, "Saved");
+    assert!(!picture.shapes.iter().any(|it| matches!(it, Shape::Card { ink: Ink::Good, .. })));
+}
