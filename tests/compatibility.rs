@@ -25,6 +25,8 @@ mod files_0_4_0;
 mod files_0_5_0;
 #[path = "compatibility/0.6.0/files.rs"]
 mod files_0_6_0;
+#[path = "compatibility/0.7.0/files.rs"]
+mod files_0_7_0;
 #[path = "compatibility/59907c1c/files.rs"]
 mod files_59907c1c;
 #[path = "compatibility/77c48607/files.rs"]
