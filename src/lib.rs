@@ -97,7 +97,7 @@
 //! |---|---|
 //! | a first visit | `for-students.md`, `for-lecturers.md`, `for-developers.md`, `alternatives.md` |
 //! | applications and their tests | `endpoint.md`, `faults.md`, `dynamodb.md`, `javascript.md` |
-//! | courses | `page.md`, `embed.md`, `lessons.md`, `challenges.md`, `practice.md`, `build.md`, `homework.md`, `exams.md`, `accessibility.md`, `privacy.md` |
+//! | courses | `page.md`, `systems.md`, `glossary.md`, `embed.md`, `hosting.md`, `lessons.md`, `challenges.md`, `practice.md`, `build.md`, `homework.md`, `exams.md`, `accessibility.md`, `privacy.md` |
 //! | experiments | `model.md`, `scenarios.md`, `lab.md`, `command-line.md`, `files.md` |
 //! | reading and changing this code | `architecture.md`, `contributing.md`, `compatibility.md`, `performance.md` |
 

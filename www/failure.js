@@ -6,7 +6,7 @@
   const translated = document.documentElement.loadingWords ?? {};
   const isSingleFile = () => "oneFile" in document.documentElement.dataset;
 
-  // The newest features that the page needs, and the first browsers that have them all: see docs/embed.md.
+  // The newest features that the page needs, and the first browsers that have them all: see docs/hosting.md.
   const isTooOld =
     !CSS.supports("selector(:has(a))") ||
     !CSS.supports("color", "color-mix(in srgb, red, blue)") ||

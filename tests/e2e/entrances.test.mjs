@@ -72,7 +72,7 @@ test("a lesson's first step can be read before the engine has loaded, and does n
 });
 
 test("a lesson's start is shown under a strict content security policy", async () => {
-  const manual = await readFile(new URL("../../docs/embed.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../docs/hosting.md", import.meta.url), "utf8");
   const headers = { "content-security-policy": /^Content-Security-Policy: (.*)$/m.exec(manual)[1] };
   assert.match(await staysInPlace(await enter("?lesson=03-replication", { files: { "": await built("index.html") }, headers })), /replica/);
 });

@@ -159,7 +159,7 @@ test.full("opened from disk, the page links to the single-file page, which sends
 });
 
 test("everything works with the strictest Content-Security-Policy in the documentation", async () => {
-  const manual = await readFile(new URL("../../docs/embed.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../docs/hosting.md", import.meta.url), "utf8");
   const [, policy] = /^Content-Security-Policy: (.*)$/m.exec(manual);
   assert.doesNotMatch(policy, /'unsafe-/);
   const { address } = await host({ headers: { "content-security-policy": policy } });
@@ -470,7 +470,7 @@ for (const [where, attributes] of [["a tab"], ["a frame", 'src="./"'], ["a sandb
 }
 
 test("a browser that is too old is told which versions work", async () => {
-  const manual = await readFile(new URL("../../docs/embed.md", import.meta.url), "utf8");
+  const manual = await readFile(new URL("../../docs/hosting.md", import.meta.url), "utf8");
   const [, browsers] = /^The page needs at least (.*?)\. /m.exec(manual);
   const site = await host();
   const page = await newPage(browser, { home: site.address });

@@ -9,7 +9,7 @@ import { startSite } from "./site.mjs";
 import { browser } from "./suite.mjs";
 import { newPage, test } from "./support.mjs";
 
-const policy = /^Content-Security-Policy: (.*)$/m.exec(readFileSync("docs/embed.md", "utf8"))[1];
+const policy = /^Content-Security-Policy: (.*)$/m.exec(readFileSync("docs/hosting.md", "utf8"))[1];
 const site = await startSite({ "content-security-policy": policy });
 after(site.close);
 const home = `${site.url}ringscope/`;
@@ -46,9 +46,15 @@ test("the search forgives a typo, works by keyboard, and examples have the site'
     await page.fill("#search-words", term);
     assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^model\.html#(hinted-handoff|replicas)/, term);
   }
+  for (const term of ["consistent hashing", "load balancer", "secondary index", "virtual node", "time to live"]) {
+    await page.fill("#search-words", term);
+    assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^(systems|glossary|model)\.html/, term);
+  }
   await page.fill("#search-words", "hostng");
   await page.getByText("No section has “hostng”").waitFor();
   for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);
+  await page.waitForURL(/hosting\.html/);
+  await page.getByRole("link", { name: "Course pages", exact: true }).click();
   await page.locator("pre", { hasText: `<script src="${home}ring-scope.js"` }).first().waitFor();
   assert.deepEqual(page.complaints, []);
 });
@@ -59,7 +65,7 @@ test("the page in one file has the manual's pictures, and its links stay in the 
   await page.goto(`${file}?manual`);
   await page.locator("main").getByText("Prepare a week").click();
   await page.getByAltText("Present mode").evaluate((it) => it.decode());
-  await page.getByText("Course pages and hosting").click();
+  await page.getByRole("link", { name: "Hosting", exact: true }).click();
   await page.waitForSelector("#hosting");
   const links = await page.$$eval("a", (all) => all.map((it) => it.href));
   assert.deepEqual(links.filter((it) => !it.startsWith(file) && !it.startsWith("https://")), []);

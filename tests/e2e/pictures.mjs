@@ -15,6 +15,7 @@ import { LAPTOP } from "./in-view.mjs";
 import { chooseSpeed, commands, endsWith, findItems, openLoaded, rests, show } from "./page.mjs";
 import { STATES } from "./shots.mjs";
 import { closePages, fromXtask, launch, newPage, open, ready } from "./support.mjs";
+import { STALE_READ } from "./why.mjs";
 import { openView } from "./views.mjs";
 
 const COLOURS = 256;
@@ -73,7 +74,7 @@ async function openBug() {
   return page;
 }
 
-/** Hands in the homework of the lecturers' guide. `answer` is the number of a choice, and `stars` those of the challenge. */
+/** Hands in the homework of the lecturers' guide. `answer` is 1 for right answers, or 0, and `stars` are those of the challenge. */
 async function handIn(home, student, answer, stars) {
   const page = await visit(LAPTOP, { home });
   await page.goto(home);
@@ -83,8 +84,13 @@ async function handIn(home, student, answer, stars) {
   await page.locator(".answer").nth(answer).click();
   await page.click("#step-next");
   await page.click("#all-lessons");
+  await page.click("#task-3");
+  const [n, r, w] = (await page.getAttribute(".exercise", "data-line")).match(/\d/g).map(Number);
+  await page.getByRole("button", { name: r + w <= n ? "Yes" : "No", exact: true }).click();
+  for (const [at, number] of [n - r, n - w, n - w + answer].entries()) await page.locator(".exercise input").nth(at).fill(String(number));
+  await page.click(".exercise [type=submit]");
+  await page.click("#leave-exercise");
   if (stars > 0) {
-    await page.selectOption("#speed", "16×");
     await page.click("#task-1");
     await win(page, "yesterdays-news");
     if (stars > 2) await fix(page, "yesterdays-news");
@@ -102,6 +108,16 @@ const PICTURES = {
     await click(page, "Change the gate");
     await page.getByRole("button", { name: "Cause a stale read" }).click();
     await endsWith(page, /^Read succeeded/);
+    return shot(page);
+  },
+
+  async why() {
+    const page = await visit();
+    await openLoaded(page, "");
+    await commands(page, ...STALE_READ);
+    await page.click("#close-drawer");
+    await page.click("#why");
+    await page.waitForSelector("#what-if[aria-busy=false]");
     return shot(page);
   },
 
@@ -239,10 +255,10 @@ const PICTURES = {
 
   async "lecturer-grades"() {
     writeFileSync(join(scratch, "two-down.md"), /````markdown\n(# Two replicas.*?)````/s.exec(guide("for-lecturers"))[1]);
-    ringscope("assign", "yesterdays-news", "two-down.md", "--title", "Week 3", "--page", pageFile(), "--html", "week-3.html");
+    ringscope("assign", "yesterdays-news", "two-down.md", "--exercise", "quorums", "--title", "Week 3", "--page", pageFile(), "--html", "week-3.html");
     const home = pathToFileURL(join(scratch, "week-3.html")).href;
     const files = [await handIn(home, "Ada Byron", 1, 3), await handIn(home, "Ben Okafor", 0, 2), await handIn(home, "Chen Wei", 0, 0)];
-    const page = await visit({ width: 1280, height: 940 }, { home });
+    const page = await visit({ width: 1280, height: 1100 }, { home });
     await page.goto(home);
     await page.getByText("For lecturers: grade submissions").click();
     await page.setInputFiles("#choose-submissions", files);

@@ -5,17 +5,7 @@ import { LAPTOP, inView } from "./in-view.mjs";
 import { clock, command, commands, newest, says } from "./page.mjs";
 import { loaded } from "./suite.mjs";
 import { NARROW, test } from "./support.mjs";
-
-const STALE_READ = [
-  "cluster positions=100 tokens='A:0 B:20 C:40 D:60 E:80' r=1 w=1 network=ideal",
-  "table Gates 'id:N' hash=mod",
-  `put Gates 14 '{"gate":16}'`,
-  "split B",
-  `put Gates 14 '{"gate":18}' via=B`,
-  "run 2s",
-  "heal",
-  "get Gates 14 via=C",
-];
+import { STALE_READ } from "./why.mjs";
 
 async function afterStaleRead(options, rest) {
   const page = await loaded(options, rest);

@@ -4,6 +4,9 @@ use std::fs;
 use std::path::{Path, PathBuf};
 
 use ringscope::scenario::Session;
+use ringscope_page::course::Course;
+use ringscope_page::lessons::glossary::Glossary;
+use ringscope_page::practice::Kind;
 
 fn at(path: &str) -> PathBuf {
     Path::new(env!("CARGO_MANIFEST_DIR")).join(path)
@@ -92,6 +95,42 @@ fn the_readme_and_the_front_page_of_the_documentation_lead_to_every_page() {
             assert!(!is_other_page || text.contains(&name), "{front} lacks {name}");
         }
     }
+}
+
+#[test]
+fn help_needs_no_cluster() {
+    let output = Session::default().run_script("help crash\n---\n").expect("it runs");
+    assert!(output.lines().any(|it| it.starts_with("crash ")), "{output}");
+}
+
+/// `UPDATE_GOLDENFILES=1` writes the terms again, below the page's introduction.
+#[test]
+fn the_glossary_has_the_terms_of_the_page() {
+    let read = |path| fs::read_to_string(at(path)).expect(path);
+    let (page, Glossary(terms)) =
+        (read("docs/glossary.md"), Glossary::read(&read("www/text/glossary-en.txt")));
+    let terms: String =
+        terms.iter().map(|it| format!("\n- **{}.** {}", it.name, it.meaning)).collect();
+    let expected = format!("{}{terms}\n", page.split("\n- ").next().expect("it has a start"));
+    match std::env::var_os("UPDATE_GOLDENFILES") {
+        Some(_) => fs::write(at("docs/glossary.md"), expected).expect("it can be written"),
+        None => assert_eq!(page, expected),
+    }
+}
+
+#[test]
+fn the_topics_name_each_lesson_and_each_kind_of_exercise() {
+    let page = fs::read_to_string(at("docs/systems.md")).expect("it is there");
+    let course = Course::read(&fs::read_to_string(at("lessons/index.txt")).expect("it is there"));
+    let mut names =
+        Vec::from_iter(course.lessons().map(|it| it.name()).chain(Kind::ALL.map(Kind::name)));
+    let rows = page.lines().filter(|it| it.starts_with('|'));
+    let mut named = Vec::from_iter(rows.flat_map(code_in));
+    for list in [&mut names, &mut named] {
+        list.sort_unstable();
+        list.dedup();
+    }
+    assert_eq!(named, names);
 }
 
 #[test]

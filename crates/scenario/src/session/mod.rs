@@ -146,6 +146,9 @@ impl Session {
         }
         match line {
             Line::Trace(mode) => return self.set_trace(mode),
+            Line::Help(command) if self.history.is_none() => {
+                return ringscope_syntax::help(command.as_deref());
+            }
             Line::Restore { name, table: None, at: None, .. } => return self.restore(name),
             _ => {}
         }
