@@ -223,3 +223,15 @@ fn the_pattern_that_is_offered_for_an_event_matches_it() {
         assert!(rehearsal.watch.is_over(), "{name}\n{}", rehearsal.told());
     }
 }
+
+#[test]
+fn only_a_restore_between_the_write_and_the_delete_reaches_the_goal() {
+    let lesson = Lesson::parse(include_str!("../../lessons/17-recovery.md")).unwrap();
+    for (time, is_right) in [("1500ms", false), ("2s", false), ("2500ms", true), ("3500ms", false)]
+    {
+        let lines = Vec::from_iter(lesson.solution.iter().map(|it| it.replace("2900ms", time)));
+        let done = rehearse(&lesson, lines.iter().map(String::as_str)).unwrap();
+        let is_reached = done.watch.standings().all(|it| matches!(it.1, Standing::Reached(_)));
+        assert_eq!(is_reached, is_right, "{time}");
+    }
+}

@@ -88,7 +88,11 @@ impl Offer {
 
 /// Returns this name for a new table, with a number if it is taken.
 pub(super) fn new_table(world: &World, name: &str) -> String {
-    let is_taken = |name: &str| world.tables().any(|table| table.name.as_str() == name);
+    // A table that is being restored does not exist yet.
+    let is_taken = |name: &str| {
+        TableName::new(name)
+            .is_ok_and(|it| world.table(&it).is_some() || world.restore_into(&it).is_some())
+    };
     if is_taken(name) { free_name(name, is_taken) } else { name.to_owned() }
 }
 

@@ -254,6 +254,14 @@ fn history_has_round_times_and_does_not_mark_the_newest_value_as_good() {
 }
 
 #[test]
+fn history_offers_no_restore_into_a_table_that_is_being_restored() {
+    let script = "cluster\nput Shop tea\nrun 1s\nbackup Shop as=first\nrun 1s\ncrash A B C D\nrestore first as=Shop2";
+    let offers = drawn(Kind::History, &staged(script)).offers;
+    let restores = offers.iter().flat_map(|it| &it.commands).filter(|it| it.starts_with("restore"));
+    assert_eq!(Vec::from_iter(restores.map(|it| it.rsplit('=').next())), [Some("Shop3")]);
+}
+
+#[test]
 fn history_does_not_mark_a_restore_of_the_mistake_as_good() {
     let session = staged(
         r#"cluster
