@@ -69,6 +69,10 @@ test.main("a lecturer goes from Practice to homework, an exam and a bank, and th
   await shows(page, "#assigned li", "Points: 6 · Other numbers for each student");
   assert.deepEqual(await violations(page), []);
   await page.reload();
+  for (const total of ["Tasks: 0. Points: 0.", "Tasks: 2. Points: 10."]) {
+    await page.click("#clear-assignment");
+    await shows(page, "#assignment-total", total);
+  }
   await page.selectOption("#tries", "2");
   for (const form of ["json", "paper", "pictures", "moodle"]) await download(page, `#save-assignment-${form}`, `page.${form}`);
 

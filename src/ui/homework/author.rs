@@ -34,7 +34,7 @@ const EXERCISE: &str = "exercise:";
 #[component]
 pub fn Author(props: &PanelProps) -> Html {
     let (homework, options) = (use_homework(props, ASSIGN), use_state(Html::default));
-    let counts = [use_text("3"), use_text("30")];
+    let (counts, cleared) = ([use_text("3"), use_text("30")], use_state(Assignment::default));
     let (fetching, setter) = (Rc::clone(&homework), options.setter());
     use_effect_with(props.is_hidden, move |is_hidden| {
         if !is_hidden {
@@ -70,6 +70,7 @@ pub fn Author(props: &PanelProps) -> Html {
             <label>{ text!("Title") }
                 <input id="assignment-title" value={draft.title.clone()} placeholder={text!("Homework")} maxlength="200" {oninput} />
             </label>
+            { total(draft, &cleared, &props.driver) }
             <ol id="assigned" class="unmarked">{ for draft.tasks.iter().enumerate().map(|(at, it)| task(at, it, &props.driver)) }</ol>
             { additions(&options, &homework) }
             if let Some((words, [done, all])) = &homework.state.borrow().checking {
@@ -106,9 +107,28 @@ fn bundled(course: &Course) -> Html {
     }
 }
 
+/// Shows the size of the draft, which may still have the tasks of an earlier visit. `cleared` keeps it for Undo.
+fn total(draft: &Assignment, cleared: &UseStateHandle<Assignment>, driver: &Handle) -> Html {
+    let (tasks, points) = (draft.tasks.len(), draft.tasks.iter().map(Task::points).sum::<usize>());
+    let (label, next) = match tasks {
+        0 if cleared.tasks.is_empty() => return Html::default(),
+        0 => (text!("Undo"), (**cleared).clone()),
+        _ => (text!("Start again"), Assignment::default()),
+    };
+    let keep = cleared.setter();
+    let onclick = driver.on_click(move |driver| {
+        keep.set(Homework::of(driver).change_draft(|draft| std::mem::replace(draft, next.clone())));
+        driver.redraw();
+    });
+    html! {
+        <div class="lesson-place">
+            <b id="assignment-total" role="status">{ text!("Tasks: {tasks}. Points: {points}.", tasks, points) }</b>
+            <button type="button" id="clear-assignment" class="link" {onclick}>{ label }</button>
+        </div>
+    }
+}
+
 fn task(at: usize, task: &Task, driver: &Handle) -> Html {
-    let content = || Content::parse(&task.text).map_or(0, |it| it.points().len());
-    let points = task.pool.as_ref().map_or_else(content, |it| it.points);
     let numbers = match task.varies() {
         true => text!("Other numbers for each student"),
         false => text!("The same for all students"),
@@ -123,7 +143,7 @@ fn task(at: usize, task: &Task, driver: &Handle) -> Html {
         <li key={task.name.clone()}>
             <span>
                 <b>{ task.title_for("").unwrap_or_default() }</b>
-                <small>{ text!("Points: {count}", count = points) }{ " · " }{ numbers }</small>
+                <small>{ text!("Points: {count}", count = task.points()) }{ " · " }{ numbers }</small>
                 if task.pool.is_none() {
                     for slip in slips(&task.text) { <small class="missing" lang="en">{ slip.to_string() }</small> }
                 }

@@ -114,6 +114,12 @@ impl Task {
         })
     }
 
+    /// The points that it is worth, or 0 if it has a mistake.
+    pub fn points(&self) -> usize {
+        let of_content = || Content::parse(&self.text).map_or(0, |it| it.points().len());
+        self.pool.as_ref().map_or_else(of_content, |it| it.points)
+    }
+
     /// Whether students get different values.
     pub fn varies(&self) -> bool {
         match &self.pool {
