@@ -59,6 +59,8 @@ pub fn compare(project: &Project) -> Result<()> {
         };
         let ours = contents(&dist)?;
         prepare(project.command("trunk").arg("build").args(option))?;
+        // Trunk leaves its lock file behind, which is no part of the page.
+        std::fs::remove_file(dist.join(".trunk-lock"))?;
         let differing = differences(&ours, &contents(&dist)?);
         if !differing.is_empty() {
             bail!("`trunk build` and `cargo xtask dist` differ in {}", differing.join(", "));
