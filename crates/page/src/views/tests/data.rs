@@ -237,16 +237,17 @@ fn index_shows_all_items_that_have_room_and_says_if_there_are_more() {
     assert_shows(&fill(18..28), "Orders (some items)");
 }
 
+/// A price is overwritten by mistake at 35 s, while point-in-time recovery is on.
+const WRONG_PRICE: &str = r#"cluster
+    put Shop tea '{"price":4}'
+    pitr Shop on
+    run until=35s
+    put Shop tea '{"price":0}'
+    run until=45s"#;
+
 #[test]
 fn history_has_round_times_and_does_not_mark_the_newest_value_as_good() {
-    let session = staged(
-        r#"cluster
-        put Shop tea '{"price":4}'
-        pitr Shop on
-        run until=35s
-        put Shop tea '{"price":0}'
-        run until=45s"#,
-    );
+    let session = staged(WRONG_PRICE);
     let picture = drawn(Kind::History, &session);
     assert_shows(&picture, " 35 s ");
     assert!(!picture.shapes.iter().any(|it| matches!(it, Shape::Card { ink: Ink::Good, .. })));
@@ -263,16 +264,7 @@ fn history_offers_no_restore_into_a_table_that_is_being_restored() {
 
 #[test]
 fn history_does_not_mark_a_restore_of_the_mistake_as_good() {
-    let session = staged(
-        r#"cluster
-        put Shop tea '{"price":4}'
-        pitr Shop on
-        run until=35s
-        put Shop tea '{"price":0}'
-        run until=45s
-        restore Shop at=40s as=Saved
-        run"#,
-    );
+    let session = staged(&format!("{WRONG_PRICE}\nrestore Shop at=40s as=Saved\nrun"));
     let picture = drawn(Kind::History, &session);
     assert_shows(&picture, "Saved");
     assert!(!picture.shapes.iter().any(|it| matches!(it, Shape::Card { ink: Ink::Good, .. })));
