@@ -293,8 +293,9 @@ fn of_archive(progress: &ArchiveProgress) -> Status {
         ArchiveProgress::Filling { table, items } => {
             plain(text!("Restoring {table}", table), count(items))
         }
+        // Not green, because the restore may have the wrong time.
         ArchiveProgress::Restored { table, items } => {
-            Status::new(Tone::Good, text!("Restored into table {table}", table), count(items))
+            plain(text!("Restored into table {table}", table), count(items))
         }
         ArchiveProgress::Failed { table, failure } => Status::new(
             Tone::Bad,

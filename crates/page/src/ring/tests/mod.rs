@@ -156,6 +156,13 @@ fn news_replaces_the_request_also_after_travel() {
 }
 
 #[test]
+fn the_status_of_a_restore_does_not_praise_its_time() {
+    let session = played(&format!("{AIRPORTS}\nbackup Airports as=old\nrestore old as=Copy"));
+    let status = Headline::of(&session, &Scene::of(&session)).status;
+    assert_eq!((status.title.as_str(), status.tone), ("Restored into table Copy", Tone::Plain));
+}
+
+#[test]
 fn a_restarted_replica_waits_for_its_hint_until_time_passes() {
     let mut session = opening::flights();
     play(&mut session, "run\ncrash D\nput Flights 'Flight 47' '{\"gate\":1}'\nrestart D");
