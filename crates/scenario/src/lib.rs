@@ -44,7 +44,7 @@ pub use check::{
 };
 pub use interpret::{cluster_config, commands, filter_and_projection};
 pub use keys::item_key;
-pub use log::{log_by, log_head, log_of, session_log};
+pub use log::{log_by, log_head, session_log};
 pub use report::report;
 pub use ringscope_syntax::{
     Line, NodeNames, Segment, Term, WriteCondition, command_line, parse, quoted, typed_script,

@@ -31,12 +31,8 @@ pub fn log_head(world: &World) -> String {
     }
 }
 
-/// Writes a session log from its first line and the commands alone. It ends with the last command.
-pub fn log_of(head: &str, run: &RunLog) -> String {
-    log_by(head, run, command_line)
-}
-
-/// Like [`log_of`], with another function that writes a command as a line.
+/// Writes a session log from its first line and the commands alone, each as `line` writes it. The log
+/// ends with the last command.
 pub fn log_by(head: &str, run: &RunLog, line: fn(&Command) -> String) -> String {
     let mut text = format!("{head}\n");
     write_run(&mut text, run, line);

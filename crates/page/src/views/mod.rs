@@ -110,6 +110,7 @@ macro_rules! kinds {
                 }
             }
 
+            #[cfg(test)]
             fn draw(self) -> Option<Draw> {
                 match self {
                     Self::Request => Some(timeline::draw),
@@ -196,7 +197,8 @@ impl Query for Filling<'_> {
     }
 }
 
-/// Draws any view that is a list of shapes. The page does not call this: it loads each view by itself.
+/// Draws any view that is a list of shapes. The page loads each view by itself instead.
+#[cfg(test)]
 pub fn picture_of(kind: Kind, session: &PageSession, size: [f64; 2]) -> Option<Picture> {
     let scene = &Scene::of(session);
     let draw = kind.in_protocol(scene).draw()?;

@@ -297,13 +297,6 @@ impl Layout {
         self.rows.get(at as usize)
     }
 
-    /// The row of an event, if it is visible.
-    pub fn row_of(&self, seq: EventSeq) -> Option<&Row> {
-        let offset = u32::try_from(seq.0.checked_sub(self.base.0)?).ok()?;
-        let at = self.rows.binary_search_by_key(&offset, |row| row.offset).ok()?;
-        Some(&self.rows[at])
-    }
-
     pub fn rows(&self) -> &[Row] {
         &self.rows
     }

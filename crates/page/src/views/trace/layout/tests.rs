@@ -159,7 +159,7 @@ fn every_message_in_flight_is_found() {
         let found: Vec<_> = layout.arrows.between(from, to).map(|arrow| arrow.message).collect();
         for event in events.iter() {
             if let EventKind::Delivered { message, took, .. } = event.kind
-                && layout.row_of(event.seq).is_some()
+                && layout.rows().binary_search_by_key(&event.seq, |it| layout.seq(it)).is_ok()
                 && event.at >= from
                 && event.at.0 - took.0 <= to.0
             {
