@@ -50,6 +50,10 @@ test("the search forgives a typo, works by keyboard, and examples have the site'
     await page.fill("#search-words", term);
     assert.match(await page.locator("#search-results a").first().getAttribute("href"), /^(systems|glossary|model)\.html/, term);
   }
+  for (const [term, anchor] of [["time to live", "ttl"], ["virtual node", "vnode"]]) {
+    await page.fill("#search-words", term);
+    assert.equal(await page.locator('#search-results a[href^="glossary"]').first().getAttribute("href"), `glossary.html#${anchor}`);
+  }
   await page.fill("#search-words", "hostng");
   await page.getByText("No section has “hostng”").waitFor();
   for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);
@@ -72,6 +76,20 @@ test("the page in one file has the manual's pictures, and its links stay in the 
   await page.click(".brand");
   await page.waitForSelector("#door-learn");
   assert.deepEqual(page.complaints, []);
+});
+
+test("a system's section leads to its lesson and its exercise, on the site and in the one file", async () => {
+  const file = pathToFileURL(site.path("ringscope/ringscope.html")).href;
+  for (const [start, systems] of [[home, `${home}manual/systems.html`], [file, `${file}?manual=systems`]]) {
+    const page = await newPage(browser, { home: start });
+    for (const [name, card] of [["Stale reads", ".lesson"], ["Keys that move", ".exercise"]]) {
+      await page.goto(systems);
+      await page.getByRole("link", { name, exact: true }).click();
+      await page.locator(card).first().waitFor();
+      await page.getByRole("heading", { name }).first().waitFor();
+    }
+    assert.deepEqual(page.complaints, []);
+  }
 });
 
 test("on a phone the search and the way back stay in view, above the heading that a link leads to", async () => {

@@ -58,6 +58,7 @@ fn links_lead_to_files_and_headings_that_exist() {
         // Other targets have a scheme, such as `https:` or a lesson's `find:`.
         for target in targets.filter(|target| !target.contains(':')) {
             let (file, heading) = target.split_once('#').unwrap_or((target, ""));
+            let file = file.split_once('?').map_or(file, |(file, _)| file);
             let file = if file.is_empty() { page.clone() } else { page.with_file_name(file) };
             let has_heading = |text: String| {
                 text.lines().any(|line| line.starts_with('#') && anchor(line) == heading)
@@ -110,8 +111,8 @@ fn the_glossary_has_the_terms_of_the_page() {
     let (page, Glossary(terms)) =
         (read("docs/glossary.md"), Glossary::read(&read("www/text/glossary-en.txt")));
     let terms: String =
-        terms.iter().map(|it| format!("\n- **{}.** {}", it.name, it.meaning)).collect();
-    let expected = format!("{}{terms}\n", page.split("\n- ").next().expect("it has a start"));
+        terms.iter().map(|it| format!("\n## {}\n\n{}\n", it.name, it.meaning)).collect();
+    let expected = format!("{}{terms}", page.split("\n## ").next().expect("it has a start"));
     match std::env::var_os("UPDATE_GOLDENFILES") {
         Some(_) => fs::write(at("docs/glossary.md"), expected).expect("it can be written"),
         None => assert_eq!(page, expected),
@@ -131,6 +132,21 @@ fn the_topics_name_each_lesson_and_each_kind_of_exercise() {
         list.dedup();
     }
     assert_eq!(named, names);
+}
+
+#[test]
+fn a_link_to_a_lesson_or_an_exercise_has_its_title_or_its_name() {
+    let page = fs::read_to_string(at("docs/systems.md")).expect("it is there");
+    let course = Course::read(&fs::read_to_string(at("lessons/index.txt")).expect("it is there"));
+    let lessons = course.lessons().map(|it| ("lesson", it.name(), it.title.as_str()));
+    let exercises = Kind::ALL.map(|it| ("practice", it.name(), it.title()));
+    let links = lessons.chain(exercises).flat_map(|(parameter, name, title)| {
+        [title.to_owned(), format!("`{name}`")]
+            .map(|label| format!("[{label}](../index.html?{parameter}={name})"))
+    });
+    let right: usize = links.map(|link| page.matches(&link).count()).sum();
+    assert!(right > 50);
+    assert_eq!(right, page.matches("index.html?").count());
 }
 
 #[test]

@@ -11,6 +11,9 @@ let index;
 /** The words of a question that say nothing about its subject. */
 const FILLERS = /\b(a|an|the|how|what|where|why|do|does|can|i|my|is|are|in|on|to|of|for|with)\b/gi;
 
+/** Pages that come after the others: the glossary only defines a term, and the other two are about the source. */
+const LESSER_PAGES = /^(glossary|contributing|architecture)\.html/;
+
 /**
  * Returns the sections, and the status that says how well they match.
  * @param {string} question
@@ -23,7 +26,13 @@ function find(question) {
     index = new MiniSearch({ fields, storeFields: fields, tokenize: (text) => text.split(/[^\p{L}\p{N}]+/u) });
     index.addAll(/** @type {any} */ (globalThis).sections);
   }
-  const options = { prefix: (/** @type {string} */ word) => word.length > 1, boost: { title: 4 }, weights: { prefix: 0.1, fuzzy: 0.1 } };
+  /** @type {import("minisearch").SearchOptions} */
+  const options = {
+    prefix: (word) => word.length > 1,
+    boost: { title: 4 },
+    boostDocument: (id) => (LESSER_PAGES.test(id) ? 0.5 : 1),
+    weights: { prefix: 0.1, fuzzy: 0.1 },
+  };
   const exact = index.search(words, { ...options, combineWith: "AND" });
   if (exact.length > 0) return [exact, `Sections found: ${exact.length}`];
   const partial = index.search(words, options);

@@ -81,6 +81,9 @@ impl Chapter {
         if path.is_empty() || path.contains(':') {
             return address.to_owned();
         }
+        if let Some(query) = path.strip_prefix("../index.html") {
+            return format!("../{query}{anchor}");
+        }
         if let Some(folder) =
             path.strip_prefix("../www/").and_then(|it| it.strip_suffix("index.html"))
         {
@@ -123,5 +126,12 @@ mod tests {
             html.split("href=\"").skip(1).filter_map(|it| it.split('"').next()).collect();
         assert_eq!(links, ["lab.html#y", "a-b-py.html", "../essay/"]);
         assert_eq!(sources, ["../a/b.py"]);
+    }
+
+    #[test]
+    fn a_link_to_the_page_opens_it_with_its_query() {
+        let Chapter { html, sources, .. } = Chapter::of("[x](../index.html?lesson=ttl)");
+        assert_eq!(html, "<p><a href=\"../?lesson=ttl\">x</a></p>\n");
+        assert!(sources.is_empty());
     }
 }
