@@ -24,6 +24,9 @@ const SLIDES: [f64; 13] =
     [0.0, -6.0, 6.0, -13.0, 13.0, -22.0, 22.0, -34.0, 34.0, -50.0, 50.0, -70.0, 70.0];
 /// The length of the rim for each item that is named without a reason, in pixels.
 const RIM_PER_NAME: f64 = 150.0;
+/// The least radius of the rim at which a numbered ring names items without a reason, in pixels. In a smaller
+/// one, a name with its position ends beside the dots of other items.
+const RIM_FOR_POSITIONS: f64 = 110.0;
 /// Number of items that are named because they light up, or are in an unusual state.
 const MOST_NOTABLE: usize = 8;
 /// Number of items up to which a numbered ring names all.
@@ -122,8 +125,9 @@ pub(super) fn place(layout: &mut Layout, scene: &Scene, lit: &[Span]) {
         ((TAU * layout.band.rim() / RIM_PER_NAME) as usize).max(1)
     };
     let spaced = |count: usize, most: usize| count.div_ceil(most).max(1);
-    let others =
-        dots.iter().step_by(spaced(dots.len(), few)).filter(|_| lit.is_empty() || is_exercise);
+    let has_room = layout.positions.is_none() || layout.band.rim() >= RIM_FOR_POSITIONS;
+    let names_others = is_exercise || lit.is_empty() && has_room;
+    let others = dots.iter().step_by(spaced(dots.len(), few)).filter(|_| names_others);
     let notable = notable.iter().copied().step_by(spaced(notable.len(), MOST_NOTABLE));
     let chosen = Vec::from_iter(notable.chain(others.map(|dot| (dot, Ink::Plain))));
     let name_all = |layout: &mut Layout, has_positions: bool| {

@@ -351,3 +351,15 @@ fn an_exercise_names_all_its_keys_also_if_their_positions_have_no_room() {
         assert!(stem.all(|at| number.rect.nearest(at) > 0.0), "the stem crosses the number");
     }
 }
+
+#[test]
+fn a_small_numbered_ring_with_many_items_names_only_the_selected_one() {
+    let puts = (10..30).map(|it| format!("put Flights 'Flight {it}'\n")).collect::<String>();
+    let session = played(&format!("cluster positions=100 n=1 r=1 w=1\n{puts}"));
+    let names_others = |size| {
+        let layout = Layout::of(&Scene::of(&session), size, &[]);
+        assert!(layout.names.iter().any(|it| it.subject == Subject::Focus));
+        layout.names.iter().any(|it| matches!(it.subject, Subject::Item(_)))
+    };
+    assert_eq!([IN_LESSON[0].0, IN_LESSON[3].0].map(names_others), [true, false]);
+}
