@@ -68,7 +68,7 @@ pub fn of_student(turn: &Rc<Turn>, student: &Student, homework: &Homework) -> Ht
         text!("{score} of {most} points", score = points(marks), most = marks.len()),
     ];
     let act = homework.driver.on(|driver, act| Homework::of(driver).act_as_student(act));
-    screen(turn.clone(), [text!("Tasks"), title, &standing.join(" · ")], act, homework)
+    screen(turn.clone(), [text!("All tasks"), title, &standing.join(" · ")], act, homework)
 }
 
 pub fn of_lecturer(graded: &Rc<Graded>, homework: &Homework) -> Html {
@@ -113,7 +113,7 @@ impl Homework {
         let Some((student, open)) = state.student.as_mut().zip(state.turn.as_mut()) else { return };
         let (turn, mut result) = (Rc::make_mut(open), Ok(()));
         match act {
-            Act::Make(made) => turn.attempt.make(made),
+            Act::Make(made) => student.make(turn, made),
             Act::HandIn => result = student.hand_in(turn, false),
             Act::GiveUp => result = student.hand_in(turn, true),
             Act::Another => {

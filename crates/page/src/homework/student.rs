@@ -6,9 +6,10 @@ use super::{
     Assignment, CourseSystem, Grader, Mark, Marks, Point, Submission, code_in, storage_key,
 };
 use crate::lessons::TaskId;
+use crate::practice::Attempt;
 use crate::storage::TextStorage;
 use crate::text;
-use ringscope_engine::base::{Error, Result};
+use ringscope_engine::base::{Error, Result, SortedMap};
 use ringscope_judge::LevelFile;
 
 pub struct Student {
@@ -22,6 +23,8 @@ pub struct Student {
     /// None if the browser denies it.
     pub(super) storage: Option<Box<dyn TextStorage>>,
     pub(super) grader: Grader,
+    /// The answers that are not handed in yet, by their task. They last as long as the page.
+    pub(super) begun: SortedMap<usize, Attempt>,
 }
 
 /// The points that a student sees. A run that was left out had been checked before.
@@ -37,8 +40,8 @@ impl Student {
         course: Option<CourseSystem>,
         storage: Option<Box<dyn TextStorage>>,
     ) -> Self {
-        let grader = Grader::new(&assignment);
-        Self { assignment, id, submission, tasks: Vec::new(), course, storage, grader }
+        let (grader, (tasks, begun)) = (Grader::new(&assignment), Default::default());
+        Self { assignment, id, submission, tasks, course, storage, grader, begun }
     }
 
     pub fn marks(&self) -> impl Iterator<Item = &Mark> {

@@ -1,7 +1,7 @@
 //! The exercise that a student has open.
 
 use super::{Mark, Student, Try};
-use crate::practice::Attempt;
+use crate::practice::{Attempt, Move};
 use crate::text;
 use ringscope_engine::base::{Error, Result};
 
@@ -18,8 +18,8 @@ pub struct Turn {
 }
 
 impl Student {
-    /// Opens the next try at an exercise. If none can earn more, it opens the last one, with its solution.
-    /// `random` chooses the lines, unless the student's work has such a number already.
+    /// Opens the next try at an exercise, as the student has left it. If none can earn more, it opens the last one,
+    /// with its solution. `random` chooses the lines, unless the student's work has such a number already.
     ///
     /// # Errors
     /// If the task is no exercise, or only another browser has the last try.
@@ -34,7 +34,9 @@ impl Student {
         let has_next = self.is_open(at) && (!self.is_in_review() || record.attempts.is_empty());
         let attempt = if has_next {
             let student = (&*self.submission.identity(), draw);
-            Attempt::new(self.grader.examiner.exercise(task, student, record.used)?)
+            let new = Attempt::new(self.grader.examiner.exercise(task, student, record.used)?);
+            let begun = self.begun.get(&at).filter(|it| it.exercise.line == new.exercise.line);
+            begun.cloned().unwrap_or(new)
         } else {
             let elsewhere = || {
                 Error::not_found(text!(
@@ -47,12 +49,25 @@ impl Student {
         Ok(Turn { task: at, attempt, tries, can_repeat: false, news: None })
     }
 
+    /// Makes a move in the open exercise, and remembers an answer that is not handed in yet.
+    pub fn make(&mut self, turn: &mut Turn, made: Move) {
+        turn.attempt.make(made);
+        if turn.attempt.step.is_none() {
+            self.begun.insert(turn.task, turn.attempt.clone());
+        }
+    }
+
     /// Marks and stores a try. Unless the student `gives_up`, its answer must be complete.
     ///
     /// # Errors
     /// As [`Student::store`].
     pub fn hand_in(&mut self, turn: &mut Turn, gives_up: bool) -> Result<()> {
-        if turn.attempt.step.is_some() || !gives_up && !turn.attempt.is_complete() {
+        if turn.attempt.step.is_some() {
+            return Ok(());
+        }
+        if !gives_up && !turn.attempt.is_complete() {
+            let other_way = text!("“End this try” hands in the parts that you have answered.");
+            turn.attempt.notice = turn.attempt.notice.take().map(|it| format!("{it} {other_way}"));
             return Ok(());
         }
         if self.is_in_review() {
@@ -75,6 +90,7 @@ impl Student {
             most = pool.points
         ));
         turn.attempt.mark();
+        self.begun.remove(&turn.task);
         self.submission.work_on(&task.name).tries.push(made);
         let stored = self.store(false);
         turn.can_repeat = self.is_open(turn.task);

@@ -78,6 +78,26 @@ fn parts_earn_their_share_and_the_best_try_counts() {
 }
 
 #[test]
+fn an_unfinished_answer_waits_until_its_exercise_is_opened_again() {
+    let assignment = assigned(&["replicas", "moves"]);
+    let mut ada = named(&assignment, "Ada");
+    let mut turn = ada.open_exercise(0, 7).unwrap();
+    ada.make(&mut turn, Move::Choose(0, Some(1)));
+    ada.hand_in(&mut turn, false).unwrap();
+    assert!(
+        turn.attempt.notice.as_ref().unwrap().contains("not complete. “End this try” hands in")
+    );
+
+    assert!(ada.open_exercise(1, 7).unwrap().attempt.is_skipped());
+    let mut again = ada.open_exercise(0, 7).unwrap();
+    assert!(!again.attempt.is_skipped() && again.attempt.replies == turn.attempt.replies);
+    ada.hand_in(&mut again, true).unwrap();
+    ada.make(&mut again, Move::GoTo(0));
+    let next = ada.open_exercise(0, 7).unwrap();
+    assert!(next.tries[0] == 2 && next.attempt.is_skipped() && next.attempt.step.is_none());
+}
+
+#[test]
 fn a_line_whose_solution_was_shown_does_not_come_again() {
     let assignment = assigned(&[RING]);
     assert!(!assignment.tasks[0].varies());
