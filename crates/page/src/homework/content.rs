@@ -4,7 +4,7 @@ use std::rc::Rc;
 
 use crate::challenges::Playing;
 use crate::lessons::Check;
-use crate::lessons::progress::{keys, set_up, spare_session};
+use crate::lessons::progress::{set_up, spare_session};
 use crate::load::defence::RUNS;
 use crate::session::PageSession;
 use crate::share::{Run, continue_on, record_since};
@@ -116,30 +116,17 @@ impl Content {
         }
     }
 
-    /// Whether an answer is right, or a proof reaches its goal. The code for a level has passed in the
+    /// Whether a proof reaches the goal or the star with this number. The code for a level has passed in the
     /// student's page, and only a [`Gradebook`](super::Gradebook) lets the judge attack it again.
     ///
     /// # Errors
-    /// If a proof cannot be replayed.
-    pub fn earns(&self, point: Point, given: &str) -> Result<bool> {
-        match (point, self) {
-            (Point::Question(at), Self::Lesson(lesson)) => {
-                let question = lesson.questions().zip(keys(lesson)?).nth(at);
-                Ok(question.is_some_and(|(it, key)| it.expected.is_right(given, &key.solution)))
-            }
-            (Point::Proof(goal), Self::Lesson(lesson)) => {
-                Self::replay(lesson, goal, given, &mut spare_session()?)
-            }
-            (Point::Proof(FIX), Self::Challenge(File::Game(challenge))) => {
-                holds(challenge, &remedy(given))
-            }
-            (Point::Proof(star), Self::Challenge(file)) => {
-                Ok(Playing::new(file.clone())?.stars_for(given)?.stars()[star])
-            }
-            (Point::Proof(_), Self::Level(_)) => Ok(true),
-            (Point::Question(_), Self::Challenge(_) | Self::Level(_)) | (Point::Share, _) => {
-                Ok(false)
-            }
+    /// If the proof cannot be replayed.
+    pub fn is_proved(&self, at: usize, proof: &str) -> Result<bool> {
+        match self {
+            Self::Lesson(lesson) => Self::replay(lesson, at, proof, &mut spare_session()?),
+            Self::Challenge(File::Game(challenge)) if at == FIX => holds(challenge, &remedy(proof)),
+            Self::Challenge(file) => Ok(Playing::new(file.clone())?.stars_for(proof)?.stars()[at]),
+            Self::Level(_) => Ok(true),
         }
     }
 
@@ -172,8 +159,7 @@ impl Content {
             Self::Lesson(lesson) => Check::of(lesson).problem(),
             Self::Level(_) => None,
             Self::Challenge(file) => {
-                let is_won =
-                    self.earns(Point::Proof(0), &Playing::new(file.clone())?.known_solution())?;
+                let is_won = self.is_proved(0, &Playing::new(file.clone())?.known_solution())?;
                 (!is_won).then(|| text!("The solution does not reach goal {goal}.", goal = 1))
             }
         };

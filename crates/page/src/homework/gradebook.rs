@@ -175,12 +175,11 @@ impl Gradebook {
                 row.notes.extend(flaw);
                 continue;
             }
-            let text = task.text_for(&submission.student)?;
-            let content = Content::parse(&text)?;
+            let variant = self.grader.variant(task, &submission.student)?;
+            let (content, Digest(digest)) = (&variant.content, variant.digest);
             let is_missed =
                 |it: &(Point, Mark)| matches!(it.0, Point::Proof(_)) && it.1 != Mark::Earned;
             if marks.iter().any(is_missed) {
-                let Digest(digest) = Digest::of(text.as_bytes());
                 if self.flaws.get(&digest).is_none() {
                     self.flaws.insert(digest, content.check().err().map(|it| it.message));
                 }
@@ -193,7 +192,7 @@ impl Gradebook {
                     ));
                 }
             }
-            row.is_personal |= is_personal(&content, marks, &|it| submission.given(&task.name, it));
+            row.is_personal |= is_personal(content, marks, &|it| submission.given(&task.name, it));
             for (point, mark) in marks {
                 let why = match (mark, *point) {
                     (Mark::Missing | Mark::Earned, _) => continue,

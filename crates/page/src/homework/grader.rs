@@ -1,8 +1,11 @@
 //! Marks the answers and proofs of a submission.
 
+use std::rc::Rc;
+
 use super::submission::OMITTED;
 use super::tries::Examiner;
-use super::{Assignment, Content, Point, Submission, Task};
+use super::variant::Variant;
+use super::{Assignment, Point, Submission, Task};
 use ringscope_engine::base::{Digest, Result, SortedMap};
 
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -34,6 +37,8 @@ pub fn score(marks: &Marks) -> usize {
 /// Remembers its marks, since many students give the same answers and runs.
 pub struct Grader {
     known: SortedMap<[u8; 16], Mark>,
+    /// The latest variant of each task, by the task's name.
+    variants: SortedMap<String, Rc<Variant>>,
     any_answer: bool,
     pub(super) examiner: Examiner,
 }
@@ -42,6 +47,7 @@ impl Grader {
     pub fn new(assignment: &Assignment) -> Self {
         Self {
             known: SortedMap::default(),
+            variants: SortedMap::default(),
             any_answer: assignment.any_answer,
             examiner: Examiner::new(assignment),
         }
@@ -53,17 +59,16 @@ impl Grader {
         if let Some(pool) = &task.pool {
             return Ok(self.examiner.record((task, pool), submission)?.marks(pool));
         }
-        let text = task.text_for(&submission.student)?;
-        let (content, variant) = (Content::parse(&text)?, Digest::of(text.as_bytes()));
-        let marks = content.points().into_iter().enumerate().map(|(at, point)| {
+        let variant = self.variant(task, &submission.student)?;
+        let marks = variant.content.points().into_iter().enumerate().map(|(at, point)| {
             let mark = match submission.given(&task.name, point) {
                 None => Mark::Missing,
                 Some(OMITTED) => Mark::Omitted,
                 Some(given) => {
                     let Digest(key) =
-                        Digest::of_parts(&[&variant.0, &at.to_be_bytes(), given.as_bytes()]);
+                        Digest::of_parts(&[&variant.digest.0, &at.to_be_bytes(), given.as_bytes()]);
                     let known = self.known.get(&key).cloned();
-                    let mark = known.unwrap_or_else(|| self.mark(&content, point, given));
+                    let mark = known.unwrap_or_else(|| self.mark(&variant, point, given));
                     self.known.insert(key, mark.clone());
                     mark
                 }
@@ -73,8 +78,20 @@ impl Grader {
         Ok(marks.collect())
     }
 
-    fn mark(&self, content: &Content, point: Point, given: &str) -> Mark {
-        match content.earns(point, given) {
+    /// Returns a lesson, a challenge or a level with the values of a student.
+    pub(super) fn variant(&mut self, task: &Task, student: &str) -> Result<Rc<Variant>> {
+        let text = task.text_for(student)?;
+        let latest = self.variants.get(&task.name);
+        if let Some(same) = latest.filter(|it| it.digest == Digest::of(text.as_bytes())) {
+            return Ok(Rc::clone(same));
+        }
+        let variant = Rc::new(Variant::parse(&text)?);
+        self.variants.insert(task.name.clone(), Rc::clone(&variant));
+        Ok(variant)
+    }
+
+    fn mark(&self, variant: &Variant, point: Point, given: &str) -> Mark {
+        match variant.earns(point, given) {
             Ok(true) => Mark::Earned,
             Ok(false) if self.any_answer && matches!(point, Point::Question(_)) => Mark::Attempted,
             Ok(false) => Mark::Wrong,

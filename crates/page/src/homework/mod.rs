@@ -36,6 +36,7 @@ mod submission;
 mod tests;
 mod tries;
 mod turn;
+mod variant;
 
 pub use assignment::{Assignment, Task};
 pub use attacks::Attacks;

@@ -141,10 +141,10 @@ fn only_what_a_replay_shows_counts() {
 fn stars_need_the_moves_and_a_fix_that_holds() {
     let game = Content::parse(&read("lessons/challenges/missing-eggs.md")).unwrap();
     for (star, proof) in [(0, "1 wipe A"), (1, " "), (2, "99"), (2, "seed=8")] {
-        assert_eq!(game.earns(Point::Proof(star), proof), Ok(false), "{proof}");
+        assert_eq!(game.is_proved(star, proof), Ok(false), "{proof}");
     }
     let puzzle = || Content::parse(&read("lessons/challenges/find-the-replicas.md")).unwrap();
-    assert_eq!(puzzle().earns(Point::Proof(2), &solutions(puzzle())[0]), Ok(false));
+    assert_eq!(puzzle().is_proved(2, &solutions(puzzle())[0]), Ok(false));
 }
 
 #[test]
