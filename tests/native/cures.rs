@@ -48,6 +48,12 @@ fn the_balancer_does_no_harm_and_comes_to_rest() {
     (0..12).for_each(check_random_cluster);
 }
 
+/// Its nodes are 80% busy, so their measured load often crosses the balancer's line for some seconds.
+#[test]
+fn chance_does_not_wake_a_balancer_that_has_come_to_rest() {
+    check_random_cluster(128);
+}
+
 #[test]
 #[ignore = "in the step native-long"]
 fn the_balancer_does_no_harm_in_many_clusters() {

@@ -202,6 +202,8 @@ fn check_balancer(seed: u64) {
 #[test]
 fn the_balancer_relieves_a_slow_node_and_says_when_all_are_too_slow() {
     check_balancer(0);
+    // At the end of this run, the slow node is above the balancer's line by chance.
+    check_balancer(2);
 }
 
 #[test]

@@ -65,7 +65,7 @@ pub enum Reason {
     Stuck,
     /// A member seems to be down, and nothing is moved until it is back.
     Away,
-    /// The load is even, but more than all nodes together can do.
+    /// The load is more than all nodes together can do, and no move would help.
     LacksCapacity,
 }
 

@@ -17,7 +17,8 @@
 //! together may be unable to do the work.
 //!
 //! Close to such a limit, chance alone can suggest a move. So each *doubtful* move raises the third line and
-//! the reserve a little, until the load changes. That brings the balancer to rest.
+//! the reserve a little, until the load changes. It also lengthens the wait before the next move, unless the
+//! overload is beyond doubt: three looks in a row see mostly the same requests. That brings the balancer to rest.
 
 use std::fmt;
 
@@ -35,6 +36,8 @@ pub const BEGIN: OfMean = OfMean(1_150);
 pub const REST: OfMean = OfMean(1_080);
 /// Looks in a row that must find a node above [`BEGIN`].
 const LOOKS: u8 = 3;
+/// Each doubtful move adds as many looks again, up to this number.
+const MOST_LOOKS: u8 = 12;
 /// A moved token is not moved again for this long.
 const COOL_DOWN: Duration = Duration::from_ms(60_000);
 /// The least mean load worth balancing: in bytes, and in thousandths of units per second.
@@ -137,10 +140,14 @@ impl Balancer {
         let safe = full.and_then(safe_load).map(|line| raised(line, caution));
         let lacks_capacity = full.is_some() && safe.is_none() && !is_hidden;
         decision.safe = safe;
-        decision.reason = self.look(bears, chance, safe);
-        if decision.reason == Reason::Even && lacks_capacity {
-            decision.reason = Reason::LacksCapacity;
-        }
+        decision.reason = match self.look(bears, chance, safe) {
+            Reason::Even if lacks_capacity => Reason::LacksCapacity,
+            // A wait could only end in the same finding.
+            Reason::Waits if full.is_some_and(|full| are_all_above(&trial, full)) => {
+                Reason::LacksCapacity
+            }
+            reason => reason,
+        };
         if decision.reason != Reason::Acts {
             return decision;
         }
@@ -190,7 +197,7 @@ impl Balancer {
 
     /// Whether this state is possible. It comes from a snapshot, which may be damaged.
     pub fn is_sound(&self) -> bool {
-        self.looks <= LOOKS
+        self.looks <= MOST_LOOKS
     }
 
     /// Compares the load of the hottest node with the lines.
@@ -200,8 +207,11 @@ impl Balancer {
             (self.acts, self.looks) = (false, 0);
             return Reason::Even;
         }
-        self.looks = (self.looks + 1).min(LOOKS);
-        self.acts |= self.looks == LOOKS;
+        let may_be_chance = safe.is_some() && bears <= raised(BEGIN, OfMean(2 * chance.0));
+        let doubts = if may_be_chance { self.doubtful_moves.0 } else { 0 };
+        let needed = LOOKS.saturating_mul(doubts).saturating_add(LOOKS).min(MOST_LOOKS);
+        self.looks = (self.looks + 1).min(needed);
+        self.acts |= self.looks == needed;
         if self.acts { Reason::Acts } else { Reason::Waits }
     }
 }
@@ -234,6 +244,10 @@ fn hides(trial: &Trial, room: Room, full: OfMean) -> bool {
     ranges.all(|(heat, owners)| {
         heat == 0 || owners.iter().filter(is_overloaded).count() <= room.spare_replicas
     })
+}
+
+fn are_all_above(trial: &Trial, line: OfMean) -> bool {
+    trial.members().all(|node| OfMean::of(trial.heat(node), trial.fair(node)) > line)
 }
 
 fn is_quiet(trial: &Trial, policy: Policy) -> bool {
