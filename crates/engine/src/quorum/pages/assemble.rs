@@ -19,8 +19,8 @@
 //! store. A consistent page never asks fallbacks.
 //!
 //! Caveats: a page is no snapshot. Each item is returned in a version that it had at some moment
-//! while the page was put together. A scan that takes longer than a request may take ends early
-//! with the items found so far, and fails if there are none.
+//! while the page was put together. At the request's deadline, a scan returns the items
+//! found so far, or fails if there are none.
 
 use std::sync::Arc;
 
@@ -107,7 +107,7 @@ impl Node {
         let client_request = Arc::clone(&paging.progress.client_request);
         let (given_up, silent) = (paging.given_up.clone(), paging.silent.clone());
         let needed = self.settings.answers_needed(&client_request, lists.n());
-        // The page hurries once an eighth of its time is used up.
+        // After an eighth of the timeout, the coordinator asks for all remaining ranges at once.
         let left = self.operation(request).deadline.since(self.time.now);
         let is_hurried =
             left.0 < self.settings.timeout.0 / 8 * 7 && !mutated(Mutation::ScanNeverHurries);
@@ -258,7 +258,7 @@ impl Node {
         }
     }
 
-    /// Merges the versions of each item around a time, and keeps the one that was current then.
+    /// Merges the parts, and keeps the version of each item that was current at the time `at`.
     fn gather_as_of(
         &self,
         parts: &[(NodeId, PageResponse)],

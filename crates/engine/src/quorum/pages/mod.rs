@@ -1,5 +1,7 @@
 //! Queries, scans and vector searches.
 //!
+//! A *page* is one response to such a request. A *part* is what one replica contributes to a page.
+//!
 //! | file | contents |
 //! |---|---|
 //! | `assemble` | the coordinator: asking for parts, and merging them into a page |

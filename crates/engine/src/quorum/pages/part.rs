@@ -64,7 +64,8 @@ impl Node {
             self.take_all(Some(request), key, held, Cause::Repair, OnceDurable::Nothing, effects);
         }
         let epoch = self.lists.epoch();
-        // A round that has this node's promise may go on without these versions.
+        // A round that already has this node's promise may miss these repairs. So the confirmation
+        // lists the items that have rounds.
         let keys = entries.iter().map(|(key, _)| key);
         let is_in_rounds =
             |key: &&ItemKey| self.has_ballots(key) && !mutated(Mutation::RepairPassesRounds);

@@ -122,19 +122,19 @@ impl Paging {
         }
     }
 
-    /// Returns the token ranges to ask for next. `room`: how many replicas each of them needs.
+    /// Returns the token ranges to ask for next. `replicas`: how many must answer for each range.
     /// `is_hurried`: there may be no time for many more round trips.
     pub fn next_ranges(
         &self,
         lists: &PreferenceLists,
-        room: usize,
+        replicas: usize,
         is_hurried: bool,
     ) -> Vec<(Token, Token)> {
         let Some(next) = self.progress.next else { return Vec::new() };
         let Some((_, end)) = self.progress.page().arc() else { return vec![(next, next)] };
         let (vnodes, mut first, mut ranges) = (lists.ring().vnodes(), next, Vec::new());
         // As many ranges as may be asked for at once, but at least one.
-        let most = self.width.min(MOST_ASKED / room.max(1)).max(1);
+        let most = self.width.min(MOST_ASKED / replicas.max(1)).max(1);
         while ranges.len() < most || is_hurried || self.progress.page().search().is_some() {
             // The positions after the last token belong to the range of the first one.
             let token = vnodes[lists.ring().successor(first)].token;

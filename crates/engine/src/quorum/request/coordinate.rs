@@ -11,8 +11,8 @@
 //! ```
 //!
 //! The client gets its answer as soon as the quorum is reached, or cannot be reached any longer.
-//! The operation itself stays until each vote has arrived or is given up. For late votes show which
-//! replicas need read repair, and missing ones which owners need a hint.
+//! The operation itself stays until each vote has arrived or is given up. Late votes show which
+//! replicas need read repair, and missing votes show which owners need a hint.
 
 use std::sync::Arc;
 

@@ -252,8 +252,8 @@ impl Node {
         let count = promises.len() as u32;
         effects.note(|| Note::LearnsPromises { peer, count });
         for (key, ballot) in promises {
-            // This node before it lost its disk, or the former owner, may have voted up to that
-            // ballot.
+            // This node may have voted up to that ballot before it lost its disk. So may the
+            // range's former owner.
             if self.state.last_votes.get(&key).is_some_and(|vote| vote.ballot < Some(ballot)) {
                 self.state.last_votes.remove(&key);
             }

@@ -22,7 +22,6 @@
 //! **A plain write does not record its predecessor.** In a history, it follows the version with the
 //! next lower stamp. So a request that needed several attempts must say which of its own versions
 //! counts. Its proposal carries the version that took effect, and *withdraws* the others.
-//! that has taken effect, and withdraws the others.
 
 use super::attempt::Attempt;
 use crate::base::{Mutation, mutated};

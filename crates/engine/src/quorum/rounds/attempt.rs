@@ -49,7 +49,7 @@ pub(in crate::quorum) struct Attempt {
     pub phase: Phase,
     /// The highest ballot that has preempted this attempt.
     pub preempted_by: Option<Stamp>,
-    /// The latest end of an attempt that was preempted and still waits for silent owners.
+    /// The time at which a preempted attempt stops waiting for the remaining owners.
     pub patience: Option<VirtualTime>,
     /// How many attempts have failed before.
     pub earlier: u8,

@@ -10,7 +10,7 @@
 //! |---|---|
 //! | is its own | proposes it again |
 //! | includes its own | is done, as soon as the newest version is chosen |
-//! | does not include it | starts afresh, and always ends with a proposal: once that is chosen, the earlier versions can never be |
+//! | does not include it | starts again, and always proposes a version. Once that is chosen, no earlier version of the request can be chosen |
 //! | has a lineage that does not reach back that far | fails as [`Failure::Overtaken`], which happens only after a fault |
 //!
 //! **A plain version has no lineage**: its write did not read the item. The round that finds it

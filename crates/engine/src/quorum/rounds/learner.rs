@@ -15,7 +15,7 @@
 //! Owners do not acknowledge the message "chosen". An owner that misses it runs a round of its own
 //! ([`super::background`]), and reads wait meanwhile ([`super::waiting`]).
 //!
-//! Caveat: a proposal that is on the disk is stored without another sync.
+//! A chosen proposal is on the disk already, so the owner stores its version without another sync.
 
 use crate::base::RequestId;
 use crate::protocol::{Address, Body, Cause, Effects, Note};

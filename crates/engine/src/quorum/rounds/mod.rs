@@ -1,5 +1,8 @@
 //! Rounds of consensus about one item: conditional writes, updates and consistent reads.
 //!
+//! [`crate::consensus`] explains a round. A version is *chosen* once a majority has accepted it. A *plain
+//! write* is a put or a delete without a round.
+//!
 //! | file | contents |
 //! |---|---|
 //! | `attempt` | what rounds are for, and a request's present attempt |

@@ -98,9 +98,9 @@ impl Node {
         }
         let Some((_, vote, reached)) = attempt.tally.voted(owner) else { return };
         let stamp = attempt.add_promise(content);
-        // If the owners have no version, nothing was chosen, and the proposer may propose any. It
-        // continues from its own earlier version, which a later round could otherwise find after
-        // the answer.
+        // If no owner has reported a version, nothing was chosen. The proposer then continues from
+        // its own earlier version. Otherwise a later round could choose that version after the
+        // client has its response.
         if reached
             && attempt.proposal.found().is_none()
             && let Some(PendingWrite { version, .. }) = attempt.pending.last()
