@@ -15,7 +15,7 @@
 use crate::page::Build;
 use crate::program::{built, optimised};
 use crate::project::{Project, WASM_TARGET, copy, empty, run as run_command};
-use crate::{bounded, e2e, page, setup};
+use crate::{bounded, e2e, hosts, page, setup};
 use anyhow::{Context, Result, ensure};
 use std::fs;
 use std::path::{Path, PathBuf};
@@ -152,7 +152,8 @@ fn compare_with_debug(project: &Project, profile: &str) -> Result<()> {
     let (released, built) = (optimised(project, profile)?, built(project)?);
     let mut count = 0;
     for folder in ["tests/scenarios", "tests/regressions"] {
-        for file in files(project, folder)? {
+        let folder = project.at(folder);
+        for file in hosts::files(&folder)?.into_iter().map(|it| folder.join(it)) {
             let print = |program: &Path| project.command(program).arg("run").arg(&file).output();
             let (one, other) = (print(&released)?, print(&built)?);
             let is_same = one.status == other.status && one.stdout == other.stdout;
