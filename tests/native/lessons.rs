@@ -78,7 +78,8 @@ fn offered_commands_can_be_run() {
 #[test]
 fn each_lesson_asks_before_it_shows() {
     let lessons = lessons();
-    assert_eq!(lessons.len(), 35);
+    let stated = format!("A course of {} lessons", lessons.len());
+    assert!(include_str!("../../README.md").contains(&stated), "README.md must say: {stated}");
     for (name, lesson) in lessons {
         let is_question = |block: &Block| matches!(block, Block::Predict(_));
         assert!(lesson.blocks.iter().any(is_question), "{name} asks nothing");
