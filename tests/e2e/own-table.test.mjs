@@ -73,7 +73,7 @@ test("a link opens the sender's tab and table, which can then be deleted", async
   await page.click("#delete-table");
   await page.click("#really-delete-table");
   await says(page, /^Table Chat deleted/);
-  await page.click("#import-table");
+  await page.click("#import-items");
   await page.getByRole("dialog").waitFor();
   assert.deepEqual(page.complaints, []);
 });

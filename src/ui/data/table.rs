@@ -97,7 +97,7 @@ pub fn TableBar(props: &PanelProps) -> Html {
                     { select("table", text!("Table"), &current, &tables, choose) }
                 }
                 { button("new-table", "", if is_open { text!("Close") } else { text!("New table") }, toggle) }
-                if has_files && (is_open || !is_calm) { { button("import-table", "", text!("Import"), import) } }
+                if has_files && (is_open || !is_calm) { { button("import-items", "", text!("Import"), import) } }
                 if !is_open && !is_calm && !tables.is_empty() {
                     <button type="button" id="delete-table" class="icon" title={text!("Delete table")} aria-label={text!("Delete table")} onclick={ask}>
                         <svg viewBox="0 0 20 20" aria-hidden="true"><path d={BIN} /></svg>
