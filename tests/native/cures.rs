@@ -54,6 +54,12 @@ fn chance_does_not_wake_a_balancer_that_has_come_to_rest() {
     check_random_cluster(128);
 }
 
+/// Its load is 96% of its capacity, and seems lower at some of the balancer's looks.
+#[test]
+fn chance_does_not_let_the_balancer_overload_a_nearly_full_node() {
+    check_random_cluster(196);
+}
+
 #[test]
 #[ignore = "in the step native-long"]
 fn the_balancer_does_no_harm_in_many_clusters() {

@@ -156,10 +156,12 @@ impl Balancer {
         let bound: Vec<NodeId> = binds.flat_map(|hot| hot.owners.iter().copied()).collect();
         let is_fresh = |token| self.moved.iter().any(|(moved, _)| *moved == token);
         let error = noise(trial.members().map(|it| trial.fair(it)).max().unwrap_or(0), policy);
-        let is_risky = is_hidden || full.is_some_and(|full| full <= raised(OfMean(1_000), error));
+        // Among many looks, some underestimate the whole load by more than the error.
+        let reserve = raised(error, caution);
+        let is_risky = is_hidden || full.is_some_and(|full| full <= raised(OfMean(1_000), reserve));
         let aim = Aim {
             goal: lowered(raised(REST, OfMean(chance.0 / 2)), safe),
-            ceiling: full.map(|full| ceiling(full, raised(error, caution), is_risky)),
+            ceiling: full.map(|full| ceiling(full, reserve, is_risky)),
             unrelievable: &bound,
             closed,
             was_moved_recently: &is_fresh,
