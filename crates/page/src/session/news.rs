@@ -27,8 +27,7 @@ enum Reach {
 impl PageSession {
     /// The latest news, unless a request or an item came into focus after it.
     pub(crate) fn news(&self) -> Option<&Event> {
-        let seq = self.requests.news?;
-        self.history.events_since(seq).get(seq)
+        self.requests.news.as_ref()
     }
 
     /// Returns why the backup or the restore that an event has begun has failed, if it has by now.
@@ -68,7 +67,7 @@ impl PageSession {
         if is_running || last_request > Some(event.seq) {
             return;
         }
-        (self.requests.focused, self.requests.news) = (None, Some(event.seq));
+        (self.requests.focused, self.requests.news) = (None, Some(event.clone()));
         if reach == Reach::Cluster && !matches!(self.requests.selected, Some(Selection::Item(_))) {
             (self.requests.key, self.requests.is_key_chosen) = (None, false);
         }

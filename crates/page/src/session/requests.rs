@@ -27,8 +27,9 @@ pub(super) struct Requests {
     pub table: Option<TableName>,
     /// Whether the user chose the item in focus. Then it stays in focus when the cursor moves.
     pub is_key_chosen: bool,
-    /// The event that has replaced the request in focus: see [`super::news`].
-    pub news: Option<EventSeq>,
+    /// The event that has replaced the request in focus: see [`super::news`]. It is a copy, because
+    /// the history keeps only the latest events.
+    pub news: Option<Event>,
     pub selected: Option<Selection>,
 }
 

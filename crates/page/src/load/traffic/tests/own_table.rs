@@ -85,3 +85,12 @@ fn made_up_items_are_written_at_once_and_the_status_says_so() {
     session.frame(16.0, &mut || true);
     assert_status(&session, Tone::Good, "Added to Chat: 500 items");
 }
+
+#[test]
+fn the_status_reports_made_up_items_whose_command_has_left_the_history() {
+    let mut session = opening::flights();
+    session.act("table Chat id").unwrap();
+    session.act("fill Chat 10000").unwrap();
+    session.frame(16.0, &mut || true);
+    assert_status(&session, Tone::Good, "Added to Chat: 10,000 items");
+}
