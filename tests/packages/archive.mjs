@@ -21,7 +21,7 @@ test("the archive installs the program with its man pages and completions, and u
   assert.deepEqual(contents, ["LICENSE-APACHE", "LICENSE-MIT", "README.md", "bin", "docs", "share", "site"]);
 
   assert.equal(type("~/.local/bin/ringscope --version"), `ringscope ${VERSION}\n`);
-  assert.equal(type(COMPLETE), "--allow-host\n");
+  assert.equal(type(COMPLETE), "--allow-host --allow-origin\n");
   assert.match(type("cat ~/.local/share/zsh/site-functions/_ringscope"), /^#compdef ringscope/);
   assert.match(type("cat ~/.local/share/fish/vendor_completions.d/ringscope.fish"), /complete -c ringscope/);
   assert.match(type("cat ~/.local/share/man/man1/ringscope-serve.1"), /^\.TH ringscope-serve 1/m);

@@ -87,8 +87,9 @@ test("Vite's build runs them below another path", async () => {
 
 test("TypeScript finds the types, as a bundler and as Node resolves them", () => {
   const tsc = ["node_modules/typescript/bin/tsc", "types.ts", "--noEmit", "--strict", "--target", "es2022"];
-  assert.equal(node(...tsc, "--module", "esnext", "--moduleResolution", "bundler"), "");
-  assert.equal(node(...tsc, "--module", "nodenext"), "");
+  // The types of AWS's SDK need those of Node.
+  assert.equal(node(...tsc, "--types", "node", "--module", "esnext", "--moduleResolution", "bundler"), "");
+  assert.equal(node(...tsc, "--types", "node", "--module", "nodenext"), "");
   writeFileSync(join(APP, "jest.ts"), 'import { startServer } from "ringscope/server"; startServer("--log");');
   assert.equal(node(...tsc.with(1, "jest.ts"), "--module", "commonjs"), "");
 });

@@ -91,7 +91,7 @@ test("check tells a linearizable history from another one", () => {
 test("the program writes its completions and man pages as the manual says", () => {
   assert.equal(type("ringscope --version"), `ringscope ${VERSION}\n`);
   type(example("command-line.md", "ringscope completions"));
-  assert.equal(type(COMPLETE), "--allow-host\n");
+  assert.equal(type(COMPLETE), "--allow-host --allow-origin\n");
   assert.match(type("cat ~/.local/share/man/man1/ringscope.1"), /^\.TH ringscope 1/m);
   type(example("command-line.md", "rm -f"));
   assert.equal(type("find ~/.local -type f"), "");

@@ -20,7 +20,9 @@ afterEach(closePages);
 
 test("the folder has every panel, the sample data and every lesson", async () => {
   const files = async (folder) => (await readdir(folder, { recursive: true })).sort();
-  assert.deepEqual(await files(join(SITE, "lessons")), await files(new URL("../../lessons", import.meta.url)));
+  const sources = await files(new URL("../../lessons", import.meta.url));
+  const published = [...sources.map((name) => name.replace(/\.md$/, ".txt")), "starts-de.txt", "starts-en.txt"];
+  assert.deepEqual(await files(join(SITE, "lessons")), published.sort());
   const page = await newPage(browser);
   await open(page, "?lesson=05-stale-read");
   await page.waitForSelector("#lesson-step");
