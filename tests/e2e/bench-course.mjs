@@ -1,6 +1,7 @@
 // The rows of bench.mjs about figures and homework.
 
 import { readFileSync } from "node:fs";
+import { REPEATS, repeated, rowsOf, summary } from "./measure.mjs";
 import { startSite } from "./site.mjs";
 import { launch, newPage, open } from "./support.mjs";
 
@@ -8,13 +9,13 @@ const STUDENTS = 300;
 
 const source = (path) => readFileSync(new URL(`../../${path}`, import.meta.url), "utf8");
 
-let essay;
-
 export const ROWS_OF_COURSES = {
-  "figures.bytes": async () => ({ value: (essay ??= await readEssay()).kilobytes, unit: "kB" }),
-  "figures.memory_mb": async () => ({ value: (essay ??= await readEssay()).own, unit: "MB" }),
-  "figures.memory_mb.all": async () => ({ value: (essay ??= await readEssay()).all, unit: "MB" }),
-  "homework.grade_ms": async () => ({ value: await grade(), unit: "ms" }),
+  ...rowsOf(() => repeated(3, readEssay), {
+    "figures.bytes": ["kilobytes", "kB"],
+    "figures.memory_mb": ["own", "MB"],
+    "figures.memory_mb.all": ["all", "MB"],
+  }),
+  "homework.grade_ms": async () => summary(await repeated(REPEATS, grade), "ms"),
 };
 
 /** Plays the figures of the essay, without its playground. */

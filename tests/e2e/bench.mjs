@@ -1,12 +1,16 @@
 // Figures that only a browser can give: node bench.mjs ROW..., started by `cargo xtask bench`.
 // Prints one JSON line per row: row, value, unit, and the spread as [lowest, highest].
 
+import { readdirSync, statSync } from "node:fs";
 import { createServer } from "node:http";
+import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import { ROWS_OF_BUILD, timeAttack } from "./bench-build.mjs";
 import { ROWS_OF_COURSES } from "./bench-course.mjs";
 import { ROWS_OF_PRACTICE } from "./bench-practice.mjs";
 import { ROWS_AT_FULL_SPEED } from "./bench-speed.mjs";
+import { ROWS_OF_OWN_TABLE } from "./bench-table.mjs";
+import { REPEATS, framesPerSecond, rowsOf, summary, watchTraffic } from "./measure.mjs";
 import {
   PLACES,
   chooseSpeed,
@@ -23,9 +27,8 @@ import {
   show,
   showAllEvents,
 } from "./page.mjs";
-import { PATIENCE, address, launch, newPage } from "./support.mjs";
+import { PATIENCE, address, fromXtask, launch, newPage } from "./support.mjs";
 
-const REPEATS = 7;
 const SLOW_REPEATS = 5;
 
 // A lecturer's script. Its seven nodes tell its cluster from the default one.
@@ -48,11 +51,12 @@ const ENTRANCES = {
 
 // The measurement of each row, by the row's name.
 const ROWS = {
-  ...Object.fromEntries(Object.keys(ENTRANCES).flatMap(rowsOfEntrance)),
+  ...Object.assign(...Object.keys(ENTRANCES).map(rowsOfEntrance)),
   ...ROWS_OF_COURSES,
   ...ROWS_AT_FULL_SPEED,
   ...ROWS_OF_BUILD,
   ...ROWS_OF_PRACTICE,
+  ...ROWS_OF_OWN_TABLE,
 
   // As for an entrance, until the first counterexample of level 1.
   "build.bytes": async () => {
@@ -110,6 +114,10 @@ const ROWS = {
     await browser.close();
     return { value, unit: "kB" };
   },
+
+  // All modules of the engine, as the page fetches them.
+  "page.modules": () => ({ value: sizesOfModules().length, unit: "modules" }),
+  "page.modules.bytes": () => ({ value: sum(sizesOfModules()), unit: "kB" }),
 
   // PutItem through the JavaScript API, one after the other: items of 100 bytes with distinct keys into five
   // nodes, as for engine.put.wasm, here with everything that a request involves. The inputs are created in
@@ -184,8 +192,7 @@ const ROWS = {
   },
 
   // The same while ten nodes get 1,000 requests a second, and the cluster's time in percent of real time.
-  "page.frames.traffic": async () => summary((await traffic()).frames, "frames/s"),
-  "page.traffic_pace": async () => summary((await traffic()).paces, "%"),
+  ...rowsOf(traffic, { "page.frames.traffic": ["frames", "frames/s"], "page.traffic_pace": ["pace", "%"] }),
 
   // Frames per second during an import of 30,000 rows.
   "page.frames.import": async () => {
@@ -304,16 +311,11 @@ async function timeWhy(lines, selector) {
 
 /** Returns the three rows of an entrance, which share their visits. */
 function rowsOfEntrance(name) {
-  let visits;
-  const row = (figure, unit) => async () => {
-    visits ??= await visitsThrough(ENTRANCES[name]);
-    return summary(visits.map((visit) => visit[figure]), unit);
-  };
-  return [
-    [`entrance.${name}.bytes`, row("kilobytes", "kB")],
-    [`entrance.${name}.usable_ms`, row("usableMs", "ms")],
-    [`entrance.${name}.first_ms`, row("firstMs", "ms")],
-  ];
+  return rowsOf(() => visitsThrough(ENTRANCES[name]), {
+    [`entrance.${name}.bytes`]: ["kilobytes", "kB"],
+    [`entrance.${name}.usable_ms`]: ["usableMs", "ms"],
+    [`entrance.${name}.first_ms`]: ["firstMs", "ms"],
+  });
 }
 
 async function visitsThrough({ rest, shows, nodes, use }) {
@@ -574,6 +576,12 @@ function weigh(page, counts = () => true) {
 
 const sum = (sizes) => Math.round(sizes.reduce((sum, size) => sum + size, 0) * 10) / 10;
 
+/** Returns the size of each compressed module of the engine, in kB. */
+function sizesOfModules() {
+  const dist = fromXtask("RINGSCOPE_DIST");
+  return readdirSync(dist).filter((name) => /^ringscope-.*\.wasm\.xz$/.test(name)).map((name) => statSync(join(dist, name)).size / 1000);
+}
+
 // Returns the addresses of the page's modules, and of what is loaded early for them: the engine.
 async function filesOfEngine() {
   const html = await (await fetch(address())).text();
@@ -632,37 +640,16 @@ async function onSlowLine(measure) {
   return results;
 }
 
-/** Plays traffic with the place Load open. Returns the frames and the pace of each interval of five seconds. */
+/** Plays traffic with the place Load open. */
 async function traffic() {
   const browser = await launch();
   const page = await newPage(browser);
   await openLoaded(page);
   await commands(page, "cluster nodes=10 placement=equal capacity=500");
   await page.click("#send-traffic");
-  await page.locator("#traffic-rate").fill("1000");
-  await page.locator("#clock", { hasText: /^[\d.]+\ss$/ }).waitFor();
-  const clocks = () => [parseFloat(document.querySelector("#clock").textContent) * 1000, performance.now()];
-  const [frames, paces] = [[], []];
-  for (let repeat = 0; repeat < REPEATS; repeat += 1) {
-    const before = await page.evaluate(clocks);
-    frames.push(await page.evaluate(framesPerSecond, 5000));
-    const after = await page.evaluate(clocks);
-    paces.push((100 * (after[0] - before[0])) / (after[1] - before[1]));
-  }
+  const intervals = await watchTraffic(page);
   await browser.close();
-  return { frames, paces };
-}
-
-// In the page: returns the frames per second, measured for this many milliseconds.
-async function framesPerSecond(ms) {
-  const frame = () => new Promise(requestAnimationFrame);
-  const begin = await frame();
-  let [end, count] = [begin, 0];
-  while (end - begin < ms) {
-    end = await frame();
-    count += 1;
-  }
-  return (count * 1000) / (end - begin);
+  return intervals;
 }
 
 // In the page, once per frame: returns when a message was first seen to have moved, in milliseconds since the
@@ -694,12 +681,6 @@ async function compressing() {
     address: `http://127.0.0.1:${server.address().port}${pathname}`,
     close: () => server.close(),
   };
-}
-
-function summary(values, unit) {
-  const sorted = values.map((value) => Math.round(value * 10) / 10).sort((a, b) => a - b);
-  const value = sorted[Math.floor(sorted.length / 2)];
-  return { value, unit, spread: [sorted[0], sorted.at(-1)] };
 }
 
 for (const row of process.argv.slice(2)) {

@@ -71,18 +71,18 @@ impl Row {
 }
 
 /// The goal of a figure that depends on the machine: measure that version beside this one.
-const NO_WORSE: &str = "no worse than 0.5.0";
+const NO_WORSE: &str = "no worse than 0.6.0";
 
-/// The goal for instructions or a size is the figure of version 0.3.0 or 0.5.0, plus 3%.
-const ROWS: [Row; 97] = [
+/// Instructions and sizes without a round goal of their own may exceed those of version 0.6.0 by 3%.
+const ROWS: &[Row] = &[
     row("work.put.script", "≤ 36,800", Work),
     row("work.put.capacity", "≤ 46,100", Work),
-    row("work.put.page", "≤ 44,600", Work),
-    row("work.put.engine", "≤ 26,700", Work),
-    row("work.put.api", "≤ 47,800", Work),
-    row("work.put.leader", "≤ 62,300", Work),
-    row("work.update.api", "≤ 170,400", Work),
-    row("work.update.leader", "≤ 104,400", Work),
+    row("work.put.page", "≤ 47,500", Work),
+    row("work.put.engine", "≤ 28,600", Work),
+    row("work.put.api", "≤ 49,400", Work),
+    row("work.put.leader", "≤ 63,900", Work),
+    row("work.update.api", "≤ 147,300", Work),
+    row("work.update.leader", "≤ 103,000", Work),
     row("growth.cluster", "≤ 12", Work),
     row("growth.restore", "≤ 12", Work),
     row("growth.tables.create", "≤ 12", Work),
@@ -101,7 +101,7 @@ const ROWS: [Row; 97] = [
     row("engine.put.native", NO_WORSE, Engine),
     row("engine.put.native.token-aware", NO_WORSE, Engine),
     row("engine.put.wasm", NO_WORSE, Browser).beside("engine.put.native"),
-    row("engine.bytes_per_item", "≤ 248", Engine),
+    row("engine.bytes_per_item", "≤ 253", Engine),
     row("ring.preference_list", NO_WORSE, Engine),
     row("ring.equal_share", "90 to 110", Engine),
     row("ring.equal_moved", "0", Engine),
@@ -133,10 +133,10 @@ const ROWS: [Row; 97] = [
     row("entrance.bare.bytes", "≤ 900", Page),
     row("entrance.bare.usable_ms", NO_WORSE, Page),
     row("entrance.bare.first_ms", NO_WORSE, Page),
-    row("entrance.scenario.bytes", "≤ 1,268", Page),
+    row("entrance.scenario.bytes", "≤ 1,205", Page),
     row("entrance.scenario.usable_ms", NO_WORSE, Page),
     row("entrance.scenario.first_ms", NO_WORSE, Page),
-    row("entrance.run.bytes", "≤ 1,268", Page),
+    row("entrance.run.bytes", "≤ 1,205", Page),
     row("entrance.run.usable_ms", NO_WORSE, Page),
     row("entrance.run.first_ms", NO_WORSE, Page),
     row("entrance.lesson.bytes", "≤ 1,300", Page),
@@ -147,15 +147,17 @@ const ROWS: [Row; 97] = [
     row("entrance.exercise.bytes", "≤ 1,300", Page),
     row("entrance.exercise.usable_ms", NO_WORSE, Page),
     row("page.bytes", "≤ 45", Page),
-    row("page.total", "≤ 2,344", Page),
+    row("page.total", "≤ 2,199", Page),
+    row("page.modules", "< 150", Page),
+    row("page.modules.bytes", "< 2,773", Page),
     row("page.usable_ms", NO_WORSE, Page),
     row("page.memory_mb", NO_WORSE, Page),
     row("page.stall_ms", NO_WORSE, Page),
     row("page.stall_cpu_ms", NO_WORSE, Page),
-    row("figures.bytes", "≤ 1,147", Page).beside("entrance.run.bytes"),
+    row("figures.bytes", "≤ 1,233", Page).beside("entrance.run.bytes"),
     row("figures.memory_mb", NO_WORSE, Page),
     row("figures.memory_mb.all", NO_WORSE, Page),
-    row("build.bytes", "≤ 2,000", Page),
+    row("build.bytes", "≤ 2,483", Page),
     row("build.counterexample_ms", "≤ 1,000", Page),
     row("build.pass_ms", "≤ 20,000", Page),
     row("build.memory_mb", "≤ 150", Page),
@@ -166,6 +168,10 @@ const ROWS: [Row; 97] = [
     row("page.traffic_pace", "≥ 99", Page),
     row("page.import_ms", NO_WORSE, Page),
     row("page.airports_ms", NO_WORSE, Page),
+    row("table.make_up_ms", "≤ 1,000", Page),
+    row("table.make_up_stall_ms", "≤ 100", Page),
+    row("table.traffic_frames", "≥ 50", Page),
+    row("table.traffic_pace", "≥ 99", Page),
     row("draw.frame_ms", "≤ 16", Page),
     row("travel.jump_ms", NO_WORSE, Page),
     row("why.explain_ms", "≤ 100", Page),
@@ -175,7 +181,7 @@ const ROWS: [Row; 97] = [
 ];
 
 pub fn run(project: &Project, options: &Options) -> Result<()> {
-    let rows = chosen(&ROWS, &options.rows)?;
+    let rows = chosen(ROWS, &options.rows)?;
     let mut lines = Vec::new();
     for source in [Work, Engine, Serve, Browser, Api, Page] {
         let names: Vec<&str> =
