@@ -29,7 +29,7 @@ use ringscope_engine::storage::ItemKey;
 pub struct Headline {
     pub status: Status,
     pub words: String,
-    /// What the button Why? beside it asks, if there is one.
+    /// The question of the button Why? beside the status, if the button is shown.
     pub why: Option<Question>,
 }
 

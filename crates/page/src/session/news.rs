@@ -13,7 +13,7 @@ use ringscope_engine::ring::TopologyChange;
 use ringscope_engine::sim::{ArchiveProgress, Archiving, Command, Event, EventKind};
 use ringscope_engine::storage::Applied;
 
-/// What a piece of news does to the focus.
+/// The effect of a piece of news on the focus.
 #[derive(Clone, Copy, PartialEq, Eq)]
 enum Reach {
     /// It replaces a request that is over.

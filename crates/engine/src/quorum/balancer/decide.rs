@@ -46,10 +46,10 @@ const LEAST_UNITS: u64 = 1_000;
 /// Number of seconds that rates cover.
 const MEMORY_S: u64 = 8;
 
-/// So many doubtful moves tighten the limits by the error of a measurement.
+/// Number of doubtful moves that together tighten the limits by one measuring error.
 const MOVES_PER_ERROR: u64 = 4;
 
-/// What the nodes of a cluster with capacities can do.
+/// The capacity of a whole cluster, and the slack of its quorums.
 #[derive(Clone, Copy)]
 pub(crate) struct Room {
     /// The load that they can carry together, in the proportions of their weights.
