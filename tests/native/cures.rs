@@ -60,6 +60,12 @@ fn chance_does_not_let_the_balancer_overload_a_nearly_full_node() {
     check_random_cluster(196);
 }
 
+/// One range is a fifth of a node's capacity, and seems to fit on a node whose load was measured too low.
+#[test]
+fn a_move_leaves_room_for_the_measuring_error() {
+    check_random_cluster(171);
+}
+
 #[test]
 #[ignore = "in the step native-long"]
 fn the_balancer_does_no_harm_in_many_clusters() {

@@ -232,10 +232,11 @@ fn safe_load(OfMean(full): OfMean) -> Option<OfMean> {
     (full > 1_000).then(|| OfMean((full / 10 * 9).max(full.midpoint(1_000))))
 }
 
-/// Returns the highest load that a move may give a node.
+/// Returns the highest load that a move may give a node. The node's true load can exceed the measured one
+/// by `reserve`, and must still fit its capacity: nine tenths of it, if the move is risky.
 fn ceiling(full: OfMean, reserve: OfMean, is_risky: bool) -> OfMean {
-    let careful = OfMean(full.0 * 9 * 1_000_u64.saturating_sub(reserve.0) / 10_000);
-    safe_load(full).filter(|_| !is_risky).unwrap_or(careful)
+    let within = |tenths| OfMean(full.0 * tenths * 1_000_u64.saturating_sub(reserve.0) / 10_000);
+    safe_load(full).filter(|_| !is_risky).map_or(within(9), |safe| safe.min(within(10)))
 }
 
 /// Whether each range has a quorum of owners that can do all their work.
