@@ -82,6 +82,10 @@ async function watch() {
   return page;
 }
 
+/** Waits until the server has reported these crashes. Until then, a request of the application can overtake the page's command. */
+const areDown = (page, ...names) =>
+  Promise.all(names.map((name) => page.waitForSelector(`.ring [aria-label^="Node ${name},"][aria-label*="down"]`)));
+
 test.main("an application's requests appear on the ring, and a failed one can be shared", async () => {
   const page = await watch();
   await page.locator("#endpoint", { hasText: `AWS_ENDPOINT_URL=${server.endpoint}` }).waitFor();
@@ -102,13 +106,14 @@ test.main("an application's requests appear on the ring, and a failed one can be
 
   // A node crashes in the cluster that serves, and the shop goes on.
   await breakNode(page, "crash", "B");
-  await page.waitForFunction(() => document.querySelector('.ring [aria-label^="Node B,"]').ariaLabel.includes("down"));
+  await areDown(page, "B");
   assert.match(await server.tell("nodes"), /^B .*down/m);
   await order("o2", "Ada", "tea");
   await stock("milk", 2);
 
   // Without a quorum, a request fails. The page shows why.
   await command(page, "crash A C D");
+  await areDown(page, "A", "C", "D");
   await assert.rejects(stock("bread", 1));
   await show(page, "lessons");
   const failed = page.locator("#endpoint li.failed", { hasText: "PutItem Stock" });
