@@ -38,7 +38,8 @@ ONLY_ERRORS = ["--without", "throttle,lost-response,error-after-write"]
 
 @pytest.fixture(autouse=True)
 def elsewhere(tmp_path, monkeypatch):
-    shutil.copytree(ROOT / "examples/shop", tmp_path / "shop")
+    # The README's command leaves its reports in the example's folder.
+    shutil.copytree(ROOT / "examples/shop", tmp_path / "shop", ignore=shutil.ignore_patterns(LOG.parent.name))
     program = shutil.copy(os.environ["RINGSCOPE"], tmp_path)
     monkeypatch.setenv("RINGSCOPE", program)
     monkeypatch.chdir(tmp_path / "shop")
