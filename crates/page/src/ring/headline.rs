@@ -168,7 +168,7 @@ pub fn lost_write(scene: &Scene, story: &Story) -> Option<Status> {
     Some(Status::new(Tone::Warn, title, detail))
 }
 
-/// Says why an item is on its node, for a reader who knows no replicas yet.
+/// Explains which node an item belongs to, without a mention of replicas.
 fn placement(scene: &Scene, key: &ItemKey) -> String {
     let (node, [hash, share]) = (scene.lists.at(key.position)[0], counts::hash(key.position));
     match (scene.nodes.len(), scene.lists.ring().positions()) {
