@@ -99,8 +99,10 @@ test.main("a student gets partial credit and then other numbers, on a phone", as
   const second = await page.getAttribute(".exercise", "data-line");
   assert.notEqual(second, first);
   assert.deepEqual(await violations(page), []);
+  await page.locator(".exercise input").first().fill("17");
   await page.reload();
   await page.click("#task-1");
+  assert.equal(await page.locator(".exercise input").first().inputValue(), "17", "the unfinished answer stays");
   assert.equal(await answer(page, true), second);
   await submit(page, "Back to the tasks");
   await shows(page, "#homework-score", "4 of 10 points");

@@ -19,6 +19,7 @@ mod content;
 mod copies;
 mod course;
 pub mod download;
+mod draft;
 mod equal_work;
 mod gradebook;
 mod grader;

@@ -23,7 +23,7 @@ pub struct Student {
     /// None if the browser denies it.
     pub(super) storage: Option<Box<dyn TextStorage>>,
     pub(super) grader: Grader,
-    /// The answers that are not handed in yet, by their task. They last as long as the page.
+    /// The drafts of this visit, by their task.
     pub(super) begun: SortedMap<usize, Attempt>,
 }
 

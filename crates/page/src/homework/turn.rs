@@ -34,9 +34,8 @@ impl Student {
         let has_next = self.is_open(at) && (!self.is_in_review() || record.attempts.is_empty());
         let attempt = if has_next {
             let student = (&*self.submission.identity(), draw);
-            let new = Attempt::new(self.grader.examiner.exercise(task, student, record.used)?);
-            let begun = self.begun.get(&at).filter(|it| it.exercise.line == new.exercise.line);
-            begun.cloned().unwrap_or(new)
+            let exercise = self.grader.examiner.exercise(task, student, record.used)?;
+            self.draft_or(at, Attempt::new(exercise))
         } else {
             let elsewhere = || {
                 Error::not_found(text!(
@@ -53,7 +52,7 @@ impl Student {
     pub fn make(&mut self, turn: &mut Turn, made: Move) {
         turn.attempt.make(made);
         if turn.attempt.step.is_none() {
-            self.begun.insert(turn.task, turn.attempt.clone());
+            self.keep_draft(turn);
         }
     }
 
@@ -90,8 +89,8 @@ impl Student {
             most = pool.points
         ));
         turn.attempt.mark();
-        self.begun.remove(&turn.task);
         self.submission.work_on(&task.name).tries.push(made);
+        self.remove_draft(turn.task);
         let stored = self.store(false);
         turn.can_repeat = self.is_open(turn.task);
         stored

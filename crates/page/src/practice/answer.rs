@@ -96,12 +96,23 @@ impl Part {
                 choice.none.is_some()
             }
             (Input::Choice(choice), Reply::Chosen(chosen)) => {
-                choice.count.is_none_or(|it| it == chosen.len())
-                    && chosen.iter().all(|it| *it < choice.options.len())
+                choice.count.is_none_or(|it| it == chosen.len()) && self.can_show(reply)
             }
             (Input::Number, _) => reply.numbers().next().is_some(),
             (Input::Clock(names), _) => reply.clock(names).is_some(),
             (Input::Choice(_), _) => false,
+        }
+    }
+
+    /// Whether its field or its options can show a reply, which may be unfinished.
+    pub(crate) fn can_show(&self, reply: &Reply) -> bool {
+        match (&self.input, reply) {
+            (Input::Choice(choice), Reply::Chosen(chosen)) => {
+                choice.count.is_none_or(|it| chosen.len() <= it)
+                    && chosen.iter().all(|it| *it < choice.options.len())
+            }
+            (Input::Number | Input::Clock(_), Reply::Typed(_)) => true,
+            _ => false,
         }
     }
 

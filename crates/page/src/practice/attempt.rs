@@ -3,7 +3,7 @@
 use std::rc::Rc;
 
 use super::exercise::Shown;
-use super::{Exercise, Input, Mistake, Reply, Step, Target, clock};
+use super::{Exercise, Input, Mistake, Part, Reply, Step, Target, clock};
 use crate::drawing::picture::{Area, Picture};
 use crate::text;
 
@@ -49,15 +49,18 @@ impl Attempt {
     /// Marks stored replies. One that cannot be read counts as missing.
     pub fn marked(exercise: Rc<Exercise>, replies: &[Reply]) -> Self {
         let mut attempt = Self::new(exercise);
-        for ((own, part), reply) in
-            attempt.replies.iter_mut().zip(&attempt.exercise.parts).zip(replies)
-        {
-            if part.is_answered_by(reply) {
+        attempt.take(replies, Part::is_answered_by);
+        attempt.mark();
+        attempt
+    }
+
+    /// Takes those stored replies that fit their parts.
+    pub(crate) fn take(&mut self, replies: &[Reply], fits: fn(&Part, &Reply) -> bool) {
+        for ((own, part), reply) in self.replies.iter_mut().zip(&self.exercise.parts).zip(replies) {
+            if fits(part, reply) {
                 own.clone_from(reply);
             }
         }
-        attempt.mark();
-        attempt
     }
 
     pub fn make(&mut self, made: Move) {

@@ -1,7 +1,7 @@
 //! Exercises as homework.
 
 use super::*;
-use crate::practice::{Exercise, Kind as Skill, Mistake, Move, Reply};
+use crate::practice::{Exercise, Input, Kind as Skill, Mistake, Move, Reply};
 use crate::storage::MemoryTexts;
 
 const RING: &str = "replicas positions=64 tokens='A:4 B:21,50 C:38' n=2 keys='3 21 40'";
@@ -97,6 +97,61 @@ fn an_unfinished_answer_waits_until_its_exercise_is_opened_again() {
     assert!(next.tries[0] == 2 && next.attempt.is_skipped() && next.attempt.step.is_none());
 }
 
+/// Opens the page again in the same browser.
+fn reloaded(before: &mut Student, name: &str) -> Student {
+    Student { storage: before.storage.take(), ..named(&before.assignment, name) }
+}
+
+#[test]
+fn an_unfinished_answer_of_each_kind_survives_a_reload() {
+    let assignment = assigned(&Skill::ALL.map(Skill::name));
+    let mut ada = named(&assignment, "Ada");
+    for task in 0..assignment.tasks.len() {
+        let mut turn = ada.open_exercise(task, 7).unwrap();
+        for part in 0..turn.attempt.replies.len() {
+            let made = match turn.attempt.exercise.parts[part].input {
+                Input::Choice(_) => Move::Choose(part, Some(0)),
+                Input::Number | Input::Clock(_) => Move::Type(part, "[1, ".into()),
+            };
+            ada.make(&mut turn, made);
+        }
+        ada = reloaded(&mut ada, " ADA");
+        let again = ada.open_exercise(task, 8).unwrap().attempt;
+        assert!(!again.replies.contains(&Reply::Missing), "{}", again.exercise.line);
+        assert_eq!((again.replies, again.step), (turn.attempt.replies, None));
+    }
+    assert!(ada.submission.tasks.is_empty());
+}
+
+#[test]
+fn a_stored_draft_belongs_to_one_student_and_one_try() {
+    let assignment = assigned(&[RING]);
+    let mut ada = named(&assignment, "Ada");
+    let mut turn = ada.open_exercise(0, 7).unwrap();
+    ada.make(&mut turn, Move::Choose(0, Some(1)));
+    let drafts = |student: &Student| {
+        let keys = student.storage.as_ref().unwrap().keys().into_iter();
+        Vec::from_iter(keys.filter(|it| it.starts_with("ringscope/homework-draft/")))
+    };
+
+    let mut bob = reloaded(&mut ada, "Bob");
+    assert!(bob.open_exercise(0, 7).unwrap().attempt.is_skipped());
+
+    let (key, line) = (drafts(&bob).remove(0), &turn.attempt.exercise.line);
+    let mut ada = reloaded(&mut bob, "Ada");
+    for (stored, first) in [
+        (format!(r#"["{line}",[{{"Chosen":[2]}}]]"#), Reply::Chosen(vec![2])),
+        (format!(r#"["{line}",[{{"Chosen":[99]}}]]"#), Reply::Missing),
+        (r#"["replicas seed=2",[{"Chosen":[2]}]]"#.into(), Reply::Missing),
+        ("[".into(), Reply::Missing),
+    ] {
+        ada.storage.as_mut().unwrap().write(&key, &stored).unwrap();
+        assert_eq!(ada.open_exercise(0, 7).unwrap().attempt.replies[0], first, "{stored}");
+    }
+    try_with(&mut ada, 0, 1);
+    assert!(drafts(&ada).is_empty());
+}
+
 #[test]
 fn a_line_whose_solution_was_shown_does_not_come_again() {
     let assignment = assigned(&[RING]);
@@ -115,9 +170,7 @@ fn the_numbers_depend_on_name_and_browser_but_survive_a_reload() {
     let first = line(&mut ada, 1);
     assert_ne!(line(&mut named(&assignment, "Ada"), 2), first);
     assert_ne!(line(&mut named(&assignment, "Bob"), 1), first);
-    let mut reloaded = named(&assignment, " ADA");
-    reloaded.storage = ada.storage.take();
-    assert_eq!(line(&mut reloaded, 2), first);
+    assert_eq!(line(&mut reloaded(&mut ada, " ADA"), 2), first);
 }
 
 #[test]
