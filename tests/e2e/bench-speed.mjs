@@ -1,5 +1,6 @@
 // The rows of bench.mjs about the page at full speed: five minutes of a workload, with its charts open.
 
+import { inputWatcher } from "./measure.mjs";
 import { command, openLoaded, show } from "./page.mjs";
 import { launch, newPage } from "./support.mjs";
 
@@ -41,7 +42,7 @@ async function measure(observe) {
   return minutes;
 }
 
-const watch = (page) => page.evaluate(watchForAMinute);
+const watch = async (page) => page.evaluate(watchForAMinute, await inputWatcher(page));
 
 async function trace(page, browser) {
   await browser.startTracing(page, { categories: ["devtools.timeline", "disabled-by-default-devtools.timeline"] });
@@ -52,13 +53,8 @@ async function trace(page, browser) {
   return { taskMs: tasks.reduce((most, { tdur = 0 }) => Math.max(most, tdur), 0) / 1_000 };
 }
 
-// In the page. A task with the priority of input waits for nothing but the one that is running.
-async function watchForAMinute() {
-  const begin = performance.now();
-  let [last, stallMs] = [begin, 0];
-  while (last - begin < 60_000) {
-    const now = await window.scheduler.postTask(() => performance.now(), { priority: "user-blocking", delay: 1 });
-    [last, stallMs] = [now, Math.max(stallMs, now - last)];
-  }
+// In the page.
+async function watchForAMinute(watchInput) {
+  const { stallMs } = await watchInput((ms) => ms >= 60_000);
   return { stallMs, megabytes: window.engineMemory.buffer.byteLength / 1e6 };
 }

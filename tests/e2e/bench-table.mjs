@@ -1,6 +1,6 @@
 // The rows of bench.mjs about the reader's own table: made-up items, and traffic on them.
 
-import { REPEATS, repeated, rowsOf, watchTraffic } from "./measure.mjs";
+import { REPEATS, inputWatcher, repeated, rowsOf, watchTraffic } from "./measure.mjs";
 import { commands, openLoaded, show } from "./page.mjs";
 import { launch, newPage } from "./support.mjs";
 
@@ -23,21 +23,16 @@ async function makeUp() {
   await page.click("#create-table");
   await page.click("#make-up");
   await page.fill("#made-up-count", "10000");
-  const result = await page.evaluate(timeFill, "Added to Chat: 10,000 items");
+  const result = await page.evaluate(timeFill, await inputWatcher(page));
   await browser.close();
   return result;
 }
 
-// In the page. A task with the priority of input waits for nothing but the one that is running.
-async function timeFill(added) {
-  const begin = performance.now();
+// In the page. The watch starts first, so that it counts the click's own work.
+function timeFill(watchInput) {
+  const watched = watchInput(() => document.querySelector("#status .told")?.title.startsWith("Added to Chat: 10,000 items"));
   document.getElementById("fill").click();
-  let [last, stallMs] = [begin, 0];
-  while (!document.querySelector("#status .told")?.title.startsWith(added)) {
-    const now = await window.scheduler.postTask(() => performance.now(), { priority: "user-blocking", delay: 1 });
-    [last, stallMs] = [now, Math.max(stallMs, now - last)];
-  }
-  return { ms: last - begin, stallMs };
+  return watched;
 }
 
 async function traffic() {

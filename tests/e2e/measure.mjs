@@ -39,6 +39,23 @@ export async function framesPerSecond(ms) {
 }
 
 /**
+ * Returns a function in the page, which runs until the condition that it is given holds. Its result has the time that this
+ * took, and the longest time meanwhile for which the page could not take input.
+ */
+export function inputWatcher(page) {
+  return page.evaluateHandle(() => async (isDone) => {
+    const begin = performance.now();
+    let [last, stallMs] = [begin, 0];
+    while (!isDone(last - begin)) {
+      // A task with the priority of input waits only for the one that is running.
+      const now = await window.scheduler.postTask(() => performance.now(), { priority: "user-blocking", delay: 1 });
+      [last, stallMs] = [now, Math.max(stallMs, now - last)];
+    }
+    return { ms: last - begin, stallMs };
+  });
+}
+
+/**
  * Raises the traffic that is playing to 1,000 requests a second. Returns the frames per second of some intervals of five
  * seconds, and the cluster's time in percent of real time.
  */
