@@ -20,7 +20,7 @@ async function open(page, rest) {
 
 const hasLevel2 = (page) => page.locator("#skill-quorums", { hasText: "✓ Level 2" }).waitFor();
 
-test.main("a browser of version 0.7.0 keeps its skills, its own ring, its other drafts and its tries", async () => {
+test.main("a browser of version 0.7.0 keeps its skills, its own ring, its other drafts, its tries and an unfinished answer", async () => {
   const page = await newPage(browser, { home: site.url });
   await page.goto(`${site.url}ringscope/icon.svg`);
   await page.evaluate((storage) => void Object.assign(localStorage, storage), JSON.parse(kept("0.7.0/page/storage.json")));
@@ -37,6 +37,8 @@ test.main("a browser of version 0.7.0 keeps its skills, its own ring, its other 
   await open(page, "#panel=homework");
   await page.setInputFiles("#choose-assignment", { name: "week.json", mimeType: "", buffer: Buffer.from(kept("homework-2/assignment.json")) });
   await page.locator("#homework-score", { hasText: "4 of 48 points" }).waitFor();
+  await page.click("#task-3");
+  assert.equal(await page.locator(".exercise input").first().inputValue(), "17");
   assert.deepEqual(page.complaints, []);
 });
 
