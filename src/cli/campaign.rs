@@ -107,6 +107,7 @@ impl Options {
             r,
             w,
             network,
+            ..Bounds::default()
         }
     }
 

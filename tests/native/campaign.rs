@@ -88,7 +88,8 @@ const RIGHT_ALL_ALONG: [u64; 6] =
 
 #[test]
 fn correct_runs_that_once_failed_pass() {
-    let bounds = Bounds { changes: 100, collections: 0, transfers: 0, ..Bounds::ANY };
+    let bounds =
+        Bounds { changes: 100, collections: 0, transfers: 0, own_quorums: 0, ..Bounds::ANY };
     for seed in RIGHT_ALL_ALONG {
         let verdict = run(&Plan::of_seed(seed, &bounds)).verdict;
         assert!(verdict.is_ok(), "{seed}: {verdict:?}");
@@ -99,9 +100,21 @@ fn correct_runs_that_once_failed_pass() {
 #[test]
 fn a_backup_is_compared_only_after_delayed_writes_have_arrived() {
     let (indexes, expiry, collections, backups) = (50, 50, 50, 50);
-    let bounds =
-        Bounds { changes: 100, indexes, expiry, collections, backups, ..Bounds::default() };
+    let bounds = Bounds {
+        changes: 100,
+        indexes,
+        expiry,
+        collections,
+        backups,
+        own_quorums: 0,
+        ..Bounds::ANY
+    };
     assert_eq!(run(&Plan::of_seed(1231, &bounds)).verdict, Ok(()));
+}
+
+#[test]
+fn a_fixed_campaign_gives_requests_their_own_quorums() {
+    campaign(sweep::count(200), &Bounds { own_quorums: 100, transfers: 0, ..Bounds::ANY });
 }
 
 #[test]

@@ -32,7 +32,7 @@ struct Script(Vec<(VirtualTime, Step)>);
 
 impl Script {
     fn ask(&mut self, at_us: u64, client: u16, key: u8, request: PlannedRequest) {
-        let step = Step::Ask { client: ClientId(client), key, planned: request };
+        let step = Step::ask(ClientId(client), key, request);
         self.0.push((VirtualTime(at_us), step));
     }
 

@@ -44,6 +44,9 @@ pub struct Bounds {
     pub overload: u8,
     /// Percentage of runs on a numbered ring, or with given zones.
     pub layouts: u8,
+    /// Percentage of runs in which gets and plain writes often have their own R or W, of those with
+    /// quorums and without transactions.
+    pub own_quorums: u8,
     pub replication: ReplicationMode,
     pub nodes: Option<u16>,
     pub n: Option<u8>,
@@ -65,6 +68,7 @@ impl Bounds {
         transfers: 10,
         overload: 0,
         layouts: 0,
+        own_quorums: 20,
         replication: ReplicationMode::Quorum,
         nodes: None,
         n: None,
@@ -87,10 +91,18 @@ impl Default for Bounds {
 )]
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub enum Step {
-    /// A client sends a request about an item, which is given by its number.
-    Ask { client: ClientId, key: u8, planned: PlannedRequest },
+    /// A client sends a request about an item, which is given by its number. `own_quorum` is the
+    /// R of a get, or the W of a plain write, in the place of the cluster's.
+    Ask { client: ClientId, key: u8, planned: PlannedRequest, own_quorum: Option<u8> },
     /// Starts or ends a fault. Skipped if the command is not possible at that time.
     Fault(Command),
+}
+
+impl Step {
+    /// A request with the cluster's R and W.
+    pub fn ask(client: ClientId, key: u8, planned: PlannedRequest) -> Self {
+        Self::Ask { client, key, planned, own_quorum: None }
+    }
 }
 
 /// Everything that determines a run.

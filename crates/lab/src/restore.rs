@@ -53,7 +53,7 @@ impl Run<'_> {
 
     /// Reads the whole table as of a time.
     fn read_past(&mut self, share: u16) -> Result<(), Violation> {
-        self.ask(ClientId(0), 0, PlannedRequest::Past { share });
+        self.ask(ClientId(0), 0, PlannedRequest::Past { share }, None);
         self.advance_to(self.world.now() + Duration(3 * self.plan.config.timeout.0))
     }
 

@@ -127,7 +127,9 @@ impl<'a> Run<'a> {
         for (at, step) in &self.plan.steps {
             self.advance_to(*at)?;
             match step {
-                Step::Ask { client, key, planned } => self.ask(*client, *key, *planned),
+                Step::Ask { client, key, planned, own_quorum } => {
+                    self.ask(*client, *key, *planned, *own_quorum)
+                }
                 Step::Fault(command) => {
                     if let Command::Schedule { at, .. } = command {
                         heal_at = heal_at.max(*at);
@@ -218,7 +220,13 @@ impl<'a> Run<'a> {
         }
     }
 
-    pub(super) fn ask(&mut self, client: ClientId, key: u8, planned: PlannedRequest) {
+    pub(super) fn ask(
+        &mut self,
+        client: ClientId,
+        key: u8,
+        planned: PlannedRequest,
+        own_quorum: Option<u8>,
+    ) {
         let keeps_siblings = self.plan.resolution == Resolution::Siblings;
         let planned = match planned {
             // Tables with siblings refuse conditions, updates and pages.
@@ -243,6 +251,11 @@ impl<'a> Run<'a> {
                 (SentContext::Older, Some([_, older])) => Arc::clone(older),
                 _ => Arc::default(),
             });
+        }
+        match planned {
+            PlannedRequest::Get => request.overrides.r = own_quorum,
+            PlannedRequest::Put(_) | PlannedRequest::Delete(_) => request.overrides.w = own_quorum,
+            _ => {}
         }
         self.requests.push((client, key));
         assert!(self.give(Command::Request(Arc::new(request))), "every request is possible");

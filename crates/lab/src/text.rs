@@ -40,8 +40,9 @@ fn is_requested(plan: &Plan, item: u8) -> bool {
 impl std::fmt::Display for Step {
     fn fmt(&self, f: &mut std::fmt::Formatter<'_>) -> std::fmt::Result {
         match self {
-            Step::Ask { client, key, planned } => {
-                write!(f, "{client}: {planned:?} {}", Plan::name(*key))
+            Step::Ask { client, key, planned, own_quorum } => {
+                write!(f, "{client}: {planned:?} {}", Plan::name(*key))?;
+                own_quorum.iter().try_for_each(|votes| write!(f, ", with a quorum of {votes}"))
             }
             Step::Fault(command) => command.fmt(f),
         }

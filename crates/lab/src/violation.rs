@@ -13,7 +13,9 @@ labelled! {
     ///
     /// The *strict promise* holds for a strict quorum with R + W > N, as long as at most W − 1
     /// nodes at a time have lost their disk and are not rebuilt (Gifford 1979 for the overlap of
-    /// quorums).
+    /// quorums). A request's own R or W counts in that sum. But a change of the ring ends the promise
+    /// for a W below the cluster's, and for an R below the cluster's R, W and majority. A lost disk
+    /// ends it for such a W.
     ///
     /// A *collected* tombstone leaves no stamp behind. If a tombstone with the required stamp or a
     /// higher one was collected, a read may also return nothing, or a version whose request began

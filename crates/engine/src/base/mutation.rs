@@ -30,6 +30,10 @@ mutations! {
     AckBeforeDurable,
     /// A coordinator accepts one vote less than the quorum.
     OneVoteLess,
+    /// A write that becomes a round of consensus does not wait for its own W.
+    OwnQuorumIgnored,
+    /// A read with a low R stops waiting for the proposal of a write with a high W.
+    RaisedQuorumNotAwaited,
     /// A strict quorum counts the vote of a fallback that stores a hint.
     HintCountsInStrict,
     /// A hint is deleted when it was sent, not when the owner acknowledged it.

@@ -43,6 +43,8 @@ pub struct RoundMark {
     /// A transaction that has ended without its lock, which a plain write had replaced, and the time
     /// of its commit.
     pub overwritten: Option<(RequestId, HybridTime)>,
+    /// Whether the round waits for more votes than others do, because its write has its own W.
+    pub has_raised_quorum: bool,
 }
 
 /// The part of a transaction in a version.
@@ -80,6 +82,10 @@ impl Version {
     pub fn of_sweep(stamp: Stamp, date: Date) -> Self {
         let mark = RoundMark { swept: Some(date), ..RoundMark::default() };
         Self { mark: mark.stored(), ..Self::new(stamp, None) }
+    }
+
+    pub(crate) fn has_raised_quorum(&self) -> bool {
+        self.mark.as_ref().is_some_and(|mark| mark.has_raised_quorum)
     }
 
     /// The date of the deletion, if this is the tombstone of an expired item.

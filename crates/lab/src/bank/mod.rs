@@ -144,7 +144,7 @@ impl<'a> BankRun<'a> {
         for (at, step) in &self.plan.steps {
             self.advance_to(*at)?;
             match step {
-                Step::Ask { client, key, planned } => {
+                Step::Ask { client, key, planned, .. } => {
                     self.ask(*client, usize::from(*key), *planned)
                 }
                 Step::Fault(command) => self.begin_fault(command),

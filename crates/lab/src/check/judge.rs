@@ -95,6 +95,10 @@ impl Checker {
 
     fn judge_write(&mut self, request: RequestId, stamp: Stamp) -> Verdict {
         self.learn(request, stamp)?;
+        self.record_own_write(request, stamp);
+        if self.has_lowered_w(request) {
+            return Ok(());
+        }
         let known = self.known(request);
         let (key, returned) = (known.key, known.before.highest_returned);
         if self.keeps_real_time()
@@ -167,14 +171,16 @@ impl Checker {
         }
         let before = &self.known(request).before;
         let (acknowledged, returned) = (before.acknowledged, before.highest_returned);
-        if self.is_strict() && self.meets_plain_writes(request) {
+        let own_floor = self.own_writes_met_by(request).map(|write| write.stamp).max();
+        self.check_not_below(request, key, own_floor, stamp, Invariant::AcknowledgedIsRead)?;
+        if self.meets_usual_writes(request) && self.meets_plain_writes(request) {
             self.check_not_below(request, key, acknowledged, stamp, Invariant::AcknowledgedIsRead)?;
             if self.promises.monotonic {
                 self.check_not_below(request, key, returned, stamp, Invariant::RealTimeOrder)?;
             }
         }
         self.check_not_resurrected(request, key, stamp)?;
-        if self.is_strict() {
+        if self.meets_usual_writes(request) {
             self.check_swept(key, stamp, acknowledged)?;
         }
         let item = &mut self.items[usize::from(key)];
@@ -264,14 +270,12 @@ impl Checker {
         if items.len() > 1 {
             self.coverage.add(Situation::Siblings);
         }
-        if !self.is_strict() {
-            return Ok(());
-        }
-        let before = &self.known(request).before;
+        let (before, is_strict) = (&self.known(request).before, self.meets_usual_writes(request));
         let returned = |dot: Dot| items.iter().any(|(stamp, _)| stamp.dot == dot);
         let acknowledged = &self.items[usize::from(key)].acknowledged[..before.acknowledgements];
-        for write in acknowledged {
-            let known = self.known(*write);
+        let usual = acknowledged.iter().copied().filter(|_| is_strict);
+        for write in usual.chain(self.own_writes_met_by(request).map(|write| write.request)) {
+            let known = self.known(write);
             let Some(stamp) = known.stamp else { continue };
             let is_seen = context.contains(stamp.dot)
                 && (returned(stamp.dot) || known.is_delete() || known.is_replaced);
@@ -281,7 +285,7 @@ impl Checker {
             })?;
         }
         let replaced = items.iter().find(|(stamp, _)| before.replaced.contains(stamp.dot));
-        match replaced {
+        match replaced.filter(|_| is_strict) {
             None => Ok(()),
             Some((stamp, _)) => self.fail(Invariant::ReplacedIsGone, || {
                 format!("{request} read {stamp}, which an acknowledged write had replaced")

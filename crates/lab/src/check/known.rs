@@ -4,6 +4,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 use super::linearizable::Content;
+use super::own_quorums::OwnWrite;
 use super::rounds::RegisterResult;
 use crate::Plan;
 use ringscope_engine::base::RequestId;
@@ -33,6 +34,8 @@ pub(super) struct Known {
     /// The state of the item when the request began.
     pub before: Before,
     pub action: Action,
+    /// Its own R or W.
+    pub own_quorum: Option<u8>,
     pub outcome: RegisterResult,
     /// Whether a consensus round was held for it.
     pub in_round: bool,
@@ -64,6 +67,8 @@ pub(super) struct Before {
     pub acknowledgements: usize,
     /// The contexts of these writes, joined.
     pub replaced: Context,
+    /// Number of acknowledged writes with their own W.
+    pub own_writes: usize,
 }
 
 /// An item, with what the checker knows about it.
@@ -86,6 +91,9 @@ pub(super) struct KnownItem {
     pub acknowledged: Vec<RequestId>,
     /// Their stamps, in the same order.
     pub stamps: Vec<Stamp>,
+    /// Acknowledged writes with their own W. `acknowledged` has only those whose W is not lower than
+    /// the cluster's.
+    pub own_writes: Vec<OwnWrite>,
     /// The highest stamp acknowledged, and the highest one acknowledged or read.
     pub highest_acknowledged: Option<Stamp>,
     pub highest_returned: Option<Stamp>,
@@ -116,6 +124,7 @@ impl KnownItem {
             swept_at: Vec::new(),
             acknowledged: Vec::new(),
             stamps: Vec::new(),
+            own_writes: Vec::new(),
             highest_acknowledged: None,
             highest_returned: None,
             replaced: Context::default(),
@@ -140,6 +149,7 @@ impl KnownItem {
             collected: self.collected.len(),
             acknowledgements: self.acknowledged.len(),
             replaced: self.replaced.clone(),
+            own_writes: self.own_writes.len(),
         }
     }
 }
@@ -159,6 +169,7 @@ impl Known {
             is_replaced: false,
             before,
             action: request.action.clone(),
+            own_quorum: request.overrides.r.or(request.overrides.w),
             outcome: RegisterResult::Unknown,
             in_round: false,
             is_update: is_update(&request.action),

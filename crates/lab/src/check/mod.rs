@@ -15,6 +15,7 @@ mod judge;
 mod known;
 mod linearizable;
 mod notice;
+mod own_quorums;
 mod pages;
 mod past;
 mod rest;
@@ -39,6 +40,9 @@ type Verdict = Result<(), Violation>;
 /// The promises of a configuration, while few enough disks are lost.
 #[derive(Clone, Copy, Debug, Default)]
 pub(super) struct Promises {
+    n: u8,
+    r: u8,
+    w: u8,
     /// Reads see every acknowledged write, because R + W > N.
     strict: bool,
     /// No read returns a lower stamp than a read before it.
@@ -59,6 +63,9 @@ impl Promises {
         let is_strict = config.modes.quorum == QuorumMode::Strict;
         let strict = is_strict && config.r + config.w > config.n;
         Self {
+            n: config.n,
+            r: config.r,
+            w: config.w,
             strict,
             monotonic: strict && config.modes.repair == ReadRepair::Blocking,
             survives_losses: is_strict,
@@ -108,6 +115,7 @@ pub(super) struct Checker {
     any_disk_lost: bool,
     any_index_dropped: bool,
     any_clock_set: bool,
+    any_ring_change: bool,
     too_many_lost: bool,
     too_many_lost_for_rounds: bool,
     /// Whether a crash left records on a disk that the node did not yet know to be durable.

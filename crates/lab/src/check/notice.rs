@@ -118,6 +118,7 @@ impl Checker {
     }
 
     fn notice_topology(&mut self, change: &TopologyChange) {
+        self.any_ring_change = true;
         match change {
             // The new node has the data of the replaced one.
             TopologyChange::Done(Change::Replace { node, .. }) => {

@@ -130,8 +130,10 @@ impl Checker {
 
     /// Records the result of a request, and checks its condition if it has one.
     pub(super) fn judge_outcome(&mut self, request: RequestId, answer: &Answer) -> Verdict {
+        let is_lowered = self.has_lowered_w(request);
         let known = &mut self.requests[request.0 as usize];
         let outcome = match answer {
+            Answer::Written { .. } if is_lowered => RegisterResult::Unknown,
             Answer::Written { .. } | Answer::Changed { .. } => RegisterResult::Written,
             Answer::Read { stamp, .. }
             | Answer::ConditionFailed { stamp, .. }

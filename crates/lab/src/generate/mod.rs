@@ -73,6 +73,8 @@ impl Plan {
         let has_transfers = is_drawn(seed, "transfers", bounds.transfers);
         if has_transfers {
             steps.extend(bank::draw(seed, layout));
+        } else if !has_log && is_drawn(seed, "own quorums", bounds.own_quorums) {
+            workload::give_own_quorums(seed, config.n, &mut steps);
         }
         if is_drawn(seed, "overload", bounds.overload) {
             steps.extend(overload::draw(&config, layout, bounds.ops));

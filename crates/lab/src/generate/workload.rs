@@ -36,9 +36,26 @@ pub(super) fn draw(
             _ => PlannedRequest::Put(context),
         };
         let request = pages.draw(rounds.draw(key, request));
-        steps.push((at, Step::Ask { client, key, planned: request }));
+        steps.push((at, Step::ask(client, key, request)));
     }
     steps
+}
+
+/// Gives some gets their own R, and some plain writes their own W, from 1 to `n`.
+pub(super) fn give_own_quorums(seed: u64, n: u8, steps: &mut Steps) {
+    let mut stream = RandomStream::new(seed, "quorums of requests");
+    let share = 10 + stream.below(80);
+    for (_, step) in steps {
+        if let Step::Ask { planned, own_quorum, .. } = step
+            && matches!(
+                planned,
+                PlannedRequest::Get | PlannedRequest::Put(_) | PlannedRequest::Delete(_)
+            )
+            && one_in_hundred(&mut stream, share)
+        {
+            *own_quorum = Some(1 + stream.below(n.into()) as u8);
+        }
+    }
 }
 
 /// How often items are read by queries and scans, and written by updates.

@@ -64,7 +64,7 @@ impl<'a> LeaderRun<'a> {
         for (at, step) in &self.plan.steps {
             self.advance_to(*at)?;
             match step {
-                Step::Ask { client, key, planned } => self.ask(*client, *key, *planned),
+                Step::Ask { client, key, planned, .. } => self.ask(*client, *key, *planned),
                 Step::Fault(command) => self.give(command.clone()),
             }
         }

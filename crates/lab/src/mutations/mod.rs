@@ -30,6 +30,7 @@ pub(super) const BOUNDS: Bounds = Bounds {
     r: Some(2),
     w: Some(2),
     transfers: 0,
+    own_quorums: 0,
     ..Bounds::ANY
 };
 /// Maximum number of plans tried.
@@ -146,6 +147,33 @@ fn votes_before_durability_are_caught() {
 fn a_quorum_with_one_vote_less_is_caught() {
     let expected = [Invariant::AcknowledgedIsRead];
     catch(Mutation::OneVoteLess, &expected, &BOUNDS, last_writer_wins);
+}
+
+/// Writes with W = 3 and gets with R = 1 of an item that has had a round.
+fn all_write_and_one_reads(plan: &mut Plan) {
+    unrepaired(plan);
+    contended(plan, 10);
+    for (number, (_, step)) in plan.steps.iter_mut().enumerate() {
+        if let Step::Ask { planned, own_quorum, .. } = step {
+            (*planned, *own_quorum) = match number % 8 {
+                0 => (PlannedRequest::PutIf(Expected::Absent), None),
+                1 | 4 => (PlannedRequest::Put(SentContext::Nothing), Some(3)),
+                _ => (PlannedRequest::Get, Some(1)),
+            };
+        }
+    }
+}
+
+#[test]
+fn a_round_that_ignores_the_own_w_of_its_write_is_caught() {
+    let expected = [Invariant::AcknowledgedIsRead];
+    catch(Mutation::OwnQuorumIgnored, &expected, &BOUNDS, all_write_and_one_reads);
+}
+
+#[test]
+fn a_read_that_gives_up_on_a_proposal_with_a_raised_w_is_caught() {
+    let expected = [Invariant::AcknowledgedIsRead];
+    catch(Mutation::RaisedQuorumNotAwaited, &expected, &BOUNDS, all_write_and_one_reads);
 }
 
 #[test]
@@ -318,7 +346,7 @@ fn first_rounds(plan: &mut Plan) {
     plan.config.modes.anti_entropy = Interval(Some(Duration(100 * plan.config.timeout.0)));
     plan.config.modes.handoff = Switch::Off;
     let (leg, timeout) = (plan.config.network.typical_us(), plan.config.timeout.0);
-    let ask = |key, planned| Step::Ask { client: ClientId(0), key, planned };
+    let ask = |key, planned| Step::ask(ClientId(0), key, planned);
     plan.steps = vec![(VirtualTime::ZERO, losing(100))];
     let put = |key| (VirtualTime::ZERO, ask(key, PlannedRequest::Put(SentContext::Nothing)));
     plan.steps.extend((0..Plan::KEYS).map(put));

@@ -112,9 +112,9 @@ impl Script {
         let (client, key) = (ClientId(self.clients), self.key);
         self.clients += 1;
         for _ in 0..coordinator.0 {
-            self.step(ms, Step::Ask { client, key, planned: PlannedRequest::Get });
+            self.step(ms, Step::ask(client, key, PlannedRequest::Get));
         }
-        self.step(ms, Step::Ask { client, key, planned: request });
+        self.step(ms, Step::ask(client, key, request));
     }
 
     fn put(&mut self, ms: u64, coordinator: NodeId) {

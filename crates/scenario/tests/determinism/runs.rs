@@ -54,13 +54,13 @@ pub const RUNS: [Run; 14] = [
         name: "elastic",
         script: include_str!("elastic"),
         trace: "7352f90f4c55fbb873e3697ddad6c79b",
-        state: "848cd15d749de53d5f4306e89b61b42f",
+        state: "840b64ab8bc5cf101cce5dae290e11ea",
     },
     Run {
         name: "rounds",
         script: include_str!("rounds"),
         trace: "6eefa6a531948a293ca9c8d4f045a5ad",
-        state: "75a9658a8c194f7c31f997a83a563d4b",
+        state: "85092aa5ae5d6b2d46b30babd2fba42f",
     },
     Run {
         name: "backups",
@@ -72,7 +72,7 @@ pub const RUNS: [Run; 14] = [
         name: "regions",
         script: include_str!("regions"),
         trace: "12af8c575eb89f447f7a40b1f45d808a",
-        state: "98a72d0101418bd82ab5486d6d15e67c",
+        state: "89c831496e7d2f791289baea06eed525",
     },
     Run {
         name: "leaders",

@@ -109,9 +109,9 @@ impl Node {
         let action = Action::GetConsistent;
         let overrides = Overrides::default();
         let client_request =
-            ClientRequest { client, key: key.clone(), action, overrides, context: None };
-        operation.client_request = Arc::new(client_request);
-        let first = self.first_attempt(&key, None, effects);
+            Arc::new(ClientRequest { client, key: key.clone(), action, overrides, context: None });
+        operation.client_request = Arc::clone(&client_request);
+        let first = self.first_attempt(&client_request, None, effects);
         let operation = self.operation_mut(request);
         let VotingStage::Paging(mut paging) = std::mem::replace(&mut operation.stage, first) else {
             return;

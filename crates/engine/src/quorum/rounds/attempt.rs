@@ -12,7 +12,8 @@
 //! With its answer, the proposer tells the owners which version is chosen: [`super::learner`].
 //!
 //! **Quorum.** Only owners vote, never fallbacks. A majority of them decides, or W if that is more.
-//! So a read with R + W > N also meets what rounds have written.
+//! So a read with R + W > N also meets what rounds have written. A write's own W can raise that
+//! number, but cannot lower it: other requests rely on the cluster's W.
 //!
 //! **A condition that does not hold** is answered with the version that was found. So this version
 //! must be chosen first, exactly as for a read. Otherwise a later round could miss it, and find
@@ -166,8 +167,18 @@ impl NodeSettings {
 impl Node {
     /// Returns an empty tally of all owners. While the token range moves, the tally needs a quorum
     /// of the old owners and one of the new owners.
-    pub(super) fn round_tally(&self, key: &ItemKey) -> Tally {
-        self.tally_of_owners(key, self.settings.votes_in_round(self.lists.n()))
+    pub(super) fn round_tally(&self, client_request: &ClientRequest) -> Tally {
+        let usual = || self.settings.votes_in_round(self.lists.n());
+        let needed = self.raised_quorum(client_request).unwrap_or_else(usual);
+        self.tally_of_owners(&client_request.key, needed)
+    }
+
+    /// Returns a write's own W, if that is more than the votes of other rounds.
+    pub(super) fn raised_quorum(&self, client_request: &ClientRequest) -> Option<u8> {
+        let n = self.lists.n();
+        let own = client_request.overrides.w?.min(n as u8);
+        let is_raised = client_request.action.is_write() && own > self.settings.votes_in_round(n);
+        (is_raised && !mutated(Mutation::OwnQuorumIgnored)).then_some(own)
     }
 
     pub(super) fn tally_of_owners(&self, key: &ItemKey, needed: u8) -> Tally {
@@ -199,7 +210,7 @@ impl Node {
         effects: &mut Effects,
     ) {
         let above = client_request.action.commit();
-        let stage = self.first_attempt(&client_request.key, above, effects);
+        let stage = self.first_attempt(&client_request, above, effects);
         let quorum = stage.tally().quorum();
         let (needed, owners) = (quorum.needed(), || self.owners(&client_request.key).to_vec());
         effects.note(|| Note::Coordinates { request, owners: owners(), needed });
@@ -216,14 +227,15 @@ impl Node {
     /// stamp of the request's own plain write, or of a transaction's commit.
     pub(in crate::quorum) fn first_attempt(
         &mut self,
-        key: &ItemKey,
+        client_request: &ClientRequest,
         above: Option<Stamp>,
         effects: &mut Effects,
     ) -> VotingStage {
-        let ballot = self.new_ballot(key, above, effects);
+        let ballot = self.new_ballot(&client_request.key, above, effects);
         // The plain write, which came before the round, may have reached an owner.
         let has_proposed = above.is_some();
-        let attempt = Attempt { has_proposed, ..Attempt::new(self.round_tally(key), ballot) };
+        let attempt =
+            Attempt { has_proposed, ..Attempt::new(self.round_tally(client_request), ballot) };
         VotingStage::Round(Box::new(attempt))
     }
 
@@ -281,12 +293,12 @@ impl Node {
         if !is_waiting || !stage.tally().is_open() {
             return self.lose_vote(replica, request, Vote::Preempted, effects);
         }
-        let key = client_request.key.clone();
+        let client_request = Arc::clone(client_request);
         let stamp = written.as_ref().map(|version| version.stamp);
         effects.note(|| Note::TurnsToRound { request, replica, stamp });
         // Some replicas may have stored the plain write already. So the round needs a higher
         // ballot, and must find out whether that write has taken effect.
-        let mut stage = self.first_attempt(&key, stamp, effects);
+        let mut stage = self.first_attempt(&client_request, stamp, effects);
         if let VotingStage::Round(attempt) = &mut stage {
             attempt.pending.extend(written.map(PendingWrite::plain));
             attempt.refused_plain.push(replica);

@@ -60,8 +60,7 @@ impl Node {
     /// longer count.
     pub(in crate::quorum) fn rerun_round(&mut self, request: RequestId, effects: &mut Effects) {
         let epoch = self.lists.epoch();
-        let key = self.operation(request).client_request.key.clone();
-        let tally = self.round_tally(&key);
+        let tally = self.round_tally(&self.operation(request).client_request);
         let operation = self.operation_mut(request);
         operation.epoch = epoch;
         let VotingStage::Round(attempt) = &mut operation.stage else { return };
@@ -238,11 +237,12 @@ impl Node {
             transaction: version.transaction().cloned(),
             overwritten: client_request.action.overwritten_in(&version),
             lineage: Some(self.lineage_for(key, attempt, is_own)),
+            has_raised_quorum: self.raised_quorum(client_request).is_some(),
             ..self.history_for(key, attempt, made_as)
         };
         let version = Version { mark: mark.stored(), ..version };
         // The owners vote anew in this phase.
-        let tally = self.round_tally(key);
+        let tally = self.round_tally(client_request);
         invariant!(
             2 * usize::from(tally.quorum().needed()) > self.lists.n(),
             "{request} lets a minority decide"
@@ -370,7 +370,7 @@ impl Node {
         let timeout = self.settings.timeout;
         let now = self.time.now;
         let operation = self.operation(request);
-        let (deadline, key) = (operation.deadline, operation.client_request.key.clone());
+        let deadline = operation.deadline;
         let is_write = operation.client_request.action.is_write();
         let VotingStage::Round(attempt) = &operation.stage else { return };
         let (earlier, has_proposed) = (attempt.earlier, attempt.has_proposed);
@@ -391,7 +391,7 @@ impl Node {
         // 1/64 of the timeout at first, then twice as much after each failure, up to 1/4.
         let after = self.random_span(Duration(timeout.0 >> 6u8.saturating_sub(earlier).max(2)));
         let until = (now + after).min(deadline);
-        let tally = self.round_tally(&key);
+        let tally = self.round_tally(&self.operation(request).client_request);
         let VotingStage::Round(attempt) = &mut self.operation_mut(request).stage else { return };
         attempt.phase = Phase::Waiting { until };
         attempt.tally = tally;

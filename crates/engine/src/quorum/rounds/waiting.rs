@@ -4,7 +4,8 @@
 //!
 //! After a fifth of the timeout, the replica starts a round of its own. That round may lack a
 //! majority, so an eventually consistent read now gets the stored version. Any other read goes on
-//! waiting.
+//! waiting. So does each read of an item whose proposal has a raised W: with that W, the read's R
+//! may promise the write.
 //!
 //! A read waits only for the proposals that existed when it arrived, so later writes cannot delay
 //! it.
@@ -68,7 +69,7 @@ impl Node {
         &mut self,
         coordinator: NodeId,
         request: RequestId,
-        question: Question,
+        mut question: Question,
         effects: &mut Effects,
     ) {
         let awaited = question.meets(self.store.proposals());
@@ -76,6 +77,10 @@ impl Node {
             return self.respond(coordinator, request, &question, effects);
         };
         effects.note(|| Note::AwaitsDecision { request, stamp });
+        if let Question::Item { key, is_quorum } = &mut question {
+            *is_quorum |= self.store.proposals().of(key).iter().any(Version::has_raised_quorum)
+                && !mutated(Mutation::RaisedQuorumNotAwaited);
+        }
         let (now, timeout) = (self.time.now, self.settings.timeout);
         let votes = awaited.iter().filter_map(|(key, _)| self.state.last_votes.get(key));
         let next = votes.map(|vote| vote.at + Duration(timeout.0 / 5)).fold(now, VirtualTime::max);

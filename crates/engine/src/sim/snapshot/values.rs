@@ -10,7 +10,7 @@
 //!              bits; maybe a context: text, such as A1:2,B1:4-6
 //!   parts      1 item (a tombstone has none), 2 mark, 4 origin, 8 list of withdrawn stamps, 16 lineage,
 //!              32 the date of a deletion by TTL: instant, 64 a transaction whose lock was replaced: request,
-//!              microseconds and logical counter of its commit
+//!              microseconds and logical counter of its commit; 128 its round has a raised W: no bytes
 //!   mark       0 locked by a transaction that deletes the item: request;
 //!              1 locked by a transaction that writes an item: request, item;
 //!              2 committed: microseconds of the clock, logical counter
@@ -44,8 +44,16 @@ mod part {
     pub const LINEAGE: u32 = 1 << 4;
     pub const SWEPT: u32 = 1 << 5;
     pub const OVERWRITTEN: u32 = 1 << 6;
+    pub const RAISED_QUORUM: u32 = 1 << 7;
     /// A version with any other bit is from a later engine.
-    pub const KNOWN: u32 = ITEM | MARK | ORIGIN | WITHDRAWN | LINEAGE | SWEPT | OVERWRITTEN;
+    pub const KNOWN: u32 =
+        ITEM | MARK | ORIGIN | WITHDRAWN | LINEAGE | SWEPT | OVERWRITTEN | RAISED_QUORUM;
+}
+
+/// The parts of a version that it loses as an ancestor.
+struct OfProposal {
+    lineage: Option<Lineage<Stamp>>,
+    has_raised_quorum: bool,
 }
 
 pub(super) fn write_item(item: &Item, w: &mut Writer) {
@@ -179,7 +187,7 @@ fn read_stamp(r: &mut Reader<'_>) -> Option<Stamp> {
 }
 
 pub(super) fn write_version(version: &Version, w: &mut Writer) {
-    write_ancestor(&version.into(), version.lineage(), w, |w| {
+    write_ancestor(&version.into(), Some(version), w, |w| {
         w.list(version.ancestors(), |ancestor, w| write_ancestor(ancestor, None, w, |_| {}));
     });
     w.maybe(version.context.as_ref(), |context, w| w.text(&context.to_string()));
@@ -187,28 +195,39 @@ pub(super) fn write_version(version: &Version, w: &mut Writer) {
 
 pub(super) fn read_version(r: &mut Reader<'_>) -> Option<Version> {
     let mut ancestors = Vec::new();
-    let (Ancestor { stamp, item, transaction, origin, withdrawn, swept, overwritten }, lineage) =
-        read_ancestor(r, |r| {
-            ancestors = r.list(|r| Some(read_ancestor(r, |_| Some(()))?.0))?;
-            Some(())
-        })?;
+    let (ancestor, OfProposal { lineage, has_raised_quorum }) = read_ancestor(r, |r| {
+        ancestors = r.list(|r| Some(read_ancestor(r, |_| Some(()))?.0))?;
+        Some(())
+    })?;
+    let Ancestor { stamp, item, transaction, origin, withdrawn, swept, overwritten } = ancestor;
     let context = r.maybe(Reader::word)?.map(Arc::new);
     let is_older = |older: &Ancestor| older.stamp < stamp && older.stamp != empty_stamp();
-    let mark = RoundMark { transaction, origin, ancestors, withdrawn, lineage, swept, overwritten };
+    let mark = RoundMark {
+        transaction,
+        origin,
+        ancestors,
+        withdrawn,
+        lineage,
+        swept,
+        overwritten,
+        has_raised_quorum,
+    };
     let is_possible = mark.ancestors.is_sorted_by(|one, next| one.stamp < next.stamp)
         && mark.ancestors.iter().all(is_older)
         && (context.is_none() || stamp != empty_stamp());
     is_possible.then(|| Version { stamp, item, context, mark: mark.stored() })
 }
 
-/// Writes a version without its context. `write_carried` writes the ancestors in its origin.
+/// Writes a version without its context. `whole` is the version itself, unless it is only carried by
+/// another one. `write_carried` writes the ancestors in its origin.
 fn write_ancestor(
     version: &Ancestor,
-    lineage: Option<&Lineage<Stamp>>,
+    whole: Option<&Version>,
     w: &mut Writer,
     write_carried: impl FnOnce(&mut Writer),
 ) {
     let Ancestor { stamp, item, transaction, origin, withdrawn, swept, overwritten } = version;
+    let lineage = whole.and_then(Version::lineage);
     write_stamp(*stamp, w);
     let bit = |part: u32, is_there: bool| if is_there { part } else { 0 };
     w.number(
@@ -218,7 +237,8 @@ fn write_ancestor(
             | bit(part::WITHDRAWN, !withdrawn.is_empty())
             | bit(part::LINEAGE, lineage.is_some())
             | bit(part::SWEPT, swept.is_some())
-            | bit(part::OVERWRITTEN, overwritten.is_some()),
+            | bit(part::OVERWRITTEN, overwritten.is_some())
+            | bit(part::RAISED_QUORUM, whole.is_some_and(Version::has_raised_quorum)),
     );
     item.iter().for_each(|item| write_item(item, w));
     transaction.iter().for_each(|mark| write_mark(mark, w));
@@ -247,7 +267,7 @@ fn write_ancestor(
 fn read_ancestor(
     r: &mut Reader<'_>,
     read_carried: impl FnOnce(&mut Reader<'_>) -> Option<()>,
-) -> Option<(Ancestor, Option<Lineage<Stamp>>)> {
+) -> Option<(Ancestor, OfProposal)> {
     let stamp = read_stamp(r)?;
     let parts = r.number::<u32>().filter(|parts| parts & !part::KNOWN == 0)?;
     let has = |part: u32| parts & part != 0;
@@ -280,7 +300,7 @@ fn read_ancestor(
     };
     is_possible.then_some((
         Ancestor { stamp, item, transaction, origin, withdrawn, swept, overwritten },
-        lineage,
+        OfProposal { lineage, has_raised_quorum: has(part::RAISED_QUORUM) },
     ))
 }
 
