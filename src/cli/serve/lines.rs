@@ -259,6 +259,9 @@ fn run_part(
     };
     let turn = Turn::of_wait();
     let waited = wait.go_on(history, &mut || !turn.is_over());
+    if waited == Waited::Done && *wait.goal() == Goal::Filled {
+        history.world().fill_result()?;
+    }
     let output = match long_span(line) {
         Some(span) if waited == Waited::Done => format!("{} later\n", in_words(span)),
         Some(_) => String::new(),

@@ -63,10 +63,14 @@ impl PageSession {
                 Line::Fill { .. } => Goal::Filled,
                 _ => own.map_or(Goal::Outstanding(count), Goal::Completed),
             };
+            let is_fill = goal == Goal::Filled;
             let report = Wait::new(goal, self.world()).finish(&mut self.history);
             self.catch_up_with_world();
             if let Some(report) = report {
                 return Err(Error::refused(report.trim_end().to_owned()));
+            }
+            if is_fill {
+                self.world().fill_result()?;
             }
         }
         Ok(())

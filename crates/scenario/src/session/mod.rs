@@ -278,6 +278,7 @@ impl Session {
         }
         match (wait.goal(), &self.history) {
             (Goal::Completed(request), Some(history)) => found_by(history, line, *request),
+            (Goal::Filled, Some(history)) => history.world().fill_result().map(|()| String::new()),
             _ => Ok(String::new()),
         }
     }

@@ -39,7 +39,16 @@ impl World {
         })
     }
 
+    /// Checks the last `fill` that has ended.
+    ///
+    /// # Errors
+    /// If it has not written all its items.
+    pub fn fill_result(&self) -> Result<()> {
+        self.fill_failure.clone().map_or(Ok(()), Err)
+    }
+
     pub(super) fn begin_fill(&mut self, fill: Fill) {
+        self.fill_failure = None;
         // The counters go on after those of an earlier fill.
         let number = self.extent(&fill.table).items as u32;
         let now_s = UNIX_EPOCH_S + self.date().0 / 1_000_000;
@@ -69,6 +78,7 @@ impl World {
         }
         if self.now.since(filling.last_success) > PATIENCE {
             let why = format!("no put has succeeded for {PATIENCE}, after {written} items");
+            self.fail_fill(&filling, &format!("no put has succeeded for {}", PATIENCE.readable()));
             return self.record(|| EventKind::Skipped {
                 command: Box::new(Command::Fill(filling.fill.into())),
                 why,
@@ -111,8 +121,21 @@ impl World {
         }
     }
 
+    /// Ends the filling of a table that is deleted.
+    pub(super) fn drop_filling(&mut self, table: TableName) {
+        if let Some(filling) = self.take_filling(table) {
+            self.fail_fill(&filling, "the table was deleted");
+        }
+    }
+
+    fn fail_fill(&mut self, Filling { fill, written, .. }: &Filling, cause: &str) {
+        let Fill { table, count, .. } = fill;
+        let message = format!("fill has written {written} of {count} items to {table}: {cause}");
+        self.fill_failure = Some(Error::refused(message));
+    }
+
     /// Takes the filling of a table out of the queue, which ends it.
-    pub(super) fn take_filling(&mut self, table: TableName) -> Option<Box<Filling>> {
+    fn take_filling(&mut self, table: TableName) -> Option<Box<Filling>> {
         let is_it = |step: &ScheduledStep| matches!(step, ScheduledStep::FillDue(it) if it.fill.table == table);
         match self.agenda.take_out(is_it)? {
             (_, ScheduledStep::FillDue(filling)) => Some(filling),

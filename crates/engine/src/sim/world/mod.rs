@@ -39,7 +39,7 @@ use super::{
 };
 use crate::backup::Archive;
 use crate::base::{
-    Digest, Duration, EventSeq, MessageId, NodeId, RequestId, Result, SortedMap, VirtualTime,
+    Digest, Duration, Error, EventSeq, MessageId, NodeId, RequestId, Result, SortedMap, VirtualTime,
 };
 use crate::data::{TableName, TableSchema};
 use crate::global::Replication;
@@ -103,6 +103,8 @@ pub struct World {
     pub(super) happenings: u64,
     /// The results of writes since they were last taken; `None` if they are not collected.
     pub(super) results: Option<Results>,
+    /// Why the last `fill` has ended without all its items. No snapshot has this.
+    pub(super) fill_failure: Option<Error>,
     /// Always empty between steps: a buffer that is used again.
     pub(super) effects: Effects,
 }
@@ -220,6 +222,7 @@ impl World {
             happenings: 0,
             custom: None,
             results: None,
+            fill_failure: None,
             effects: Effects::default(),
         }
     }

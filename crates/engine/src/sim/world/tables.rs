@@ -39,7 +39,7 @@ impl World {
         for id in workloads.map(|running| running.id).collect::<Vec<_>>() {
             self.stop_workload(id);
         }
-        self.take_filling(table.clone());
+        self.drop_filling(table.clone());
         self.transport().lose_messages_about(table);
         self.lose_work_about(table);
         for machine in self.machines.iter_mut() {
