@@ -71,6 +71,26 @@ test.main("a wrong answer gets its mistake named and its solution played, and th
   assert.deepEqual(page.complaints, []);
 });
 
+test.main("a double click and a held key show the marks, and an input method keeps Enter and its own digits", async () => {
+  const page = await opened("quorums n=5 r=3 w=3");
+  const [first, fields, session] = [await line(page), page.locator(".exercise input"), await page.context().newCDPSession(page)];
+  await fields.first().click();
+  await session.send("Input.imeSetComposition", { text: "２", selectionStart: 1, selectionEnd: 1 });
+  await session.send("Input.dispatchKeyEvent", { type: "rawKeyDown", key: "Enter", code: "Enter", windowsVirtualKeyCode: 229 });
+  await session.send("Input.insertText", { text: "２" });
+  assert.deepEqual(await fields.evaluateAll((all) => all.map((it) => it.value)), ["２", "", ""]);
+  await fields.nth(1).fill("٢");
+  await fields.nth(2).fill("３");
+  await page.getByRole("button", { name: "No", exact: true }).click();
+  await page.locator(".exercise [type=submit]").dblclick({ delay: 50 });
+  await shows(page, ".exercise-score", "Correct");
+  assert.equal(await line(page), first);
+  await page.locator(".exercise [type=submit]").focus();
+  await session.send("Input.dispatchKeyEvent", { type: "keyDown", key: "Enter", text: "\r", windowsVirtualKeyCode: 13, autoRepeat: true });
+  await page.evaluate(() => new Promise(requestAnimationFrame));
+  assert.equal(await line(page), first);
+});
+
 test("the course leads to a kind, whose level rises and is kept", async () => {
   const page = await newPage(browser, { viewport: LAPTOP });
   await open(page, "?chapter=quorums");

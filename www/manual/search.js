@@ -75,6 +75,7 @@ export function offerSearch(box) {
   };
   field.oninput = field.onfocus = () => show(field.value.trim());
   box.onkeydown = (event) => {
+    if (event.isComposing) return;
     const stops = [field, ...list.querySelectorAll("a")];
     const at = stops.findIndex((it) => it === event.target);
     if (event.key === "ArrowDown") stops[at + 1]?.focus();

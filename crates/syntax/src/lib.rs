@@ -14,11 +14,13 @@
 //! | `usage` | `help`, and suggestions for unknown commands |
 //! | `parse` | reads a line, also as people paste it, and explains its mistakes |
 //! | `search`, `command` | writes a command of the engine as a line |
+//! | `digits` | the digits of other scripts, in numbers that people type |
 //! | [`event`] | events as fields with names, for goals of lessons and for JavaScript |
 //!
 //! Must not depend on: DynamoDB's API, the state of a cluster.
 
 mod command;
+mod digits;
 pub mod event;
 pub mod expression;
 mod line;
@@ -27,6 +29,7 @@ mod search;
 mod usage;
 
 pub use command::{asked_as_logged, command_line, table_as_logged};
+pub use digits::ascii_digits;
 pub use goldenscript::Argument;
 pub use line::{
     KeyHash, Level, Line, LineKind, NodeNames, Segment, Term, Tokens, WriteCondition, capacity_in,

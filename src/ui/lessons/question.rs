@@ -7,7 +7,7 @@ use super::prose::{with_terms, words};
 use crate::lesson::Expected;
 use crate::ui::driver::{Feature, Handle};
 use crate::ui::lessons::Lessons;
-use crate::ui::widgets::fields::typed_value;
+use crate::ui::widgets::fields::{is_enter, typed_value};
 use crate::ui::widgets::terms::Terms;
 use crate::ui::widgets::with_nodes;
 use ringscope_page::lessons::LessonProgress;
@@ -83,7 +83,7 @@ fn number_field(open: &LessonProgress, driver: &Handle) -> Html {
     let oninput =
         move |event| typing.change_open(&|open, _| open.asking.draft = typed_value(&event));
     let onkeydown = move |event: KeyboardEvent| {
-        if event.key() == "Enter" {
+        if is_enter(&event) {
             confirming.confirm_answer();
         }
     };

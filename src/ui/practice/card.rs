@@ -113,6 +113,7 @@ pub fn Card(CardProps { posed, act, is_alone }: &CardProps) -> Html {
         event.prevent_default();
         next.clone()
     });
+    let give_up = act.filter_reform(|event| (!is_repeated(&event)).then_some(Act::GiveUp));
     let make = act.reform(Act::Make);
     html! {
         <div class="exercise-room">
@@ -126,13 +127,13 @@ pub fn Card(CardProps { posed, act, is_alone }: &CardProps) -> Html {
                     <div class="exercise-feedback" role="status">{ feedback(posed.news(), attempt, *is_alone) }</div>
                     <div class="exercise-foot">
                         if attempt.step.is_none() {
-                            <button type="button" class="link give-up" onclick={act.reform(|_| Act::GiveUp)}>
+                            <button type="button" class="link give-up" onclick={give_up}>
                                 { posed.giving_up() }
                             </button>
                         } else {
                             { score(attempt) }
                         }
-                        <button type="submit" class="primary">{ label }</button>
+                        <button type="submit" class="primary" onclick={submit_once} onkeydown={ignore_held_key}>{ label }</button>
                     </div>
                 </div>
                 <div class="card exercise-picture">
@@ -141,6 +142,23 @@ pub fn Card(CardProps { posed, act, is_alone }: &CardProps) -> Html {
                 </div>
             </form>
         </div>
+    }
+}
+
+/// Whether it is the second click of a double click. By then, the first one has given the button another meaning.
+fn is_repeated(click: &MouseEvent) -> bool {
+    click.detail() > 1
+}
+
+fn submit_once(click: MouseEvent) {
+    if is_repeated(&click) {
+        click.prevent_default();
+    }
+}
+
+fn ignore_held_key(event: KeyboardEvent) {
+    if event.repeat() && event.key() == "Enter" {
+        event.prevent_default();
     }
 }
 

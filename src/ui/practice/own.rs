@@ -20,7 +20,7 @@ pub fn OwnNumbers(line: &Line, driver: &Handle) -> Html {
     let (fields, mut own) = (line.kind.fields(), Line::new(line.kind));
     let typed = use_state(|| Vec::from_iter(fields.iter().map(|it| line.get(it.name).to_owned())));
     let (seed, was_sent) = (use_state(seed), use_flag(false));
-    fields.iter().zip(&*typed).for_each(|(field, value)| own.set(field.name, value));
+    fields.iter().zip(&*typed).for_each(|(field, value)| own.set_typed(field.name, value));
     let completed =
         Exercise::draw(&own, 2, *seed).map(|it| it.line.to_string()).map_err(|it| it.message);
     let (chosen, sent) = (completed.clone(), was_sent.setter());

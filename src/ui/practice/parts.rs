@@ -4,7 +4,7 @@ use web_sys::Element;
 use yew::prelude::*;
 
 use crate::ui::platform;
-use crate::ui::widgets::fields::typed_value;
+use crate::ui::widgets::fields::{is_enter, typed_value};
 use ringscope_page::practice::{Attempt, Choice, Input, Move, Reply, Target};
 use ringscope_page::text;
 
@@ -85,7 +85,7 @@ fn to_next_field(event: KeyboardEvent) {
     let next = own_row.or_else(|| {
         field.parent_element()?.next_element_sibling()?.query_selector("input, button").ok()?
     });
-    if event.key() == "Enter" && next.is_some() {
+    if is_enter(&event) && next.is_some() {
         event.prevent_default();
         platform::focus_on(next);
     }
@@ -130,12 +130,16 @@ fn keypad(attempt: &Attempt, make: &Callback<Move>) -> Html {
 fn marked(attempt: &Attempt, at: usize, make: &Callback<Move>) -> Html {
     let (part, is_right) = (&attempt.exercise.parts[at], attempt.is_right(at));
     let [reply, key] = [&attempt.replies[at], &part.key].map(|it| part.written(it));
+    let name = part.name();
     let words = match (is_right, reply.is_empty()) {
-        (true, _) => text!("{name}: {reply} is right", name = part.name(), reply),
-        (false, true) => text!("{name}: the answer is {key}", name = part.name(), key),
-        (false, false) => {
-            text!("{name}: {reply} is wrong, the answer is {key}", name = part.name(), reply, key)
-        }
+        (true, _) => text!("{name}: {reply} is right", name, reply),
+        (false, true) => text!("{name}: the answer is {key}", name, key = part.key_for_text()),
+        (false, false) => text!(
+            "{name}: {reply} is wrong, the answer is {key}",
+            name,
+            reply,
+            key = part.key_for_text()
+        ),
     };
     html! {
         <button type="button" class={classes!("exercise-mark", if is_right { "is-good" } else { "is-bad" })} aria-label={words}

@@ -63,6 +63,13 @@ pub fn typed(state: &UseStateHandle<String>) -> Callback<InputEvent> {
     edit(state, |text, event| *text = typed_value(&event))
 }
 
+/// Whether the key is Enter, and does not just confirm the text of an input method. Safari has ended the
+/// composition by then, and marks the event only by its key code.
+pub fn is_enter(event: &KeyboardEvent) -> bool {
+    const IN_INPUT_METHOD: u32 = 229;
+    event.key() == "Enter" && !event.is_composing() && event.key_code() != IN_INPUT_METHOD
+}
+
 /// Returns the text of an `input` or a `textarea`.
 pub fn typed_value(event: &InputEvent) -> String {
     event.target_unchecked_into::<HtmlInputElement>().value()

@@ -60,6 +60,44 @@ pub fn keys_in(text: &str, positions: Positions) -> Result<Vec<Key>> {
     Ok(keys)
 }
 
+/// Parses the keys of an exercise, of which each needs a position. So in `K1 30 K2 45`, a number is the
+/// position of the name before it. `Key 5` is the key 5.
+pub fn placed_keys_in(text: &str, positions: Positions) -> Result<Vec<Key>> {
+    keys_in(&placed(text), positions)
+}
+
+/// Returns the positions that the keys of an exercise are given, before the size of the ring is known.
+pub fn given_positions(text: &str) -> Vec<u32> {
+    let position = |rest: &str| {
+        rest.trim_start().split(|sign: char| !sign.is_ascii_digit()).next()?.parse().ok()
+    };
+    placed(text).split([':', '=']).skip(1).filter_map(position).collect()
+}
+
+/// Puts a colon between each name and the number after it.
+fn placed(text: &str) -> String {
+    let is_word_for_key = |word: &str| ["key", "schlüssel"].contains(&&*word.to_lowercase());
+    if text.contains([':', '=']) || !text.contains(char::is_alphabetic) {
+        return text.to_owned();
+    }
+    let (mut keys, mut name) = (Vec::new(), Vec::new());
+    for word in
+        text.split([' ', ',', ';', DEGREES]).filter(|word| !["", "at", "bei"].contains(word))
+    {
+        match (whole(word), &name[..]) {
+            (None, _) => name.push(word),
+            (Some(_), []) => keys.push(word.to_owned()),
+            (Some(_), [first]) if is_word_for_key(first) => {
+                name.clear();
+                keys.push(word.to_owned());
+            }
+            (Some(_), _) => keys.push(format!("{}:{word}", joined(name.drain(..), " "))),
+        }
+    }
+    // The comma at the end keeps a name of several words together.
+    if name.is_empty() { keys.join(", ") + "," } else { text.to_owned() }
+}
+
 /// Whether a word has digits such as `1,000` or `12,050`, whose zeros show that they are one number.
 fn has_thousands(word: &str) -> bool {
     let digits = |text: &str| text.bytes().all(|it| it.is_ascii_digit());
@@ -71,12 +109,14 @@ fn has_thousands(word: &str) -> bool {
     })
 }
 
-/// Reads `apple 17, pear 80` as names with positions. In `Flight 47, Flight 48`, the numbers tell the keys
+/// Reads `apple 17, pear 80` or `K1 30, K2 45` as names with positions. In `Flight 47, Flight 48`, the numbers tell the keys
 /// apart, and so belong to their names.
 fn with_colons(text: &str) -> Option<String> {
     let pair = |piece| {
         let (name, position) = str::trim(piece).trim_end_matches(DEGREES).rsplit_once(' ')?;
-        let is_name = name.ends_with(char::is_alphabetic) && !name.contains([':', '=']);
+        let is_one_word = name.starts_with(char::is_alphabetic) && !name.contains(' ');
+        let is_name =
+            (is_one_word || name.ends_with(char::is_alphabetic)) && !name.contains([':', '=']);
         (is_name && whole(position).is_some()).then_some((name, position))
     };
     let pairs: Vec<(&str, &str)> =

@@ -12,6 +12,6 @@ mod names;
 mod nodes;
 
 pub use names::RingNames;
-pub use nodes::Nodes;
+pub use nodes::{Nodes, is_word_for_node};
 
 const DEGREES: char = '°';

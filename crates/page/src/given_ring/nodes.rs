@@ -23,8 +23,8 @@ pub struct Nodes {
 type Written = (String, Vec<String>);
 
 impl Nodes {
-    /// Reads tokens such as `A:10 B:45,80`, `N1 at 10°`, `4 21 38`, `Sx Sy` or just `7` nodes, and zones such
-    /// as `r1:A,B r2:C`, `A B; C` or just `3`.
+    /// Reads tokens such as `A:10 B:45,80`, `N1 at 10°`, `4 21 38`, `Node 4, Node 21`, `Sx Sy` or just `7` nodes,
+    /// and zones such as `r1:A,B r2:C`, `A B; C` or just `3`.
     ///
     /// # Errors
     /// If one of the texts cannot be read, or if they contradict each other.
@@ -112,13 +112,42 @@ impl Nodes {
         Ok(())
     }
 
+    /// Finds a node by its name. `12` also finds `Node 12`, and `node 12` finds `12`.
+    ///
     /// # Errors
     /// If no node has this name.
     pub fn find(&self, name: &str) -> Result<NodeId> {
-        self.names.find(name).ok_or_else(|| {
-            let names = self.names.nodes.join(", ");
-            Error::invalid(text!("There is no node {name}: choose among {names}", name, names))
-        })
+        let short = name.split_once(' ').filter(|(first, _)| is_word_for_node(first));
+        let short = short.map_or(name, |(_, rest)| rest);
+        let by_position = || self.names.find(&self.name_at(short.parse().ok()?)?);
+        self.names.find(name).or_else(|| self.names.find(short)).or_else(by_position).ok_or_else(
+            || {
+                let names = self.names.nodes.join(", ");
+                Error::invalid(text!("There is no node {name}: choose among {names}", name, names))
+            },
+        )
+    }
+
+    /// Finds the nodes of a list of words, in which a name can have two words.
+    ///
+    /// # Errors
+    /// If a word belongs to no name.
+    pub fn find_all(&self, mut words: &[&str]) -> Result<Vec<NodeId>> {
+        let mut nodes = Vec::new();
+        while let [first, rest @ ..] = words {
+            let of_two =
+                rest.first().and_then(|second| self.find(&format!("{first} {second}")).ok());
+            nodes.push(of_two.map_or_else(|| self.find(first), Ok)?);
+            words = &rest[usize::from(of_two.is_some())..];
+        }
+        Ok(nodes)
+    }
+
+    /// Returns the name for a position, if all nodes have one word and their position as their name: `Node 12`.
+    pub fn name_at(&self, position: u32) -> Option<String> {
+        let (word, _) = self.names.nodes.first()?.rsplit_once(' ')?;
+        let fits = |(node, at): &(NodeId, u32)| self.names.node(*node) == format!("{word} {at}");
+        self.tokens.iter().all(fits).then(|| format!("{word} {position}"))
     }
 
     pub fn count(&self) -> usize {
@@ -184,10 +213,30 @@ impl Nodes {
     }
 }
 
+/// Whether a word says "node", as in `add node 12`.
+pub fn is_word_for_node(word: &str) -> bool {
+    ["node", "server", "knoten"].iter().any(|known| word.eq_ignore_ascii_case(known))
+}
+
+/// Reads `Node 4, Node 12`: each node has the same word, and a number that is also its position.
+fn numbered_nodes(text: &str) -> Option<Vec<Written>> {
+    let words = Vec::from_iter(text.split([' ', ',', ';', '\n']).filter(|word| !word.is_empty()));
+    let (pairs @ [[first, _], _, ..], []) = words.as_chunks() else { return None };
+    let node = |[word, number]: &[&str; 2]| {
+        let fits = word.eq_ignore_ascii_case(first) && number.parse::<u32>().is_ok();
+        fits.then(|| (format!("{first} {number}"), vec![(*number).to_owned()]))
+    };
+    let is_word = first.chars().all(char::is_alphabetic) && pairs.len() <= MOST_NODES.into();
+    pairs.iter().map(node).collect::<Option<_>>().filter(|_| is_word)
+}
+
 /// Returns the nodes of a text, and whether their positions are their names.
 fn written_nodes(text: &str) -> Result<(Vec<Written>, bool)> {
     if let Ok(count @ ..=MOST_NODES) = text.trim().parse::<u16>() {
         return Ok(((0..count).map(|it| (NodeId(it).to_string(), Vec::new())).collect(), false));
+    }
+    if let Some(nodes) = numbered_nodes(text) {
+        return Ok((nodes, false));
     }
     let text = joined(text.replace([DEGREES, '@'], " ").split([':', '=']).map(str::trim), ": ");
     let words = text.split(|it: char| it.is_whitespace() || ",;".contains(it));
@@ -296,6 +345,8 @@ mod tests {
                 " tokens='A:10 B:45' zones='A B'",
                 "Node 1",
             ),
+            ("Node 4, node 12", "", " tokens='A:4 B:12'", "Node 4"),
+            ("K1 30, K2 45", "", " tokens='A:30 B:45'", "K1"),
             ("4 21 38", "2", " tokens='A:4 B:21 C:38' zones=2", "4"),
             ("a, b, C", "", " nodes=3", "A"),
             ("7", "", " nodes=7", "A"),

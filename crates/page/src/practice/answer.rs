@@ -5,6 +5,7 @@ use serde::{Deserialize, Serialize};
 use super::clock;
 use crate::text;
 use ringscope_engine::base::{heap_sort, joined, tenths};
+use ringscope_syntax::ascii_digits;
 
 /// A part of an answer, which is right or wrong as a whole.
 #[derive(Clone, Debug, PartialEq, Eq)]
@@ -125,6 +126,14 @@ impl Part {
         }
     }
 
+    /// Writes the key as a value for `text!`, which gives a number the reader's separators itself.
+    pub fn key_for_text(&self) -> String {
+        match self.input {
+            Input::Number => self.key.typed().to_owned(),
+            Input::Choice(_) | Input::Clock(_) => self.written(&self.key),
+        }
+    }
+
     /// Writes a reply for a reader.
     pub fn written(&self, reply: &Reply) -> String {
         match (&self.input, reply) {
@@ -172,7 +181,8 @@ impl Reply {
 
     /// Returns the readings of a typed number. In `1,250`, the comma may or may not separate thousands.
     pub(super) fn numbers(&self) -> impl Iterator<Item = f64> {
-        let text = String::from_iter(self.typed().split_whitespace()).replace(',', ".");
+        let text =
+            String::from_iter(ascii_digits(self.typed()).split_whitespace()).replace(',', ".");
         let grouped = text
             .split_once('.')
             .filter(|(_, rest)| rest.split('.').next().is_some_and(|it| it.len() == 3));
@@ -188,7 +198,9 @@ impl Reply {
     }
 
     pub(crate) fn clock(&self, names: &[String]) -> Option<Vec<u32>> {
-        clock::read(self.typed(), names)
+        // A name may have such digits too.
+        let names = Vec::from_iter(names.iter().map(|name| ascii_digits(name)));
+        clock::read(&ascii_digits(self.typed()), &names)
     }
 }
 

@@ -186,6 +186,11 @@ impl Attempt {
         self.replies.iter().all(|it| *it == Reply::Missing)
     }
 
+    /// Whether any part has a whole reply, which could earn points.
+    pub(crate) fn has_answer(&self) -> bool {
+        (0..self.replies.len()).any(|part| self.is_answered(part))
+    }
+
     pub fn is_all_right(&self) -> bool {
         (0..self.replies.len()).all(|it| self.is_right(it))
     }
@@ -217,7 +222,7 @@ impl Attempt {
     /// Says what is wrong in the part that is being explained. None if that is right, or has no whole reply.
     pub fn correction(&self) -> Option<String> {
         let (part, reply) = (&self.exercise.parts[self.part], &self.replies[self.part]);
-        let right = || text!("The right answer is: {answer}.", answer = part.written(&part.key));
+        let right = || text!("The right answer is: {answer}.", answer = part.key_for_text());
         let is_wrong =
             self.step.is_some() && self.is_answered(self.part) && !self.is_right(self.part);
         is_wrong

@@ -3,10 +3,10 @@
 use serde_json::Value;
 
 use super::dice::Dice;
-use super::{Diagnosis, Field, Kind, Line, Part, Reply};
+use super::{Diagnosis, Field, Input, Kind, Line, Part, Reply};
 use crate::drawing::picture::{Area, Facts, Offer, Picture, Sheet};
 use crate::text;
-use ringscope_engine::base::Result;
+use ringscope_engine::base::{Digest, Result, joined};
 
 /// How often the open values are drawn. If the given ones allow no exercise of the level, any valid one will do.
 pub(crate) const MOST_DRAWS: usize = 1_000;
@@ -98,6 +98,10 @@ pub enum Target {
     Option(String),
 }
 
+/// Two exercises with the same look are equal for a student.
+#[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
+pub struct Look([u8; 16]);
+
 pub struct Exercise {
     /// It gives all values, and neither a level nor a seed.
     pub line: Line,
@@ -181,6 +185,20 @@ impl Exercise {
     pub fn size(&self) -> (usize, usize, String, [bool; 2]) {
         let has = [self.line.get("change").starts_with("add"), !self.line.lacks("zones")];
         (self.facts().rows.len(), self.parts.len(), self.line.get("n").to_owned(), has)
+    }
+
+    /// A digest of all that a student sees before the answer, in the current language. Different lines can
+    /// have the same look: for example, a diagram of `stamps` does not show the names of its messages.
+    pub fn look(&self) -> Look {
+        let asked = self.parts.iter().map(|part| match &part.input {
+            Input::Choice(choice) => {
+                joined([&part.name()].into_iter().chain(&choice.options), "\t")
+            }
+            Input::Number | Input::Clock(_) => part.name(),
+        });
+        let given = self.facts().rows.into_iter().map(|row| row.join("\t"));
+        let seen = joined([self.question()].into_iter().chain(given).chain(asked), "\n");
+        Look(Digest::of(seen.as_bytes()).0)
     }
 
     /// The key, for programs.

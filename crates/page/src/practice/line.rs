@@ -6,7 +6,7 @@ use std::ops::RangeInclusive;
 use super::Kind;
 use crate::text;
 use ringscope_engine::base::{Error, Result, joined, quoted};
-use ringscope_syntax::Argument;
+use ringscope_syntax::{Argument, ascii_digits};
 
 pub const LEVELS: RangeInclusive<u8> = 1..=3;
 /// In bytes. The largest exercise of any kind is shorter.
@@ -125,6 +125,11 @@ impl Line {
         }
     }
 
+    /// Sets a value that was typed into a form, perhaps with the digits of another script.
+    pub fn set_typed(&mut self, name: &str, value: &str) {
+        self.set(name, &ascii_digits(value));
+    }
+
     pub fn gives_nothing(&self) -> bool {
         self.values.iter().all(String::is_empty)
     }
@@ -227,7 +232,7 @@ fn check_length(text: &str) -> Result<()> {
 
 /// Reads the value of this name.
 pub(super) fn whole(name: &str, value: &str, range: RangeInclusive<u32>) -> Result<u32> {
-    value.trim().parse().ok().filter(|it| range.contains(it)).ok_or_else(|| {
+    ascii_digits(value).trim().parse().ok().filter(|it| range.contains(it)).ok_or_else(|| {
         let (least, most) = range.into_inner();
         Error::invalid(text!(
             "{name}: enter a whole number from {least} to {most}, not “{value}”",

@@ -139,10 +139,14 @@ impl Round {
             }
             _ => None,
         };
+        // A level that a link has chosen becomes the reader's own only when it is passed.
+        let has_passed = is_right && before.streak + 1 >= IN_A_ROW;
         if is_own_level {
             self.skill.write(storage, kind)
-        } else {
+        } else if level <= stored.level || has_passed {
             self.skill.add_to(storage, kind)
+        } else {
+            Ok(())
         }
     }
 
@@ -172,7 +176,7 @@ impl Round {
         // The same numbers twice in a row would look like a button that does nothing.
         let drawn =
             (seed..).take(4).filter_map(|it| Exercise::draw(line, self.skill.level, it).ok());
-        let mut drawn = drawn.filter(|it| it.line != self.attempts[0].exercise.line);
+        let mut drawn = drawn.filter(|it| it.look() != self.attempts[0].exercise.look());
         let exercise = drawn
             .next()
             .or_else(|| Exercise::draw(&Line::new(line.kind), self.skill.level, seed).ok());

@@ -196,7 +196,8 @@ fn interval(text: &str) -> Option<[f64; 2]> {
 /// Reads a decimal number with a point or a comma, or a fraction.
 fn number(text: &str) -> Option<f64> {
     let decimal = |text: &str| text.trim().replace(',', ".").parse::<f64>().ok();
-    let (above, below) = text.split_once('/').unwrap_or((text, "1"));
+    let text = ringscope_syntax::ascii_digits(text);
+    let (above, below) = text.split_once('/').unwrap_or((&text, "1"));
     Some(decimal(above)? / decimal(below)?).filter(|it| it.is_finite())
 }
 

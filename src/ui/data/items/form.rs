@@ -9,6 +9,7 @@ use crate::base::Result;
 use crate::data::{KeyAttribute, Resolution};
 use crate::scenario::Line;
 use crate::ui::platform;
+use crate::ui::widgets::fields::is_enter;
 use ringscope_page::data::items::{
     Attribute, EXPIRIES, TTL_ATTRIBUTE, cluster_date, text_of, was_refused,
 };
@@ -108,7 +109,7 @@ pub fn form(
 /// replace a stored item by an empty one.
 fn on_enter(context: &Context, request: &Options, event: &KeyboardEvent) {
     let field = event.target_unchecked_into::<web_sys::Element>();
-    if event.key() != "Enter" || event.is_composing() || field.tag_name() != "INPUT" {
+    if !is_enter(event) || field.tag_name() != "INPUT" {
         return;
     }
     match field.id().as_str() {

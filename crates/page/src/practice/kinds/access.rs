@@ -6,7 +6,7 @@ use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, Area, Facts, Ink, Shape, Sheet, around, band, pill_width};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown, table};
-use crate::practice::line::{check_count, check_distinct, checked_name};
+use crate::practice::line::{check_count, check_distinct, checked_name, place_of};
 use crate::practice::{Diagnosis, Field, Line, Mistake, Part, Reply, Step, Target};
 use crate::{later, text};
 use ringscope_engine::base::{Result, joined, quoted};
@@ -188,7 +188,13 @@ impl Access {
         let fits = Vec::from_iter(self.sources.iter().map(|it| it.fit(search)));
         match fits.iter().copied().max().unwrap_or(0) {
             _ if self.sources[0].keys.iter().all(|it| search.sign(it) == Some("=")) => {
-                vec![Operation::Get]
+                // A Query on the whole key reads the same item, and costs the same.
+                let has_whole_key = |source: &Source| {
+                    self.sources[0].keys.iter().all(|key| place_of(&source.keys, key).is_some())
+                };
+                let queries =
+                    (0..fits.len()).filter(|at| fits[*at] > 0 && has_whole_key(&self.sources[*at]));
+                [Operation::Get].into_iter().chain(queries.map(Operation::Query)).collect()
             }
             0 => vec![Operation::Scan],
             most => (0..fits.len()).filter(|it| fits[*it] == most).map(Operation::Query).collect(),
@@ -198,7 +204,7 @@ impl Access {
     fn reason(&self, search: &Search) -> String {
         let keys = &self.sources[0].keys;
         match self.best(search)[0] {
-            Operation::Get => text!("The search gives the whole key of the table with =, so GetItem reads just that item.").into(),
+            Operation::Get => text!("The search gives the whole key of the table with =, so GetItem reads just that item. A Query on that key costs the same.").into(),
             Operation::Query(0) => text!(
                 "The search gives the partition key {key} with =, but no single value for {sort}. So Query reads the items of that partition key.",
                 key = keys[0], sort = keys[keys.len() - 1]

@@ -72,8 +72,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (mut keys, w) =
         (on.keys(line.get("key"))?, line.number("w", 1..=on.lists.n() as u32)? as usize);
     check_count(keys.len(), 1..=1, text!("keys"))?;
-    let named =
-        line.list("down").into_iter().map(|it| on.nodes.find(it)).collect::<Result<Vec<_>>>()?;
+    let named = on.nodes.find_all(&line.list("down"))?;
     let (key, down) = (
         keys.remove(0),
         Vec::from_iter(on.ring().members().iter().copied().filter(|it| named.contains(it))),

@@ -24,7 +24,7 @@ pub(in crate::practice) static RULES: Rules = Rules {
     rule: later!(
         "A range ends at a token, and is on the first N nodes from there. A node gets the same share of the requests as it has of the positions. The node with the largest share limits the rate."
     ),
-    limit: later!("Up to 10 nodes with 16 tokens in all, and 100,000 requests a second."),
+    limit: later!("Up to 16 nodes with 16 tokens in all, and 100,000 requests a second."),
     draw,
     read,
 };
@@ -180,7 +180,7 @@ impl Problem for Load {
     fn question(&self) -> String {
         let Self { rate, capacity, .. } = self;
         let question = text!(
-            "Clients send {rate} requests a second, evenly over all positions. Each request is one operation on every replica, and a node can do {capacity} a second. How many operations a second does each node get? What is the highest whole rate that overloads no node?",
+            "Clients send {rate} requests a second, evenly over all positions. Each request is one operation on every replica, and a node can do {capacity} a second. How many operations a second does each node get, rounded to one decimal? What is the highest whole rate that overloads no node?",
             rate,
             capacity
         );

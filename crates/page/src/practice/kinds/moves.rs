@@ -7,7 +7,7 @@ use super::on_ring::{
 };
 use super::replicas::marks;
 use crate::drawing::picture::{Area, Facts, Ink, Sheet};
-use crate::given_ring::RingNames;
+use crate::given_ring::{RingNames, is_word_for_node};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Problem, Rules, Shown};
 use crate::practice::line::{check_count, checked_name, whole};
@@ -65,7 +65,10 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
             (from + (to + count - from) % count * dice.between(4, 7) as u32 / 10) % count,
             on.names().clone(),
         );
-        let node = names.add(None, at);
+        if on.ring().vnodes().len() == count as usize {
+            return Err(Error::invalid(text!("Each position has a token, so no node can join")));
+        }
+        let node = names.add(on.nodes.name_at(at).as_deref(), at);
         format!("add {} at={at}", names.node(node))
     };
     line.fill("change", change);
@@ -78,8 +81,21 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     Ok(Box::new(Moves { keys: on.keys(line.get("keys"))?, change: Change::read(line, &on)?, on }))
 }
 
+/// Parts the words after `add` into the new node's name, if it has one, and its positions.
+fn name_and_positions<'a>(words: &'a [&'a str]) -> Result<(Option<String>, &'a [&'a str])> {
+    let is_number = |word: &str| word.parse::<u32>().is_ok();
+    Ok(match words {
+        ["at", at @ ..] | at @ ([] | [_]) => (None, at),
+        [name, number, "at", at @ ..] if is_number(number) => {
+            (Some(format!("{} {number}", checked_name(name)?)), at)
+        }
+        [node, rest @ ..] if is_word_for_node(node) => return name_and_positions(rest),
+        [name, "at", at @ ..] | [name, at @ ..] => (Some(checked_name(name)?.to_owned()), at),
+    })
+}
+
 impl Change {
-    /// Reads `remove B`, `add E at=55`, `add E at 55,70` or `add at=55`.
+    /// Reads `remove B`, `add E at=55`, `add E at 55,70`, `add at=55` or `add node 55`.
     fn read(line: &Line, on: &OnRing) -> Result<Self> {
         let text = line.get("change");
         let words =
@@ -90,18 +106,16 @@ impl Change {
                 (on.nodes.find(&name.join(" "))?, Vec::new())
             }
             [verb, rest @ ..] if verb.eq_ignore_ascii_case("add") => {
-                let (name, at) = match rest {
-                    ["at", at @ ..] | at @ [_] => (None, at),
-                    [name, "at", at @ ..] | [name, at @ ..] => (Some(checked_name(name)?), at),
-                    [] => (None, rest),
-                };
+                let (name, at) = name_and_positions(rest)?;
                 let position =
                     |word: &&str| whole(text!("Position"), word, 0..=on.positions.count() - 1);
                 let at = at.iter().map(position).collect::<Result<Vec<u32>>>()?;
-                if let Some(name) = name.filter(|it| names.find(it).is_some()) {
+                let first = *at.first().ok_or_else(|| line.unreadable("change", text))?;
+                let name = name.or_else(|| on.nodes.name_at(first));
+                if let Some(name) = name.as_ref().filter(|it| names.find(it).is_some()) {
                     return Err(Error::invalid(text!("{name} is on the ring already", name)));
                 }
-                (names.add(name, *at.first().ok_or_else(|| line.unreadable("change", text))?), at)
+                (names.add(name.as_deref(), first), at)
             }
             _ => return Err(line.unreadable("change", text)),
         };

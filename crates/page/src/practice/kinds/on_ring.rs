@@ -2,7 +2,7 @@
 
 use crate::drawing::geometry::{Point, Rect};
 use crate::drawing::picture::{Area, Facts, Ink, Sheet};
-use crate::given_ring::keys::{self, keys_in, position_of, positions_in};
+use crate::given_ring::keys::{self, placed_keys_in, position_of, positions_in};
 use crate::given_ring::{Nodes, RingNames};
 use crate::practice::dice::Dice;
 use crate::practice::exercise::{Shown, table};
@@ -19,9 +19,9 @@ pub const TOKENS: Field =
 pub const N: Field = Field::new("n", later!("Replicas (N)"), "2");
 pub const KEYS: Field =
     Field::new("keys", later!("Keys: numbers, or names such as apple:17"), "5 30 50");
-pub const LIMIT: &str = later!("Up to 10 nodes with 16 tokens in all, and 8 keys.");
+pub const LIMIT: &str = later!("Up to 16 nodes with 16 tokens in all, and 8 keys.");
 
-pub const MOST_NODES: usize = 10;
+pub const MOST_NODES: usize = 16;
 pub const MOST_TOKENS: usize = 16;
 const MOST_KEYS: usize = 8;
 /// The least height of the picture, and that with zones, whose labels are wider.
@@ -56,7 +56,7 @@ impl OnRing {
             })?;
             Ok(Key { name: key.0, position, token: self.positions.wrapping_token(position) })
         };
-        let keys = keys_in(text, self.positions)?;
+        let keys = placed_keys_in(text, self.positions)?;
         check_count(keys.len(), 1..=MOST_KEYS, text!("keys"))?;
         keys.into_iter().map(key).collect()
     }
@@ -205,7 +205,7 @@ pub fn fill_ring(line: &mut Line, dice: &mut Dice, shape: Shape) -> Result<()> {
     let given = Nodes::read(line.get("tokens"), line.get("zones"))?;
     let is_open =
         line.lacks("tokens") && line.lacks("keys") && line.lacks("key") && !shape.is_round;
-    let highest = given.tokens.iter().map(|it| it.1).max().unwrap_or(0);
+    let highest = highest_position(line, &given);
     line.fill(
         "positions",
         if is_open {
@@ -215,12 +215,20 @@ pub fn fill_ring(line: &mut Line, dice: &mut Dice, shape: Shape) -> Result<()> {
         },
     );
     let count = positions_in(line.get("positions"))?.count() as usize;
-    let least =
-        line.number("n", 1..=MOST_NODES as u32).map_or(0, |n| n as usize + 1).min(MOST_NODES);
-    let nodes = if given.count() > 0 { given.count() } else { shape.nodes.max(least) };
+    let n = line.number("n", 1..=MOST_NODES as u32).map_or(0, |n| n as usize);
+    // One position stays free for a key or a new node, if N allows that.
+    let room = (count - 1).clamp(2, MOST_TOKENS).max(n);
+    let nodes = if given.count() > 0 { given.count() } else { shape.nodes.max(n + 1).min(room) };
     if given.tokens.is_empty() {
+        if nodes > count {
+            return Err(Error::invalid(text!(
+                "{nodes} nodes need more than {count} positions",
+                nodes,
+                count
+            )));
+        }
         let mut owners = dice.order(nodes);
-        for node in dice.some(shape.doubles, nodes) {
+        for node in dice.some(shape.doubles.min(room.saturating_sub(nodes)), nodes) {
             owners.insert(dice.below(owners.len()), node);
         }
         let step = if shape.is_round && count >= 100 { 5 } else { 1 };
@@ -233,6 +241,23 @@ pub fn fill_ring(line: &mut Line, dice: &mut Dice, shape: Shape) -> Result<()> {
     }
     line.fill("n", shape.n.min(nodes - 1).max(1));
     Ok(())
+}
+
+/// Returns the highest position that a line gives to a token, a key or a new node. A key that is a number
+/// stands at its remainder, and so needs no larger ring.
+fn highest_position(line: &Line, nodes: &Nodes) -> u32 {
+    let keys = ["keys", "key"].map(|name| keys::given_positions(line.get(name)));
+    let change = line.get("change").to_lowercase();
+    let joining = change
+        .strip_prefix("add")
+        .into_iter()
+        .flat_map(|rest| rest.split([' ', ',', '=', ':', '@']));
+    let tokens = nodes.tokens.iter().map(|(_, position)| *position);
+    tokens
+        .chain(keys.concat())
+        .chain(joining.filter_map(|word| word.parse().ok()))
+        .max()
+        .unwrap_or(0)
 }
 
 /// Returns `count` positions in ascending order, which are uneven, but far enough apart for their labels.
@@ -273,6 +298,10 @@ pub fn fill_keys(
         {
             keys.push(key);
         }
+    }
+    if keys.is_empty() {
+        // Each position of a very small ring can have a token.
+        keys.extend(dice.some(count, positions as usize).into_iter().map(|key| key as u32));
     }
     heap_sort(&mut keys, u32::cmp);
     line.fill(name, joined(keys, " "));

@@ -27,6 +27,8 @@ pub(in crate::practice) static RULES: Rules = Rules {
     read,
 };
 
+const ENDS_OF_CLOCKS: [char; 5] = [']', ')', '}', '>', ';'];
+
 struct Order(Lineage);
 
 fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
@@ -44,7 +46,7 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 }
 
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
-    let entries = line.entries("clocks")?;
+    let entries = named_clocks(line)?;
     check_count(entries.len(), 2..=MOST_VERSIONS, text!("versions"))?;
     check_distinct(entries.iter().map(|it| &*it.0))?;
     let mut nodes: Vec<String> = Vec::new();
@@ -71,6 +73,14 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let versions = entries.into_iter().map(version).collect::<Result<_>>()?;
     let mut lineage = Lineage { nodes, versions };
     for at in 0..lineage.versions.len() {
+        let Version { name, clock, .. } = &lineage.versions[at];
+        if let Some(same) = lineage.versions[at + 1..].iter().find(|other| other.clock == *clock) {
+            return Err(Error::invalid(text!(
+                "{name} and {other} have the same clock, but each write raises an entry",
+                name,
+                other = same.name
+            )));
+        }
         let older =
             Vec::from_iter((0..lineage.versions.len()).filter(|it| lineage.is_before(*it, at)));
         let parents = older
@@ -79,29 +89,37 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
             .filter(|old| !older.iter().any(|it| lineage.is_before(*old, *it)))
             .collect();
         (lineage.versions[at].via, lineage.versions[at].parents) =
-            (coordinator(&lineage, at)?, parents);
+            (coordinator(&lineage, at).unwrap_or_default(), parents);
     }
     Ok(Box::new(Order(lineage)))
 }
 
+/// Returns each version's name with the text of its clock. In `1,0 0,1` or `[1, 0], [0, 1]`, the versions
+/// have no names, and get letters.
+fn named_clocks(line: &Line) -> Result<Vec<(String, String)>> {
+    let text = line.get("clocks");
+    if text.contains(char::is_alphabetic) || text.contains(':') {
+        return line.entries("clocks");
+    }
+    let clocks: Vec<String> = match text.contains(ENDS_OF_CLOCKS) {
+        true => text.split(ENDS_OF_CLOCKS).map(str::to_owned).collect(),
+        false => text.replace(", ", ",").split(' ').map(str::to_owned).collect(),
+    };
+    let clocks =
+        clocks.into_iter().filter(|clock| clock.contains(|sign: char| sign.is_ascii_digit()));
+    Ok(('a'..).map(String::from).zip(clocks).collect())
+}
+
 /// Returns an entry that the write of a version can have raised. Each other clock that is as high in this
 /// entry has seen that write, and so must replace the version. Writes that are not given may lie between.
-fn coordinator(lineage: &Lineage, at: usize) -> Result<usize> {
-    let (Version { name, clock, .. }, all) = (&lineage.versions[at], 0..lineage.versions.len());
+fn coordinator(lineage: &Lineage, at: usize) -> Option<usize> {
+    let (clock, all) = (&lineage.versions[at].clock, 0..lineage.versions.len());
     let others = all.filter(|it| *it != at && !lineage.is_before(at, *it));
     let is_own = |entry: &usize| {
         clock[*entry] > 0
             && others.clone().all(|it| lineage.versions[it].clock[*entry] < clock[*entry])
     };
-    (0..clock.len()).find(is_own).ok_or_else(|| {
-        Error::invalid(match others.clone().find(|it| lineage.versions[*it].clock == *clock) {
-            Some(same) => text!("{name} and {other} have the same clock, but each write raises an entry", name, other = lineage.versions[same].name),
-            None => text!(
-                "No write could give {version}. A write raises one entry above that of each version that does not replace it, and this clock has no such entry",
-                version = lineage.label(at)
-            ),
-        })
-    })
+    (0..clock.len()).find(is_own)
 }
 
 impl Order {
@@ -281,6 +299,9 @@ impl Problem for Order {
     }
 
     fn commands(&self) -> Vec<String> {
-        self.0.commands()
+        // A sheet may have clocks that no writes can give.
+        let can_be_written =
+            (0..self.0.versions.len()).all(|at| coordinator(&self.0, at).is_some());
+        if can_be_written { self.0.commands() } else { Vec::new() }
     }
 }

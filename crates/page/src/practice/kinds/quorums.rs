@@ -22,12 +22,12 @@ pub(in crate::practice) static RULES: Rules = Rules {
     rule: later!(
         "A read overlaps the latest write for sure only if R + W > N. A read needs R replicas that are up, and a write needs W."
     ),
-    limit: later!("Up to 9 replicas."),
+    limit: later!("Up to 16 replicas."),
     draw,
     read,
 };
 
-const MOST: u32 = 9;
+const MOST: u32 = stage::MOST_REPLICAS as u32;
 /// The parts of the answer.
 const STALE: usize = 0;
 const READS: usize = 1;

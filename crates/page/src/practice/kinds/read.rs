@@ -20,7 +20,7 @@ pub(in crate::practice) static RULES: Rules = Rules {
     rule: later!(
         "A read returns the highest version among its responses. It repairs the replicas that have responded with a lower one."
     ),
-    limit: later!("Up to 9 replicas, with versions up to 999."),
+    limit: later!("Up to 16 replicas, with versions up to 999."),
     draw,
     read,
 };
@@ -60,7 +60,7 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (names, versions): (Vec<String>, Vec<String>) =
         line.entries("versions")?.into_iter().unzip();
-    check_count(names.len(), 2..=9, text!("replicas"))?;
+    check_count(names.len(), 2..=stage::MOST_REPLICAS, text!("replicas"))?;
     check_distinct(names.iter().map(String::as_str))?;
     let versions = versions
         .iter()
@@ -162,7 +162,9 @@ impl Problem for Read {
     }
 
     fn answer(&self) -> Value {
-        json!({ "returns": self.returned(), "is_newest": self.is_newest(), "repairs": self.named(self.repairs()) })
+        let mut repairs = self.named(self.repairs());
+        heap_sort(&mut repairs, String::cmp);
+        json!({ "returns": self.returned(), "is_newest": self.is_newest(), "repairs": repairs })
     }
 
     fn mistake(&self, part: usize, reply: &Reply) -> Option<Diagnosis> {

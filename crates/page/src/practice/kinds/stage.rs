@@ -1,10 +1,14 @@
-//! The stage of an exercise: the replicas of one item in a row, below their coordinator.
+//! The stage of an exercise: the replicas of one item in a row, below their coordinator. If they are too many
+//! for one row, the first half stands above the coordinator.
 
 use crate::drawing::geometry::Point;
 use crate::drawing::picture::{Anchor, Area, End, Ink, Sheet, around, width_of};
 use crate::drawing::strokes::{Dash, Pen};
 use crate::text;
 
+pub const MOST_REPLICAS: usize = 16;
+/// The least width of a replica with the gap beside it.
+const NARROWEST: f64 = 36.0;
 /// The least and the greatest height of the picture.
 const HEIGHT: [f64; 2] = [190.0, 280.0];
 const BOX: [f64; 2] = [96.0, 56.0];
@@ -33,16 +37,27 @@ pub enum Message {
 
 /// Draws the stage, and returns the area of each replica. `note` is what the coordinator does.
 pub fn draw(sheet: &mut Sheet, note: (&str, Ink), replicas: &[Replica]) -> Vec<Area> {
-    let (height, middle) = (sheet.height.clamp(HEIGHT[0], HEIGHT[1]), sheet.width / 2.0);
+    let has_one_row = sheet.width / replicas.len() as f64 >= NARROWEST;
+    let (above, top) = match has_one_row {
+        true => (0, 0.0),
+        false => (replicas.len() / 2, HEIGHT[0] - COORDINATOR - 2.0),
+    };
+    let height =
+        if has_one_row { sheet.height.clamp(HEIGHT[0], HEIGHT[1]) } else { top + HEIGHT[0] };
+    let middle = sheet.width / 2.0;
     let lines = [(text!("Coordinator"), Ink::Strong), note];
     let width = lines.iter().map(|it| width_of(it.0, it.1) + 20.0).fold(150.0, f64::max);
-    let coordinator = around(Point::new(middle, COORDINATOR / 2.0 + 1.0), width, COORDINATOR);
+    let coordinator = around(Point::new(middle, top + COORDINATOR / 2.0 + 1.0), width, COORDINATOR);
     sheet.card_of(coordinator, &lines[..if note.0.is_empty() { 1 } else { 2 }], Ink::Plain, true);
     sheet.y = height;
-    let column = (sheet.width / replicas.len() as f64).min(BOX[0] + 16.0);
+    let column = (sheet.width / (replicas.len() - above) as f64).min(BOX[0] + 16.0);
     let draw = |(at, replica): (usize, &Replica)| {
-        let offset = at as f64 - (replicas.len() - 1) as f64 / 2.0;
-        let centre = Point::new(middle + column * offset, height - BOX[1] / 2.0 - 1.0);
+        let (row, y) = match at < above {
+            true => (0..above, BOX[1] / 2.0 + 1.0),
+            false => (above..replicas.len(), height - BOX[1] / 2.0 - 1.0),
+        };
+        let offset = (at - row.start) as f64 - (row.len() - 1) as f64 / 2.0;
+        let centre = Point::new(middle + column * offset, y);
         let area = around(centre, column - column / 10.0, BOX[1]);
         let [value, state] = &replica.lines;
         let lines = [(&*replica.name, Ink::Strong), (value, replica.ink), (state, Ink::Plain)];
@@ -52,10 +67,12 @@ pub fn draw(sheet: &mut Sheet, note: (&str, Ink), replicas: &[Replica]) -> Vec<A
             replica.ink,
             replica.is_up,
         );
-        let [own, other] = [
-            Point::new(centre.x, area[0].y - 2.0),
-            Point::new(middle + 14.0 * offset, coordinator[1].y + 2.0),
-        ];
+        let [own, other] = match at < above {
+            true => [area[1].y + 2.0, coordinator[0].y - 2.0],
+            false => [area[0].y - 2.0, coordinator[1].y + 2.0],
+        };
+        let pitch = (width / row.len() as f64).min(14.0);
+        let [own, other] = [Point::new(centre.x, own), Point::new(middle + pitch * offset, other)];
         match replica.message {
             Some(Message::Write) => sheet.arrow([other, own], Ink::Good, End::Arrived),
             Some(Message::Response) => sheet.arrow([own, other], Ink::Accent, End::Replied),

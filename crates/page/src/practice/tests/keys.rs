@@ -74,6 +74,51 @@ fn worked_examples_have_their_answers() {
             json!({"parents":{"a":[],"b":["a"],"c":["a"]},"siblings":["b","c"]}),
         ),
         (
+            "order clocks='1,0 0,1 1,1'",
+            json!({"parents":{"a":[],"b":[],"c":["a","b"]},"siblings":["c"]}),
+        ),
+        (
+            "order clocks='[1, 1, 0], [1, 0, 1], [0, 0, 0]'",
+            json!({"parents":{"a":["c"],"b":["c"],"c":[]},"siblings":["a","b"]}),
+        ),
+        (
+            "read versions='C:1 A:1 B:2' responses='A B C'",
+            json!({"returns":2,"is_newest":true,"repairs":["A","C"]}),
+        ),
+        (
+            "quorums n=16 r=8 w=9",
+            json!({"can_be_stale":false,"reads_survive":8,"writes_survive":7,"least_r":8}),
+        ),
+        (
+            "replicas positions=32 tokens='Node 4, Node 12, Node 20' n=1 keys='Key 9, Key 21'",
+            json!({"nodes":{"9":["Node 12"],"21":["Node 4"]}}),
+        ),
+        (
+            "replicas tokens='N1 10, N2 40' n=1 keys='K1 30, K2 45'",
+            json!({"nodes":{"K1":["N2"],"K2":["N1"]}}),
+        ),
+        ("replicas tokens='4 40' n=1 keys='K1 30'", json!({"nodes":{"K1":["40"]}})),
+        (
+            "replicas tokens='4 40' n=1 keys='tea:35 coffee:700'",
+            json!({"nodes":{"tea":["40"],"coffee":["4"]}}),
+        ),
+        (
+            "moves positions=32 tokens='4 20' n=1 keys=9 change='add node 12'",
+            json!({"receives":{"9":["12"]}}),
+        ),
+        (
+            "moves positions=32 tokens='4 12 20' n=1 keys=9 change='remove node 12'",
+            json!({"receives":{"9":["20"]}}),
+        ),
+        (
+            "moves tokens='Node 4, Node 20' n=1 keys='9 99' change='add Node 115'",
+            json!({"receives":{"9":[],"99":["Node 115"]}}),
+        ),
+        (
+            "hints tokens='Node 4, Node 12, Node 20, Node 28' n=2 w=2 key=9 down='Node 12, 28'",
+            json!({"replicas":["Node 20"],"hints":["Node 4"],"strict":false,"sloppy":true}),
+        ),
+        (
             "history start=0 operations='Ann:w1@0-9 Bob:r1@1-3 Cy:r0@5-7'",
             json!({"is_linearizable":false}),
         ),
@@ -94,6 +139,13 @@ fn worked_examples_have_their_answers() {
             Line::example(kind)
         );
     }
+}
+
+#[test]
+fn clocks_that_no_writes_can_give_have_no_cluster() {
+    let has_cluster = |line| Exercise::of(line).unwrap().offer().is_some();
+    assert!(has_cluster("order clocks='1,0 2,0 1,1'"));
+    assert!(!has_cluster("order clocks='0,1,0 0,0,1 1,1,0 1,0,1'"));
 }
 
 fn number(line: &Line, name: &str) -> usize {

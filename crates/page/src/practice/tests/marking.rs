@@ -1,6 +1,6 @@
 //! Replies as people give them, their mistakes, and lines that cannot be.
 
-use crate::practice::{Exercise, Input, Reply};
+use crate::practice::{Attempt, Exercise, Input, Reply};
 
 const RING: &str = "replicas positions=64 tokens='A:4 B:21,50 C:38' n=2 keys='3 21 40 33'";
 const STAMPS: &str = "stamps events='P:>a,.,<b Q:.,<a,>b'";
@@ -33,9 +33,11 @@ fn any_right_answer_counts() {
                 "Sx:2, Sz:1",
                 "[(sz,1),(Sx,2)]",
                 "Sx2 Sz1",
+                "［２，０，１］",
+                "٢، ٠، ١",
             ][..],
         ),
-        (LOAD, 0, &["130", " 130.0", "130,0"]),
+        (LOAD, 0, &["130", " 130.0", "130,0", "１３０．０", "١٣٠", "۱۳۰"]),
         (
             "load positions=64 tokens='A:10 B:45' n=1 rate=3000 capacity=9",
             0,
@@ -47,6 +49,11 @@ fn any_right_answer_counts() {
             &["Ann: write 1;Bob: read 1;Cy: read 1", "Ann: write 1;Cy: read 1;Bob: read 1"],
         ),
         ("access key='a,b' indexes='one:a,c' finds='a='", 0, &["Query", "Query one"]),
+        (
+            "access key='a,b' indexes='back:b,a' finds='a=,b='",
+            0,
+            &["GetItem", "Query", "Query back"],
+        ),
     ] {
         let exercise = Exercise::of(line).unwrap();
         for text in texts {
@@ -131,6 +138,25 @@ fn a_typical_mistake_is_named() {
 }
 
 #[test]
+fn a_query_that_can_read_more_items_than_get_item_is_wrong() {
+    let exercise = Exercise::of("access key='a,b' indexes='one:a,c' finds='a=,b='").unwrap();
+    assert!(!exercise.is_right(0, &reply(&exercise, 0, "Query one")));
+}
+
+#[test]
+fn a_load_says_how_to_round_and_is_corrected_with_the_readers_separator() {
+    let exercise = Exercise::of("load positions=64 tokens='A:10 B:45' n=1 rate=100 capacity=9");
+    let mut attempt = Attempt::new(exercise.unwrap());
+    assert!(attempt.exercise.question().contains("rounded to one decimal"));
+    attempt.replies[0] = Reply::Typed("1".into());
+    attempt.mark();
+    crate::text::speak("de", Some(r#"[["1,234.5", "1.234,5"]]"#));
+    let correction = attempt.correction();
+    crate::text::speak("en", None);
+    assert_eq!(correction.unwrap(), "The right answer is: 45,3.");
+}
+
+#[test]
 fn what_cannot_be_is_refused_with_its_cause() {
     for (line, cause) in [
         ("replica", "choose among replicas, moves"),
@@ -150,7 +176,9 @@ fn what_cannot_be_is_refused_with_its_cause() {
         ("stamps events='P:<b Q:.'", "never sent"),
         ("clocks writes='D1:Sx D2:Sy<D1 D3:Sy<D1'", "D2 and D3 are concurrent writes via Sy"),
         ("clocks writes='D1:Sx<D2 D2:Sy'", "not written before it"),
-        ("order clocks='a:1,1,0 b:1,0,1 c:0,1,1'", "No write could give a"),
+        ("replicas positions=8 n=9", "9 nodes need more than 8 positions"),
+        ("moves positions=8 n=8", "no node can join"),
+        ("quorums n=17", "from 1 to 16"),
         ("order clocks='a:1,0 b:1,0'", "the same clock"),
         ("order clocks='a:1,0 b:1,0,1'", "b needs 2 whole numbers"),
         ("history operations='Ann:w1@0-5 Bob:r1@5-7'", "their order is unclear"),

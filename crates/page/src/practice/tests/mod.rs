@@ -4,6 +4,8 @@ mod keys;
 mod marking;
 mod rounds;
 
+use std::collections::BTreeMap;
+
 use super::dice::Dice;
 use super::{Attempt, Exercise, Input, Kind, LEVELS, Line, Move, Reply, Target};
 use crate::drawing::picture::{Ink, Picture, Shape};
@@ -50,6 +52,60 @@ fn a_drawn_exercise_suits_its_level_and_depends_on_its_line_alone() {
             assert!(exercise.solution.iter().any(|it| it.part == at), "{line}");
         }
     }
+}
+
+#[test]
+fn two_exercises_are_equal_if_a_student_sees_the_same() {
+    for kind in Kind::ALL {
+        let (mut sights, mut looks) = (BTreeMap::new(), BTreeMap::new());
+        for (exercise, ..) in drawn(kind, 60) {
+            let asked = Vec::from_iter(exercise.parts.iter().map(|it| (it.name(), &it.input)));
+            let picture = file(&exercise.still(SIZES[2], None));
+            let sight = format!("{} {asked:?} {picture}", exercise.question());
+            let (line, look) = (&exercise.line, exercise.look());
+            assert!(*sights.entry(look).or_insert(sight.clone()) == sight, "{line}");
+            assert_eq!(*looks.entry(sight).or_insert(look), look, "{line}");
+        }
+    }
+    let look = |line| Exercise::of(line).unwrap().look();
+    assert_eq!(look("stamps events='P:>a,<b Q:<a,>b'"), look("stamps events='P:>b,<a Q:<b,>a'"));
+}
+
+#[test]
+fn a_ring_is_drawn_for_any_size_that_can_have_one() {
+    let lines = [
+        "replicas positions=8 n=8",
+        "replicas n=16",
+        "load n=15",
+        "hints positions=8 n=7",
+        "moves positions=8 n=6",
+    ];
+    for line in lines.into_iter().chain(["moves tokens='Node 4, Node 42, Node 70'"]) {
+        for (level, seed) in LEVELS.flat_map(|level| (0..3).map(move |seed| (level, seed))) {
+            let drawn = Exercise::draw(&Line::parse(line).unwrap(), level, seed);
+            let drawn = drawn.unwrap_or_else(|error| panic!("{line} at {level}: {error}"));
+            assert_eq!(Exercise::of(&drawn.line.to_string()).unwrap().look(), drawn.look());
+        }
+    }
+}
+
+#[test]
+fn the_largest_exercises_show_their_answers_on_a_phone() {
+    let events = "P:>a,.,<f,. Q:<a,>b,.,. R:.,<b,>c,. S:.,.,<c,>d T:.,<d,>e,. U:.,.,<e,>f";
+    let mut attempt = Attempt::new(Exercise::of(&format!("stamps events='{events}'")).unwrap());
+    for step in 0..attempt.exercise.solution.len() {
+        (attempt.step, attempt.part) = (Some(step), attempt.exercise.solution[step].part);
+        let (key, picture) =
+            (attempt.exercise.parts[attempt.part].key.typed(), attempt.picture(SIZES[0]).0);
+        assert!(picture.texts().any(|text| text.ends_with(key)), "step {step}");
+    }
+    let mut attempt = Attempt::new(Exercise::of("quorums n=16 r=8 w=9").unwrap());
+    attempt.mark();
+    let picture = attempt.picture(SIZES[0]).0;
+    assert_eq!(
+        ["new", "old"].map(|value| picture.texts().filter(|it| *it == value).count()),
+        [9, 7]
+    );
 }
 
 #[test]

@@ -39,6 +39,22 @@ fn three_right_answers_in_a_row_raise_the_level_which_a_file_of_progress_keeps()
 }
 
 #[test]
+fn the_level_of_a_link_becomes_the_readers_own_only_when_it_is_passed() {
+    let mut storage = MemoryTexts::default();
+    let mut round = Round::open("quorums level=3", &storage, 1).unwrap();
+    round.hand_in(true, &mut storage);
+    for seed in 2..5 {
+        assert_eq!(Skill::read(&storage, Kind::Quorums), None);
+        round.another(seed);
+        solve(&mut round, &mut storage);
+    }
+    assert_eq!(
+        Skill::read(&storage, Kind::Quorums),
+        Some(Skill { level: 3, streak: 3, passed: 3 })
+    );
+}
+
+#[test]
 fn another_one_keeps_open_values_and_leaves_a_whole_line() {
     let storage = MemoryTexts::default();
     let mut round = Round::open("quorums n=7", &storage, 1).unwrap();

@@ -35,9 +35,11 @@ pub(super) fn draw(stamps: &Stamps, sheet: &mut Sheet, shown: &Shown) -> Vec<(Ar
             if shown.step.is_some() && at == shown.part / 2 { Ink::Accent } else { Ink::Strong };
         diagram.message(sheet, [sender, at], ink);
     }
-    (0..stamps.events.len())
-        .map(|at| (diagram.event(sheet, at, shown), Target::Part(2 * at)))
-        .collect()
+    // Where long clocks have too little room, that of the current event comes first.
+    let (current, others): (Vec<_>, Vec<_>) =
+        (0..stamps.events.len()).partition(|at| *at == shown.part / 2);
+    let event = |at| (diagram.event(sheet, at, shown), Target::Part(2 * at));
+    current.into_iter().chain(others).map(event).collect()
 }
 
 /// Returns whether each arrow stays clear of the other events, and of their names.

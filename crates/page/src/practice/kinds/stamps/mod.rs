@@ -22,7 +22,7 @@ pub(in crate::practice) static RULES: Rules = Rules {
     rule: later!(
         "Each event adds 1 to the Lamport clock of its process, and to its own entry in the vector clock. An event that receives a message first takes the maximum with the clock of the sender, for a vector in each entry."
     ),
-    limit: later!("Up to 4 processes with 16 events in all."),
+    limit: later!("Up to 6 processes with 24 events in all."),
     draw,
     read,
 };
@@ -74,7 +74,7 @@ fn draw(line: &mut Line, dice: &mut Dice) -> Result<()> {
 
 fn read(line: &Line) -> Result<Box<dyn Problem>> {
     let (entries, mut events) = (line.entries("events")?, Vec::new());
-    check_count(entries.len(), 2..=4, text!("processes"))?;
+    check_count(entries.len(), 2..=6, text!("processes"))?;
     check_distinct(entries.iter().map(|it| &*it.0))?;
     for (process, (name, actions)) in entries.iter().enumerate() {
         let dot = if name.ends_with(|it: char| it.is_ascii_digit()) { "." } else { "" };
@@ -98,7 +98,7 @@ fn read(line: &Line) -> Result<Box<dyn Problem>> {
             });
         }
     }
-    check_count(events.len(), 2..=16, text!("events"))?;
+    check_count(events.len(), 2..=24, text!("events"))?;
     let mut stamps = Stamps {
         processes: entries.into_iter().map(|it| it.0).collect(),
         events,
